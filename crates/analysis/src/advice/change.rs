@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::cluster::{Cluster, Placement};
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, PlacementRule, Plan, ProbeVm, RuleKind, VmGroup,
+    member_name,
 };
 use crate::settings::EffectivePolicy;
 use crate::units::DiskSpace;
@@ -120,7 +121,7 @@ struct HostLocation {
 fn host_locations(plan: &Plan) -> Vec<HostLocation> {
     let mut locations: Vec<HostLocation> = Vec::new();
     let groups = plan.hosts.iter();
-    for group in groups.filter(|group| group.state == HostState::InService && group.count > 0) {
+    for group in groups.filter(|group| is_in_service(group)) {
         let memory = group.memory.times(group.count.into()).kib();
         let mut existing = locations.iter_mut();
         match existing.find(|location| {
@@ -379,4 +380,37 @@ pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
     }
     add(&mut storage.drives);
     plan.hosts.iter_mut().for_each(|host| add(&mut host.drives));
+}
+
+/// Whether the group has a host in service.
+pub(crate) fn is_in_service(group: &HostGroup) -> bool {
+    group.state == HostState::InService && group.count > 0
+}
+
+/// The group without its name, count, location and price, so that hosts of one class compare equal.
+pub(super) fn class_of(group: &HostGroup) -> HostGroup {
+    HostGroup {
+        name: String::new(),
+        count: 1,
+        fault_domain: None,
+        site: None,
+        price: None,
+        ..group.clone()
+    }
+}
+
+/// Splits a group into one group for each of its VMs.
+pub(super) fn single_vms(group: &VmGroup) -> impl Iterator<Item = VmGroup> {
+    let template = VmGroup {
+        count: 1,
+        current_hosts: Vec::new(),
+        ids: Vec::new(),
+        ..group.clone()
+    };
+    (0..group.count).map(move |member| VmGroup {
+        name: member_name(&group.name, group.count, member),
+        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
+        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
+        ..template.clone()
+    })
 }

@@ -19,11 +19,11 @@ use std::cmp::Reverse;
 use std::iter::successors;
 
 use super::bracket::Side;
-use super::change::{with_hosts, with_hosts_in};
+use super::change::{class_of, is_in_service, with_hosts, with_hosts_in};
 use super::{Trial, purchase_side};
 use crate::base::sorting::sort_by_key;
 use crate::model::bounds::MAX_HOSTS;
-use crate::model::{FailureUnit, HostGroup, HostState, Plan, RuleKind, VmGroup, WitnessPlace};
+use crate::model::{FailureUnit, HostGroup, Plan, RuleKind, VmGroup, WitnessPlace};
 use crate::placement::Answer;
 use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Health;
@@ -344,21 +344,14 @@ fn new_name(plan: &Plan, unit: FailureUnit, number: usize) -> String {
     name
 }
 
-fn is_in_service(group: &HostGroup) -> bool {
-    group.state == HostState::InService && group.count > 0
-}
-
 /// The host classes of a domain, each with its host count.
 fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, u32)> {
     let mut classes: Vec<(HostGroup, u32)> = Vec::new();
     let in_domain = |group: &&HostGroup| group.fails_with(unit) == Some(name);
     for group in plan.hosts.iter().filter(in_domain) {
         let class = HostGroup {
-            name: String::new(),
-            count: 1,
-            fault_domain: None,
-            site: None,
-            ..group.clone()
+            price: group.price,
+            ..class_of(group)
         };
         match classes.iter_mut().find(|(existing, _)| *existing == class) {
             Some((_, count)) => *count += group.count,

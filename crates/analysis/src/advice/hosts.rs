@@ -9,7 +9,7 @@
 //! capacity, quorum, storage or a platform limit.
 
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
-use super::change::{tolerating, with_hosts, with_hosts_in};
+use super::change::{class_of, is_in_service, tolerating, with_hosts, with_hosts_in};
 use super::domains::{Domains, MAX_NEW_DOMAINS};
 use super::judge::{Outcome, assess_current};
 use super::mix::{Mix, cheapest_mix};
@@ -449,22 +449,6 @@ impl Purchases {
             most: max_hosts,
             hosts,
         }
-    }
-}
-
-fn is_in_service(group: &HostGroup) -> bool {
-    group.state == HostState::InService && group.count > 0
-}
-
-/// The group without its name, count, location and price, so that hosts of one class compare equal.
-fn class_of(group: &HostGroup) -> HostGroup {
-    HostGroup {
-        name: String::new(),
-        count: 1,
-        fault_domain: None,
-        site: None,
-        price: None,
-        ..group.clone()
     }
 }
 

@@ -9,7 +9,7 @@ pub mod locations;
 mod relocate;
 pub mod step_times;
 
-use crate::advice::change::{move_to, placed};
+use crate::advice::change::{is_in_service, move_to, placed};
 use crate::advice::judge::assess_current;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
 use crate::advice::recommendation::answers_or_error;
@@ -95,6 +95,27 @@ impl WhatIf {
         is_placement_known(&self.before)
     }
 
+    /// Assesses the changed plan with the drained hosts off, and records the result.
+    fn check_reboot(&mut self, drained: &[&String], effort: Effort) -> Result<(), Problem> {
+        let mut rebooting = self.plan.clone();
+        set_state(&mut rebooting, drained, HostState::Offline);
+        let answers = answers_or_error(assess_current(&rebooting, effort))?;
+        let is_quorum_or_storage =
+            |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
+        self.reboot_obstacle = baseline_failed_checks(&rebooting, &answers, effort)
+            .into_iter()
+            .find(is_quorum_or_storage);
+        self.during_reboot = Some(answers.summary());
+        Ok(())
+    }
+
+    /// The result of changes that leave no host in service.
+    fn all_vms_lost(before: Answers, plan: &Plan) -> WhatIf {
+        let vms = before.cluster.units.iter().flat_map(|unit| &unit.vms);
+        let obstacle = Obstacle::LostVms(vms.map(|vm| before.cluster.vm_name(*vm)).collect());
+        WhatIf::without_steps(before.clone(), plan.clone(), before, Some(obstacle))
+    }
+
     /// A result in which no VM moves.
     fn without_steps(
         before: Answers,
@@ -147,15 +168,7 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
     let before = answers_or_error(assess_current(plan, effort))?;
     let already_failing = baseline_failed_checks(plan, &before, effort);
     let requested = EditedPlan::new(plan.clone(), changes)?;
-    let is_evacuated_power_off =
-        |departure: &Departure| *departure == Departure::PowerOff && !requested.targets.is_empty();
-    // The changes apply as given if no host leaves, except hosts that are powered off along with
-    // explicit moves.
-    let exact_plan = requested
-        .departures
-        .values()
-        .all(is_evacuated_power_off)
-        .then(|| requested.clone().finish());
+    let exact_plan = exact_plan(&requested);
     // Steps need a known start. Without one, the changed plan keeps the assumption of an even spread.
     if let Some(changed) = exact_plan.as_ref().filter(|changed| {
         !is_placement_known(&before)
@@ -164,19 +177,10 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
         let after = answers_or_error(assess_current(changed, effort))?;
         let obstacle = find_obstacle(changed, &after, &already_failing, effort);
         if obstacle.is_none() || before.basis == Basis::Planned {
-            let (cluster, placement) = (&after.cluster, after.assumed_placement());
-            let new_vms = (0..)
-                .map(VmIndex)
-                .zip(&cluster.vms)
-                .filter(|(_, vm)| obstacle.is_none() && vm.group >= requested.plan.vms.len());
-            let added = new_vms
-                .filter_map(|(index, vm)| {
-                    Some((
-                        cluster.vm_name(index),
-                        cluster.host_name(placement.host_of(vm.unit?)?),
-                    ))
-                })
-                .collect();
+            let added = match obstacle {
+                None => new_vm_hosts(&after, requested.plan.vms.len()),
+                Some(_) => Vec::new(),
+            };
             return Ok(WhatIf {
                 added,
                 ..WhatIf::without_steps(before, changed.clone(), after, obstacle)
@@ -195,24 +199,8 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
         &Vec::from_iter(edited.departures.keys()),
         HostState::Maintenance,
     );
-    if start
-        .hosts
-        .iter()
-        .all(|host| host.count == 0 || host.state != HostState::InService)
-    {
-        let lost_vms = before
-            .cluster
-            .units
-            .iter()
-            .flat_map(|unit| &unit.vms)
-            .map(|vm| before.cluster.vm_name(*vm));
-        let obstacle = Some(Obstacle::LostVms(lost_vms.collect()));
-        return Ok(WhatIf::without_steps(
-            before.clone(),
-            plan.clone(),
-            before,
-            obstacle,
-        ));
+    if !start.hosts.iter().any(is_in_service) {
+        return Ok(WhatIf::all_vms_lost(before, plan));
     }
     start.vms.extend(edited.new_vms.iter().cloned());
     let unplaced = start.clone();
@@ -233,17 +221,30 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
     result.restarted = restarted;
     let drained = search.edited.departing_hosts(Departure::Drain);
     if result.is_possible() && !drained.is_empty() {
-        let mut rebooting = result.plan.clone();
-        set_state(&mut rebooting, &drained, HostState::Offline);
-        let answers = answers_or_error(assess_current(&rebooting, effort))?;
-        let is_quorum_or_storage =
-            |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
-        result.reboot_obstacle = baseline_failed_checks(&rebooting, &answers, effort)
-            .into_iter()
-            .find(is_quorum_or_storage);
-        result.during_reboot = Some(answers.summary());
+        result.check_reboot(&drained, effort)?;
     }
     Ok(result)
+}
+
+/// The plan with the changes applied as given. Returns `None` if a host leaves, unless it is powered
+/// off along with explicit moves.
+fn exact_plan(requested: &EditedPlan) -> Option<Plan> {
+    let is_evacuated_power_off =
+        |departure: &Departure| *departure == Departure::PowerOff && !requested.targets.is_empty();
+    let is_complete = requested.departures.values().all(is_evacuated_power_off);
+    is_complete.then(|| requested.clone().finish())
+}
+
+/// The name and the assumed host of each VM in the groups from `first_new_group` on.
+fn new_vm_hosts(answers: &Answers, first_new_group: usize) -> Vec<(String, String)> {
+    let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
+    let vms = (0..).map(VmIndex).zip(&cluster.vms);
+    vms.filter(|(_, vm)| vm.group >= first_new_group)
+        .filter_map(|(index, vm)| {
+            let host = placement.host_of(vm.unit?)?;
+            Some((cluster.vm_name(index), cluster.host_name(host)))
+        })
+        .collect()
 }
 
 /// Assesses an intermediate plan, whose verdict is not needed.

@@ -4,6 +4,7 @@
 //! Invariant: with the proposed hardware, the capacity and restart checks are acceptable and no
 //! other check fails.
 
+use super::super::change::is_in_service;
 use super::super::hosts::most_common_host;
 use super::super::recommendation::{Recommendation, difference};
 use super::action::Action;
@@ -54,7 +55,7 @@ pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) 
     let upgraded = |added: Memory| {
         let mut proposed = plan.clone();
         for host in &mut proposed.hosts {
-            if host.state == HostState::InService && host.count > 0 {
+            if is_in_service(host) {
                 host.memory = host.memory.plus(added);
             }
         }

@@ -1,7 +1,8 @@
 //! Expresses redundant services as soft anti-affinity rules, so that their nodes stay on separate
 //! hosts when hosts are powered off.
 
-use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind, VmGroup, member_name};
+use crate::advice::change::single_vms;
+use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind};
 use crate::settings::service::has_node_failover;
 
 /// Starts the name of each added rule. The name of the service follows.
@@ -33,8 +34,7 @@ pub(super) fn with_rules(plan: &Plan) -> Plan {
         }
         // The members need different rules, so split the group and list them by name in their
         // services.
-        for member in 0..group.count {
-            let mut vm = single_member(group, member);
+        for (member, mut vm) in (0..).zip(single_vms(group)) {
             vm.rules.extend(rules_of(member));
             let services = changed.services.iter_mut().zip(&members);
             for (service, _) in services.filter(|(_, nodes)| nodes.binary_search(&member).is_ok()) {
@@ -67,14 +67,4 @@ pub(super) fn with_rules(plan: &Plan) -> Plan {
 /// The service that a rule was added for.
 pub(super) fn service_of(rule: &str) -> Option<&str> {
     rule.strip_prefix(PREFIX)
-}
-
-fn single_member(group: &VmGroup, member: u32) -> VmGroup {
-    VmGroup {
-        name: member_name(&group.name, group.count, member),
-        count: 1,
-        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
-        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
-        ..group.clone()
-    }
 }

@@ -1,5 +1,6 @@
 //! Finds a host or VM by name, and gives it a group of its own so that it can change alone.
 
+use crate::advice::change::single_vms;
 use crate::base::problem::{Place, Problem};
 use crate::base::{Lookup, code};
 use crate::model::{HostGroup, Plan, VmGroup, member_index, member_name};
@@ -85,19 +86,7 @@ pub(crate) fn split_vm_group(plan: &mut Plan, position: usize) {
             .retain(|name| *name != group.name && !members.contains(name));
         service.vms.extend(members);
     }
-    let template = VmGroup {
-        count: 1,
-        current_hosts: Vec::new(),
-        ids: Vec::new(),
-        ..group.clone()
-    };
-    let singles = (0..group.count).map(|member| VmGroup {
-        name: name_of(member),
-        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
-        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
-        ..template.clone()
-    });
-    plan.vms.splice(position..=position, singles);
+    plan.vms.splice(position..=position, single_vms(&group));
 }
 
 /// Finds the `(group, member)` indices for a name, among `(name, count)` groups. `name#2` selects
@@ -130,26 +119,10 @@ pub(super) fn find<'a>(
             format!("Write “{}#1” for the first of them.", excerpt(name)),
         ),
         (None, _) => {
-            let folded = |text: &str| {
-                text.chars()
-                    .take(MAX_COMPARED_CHARS)
-                    .collect::<String>()
-                    .to_lowercase()
-            };
-            let wanted = folded(name);
-            // Prefer a name that matches up to its first dot, and then the smallest edit distance.
-            let distance = |candidate: &String| {
-                let candidate = folded(candidate);
-                (
-                    candidate.split('.').next() != Some(&wanted),
-                    strsim::osa_distance(&candidate, &wanted),
-                )
-            };
             let all_names = groups.flat_map(|(group, count)| {
                 (0..count).map(move |member| member_name(group, count, member))
             });
-            let nearest = all_names
-                .min_by_key(distance)
+            let nearest = most_similar(name, all_names)
                 .map(|candidate| format!("Did you mean “{}”?", excerpt(&candidate)));
             (
                 "no",
@@ -164,4 +137,24 @@ pub(super) fn find<'a>(
         cause,
         &action,
     ))
+}
+
+/// The candidate that `name` is most likely a misspelling of.
+fn most_similar(name: &str, candidates: impl Iterator<Item = String>) -> Option<String> {
+    let folded = |text: &str| {
+        text.chars()
+            .take(MAX_COMPARED_CHARS)
+            .collect::<String>()
+            .to_lowercase()
+    };
+    let wanted = folded(name);
+    // Prefer a name that matches up to its first dot, and then the smallest edit distance.
+    let distance = |candidate: &String| {
+        let candidate = folded(candidate);
+        (
+            candidate.split('.').next() != Some(&wanted),
+            strsim::osa_distance(&candidate, &wanted),
+        )
+    };
+    candidates.min_by_key(distance)
 }
