@@ -6,6 +6,7 @@
 //!
 //! Invariant: every check passes with the reported number of VMs added.
 
+use super::judge::has_disk_space;
 use super::recommendation::{Change, Recommendation};
 use crate::assess::Answers;
 use crate::assess::checks::Check;
@@ -96,14 +97,6 @@ fn search(plan: &Plan, answers: &Answers, effort: Effort) -> VerifiedHeadroom {
         vms: passing,
         ..verified
     }
-}
-
-fn has_disk_space(answers: &Answers) -> bool {
-    answers
-        .ground
-        .data
-        .as_ref()
-        .is_none_or(|storage| storage.data_fits(answers.cluster.failures))
 }
 
 /// The VMs that fit by the sum of memory after the largest failure, by storage and by the platform's limits.

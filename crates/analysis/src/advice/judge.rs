@@ -80,6 +80,12 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
         })
 }
 
+/// Whether the disks of all VMs fit, including the copies rebuilt after the failures to tolerate.
+pub(super) fn has_disk_space(answers: &Answers) -> bool {
+    let storage = answers.ground.data.as_ref();
+    storage.is_none_or(|storage| storage.data_fits(answers.cluster.failures))
+}
+
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
 pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
     budget::separate(budget::verdict_limit(effort), || {

@@ -9,7 +9,7 @@
 use std::cmp::Reverse;
 
 use super::change::with_vms;
-use super::judge::{assess_current, assess_proposed, worsened};
+use super::judge::{assess_current, assess_proposed, has_disk_space, worsened};
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
@@ -93,46 +93,24 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
     let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
     let cluster = &current.cluster;
     let free = current.placement_state().before.obeyed;
-    let per_mille = |host: HostIndex, memory: i64| {
-        let capacity = cluster.hosts[host].capacity[Dimension::Memory].max(1);
-        memory.saturating_mul(1_000) / capacity
-    };
     let claim = &cluster.kind(cluster.probe).running;
     let needed = claim.demand[Dimension::Memory];
     let memory_left =
         |host: HostIndex| free.on_host(host)[Dimension::Memory].saturating_sub(needed);
+    // The share of a host's memory that stays free, in thousandths.
+    let free_share = |host: HostIndex| {
+        let capacity = cluster.hosts[host].capacity[Dimension::Memory].max(1);
+        memory_left(host).saturating_mul(1_000) / capacity
+    };
     let mut candidates: Vec<HostIndex> = free.open_hosts().collect();
     let in_service = candidates.len();
     candidates.retain(|host| free.accepts(claim, *host));
     let full = in_service - candidates.len();
-    sort_by_key(&mut candidates, |host| {
-        Reverse(per_mille(*host, memory_left(*host)))
-    });
+    sort_by_key(&mut candidates, |host| Reverse(free_share(*host)));
     let max_share = candidates
         .first()
-        .map_or(1, |host| per_mille(*host, memory_left(*host)).max(1));
-    // Higher is safer. Compares the tolerated failures and, if those miss the target, the failing
-    // scenarios at the next level.
-    let safety = |answers: &Answers| {
-        let survived = answers
-            .tolerated()
-            .map(|tolerated| tolerated.min(cluster.failures));
-        let next_count = survived.map_or(0, |survived| survived + 1);
-        let mut levels = answers.levels.iter();
-        let next_level =
-            levels.find(|level| level.failures == next_count && next_count <= cluster.failures);
-        (
-            survived,
-            Reverse(next_level.map_or(0, |level| level.failed)),
-        )
-    };
-    let disks_fit = |answers: &Answers| {
-        let storage = answers.ground.data.as_ref();
-        storage.is_none_or(|storage| storage.data_fits(cluster.failures))
-    };
-    let min_share = candidates
-        .last()
-        .map_or(0, |host| per_mille(*host, memory_left(*host)));
+        .map_or(1, |host| free_share(*host).max(1));
+    let min_share = candidates.last().map_or(0, |host| free_share(*host));
     let mut hosts: Vec<(usize, HostRating)> = Vec::new();
     for index in from_both_ends(candidates.len()).take(MAX_TRIALS) {
         let host = candidates[index];
@@ -140,18 +118,11 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
         let Some(after) = assess_proposed(&plan, effort) else {
             continue;
         };
-        let host_share = per_mille(host, memory_left(host));
+        let host_share = free_share(host);
         let is_as_safe = safety(&after) >= safety(current)
-            && disks_fit(&after)
+            && has_disk_space(&after)
             && worsened(&summary, &after.summary()).is_none();
-        let to_stars = |share: i64, scale: i64| {
-            if is_as_safe {
-                let stars = share.saturating_mul(MAX_STARS.into()) / scale.max(1);
-                u32::try_from(stars).unwrap_or(0).clamp(1, MAX_STARS)
-            } else {
-                0
-            }
-        };
+        let to_stars = |share, scale| if is_as_safe { stars(share, scale) } else { 0 };
         let rating = HostRating {
             host: cluster.host_name(host),
             stars: to_stars(host_share, max_share),
@@ -172,6 +143,24 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
     let hosts = hosts.into_iter().map(|(_, rating)| rating);
     let hosts = hosts.take(MAX_SHOWN).collect();
     Some(HostRatings { size, hosts, full })
+}
+
+/// A key that is higher for a safer cluster. It compares the tolerated failures and, if those miss
+/// the target, the failing scenarios at the next level.
+fn safety(answers: &Answers) -> impl Ord + use<> {
+    let target = answers.cluster.failures;
+    let survived = answers.tolerated().map(|tolerated| tolerated.min(target));
+    let next_count = survived.map_or(0, |survived| survived + 1);
+    let mut levels = answers.levels.iter();
+    let next_level = levels.find(|level| level.failures == next_count && next_count <= target);
+    let failing_scenarios = next_level.map_or(0, |level| level.failed);
+    (survived, Reverse(failing_scenarios))
+}
+
+/// Converts `share / scale` to a rating of at least one star.
+fn stars(share: i64, scale: i64) -> u32 {
+    let stars = share.saturating_mul(MAX_STARS.into()) / scale.max(1);
+    u32::try_from(stars).unwrap_or(0).clamp(1, MAX_STARS)
 }
 
 /// The indices `0, len - 1, 1, len - 2, …`.

@@ -1,5 +1,6 @@
 //! The assessment of a candidate plan, and the comparison of two.
 
+use crate::advice::judge::has_disk_space;
 use crate::assess::Answers;
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::code;
@@ -53,14 +54,11 @@ impl PlanEvaluation {
             .filter(|problem| LIMIT_CODES.contains(&problem.code.0))
             .collect();
         let cluster = &answers.cluster;
-        let storage = answers.ground.data.as_ref();
         // A readiness check already reports anti-affinity violations.
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
         let deficiencies = [
             breaks_rules.then_some(Deficiency::Rules),
-            storage
-                .is_some_and(|storage| !storage.data_fits(cluster.failures))
-                .then_some(Deficiency::DiskSpace),
+            (!has_disk_space(&answers)).then_some(Deficiency::DiskSpace),
             patches_too_many(plan, &answers).then_some(Deficiency::Night),
         ];
         PlanEvaluation {

@@ -137,35 +137,44 @@ pub(super) fn for_unconfirmed(
     }
     let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
+    fixes.extend(limit_cpu(plan, current, accepts_ratio));
+    fixes
+}
+
+/// Sets a limit of vCPUs per core, if the measured load requires one or the CPU check lacks one.
+fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> Option<Fix> {
     let (vcpus, cores) = vcpus_and_cores(plan, &current.answers.cluster);
-    if let Some(max_vcpus) = vcpus_by_load(plan, &current.answers.cluster)
-        .filter(|max_vcpus| vcpus > *max_vcpus && cores > 0)
-    {
+    let max_by_load = vcpus_by_load(plan, &current.answers.cluster);
+    let policy = &mut plan.policy;
+    if let Some(max_vcpus) = max_by_load.filter(|max_vcpus| vcpus > *max_vcpus && cores > 0) {
         // This limit expresses the measured load, so that the search for more capacity can meet it.
         let limit = CpuRatio::from_thousandths((max_vcpus * 100 / cores).max(1) * 10);
-        if plan
-            .policy
+        if policy
             .vcpus_per_core
-            .is_none_or(|current_limit| limit < current_limit)
+            .is_some_and(|existing| existing <= limit)
         {
-            plan.policy.vcpus_per_core = Some(limit);
-            fixes.push(Fix::LimitCpuByLoad(limit));
+            return None;
         }
-    } else if is_unconfirmed(CheckKind::Cpu) && plan.policy.vcpus_per_core.is_none() {
-        // One more than the average leaves space for VMs that do not divide evenly.
-        let current_ratio = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
-        let target = plan.policy.vcpu_target;
-        let default_limit = target.unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
-        let (limit, fix) = if accepts_ratio {
-            plan.policy.vcpu_target = target.and(Some(current_ratio));
-            (current_ratio, Fix::AcceptCpuRatio(current_ratio))
-        } else {
-            (default_limit, Fix::LimitCpu(default_limit))
-        };
-        plan.policy.vcpus_per_core = Some(limit);
-        fixes.push(fix);
+        policy.vcpus_per_core = Some(limit);
+        return Some(Fix::LimitCpuByLoad(limit));
     }
-    fixes
+    if current.summary.state(CheckKind::Cpu) != CheckState::Unconfirmed
+        || policy.vcpus_per_core.is_some()
+    {
+        return None;
+    }
+    if accepts_ratio {
+        // One more than the average leaves space for VMs that do not divide evenly.
+        let ratio = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
+        policy.vcpu_target = policy.vcpu_target.and(Some(ratio));
+        policy.vcpus_per_core = Some(ratio);
+        return Some(Fix::AcceptCpuRatio(ratio));
+    }
+    let limit = policy
+        .vcpu_target
+        .unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
+    policy.vcpus_per_core = Some(limit);
+    Some(Fix::LimitCpu(limit))
 }
 
 /// Releases the protected VMs that only their own host can run, and resolves the findings about local storage.

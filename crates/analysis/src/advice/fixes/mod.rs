@@ -8,6 +8,10 @@
 //! Invariant: an action is listed only if no check of the verdict fails afterward and none gets
 //! worse, so it contains every step that this takes.
 //!
+//! [`Step`] and [`Fix`] record the purpose of each part of an action, from which its cost and its
+//! wording follow. [`Action::changes`] is the only record of its effect. It is derived from the plan
+//! that the steps and fixes propose, and it is what gets assessed and what a what-if accepts.
+//!
 //! | File | Contents |
 //! |---|---|
 //! | [`evaluation`] | The assessment of a plan, and the comparison of two |

@@ -54,7 +54,7 @@ fn check_count(count: u32, present: u64, limit: u64, kind: &str) -> Result<(), P
     Err(invalid(format!("{count} {kind} cannot be added."), &action))
 }
 
-fn resize(host: &mut HostGroup, memory_mib: u32, cores: u32) {
+fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
     host.threads = host
         .threads
         .map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
@@ -96,53 +96,17 @@ impl EditedPlan {
                 count,
                 memory_mib,
                 vcpus,
-            } => {
-                check_count(*count, plan.vm_count(), MAX_VMS, "VMs")?;
-                let used_names = plan
-                    .vms
-                    .iter()
-                    .chain(&self.new_vms)
-                    .map(|vm| (vm.name.as_str(), vm.count));
-                let name = fresh_name(used_names, "new-vm1", *count);
-                let size = ProbeVm {
-                    memory: Memory::from_mib((*memory_mib).into()),
-                    vcpus: *vcpus,
-                };
-                let added = with_vms(plan, size, *count).vms.pop();
-                self.new_vms.extend(added.map(|vm| VmGroup { name, ..vm }));
-            }
-            Change::RemoveVm { vm } => {
-                let position = names::isolate_vm(plan, vm)?;
-                plan.vms.remove(position);
-                for service in &mut plan.services {
-                    service.vms.retain(|name| name != vm);
-                }
-                if let Some(configuration) = &mut plan.pacemaker {
-                    configuration
-                        .resources
-                        .retain(|resource| resource.name != *vm);
-                }
-            }
+            } => self.add_vms(*count, *memory_mib, *vcpus)?,
+            Change::RemoveVm { vm } => remove_vm(plan, vm)?,
             Change::ResizeVm {
                 vm,
                 memory_mib,
                 vcpus,
-            } => {
-                let (position, memory) = (
-                    names::isolate_vm(plan, vm)?,
-                    Memory::from_mib((*memory_mib).into()),
-                );
-                let vm = &mut plan.vms[position];
-                (vm.memory, vm.vcpus, vm.memory_in_use) = (VmMemory::Static(memory), *vcpus, None);
-                vm.memory_reservation = vm.memory_reservation.min(memory);
-            }
+            } => resize_vm(plan, vm, *memory_mib, *vcpus)?,
             Change::MoveVm { vm, host } => {
                 // These lookups split the VM's group if necessary, and report unknown names.
-                if !self
-                    .movable
-                    .insert(movable.unwrap_or_else(|| movable_in_group(plan)))
-                    .contains(vm)
-                {
+                let movable = movable.unwrap_or_else(|| movable_in_group(plan));
+                if !self.movable.insert(movable).contains(vm) {
                     names::isolate_vm(plan, vm)?;
                 }
                 if plan.host_index(host).is_none() {
@@ -154,43 +118,21 @@ impl EditedPlan {
                 count,
                 memory_mib,
                 cores,
-            } => {
-                check_count(*count, plan.host_count(), MAX_HOSTS, "hosts")?;
-                let mut template =
-                    most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
-                resize(&mut template, *memory_mib, *cores);
-                *plan = with_hosts(plan, &template, *count);
-            }
+            } => add_hosts(plan, *count, *memory_mib, *cores)?,
             Change::ResizeHost {
                 host,
                 memory_mib,
                 cores,
             } => {
                 let position = names::isolate_host(plan, host)?;
-                resize(&mut plan.hosts[position], *memory_mib, *cores);
+                resize_host(&mut plan.hosts[position], *memory_mib, *cores);
             }
             Change::Drain { host } => self.depart(host, Departure::Drain)?,
             Change::Retire { host } => self.depart(host, Departure::Retire)?,
             Change::Fail { host } => self.depart(host, Departure::Fail)?,
             Change::PowerOff { host } => self.depart(host, Departure::PowerOff)?,
-            Change::Set { key, value } => {
-                let changed = Assignment::new(key, value)
-                    .and_then(|assignment| assignment.require_match(assignment.apply(plan)?));
-                changed.map_err(|action| {
-                    invalid(format!("“{}” cannot be set.", excerpt(key)), &action)
-                })?;
-            }
-            Change::SetPriority { vm, priority } => {
-                let position = names::isolate_vm(plan, vm)?;
-                let entered = Assignment::new("vms[].priority", priority)
-                    .and_then(|assignment| assignment.apply_to(&mut plan.vms[position..=position]));
-                entered.map_err(|action| {
-                    invalid(
-                        format!("“{}” is not a priority.", excerpt(priority)),
-                        &action,
-                    )
-                })?;
-            }
+            Change::Set { key, value } => set_field(plan, key, value)?,
+            Change::SetPriority { vm, priority } => set_priority(plan, vm, priority)?,
             Change::PreferHosts { vm, hosts } => {
                 let position = names::isolate_vm(plan, vm)?;
                 plan.vms[position].preferred_owners.clone_from(hosts);
@@ -199,24 +141,27 @@ impl EditedPlan {
                 let position = names::isolate_vm(plan, vm)?;
                 plan.vms[position].possible_owners.clone_from(hosts);
             }
-            Change::RemoveRule { rule } => {
-                let (position, _) =
-                    names::find("rule", rule, plan.rules.iter().map(|rule| (&rule.name, 1)))?;
-                plan.rules.remove(position);
-                for vm in &mut plan.vms {
-                    vm.rules.retain(|name| name != rule);
-                }
-            }
-            Change::Grow { months } => match plan.growth_per_month {
-                Some(rate) if *months <= MAX_MONTHS => *plan = grown(plan, rate, *months),
-                _ => {
-                    let action = format!(
-                        "Give the plan a growth rate, and enter at most {MAX_MONTHS} months."
-                    );
-                    return Err(invalid("The growth cannot be applied.".to_owned(), &action));
-                }
-            },
+            Change::RemoveRule { rule } => remove_rule(plan, rule)?,
+            Change::Grow { months } => grow(plan, *months)?,
         }
+        Ok(())
+    }
+
+    fn add_vms(&mut self, count: u32, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
+        let plan = &self.plan;
+        check_count(count, plan.vm_count(), MAX_VMS, "VMs")?;
+        let used_names = plan
+            .vms
+            .iter()
+            .chain(&self.new_vms)
+            .map(|vm| (vm.name.as_str(), vm.count));
+        let name = fresh_name(used_names, "new-vm1", count);
+        let size = ProbeVm {
+            memory: Memory::from_mib(memory_mib.into()),
+            vcpus,
+        };
+        let added = with_vms(plan, size, count).vms.pop();
+        self.new_vms.extend(added.map(|vm| VmGroup { name, ..vm }));
         Ok(())
     }
 
@@ -279,6 +224,81 @@ impl EditedPlan {
             .filter_map(|(host, kind)| (*kind == departure).then_some(host))
             .collect()
     }
+}
+
+fn remove_vm(plan: &mut Plan, vm: &str) -> Result<(), Problem> {
+    let position = names::isolate_vm(plan, vm)?;
+    plan.vms.remove(position);
+    for service in &mut plan.services {
+        service.vms.retain(|name| name != vm);
+    }
+    if let Some(configuration) = &mut plan.pacemaker {
+        configuration
+            .resources
+            .retain(|resource| resource.name != *vm);
+    }
+    Ok(())
+}
+
+fn resize_vm(plan: &mut Plan, vm: &str, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
+    let position = names::isolate_vm(plan, vm)?;
+    let memory = Memory::from_mib(memory_mib.into());
+    let vm = &mut plan.vms[position];
+    vm.memory = VmMemory::Static(memory);
+    vm.vcpus = vcpus;
+    vm.memory_in_use = None;
+    vm.memory_reservation = vm.memory_reservation.min(memory);
+    Ok(())
+}
+
+fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result<(), Problem> {
+    check_count(count, plan.host_count(), MAX_HOSTS, "hosts")?;
+    let mut template =
+        most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
+    resize_host(&mut template, memory_mib, cores);
+    *plan = with_hosts(plan, &template, count);
+    Ok(())
+}
+
+fn set_field(plan: &mut Plan, key: &str, value: &str) -> Result<(), Problem> {
+    let changed = Assignment::new(key, value)
+        .and_then(|assignment| assignment.require_match(assignment.apply(plan)?));
+    changed.map_err(|action| invalid(format!("“{}” cannot be set.", excerpt(key)), &action))?;
+    Ok(())
+}
+
+fn set_priority(plan: &mut Plan, vm: &str, priority: &str) -> Result<(), Problem> {
+    let position = names::isolate_vm(plan, vm)?;
+    let entered = Assignment::new("vms[].priority", priority)
+        .and_then(|assignment| assignment.apply_to(&mut plan.vms[position..=position]));
+    entered.map_err(|action| {
+        invalid(
+            format!("“{}” is not a priority.", excerpt(priority)),
+            &action,
+        )
+    })?;
+    Ok(())
+}
+
+fn remove_rule(plan: &mut Plan, rule: &str) -> Result<(), Problem> {
+    let (position, _) = names::find("rule", rule, plan.rules.iter().map(|rule| (&rule.name, 1)))?;
+    plan.rules.remove(position);
+    for vm in &mut plan.vms {
+        vm.rules.retain(|name| name != rule);
+    }
+    Ok(())
+}
+
+fn grow(plan: &mut Plan, months: u32) -> Result<(), Problem> {
+    match plan.growth_per_month {
+        Some(rate) if months <= MAX_MONTHS => *plan = grown(plan, rate, months),
+        _ => {
+            let action =
+                format!("Give the plan a growth rate, and enter at most {MAX_MONTHS} months.");
+            return Err(invalid("The growth cannot be applied.".to_owned(), &action));
+        }
+    }
+    Ok(())
 }
 
 /// The members of a group share one list of replicas, so a VM with replicas can move only in a group of its own.
