@@ -78,11 +78,17 @@ pub(super) struct Interruption {
 
 const MEAN_ORIGIN: &str = "mean over the running VMs";
 
-const ZERO_RANGE: Range = Range {
+pub(super) const NO_DOWNTIME: Range = Range {
     low: Duration::ZERO,
     likely: Duration::ZERO,
     high: Some(Duration::ZERO),
 };
+
+/// The time until a failed host is back in service.
+pub(super) fn repair_time(operations: &EffectiveOperations) -> Range {
+    let hours = operations.repair_hours;
+    Range::from_fn(|case| seconds(case.number(UncertainInput::Repair, hours) * 3_600.0))
+}
 
 /// The inputs of the yearly estimate, with durations averaged over the running VMs.
 pub(super) struct VmAverages {
@@ -164,8 +170,8 @@ impl VmAverages {
             let drain_downtime = sampler.drained(group);
             all_quick &= quick_downtime.is_some();
             all_live &= drain_downtime.is_some();
-            quick.add(quick_downtime.unwrap_or(ZERO_RANGE), count);
-            live.add(drain_downtime.unwrap_or(ZERO_RANGE), count);
+            quick.add(quick_downtime.unwrap_or(NO_DOWNTIME), count);
+            live.add(drain_downtime.unwrap_or(NO_DOWNTIME), count);
         }
         let mut restart = RangeMean::default();
         let host_timelines = || {
@@ -301,7 +307,7 @@ impl VmAverages {
     fn movable_mean(&self, mean: Option<Range>) -> Result<Range, NoEstimate> {
         match mean {
             None if !self.are_all_bound => Err(NoEstimate::SomeCannotMove),
-            mean => Ok(mean.unwrap_or(ZERO_RANGE)),
+            mean => Ok(mean.unwrap_or(NO_DOWNTIME)),
         }
     }
 
@@ -330,9 +336,7 @@ impl VmAverages {
     }
 
     fn host_failure(&self, method: Method, boot: Range) -> Result<Interruption, NoEstimate> {
-        let repair = self.operations.repair_hours;
-        let repair_time =
-            Range::from_fn(|case| seconds(case.number(UncertainInput::Repair, repair) * 3600.0));
+        let repair_time = repair_time(&self.operations);
         match method {
             Method::Alone => Ok(Interruption {
                 event: Event::HostFailure {

@@ -23,6 +23,7 @@ use std::time::Duration;
 pub use downtime::{OPERATOR_RESPONSE, ServiceDowntime, hang_detection, load_balancer_detection};
 pub use spread::spread_nodes;
 
+use super::interruptions::NO_DOWNTIME;
 use super::timeline::{Timeline, simulate_failures, site_timelines};
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
@@ -273,8 +274,7 @@ impl PlacedService<'_> {
             .unwrap_or_else(cluster_outcome);
         match (worst, replica) {
             (SiteFailureOutcome::Down, Some(interval)) => SiteFailureOutcome::Replica {
-                // One interval of changes is in transit while the next one accumulates.
-                lost: Duration::from_secs(2 * u64::from(interval)),
+                lost: replica_data_loss(interval),
                 back: model.replica_recovery_time(),
             },
             (outcome, _) => outcome,
@@ -315,7 +315,7 @@ impl PlacedService<'_> {
         else {
             let surviving_nodes = self.nodes.len() as u32 - failed_nodes;
             return if failed_nodes == 0 {
-                SiteFailureOutcome::GoesOn(downtime::NO_DOWNTIME)
+                SiteFailureOutcome::GoesOn(NO_DOWNTIME)
             } else if spare == UNLIMITED_SPARES || surviving_nodes >= self.needed() {
                 SiteFailureOutcome::GoesOn(failover_time)
             } else {
@@ -333,4 +333,10 @@ impl PlacedService<'_> {
             SiteFailureOutcome::Restarts(*last)
         })
     }
+}
+
+/// The most data that a replica can lack. One interval of changes is in transit while the next one
+/// accumulates.
+pub(crate) fn replica_data_loss(interval_seconds: u32) -> Duration {
+    Duration::from_secs(2 * u64::from(interval_seconds))
 }

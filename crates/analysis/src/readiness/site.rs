@@ -10,6 +10,7 @@ use crate::base::problem::Place;
 use crate::base::words::counted;
 use crate::cluster::{Cluster, HostIndex, Location, Voters};
 use crate::model::{FailureUnit, Plan, QuorumRule, Service, StorageKind, WitnessPlace};
+use crate::outage::service::replica_data_loss;
 use crate::settings::service::{is_stateful, replica};
 use crate::settings::{EffectiveStorage, Effort};
 use crate::survival::Verdict;
@@ -99,7 +100,7 @@ fn check_replication(plan: &Plan, _: &Answers) -> Option<Evaluation> {
         let field = place(unreplicated.unwrap_or_default());
         return unanswered(field, "no replicated service specified");
     };
-    let max_data_loss = Duration::from_secs(2 * u64::from(seconds));
+    let max_data_loss = replica_data_loss(seconds);
     let evidence = format!("up to {} of data loss", duration(max_data_loss));
     let is_failed = |evaluation: &Evaluation| evaluation.state == State::Missing;
     match (check_replication_link(plan, &evidence), unreplicated) {

@@ -12,18 +12,13 @@ use crate::base::sorting::sort_by_key;
 use crate::migration::{Environment, GuestFailover, START_UP, boot, range, ranges};
 use crate::model::{Plan, Service, Takeover};
 use crate::outage::availability::total_downtime;
-use crate::outage::interruptions::{Event, events_per_year, patch_duration};
+use crate::outage::interruptions::{
+    Event, NO_DOWNTIME, events_per_year, patch_duration, repair_time,
+};
 use crate::outage::storm::NeverStarts;
 use crate::outage::timeline::{Restarted, Timeline};
 use crate::settings::EffectiveOperations;
 use crate::settings::ranges::{Range, UncertainInput};
-use crate::units::seconds;
-
-pub(super) const NO_DOWNTIME: Range = Range {
-    low: Duration::ZERO,
-    likely: Duration::ZERO,
-    high: Some(Duration::ZERO),
-};
 
 /// The downtime of a service, per event and per year.
 #[derive(Debug, Clone, PartialEq)]
@@ -197,7 +192,7 @@ impl<'a> DowntimeModel<'a> {
             .iter()
             .filter(|result| result.is_err())
             .map(|_| EventDowntime {
-                time: self.repair_time(),
+                time: repair_time(&self.operations),
                 others_take_over: false,
             });
         let until_repaired: Vec<EventDowntime> = until_repaired.collect();
@@ -319,11 +314,6 @@ impl<'a> DowntimeModel<'a> {
         (shutdowns, migrations)
     }
 
-    fn repair_time(&self) -> Range {
-        let repair = self.operations.repair_hours;
-        Range::from_fn(|case| seconds(case.number(UncertainInput::Repair, repair) * 3_600.0))
-    }
-
     /// The time until a node is up on another host. `None` if it waits for the repair of its host.
     ///
     /// If `takeover` adds HA protection, unprotected VMs are assumed to restart and to find enough
@@ -365,7 +355,9 @@ impl<'a> DowntimeModel<'a> {
         };
         let recovery_time = |node: &Node| {
             let restart = self.restart_time(restarted, node, takeover);
-            restart.unwrap_or_else(|| self.repair_time().plus(self.groups[&node.group].boot))
+            restart.unwrap_or_else(|| {
+                repair_time(&self.operations).plus(self.groups[&node.group].boot)
+            })
         };
         Ok(combine_node_downtimes(
             host.nodes.iter().map(recovery_time).collect(),
