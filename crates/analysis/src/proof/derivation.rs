@@ -162,21 +162,25 @@ fn sum_of_rows(
             excess => terms.push((format!("x{}", bit.number), excess)),
         }
     }
-    // Reduce the multipliers to lowest terms.
-    let gcd = terms.iter().fold(point_scale, |gcd, (_, multiplier)| {
+    Some(format_sum(&terms, point_scale))
+}
+
+/// Writes the sum of `(term, multiplier)` pairs divided by `divisor`, in lowest terms.
+fn format_sum(terms: &[(String, i128)], divisor: i128) -> String {
+    let gcd = terms.iter().fold(divisor, |gcd, (_, multiplier)| {
         greatest_common_divisor(gcd, *multiplier)
     });
     let mut sum = String::new();
-    for (term, multiplier) in &terms {
+    for (term, multiplier) in terms {
         match multiplier / gcd {
             1 => push_term(&mut sum, term),
             multiplier => push_term(&mut sum, &format!("{term} {multiplier} *")),
         }
     }
-    Some(match point_scale / gcd {
+    match divisor / gcd {
         1 => sum,
-        point_scale => format!("{sum} {point_scale} d"),
-    })
+        divisor => format!("{sum} {divisor} d"),
+    }
 }
 
 /// A mixed-integer rounding cut of a capacity inequality, which counts large VMs.

@@ -55,9 +55,12 @@ fn answer(view: &RuleView) -> RuleAnswer {
         .iter()
         .rev()
         .find_map(|check| reserve.proves(*check, failures).err());
-    let fallback = || largest_positions(&reserve.hosts.ha_memory, failures);
+    let failed = match unproved {
+        Some(Unproved::FailingHosts(hosts)) => hosts,
+        Some(Unproved::NoExample) | None => largest_positions(&reserve.hosts.ha_memory, failures),
+    };
     RuleAnswer {
-        loss: view.hosts_at(&unproved.flatten().unwrap_or_else(fallback)),
+        loss: view.hosts_at(&failed),
         figures: vec![reserve.hosts_table(), reserve.checks_table(failures)],
         ..RuleAnswer::with_max_failures(passes(failures), view, passes)
     }
@@ -128,6 +131,14 @@ impl CheckResult {
     }
 }
 
+/// The evidence from a check that does not prove sufficient capacity.
+enum Unproved {
+    /// The check rejects the failure of the hosts at these positions.
+    FailingHosts(Vec<usize>),
+    /// The check compares only totals, or has no host set to examine.
+    NoExample,
+}
+
 /// The precomputed inputs of the four checks.
 struct ClusterReserve<'a> {
     view: &'a RuleView<'a>,
@@ -147,9 +158,8 @@ impl<'a> ClusterReserve<'a> {
         }
     }
 
-    /// Whether a check proves sufficient capacity. The error has the failing hosts, if the check examines single
-    /// sets.
-    fn proves(&self, check: ReserveCheck, failures: u32) -> Result<(), Option<Vec<usize>>> {
+    /// Whether a check proves sufficient capacity.
+    fn proves(&self, check: ReserveCheck, failures: u32) -> Result<(), Unproved> {
         if failures == 0 {
             return Ok(());
         }
@@ -157,20 +167,20 @@ impl<'a> ClusterReserve<'a> {
             return if self.run_simple(check, failures).proved {
                 Ok(())
             } else {
-                Err(None)
+                Err(Unproved::NoExample)
             };
         }
         if !are_full_checks_enabled(self.view.hosts.len() as u64, failures) {
-            return Err(None);
+            return Err(Unproved::NoExample);
         }
         for failed in self.view.failure_sets(failures) {
             let failed: Vec<usize> = failed.iter().map(|host| host.position()).collect();
             if !self.run_full(check, &failed).proved {
-                return Err(Some(failed));
+                return Err(Unproved::FailingHosts(failed));
             }
         }
         if failures as usize > self.view.hosts.len() {
-            Err(None)
+            Err(Unproved::NoExample)
         } else {
             Ok(())
         }
@@ -300,8 +310,8 @@ impl<'a> ClusterReserve<'a> {
                 .collect();
         }
         match self.proves(check, failures) {
-            Err(Some(failed)) => vec![row_for_set(&failed)],
-            Err(None) => Vec::new(),
+            Err(Unproved::FailingHosts(failed)) => vec![row_for_set(&failed)],
+            Err(Unproved::NoExample) => Vec::new(),
             Ok(()) => vec![vec![
                 name,
                 Value::Text("every set"),

@@ -59,6 +59,57 @@ fn answer(view: &RuleView) -> RuleAnswer {
     }
 }
 
+fn protected_vms(view: &RuleView) -> impl Iterator<Item = VmIndex> {
+    let running = view.running.iter().flatten().copied();
+    running.filter(|vm| view.restarts(*vm))
+}
+
+/// The slot calculation for one resource, either CPU in MHz or memory in KiB.
+struct SlotResource<'a> {
+    view: &'a RuleView<'a>,
+    /// The reservation of one VM of each group.
+    reservations: Vec<i64>,
+    slot_size: i64,
+}
+
+impl<'a> SlotResource<'a> {
+    fn new(view: &'a RuleView<'a>, reservations: Vec<i64>, cap: Option<i64>) -> Self {
+        let reserved = protected_vms(view).map(|vm| view.vm_amount(&reservations, vm));
+        let largest = reserved.max().unwrap_or(0);
+        SlotResource {
+            view,
+            reservations,
+            slot_size: cap.map_or(largest, |cap| largest.min(cap.max(1))),
+        }
+    }
+
+    fn reservation(&self, vm: VmIndex) -> i64 {
+        self.view.vm_amount(&self.reservations, vm)
+    }
+
+    /// The slots that a VM needs.
+    fn vm_slots(&self, vm: VmIndex) -> i64 {
+        if self.slot_size > 0 {
+            (self.reservation(vm) + self.slot_size - 1) / self.slot_size
+        } else {
+            0
+        }
+    }
+
+    /// The slots of each host, after the reservations of its VMs without HA.
+    fn host_slots(&self, capacities: Vec<i64>) -> impl Iterator<Item = i64> {
+        let unprotected = self.view.sum_per_host(|vm| {
+            if self.view.restarts(vm) {
+                0
+            } else {
+                self.reservation(vm)
+            }
+        });
+        let hosts = capacities.into_iter().zip(unprotected);
+        hosts.map(|(capacity, reserved)| slot_count(capacity - reserved, self.slot_size))
+    }
+}
+
 impl Slots {
     fn new(view: &RuleView) -> Slots {
         let options = &view.options;
@@ -70,81 +121,20 @@ impl Slots {
             let reserved = vm.memory_reservation.max(options.least_memory);
             kib(reserved.plus(vm_overhead(view.plan, &view.policy, vm)))
         });
-        let protected_vms = || {
-            view.running
-                .iter()
-                .flatten()
-                .filter(|vm| view.restarts(**vm))
-        };
-        let largest_of = |amounts: &[i64]| {
-            protected_vms()
-                .map(|vm| view.vm_amount(amounts, *vm))
-                .max()
-                .unwrap_or(0)
-        };
-        let cap = |amount: i64, cap: Option<i64>| cap.map_or(amount, |cap| amount.min(cap.max(1)));
         let cpu_cap = options
             .slot_cpu_cap
             .map(|cap| cap.mhz().min(u32::MAX.into()) as i64);
-        let cpu = cap(largest_of(&cpu_reservations), cpu_cap);
-        let memory = cap(
-            largest_of(&memory_reservations),
-            options.slot_memory_cap.map(kib),
-        );
-        let slots_of = |vm: VmIndex| {
-            let slots_needed = |need: i64, slot: i64| {
-                if slot > 0 {
-                    (need + slot - 1) / slot
-                } else {
-                    0
-                }
-            };
-            let by_cpu = slots_needed(view.vm_amount(&cpu_reservations, vm), cpu);
-            by_cpu
-                .max(slots_needed(
-                    view.vm_amount(&memory_reservations, vm),
-                    memory,
-                ))
-                .max(1)
-        };
-        let protected_slots = |vm: VmIndex| if view.restarts(vm) { slots_of(vm) } else { 0 };
-        let unprotected_reservations = |amounts: &[i64]| {
-            view.sum_per_host(|vm| {
-                if view.restarts(vm) {
-                    0
-                } else {
-                    view.vm_amount(amounts, vm)
-                }
-            })
-        };
-        let remaining_capacities = |dimension, reserved: Vec<i64>| -> Vec<i64> {
-            let capacity = match dimension {
-                Dimension::Memory => view.reservable_memory(),
-                _ => view.capacities(dimension),
-            };
-            capacity
-                .into_iter()
-                .zip(reserved)
-                .map(|(host_capacity, reserved)| host_capacity - reserved)
-                .collect()
-        };
-        let by_cpu = remaining_capacities(
-            Dimension::Megahertz,
-            unprotected_reservations(&cpu_reservations),
-        );
-        let by_memory = remaining_capacities(
-            Dimension::Memory,
-            unprotected_reservations(&memory_reservations),
-        );
-        let per_host = by_cpu.iter().zip(&by_memory);
+        let cpu = SlotResource::new(view, cpu_reservations, cpu_cap);
+        let memory = SlotResource::new(view, memory_reservations, options.slot_memory_cap.map(kib));
+        let slots_of = |vm| cpu.vm_slots(vm).max(memory.vm_slots(vm)).max(1);
+        let by_cpu = cpu.host_slots(view.capacities(Dimension::Megahertz));
+        let by_memory = memory.host_slots(view.reservable_memory());
         Slots {
-            per_host: per_host
-                .map(|(mhz, kib)| slot_count(*mhz, cpu).min(slot_count(*kib, memory)))
-                .collect(),
-            used: view.sum_per_host(protected_slots),
-            max_per_vm: protected_vms().map(|vm| slots_of(*vm)).max().unwrap_or(0),
-            cpu,
-            memory,
+            per_host: by_cpu.zip(by_memory).map(|(a, b)| a.min(b)).collect(),
+            used: view.sum_per_host(|vm| if view.restarts(vm) { slots_of(vm) } else { 0 }),
+            max_per_vm: protected_vms(view).map(slots_of).max().unwrap_or(0),
+            cpu: cpu.slot_size,
+            memory: memory.slot_size,
         }
     }
 

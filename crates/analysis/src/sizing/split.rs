@@ -120,65 +120,75 @@ fn divide(plan: &Plan, clusters: u32) -> Vec<Plan> {
         return vec![plan.clone()];
     }
     let policy = EffectivePolicy::from_plan(plan);
-    let amounts = |vms: &[VmGroup]| {
-        let sum = |per_vm: fn(&VmGroup) -> u64| {
-            vms.iter()
-                .filter(|vm| is_counted(&policy, vm))
-                .map(|vm| per_vm(vm) * u64::from(vm.count))
-                .sum()
-        };
-        let space = counted_space(plan, vms).unwrap_or_default().bytes();
-        [
-            sum(|vm| vm.memory.assigned().kib()),
-            sum(|vm| vm.vcpus.into()),
-            sum(|_| 1),
-            space,
-        ]
-        .map(u128::from)
-    };
-    let totals = amounts(&plan.vms);
-    let with_shares = |set: Vec<VmGroup>| {
-        let set_amounts = amounts(&set);
-        (
-            std::array::from_fn(|index| set_amounts[index] * SHARE_SCALE / totals[index].max(1)),
-            set,
-        )
-    };
-    let mut sets: Vec<([u128; 4], Vec<VmGroup>)> = inseparable_sets(plan)
-        .into_iter()
-        .map(with_shares)
-        .collect();
-    sort_by_key(&mut sets, |(shares, _)| {
-        Reverse(shares.iter().sum::<u128>())
-    });
+    let totals = total_demand(plan, &policy, &plan.vms);
+    let mut sets = Vec::new();
+    for vms in inseparable_sets(plan) {
+        let demand = total_demand(plan, &policy, &vms);
+        let shares =
+            std::array::from_fn(|index| demand[index] * SHARE_SCALE / totals[index].max(1));
+        sets.push(VmSet { vms, shares });
+    }
+    sort_by_key(&mut sets, |set| Reverse(set.shares.iter().sum::<u128>()));
+    let mut parts = vec![VmSet::default(); clusters as usize];
+    for set in sets {
+        if let Some(part) = parts.iter_mut().min_by_key(|part| part.dot_product(&set)) {
+            part.merge(set);
+        }
+    }
     let empty = Plan {
         vms: Vec::new(),
         ..plan.clone()
     };
-    let part = |number| {
-        (
-            [0; 4],
-            Plan {
-                name: format!("{} {number}", plan.name),
-                ..empty.clone()
-            },
-        )
-    };
-    let mut parts: Vec<([u128; 4], Plan)> = (1..=clusters).map(part).collect();
-    for (shares, set) in sets {
-        let overlap = |load: &[u128; 4]| {
-            load.iter()
-                .zip(shares)
-                .map(|(load, share)| load * share)
-                .sum::<u128>()
-        };
-        if let Some((load, part)) = parts.iter_mut().min_by_key(|(load, _)| overlap(load)) {
-            *load = std::array::from_fn(|index| load[index] + shares[index]);
-            part.vms.extend(set);
-        }
+    (1..=clusters)
+        .zip(parts)
+        .filter(|(_, part)| !part.vms.is_empty())
+        .map(|(number, part)| Plan {
+            name: format!("{} {number}", plan.name),
+            vms: part.vms,
+            ..empty.clone()
+        })
+        .collect()
+}
+
+/// VMs that go to the same cluster.
+#[derive(Clone, Default)]
+struct VmSet {
+    vms: Vec<VmGroup>,
+    /// Their share of each entry of the plan's [`total_demand`], in fixed point.
+    shares: [u128; 4],
+}
+
+impl VmSet {
+    fn dot_product(&self, other: &VmSet) -> u128 {
+        self.shares
+            .iter()
+            .zip(other.shares)
+            .map(|(a, b)| a * b)
+            .sum()
     }
-    let parts = parts.into_iter().map(|(_, part)| part);
-    parts.filter(|part| !part.vms.is_empty()).collect()
+
+    fn merge(&mut self, other: VmSet) {
+        self.shares = std::array::from_fn(|index| self.shares[index] + other.shares[index]);
+        self.vms.extend(other.vms);
+    }
+}
+
+/// The memory in KiB, the vCPUs, the number and the disk space in bytes of these VMs.
+fn total_demand(plan: &Plan, policy: &EffectivePolicy, vms: &[VmGroup]) -> [u128; 4] {
+    let sum = |per_vm: fn(&VmGroup) -> u64| {
+        vms.iter()
+            .filter(|vm| is_counted(policy, vm))
+            .map(|vm| per_vm(vm) * u64::from(vm.count))
+            .sum()
+    };
+    let space = counted_space(plan, vms).unwrap_or_default().bytes();
+    [
+        sum(|vm| vm.memory.assigned().kib()),
+        sum(|vm| vm.vcpus.into()),
+        sum(|_| 1),
+        space,
+    ]
+    .map(u128::from)
 }
 
 /// Single VMs, and sets of VMs that affinity rules connect.
