@@ -1,5 +1,10 @@
 //! Sufficient conditions that prove, without a simulation, that the scheduler recovers from a
 //! failure.
+//!
+//! Each condition is a linear inequality over the failed hosts, so its worst case is the sum of the
+//! largest costs.
+//!
+//! Invariant: a bound can prove recovery, but never that a VM stays down.
 
 use crate::cluster::HostIndex;
 

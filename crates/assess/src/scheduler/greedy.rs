@@ -1,4 +1,10 @@
 //! The greedy loop shared by schedulers that check capacity and do not move running VMs.
+//!
+//! Each batch goes to its first preferred host that accepts it, or else to the best host by a
+//! `HostRule`.
+//!
+//! Invariant: the loop never revises a decision, and chooses only hosts that have the capacity and
+//! satisfy the hard rules.
 
 use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, VmHost};

@@ -1,4 +1,10 @@
 //! Proposes an even spread if that passes the checks, and otherwise a placement that passes the restart check.
+//!
+//! The candidates are the even spread, the solver's placement, worst-fit decreasing distributions
+//! and the result of a local search. The first one that passes wins.
+//!
+//! Invariant: the solver's answer is replaced only by a placement that survives the failures, and
+//! passes both the audit and the restart check.
 
 use super::check::{OutOfSteps, RestartCheck};
 use super::even_spread::even_spread;

@@ -3,6 +3,9 @@
 //! If no restarting VM has a rule or a preference, the guarantee depends only on their sizes and priorities, and on the
 //! free capacities of the surviving hosts. Hosts that agree in these are interchangeable. That is not true of a known
 //! scheduler, which orders VMs and hosts by name.
+//!
+//! Invariant: only successes are reused, and only for failures with equally many hosts of each
+//! class.
 
 use std::collections::BTreeSet;
 

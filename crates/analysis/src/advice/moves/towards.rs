@@ -1,4 +1,6 @@
 //! Orders the moves that lead to a given placement.
+//!
+//! Invariant: the listed steps have passed the audit in their order.
 
 use super::sequence::order_moves;
 use super::state::MoveState;

@@ -1,4 +1,9 @@
 //! Finds the sets of hosts that are down simultaneously during a wave.
+//!
+//! Hosts are grouped into classes, and the sets are the Cartesian product of the counts in each
+//! class.
+//!
+//! Invariant: the enumeration is never truncated. If there are too many sets, none is returned.
 
 use std::cmp::Reverse;
 

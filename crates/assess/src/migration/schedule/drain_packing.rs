@@ -3,6 +3,11 @@
 //! Hosts are drained one at a time, and no other VM moves. The packing is that of a one-host wave
 //! ([`super::wave`]), without the failure analysis. A running VM cannot move to a host with an
 //! incompatible CPU.
+//!
+//! Greedy heuristics run first, and then an exact search with a step budget.
+//!
+//! Invariant: the VMs of a host that are not reported fit on the other hosts together. A reported
+//! VM may fit in a packing that was not found.
 
 use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex, Placement, UnitIndex, VmIndex};

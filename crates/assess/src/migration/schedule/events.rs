@@ -2,6 +2,9 @@
 //!
 //! The end of a stage changes only when a transfer starts or ends on one of its two hosts. The queue recalculates only
 //! those stages, and skips their outdated entries.
+//!
+//! Invariant: a heap entry is used only if its sequence number and end time match the stage in its
+//! slot.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;

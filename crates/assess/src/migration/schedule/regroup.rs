@@ -1,4 +1,10 @@
 //! Keeps soft affinity rules when hosts are drained.
+//!
+//! A greedy pass takes each violated rule, and moves its drained units to the first host that fits
+//! them all and satisfies it.
+//!
+//! Invariant: only drained units move, and each accepted change increases the number of satisfied
+//! rules.
 
 use crate::cluster::{Cluster, HostIndex, Placement, SoftAffinity, UnitIndex};
 use crate::survival::PlacementState;

@@ -1,5 +1,8 @@
 //! Enumerates decisions that the inventory does not determine, such as those that Pacemaker leaves to the order of
 //! a hash table. Each run of the simulation follows one path through them, depth first.
+//!
+//! Invariant: each path is visited once, provided that the same earlier choices lead to the same
+//! options.
 
 /// The current path through the tree of decisions.
 #[derive(Default)]

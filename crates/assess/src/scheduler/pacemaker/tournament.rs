@@ -1,4 +1,6 @@
 //! A tournament tree, which tracks the best node in logarithmic time per update.
+//!
+//! Invariant: each inner entry is the minimum of its two children, so the root is the lowest key.
 
 /// Tracks the minimum of a fixed number of keys.
 pub(super) struct Tournament {
