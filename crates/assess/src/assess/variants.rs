@@ -60,16 +60,7 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
         })
     };
     let within_target = plan.policy.target.and_then(|target| {
-        let mut modified_plan = plan.clone();
-        let reserve = EffectivePolicy::from_plan(plan)
-            .memory_reserve
-            .value
-            .hundredths();
-        let above_target = Percent::HUNDRED
-            .hundredths()
-            .saturating_sub(target.hundredths());
-        modified_plan.policy.memory_reserve =
-            Some(Percent::from_hundredths(reserve.max(above_target)));
+        let modified_plan = with_target_reserved(plan, target);
         assess_variant(
             MemoryAccounting::Within(target),
             modified_plan,
@@ -85,27 +76,48 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
         .map_or(0, |max_failures| max_failures + 1);
     let is_capacity_limited = answers.ground.after(first_unproved).overall() == Health::Kept;
     let with_release = (any_vm_releases && is_capacity_limited).then(|| {
-        let mut modified_plan = plan.clone();
-        let mut max_released = Memory::ZERO;
-        for vm in &mut modified_plan.vms {
-            if let VmMemory::Dynamic {
-                startup,
-                minimum,
-                assigned: Some(assigned),
-                ..
-            } = &mut vm.memory
-            {
-                max_released = max_released.max(startup.minus(*assigned));
-                *startup = (*startup).min(*assigned);
-                *minimum = (*minimum).min(*startup);
-            }
-        }
+        let (modified_plan, max_released) = with_startup_memory_released(plan);
         assess_variant(MemoryAccounting::GivingBack, modified_plan, max_released)
     });
     within_target
         .into_iter()
         .chain(with_release.flatten())
         .collect()
+}
+
+/// The plan with all host memory above the utilization target reserved.
+fn with_target_reserved(plan: &Plan, target: Percent) -> Plan {
+    let mut modified_plan = plan.clone();
+    let reserve = EffectivePolicy::from_plan(plan)
+        .memory_reserve
+        .value
+        .hundredths();
+    let above_target = Percent::HUNDRED
+        .hundredths()
+        .saturating_sub(target.hundredths());
+    modified_plan.policy.memory_reserve = Some(Percent::from_hundredths(reserve.max(above_target)));
+    modified_plan
+}
+
+/// The plan in which no VM starts with more than its assigned memory, and the most that any one VM
+/// releases after its start.
+fn with_startup_memory_released(plan: &Plan) -> (Plan, Memory) {
+    let mut modified_plan = plan.clone();
+    let mut max_released = Memory::ZERO;
+    for vm in &mut modified_plan.vms {
+        if let VmMemory::Dynamic {
+            startup,
+            minimum,
+            assigned: Some(assigned),
+            ..
+        } = &mut vm.memory
+        {
+            max_released = max_released.max(startup.minus(*assigned));
+            *startup = (*startup).min(*assigned);
+            *minimum = (*minimum).min(*startup);
+        }
+    }
+    (modified_plan, max_released)
 }
 
 /// Whether a restarting VM needs more memory to start than is assigned to it.

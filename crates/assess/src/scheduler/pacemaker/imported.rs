@@ -228,16 +228,7 @@ impl ImportedConfig {
         configuration: &'a Configuration,
         hosts: &HostsByName,
     ) -> BTreeMap<&'a str, usize> {
-        let mut vms: BTreeMap<String, (usize, u32)> = BTreeMap::new();
-        for (index, group) in plan.vms.iter().enumerate() {
-            for member in 0..group.count {
-                let name = crate::model::member_name(&group.name, group.count, member);
-                vms.insert(name, (index, member));
-                if let Some(id) = group.id(member) {
-                    vms.entry(id.to_owned()).or_insert((index, member));
-                }
-            }
-        }
+        let vms = vms_by_name(plan);
         let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
         let mut has_missing_vm = false;
         for resource in &configuration.resources {
@@ -361,20 +352,31 @@ impl ImportedConfig {
                 });
             }
         }
-        let vms = plan.vms.iter().enumerate();
-        let memberships = vms.flat_map(|(index, vm)| {
-            let names = vm.rules.iter().chain(&vm.affinity).chain(&vm.anti_affinity);
-            names.map(move |name| (index, name))
+        self.find_new_rules(plan, &covered);
+        self.add_orders(configuration, positions);
+    }
+
+    /// Records the VM groups of each rule that has a member outside `covered`.
+    fn find_new_rules(&mut self, plan: &Plan, covered: &BTreeSet<(usize, &String)>) {
+        let memberships = plan.vms.iter().enumerate().flat_map(|(group, vm)| {
+            let rules = vm.rules.iter().chain(&vm.affinity).chain(&vm.anti_affinity);
+            rules.map(move |rule| (group, rule))
         });
         let new_rules: BTreeSet<&String> = memberships
             .clone()
-            .filter(|pair| !covered.contains(pair))
-            .map(|pair| pair.1)
+            .filter(|membership| !covered.contains(membership))
+            .map(|(_, rule)| rule)
             .collect();
         self.groups_with_new_rules = memberships
-            .filter(|pair| new_rules.contains(pair.1))
-            .map(|pair| pair.0)
+            .filter(|(_, rule)| new_rules.contains(rule))
+            .map(|(group, _)| group)
             .collect();
+    }
+
+    /// Adds the imported orders. One between groups links the last member of the first group to the
+    /// first member of the second.
+    fn add_orders(&mut self, configuration: &Configuration, positions: &BTreeMap<&str, usize>) {
+        let find = |name: &String| positions.get(name.as_str()).copied();
         for order in &configuration.orders {
             if let Some((first, then)) = find(&order.first).zip(find(&order.then)) {
                 self.orders.push(OrderConstraint {
@@ -387,4 +389,19 @@ impl ImportedConfig {
             }
         }
     }
+}
+
+/// The `(group, member)` indices of each VM, by name and by id. Names take precedence.
+fn vms_by_name(plan: &Plan) -> BTreeMap<String, (usize, u32)> {
+    let mut vms: BTreeMap<String, (usize, u32)> = BTreeMap::new();
+    for (index, group) in plan.vms.iter().enumerate() {
+        for member in 0..group.count {
+            let name = crate::model::member_name(&group.name, group.count, member);
+            vms.insert(name, (index, member));
+            if let Some(id) = group.id(member) {
+                vms.entry(id.to_owned()).or_insert((index, member));
+            }
+        }
+    }
+    vms
 }
