@@ -6,7 +6,7 @@ use headroom::base::Status;
 use headroom::model::{HostState, Plan};
 use headroom::placement;
 use headroom::report::advice::advice;
-use headroom::report::moves::moves as in_words;
+use headroom::report::moves::moves as describe_moves;
 use headroom::settings::Effort;
 
 use crate::advice::EFFORT;
@@ -57,7 +57,7 @@ fn drains_maintenance_host_even_if_no_failure_is_tolerated() {
     plan.hosts[2].state = HostState::Maintenance;
     let (answers, moves) = moves(&plan);
     assert!(moves.steps.len() == 1 && moves.refuted.is_some());
-    let text = in_words(&answers.cluster, &Advice::Moves(moves));
+    let text = describe_moves(&answers.cluster, &Advice::Moves(moves));
     assert_eq!(text.status, Status::Broken);
     wording::record(&text.headline);
 }
