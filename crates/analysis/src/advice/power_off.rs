@@ -70,8 +70,8 @@ pub struct PowerOffAdvice {
 /// plan.hosts.push(HostGroup { count: 7, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 10, ..VmGroup::new("vm", Memory::from_gib(10), 2) });
 /// plan.policy.tolerate = Some(1);
-/// let off = hosts_to_power_off(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!(off.hosts.len(), 4);
+/// let advice = hosts_to_power_off(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// assert_eq!(advice.hosts.len(), 4);
 /// # Ok::<(), &str>(())
 /// ```
 pub fn hosts_to_power_off(plan: &Plan, effort: Effort) -> Option<PowerOffAdvice> {

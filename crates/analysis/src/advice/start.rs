@@ -74,8 +74,8 @@ pub struct HostRating {
 ///     vm.current_hosts = vec![host.to_owned()];
 ///     plan.vms.push(vm);
 /// }
-/// let starts = rate_hosts(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!((starts.hosts[0].host.as_str(), starts.hosts[0].stars), ("node3", 5));
+/// let ratings = rate_hosts(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// assert_eq!((ratings.hosts[0].host.as_str(), ratings.hosts[0].stars), ("node3", 5));
 /// # Ok::<(), &str>(())
 /// ```
 pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {

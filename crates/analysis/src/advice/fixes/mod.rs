@@ -81,9 +81,9 @@ pub struct RecommendedActions {
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 4, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// let next = recommend_actions(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
-/// assert_eq!(next.now.answers.tolerated(), Some(0));
-/// assert_eq!(next.actions[0].then.answers.tolerated(), Some(1));
+/// let advice = recommend_actions(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// assert_eq!(advice.now.answers.tolerated(), Some(0));
+/// assert_eq!(advice.actions[0].then.answers.tolerated(), Some(1));
 /// # Ok::<(), &str>(())
 /// ```
 pub fn recommend_actions(plan: &Plan, effort: Effort) -> Option<RecommendedActions> {

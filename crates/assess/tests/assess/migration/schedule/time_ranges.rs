@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use headroom::migration::band::RangeSampler as VmSampler;
+use headroom::migration::band::RangeSampler;
 use headroom::migration::schedule::time_ranges::{self, ScheduleRanges};
 use headroom::migration::schedule::{MoveKind, QuickReason, drain_each};
 use headroom::model::{Plan, PlatformId};
@@ -115,7 +115,7 @@ fn ranges_match_a_worked_example() {
     assert_eq!(dominant_input, Some(UncertainInput::PatchTime));
     // Draining a host with one VM takes as long as migrating that VM.
     let plan = specified_plan();
-    let live = VmSampler::from_plan(&plan)
+    let live = RangeSampler::from_plan(&plan)
         .downtime(&plan.vms[0])
         .live
         .unwrap();
@@ -143,7 +143,7 @@ fn the_likely_time_is_the_same_in_every_result() {
         let single_drain = drains[lane.host.position()].total.likely;
         assert_eq!((emptying.likely, single_drain), (scheduled, scheduled));
     }
-    let mut sampler = VmSampler::from_plan(&plan);
+    let mut sampler = RangeSampler::from_plan(&plan);
     for (group, times) in plan.vms.iter().zip(&answers.migration) {
         let live = times.live.unwrap().times().unwrap().total;
         assert_eq!(sampler.downtime(group).live.unwrap().total.likely, live);
@@ -158,7 +158,7 @@ fn a_drain_does_not_depend_on_the_vms_of_other_hosts() {
     vms.extend([(1, 2); 70]);
     let mut plan = simple_plan(&[128; 6], &vms);
     plan.operations.hosts_at_once = Some(2);
-    let live = VmSampler::from_plan(&plan)
+    let live = RangeSampler::from_plan(&plan)
         .downtime(&plan.vms[0])
         .live
         .unwrap()
