@@ -307,7 +307,14 @@ struct PartialFilling {
     trail_index: u32,
 }
 
-/// Drops states that use at least as much as another state and have no higher value.
+impl PartialFilling {
+    /// Whether this state is worth at least as much as `other`, and uses no more of any resource.
+    fn dominates(&self, other: &PartialFilling) -> bool {
+        self.value >= other.value && self.used.fits(&other.used)
+    }
+}
+
+/// Drops states that another state dominates.
 ///
 /// It sweeps the states by ascending memory. All dominated states are found if only memory and
 /// vCPUs differ. Otherwise some may remain.
@@ -320,21 +327,22 @@ fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
             .then(b.value.cmp(&a.value))
             .then(a.trail_index.cmp(&b.trail_index))
     });
-    let mut vcpus: Vec<i64> = states.iter().map(|state| state.used.0[1]).collect();
+    let mut vcpus: Vec<i64> = states
+        .iter()
+        .map(|state| state.used[Dimension::Vcpus])
+        .collect();
     vcpus.sort_unstable();
     vcpus.dedup();
-    // A Fenwick tree of prefix maxima over the vCPU ranks. Each node is the (value, megahertz, VMs)
-    // of its best state.
-    let mut maxima: Vec<(i64, i64, i64)> = vec![(i64::MIN, i64::MAX, i64::MAX); vcpus.len() + 1];
-    let mut frontier = Vec::new();
+    // A Fenwick tree over the vCPU ranks. Each node is its most valuable state, as an index into
+    // `frontier`.
+    let mut maxima: Vec<Option<usize>> = vec![None; vcpus.len() + 1];
+    let mut frontier: Vec<PartialFilling> = Vec::new();
     for state in states {
-        let rank = vcpus.partition_point(|vcpus| *vcpus <= state.used.0[1]);
+        let rank = vcpus.partition_point(|vcpus| *vcpus <= state.used[Dimension::Vcpus]);
         let mut node = rank;
         let mut dominated = false;
-        while node > 0 {
-            let (value, megahertz, vms) = maxima[node];
-            dominated |=
-                value >= state.value && megahertz <= state.used.0[2] && vms <= state.used.0[3];
+        while node > 0 && !dominated {
+            dominated = maxima[node].is_some_and(|best| frontier[best].dominates(&state));
             node -= node & node.wrapping_neg();
         }
         if dominated {
@@ -342,8 +350,8 @@ fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
         }
         let mut node = rank;
         while node < maxima.len() {
-            if state.value > maxima[node].0 {
-                maxima[node] = (state.value, state.used.0[2], state.used.0[3]);
+            if maxima[node].is_none_or(|best| state.value > frontier[best].value) {
+                maxima[node] = Some(frontier.len());
             }
             node += node & node.wrapping_neg();
         }
@@ -507,4 +515,36 @@ pub(crate) struct Item {
     pub(crate) max_count: u32,
     /// The item's anti-affinity groups.
     pub(crate) groups: Vec<u32>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Item, Knapsack};
+    use crate::cluster::{Dimension, Size};
+
+    /// Tries three items with all small sizes and points, in memory and each other dimension.
+    #[test]
+    fn dynamic_program_finds_the_optimum_in_every_dimension() {
+        for dimension in &Dimension::ALL[1..] {
+            let size = |memory, other| {
+                let mut size = Size::ZERO;
+                size[Dimension::Memory] = memory;
+                size[*dimension] = other;
+                size
+            };
+            for case in 0..3_i64.pow(9) {
+                let digit = |position| 1 + case / 3_i64.pow(position) % 3;
+                let items = [0, 1, 2].map(|item| Item {
+                    size: size(digit(item), digit(3 + item)),
+                    max_count: 2,
+                    groups: Vec::new(),
+                });
+                let points = [6, 7, 8].map(digit);
+                let knapsack = Knapsack::new(&items, size(5, 5), &points);
+                let optimum = knapsack.branch_and_bound(u64::MAX).value;
+                let filling = knapsack.dynamic_program(knapsack.branch_and_bound(0), &mut 1_000);
+                assert_eq!(filling.bound, optimum, "{items:?}, {points:?}");
+            }
+        }
+    }
 }
