@@ -34,7 +34,7 @@ pub enum Violation {
     Moved(UnitIndex),
     /// The unit is separated from the rest of its affinity group.
     Apart(UnitIndex),
-    /// No spare can take over the VMs of this host.
+    /// Too few spares can take over the VMs of this host.
     NoStandIn(HostIndex),
 }
 

@@ -1,5 +1,6 @@
 //! Tests of placement.
 
+mod audit;
 mod budget;
 mod domains;
 mod platform_limits;
