@@ -69,9 +69,12 @@ impl Checker<'_> {
     fn fits(&self, kind: KindIndex, host: HostIndex) -> bool {
         let capacity = self.capacity(host);
         let size = self.size(kind);
-        self.may_run(kind, host)
-            && !self.conflicts_with_bound_vm(kind, host)
-            && (0..Dimension::COUNT).all(|d| size.0[d] <= capacity.0[d])
+        self.is_allowed(kind, host) && (0..Dimension::COUNT).all(|d| size.0[d] <= capacity.0[d])
+    }
+
+    /// Whether the rules allow a unit of a kind on a host, regardless of capacity.
+    fn is_allowed(&self, kind: KindIndex, host: HostIndex) -> bool {
+        self.may_run(kind, host) && !self.conflicts_with_bound_vm(kind, host)
     }
 
     /// Verifies that a required kind fits on no surviving host.
@@ -148,17 +151,13 @@ impl Checker<'_> {
     /// Verifies that the VMs' points exceed the sum of the hosts' limits, and that each limit is
     /// valid.
     fn check_prices(&self, proof: &PriceProof) -> Check {
-        let points = |kind: KindIndex| {
-            let priced = proof.kinds.iter().find(|priced| priced.kind == kind);
-            priced.map_or(0, |priced| priced.points)
-        };
         if proof.kinds.iter().any(|kind| kind.points < 0) || proof.unit < 1 {
             return invalid("points or their unit are negative");
         }
         let counts = self.counts();
         let needed: i128 = counts
             .iter()
-            .map(|(kind, count)| points(*kind) * count)
+            .map(|(kind, count)| points_of(proof, *kind) * count)
             .sum();
         let mut total_limit: i128 = 0;
         for host in self.hosts() {
@@ -195,16 +194,21 @@ impl Checker<'_> {
         class: &PricedClass,
         counts: &[(KindIndex, i128)],
     ) -> Check {
-        let Some(host) = class.hosts.first().copied() else {
-            return Check::Holds;
+        let mut hosts = self.hosts();
+        hosts.retain(|host| class.hosts.contains(host));
+        // The proof's claim that the hosts allow the same kinds is not trusted.
+        let fits_any_host = |kind: KindIndex| {
+            let size = self.size(kind);
+            (0..Dimension::COUNT).all(|d| size.0[d] <= class.room.0[d])
+                && hosts.iter().any(|host| self.is_allowed(kind, *host))
         };
-        // `(kind, count, points per unit)` for each kind that fits on this host.
-        let items: Vec<(KindIndex, i128, i128)> = counts
+        let items: Vec<Item> = counts
             .iter()
-            .filter(|(kind, _)| self.fits(*kind, host))
-            .map(|(kind, count)| {
-                let priced = proof.kinds.iter().find(|priced| priced.kind == *kind);
-                (*kind, *count, priced.map_or(0, |priced| priced.points))
+            .filter(|(kind, _)| fits_any_host(*kind))
+            .map(|&(kind, count)| Item {
+                kind,
+                count,
+                points: points_of(proof, kind),
             })
             .collect();
         match &class.ground {
@@ -212,11 +216,11 @@ impl Checker<'_> {
             BoundReason::Search => {
                 let mut search = KnapsackSearch {
                     checker: self,
-                    items: items.into_iter().filter(|item| item.2 > 0).collect(),
+                    items: items.into_iter().filter(|item| item.points > 0).collect(),
                     max_points: class.most,
                     steps: 0,
                 };
-                sort_by_key(&mut search.items, |item| std::cmp::Reverse(item.2));
+                sort_by_key(&mut search.items, |item| std::cmp::Reverse(item.points));
                 match search.exceeds(0, class.room, 0, &mut Vec::new()) {
                     _ if search.steps > MAX_STEPS => Check::TooLong,
                     true => invalid("a filling is worth more"),
@@ -234,10 +238,16 @@ impl Checker<'_> {
         proof: &PriceProof,
         class: &PricedClass,
         rows: &[(Row, i128)],
-        items: &[(KindIndex, i128, i128)],
+        items: &[Item],
     ) -> Check {
         if rows.iter().any(|(_, multiplier)| *multiplier < 0) {
             return invalid("a multiplier is negative");
+        }
+        if rows
+            .iter()
+            .any(|(row, _)| matches!(row, Row::Count(_, ..0)))
+        {
+            return invalid("a count row has a negative parameter");
         }
         let bound: i128 = rows
             .iter()
@@ -246,7 +256,7 @@ impl Checker<'_> {
         if bound / proof.unit > class.most {
             return invalid("the rows allow more points");
         }
-        for (kind, _, points) in items {
+        for Item { kind, points, .. } in items {
             let weights = rows
                 .iter()
                 .map(|(row, multiplier)| multiplier * self.weight(*row, *kind, class));
@@ -275,8 +285,8 @@ impl Checker<'_> {
                 // The dual feasible function of Fekete and Schepers, scaled by `q * capacity`.
                 let (q, capacity) = (i128::from(q), i128::from(class.room[dimension]));
                 let scaled_size = (q + 1) * size(dimension);
-                match scaled_size % capacity {
-                    0 => q * size(dimension),
+                match scaled_size.checked_rem(capacity) {
+                    None | Some(0) => q * size(dimension),
                     _ => scaled_size / capacity * capacity,
                 }
             }
@@ -285,11 +295,26 @@ impl Checker<'_> {
     }
 }
 
+/// A kind that fits on a host of the class being checked.
+#[derive(Clone, Copy)]
+struct Item {
+    kind: KindIndex,
+    count: i128,
+    /// The points of one unit.
+    points: i128,
+}
+
+/// The points of one unit of a kind, or 0 if the proof omits the kind.
+fn points_of(proof: &PriceProof, kind: KindIndex) -> i128 {
+    let priced = proof.kinds.iter().find(|priced| priced.kind == kind);
+    priced.map_or(0, |priced| priced.points)
+}
+
 /// A branch-and-bound search for a packing of one host that is worth more than `max_points`.
 struct KnapsackSearch<'a> {
     checker: &'a Checker<'a>,
-    /// `(kind, count, points per unit)`, by descending points.
-    items: Vec<(KindIndex, i128, i128)>,
+    /// Sorted by descending points.
+    items: Vec<Item>,
     max_points: i128,
     steps: u64,
 }
@@ -315,7 +340,11 @@ impl KnapsackSearch<'_> {
         {
             return false;
         }
-        let (kind, count, points) = self.items[index];
+        let Item {
+            kind,
+            count,
+            points,
+        } = self.items[index];
         let size = self.checker.size(kind);
         let kind_groups = self.checker.groups(kind).to_vec();
         let mut max_copies = (0..Dimension::COUNT)
@@ -353,7 +382,7 @@ impl KnapsackSearch<'_> {
     fn upper_bound(&self, index: usize, free: &Size) -> i128 {
         let total_points: i128 = self.items[index..]
             .iter()
-            .map(|(_, count, points)| count * points)
+            .map(|item| item.count * item.points)
             .sum();
         (0..Dimension::COUNT)
             .map(|d| {
@@ -361,7 +390,12 @@ impl KnapsackSearch<'_> {
                 // in full.
                 let mut zero_size_points = 0;
                 let (mut best_points, mut best_size) = (0i128, 1i128);
-                for (kind, count, points) in &self.items[index..] {
+                for Item {
+                    kind,
+                    count,
+                    points,
+                } in &self.items[index..]
+                {
                     let size = i128::from(self.checker.size(*kind).0[d]);
                     if size == 0 {
                         zero_size_points += count * points;
