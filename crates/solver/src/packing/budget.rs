@@ -5,6 +5,9 @@
 //! when it is empty. Greedy packing and sums take none, so easy questions are still answered then.
 //!
 //! The counter is thread-local, because [`Effort`] is a plain value that every search copies.
+//! [`separate`], [`within`], [`shared`] and [`trial`] each open a scope, and restore the enclosing
+//! budget when it ends, even by a panic. The budget is unlimited outside any scope. A new thread
+//! inherits no scope, so it must open its own.
 //!
 //! Invariant: an analysis never affects the budget of a separate one, so a result depends only on
 //! the plan and the effort.
@@ -62,11 +65,24 @@ pub fn spend(steps: u64) -> bool {
     steps <= before
 }
 
+/// Restores the enclosing budget when a scope ends.
+struct RestoreOnDrop {
+    outer: u64,
+}
+
+impl Drop for RestoreOnDrop {
+    fn drop(&mut self) {
+        REMAINING.set(self.outer);
+    }
+}
+
 /// Runs `work` with a budget of its own, whatever remains of an enclosing one.
 pub fn separate<T>(limit: u64, work: impl FnOnce() -> T) -> (T, Usage) {
-    let outer = REMAINING.replace(limit);
+    let _guard = RestoreOnDrop {
+        outer: REMAINING.replace(limit),
+    };
     let result = work();
-    let steps = limit - REMAINING.replace(outer);
+    let steps = limit - remaining();
     (result, Usage { steps, limit })
 }
 
@@ -90,6 +106,16 @@ pub fn trial<T>(work: impl FnOnce() -> T) -> T {
 #[cfg(test)]
 mod tests {
     use super::{remaining, separate, spend, trial, within};
+
+    #[test]
+    #[cfg(panic = "unwind")]
+    fn panic_restores_the_outer_budget() {
+        separate(100, || {
+            let result = std::panic::catch_unwind(|| separate(1, || assert!(spend(2))));
+            assert!(result.is_err());
+            assert_eq!(remaining(), 100);
+        });
+    }
 
     #[test]
     fn nested_budgets_count_against_the_outer_one() {
