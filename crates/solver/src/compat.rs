@@ -389,9 +389,9 @@ impl Quorum {
         self.depends_on_witness_location()
     }
 
-    #[deprecated = "use `can_stop_cluster`"]
+    #[deprecated = "use `counts_votes`"]
     pub fn decides(&self) -> bool {
-        self.can_stop_cluster()
+        self.counts_votes()
     }
 }
 

@@ -16,11 +16,7 @@ impl Cluster {
 
     /// All hosts of a failure unit, including those that are out of service.
     pub fn failing_with(&self, unit: &FailureUnit) -> Vec<HostIndex> {
-        let location = |host: HostIndex| match self.failure_unit {
-            Unit::Host => host,
-            Unit::FaultDomain => self.hosts[host].fault_domain,
-            Unit::Site => self.hosts[host].site,
-        };
+        let location = |host| self.location_of(self.failure_unit, host);
         match unit.hosts.first().filter(|_| unit.name.is_some()) {
             Some(first) => {
                 let hosts = self.host_indices();

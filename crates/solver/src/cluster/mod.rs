@@ -422,27 +422,31 @@ impl Cluster {
             return None;
         }
         let mut cluster = self.clone();
-        for unit in &mut cluster.units {
+        for (index, unit) in self.units.iter().enumerate() {
             let mut kind = self.kind(unit.kind).clone();
             let is_allowed = |host: &HostIndex| self.is_allowed(&kind.running, *host);
             let preferred = unit.preferred.iter().copied().filter(is_allowed);
             let set = HostSet::from_hosts(self.hosts.len(), preferred);
             if !set.is_empty() {
-                let original = unit.kind;
                 kind.running.allowed = Some(find_or_push(&mut cluster.allowed_sets, set));
                 kind.most.allowed = kind.running.allowed;
-                unit.kind = KindIndex(find_or_push(&mut cluster.kinds, kind) as u32);
-                // A newly added kind needs its entry in `migration_kinds`.
-                if unit.kind.position() == cluster.migration_kinds.len() {
-                    let migration_kind =
-                        Some(self.migration_kind(original)).filter(|kind| *kind != original);
-                    cluster
-                        .migration_kinds
-                        .push(migration_kind.unwrap_or(unit.kind));
-                }
+                cluster.units[index].kind = cluster.add_restricted_kind(unit.kind, kind);
             }
         }
         Some(cluster)
+    }
+
+    /// Returns the index of `kind`, which is `original` with fewer allowed hosts. Adds it if it is new.
+    fn add_restricted_kind(&mut self, original: KindIndex, kind: Kind) -> KindIndex {
+        let restricted = KindIndex(find_or_push(&mut self.kinds, kind) as u32);
+        // A newly added kind needs its entry in `migration_kinds`.
+        if restricted.position() == self.migration_kinds.len() {
+            let migration_kind =
+                Some(self.migration_kind(original)).filter(|kind| *kind != original);
+            self.migration_kinds
+                .push(migration_kind.unwrap_or(restricted));
+        }
+        restricted
     }
 
     /// The resources that a unit uses on the host where it restarts.

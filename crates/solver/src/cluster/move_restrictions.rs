@@ -144,14 +144,6 @@ impl Cluster {
             return original;
         }
         kind.running.allowed = Some(find_or_push(&mut self.allowed_sets, set));
-        let restricted = KindIndex(find_or_push(&mut self.kinds, kind) as u32);
-        // A newly added kind needs its entry in `migration_kinds`.
-        if restricted.position() == self.migration_kinds.len() {
-            let migration_kind =
-                Some(self.migration_kind(original)).filter(|kind| *kind != original);
-            self.migration_kinds
-                .push(migration_kind.unwrap_or(restricted));
-        }
-        restricted
+        self.add_restricted_kind(original, kind)
     }
 }

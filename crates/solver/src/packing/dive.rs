@@ -8,9 +8,9 @@
 //!
 //! Invariant: a returned packing is complete and valid. Finding none proves nothing.
 
-use super::patterns::{PatternLimits, PatternProgram, relative_size};
+use super::patterns::{PatternLimits, PatternProgram, RoundedSolution, relative_size};
 use super::portfolio::Portfolio;
-use super::{Assignment, Batch, Packing};
+use super::{Batch, Packing, nonempty};
 use crate::cluster::{FreeCapacity, HostIndex};
 
 /// Limit on the deviations from the most used pattern along one path of the search tree.
@@ -26,12 +26,9 @@ pub(super) struct Dive<'a> {
 /// A partial packing in the search tree.
 #[derive(Clone)]
 struct Node<'a> {
-    free: FreeCapacity<'a>,
+    partial: RoundedSolution<'a>,
     /// Hosts whose pattern is fixed. Greedy heuristics may still add units to them.
     fixed_hosts: Vec<HostIndex>,
-    /// The unplaced units. Empty batches remain, so that indices match the patterns.
-    batches: Vec<Batch>,
-    assignments: Vec<Assignment>,
 }
 
 impl Dive<'_> {
@@ -43,10 +40,8 @@ impl Dive<'_> {
         batches: &[Batch],
     ) -> Option<Packing> {
         let root = Node {
-            free: free.clone(),
+            partial: RoundedSolution::empty(free, batches),
             fixed_hosts: Vec::new(),
-            batches: batches.to_vec(),
-            assignments: Vec::new(),
         };
         (0..MAX_DISCREPANCIES).find_map(|discrepancies| self.descend(program, &root, discrepancies))
     }
@@ -59,33 +54,19 @@ impl Dive<'_> {
         node: &Node,
         discrepancies: usize,
     ) -> Option<Packing> {
-        for (rank, (class, counts, host_count)) in program
-            .most_used()
-            .into_iter()
-            .take(discrepancies + 1)
-            .enumerate()
-        {
+        let choices = program.most_used().into_iter().take(discrepancies + 1);
+        for (rank, used) in choices.enumerate() {
             let mut child = node.clone();
-            for host in program.classes[class]
-                .hosts
-                .iter()
-                .take(host_count as usize)
-            {
-                child.fix_pattern(*host, counts, self.portfolio);
+            let hosts = &program.classes[used.pattern.class].hosts;
+            for host in hosts.iter().take(used.whole_hosts().max(1) as usize) {
+                child.fixed_hosts.push(*host);
+                child
+                    .partial
+                    .place(used.pattern, *host, self.portfolio.need);
             }
-            let unplaced: Vec<Batch> = child
-                .batches
-                .iter()
-                .copied()
-                .filter(|batch| batch.count > 0)
-                .collect();
-            if let Some(packing) = self.portfolio.pack(&child.free, &unplaced) {
-                let mut assignments = child.assignments;
-                assignments.extend(packing.puts);
-                return Some(Packing {
-                    puts: assignments,
-                    left_over: Vec::new(),
-                });
+            let unplaced = nonempty(&child.partial.unplaced);
+            if let Some(packing) = self.portfolio.pack(&child.partial.free, &unplaced) {
+                return Some(child.partial.complete_with(packing));
             }
             let packing = self
                 .solve(program, &child)
@@ -100,33 +81,14 @@ impl Dive<'_> {
     /// Solves the program for the remaining hosts and units. Returns `None` if it is too large or
     /// leaves units unplaced.
     fn solve(&mut self, parent: &PatternProgram, node: &Node) -> Option<PatternProgram> {
-        let free = node.free.without(&node.fixed_hosts);
+        let free = node.partial.free.without(&node.fixed_hosts);
         let need = self.portfolio.need;
         let cost = relative_size(free.cluster(), need);
-        let mut program = PatternProgram::new(&free, &node.batches, need, self.limits, cost)?;
+        let mut program =
+            PatternProgram::new(&free, &node.partial.unplaced, need, self.limits, cost)?;
         program.inherit_patterns(parent);
         while program.generate_columns(&mut |_, _, _| false) {}
         self.limits = program.limits;
         program.places_all().then_some(program)
-    }
-}
-
-impl Node<'_> {
-    /// Places the pattern `counts` on `host`, limited to the units that are still unplaced.
-    fn fix_pattern(&mut self, host: HostIndex, counts: &[u32], portfolio: &Portfolio) {
-        self.fixed_hosts.push(host);
-        for (batch, count) in self.batches.iter_mut().zip(counts) {
-            let claim = portfolio.need.claim(self.free.cluster().kind(batch.kind));
-            let count = self.free.fit_count(claim, host, (*count).min(batch.count));
-            if count > 0 {
-                self.free.put(claim, host, count);
-                batch.count -= count;
-                self.assignments.push(Assignment {
-                    kind: batch.kind,
-                    host,
-                    count,
-                });
-            }
-        }
     }
 }

@@ -17,7 +17,7 @@ use super::exact::SearchResult;
 use super::patterns::{PatternLimits, PatternProgram, Valuation};
 use super::portfolio::Portfolio;
 use super::prices::host_classes;
-use super::{Assignment, Batch};
+use super::{Assignment, Batch, nonempty};
 use crate::cluster::{FreeCapacity, HostIndex};
 use crate::packing::budget;
 
@@ -34,11 +34,7 @@ pub(crate) fn search_fillings(
     portfolio: &Portfolio,
     limits: PatternLimits,
 ) -> SearchResult {
-    let batches: Vec<Batch> = batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect();
+    let batches = nonempty(batches);
     let hosts: Vec<HostIndex> = free.open_hosts().collect();
     let unit_count: u64 = batches.iter().map(|batch| u64::from(batch.count)).sum();
     let is_small =

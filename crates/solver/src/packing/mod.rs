@@ -53,6 +53,15 @@ pub struct Batch {
     pub count: u32,
 }
 
+/// The batches that have at least one unit.
+pub(crate) fn nonempty(batches: &[Batch]) -> Vec<Batch> {
+    batches
+        .iter()
+        .copied()
+        .filter(|batch| batch.count > 0)
+        .collect()
+}
+
 /// A batch placed on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Assignment {

@@ -11,7 +11,7 @@ use super::dive::Dive;
 use super::patterns::{PatternLimits, PatternProgram, relative_size};
 use super::portfolio::Portfolio;
 use super::prices::{PriceProof, prove_by_search};
-use super::{Batch, Need, Packing};
+use super::{Batch, Need, Packing, nonempty};
 use crate::cluster::FreeCapacity;
 
 /// The result of [`solve_by_patterns`].
@@ -33,11 +33,7 @@ pub(crate) fn solve_by_patterns(
     limits: PatternLimits,
     portfolio: Option<&Portfolio>,
 ) -> PatternResult {
-    let batches: Vec<Batch> = batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect();
+    let batches = nonempty(batches);
     let cost = relative_size(free.cluster(), need);
     let Some(mut program) = PatternProgram::new(free, &batches, need, limits, cost) else {
         return PatternResult::Undecided;

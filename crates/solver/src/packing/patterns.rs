@@ -59,6 +59,8 @@ const MAX_PIVOTS: u32 = 2_000;
 const SQUARED_ROWS_PER_SEARCH: usize = 1_600;
 /// The shared budget steps charged per search and program row.
 const STEPS_PER_ROW: u64 = 16;
+/// Smaller differences count as floating-point error.
+const TOLERANCE: f64 = 1e-9;
 /// Dual values are multiplied by this and rounded to give integer points.
 const DUAL_SCALE: f64 = 1e6;
 
@@ -109,6 +111,35 @@ impl Valuation {
     }
 }
 
+/// A set of units that fits one host of a class.
+pub(super) struct Pattern {
+    /// An index into [`PatternProgram::classes`].
+    pub(super) class: usize,
+    /// The number of units of each batch.
+    pub(super) counts: Vec<u32>,
+    /// The pattern's column in the simplex.
+    column: usize,
+}
+
+/// A pattern of the fractional solution.
+pub(super) struct UsedPattern<'a> {
+    pub(super) pattern: &'a Pattern,
+    /// The fractional number of hosts that use it.
+    hosts: f64,
+}
+
+impl UsedPattern<'_> {
+    /// The number of hosts, rounded down.
+    pub(super) fn whole_hosts(&self) -> u32 {
+        (self.hosts + TOLERANCE).floor() as u32
+    }
+
+    /// The part of a host that rounding down drops.
+    fn fraction(&self) -> f64 {
+        self.hosts - f64::from(self.whole_hosts())
+    }
+}
+
 /// The configuration program with the patterns found so far.
 pub(crate) struct PatternProgram {
     /// Has one row per batch, followed by one row per class.
@@ -116,8 +147,7 @@ pub(crate) struct PatternProgram {
     pub(crate) classes: Vec<HostClass>,
     /// The knapsack items of each class, one per batch.
     items: Vec<Vec<Item>>,
-    /// Each pattern as `(class, unit count per batch, simplex column)`.
-    patterns: Vec<(usize, Vec<u32>, usize)>,
+    patterns: Vec<Pattern>,
     /// The remaining budget.
     pub(super) limits: PatternLimits,
 }
@@ -266,27 +296,29 @@ impl PatternProgram {
         self.simplex.objective() < 1e-7
     }
 
-    /// The patterns of the current solution by descending usage, as `(class, counts, hosts)`. The
-    /// number of hosts is rounded down, but is at least 1.
-    pub(super) fn most_used(&self) -> Vec<(usize, &[u32], u32)> {
+    /// The patterns of the current solution, in the order in which they were added.
+    fn used_patterns(&self) -> Vec<UsedPattern<'_>> {
         let solution = self.simplex.solution();
-        let usage = |pattern: &(usize, Vec<u32>, usize)| solution[pattern.2];
-        let mut used: Vec<_> = self
-            .patterns
+        self.patterns
             .iter()
-            .filter(|pattern| usage(pattern) > 1e-9)
-            .collect();
-        sort_by(&mut used, |a, b| usage(b).total_cmp(&usage(a)));
-        let entries = used.into_iter().map(|pattern| {
-            let host_count = (usage(pattern) + 1e-9).floor().max(1.0);
-            (pattern.0, &pattern.1[..], host_count as u32)
-        });
-        entries.collect()
+            .map(|pattern| UsedPattern {
+                pattern,
+                hosts: solution[pattern.column],
+            })
+            .filter(|used| used.hosts > TOLERANCE)
+            .collect()
+    }
+
+    /// The patterns of the current solution, by descending number of hosts.
+    pub(super) fn most_used(&self) -> Vec<UsedPattern<'_>> {
+        let mut used = self.used_patterns();
+        sort_by(&mut used, |a, b| b.hosts.total_cmp(&a.hosts));
+        used
     }
 
     /// Copies the patterns of a program for the same batches and a superset of the hosts.
     pub(super) fn inherit_patterns(&mut self, other: &PatternProgram) {
-        for (class, counts, _) in &other.patterns {
+        for Pattern { class, counts, .. } in &other.patterns {
             let hosts = &other.classes[*class].hosts;
             let shares_a_host =
                 |class: &HostClass| class.hosts.iter().any(|host| hosts.contains(host));
@@ -318,9 +350,7 @@ impl PatternProgram {
     fn has_pattern(&self, class: usize, counts: &[u32]) -> bool {
         self.patterns
             .iter()
-            .any(|(pattern_class, pattern_counts, _)| {
-                *pattern_class == class && pattern_counts == counts
-            })
+            .any(|pattern| pattern.class == class && pattern.counts == counts)
     }
 
     fn add_pattern(&mut self, class: usize, counts: Vec<u32>) {
@@ -330,7 +360,11 @@ impl PatternProgram {
             .collect();
         entries.push((self.kind_count() + class, 1.0));
         let column = self.simplex.add_column(0.0, entries);
-        self.patterns.push((class, counts, column));
+        self.patterns.push(Pattern {
+            class,
+            counts,
+            column,
+        });
     }
 
     /// Adds the filling of each class if it improves the program, and returns whether any did.
@@ -347,8 +381,8 @@ impl PatternProgram {
         let duals = self.simplex.duals();
         let pairs = counts.iter().zip(duals);
         let value: f64 = pairs.map(|(count, dual)| f64::from(*count) * dual).sum();
-        let is_improving =
-            value + duals[self.kind_count() + class] > 1e-9 && !self.has_pattern(class, &counts);
+        let is_improving = value + duals[self.kind_count() + class] > TOLERANCE
+            && !self.has_pattern(class, &counts);
         if is_improving {
             self.add_pattern(class, counts);
         }
@@ -364,71 +398,40 @@ impl PatternProgram {
         batches: &'b [Batch],
         need: Need,
     ) -> impl Iterator<Item = RoundedSolution<'b>> {
-        let solution = self.simplex.solution();
-        // Entries are (fractional usage, whole usage, pattern index).
-        let mut used: Vec<(f64, u32, usize)> = self
-            .patterns
-            .iter()
-            .enumerate()
-            .map(|(pattern_index, (_, _, column))| (solution[*column], pattern_index))
-            .filter(|(usage, _)| *usage > 1e-9)
-            .map(|(usage, pattern_index)| {
-                let host_count = (usage + 1e-9).floor();
-                (usage - host_count, host_count as u32, pattern_index)
-            })
-            .collect();
-        sort_by(&mut used, |a, b| b.0.total_cmp(&a.0).then(a.2.cmp(&b.2)));
+        let mut used = self.used_patterns();
+        sort_by(&mut used, |a, b| b.fraction().total_cmp(&a.fraction()));
         (0..=used.len())
             .map(move |round_up_count| self.instantiate(free, batches, need, &used, round_up_count))
     }
 
-    /// Places patterns on actual hosts. Each entry of `used` is `(fractional usage, whole usage,
-    /// pattern index)`, and the first `round_up_count` entries get one extra host.
+    /// Places patterns on actual hosts. The first `round_up_count` patterns get one extra host.
     fn instantiate<'b>(
         &self,
         free: &FreeCapacity<'b>,
         batches: &[Batch],
         need: Need,
-        used: &[(f64, u32, usize)],
+        used: &[UsedPattern],
         round_up_count: usize,
     ) -> RoundedSolution<'b> {
-        let cluster = free.cluster();
-        let mut trial = free.clone();
-        let mut unplaced = batches.to_vec();
-        let mut next_host = vec![0usize; self.classes.len()];
-        let mut assignments = Vec::new();
-        for (position, (_, host_count, pattern_index)) in used.iter().enumerate() {
-            let (class, counts, _) = &self.patterns[*pattern_index];
-            for _ in 0..host_count + u32::from(position < round_up_count) {
-                let Some(host) = self.classes[*class].hosts.get(next_host[*class]) else {
-                    break;
-                };
-                next_host[*class] += 1;
-                for (batch, count) in unplaced.iter_mut().zip(counts) {
-                    let claim = need.claim(cluster.kind(batch.kind));
-                    let count = trial.fit_count(claim, *host, (*count).min(batch.count));
-                    if count > 0 {
-                        trial.put(claim, *host, count);
-                        batch.count -= count;
-                        assignments.push(Assignment {
-                            kind: batch.kind,
-                            host: *host,
-                            count,
-                        });
-                    }
-                }
+        let mut rounded = RoundedSolution::empty(free, batches);
+        let mut unused_hosts: Vec<_> = self
+            .classes
+            .iter()
+            .map(|class| class.hosts.iter())
+            .collect();
+        for (position, used) in used.iter().enumerate() {
+            let host_count = used.whole_hosts() as usize + usize::from(position < round_up_count);
+            for host in unused_hosts[used.pattern.class].by_ref().take(host_count) {
+                rounded.place(used.pattern, *host, need);
             }
         }
-        unplaced.retain(|batch| batch.count > 0);
-        RoundedSolution {
-            free: trial,
-            assignments,
-            unplaced,
-        }
+        rounded.unplaced.retain(|batch| batch.count > 0);
+        rounded
     }
 }
 
 /// A partial packing obtained by rounding the fractional solution.
+#[derive(Clone)]
 pub(crate) struct RoundedSolution<'a> {
     /// The free capacity after the assignments.
     pub(crate) free: FreeCapacity<'a>,
@@ -437,7 +440,34 @@ pub(crate) struct RoundedSolution<'a> {
     pub(crate) unplaced: Vec<Batch>,
 }
 
-impl RoundedSolution<'_> {
+impl<'a> RoundedSolution<'a> {
+    /// Starts with all batches unplaced.
+    pub(super) fn empty(free: &FreeCapacity<'a>, batches: &[Batch]) -> RoundedSolution<'a> {
+        RoundedSolution {
+            free: free.clone(),
+            assignments: Vec::new(),
+            unplaced: batches.to_vec(),
+        }
+    }
+
+    /// Places a pattern on `host`, limited to the units that are still unplaced. Batches that become
+    /// empty remain, so that their indices match the patterns.
+    pub(super) fn place(&mut self, pattern: &Pattern, host: HostIndex, need: Need) {
+        for (batch, count) in self.unplaced.iter_mut().zip(&pattern.counts) {
+            let claim = need.claim(self.free.cluster().kind(batch.kind));
+            let count = self.free.fit_count(claim, host, (*count).min(batch.count));
+            if count > 0 {
+                self.free.put(claim, host, count);
+                batch.count -= count;
+                self.assignments.push(Assignment {
+                    kind: batch.kind,
+                    host,
+                    count,
+                });
+            }
+        }
+    }
+
     /// Combines the assignments with a packing of the unplaced units.
     pub(crate) fn complete_with(self, remainder: Packing) -> Packing {
         let mut assignments = self.assignments;

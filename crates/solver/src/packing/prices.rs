@@ -24,7 +24,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, KindIndex, Size};
-use crate::packing::{Batch, Need};
+use crate::packing::{Batch, Need, nonempty};
 
 /// A proof that no packing exists, because the units have more points than fit on the hosts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -211,11 +211,7 @@ pub(crate) fn prove_by_divisor(
     need: Need,
 ) -> Option<PriceProof> {
     let cluster = free.cluster();
-    let batches: Vec<Batch> = batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect();
+    let batches = nonempty(batches);
     cluster.dimensions.iter().find_map(|dimension| {
         let row = Row::Room(*dimension);
         let size =

@@ -20,7 +20,7 @@ use crate::base::sorting::sort_by;
 use crate::cluster::{Claim, Cluster, Dimension, FreeCapacity, KindIndex, Size};
 use crate::packing::prices::{HostClass, PriceProof, Row, host_classes, prove};
 use crate::packing::simplex::Simplex;
-use crate::packing::{Batch, Need};
+use crate::packing::{Batch, Need, nonempty};
 
 /// The result of [`relax`].
 #[derive(Debug, Clone)]
@@ -90,19 +90,12 @@ pub(crate) fn shares_maximizing(
     kind: KindIndex,
 ) -> Option<Vec<(HostClass, Vec<f64>)>> {
     let batches = nonempty(batches);
-    let program =
-        RelaxedProgram::solve(
-            free,
-            &batches,
-            need,
-            Strength::Capacity,
-            &|bucket| match bucket.batches.as_slice() {
-                [index] => unplaced_cost(free.cluster(), need, kind, batches[*index].kind),
-                _ => {
-                    displacement_cost(&need.claim(free.cluster().kind(kind)).demand, &bucket.claim)
-                }
-            },
-        )?;
+    let cluster = free.cluster();
+    let cost = |bucket: &Bucket| match bucket.batches.as_slice() {
+        [index] => unplaced_cost(cluster, need, kind, batches[*index].kind),
+        _ => displacement_cost(&need.claim(cluster.kind(kind)).demand, &bucket.claim),
+    };
+    let program = RelaxedProgram::solve(free, &batches, need, Strength::Capacity, &cost)?;
     Some(program.shares(&batches))
 }
 
@@ -133,14 +126,6 @@ fn displacement_cost(maximized_size: &Size, claim: &Claim) -> f64 {
     (1.0 + 10.0 * ratios.fold(0.0, f64::max)).min(1e6)
 }
 
-fn nonempty(batches: &[Batch]) -> Vec<Batch> {
-    batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect()
-}
-
 /// Similar batches that share one row of the program.
 struct Bucket {
     /// The indices of the batches.
@@ -169,8 +154,8 @@ fn build_buckets(
             (
                 &claim_of(index).exclusions,
                 accepted_by,
-                size.0[1],
-                size.0[0],
+                size[Dimension::Vcpus],
+                size[Dimension::Memory],
             )
         };
         let keys: Vec<_> = (0..batches.len()).map(sort_key).collect();

@@ -11,7 +11,7 @@ use crate::cluster::FreeCapacity;
 use crate::packing::portfolio::Portfolio;
 use crate::packing::prices::HostClass;
 use crate::packing::relaxation::{RelaxationResult, Strength, relax};
-use crate::packing::{Batch, Packing};
+use crate::packing::{Batch, Packing, nonempty};
 
 /// Packs all batches as the relaxation divides them among the host classes. Returns `None` if that
 /// fails or there is only one class. `spread` selects worst fit.
@@ -41,11 +41,7 @@ pub(crate) fn pack_shares(
     shares: &[(HostClass, Vec<f64>)],
     spread: bool,
 ) -> Packing {
-    let mut unplaced: Vec<Batch> = batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect();
+    let mut unplaced = nonempty(batches);
     let mut trial = free.clone();
     let mut packing = Packing::default();
     for (class, share) in shares {

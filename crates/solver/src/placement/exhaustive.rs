@@ -78,10 +78,7 @@ pub(super) fn search(
         },
         steps: 0,
         chosen_hosts: Vec::new(),
-        test_budget: TestBudget {
-            tests_left: u64::MAX,
-            last_failing: None,
-        },
+        test_budget: TestBudget::new(u64::MAX),
     };
     match search.place_next(&state) {
         BranchResult::Found => ExhaustiveResult::Placement(search.assignments()),

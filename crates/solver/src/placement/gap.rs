@@ -18,7 +18,7 @@ use crate::packing::patterns::{PatternLimits, PatternProgram};
 use crate::packing::portfolio::Portfolio;
 use crate::packing::prices::{HostClass, PriceProof, prove_by_search};
 use crate::packing::relaxation::unplaced_cost;
-use crate::packing::{Assignment, Batch, Need};
+use crate::packing::{Assignment, Batch, Need, nonempty};
 
 /// A lower bound on the unplaced units of one kind, with the program that proved it.
 pub(super) struct GapBound {
@@ -42,11 +42,7 @@ pub(super) fn bound_unplaced(
     (kind, goal): (KindIndex, u32),
     seed: &[Assignment],
 ) -> Option<GapBound> {
-    let batches: Vec<Batch> = batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect();
+    let batches = nonempty(batches);
     let cost =
         |_: &[HostClass], batch: &Batch| unplaced_cost(free.cluster(), need, kind, batch.kind);
     let mut program = PatternProgram::new(free, &batches, need, limits, cost)?;
@@ -257,7 +253,7 @@ mod tests {
     use super::bound_unplaced;
     use crate::cluster::FreeCapacity;
     use crate::packing::patterns::PatternLimits;
-    use crate::packing::{Batch, Need};
+    use crate::packing::{Batch, Need, nonempty};
     use crate::placement::fixtures::{cluster, kind};
     use crate::settings::Effort;
 

@@ -11,6 +11,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bisect::bisect;
 use super::max_packing::MaxPacking;
 use super::refutation::{Refutation, refute_all_placements, refute_by_divisor, refute_by_sums};
 use super::{Answer, Decision, Planner, all_batches};
@@ -334,21 +335,6 @@ fn excess_probe_vms(cluster: &Cluster, reason: &Reason) -> u32 {
     }
     let excess_points = proof.needed - proof.possible;
     u32::try_from((excess_points + points - 1) / points).unwrap_or(1)
-}
-
-/// The smallest number in `low..high` that satisfies the monotone `predicate`, or `high` if none
-/// does.
-fn bisect(low: u32, high: u32, predicate: impl Fn(u32) -> bool) -> u32 {
-    let (mut low, mut high) = (low, high);
-    while low < high {
-        let middle = low + (high - low) / 2;
-        if predicate(middle) {
-            high = middle;
-        } else {
-            low = middle + 1;
-        }
-    }
-    low
 }
 
 /// Returns the batches with `extra` additional probe VMs.

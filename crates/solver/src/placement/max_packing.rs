@@ -10,6 +10,7 @@
 //! Invariant: the result survives every failure, by the spare-host theorem or by test. Its count is
 //! a lower bound, not necessarily the maximum.
 
+use super::bisect::bisect;
 use super::eject::{PartialPacking, eject};
 use super::loads::HostLoads;
 use super::{Arrangement, Planner};
@@ -96,10 +97,7 @@ impl Planner<'_> {
         }
         // Fuller hosts need more capacity when they fail, so a used spare is emptied and refilled
         // with failure tests.
-        let budget = &mut TestBudget {
-            tests_left: MAX_TESTS,
-            last_failing: None,
-        };
+        let budget = &mut TestBudget::new(MAX_TESTS);
         let refilled = spares.iter().filter(is_used).take(MAX_ORDERS).map(|spare| {
             let mut trial = tighter.clone();
             let count = trial.loads.count(kind, *spare);
@@ -180,10 +178,7 @@ impl Planner<'_> {
             unplaced: partial.unplaced,
         };
         let mut best = initial.clone();
-        let budget = &mut TestBudget {
-            tests_left: MAX_TESTS,
-            last_failing: None,
-        };
+        let budget = &mut TestBudget::new(MAX_TESTS);
         for first in 0..spares.len().min(MAX_ORDERS) {
             let (spare, other_spares) = (spares[first], [&spares[first + 1..], &spares[..first]]);
             let mut filled = initial.clone();
@@ -266,17 +261,12 @@ impl Planner<'_> {
         if max_count < min_count || (min_count > 0 && !survives(min_count)) {
             return;
         }
-        let (mut low, mut high) = (min_count, max_count);
-        while low < high {
-            let count = low + (high - low).div_ceil(2);
-            if survives(count) {
-                low = count;
-            } else {
-                high = count - 1;
-            }
-        }
-        partial.loads.add(kind, spare, low);
-        partial.unplaced -= low;
+        let excess = bisect(0, max_count - min_count, |excess| {
+            survives(max_count - excess)
+        });
+        let count = max_count - excess;
+        partial.loads.add(kind, spare, count);
+        partial.unplaced -= count;
     }
 }
 

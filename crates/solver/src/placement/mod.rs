@@ -31,6 +31,7 @@
 
 use serde::{Deserialize, Serialize};
 
+mod bisect;
 mod consolidate;
 mod decide;
 mod domains;

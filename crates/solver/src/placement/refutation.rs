@@ -12,6 +12,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::bisect::bisect;
 use crate::base::Interner;
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, Dimension, FailureUnit, FreeCapacity, HostIndex, HostSet};
@@ -133,22 +134,19 @@ pub fn first_refuted(cluster: &Cluster, batches: &[Batch], from: u32) -> Option<
 /// Finds the smallest refuted number of failures in `low..=high`. Bisection is valid because more
 /// failures are never easier to survive.
 fn bisect_refuted(
-    mut low: u32,
-    mut high: u32,
+    low: u32,
+    high: u32,
     refute: impl Fn(u32) -> Option<Refutation>,
 ) -> Option<(u32, Refutation)> {
-    let mut best = (high, refute(high)?);
-    while low < high {
-        let middle = low + (high - low) / 2;
-        match refute(middle) {
-            Some(refutation) => {
-                best = (middle, refutation);
-                high = middle;
-            }
-            None => low = middle + 1,
-        }
-    }
-    Some(best)
+    let mut proof = refute(high)?;
+    let failures = bisect(low, high, |failures| {
+        let Some(refutation) = refute(failures) else {
+            return false;
+        };
+        proof = refutation;
+        true
+    });
+    Some((failures, proof))
 }
 
 fn refute_relaxed(

@@ -138,10 +138,7 @@ pub fn test_count(state: &PlacementState, failures: u32) -> u64 {
 /// so can stop at the first set that is not.
 #[doc(hidden)]
 pub fn survives(state: &PlacementState, failures: u32, effort: Effort) -> Verdict {
-    let mut budget = TestBudget {
-        tests_left: u64::MAX,
-        last_failing: None,
-    };
+    let mut budget = TestBudget::new(u64::MAX);
     survives_within(state, failures, effort, &mut budget)
 }
 
@@ -151,6 +148,15 @@ pub(crate) struct TestBudget {
     pub(crate) tests_left: u64,
     /// The most recent set that was not proved survivable. The next check tests it first.
     pub(crate) last_failing: Option<Vec<HostIndex>>,
+}
+
+impl TestBudget {
+    pub(crate) fn new(tests: u64) -> TestBudget {
+        TestBudget {
+            tests_left: tests,
+            last_failing: None,
+        }
+    }
 }
 
 /// Like [`survives`], but returns `Undecided` when `budget` runs out.
@@ -292,10 +298,7 @@ mod tests {
         };
         let placement = Placement::given(&cluster);
         let state = PlacementState::new(&cluster, &placement);
-        let mut budget = TestBudget {
-            tests_left: 4,
-            last_failing: None,
-        };
+        let mut budget = TestBudget::new(4);
         let mut verdict = || survives_within(&state, 1, Effort::INTERACTIVE, &mut budget);
         assert_eq!([verdict(), verdict()], [Verdict::Fails; 2]);
         assert_eq!(verdict(), Verdict::Undecided);

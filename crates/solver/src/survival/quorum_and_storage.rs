@@ -70,7 +70,7 @@ impl QuorumAndStorage {
     /// The failures that both quorum and storage survive. `None` if one is lost before any failure.
     pub fn tolerated_failures(&self) -> Option<u32> {
         let storage_tolerance = self.data.as_ref().map(StorageModel::tolerated_failures);
-        match (self.quorum.can_stop_cluster(), storage_tolerance) {
+        match (self.quorum.counts_votes(), storage_tolerance) {
             (true, Some(storage_tolerance)) => self
                 .quorum
                 .tolerated_failures()
@@ -84,7 +84,7 @@ impl QuorumAndStorage {
 
     /// Whether quorum or storage can stop the cluster.
     pub fn can_stop_cluster(&self) -> bool {
-        self.quorum.can_stop_cluster() || self.data.is_some()
+        self.quorum.counts_votes() || self.data.is_some()
     }
 
     /// Applies `check` to the storage. Unspecified storage counts as available.

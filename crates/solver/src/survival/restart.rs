@@ -6,7 +6,7 @@
 //! Invariant: success comes with a host for each VM, and infeasibility with an unplaced VM, its
 //! shortfall and a certificate. Otherwise the result is undecided.
 
-use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
+use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::bounds::{Reason, Shortage, nearest_shortage, refute};
 use crate::packing::exact::{SearchResult, search};
 use crate::packing::{Assignment, Batch, Fit, Need, Order, Packing, pack};
@@ -117,6 +117,15 @@ pub fn restarting_batches(state: &PlacementState, failed: &[HostIndex]) -> Vec<B
         .iter()
         .flat_map(|host| state.restarting[*host].iter().copied());
     merge_by_kind(batches.collect())
+}
+
+/// The memory in KiB that the batches need to restart.
+pub(super) fn restart_memory(cluster: &Cluster, batches: &[Batch]) -> i64 {
+    let amounts = batches.iter().map(|batch| {
+        let memory = cluster.kind(batch.kind).restart.demand[Dimension::Memory];
+        memory.saturating_mul(i64::from(batch.count))
+    });
+    amounts.fold(0, i64::saturating_add)
 }
 
 /// Merges the batches into one per kind.
@@ -276,12 +285,7 @@ fn describe_unplaced(free: &FreeCapacity, packing: Packing) -> LeftOver {
 /// Whether `candidate` leaves less memory unplaced than `best`, or equal memory in fewer units.
 fn leaves_less_unplaced(free: &FreeCapacity, candidate: &LeftOver, best: &LeftOver) -> bool {
     let memory_and_count = |unplaced: &LeftOver| -> (i64, u32) {
-        let cluster = free.cluster();
-        let memory = unplaced
-            .lots
-            .iter()
-            .map(|batch| cluster.kind(batch.kind).restart.demand.times(batch.count).0[0])
-            .fold(0i64, i64::saturating_add);
+        let memory = restart_memory(free.cluster(), &unplaced.lots);
         (memory, unplaced.lots.iter().map(|batch| batch.count).sum())
     };
     memory_and_count(candidate) < memory_and_count(best)

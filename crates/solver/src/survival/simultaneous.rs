@@ -14,7 +14,7 @@ use super::stays_down::{is_worse, record_unplaced_if_worst};
 use super::sums::CapacitySums;
 use super::{PlacementState, Sets, sizes};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, HostIndex};
+use crate::cluster::HostIndex;
 use crate::settings::Effort;
 
 /// After this many sets were not survived, more detail adds little. A sample stops, because its
@@ -32,7 +32,8 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
     if level.sets > effort.sets {
         // Not all sets can be tested, so start with the units that have the most memory to restart.
         sort_by_key(&mut units, |unit| {
-            std::cmp::Reverse(memory_to_restart(state, &unit.hosts))
+            let batches = restart::restarting_batches(state, &unit.hosts);
+            std::cmp::Reverse(restart::restart_memory(state.cluster, &batches))
         });
     }
     let sets = Sets::new(&units, level.failures as usize);
@@ -126,14 +127,4 @@ fn failing_subsets(
         !matches!(restart, Restart::Impossible(..))
     });
     subsets
-}
-
-/// The memory in KiB of the VMs that restart when these hosts fail.
-fn memory_to_restart(state: &PlacementState, hosts: &[HostIndex]) -> i64 {
-    let batches = restart::restarting_batches(state, hosts);
-    let memory = batches.iter().map(|batch| {
-        let kind = state.cluster.kind(batch.kind);
-        kind.restart.demand[Dimension::Memory].saturating_mul(i64::from(batch.count))
-    });
-    memory.fold(0, i64::saturating_add)
 }

@@ -1,9 +1,9 @@
 //! Finds the VMs that stay down after a failure, and ranks failures by severity.
 
 use super::level::{FailingSet, Level};
-use super::restart::{self, LeftOver, Restart};
+use super::restart::{self, LeftOver, Restart, restart_memory};
 use super::{PlacementState, by_priority};
-use crate::cluster::{Dimension, HostIndex, UnitIndex};
+use crate::cluster::{HostIndex, UnitIndex};
 use crate::packing::bounds::Reason;
 use crate::settings::Effort;
 
@@ -38,7 +38,11 @@ pub(super) fn record_unplaced_if_worst(
     unplaced: LeftOver,
     reason: Option<Reason>,
 ) {
-    if is_worse(level, reason.is_some(), unplaced_memory(state, &unplaced)) {
+    if is_worse(
+        level,
+        reason.is_some(),
+        restart_memory(state.cluster, &unplaced.lots),
+    ) {
         level.worst = Some(describe(state, hosts, unplaced, reason));
     }
 }
@@ -65,23 +69,11 @@ pub(super) fn describe(
     }
     FailingSet {
         left_over: unplaced_units(state, &hosts, &unplaced),
-        left_over_memory: unplaced_memory(state, &unplaced),
+        left_over_memory: restart_memory(state.cluster, &unplaced.lots),
         hosts,
         shortage: unplaced.shortage,
         reason,
     }
-}
-
-/// Memory of the units that stay down, in KiB.
-fn unplaced_memory(state: &PlacementState, unplaced: &LeftOver) -> i64 {
-    unplaced
-        .lots
-        .iter()
-        .map(|batch| {
-            let kind = state.cluster.kind(batch.kind);
-            kind.restart.demand[Dimension::Memory].saturating_mul(i64::from(batch.count))
-        })
-        .fold(0, i64::saturating_add)
 }
 
 /// Picks the units of the failed hosts that stay down. Units of a kind are interchangeable, so it

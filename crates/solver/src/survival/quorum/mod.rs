@@ -90,7 +90,7 @@ impl Quorum {
 
     /// Whether quorum survives when these hosts fail simultaneously while others are down.
     pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> Health {
-        if !self.can_stop_cluster() {
+        if !self.counts_votes() {
             return Health::Kept;
         }
         let units = RankedUnits::new(&self.voters, down);
@@ -121,7 +121,7 @@ impl Quorum {
             hosts: self.votes_cast(host),
             witness: self.voters.place.is_unavailable(&[host]),
         };
-        !self.can_stop_cluster()
+        !self.counts_votes()
             || self.voting.hosts < 2
             || self.is_quorate(self.votes_lost_while_down(&[]), lost)
     }
@@ -179,7 +179,7 @@ impl Quorum {
             .find_map(|location| {
                 (min_count..=failures).find_map(|count| find_fatal_case(count, location))
             })
-            .filter(|_| self.can_stop_cluster())?;
+            .filter(|_| self.counts_votes())?;
         Some(self.tally_after(already_lost, newly_lost))
     }
 
@@ -239,7 +239,7 @@ impl Quorum {
 
     /// The state of quorum after `failures` failures, as the plan defines them.
     pub fn after(&self, failures: u32) -> Health {
-        if self.can_stop_cluster() {
+        if self.counts_votes() {
             self.survives(&[], failures)
         } else {
             Health::Kept
@@ -256,7 +256,7 @@ impl Quorum {
                 LostVotes::from_hosts(min_lost_votes),
             );
         }
-        self.can_stop_cluster() && self.voting.chance(self.missing, min_lost_votes) == Chance::No
+        self.counts_votes() && self.voting.chance(self.missing, min_lost_votes) == Chance::No
     }
 
     /// The total votes before any failure. `None` if the cluster does not use votes.
@@ -330,7 +330,7 @@ impl Quorum {
         fault_domains.max(self.voters.sites)
     }
 
-    /// Whether votes are counted at all.
+    /// Whether the cluster needs quorum to keep running.
     pub fn counts_votes(&self) -> bool {
         self.voting.rule != QuorumRule::NotNeeded
     }
@@ -344,11 +344,6 @@ impl Quorum {
     /// Whether the witness is a disk, which shares the location of its storage.
     pub fn witness_is_a_disk(&self) -> bool {
         self.voters.witness_is_a_disk()
-    }
-
-    /// Whether the cluster needs quorum to keep running.
-    pub fn can_stop_cluster(&self) -> bool {
-        self.counts_votes()
     }
 
     /// The result when survival depends on an unspecified witness location. Most witnesses may be

@@ -105,14 +105,19 @@ impl Pool {
         })
     }
 
-    /// Evaluates `survives_at` for the location of the pool's dependency. If the plan does not
-    /// specify it, tries a third location and every fault domain.
-    fn health_across_locations(&self, survives_at: impl Fn(Location) -> bool) -> Health {
-        let location = if self.is_external() {
+    /// The location of the external array, or of the witness if the hosts store the data.
+    fn dependency_location(&self) -> Location {
+        if self.is_external() {
             self.storage.place
         } else {
             self.witness_location()
-        };
+        }
+    }
+
+    /// Evaluates `survives_at` for the location of the pool's dependency. If the plan does not
+    /// specify it, tries a third location and every fault domain.
+    fn health_across_locations(&self, survives_at: impl Fn(Location) -> bool) -> Health {
+        let location = self.dependency_location();
         let mut fault_domains = self.storage.places.iter();
         match location {
             _ if !self.is_viable() => Health::Lost,
@@ -169,11 +174,7 @@ impl Pool {
 
     /// Whether the pool stays available when one host fails without the rest of its fault domain.
     pub fn after_host_failure(&self, host: HostIndex) -> Health {
-        let location = if self.is_external() {
-            self.storage.place
-        } else {
-            self.witness_location()
-        };
+        let location = self.dependency_location();
         if self.is_viable()
             && self.is_available_after(&[], &[host], !location.is_unavailable(&[host]))
         {
@@ -424,6 +425,9 @@ impl Pool {
 
     /// The state before any failure. The pieces of offline hosts have been rebuilt if possible.
     /// Those of the temporarily `down` hosts are missing.
+    ///
+    /// Replicated disks are treated the same way, although nothing rebuilds them. A VM restarts only
+    /// on its replica hosts that are in service, so the capacity check finds a missing replica.
     pub(super) fn initial_state(&self, down: &[HostIndex], witness: Location) -> PoolState {
         let holders = self.storage.holders.iter().enumerate();
         let (up, absent): (Vec<_>, Vec<_>) = holders.partition(|(_, holder)| holder.is_up);
