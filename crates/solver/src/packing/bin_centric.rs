@@ -20,20 +20,32 @@ pub enum Score {
     Distance,
 }
 
+/// The order in which hosts are filled, by capacity.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum HostOrder {
+    SmallestFirst,
+    LargestFirst,
+}
+
+/// Added to the score of a kind that may run only on some hosts, so that it goes first.
+const RESTRICTED_BONUS: f64 = 10.0;
+/// Added to the score of any other kind that is in an anti-affinity group.
+const ANTI_AFFINITY_BONUS: f64 = 5.0;
+
 /// Packs the batches onto one open host after another, in order of host capacity.
 pub fn fill_hosts(
     free: &mut FreeCapacity,
     batches: &[Batch],
     need: Need,
     score: Score,
-    largest_first: bool,
+    order: HostOrder,
 ) -> Packing {
     let cluster = free.cluster();
     let mut unplaced: Vec<Batch> = batches.to_vec();
     let mut packing = Packing::default();
     let mut hosts: Vec<HostIndex> = free.open_hosts().collect();
     sort_by_key(&mut hosts, |host| cluster.host(*host).capacity);
-    if largest_first {
+    if order == HostOrder::LargestFirst {
         hosts.reverse();
     }
     let mut totals = Totals::new(cluster, &hosts, batches, need);
@@ -79,6 +91,17 @@ impl Totals {
     }
 }
 
+/// The parts of a score in one dimension that do not depend on the kind.
+#[derive(Clone, Copy, Default)]
+struct ScoreFactors {
+    /// Remaining demand / total capacity (r).
+    scarcity: f64,
+    /// The host's free capacity / its capacity (y).
+    free_share: f64,
+    /// 1 / the host's capacity, which converts a demand to x.
+    scale: f64,
+}
+
 /// Adds the best-scoring unplaced units to `host` until none fits.
 fn fill_host(
     free: &mut FreeCapacity,
@@ -94,18 +117,16 @@ fn fill_host(
     // The host only gets fuller, so a batch that stops fitting is dropped for good.
     let mut candidates: Vec<usize> = (0..unplaced.len()).collect();
     loop {
-        // (scarcity, free share, 1 / capacity) for each dimension.
-        let factors: [(f64, f64, f64); Dimension::COUNT] = std::array::from_fn(|d| {
+        let factors: [ScoreFactors; Dimension::COUNT] = std::array::from_fn(|d| {
             let host_capacity = capacity.0[d] as f64;
             if totals.capacity[d] > 0.0 && host_capacity > 0.0 {
-                let scarcity = totals.demand[d] / totals.capacity[d];
-                (
-                    scarcity,
-                    free.on_host(host).0[d] as f64 / host_capacity,
-                    1.0 / host_capacity,
-                )
+                ScoreFactors {
+                    scarcity: totals.demand[d] / totals.capacity[d],
+                    free_share: free.on_host(host).0[d] as f64 / host_capacity,
+                    scale: 1.0 / host_capacity,
+                }
             } else {
-                (0.0, 0.0, 0.0)
+                ScoreFactors::default()
             }
         });
         let mut best: Option<(f64, usize)> = None;
@@ -117,7 +138,11 @@ fn fill_host(
             }
             let fitness: f64 = (0..Dimension::COUNT)
                 .map(|d| {
-                    let (scarcity, free_share, scale) = factors[d];
+                    let ScoreFactors {
+                        scarcity,
+                        free_share,
+                        scale,
+                    } = factors[d];
                     let share = claim.demand.0[d] as f64 * scale;
                     match score {
                         Score::DotProduct => scarcity * share * free_share,
@@ -126,11 +151,11 @@ fn fill_host(
                 })
                 .sum();
             let constraint_bonus = if claim.allowed.is_some() {
-                10.0
+                RESTRICTED_BONUS
             } else if claim.exclusions.is_empty() {
                 0.0
             } else {
-                5.0
+                ANTI_AFFINITY_BONUS
             };
             if best.is_none_or(|(highest, _)| fitness + constraint_bonus > highest) {
                 best = Some((fitness + constraint_bonus, *position));

@@ -72,7 +72,10 @@ struct Unit {
 }
 
 /// A set of hosts and the units to pack onto them.
-type Group = (Vec<HostIndex>, Vec<Unit>);
+struct Group {
+    hosts: Vec<HostIndex>,
+    units: Vec<Unit>,
+}
 
 struct BisectionSearch<'a> {
     free: &'a FreeCapacity<'a>,
@@ -105,8 +108,8 @@ impl BisectionSearch<'_> {
                 return false;
             }
             if let Some([first, second]) = self.split(hosts, units)
-                && self.pack(&first.0, &first.1)
-                && self.pack(&second.0, &second.1)
+                && self.pack(&first.hosts, &first.units)
+                && self.pack(&second.hosts, &second.units)
             {
                 return true;
             }
@@ -143,7 +146,16 @@ impl BisectionSearch<'_> {
             parts[usize::from(mask >> index & 1 == 0)].push(unit);
         }
         let [first, second] = parts;
-        Some([(hosts, first), (other_hosts, second)])
+        Some([
+            Group {
+                hosts,
+                units: first,
+            },
+            Group {
+                hosts: other_hosts,
+                units: second,
+            },
+        ])
     }
 
     /// Divides the units of `first` and `second` between two sides that already have `loads`, so

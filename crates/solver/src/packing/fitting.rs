@@ -14,7 +14,7 @@ use crate::packing::exact::{SearchResult, search};
 use crate::packing::fillings::search_fillings;
 use crate::packing::pattern_packing::{PatternResult, solve_by_patterns};
 use crate::packing::patterns::PatternLimits;
-use crate::packing::portfolio::Portfolio;
+use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::relaxation::{RelaxationResult, relax};
 use crate::packing::split::pack_by_relaxation;
 use crate::packing::{Batch, Order, Packing};
@@ -80,7 +80,7 @@ fn run_stages(
     }
     let packed = portfolio
         .pack(free, batches)
-        .or_else(|| pack_by_relaxation(portfolio, free, batches, false));
+        .or_else(|| pack_by_relaxation(portfolio, free, batches, Density::Tight));
     if let Some(packing) = packed {
         return FitResult::Packed(packing);
     }

@@ -14,6 +14,17 @@
 use crate::base::sorting::sort_by;
 use crate::cluster::{Dimension, Size};
 
+/// A batch as a knapsack item for one host.
+#[derive(Debug, Clone)]
+pub(crate) struct Item {
+    /// The demand of one unit.
+    pub(crate) size: Size,
+    /// The maximum number of units on the host.
+    pub(crate) max_count: u32,
+    /// The item's anti-affinity groups.
+    pub(crate) groups: Vec<u32>,
+}
+
 /// The best filling found, and an upper bound on the optimum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Filling {
@@ -42,6 +53,10 @@ pub(crate) struct Knapsack<'a> {
 
 /// The dynamic program gives up if a stage has more undominated states than this.
 const MAX_STATES: usize = 100_000;
+/// The limit on the states of a stage before dominated ones are dropped.
+const MAX_GENERATED_STATES: usize = 4 * MAX_STATES;
+/// The limit on the back pointers of all stages.
+const MAX_TRAIL_ENTRIES: usize = 40 * MAX_STATES;
 
 impl<'a> Knapsack<'a> {
     /// Prepares the problem, omitting items that have no points or do not fit.
@@ -75,6 +90,27 @@ impl<'a> Knapsack<'a> {
         }
     }
 
+    /// The node for an empty host.
+    fn root(&self) -> Node {
+        Node {
+            position: 0,
+            free: self.capacity,
+            weight_left: self.max_weight,
+        }
+    }
+
+    /// The node after taking `count` units of `item`, which is the item at the position of `node`.
+    #[inline(always)]
+    fn child(&self, node: &Node, item: &Item, count: u32) -> Node {
+        let mut free = node.free;
+        free -= item.size.times(count);
+        Node {
+            position: node.position + 1,
+            free,
+            weight_left: node.weight_left - self.weights[node.position] * i128::from(count),
+        }
+    }
+
     /// Searches depth first for the best filling, in at most `max_steps` steps.
     pub(crate) fn branch_and_bound(&self, max_steps: u64) -> Filling {
         let mut search = KnapsackSearch {
@@ -86,7 +122,7 @@ impl<'a> Knapsack<'a> {
             best_value: 0,
             unexplored_bound: 0,
         };
-        search.descend(0, self.capacity, self.max_weight, 0);
+        search.descend(self.root(), 0);
         let mut counts = vec![0; self.items.len()];
         for (index, count) in self.order.iter().zip(&search.best_counts) {
             counts[*index] = *count;
@@ -136,7 +172,7 @@ impl<'a> Knapsack<'a> {
         let has_groups = |index: &usize| !self.items[*index].groups.is_empty();
         let is_complete = !self.order.iter().any(has_groups)
             && self.enumerate_fillings(
-                (0, self.capacity, self.max_weight),
+                self.root(),
                 min_value,
                 &mut counts,
                 steps_left,
@@ -145,16 +181,21 @@ impl<'a> Knapsack<'a> {
         is_complete.then_some(fillings)
     }
 
-    /// Appends the maximal fillings that extend `counts` from `position` on by at least `min_value`
+    /// Appends the maximal fillings that extend `counts` from `node` on by at least `min_value`
     /// points. Returns `false` if the steps run out.
     fn enumerate_fillings(
         &self,
-        (position, free, weight_left): (usize, Size, i128),
+        node: Node,
         min_value: i64,
         counts: &mut Vec<u32>,
         steps_left: &mut u64,
         fillings: &mut Vec<Vec<u32>>,
     ) -> bool {
+        let Node {
+            position,
+            free,
+            weight_left,
+        } = node;
         if self.fractional_bound(position, weight_left) < min_value {
             return true;
         }
@@ -174,13 +215,10 @@ impl<'a> Knapsack<'a> {
         };
         let item = &self.items[*index];
         for count in (0..=item.size.times_in(&free, item.max_count)).rev() {
-            let mut free_after = free;
-            free_after -= item.size.times(count);
-            let weight_left = weight_left - self.weights[position] * i128::from(count);
             let min_value = min_value - self.points[*index] * i64::from(count);
             counts[*index] = count;
             if !self.enumerate_fillings(
-                (position + 1, free_after, weight_left),
+                self.child(&node, item, count),
                 min_value,
                 counts,
                 steps_left,
@@ -202,11 +240,10 @@ impl<'a> Knapsack<'a> {
             value: 0,
             trail_index: 0,
         }];
-        // Back pointers for reconstructing a filling, as (parent index, position, count). Entry 0
-        // is the root.
-        let mut trail: Vec<(u32, u32, u32)> = vec![(0, 0, 0)];
-        // The best value, and its trail index if it beats the incumbent.
-        let mut best = (incumbent.value, None);
+        let mut trail = vec![TrailEntry::default()];
+        let mut best_value = incumbent.value;
+        // Set once a state beats the incumbent.
+        let mut best_trail_index = None;
         for (position, index) in self.order.iter().enumerate() {
             if !self.items[*index].groups.is_empty() {
                 // Anti-affinity makes the stages interdependent, which only branch and bound
@@ -227,48 +264,58 @@ impl<'a> Knapsack<'a> {
                     }
                     let remaining_bound =
                         self.fractional_bound(position + 1, self.max_weight - extended.weight);
-                    if extended.value.saturating_add(remaining_bound) <= best.0 {
+                    if extended.value.saturating_add(remaining_bound) <= best_value {
                         continue;
                     }
                     let mut successor = extended;
                     if count > 0 {
-                        trail.push((state.trail_index, position as u32, count));
+                        trail.push(TrailEntry {
+                            parent: state.trail_index,
+                            position: position as u32,
+                            count,
+                        });
                         successor.trail_index = trail.len() as u32 - 1;
                     }
-                    if successor.value > best.0 {
-                        best = (successor.value, Some(successor.trail_index));
+                    if successor.value > best_value {
+                        best_value = successor.value;
+                        best_trail_index = Some(successor.trail_index);
                     }
                     next_states.push(successor);
                 }
-                if next_states.len() > 4 * MAX_STATES || next_states.len() as u64 > *budget {
+                if next_states.len() > MAX_GENERATED_STATES || next_states.len() as u64 > *budget {
                     *budget = budget.saturating_sub(next_states.len() as u64);
                     return incumbent;
                 }
             }
             *budget -= next_states.len() as u64;
             states = undominated(next_states);
-            if states.len() > MAX_STATES || trail.len() > 40 * MAX_STATES {
+            if states.len() > MAX_STATES || trail.len() > MAX_TRAIL_ENTRIES {
                 return incumbent;
             }
         }
-        let Some(mut trail_index) = best.1 else {
+        let Some(trail_index) = best_trail_index else {
             // No state beats the incumbent, so it is optimal.
             return Filling {
                 bound: incumbent.value,
                 ..incumbent
             };
         };
-        let mut counts = vec![0; self.items.len()];
-        while trail_index != 0 {
-            let (parent, position, count) = trail[trail_index as usize];
-            counts[self.order[position as usize]] = count;
-            trail_index = parent;
-        }
         Filling {
-            counts,
-            value: best.0,
-            bound: best.0,
+            counts: self.counts_along(&trail, trail_index),
+            value: best_value,
+            bound: best_value,
         }
+    }
+
+    /// Reconstructs the count of each item by following the back pointers from `index`.
+    fn counts_along(&self, trail: &[TrailEntry], mut index: u32) -> Vec<u32> {
+        let mut counts = vec![0; self.items.len()];
+        while index != 0 {
+            let entry = &trail[index as usize];
+            counts[self.order[entry.position as usize]] = entry.count;
+            index = entry.parent;
+        }
+        counts
     }
 
     /// An upper bound on the points of the items from position `from` on, within `weight_left`
@@ -295,6 +342,24 @@ impl<'a> Knapsack<'a> {
         }
         value.min(i128::from(i64::MAX)) as i64
     }
+}
+
+/// A node of a depth-first search, in which the counts of the items before `position` are fixed.
+#[derive(Clone, Copy)]
+struct Node {
+    position: usize,
+    free: Size,
+    /// The surrogate weight of `free`.
+    weight_left: i128,
+}
+
+/// A back pointer of the dynamic program. It adds `count` units of the item at `position` to the
+/// filling of the entry at index `parent`. Entry 0 of a trail is the empty filling.
+#[derive(Default)]
+struct TrailEntry {
+    parent: u32,
+    position: u32,
+    count: u32,
 }
 
 /// A state of the dynamic program.
@@ -375,8 +440,13 @@ struct KnapsackSearch<'a> {
 }
 
 impl KnapsackSearch<'_> {
-    /// Branches on the count of the item at `position`, largest first.
-    fn descend(&mut self, position: usize, free: Size, weight_left: i128, value: i64) {
+    /// Branches on the count of the node's item, largest first.
+    fn descend(&mut self, node: Node, value: i64) {
+        let Node {
+            position,
+            free,
+            weight_left,
+        } = node;
         if value > self.best_value {
             self.best_value = value;
             self.best_counts.copy_from_slice(&self.counts);
@@ -402,15 +472,12 @@ impl KnapsackSearch<'_> {
             item.size.times_in(&free, item.max_count)
         };
         for count in (0..=max_count).rev() {
-            let mut free_after = free;
-            free_after -= item.size.times(count);
-            let weight = self.knapsack.weights[position] * i128::from(count);
             if count > 0 {
                 self.groups.extend(&item.groups);
             }
             self.counts[position] = count;
             let new_value = value + self.knapsack.points[index] * i64::from(count);
-            self.descend(position + 1, free_after, weight_left - weight, new_value);
+            self.descend(self.knapsack.child(&node, item, count), new_value);
             self.counts[position] = 0;
             if count > 0 {
                 let original_len = self.groups.len() - item.groups.len();
@@ -443,7 +510,7 @@ fn surrogate_factors(
     }
     // The fractional bound for a given share of each dimension.
     let bound = |shares: &[f64; Dimension::COUNT]| -> f64 {
-        let mut ranked: Vec<(f64, f64, f64, f64)> = useful
+        let weighted: Vec<FractionalItem> = useful
             .iter()
             .map(|index| {
                 let size = &items[*index].size;
@@ -458,24 +525,15 @@ fn surrogate_factors(
                 } else {
                     f64::INFINITY
                 };
-                (density, points, weight, f64::from(items[*index].max_count))
+                FractionalItem {
+                    density,
+                    points,
+                    weight,
+                    max_count: f64::from(items[*index].max_count),
+                }
             })
             .collect();
-        sort_by(&mut ranked, |a, b| b.0.total_cmp(&a.0));
-        let (mut weight_left, mut value) = (1.0, 0.0);
-        for (_, points, weight, max_count) in ranked {
-            let count = if weight > 0.0 {
-                (weight_left / weight).min(max_count)
-            } else {
-                max_count
-            };
-            value += count * points;
-            weight_left -= count * weight;
-            if count < max_count {
-                break;
-            }
-        }
-        value
+        fractional_optimum(weighted)
     };
     // For each pair of dimensions, minimize the bound by golden-section search over the split of
     // their combined share.
@@ -488,16 +546,7 @@ fn surrogate_factors(
                 shares[*b] = pair_share * (1.0 - fraction);
                 shares
             };
-            let (mut low, mut high) = (0.0, 1.0);
-            for _ in 0..25 {
-                let (first, second) = (low + (high - low) * 0.382, low + (high - low) * 0.618);
-                if bound(&split(first)) <= bound(&split(second)) {
-                    high = second;
-                } else {
-                    low = first;
-                }
-            }
-            shares = split((low + high) / 2.0);
+            shares = split(golden_section_minimum(|fraction| bound(&split(fraction))));
         }
     }
     std::array::from_fn(|d| {
@@ -506,15 +555,52 @@ fn surrogate_factors(
     })
 }
 
-/// A batch as a knapsack item for one host.
-#[derive(Debug, Clone)]
-pub(crate) struct Item {
-    /// The demand of one unit.
-    pub(crate) size: Size,
-    /// The maximum number of units on the host.
-    pub(crate) max_count: u32,
-    /// The item's anti-affinity groups.
-    pub(crate) groups: Vec<u32>,
+/// An item whose weight is a share of the host.
+struct FractionalItem {
+    /// Points per weight.
+    density: f64,
+    points: f64,
+    weight: f64,
+    max_count: f64,
+}
+
+/// The most points within a total weight of 1, if units can be split.
+fn fractional_optimum(mut items: Vec<FractionalItem>) -> f64 {
+    sort_by(&mut items, |a, b| b.density.total_cmp(&a.density));
+    let (mut weight_left, mut value) = (1.0, 0.0);
+    for FractionalItem {
+        points,
+        weight,
+        max_count,
+        ..
+    } in items
+    {
+        let count = if weight > 0.0 {
+            (weight_left / weight).min(max_count)
+        } else {
+            max_count
+        };
+        value += count * points;
+        weight_left -= count * weight;
+        if count < max_count {
+            break;
+        }
+    }
+    value
+}
+
+/// Approximates the argument between 0 and 1 that minimizes a unimodal `cost`.
+fn golden_section_minimum(cost: impl Fn(f64) -> f64) -> f64 {
+    let (mut low, mut high) = (0.0, 1.0);
+    for _ in 0..25 {
+        let (first, second) = (low + (high - low) * 0.382, low + (high - low) * 0.618);
+        if cost(first) <= cost(second) {
+            high = second;
+        } else {
+            low = first;
+        }
+    }
+    (low + high) / 2.0
 }
 
 #[cfg(test)]

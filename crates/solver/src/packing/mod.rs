@@ -274,7 +274,7 @@ pub fn pack(
     need: Need,
     rule: Fit,
 ) -> Packing {
-    pack_until(free, weights, batches, (need, rule), |_| false)
+    pack_until(free, weights, batches, need, rule, |_| false)
 }
 
 /// Like [`pack`], but returns `None` as soon as a batch does not fit.
@@ -282,17 +282,11 @@ pub(crate) fn pack_all(
     free: &mut FreeCapacity,
     weights: &Weights,
     batches: &[Batch],
-    (need, rule): (Need, Fit),
+    need: Need,
+    rule: Fit,
 ) -> Option<Packing> {
     let should_stop = |packing: &Packing| !packing.is_complete();
-    Some(pack_until(
-        free,
-        weights,
-        batches,
-        (need, rule),
-        should_stop,
-    ))
-    .filter(Packing::is_complete)
+    Some(pack_until(free, weights, batches, need, rule, should_stop)).filter(Packing::is_complete)
 }
 
 /// Packs the batches in order. `should_stop` is called after each batch that does not fit
@@ -301,7 +295,8 @@ fn pack_until(
     free: &mut FreeCapacity,
     weights: &Weights,
     batches: &[Batch],
-    (need, rule): (Need, Fit),
+    need: Need,
+    rule: Fit,
     should_stop: impl Fn(&Packing) -> bool,
 ) -> Packing {
     let mut packing = Packing::default();

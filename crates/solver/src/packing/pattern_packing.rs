@@ -39,8 +39,11 @@ pub(crate) fn solve_by_patterns(
         return PatternResult::Undecided;
     };
     // The knapsack's dynamic program is the slowest part, so rounding is first tried without it.
-    let state_limits = [0, limits.states];
-    for state_limit in &state_limits[usize::from(portfolio.is_none())..] {
+    let state_limits: &[u64] = match portfolio {
+        Some(_) => &[0, limits.states],
+        None => &[limits.states],
+    };
+    for state_limit in state_limits {
         program.limits.states = *state_limit;
         let mut proof = None;
         while program.generate_columns(&mut |program, points, bounds| {

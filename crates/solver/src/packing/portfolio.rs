@@ -1,8 +1,7 @@
 //! Runs the packing heuristics in a fixed order until one places every unit.
 //!
 //! None is sufficient alone. Bin-centric heuristics work well for a few large VMs per host, and
-//! item-centric ones for many small VMs. A heuristic is identified by its index in `BIN_CENTRIC`
-//! followed by `ITEM_CENTRIC`.
+//! item-centric ones for many small VMs.
 //!
 //! Invariant: every packing satisfies capacities and rules. Finding none does not prove
 //! infeasibility.
@@ -10,7 +9,7 @@
 use std::cell::Cell;
 
 use crate::cluster::{Cluster, FreeCapacity};
-use crate::packing::bin_centric::{Score, fill_hosts};
+use crate::packing::bin_centric::{HostOrder, Score, fill_hosts};
 use crate::packing::{Batch, Fit, Need, Order, Packing, Ranks, Weights, pack, pack_all};
 
 /// The greedy heuristics, with weights and sort keys prepared once for a cluster.
@@ -23,28 +22,56 @@ pub struct Portfolio {
     /// The order in which kinds are taken.
     pub ranks: Ranks,
     /// The heuristic that succeeded most recently.
-    last_successful: Cell<usize>,
+    last_successful: Cell<Heuristic>,
 }
 
-/// Heuristics that choose units for each host, as `(score, largest host first)`.
-const BIN_CENTRIC: [(Score, bool); 3] = [
-    (Score::DotProduct, false),
-    (Score::Distance, false),
-    (Score::DotProduct, true),
-];
+/// A greedy packing heuristic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Heuristic {
+    /// Chooses units for each host.
+    BinCentric(Score, HostOrder),
+    /// Chooses a host for each unit.
+    ItemCentric(Fit, Order),
+}
 
-/// Heuristics that choose a host for each unit.
-const ITEM_CENTRIC: [(Fit, Order); 7] = [
-    (Fit::Worst, Order::WeightedLargest),
-    (Fit::Best, Order::WeightedLargest),
-    (Fit::DotProduct, Order::WeightedLargest),
-    (Fit::Best, Order::WeightedSum),
-    (Fit::First, Order::WeightedLargest),
-    (Fit::Best, Order::Memory),
-    (Fit::DotProduct, Order::WeightedSum),
-];
+impl Heuristic {
+    /// All heuristics, in the order in which a complete packing is attempted.
+    const ALL: [Heuristic; 10] = [
+        Heuristic::BinCentric(Score::DotProduct, HostOrder::SmallestFirst),
+        Heuristic::BinCentric(Score::Distance, HostOrder::SmallestFirst),
+        Heuristic::BinCentric(Score::DotProduct, HostOrder::LargestFirst),
+        Heuristic::ItemCentric(Fit::Worst, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::Best, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::DotProduct, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::Best, Order::WeightedSum),
+        Heuristic::ItemCentric(Fit::First, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::Best, Order::Memory),
+        Heuristic::ItemCentric(Fit::DotProduct, Order::WeightedSum),
+    ];
 
-const HEURISTIC_COUNT: usize = BIN_CENTRIC.len() + ITEM_CENTRIC.len();
+    /// All heuristics, starting with those that leave the fewest units unplaced on tight instances.
+    pub(crate) const TIGHTEST_FIRST: [Heuristic; Heuristic::ALL.len()] = [
+        Heuristic::ItemCentric(Fit::DotProduct, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::DotProduct, Order::WeightedSum),
+        Heuristic::BinCentric(Score::DotProduct, HostOrder::SmallestFirst),
+        Heuristic::ItemCentric(Fit::Worst, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::Best, Order::WeightedLargest),
+        Heuristic::BinCentric(Score::DotProduct, HostOrder::LargestFirst),
+        Heuristic::BinCentric(Score::Distance, HostOrder::SmallestFirst),
+        Heuristic::ItemCentric(Fit::First, Order::WeightedLargest),
+        Heuristic::ItemCentric(Fit::Best, Order::WeightedSum),
+        Heuristic::ItemCentric(Fit::Best, Order::Memory),
+    ];
+}
+
+/// How a packing distributes the free capacity.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Density {
+    /// Hosts are filled, by the better of best fit and dot product.
+    Tight,
+    /// Each host keeps some free capacity, by worst fit.
+    Spread,
+}
 
 /// Above this many [`comparisons`], bin-centric heuristics are skipped, because they would cost
 /// more than all others together.
@@ -60,9 +87,6 @@ pub(crate) fn comparisons(batches: &[Batch]) -> u64 {
 }
 
 impl Portfolio {
-    /// All heuristics, starting with those that leave the fewest units unplaced on tight instances.
-    pub(crate) const TIGHTEST_FIRST: [usize; HEURISTIC_COUNT] = [5, 9, 0, 3, 4, 2, 1, 7, 6, 8];
-
     /// Prepares the heuristics for a cluster.
     pub fn new(cluster: &Cluster, need: Need) -> Portfolio {
         let weights = Weights::new(cluster);
@@ -70,22 +94,22 @@ impl Portfolio {
             need,
             ranks: Ranks::new(cluster, &weights, need),
             weights,
-            last_successful: Cell::new(0),
+            last_successful: Cell::new(Heuristic::ALL[0]),
         }
     }
 
     /// Packs all batches, or reports that no heuristic could. The last successful heuristic runs
     /// first, because consecutive problems are similar.
     pub fn pack(&self, free: &FreeCapacity, batches: &[Batch]) -> Option<Packing> {
-        let mut heuristics: Vec<usize> = self.heuristic_order().collect();
+        let mut heuristics: Vec<Heuristic> = self.heuristic_order().collect();
         if comparisons(batches) > MAX_CHEAP_COMPARISONS {
-            heuristics.sort_by_key(|heuristic| *heuristic < BIN_CENTRIC.len());
+            heuristics.sort_by_key(|heuristic| matches!(heuristic, Heuristic::BinCentric(..)));
         }
         heuristics.into_iter().find_map(|heuristic| {
-            let packing = match heuristic.checked_sub(BIN_CENTRIC.len()) {
-                None => self.run_heuristic(heuristic, free, batches)?,
-                Some(item_centric) => {
-                    self.pack_all_by(ITEM_CENTRIC[item_centric], free, batches)?
+            let packing = match heuristic {
+                Heuristic::BinCentric(..) => self.run_heuristic(heuristic, free, batches)?,
+                Heuristic::ItemCentric(rule, order) => {
+                    self.pack_all_by(free, batches, rule, order)?
                 }
             };
             if packing.is_complete() {
@@ -96,53 +120,42 @@ impl Portfolio {
     }
 
     /// All heuristics, starting with the one that succeeded most recently.
-    pub(crate) fn heuristic_order(&self) -> impl Iterator<Item = usize> + use<> {
+    fn heuristic_order(&self) -> impl Iterator<Item = Heuristic> + use<> {
         let first = self.last_successful.get();
-        std::iter::once(first)
-            .chain((0..HEURISTIC_COUNT).filter(move |heuristic| *heuristic != first))
+        std::iter::once(first).chain(
+            Heuristic::ALL
+                .into_iter()
+                .filter(move |heuristic| *heuristic != first),
+        )
     }
 
     /// Runs one heuristic, which may leave units unplaced. Returns `None` if it would take too
     /// long.
     pub(crate) fn run_heuristic(
         &self,
-        heuristic: usize,
+        heuristic: Heuristic,
         free: &FreeCapacity,
         batches: &[Batch],
     ) -> Option<Packing> {
-        match heuristic.checked_sub(BIN_CENTRIC.len()) {
-            None => {
-                if comparisons(batches) > MAX_COMPARISONS {
-                    return None;
-                }
-                let (score, largest_first) = BIN_CENTRIC[heuristic];
-                let mut trial = free.clone();
-                Some(fill_hosts(
-                    &mut trial,
-                    batches,
-                    self.need,
-                    score,
-                    largest_first,
-                ))
-            }
-            Some(item_centric) => {
-                let (rule, order) = ITEM_CENTRIC[item_centric];
-                Some(self.pack_by(free, batches, rule, order))
-            }
+        match heuristic {
+            Heuristic::BinCentric(score, order) => (comparisons(batches) <= MAX_COMPARISONS)
+                .then(|| fill_hosts(&mut free.clone(), batches, self.need, score, order)),
+            Heuristic::ItemCentric(rule, order) => Some(self.pack_by(free, batches, rule, order)),
         }
     }
 
     /// Runs an item-centric heuristic, and returns `None` as soon as a batch does not fit.
     fn pack_all_by(
         &self,
-        (rule, order): (Fit, Order),
         free: &FreeCapacity,
         batches: &[Batch],
+        rule: Fit,
+        order: Order,
     ) -> Option<Packing> {
         let mut sorted = batches.to_vec();
         self.ranks.sort(order, &mut sorted);
         let mut trial = free.clone();
-        pack_all(&mut trial, &self.weights, &sorted, (self.need, rule))
+        pack_all(&mut trial, &self.weights, &sorted, self.need, rule)
     }
 
     fn pack_by(&self, free: &FreeCapacity, batches: &[Batch], rule: Fit, order: Order) -> Packing {
@@ -155,10 +168,24 @@ impl Portfolio {
     /// Packs as many units as possible. It uses worst fit if `spread` is set, and otherwise the
     /// better of best fit and dot product.
     pub fn best_effort(&self, free: &FreeCapacity, batches: &[Batch], spread: bool) -> Packing {
-        let rules: &[Fit] = if spread {
-            &[Fit::Worst]
+        let density = if spread {
+            Density::Spread
         } else {
-            &[Fit::Best, Fit::DotProduct]
+            Density::Tight
+        };
+        self.pack_partially(free, batches, density)
+    }
+
+    /// Packs as many units as possible with this density.
+    pub(crate) fn pack_partially(
+        &self,
+        free: &FreeCapacity,
+        batches: &[Batch],
+        density: Density,
+    ) -> Packing {
+        let rules: &[Fit] = match density {
+            Density::Spread => &[Fit::Worst],
+            Density::Tight => &[Fit::Best, Fit::DotProduct],
         };
         let packings = rules
             .iter()
@@ -170,6 +197,6 @@ impl Portfolio {
 
     /// Spreads all batches over the hosts, so that each keeps some free capacity.
     pub fn spread(&self, free: &FreeCapacity, batches: &[Batch]) -> Option<Packing> {
-        self.pack_all_by((Fit::Worst, Order::WeightedLargest), free, batches)
+        self.pack_all_by(free, batches, Fit::Worst, Order::WeightedLargest)
     }
 }

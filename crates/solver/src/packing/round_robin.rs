@@ -14,7 +14,8 @@ pub(crate) fn fit_round_robin(
     free: &mut FreeCapacity,
     weights: &Weights,
     batches: &[Batch],
-    (need, choices): (Need, usize),
+    need: Need,
+    choices: usize,
 ) -> bool {
     let cluster = free.cluster();
     let mut cursor = HostCursor(0);
@@ -69,7 +70,7 @@ impl HostCursor {
         emptiest
     }
 
-    /// Calls `on_accept` for the next `min_remaining_hosts` hosts that accept the claim, wrapping around at
+    /// Calls `on_accept` for the next `hosts_left` hosts that accept the claim, wrapping around at
     /// most once.
     ///
     /// It iterates over the allowed set directly. Testing each host for membership doubles the time

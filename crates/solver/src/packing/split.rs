@@ -8,18 +8,18 @@
 //! infeasibility.
 
 use crate::cluster::FreeCapacity;
-use crate::packing::portfolio::Portfolio;
+use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::prices::HostClass;
 use crate::packing::relaxation::{RelaxationResult, Strength, relax};
 use crate::packing::{Batch, Packing, nonempty};
 
 /// Packs all batches as the relaxation divides them among the host classes. Returns `None` if that
-/// fails or there is only one class. `spread` selects worst fit.
+/// fails or there is only one class.
 pub(crate) fn pack_by_relaxation(
     portfolio: &Portfolio,
     free: &FreeCapacity,
     batches: &[Batch],
-    spread: bool,
+    density: Density,
 ) -> Option<Packing> {
     let RelaxationResult::Feasible(shares) =
         relax(free, batches, portfolio.need, Strength::Capacity)
@@ -29,7 +29,7 @@ pub(crate) fn pack_by_relaxation(
     if shares.len() < 2 {
         return None;
     }
-    Some(pack_shares(portfolio, free, batches, &shares, spread)).filter(Packing::is_complete)
+    Some(pack_shares(portfolio, free, batches, &shares, density)).filter(Packing::is_complete)
 }
 
 /// Packs each class's share of the batches onto its hosts, and then the remaining units onto any
@@ -39,7 +39,7 @@ pub(crate) fn pack_shares(
     free: &FreeCapacity,
     batches: &[Batch],
     shares: &[(HostClass, Vec<f64>)],
-    spread: bool,
+    density: Density,
 ) -> Packing {
     let mut unplaced = nonempty(batches);
     let mut trial = free.clone();
@@ -62,7 +62,7 @@ pub(crate) fn pack_shares(
         {
             class_free.close(host);
         }
-        let packed = portfolio.best_effort(&class_free, &class_batches, spread);
+        let packed = portfolio.pack_partially(&class_free, &class_batches, density);
         for assignment in packed.puts {
             let claim = portfolio.need.claim(free.cluster().kind(assignment.kind));
             trial.put(claim, assignment.host, assignment.count);
@@ -76,7 +76,7 @@ pub(crate) fn pack_shares(
         }
     }
     unplaced.retain(|batch| batch.count > 0);
-    let remainder = portfolio.best_effort(&trial, &unplaced, spread);
+    let remainder = portfolio.pack_partially(&trial, &unplaced, density);
     packing.puts.extend(remainder.puts);
     packing.left_over = remainder.left_over;
     packing

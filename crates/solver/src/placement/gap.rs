@@ -15,7 +15,7 @@ use super::refutation::{CriticalFailures, Refutation};
 use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::bounds::Reason;
 use crate::packing::patterns::{PatternLimits, PatternProgram};
-use crate::packing::portfolio::Portfolio;
+use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::prices::{HostClass, PriceProof, prove_by_search};
 use crate::packing::relaxation::unplaced_cost;
 use crate::packing::{Assignment, Batch, Need, nonempty};
@@ -88,7 +88,8 @@ impl GapBound {
     ) -> Option<PartialPacking<'a>> {
         let roundings = self.program.roundings(free, &self.batches, self.need);
         let repaired = roundings.filter_map(|rounded| {
-            let remainder = portfolio.best_effort(&rounded.free, &rounded.unplaced, false);
+            let remainder =
+                portfolio.pack_partially(&rounded.free, &rounded.unplaced, Density::Tight);
             eject(portfolio, free, &rounded.complete_with(remainder), kind)
         });
         repaired.min_by_key(|partial| partial.unplaced)

@@ -15,7 +15,7 @@ use super::eject::{PartialPacking, eject};
 use super::loads::HostLoads;
 use super::{Arrangement, Planner};
 use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
-use crate::packing::portfolio::Portfolio;
+use crate::packing::portfolio::{Density, Heuristic};
 use crate::packing::relaxation::shares_maximizing;
 use crate::packing::split::pack_shares;
 use crate::packing::{Assignment, Batch, Packing};
@@ -132,14 +132,16 @@ impl Planner<'_> {
         let portfolio = self.theorem_portfolio();
         let shares = shares_maximizing(free, batches, portfolio.need, kind);
         let shares = shares.filter(|shares| shares.len() > 1);
-        let by_relaxation = [false, true].into_iter().filter_map(|spread| {
-            let shares = shares.as_ref()?;
-            Some(pack_shares(portfolio, free, batches, shares, spread))
-        });
+        let by_relaxation = [Density::Tight, Density::Spread]
+            .into_iter()
+            .filter_map(|density| {
+                let shares = shares.as_ref()?;
+                Some(pack_shares(portfolio, free, batches, shares, density))
+            });
         // Without dominating spares, only packings guided by the relaxation do well.
         let heuristics = match (&shares, &self.dominating_spares) {
             (Some(_), None) => &[],
-            _ => &Portfolio::TIGHTEST_FIRST[..],
+            _ => &Heuristic::TIGHTEST_FIRST[..],
         };
         let greedy = heuristics
             .iter()

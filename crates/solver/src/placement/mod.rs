@@ -57,7 +57,7 @@ use crate::audit::{self, Violation};
 use crate::cluster::Planned;
 use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::into_batches;
-use crate::packing::portfolio::Portfolio;
+use crate::packing::portfolio::{Density, Portfolio};
 use crate::packing::{Assignment, Batch, Need, Packing};
 use crate::packing::{assign, pack_by_relaxation};
 use crate::settings::Effort;
@@ -411,8 +411,8 @@ impl<'a> Planner<'a> {
             let portfolio = self.theorem_portfolio();
             let packing = portfolio
                 .pack(&free, batches)
-                .or_else(|| pack_by_relaxation(portfolio, &free, batches, false))
-                .or_else(|| pack_by_relaxation(portfolio, &free, batches, true));
+                .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Tight))
+                .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Spread));
             if let Some(packing) = packing {
                 return Some(Arrangement {
                     packing: with_pinned(packing),
@@ -432,8 +432,9 @@ impl<'a> Planner<'a> {
         }
         if let Some(spares) = &self.covering_spares {
             let free = free.without(spares);
-            let packing = pack_by_relaxation(self.theorem_portfolio(), &free, batches, true)
-                .or_else(|| self.theorem_portfolio().pack(&free, batches));
+            let packing =
+                pack_by_relaxation(self.theorem_portfolio(), &free, batches, Density::Spread)
+                    .or_else(|| self.theorem_portfolio().pack(&free, batches));
             if let Some(packing) = packing {
                 return Some(Arrangement {
                     packing: with_pinned(packing),
@@ -444,7 +445,7 @@ impl<'a> Planner<'a> {
         }
         // The theorem gave no arrangement, so every packing from here on is tested.
         let spare_sets = self.candidate_spare_sets();
-        let without_spares = pack_by_relaxation(&self.portfolio, &free, batches, true)
+        let without_spares = pack_by_relaxation(&self.portfolio, &free, batches, Density::Spread)
             .map(with_pinned)
             .filter(|packing| self.survives(packing))
             .map(|packing| Arrangement {
@@ -457,7 +458,7 @@ impl<'a> Planner<'a> {
         }
         let with_spares = spare_sets.into_iter().find_map(|spares| {
             let free = free.without(&spares);
-            let packing = pack_by_relaxation(&self.portfolio, &free, batches, true)
+            let packing = pack_by_relaxation(&self.portfolio, &free, batches, Density::Spread)
                 .or_else(|| self.portfolio.pack(&free, batches))
                 .map(with_pinned)?;
             self.survives(&packing).then_some(Arrangement {

@@ -4,9 +4,9 @@
 //! then fit without moving anything else, the whole set is survived. Sets are enumerated so that
 //! most share a prefix with the previous one, and so need the restarts of only one host.
 //!
-//! A *chain* has the state after each host of the prefix, and two chains are kept. Chain 0 (best
-//! fit) concentrates free capacity on a few hosts, which large VMs need. Chain 1 (emptiest host)
-//! spreads it, which suits VMs that may run on few hosts.
+//! A *chain* has the state after each host of the prefix, and two chains are kept. The tight one
+//! (best fit) concentrates free capacity on a few hosts, which large VMs need. The spread one
+//! (emptiest host) distributes it, which suits VMs that may run on few hosts.
 //!
 //! Invariant: the cache can prove survival, but never failure.
 
@@ -18,16 +18,21 @@ use crate::packing::{Assignment, Batch, Fit, Need, Order, Weights, fit_round_rob
 use crate::survival::PlacementState;
 use crate::survival::rearrange::order_matters;
 
+/// The index of the tight chain.
+const TIGHT: usize = 0;
+/// The index of the spread chain.
+const SPREAD: usize = 1;
+
 /// The strategies for restarting the VMs of a failure set, cheapest first.
 const STRATEGIES: [(StartState, Heuristic); 9] = [
-    (StartState::Chain(0), Heuristic::RoundRobin(1)),
+    (StartState::Chain(TIGHT), Heuristic::RoundRobin(1)),
     (StartState::Initial, Heuristic::RoundRobin(1)),
-    (StartState::Chain(0), Heuristic::RoundRobin(3)),
-    (StartState::Chain(0), Heuristic::Greedy(Fit::Best)),
+    (StartState::Chain(TIGHT), Heuristic::RoundRobin(3)),
+    (StartState::Chain(TIGHT), Heuristic::Greedy(Fit::Best)),
     (StartState::Initial, Heuristic::RoundRobin(2)),
-    (StartState::Chain(0), Heuristic::Greedy(Fit::DotProduct)),
-    (StartState::Chain(1), Heuristic::Greedy(Fit::Emptiest)),
-    (StartState::Chain(1), Heuristic::Greedy(Fit::Best)),
+    (StartState::Chain(TIGHT), Heuristic::Greedy(Fit::DotProduct)),
+    (StartState::Chain(SPREAD), Heuristic::Greedy(Fit::Emptiest)),
+    (StartState::Chain(SPREAD), Heuristic::Greedy(Fit::Best)),
     (StartState::Initial, Heuristic::Greedy(Fit::Emptiest)),
 ];
 
@@ -169,9 +174,9 @@ impl Heuristic {
         let need = Need::Restart;
         match self {
             Heuristic::RoundRobin(choices) => {
-                fit_round_robin(&mut free, weights, batches, (need, choices))
+                fit_round_robin(&mut free, weights, batches, need, choices)
             }
-            Heuristic::Greedy(fit) => pack_all(&mut free, weights, batches, (need, fit)).is_some(),
+            Heuristic::Greedy(fit) => pack_all(&mut free, weights, batches, need, fit).is_some(),
         }
     }
 }
@@ -260,7 +265,7 @@ impl<'a> Chain<'a> {
     ) -> Option<ChainState<'a>> {
         let mut free = self.free_after(initial, host)?;
         let (weights, batches) = (&initial.state.weights, self.restarting(initial, host));
-        let restarts = pack_all(&mut free, weights, &batches, (Need::Restart, rule))?.puts;
+        let restarts = pack_all(&mut free, weights, &batches, Need::Restart, rule)?.puts;
         Some(ChainState { free, restarts })
     }
 }
