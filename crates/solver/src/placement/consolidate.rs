@@ -249,7 +249,7 @@ fn shortfall(demand: &Size, free: &Size) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::cluster::FreeCapacity;
+    use crate::cluster::{Dimension, FreeCapacity};
     use crate::packing::Need;
     use crate::placement::eject::PartialPacking;
     use crate::placement::fixtures::{cluster, kind, packing};
@@ -278,7 +278,7 @@ mod tests {
             .loads
             .free()
             .open_hosts()
-            .map(|host| partial.loads.free().on_host(host).0[0])
+            .map(|host| partial.loads.free().on_host(host)[Dimension::Memory])
             .sum();
         assert_eq!(free_kib, 1 << 20);
     }

@@ -10,7 +10,7 @@ use std::ops::RangeInclusive;
 
 use super::exhaustive::{self, ExhaustiveResult, MAX_SMALL_UNITS};
 use super::refutation::{Refutation, refute_by_patterns};
-use super::{Arrangement, Decision, Planner};
+use super::{Arrangement, Decision, Planner, SoftRules};
 use crate::cluster::{AfterFailure, HostIndex};
 use crate::packing::bisection::pack_by_bisection;
 use crate::packing::bounds::Reason;
@@ -84,28 +84,24 @@ impl Planner<'_> {
         {
             return Decision::Infeasible(refutation);
         }
-        let Some((free, pinned, batches)) = self.place_pinned(batches, true) else {
+        let Some(start) = self.place_pinned(batches, SoftRules::Enforce) else {
             return Decision::Undecided;
         };
+        let (free, batches) = (&start.free, &start.unpinned);
         let portfolio = match self.dominating_spares {
             Some(_) => self.theorem_portfolio(),
             None => &self.portfolio,
         };
-        let to_arrangement = |mut packing: Packing, spares: &[HostIndex]| {
-            packing.puts.extend(&pinned);
-            let survives = self.dominating_spares.is_some() || self.survives(&packing);
-            survives.then(|| Arrangement {
-                packing,
-                spares: spares.to_vec(),
-                by_theorem: self.dominating_spares.is_some(),
-            })
+        let to_arrangement = |packing: Packing, spares: &[HostIndex]| match self.dominating_spares {
+            Some(_) => Some(Arrangement::from_theorem(start.complete(packing), spares)),
+            None => self.if_survives(start.complete(packing), spares),
         };
         let spare_sets = match &self.dominating_spares {
             Some(spares) => vec![spares.clone()],
             None => self.candidate_spare_sets(),
         };
         for spares in &spare_sets {
-            match fit_by_patterns(&free.without(spares), &batches, portfolio, self.effort) {
+            match fit_by_patterns(&free.without(spares), batches, portfolio, self.effort) {
                 FitResult::Packed(packing) => {
                     if let Some(arrangement) = to_arrangement(packing, spares) {
                         return Decision::Feasible(arrangement);
@@ -124,7 +120,7 @@ impl Planner<'_> {
         let arrangement = spare_sets.iter().find_map(|spares| {
             let free = free.without(spares);
             to_arrangement(
-                pack_by_bisection(&free, &batches, portfolio.need, steps)?,
+                pack_by_bisection(&free, batches, portfolio.need, steps)?,
                 spares,
             )
         });

@@ -39,7 +39,8 @@ pub(super) fn bound_unplaced(
     batches: &[Batch],
     need: Need,
     limits: PatternLimits,
-    (kind, goal): (KindIndex, u32),
+    kind: KindIndex,
+    goal: u32,
     seed: &[Assignment],
 ) -> Option<GapBound> {
     let batches = nonempty(batches);
@@ -115,23 +116,23 @@ impl Planner<'_> {
             .as_ref()
             .filter(|_| self.is_pure_packing(batches))
         else {
-            let goal = (kind, unplaced);
             return NarrowedGap {
-                refuted: unplaced_after_failure(self.cluster, batches, self.failures, limits, goal),
+                refuted: unplaced_after_failure(
+                    self.cluster,
+                    batches,
+                    self.failures,
+                    limits,
+                    kind,
+                    unplaced,
+                ),
                 packing: None,
             };
         };
         // If the spares fail, the same units must fit on the same hosts, so one program gives both
         // bounds.
         let free = FreeCapacity::empty(self.cluster, true).without(spares);
-        let Some(gap) = bound_unplaced(
-            &free,
-            batches,
-            Need::Restart,
-            limits,
-            (kind, unplaced),
-            seed,
-        ) else {
+        let Some(gap) = bound_unplaced(&free, batches, Need::Restart, limits, kind, unplaced, seed)
+        else {
             return NarrowedGap::default();
         };
         let rounded = if gap.min_unplaced < unplaced {
@@ -221,24 +222,33 @@ fn remove_units(batches: &[Batch], kind: KindIndex, count: u32) -> Vec<Batch> {
 const MAX_PROGRAMS: usize = 4;
 
 /// Returns the largest number of units that are proved not to fit after some critical failure, with
-/// the proof. `goal` is the kind, and the number at which to stop.
+/// the proof. It counts units of `kind`, and stops when it reaches `goal`.
 pub(super) fn unplaced_after_failure(
     cluster: &Cluster,
     batches: &[Batch],
     failures: u32,
     limits: PatternLimits,
-    goal: (KindIndex, u32),
+    kind: KindIndex,
+    goal: u32,
 ) -> Option<(u32, Refutation)> {
     let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
     let critical = CriticalFailures::new(&empty_hosts, batches, failures);
     let mut best: Option<(u32, Refutation)> = None;
     for failed in critical.candidates.iter().take(MAX_PROGRAMS) {
         let best_count = best.as_ref().map_or(0, |best| best.0);
-        if best_count >= goal.1 {
+        if best_count >= goal {
             break;
         }
         let free = critical.free_after(failed);
-        let gap = bound_unplaced(&free, &critical.restarting, Need::Least, limits, goal, &[])?;
+        let gap = bound_unplaced(
+            &free,
+            &critical.restarting,
+            Need::Least,
+            limits,
+            kind,
+            goal,
+            &[],
+        )?;
         if let Some(refutation) = gap
             .refutation(failed)
             .filter(|_| gap.min_unplaced > best_count)
@@ -269,7 +279,7 @@ mod tests {
             [(kind(&cluster, 10, 6), 5), (probe, 3)].map(|(kind, count)| Batch { kind, count });
         let free = FreeCapacity::empty(&cluster, true).without(&[crate::cluster::HostIndex(3)]);
         let limits = PatternLimits::for_effort(Effort::THOROUGH);
-        let gap = bound_unplaced(&free, &batches, Need::Restart, limits, (probe, 3), &[]);
+        let gap = bound_unplaced(&free, &batches, Need::Restart, limits, probe, 3, &[]);
         assert_eq!(gap.as_ref().map(|gap| gap.min_unplaced), Some(1));
         let proof = gap.and_then(|gap| gap.proof);
         assert!(proof.is_some_and(|proof| proof.needed > proof.possible));

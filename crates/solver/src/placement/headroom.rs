@@ -136,24 +136,17 @@ fn by_host_capacity(
         Some(extra + planner.extra_fit_count(&arrangement, cluster.probe))
     };
     let (at_most, limit) = upper_bound(cluster, failures, &batches_with, effort);
-    if *planned == Answer::Undecided {
-        return Headroom {
-            at_least: 0,
-            at_most,
-            limit,
-            base_fits: false,
-            is_by_disks: false,
-            platform_limit: None,
-        };
-    }
     let mut bracket = Headroom {
         at_least: 0,
         at_most,
         limit,
-        base_fits: true,
+        base_fits: *planned != Answer::Undecided,
         is_by_disks: false,
         platform_limit: None,
     };
+    if !bracket.base_fits {
+        return bracket;
+    }
     if effort.tries == 0 {
         narrow_by_search(&mut bracket, at_most.min(1), &planner, &batches_with);
         return bracket;

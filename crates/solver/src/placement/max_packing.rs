@@ -13,7 +13,7 @@
 use super::bisect::bisect;
 use super::eject::{PartialPacking, eject};
 use super::loads::HostLoads;
-use super::{Arrangement, Planner};
+use super::{Arrangement, PinnedStart, Planner, SoftRules};
 use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
 use crate::packing::portfolio::{Density, Heuristic};
 use crate::packing::relaxation::shares_maximizing;
@@ -40,7 +40,7 @@ impl Planner<'_> {
     /// Packs all other batches, and as many units of `kind` as fit. Returns `None` if the other
     /// batches could not be placed, or if no hosts qualify as spares.
     pub(crate) fn maximize(&self, batches: &[Batch], kind: KindIndex) -> Option<MaxPacking> {
-        let with_soft_rules = self.maximize_with_rules(batches, kind, true);
+        let with_soft_rules = self.maximize_with_rules(batches, kind, SoftRules::Enforce);
         let is_complete = with_soft_rules
             .as_ref()
             .is_some_and(|packing| packing.unplaced == 0);
@@ -48,30 +48,34 @@ impl Planner<'_> {
         {
             return with_soft_rules;
         }
-        let without_soft_rules = self.maximize_with_rules(batches, kind, false);
+        let without_soft_rules = self.maximize_with_rules(batches, kind, SoftRules::Ignore);
         let candidates = with_soft_rules.into_iter().chain(without_soft_rules);
         candidates.min_by_key(|packing| packing.unplaced)
     }
 
-    /// Runs one attempt. `obey_exclusions` also enforces soft anti-affinity.
+    /// Packs without the spares, consolidates, and then fills the spares as far as possible.
     fn maximize_with_rules(
         &self,
         batches: &[Batch],
         kind: KindIndex,
-        obey_exclusions: bool,
+        soft_rules: SoftRules,
     ) -> Option<MaxPacking> {
         let spares = self
             .dominating_spares
             .as_ref()
             .or(self.covering_spares.as_ref())?;
-        let (free, pinned, batches) = self.place_pinned(batches, obey_exclusions)?;
-        let mut partial = self.best_packing(&free.without(spares), &batches, kind)?;
+        let PinnedStart {
+            free,
+            pinned,
+            unpinned,
+        } = self.place_pinned(batches, soft_rules)?;
+        let mut partial = self.best_packing(&free.without(spares), &unpinned, kind)?;
         partial.consolidate(kind, &mut self.effort.exchanges.clone());
         if self.dominating_spares.is_none() && partial.unplaced > 0 {
             partial = self.fill_spares(&free, spares, &partial, &pinned, kind);
         }
         if partial.unplaced > 0 && self.effort.rounds > 0 {
-            let tighter = self.tighten(&partial, spares, (&pinned, kind));
+            let tighter = self.tighten(&partial, spares, &pinned, kind);
             partial = tighter.unwrap_or(partial);
         }
         Some(self.finish(&partial, &pinned))
@@ -83,7 +87,8 @@ impl Planner<'_> {
         &self,
         partial: &PartialPacking<'b>,
         spares: &[HostIndex],
-        (pinned, kind): (&[Assignment], KindIndex),
+        pinned: &[Assignment],
+        kind: KindIndex,
     ) -> Option<PartialPacking<'b>> {
         let hosts = partial.loads.free().without(spares).open_hosts().collect();
         let mut tighter = partial.clone();
@@ -105,7 +110,7 @@ impl Planner<'_> {
             trial.unplaced += count;
             // The spare must take at least this many units to improve on `partial`.
             let min_count = (trial.unplaced + 1).saturating_sub(partial.unplaced).max(1);
-            self.fill_spare(&mut trial, *spare, (pinned, kind), min_count, budget);
+            self.fill_spare(&mut trial, *spare, pinned, kind, min_count, budget);
             (trial.loads.count(kind, *spare) > 0).then_some(trial)
         });
         refilled.flatten().min_by_key(|trial| trial.unplaced)
@@ -184,7 +189,7 @@ impl Planner<'_> {
         for first in 0..spares.len().min(MAX_ORDERS) {
             let (spare, other_spares) = (spares[first], [&spares[first + 1..], &spares[..first]]);
             let mut filled = initial.clone();
-            self.fill_spare(&mut filled, spare, (pinned, kind), 0, budget);
+            self.fill_spare(&mut filled, spare, pinned, kind, 0, budget);
             let max_count = filled.loads.count(kind, spare);
             // With fewer units on the first spare, the others may take more.
             for fraction in 0..self.effort.tries.min(MAX_FRACTIONS) {
@@ -196,7 +201,8 @@ impl Planner<'_> {
                 self.fill_in_order(
                     &mut trial,
                     &other_spares,
-                    (pinned, kind),
+                    pinned,
+                    kind,
                     best.unplaced,
                     budget,
                 );
@@ -214,7 +220,8 @@ impl Planner<'_> {
         &self,
         partial: &mut PartialPacking,
         spares: &[HostIndex],
-        (pinned, kind): (&[Assignment], KindIndex),
+        pinned: &[Assignment],
+        kind: KindIndex,
         best_unplaced: u32,
         budget: &mut TestBudget,
     ) {
@@ -224,7 +231,7 @@ impl Planner<'_> {
             } else {
                 0
             };
-            self.fill_spare(partial, *spare, (pinned, kind), min_count, budget);
+            self.fill_spare(partial, *spare, pinned, kind, min_count, budget);
         }
     }
 
@@ -234,7 +241,8 @@ impl Planner<'_> {
         &self,
         partial: &mut PartialPacking,
         spare: HostIndex,
-        (pinned, kind): (&[Assignment], KindIndex),
+        pinned: &[Assignment],
+        kind: KindIndex,
         min_count: u32,
         budget: &mut TestBudget,
     ) {

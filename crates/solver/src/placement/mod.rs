@@ -220,6 +220,15 @@ pub(crate) struct Arrangement {
 }
 
 impl Arrangement {
+    /// An arrangement that survives by the spare-host theorem.
+    fn from_theorem(packing: Packing, spares: &[HostIndex]) -> Arrangement {
+        Arrangement {
+            packing,
+            spares: spares.to_vec(),
+            by_theorem: true,
+        }
+    }
+
     /// Assigns individual units to the hosts.
     fn into_planned(self, cluster: &Cluster) -> Planned {
         Planned {
@@ -244,6 +253,39 @@ impl Decision {
             Decision::Undecided => next(),
             decided => decided,
         }
+    }
+}
+
+/// Whether a packing must satisfy soft anti-affinity. `Ignore` is only for clusters that have soft
+/// rules.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SoftRules {
+    Enforce,
+    Ignore,
+}
+
+/// The start of every packing, in which only the pinned units are placed.
+struct PinnedStart<'a> {
+    /// The capacity that the pinned units leave.
+    free: FreeCapacity<'a>,
+    pinned: Vec<Assignment>,
+    unpinned: Vec<Batch>,
+}
+
+impl PinnedStart<'_> {
+    /// Packs the unpinned units on all hosts but the spares, spread out if possible. The result
+    /// includes the pinned units.
+    fn pack_without(&self, spares: &[HostIndex], portfolio: &Portfolio) -> Option<Packing> {
+        let free = self.free.without(spares);
+        let packing = pack_by_relaxation(portfolio, &free, &self.unpinned, Density::Spread)
+            .or_else(|| portfolio.pack(&free, &self.unpinned))?;
+        Some(self.complete(packing))
+    }
+
+    /// Adds the pinned units to a packing of the unpinned ones.
+    fn complete(&self, mut packing: Packing) -> Packing {
+        packing.puts.extend(&self.pinned);
+        packing
     }
 }
 
@@ -305,36 +347,26 @@ impl<'a> Planner<'a> {
     /// Spreads the batches over all hosts if that survives, or else over all but the dominating
     /// spares.
     fn spread(&self, batches: &[Batch]) -> Option<Arrangement> {
-        let (free, pinned, batches) = self.place_pinned(batches, true)?;
-        let with_pinned = |mut packing: Packing| {
-            packing.puts.extend(&pinned);
-            packing
-        };
-        let on_all_hosts = self.portfolio.spread(&free, &batches).map(with_pinned);
-        if let Some(packing) = on_all_hosts.filter(|packing| self.survives(packing)) {
-            return Some(Arrangement {
-                packing,
-                spares: Vec::new(),
-                by_theorem: false,
-            });
-        }
-        let spares = self.dominating_spares.clone()?;
-        Some(Arrangement {
-            packing: self
-                .theorem_portfolio()
-                .spread(&free.without(&spares), &batches)
-                .map(with_pinned)?,
-            spares,
-            by_theorem: true,
-        })
+        let start = self.place_pinned(batches, SoftRules::Enforce)?;
+        let on_all_hosts = self.portfolio.spread(&start.free, &start.unpinned);
+        on_all_hosts
+            .and_then(|packing| self.if_survives(start.complete(packing), &[]))
+            .or_else(|| {
+                let spares = self.dominating_spares.as_ref()?;
+                let free = start.free.without(spares);
+                let packing = self.theorem_portfolio().spread(&free, &start.unpinned)?;
+                Some(Arrangement::from_theorem(start.complete(packing), spares))
+            })
     }
 
     /// Searches heuristically for any surviving arrangement, ignoring soft anti-affinity if
     /// necessary.
     pub(crate) fn find_arrangement(&self, batches: &[Batch]) -> Option<Arrangement> {
-        let with_soft_rules = self.find_with_rules(batches, true);
+        let with_soft_rules = self.find_with_rules(batches, SoftRules::Enforce);
         let arrangement = match with_soft_rules {
-            None if !self.cluster.exclusion_is_hard => self.find_with_rules(batches, false),
+            None if !self.cluster.exclusion_is_hard => {
+                self.find_with_rules(batches, SoftRules::Ignore)
+            }
             arrangement => arrangement,
         };
         arrangement.or_else(|| {
@@ -348,15 +380,10 @@ impl<'a> Planner<'a> {
         })
     }
 
-    /// Places the pinned units on empty hosts. Returns the remaining free capacity, their
-    /// assignments and the unpinned batches, or `None` if the pinned units violate capacity or
+    /// Places the pinned units on empty hosts. Returns `None` if they violate capacity or
     /// anti-affinity.
-    fn place_pinned(
-        &self,
-        batches: &[Batch],
-        obey_exclusions: bool,
-    ) -> Option<(FreeCapacity<'a>, Vec<Assignment>, Vec<Batch>)> {
-        let mut free = FreeCapacity::empty(self.cluster, obey_exclusions);
+    fn place_pinned(&self, batches: &[Batch], soft_rules: SoftRules) -> Option<PinnedStart<'a>> {
+        let mut free = FreeCapacity::empty(self.cluster, soft_rules == SoftRules::Enforce);
         let mut pinned = Vec::new();
         let mut unpinned = Vec::new();
         for batch in batches {
@@ -372,7 +399,11 @@ impl<'a> Planner<'a> {
             free.put(claim, host, count);
             pinned.push(Assignment { kind, host, count });
         }
-        Some((free, pinned, unpinned))
+        Some(PinnedStart {
+            free,
+            pinned,
+            unpinned,
+        })
     }
 
     /// The number of additional units of `kind` that fit on the non-spare hosts. Returns 0 unless
@@ -397,93 +428,69 @@ impl<'a> Planner<'a> {
     }
 
     /// Tries packings that survive by the spare-host theorem, and then packings that need a failure
-    /// test. `obey_exclusions` also enforces soft anti-affinity.
-    fn find_with_rules(&self, batches: &[Batch], obey_exclusions: bool) -> Option<Arrangement> {
-        let (free, pinned, batches) = self.place_pinned(batches, obey_exclusions)?;
-        let batches = &batches[..];
-        let with_pinned = |mut packing: Packing| {
-            packing.puts.extend(&pinned);
-            packing
-        };
+    /// test.
+    fn find_with_rules(&self, batches: &[Batch], soft_rules: SoftRules) -> Option<Arrangement> {
+        let start = self.place_pinned(batches, soft_rules)?;
         if let Some(spares) = &self.dominating_spares {
-            // By the theorem, any packing on the other hosts survives, so no test is needed.
-            let free = free.without(spares);
-            let portfolio = self.theorem_portfolio();
-            let packing = portfolio
-                .pack(&free, batches)
-                .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Tight))
-                .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Spread));
-            if let Some(packing) = packing {
-                return Some(Arrangement {
-                    packing: with_pinned(packing),
-                    spares: spares.clone(),
-                    by_theorem: true,
-                });
-            }
-            // If everything restarts, such a packing is also necessary, so other attempts are
-            // pointless.
-            let pinned_keep_running = pinned.iter().all(|assignment| {
-                let kind = self.cluster.kind(assignment.kind);
-                kind.running.demand == kind.kept.demand
-            });
-            if pinned_keep_running && self.all_restart_unchanged(batches) {
-                return None;
+            let arrangement = self.pack_with_dominating_spares(&start, spares);
+            if arrangement.is_some() || self.is_theorem_necessary(&start) {
+                return arrangement;
             }
         }
-        if let Some(spares) = &self.covering_spares {
-            let free = free.without(spares);
-            let packing =
-                pack_by_relaxation(self.theorem_portfolio(), &free, batches, Density::Spread)
-                    .or_else(|| self.theorem_portfolio().pack(&free, batches));
-            if let Some(packing) = packing {
-                return Some(Arrangement {
-                    packing: with_pinned(packing),
-                    spares: spares.clone(),
-                    by_theorem: true,
-                });
-            }
-        }
-        // The theorem gave no arrangement, so every packing from here on is tested.
-        let spare_sets = self.candidate_spare_sets();
-        let without_spares = pack_by_relaxation(&self.portfolio, &free, batches, Density::Spread)
-            .map(with_pinned)
-            .filter(|packing| self.survives(packing))
-            .map(|packing| Arrangement {
-                packing,
-                spares: Vec::new(),
-                by_theorem: false,
-            });
-        if without_spares.is_some() {
-            return without_spares;
-        }
-        let with_spares = spare_sets.into_iter().find_map(|spares| {
-            let free = free.without(&spares);
-            let packing = pack_by_relaxation(&self.portfolio, &free, batches, Density::Spread)
-                .or_else(|| self.portfolio.pack(&free, batches))
-                .map(with_pinned)?;
-            self.survives(&packing).then_some(Arrangement {
-                packing,
-                spares,
-                by_theorem: false,
+        self.pack_with_covering_spares(&start)
+            .or_else(|| self.pack_and_test(&start))
+    }
+
+    fn pack_with_dominating_spares(
+        &self,
+        start: &PinnedStart,
+        spares: &[HostIndex],
+    ) -> Option<Arrangement> {
+        let (free, batches) = (start.free.without(spares), &start.unpinned);
+        let portfolio = self.theorem_portfolio();
+        let packing = portfolio
+            .pack(&free, batches)
+            .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Tight))
+            .or_else(|| pack_by_relaxation(portfolio, &free, batches, Density::Spread))?;
+        Some(Arrangement::from_theorem(start.complete(packing), spares))
+    }
+
+    fn pack_with_covering_spares(&self, start: &PinnedStart) -> Option<Arrangement> {
+        let spares = self.covering_spares.as_ref()?;
+        let packing = start.pack_without(spares, self.theorem_portfolio())?;
+        Some(Arrangement::from_theorem(packing, spares))
+    }
+
+    /// Returns the first of several packings that passes the failure test.
+    fn pack_and_test(&self, start: &PinnedStart) -> Option<Arrangement> {
+        let (portfolio, free, batches) = (&self.portfolio, &start.free, &start.unpinned);
+        let on_all_hosts = |packing| self.if_survives(start.complete(packing), &[]);
+        let with_spares = |spares: &Vec<HostIndex>| {
+            self.if_survives(start.pack_without(spares, portfolio)?, spares)
+        };
+        let spread_or_tight = || {
+            let spread = portfolio.spread(free, batches);
+            spread.clone().and_then(on_all_hosts).or_else(|| {
+                let tight = portfolio.pack(free, batches);
+                tight
+                    .filter(|tight| spread.as_ref() != Some(tight))
+                    .and_then(on_all_hosts)
             })
+        };
+        pack_by_relaxation(portfolio, free, batches, Density::Spread)
+            .and_then(on_all_hosts)
+            .or_else(|| self.candidate_spare_sets().iter().find_map(with_spares))
+            .or_else(spread_or_tight)
+    }
+
+    /// Whether the converse of the spare-host theorem applies, so that no placement survives unless
+    /// the units fit without the dominating spares.
+    fn is_theorem_necessary(&self, start: &PinnedStart) -> bool {
+        let pinned_keep_running = start.pinned.iter().all(|assignment| {
+            let kind = self.cluster.kind(assignment.kind);
+            kind.running.demand == kind.kept.demand
         });
-        // As a last resort, use all hosts with a spread packing and then with a tight one.
-        with_spares.or_else(|| {
-            let spread = self.portfolio.spread(&free, batches).map(with_pinned);
-            let packing = match spread {
-                Some(packing) if self.survives(&packing) => packing,
-                rejected => self
-                    .portfolio
-                    .pack(&free, batches)
-                    .map(with_pinned)
-                    .filter(|tight| rejected.as_ref() != Some(tight) && self.survives(tight))?,
-            };
-            Some(Arrangement {
-                packing,
-                spares: Vec::new(),
-                by_theorem: false,
-            })
-        })
+        pinned_keep_running && self.all_restart_unchanged(&start.unpinned)
     }
 
     /// Whether every VM restarts, and needs the same resources to restart as to run.
@@ -496,9 +503,15 @@ impl<'a> Planner<'a> {
         })
     }
 
-    fn survives(&self, packing: &Packing) -> bool {
+    /// Returns the packing as an arrangement if it passes the failure test.
+    fn if_survives(&self, packing: Packing, spares: &[HostIndex]) -> Option<Arrangement> {
         let state = PlacementState::from_assignments(self.cluster, packing.puts.iter().copied());
-        survival::survives(&state, self.failures, self.effort) == Verdict::Survives
+        let verdict = survival::survives(&state, self.failures, self.effort);
+        (verdict == Verdict::Survives).then(|| Arrangement {
+            packing,
+            spares: spares.to_vec(),
+            by_theorem: false,
+        })
     }
 
     /// Sets of k failure units that are worth trying as spares.

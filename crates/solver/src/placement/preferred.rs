@@ -8,7 +8,7 @@
 //! spare-host theorem or passes the failure test.
 
 use crate::cluster::{Claim, Cluster, FreeCapacity, HostIndex, Placement, Planned, UnitIndex};
-use crate::placement::{Planner, all_batches};
+use crate::placement::{Planner, SoftRules, all_batches};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 
@@ -21,7 +21,7 @@ pub(super) fn plan(cluster: &Cluster, failures: u32, effort: Effort) -> Option<P
     // A preference never overrides anti-affinity, not even a soft rule.
     let arrangement = planner
         .spread(&batches)
-        .or_else(|| planner.find_with_rules(&batches, true))?;
+        .or_else(|| planner.find_with_rules(&batches, SoftRules::Enforce))?;
     Some(arrangement.into_planned(&restricted))
 }
 
