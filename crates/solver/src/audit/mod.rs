@@ -431,7 +431,7 @@ fn check_state(
     // the platform's minimum of free memory.
     let mut has_arrival = vec![false; cluster.hosts.len()];
     let mut has_start = vec![false; cluster.hosts.len()];
-    let mut members: Vec<(HostIndex, u32, bool)> = Vec::new();
+    let mut members: Vec<GroupMember> = Vec::new();
     for instance in running {
         let host_index = instance.host.position();
         let is_checked = instance.arrives || scope == Scope::All;
@@ -459,7 +459,11 @@ fn check_state(
             groups
                 .iter()
                 .filter(|group| cluster.is_hard(**group))
-                .map(|group| (location_of(group), *group, instance.arrives)),
+                .map(|group| GroupMember {
+                    location: location_of(group),
+                    group: *group,
+                    arrives: instance.arrives,
+                }),
         );
     }
     check_anti_affinity(cluster, members, scope, violations);
@@ -481,22 +485,29 @@ fn check_state(
     }
 }
 
-/// Reports each location that has several members of one anti-affinity group. Each entry of
-/// `members` is `(location, group, arrives)`.
+/// A running VM's membership in a hard anti-affinity group.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct GroupMember {
+    location: HostIndex,
+    group: u32,
+    arrives: bool,
+}
+
+/// Reports each location that has several members of one anti-affinity group.
 fn check_anti_affinity(
     cluster: &Cluster,
-    mut members: Vec<(HostIndex, u32, bool)>,
+    mut members: Vec<GroupMember>,
     scope: Scope,
     violations: &mut Vec<Violation>,
 ) {
     members.sort_unstable();
-    for colocated in members.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
-        let is_checked = scope == Scope::All || colocated.iter().any(|(_, _, arrives)| *arrives);
+    for colocated in members.chunk_by(|a, b| (a.location, a.group) == (b.location, b.group)) {
+        let is_checked = scope == Scope::All || colocated.iter().any(|member| member.arrives);
         if colocated.len() > 1 && is_checked {
-            let name = cluster.exclusion_groups[colocated[0].1 as usize]
+            let name = cluster.exclusion_groups[colocated[0].group as usize]
                 .name
                 .clone();
-            violations.push(Violation::Together(colocated[0].0, name));
+            violations.push(Violation::Together(colocated[0].location, name));
         }
     }
 }

@@ -106,15 +106,14 @@ impl FailureOutcome {
             }
             Restart::Impossible(attempt, reason) => {
                 outcome.verdict = Verdict::Fails;
-                let order_matters = !matches!(reason, Reason::FitsNowhere { .. });
                 outcome.reason = Some(reason);
                 outcome.record_best_attempt(cluster, placement, attempt);
-                outcome.apply_priorities(state, placement, order_matters);
+                outcome.apply_priorities(state, placement);
             }
             Restart::Undecided(attempt) => {
                 outcome.verdict = Verdict::Undecided;
                 outcome.record_best_attempt(cluster, placement, attempt);
-                outcome.apply_priorities(state, placement, true);
+                outcome.apply_priorities(state, placement);
             }
         }
         outcome.place_sheddable(cluster, placement, breaks_soft_exclusion);
@@ -171,13 +170,9 @@ impl FailureOutcome {
 
     /// Replaces an incomplete plan with restarts in priority order, if priorities differ and that
     /// plan is incomplete too.
-    fn apply_priorities(
-        &mut self,
-        state: &PlacementState,
-        placement: &Placement,
-        order_matters: bool,
-    ) {
-        if !order_matters || state.fixed.is_some() {
+    fn apply_priorities(&mut self, state: &PlacementState, placement: &Placement) {
+        let fits_nowhere = matches!(self.reason, Some(Reason::FitsNowhere { .. }));
+        if fits_nowhere || state.fixed.is_some() {
             return;
         }
         let prioritized = restart_by_priority(state, placement, &self.failed);
@@ -262,15 +257,7 @@ impl FailureOutcome {
         if !cluster.sheds() || self.failed.is_empty() {
             return;
         }
-        let mut hosts = placement.0.clone();
-        for unit in cluster.unit_indices() {
-            if self.is_on_failed_host(placement, unit) {
-                hosts[unit] = None;
-            }
-        }
-        for (unit, host) in self.restarts.iter().chain(&self.moves) {
-            hosts[*unit] = Some(*host);
-        }
+        let mut hosts = self.hosts_afterward(cluster, placement);
         let mut free =
             FreeCapacity::empty(cluster, !ignore_exclusions).after_failure_of(&self.failed);
         for unit in cluster.unit_indices() {
@@ -283,16 +270,7 @@ impl FailureOutcome {
                 None => {}
             }
         }
-        let indices = (0..cluster.vms.len() as u32).map(VmIndex);
-        let mut vms: Vec<VmIndex> = indices.filter(|vm| cluster.vms[*vm].sheddable).collect();
-        sort_by_key(&mut vms, |vm| {
-            let entry = &cluster.vms[*vm];
-            let is_down = entry
-                .unit
-                .is_some_and(|unit| self.is_on_failed_host(placement, unit));
-            (entry.priority, is_down, *vm)
-        });
-        for index in vms {
+        for index in self.sheddable_by_priority(cluster, placement) {
             let vm = &cluster.vms[index];
             let Some(unit) = vm.unit else { continue };
             let host_failed = self.is_on_failed_host(placement, unit);
@@ -327,6 +305,33 @@ impl FailureOutcome {
         }
         sort_by(&mut self.restarts, Ord::cmp);
         sort_by(&mut self.shed, Ord::cmp);
+    }
+
+    /// The host of each unit after the restarts and moves so far.
+    fn hosts_afterward(&self, cluster: &Cluster, placement: &Placement) -> Vec<Option<HostIndex>> {
+        let mut hosts = placement.0.clone();
+        for unit in cluster.unit_indices() {
+            if self.is_on_failed_host(placement, unit) {
+                hosts[unit] = None;
+            }
+        }
+        for (unit, host) in self.restarts.iter().chain(&self.moves) {
+            hosts[*unit] = Some(*host);
+        }
+        hosts
+    }
+
+    fn sheddable_by_priority(&self, cluster: &Cluster, placement: &Placement) -> Vec<VmIndex> {
+        let indices = (0..cluster.vms.len() as u32).map(VmIndex);
+        let mut vms: Vec<VmIndex> = indices.filter(|vm| cluster.vms[*vm].sheddable).collect();
+        sort_by_key(&mut vms, |vm| {
+            let entry = &cluster.vms[*vm];
+            let is_down = entry
+                .unit
+                .is_some_and(|unit| self.is_on_failed_host(placement, unit));
+            (entry.priority, is_down, *vm)
+        });
+        vms
     }
 
     /// The VMs that have the given outcome.

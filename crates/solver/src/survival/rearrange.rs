@@ -21,7 +21,7 @@ use std::cell::OnceCell;
 use crate::base::Interner;
 use crate::base::sorting::sort_by;
 use crate::cluster::{
-    AfterFailure, Cluster, FailureOrder, FailureUnit, FreeCapacity, HostIndex, Size,
+    AfterFailure, Cluster, FailureOrder, FailureUnit, FreeCapacity, HostIndex, KindIndex, Size,
 };
 use crate::packing::bounds::Reason;
 use crate::packing::fitting::{FitResult, fit, refute_fit};
@@ -45,77 +45,118 @@ pub fn test(state: &PlacementState, failed: &[HostIndex], effort: Effort) -> Res
     }
 }
 
-/// Repacks all restarting and all movable units around the `fixed` ones. Moved units claim their
-/// running demand, or their restart demand if `as_restarted` is set. `unplaced` is reported if no
-/// packing is found.
-///
-/// A unit that already violates a rule may stay on its host. Only two options are tried: all
-/// violators move to legal hosts, or all stay. Mixed cases are left undecided.
-fn rearrange(
-    state: &PlacementState,
-    (fixed, portfolio, as_restarted): (&CapacityViews, &Portfolio, bool),
-    failed: &[HostIndex],
-    (unplaced, effort): (&LeftOver, Effort),
-) -> Restart {
-    let batches = batches_to_place(state, failed, as_restarted);
-    let arrange = |views: &CapacityViews, batches: &[Batch]| {
+/// The demand that a unit claims when it moves from a surviving host.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum MovedDemand {
+    Running,
+    /// Enough to restart, in case its new host fails later.
+    Restart,
+}
+
+impl MovedDemand {
+    /// The kind whose restart claim is this demand of `kind`.
+    fn apply(self, cluster: &Cluster, kind: KindIndex) -> KindIndex {
+        match self {
+            MovedDemand::Running => cluster.migration_kind(kind),
+            MovedDemand::Restart => kind,
+        }
+    }
+}
+
+/// The problem of repacking the restarting and the movable units after one failure.
+struct Rearrangement<'a> {
+    state: &'a PlacementState<'a>,
+    /// The capacity that the immovable units leave.
+    fixed: &'a CapacityViews<'a>,
+    failed: &'a [HostIndex],
+    portfolio: &'a Portfolio,
+    /// The units that restarts alone leave unplaced. They are reported if no packing is found.
+    unplaced: &'a LeftOver,
+    effort: Effort,
+}
+
+impl Rearrangement<'_> {
+    /// Decides the problem for a simultaneous failure.
+    ///
+    /// A unit that already violates a rule may stay on its host. Only two options are tried: all
+    /// violators move to legal hosts, or all stay. Mixed cases are left undecided.
+    fn solve(&self, demand: MovedDemand) -> Restart {
+        let Rearrangement {
+            state,
+            fixed,
+            failed,
+            ..
+        } = *self;
+        let batches = batches_to_place(state, failed, demand);
+        let all_moved = self.pack(fixed, &batches, demand);
+        let violators = RuleViolators::find(state, fixed, failed);
+        if violators.assignments.is_empty() || matches!(all_moved, Restart::Complete(_)) {
+            return all_moved;
+        }
+        // Try again with the violators pinned to their current hosts.
+        let pinned: Vec<Assignment> = violators
+            .assignments
+            .iter()
+            .map(|assignment| Assignment {
+                kind: demand.apply(state.cluster, assignment.kind),
+                ..*assignment
+            })
+            .collect();
+        let others = subtract_assignments(batches, &pinned);
+        let mut views = fixed.clone();
+        for assignment in &pinned {
+            let claim = &state.cluster.kind(assignment.kind).restart;
+            views.place(claim, assignment.host, assignment.count);
+        }
+        match (all_moved, self.pack(&views, &others, demand)) {
+            (_, Restart::Complete(mut restarts)) => {
+                restarts.puts.extend(pinned);
+                Restart::Complete(restarts)
+            }
+            (Restart::Impossible(..), all_pinned @ Restart::Impossible(..))
+                if violators.is_all_or_nothing =>
+            {
+                all_pinned
+            }
+            // If the other units do not fit even without the violators, no mixed case fits either.
+            _ => match self.pack(fixed, &others, demand) {
+                without_violators @ Restart::Impossible(..) => without_violators,
+                _ => Restart::Undecided(self.unplaced.clone()),
+            },
+        }
+    }
+
+    /// Decides the problem for every order of the failures. Packing with restart demands proves
+    /// survival. Failure is proved only if even the running demands do not fit.
+    fn solve_in_any_order(&self, survives_simultaneous: bool) -> Restart {
+        if let complete @ Restart::Complete(_) = self.solve(MovedDemand::Restart) {
+            return complete;
+        }
+        if !survives_simultaneous
+            && let impossible @ Restart::Impossible(..) = self.solve(MovedDemand::Running)
+        {
+            return impossible;
+        }
+        Restart::Undecided(self.unplaced.clone())
+    }
+
+    /// Packs the batches onto the surviving hosts of `views`.
+    fn pack(&self, views: &CapacityViews, batches: &[Batch], demand: MovedDemand) -> Restart {
         try_strict_then_relaxed(views, |free| {
-            match fit(&free.after_failure_of(failed), batches, portfolio, effort) {
+            let free = free.after_failure_of(self.failed);
+            match fit(&free, batches, self.portfolio, self.effort) {
                 FitResult::Packed(packing) => Restart::Complete(Restarts {
                     puts: packing.puts,
                     rearranged: true,
-                    moved_as_restarted: as_restarted,
+                    moved_as_restarted: demand == MovedDemand::Restart,
                     ..Restarts::default()
                 }),
                 FitResult::Refuted(reason) => {
-                    Restart::Impossible(unplaced.clone().aligned_with(&reason), reason)
+                    Restart::Impossible(self.unplaced.clone().aligned_with(&reason), reason)
                 }
-                FitResult::Open => Restart::Undecided(unplaced.clone()),
+                FitResult::Open => Restart::Undecided(self.unplaced.clone()),
             }
         })
-    };
-    let all_moved = arrange(fixed, &batches);
-    let violators = RuleViolators::find(state, fixed, failed);
-    if violators.assignments.is_empty() || matches!(all_moved, Restart::Complete(_)) {
-        return all_moved;
-    }
-    // Try again with the violators pinned to their current hosts.
-    let effective_kind = |kind| {
-        if as_restarted {
-            kind
-        } else {
-            state.cluster.migration_kind(kind)
-        }
-    };
-    let pinned: Vec<Assignment> = violators
-        .assignments
-        .iter()
-        .map(|assignment| Assignment {
-            kind: effective_kind(assignment.kind),
-            ..*assignment
-        })
-        .collect();
-    let others = subtract_assignments(batches, &pinned);
-    let mut views = fixed.clone();
-    for assignment in &pinned {
-        let claim = &state.cluster.kind(assignment.kind).restart;
-        views.place(claim, assignment.host, assignment.count);
-    }
-    match (all_moved, arrange(&views, &others)) {
-        (_, Restart::Complete(mut restarts)) => {
-            restarts.puts.extend(pinned);
-            Restart::Complete(restarts)
-        }
-        (Restart::Impossible(..), all_pinned @ Restart::Impossible(..))
-            if violators.is_all_or_nothing =>
-        {
-            all_pinned
-        }
-        // If the other units do not fit even without the violators, no mixed case fits either.
-        _ => match arrange(fixed, &others) {
-            without_violators @ Restart::Impossible(..) => without_violators,
-            _ => Restart::Undecided(unplaced.clone()),
-        },
     }
 }
 
@@ -163,7 +204,7 @@ pub(crate) fn refute_batches(
 fn batches_to_place(
     state: &PlacementState,
     failed: &[HostIndex],
-    as_restarted: bool,
+    demand: MovedDemand,
 ) -> Vec<Batch> {
     let cluster = state.cluster;
     let mut batches = restarting_batches(state, failed);
@@ -171,11 +212,7 @@ fn batches_to_place(
         let hosted = state.restarting[host].iter();
         let movable = hosted.filter(|batch| cluster.is_movable(batch.kind));
         batches.extend(movable.map(|batch| Batch {
-            kind: if as_restarted {
-                batch.kind
-            } else {
-                cluster.migration_kind(batch.kind)
-            },
+            kind: demand.apply(cluster, batch.kind),
             count: batch.count,
         }));
     }
@@ -219,6 +256,35 @@ enum CachedResult {
     Fits { breaks_soft_exclusion: bool },
     Refuted(Reason),
     Undecided,
+}
+
+impl CachedResult {
+    fn new(restart: &Restart) -> CachedResult {
+        match restart {
+            Restart::Complete(restarts) => CachedResult::Fits {
+                breaks_soft_exclusion: restarts.breaks_soft_exclusion,
+            },
+            Restart::Impossible(_, reason) => CachedResult::Refuted(reason.clone()),
+            Restart::Undecided(_) => CachedResult::Undecided,
+        }
+    }
+
+    /// The result for an equivalent set, after which restarts alone leave `unplaced` down.
+    fn to_restart(&self, unplaced: LeftOver) -> Restart {
+        match self.clone() {
+            CachedResult::Fits {
+                breaks_soft_exclusion,
+            } => Restart::Complete(Restarts {
+                rearranged: true,
+                breaks_soft_exclusion,
+                ..Restarts::default()
+            }),
+            CachedResult::Refuted(reason) => {
+                Restart::Impossible(unplaced.aligned_with(&reason), reason)
+            }
+            CachedResult::Undecided => Restart::Undecided(unplaced),
+        }
+    }
 }
 
 impl EquivalentHosts {
@@ -281,62 +347,33 @@ impl EquivalentHosts {
             Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => unplaced,
         };
         // Bypass the cache if there are violators, because they make equivalent hosts differ.
-        if !self.is_enabled()
-            || !RuleViolators::find(state, fixed, failed)
+        let uses_cache = self.is_enabled()
+            && RuleViolators::find(state, fixed, failed)
                 .assignments
-                .is_empty()
-        {
-            self.tested += 1;
-            let arrange = |as_restarted: bool| {
-                let portfolio = self.portfolio(state);
-                let inputs = (fixed, portfolio, as_restarted);
-                rearrange(state, inputs, failed, (&unplaced, effort))
-            };
-            return if is_order_dependent {
-                // Packing with restart demands proves survival in any order. Failure is proved only
-                // if even the running demands do not fit.
-                match (arrange(true), survives_simultaneous) {
-                    (Restart::Complete(restarts), _) => Restart::Complete(restarts),
-                    (_, true) => Restart::Undecided(unplaced),
-                    (_, false) => match arrange(false) {
-                        Restart::Impossible(unplaced, reason) => {
-                            Restart::Impossible(unplaced, reason)
-                        }
-                        Restart::Complete(_) | Restart::Undecided(_) => {
-                            Restart::Undecided(unplaced)
-                        }
-                    },
-                }
-            } else {
-                arrange(false)
-            };
-        }
-        let (index, is_new) = self.seen_keys.insert_full(self.key(failed));
-        if !is_new {
-            return match self.results[index].clone() {
-                CachedResult::Fits {
-                    breaks_soft_exclusion,
-                } => Restart::Complete(Restarts {
-                    rearranged: true,
-                    breaks_soft_exclusion,
-                    ..Restarts::default()
-                }),
-                CachedResult::Refuted(reason) => {
-                    Restart::Impossible(unplaced.aligned_with(&reason), reason)
-                }
-                CachedResult::Undecided => Restart::Undecided(unplaced),
-            };
+                .is_empty();
+        if uses_cache {
+            let (index, is_new) = self.seen_keys.insert_full(self.key(failed));
+            if !is_new {
+                return self.results[index].to_restart(unplaced);
+            }
         }
         self.tested += 1;
-        let inputs = (fixed, self.portfolio(state), false);
-        let restart = rearrange(state, inputs, failed, (&unplaced, effort));
-        self.results.push(match &restart {
-            Restart::Complete(restarts) => CachedResult::Fits {
-                breaks_soft_exclusion: restarts.breaks_soft_exclusion,
-            },
-            Restart::Impossible(_, reason) => CachedResult::Refuted(reason.clone()),
-            Restart::Undecided(_) => CachedResult::Undecided,
-        });
+        let problem = Rearrangement {
+            state,
+            fixed,
+            failed,
+            portfolio: self.portfolio(state),
+            unplaced: &unplaced,
+            effort,
+        };
+        let restart = if is_order_dependent {
+            problem.solve_in_any_order(survives_simultaneous)
+        } else {
+            problem.solve(MovedDemand::Running)
+        };
+        if uses_cache {
+            self.results.push(CachedResult::new(&restart));
+        }
         restart
     }
 

@@ -10,11 +10,11 @@ use super::level::Level;
 use super::prefix_cache::PrefixCache;
 use super::rearrange::{self, EquivalentHosts};
 use super::restart::{self, LeftOver, Restart};
-use super::stays_down::{is_worse, record_unplaced_if_worst};
+use super::stays_down::{Severity, record_unplaced_if_worst};
 use super::sums::CapacitySums;
 use super::{PlacementState, Sets, sizes};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::HostIndex;
+use crate::cluster::{FailureUnit, HostIndex};
 use crate::settings::Effort;
 
 /// After this many sets were not survived, more detail adds little. A sample stops, because its
@@ -28,13 +28,10 @@ const MAX_SAMPLE_SEARCHES: u64 = 2_500;
 /// Tests the sets of `level.failures` failure units, and records the counts and the worst set in
 /// `level`.
 pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effort: Effort) {
+    let is_sample = level.sets > effort.sets;
     let mut units = state.cluster.failure_units.clone();
-    if level.sets > effort.sets {
-        // Not all sets can be tested, so start with the units that have the most memory to restart.
-        sort_by_key(&mut units, |unit| {
-            let batches = restart::restarting_batches(state, &unit.hosts);
-            std::cmp::Reverse(restart::restart_memory(state.cluster, &batches))
-        });
+    if is_sample {
+        sort_by_restart_memory(state, &mut units);
     }
     let sets = Sets::new(&units, level.failures as usize);
     let is_within_budget = level.failures <= 1 || effort.samples || sets.total() <= effort.sets;
@@ -44,7 +41,6 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
     let is_restart_only = subsets.is_empty() && state.fixed.is_none();
     let sums = CapacitySums::new(state);
     let mut prefix_cache = PrefixCache::new(state);
-    let is_sample = level.sets > effort.sets;
     let count_all = effort.counts || level.failures <= state.cluster.failures;
     let mut searches = 0;
     for failed in sets.take(max_sets.min(usize::MAX as u64) as usize) {
@@ -55,7 +51,13 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
             break;
         }
         let missing_memory = sums.memory_shortfall(&failed);
-        let is_worst = missing_memory.is_some_and(|memory| is_worse(level, true, memory));
+        let is_worst = missing_memory.is_some_and(|memory| {
+            Severity {
+                is_proved: true,
+                memory,
+            }
+            .is_worst_in(level)
+        });
         if is_over_limit && is_restart_only && !is_worst {
             let fails =
                 missing_memory.is_some() || level.failed > 0 && restart::is_refuted(state, &failed);
@@ -74,17 +76,40 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
         }
         searches += 1;
         let restart = equivalence.test(state, &failed, effort);
-        // Unless this set is itself proved to fail, it inherits the result of a failing subset.
-        let (failed, restart) = match restart {
-            restart @ Restart::Impossible(..) => (failed, restart),
-            restart => {
-                let is_subset = |subset: &&(Vec<HostIndex>, Restart)| {
-                    subset.0.iter().all(|host| failed.contains(host))
-                };
-                let subset = subsets.iter().find(is_subset).cloned();
-                subset.unwrap_or((failed, restart))
-            }
-        };
+        let tested = TestedSet { failed, restart };
+        tested.or_failing_subset(&subsets).record(state, level);
+    }
+}
+
+/// Puts the failure units with the most memory to restart first.
+fn sort_by_restart_memory(state: &PlacementState, units: &mut [FailureUnit]) {
+    sort_by_key(units, |unit| {
+        let batches = restart::restarting_batches(state, &unit.hosts);
+        std::cmp::Reverse(restart::restart_memory(state.cluster, &batches))
+    });
+}
+
+/// A set of failed hosts, and the result of restarting its VMs.
+#[derive(Clone)]
+struct TestedSet {
+    failed: Vec<HostIndex>,
+    restart: Restart,
+}
+
+impl TestedSet {
+    /// The first of `subsets` that this set contains, unless this set is itself proved to fail.
+    fn or_failing_subset(self, subsets: &[TestedSet]) -> TestedSet {
+        if matches!(self.restart, Restart::Impossible(..)) {
+            return self;
+        }
+        let is_contained =
+            |subset: &&TestedSet| subset.failed.iter().all(|host| self.failed.contains(host));
+        subsets.iter().find(is_contained).cloned().unwrap_or(self)
+    }
+
+    /// Counts the result in `level`, and keeps it if it is the worst so far.
+    fn record(self, state: &PlacementState, level: &mut Level) {
+        let TestedSet { failed, restart } = self;
         match restart {
             Restart::Complete(restarts) => {
                 level.survived += 1;
@@ -103,28 +128,27 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
 
 /// The smaller failure sets that are not survived, with proved failures before undecided ones.
 /// Empty unless rules require testing smaller sets (see [`sizes`]).
-fn failing_subsets(
-    state: &PlacementState,
-    failures: u32,
-    effort: Effort,
-) -> Vec<(Vec<HostIndex>, Restart)> {
+fn failing_subsets(state: &PlacementState, failures: u32, effort: Effort) -> Vec<TestedSet> {
     let mut subsets = Vec::new();
     for size in sizes(state.cluster, failures).filter(|size| *size < failures) {
         let sets = Sets::new(&state.cluster.failure_units, size as usize);
         if sets.total() > effort.sets {
             // There are too many to test. The empty set is a subset of every set, so this entry
             // keeps any from counting as survived.
-            subsets.push((Vec::new(), Restart::Undecided(LeftOver::none(Vec::new()))));
+            subsets.push(TestedSet {
+                failed: Vec::new(),
+                restart: Restart::Undecided(LeftOver::none(Vec::new())),
+            });
             continue;
         }
         let tested = sets.map(|failed| {
             let restart = rearrange::test(state, &failed, effort);
-            (failed, restart)
+            TestedSet { failed, restart }
         });
-        subsets.extend(tested.filter(|(_, restart)| !matches!(restart, Restart::Complete(_))));
+        subsets.extend(tested.filter(|set| !matches!(set.restart, Restart::Complete(_))));
     }
-    sort_by_key(&mut subsets, |(_, restart)| {
-        !matches!(restart, Restart::Impossible(..))
+    sort_by_key(&mut subsets, |set| {
+        !matches!(set.restart, Restart::Impossible(..))
     });
     subsets
 }

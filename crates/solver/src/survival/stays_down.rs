@@ -25,7 +25,7 @@ pub(super) fn with_root_cause(
 }
 
 pub(super) fn record_if_worst(level: &mut Level, set: FailingSet) {
-    if is_worse(level, set.reason.is_some(), set.left_over_memory) {
+    if Severity::from_set(&set).is_worst_in(level) {
         level.worst = Some(set);
     }
 }
@@ -38,22 +38,37 @@ pub(super) fn record_unplaced_if_worst(
     unplaced: LeftOver,
     reason: Option<Reason>,
 ) {
-    if is_worse(
-        level,
-        reason.is_some(),
-        restart_memory(state.cluster, &unplaced.lots),
-    ) {
+    let severity = Severity {
+        is_proved: reason.is_some(),
+        memory: restart_memory(state.cluster, &unplaced.lots),
+    };
+    if severity.is_worst_in(level) {
         level.worst = Some(describe(state, hosts, unplaced, reason));
     }
 }
 
-/// Whether a failure outranks the level's worst so far. Proved failures rank above undecided ones,
-/// and ties go to the larger unplaced memory.
-pub(super) fn is_worse(level: &Level, is_proved: bool, left_over_memory: i64) -> bool {
-    let worst = level.worst.as_ref();
-    worst.is_none_or(|worst| {
-        (is_proved, left_over_memory) > (worst.reason.is_some(), worst.left_over_memory)
-    })
+/// The rank of a failure. Proved failures rank above undecided ones, and ties go to the larger
+/// unplaced memory.
+#[derive(PartialEq, PartialOrd)]
+pub(super) struct Severity {
+    pub(super) is_proved: bool,
+    /// The unplaced memory in KiB.
+    pub(super) memory: i64,
+}
+
+impl Severity {
+    fn from_set(set: &FailingSet) -> Severity {
+        Severity {
+            is_proved: set.reason.is_some(),
+            memory: set.left_over_memory,
+        }
+    }
+
+    /// Whether this outranks the level's worst failure so far.
+    pub(super) fn is_worst_in(&self, level: &Level) -> bool {
+        let worst = level.worst.as_ref();
+        worst.is_none_or(|worst| *self > Severity::from_set(worst))
+    }
 }
 
 /// Describes the failure of `hosts`, including the units that stay down. `reason` is `None` if the

@@ -16,11 +16,23 @@ use crate::cluster::Location;
 /// The maximum number of states that one search visits.
 const MAX_STEPS: usize = 1000;
 
-/// A key that is equal for interchangeable failure units, as `(contains the witness, hosts)`.
-///
-/// Each host is `(space in bytes, counts)`. The counts describe its fault domain: the running hosts
-/// that each unit has in it, followed by the number of hosts whose pieces are missing.
-type UnitSignature = (bool, Vec<(u64, Vec<usize>)>);
+/// A key that is equal for interchangeable failure units.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct UnitSignature {
+    has_witness: bool,
+    /// The unit's running hosts, sorted.
+    hosts: Vec<HostSignature>,
+}
+
+/// A key that is equal for interchangeable hosts.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct HostSignature {
+    space_bytes: u64,
+    /// The number of running hosts that each remaining unit has in this host's fault domain, sorted.
+    running_in_domain: Vec<usize>,
+    /// The number of hosts in that domain whose pieces are missing.
+    missing_in_domain: usize,
+}
 
 impl Pool {
     /// Whether the pool provably stays available throughout every sequence of `failures` failures
@@ -85,9 +97,8 @@ impl Pool {
         let up = || state.up.iter().copied();
         let host_signatures = up().filter(|holder| is_in(unit, *holder)).map(|holder| {
             let domain = storage.holders[holder].domain;
-            // The number of running hosts that each remaining unit has in this fault domain.
-            let mut domain_counts: Vec<usize> = if storage.is_apart_by_domain {
-                let is_in_domain = |other: &usize| storage.holders[*other].domain == domain;
+            let is_in_domain = |other: &usize| storage.holders[*other].domain == domain;
+            let mut running_in_domain: Vec<usize> = if storage.is_apart_by_domain {
                 let hosts_in_domain = |unit: &usize| {
                     up().filter(|holder| is_in(*unit, *holder))
                         .filter(is_in_domain)
@@ -101,17 +112,18 @@ impl Pool {
             } else {
                 Vec::new()
             };
-            sort_by(&mut domain_counts, Ord::cmp);
-            let missing = state.missing.iter();
-            domain_counts.push(
-                missing
-                    .filter(|holder| storage.holders[**holder].domain == domain)
-                    .count(),
-            );
-            (storage.holders[holder].space.bytes(), domain_counts)
+            sort_by(&mut running_in_domain, Ord::cmp);
+            HostSignature {
+                space_bytes: storage.holders[holder].space.bytes(),
+                running_in_domain,
+                missing_in_domain: state.missing.iter().copied().filter(is_in_domain).count(),
+            }
         });
-        let mut host_signatures: Vec<(u64, Vec<usize>)> = host_signatures.collect();
-        sort_by(&mut host_signatures, Ord::cmp);
-        (witness.unit() == Some(unit), host_signatures)
+        let mut hosts: Vec<HostSignature> = host_signatures.collect();
+        sort_by(&mut hosts, Ord::cmp);
+        UnitSignature {
+            has_witness: witness.unit() == Some(unit),
+            hosts,
+        }
     }
 }

@@ -106,8 +106,8 @@ fn scheme(kind: StorageKind, protection: Protection, hosts: u32, drives: u32) ->
     match kind {
         StorageKind::NotTold | StorageKind::External => None,
         StorageKind::StorageSpacesDirect => spaces_direct(protection, hosts, drives),
-        StorageKind::VsanOriginal => vsan(protection, hosts, false),
-        StorageKind::VsanExpress => vsan(protection, hosts, true).map(Scheme::with_esa_overhead),
+        StorageKind::VsanOriginal => vsan(kind, protection, hosts),
+        StorageKind::VsanExpress => vsan(kind, protection, hosts).map(Scheme::with_esa_overhead),
         StorageKind::Ceph => ceph(protection),
         StorageKind::Nutanix => nutanix(protection),
         StorageKind::Replicated => match protection {
@@ -177,12 +177,12 @@ fn nested_parity(drives: u32) -> Scheme {
     }
 }
 
-fn vsan(protection: Protection, hosts: u32, is_express: bool) -> Option<Scheme> {
+fn vsan(kind: StorageKind, protection: Protection, hosts: u32) -> Option<Scheme> {
     Some(match protection {
         // With two hosts or sites, the third location is a witness.
         Protection::TwoCopies => copies(2, 1, 3),
         Protection::ThreeCopies => copies(3, 2, 5),
-        Protection::SingleParity if !is_express => parity(3, 1, 1, 4),
+        Protection::SingleParity if kind == StorageKind::VsanOriginal => parity(3, 1, 1, 4),
         Protection::SingleParity if hosts < 6 => parity(2, 1, 1, 3),
         Protection::SingleParity => parity(4, 1, 1, 6),
         Protection::DualParity => parity(4, 2, 2, 6),
