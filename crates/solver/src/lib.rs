@@ -1,6 +1,11 @@
 //! Bin packing, failure analysis, placement and the independent placement checker.
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
+//!
+//! [`validate`] turns a plan into a [`cluster`], whose documentation defines the solver's terms.
+//! [`packing`] decides whether VMs fit on hosts. [`survival`] asks that for each failure of a given
+//! placement, and [`placement`] searches for a placement that survives. [`audit`] checks their
+//! results.
 
 pub mod audit;
 pub mod cluster;

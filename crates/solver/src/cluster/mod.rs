@@ -11,6 +11,8 @@
 //! - An *allowed set* is a set of hosts to which some units are restricted.
 //! - An *exclusion group* is an anti-affinity group.
 //! - A *location* is a host, a fault domain or a site, identified by its first host.
+//! - A [`FailureUnit`] is a set of hosts that fail together. It is unrelated to a [`Unit`] of VMs.
+//! - A *sheddable* VM may stay down after a failure, or be shut down to free capacity.
 //! - The *probe VM* is the VM size in which headroom is counted.
 
 use std::borrow::Cow;

@@ -1,4 +1,8 @@
 //! Orders kinds for the greedy heuristics.
+//!
+//! Each kind gets one precomputed integer key per order.
+//!
+//! Invariant: no two kinds have the same key, so their order does not depend on the input order.
 
 use std::sync::Arc;
 

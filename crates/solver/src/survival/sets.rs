@@ -1,4 +1,8 @@
 //! Enumerates the sets of k failures in a fixed order.
+//!
+//! The sets are the k-combinations of the failure units, in lexicographic order.
+//!
+//! Invariant: each set appears once, and sets with a common prefix are consecutive.
 
 use std::ops::RangeInclusive;
 
