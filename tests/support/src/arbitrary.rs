@@ -1,8 +1,8 @@
 //! Arbitrary plans for property tests.
 //!
-//! The values cover every field and variant, including unrealistic ones, because plan files and
-//! links must preserve any plan. Amounts stay below 2^40 of their smallest unit, and disk space
-//! below 2^50 bytes.
+//! The values include unrealistic ones, because plan files and links must preserve any plan. They
+//! cover every field and variant except `pacemaker`, `platform_version` and `host_labels`. Amounts
+//! stay below 2^40 of their smallest unit, and disk space below 2^50 bytes.
 
 use std::time::Duration;
 

@@ -14,15 +14,24 @@ use std::collections::BTreeSet;
 use headroom::model::{
     FailureOrder, FailureUnit, HostState, Plan, Protection, StorageKind, VmGroup, Witness,
 };
+use headroom::survival::Health;
 
 use super::quorum_oracle::{
     ResolvedLocation, fails_with_unit, failure_units, is_initially_up, possible_locations,
 };
 
-/// The redundancy of an object, as `(voting components, components that may be missing, replicas)`.
-fn redundancy(plan: &Plan) -> (u32, u32, u32) {
+/// The redundancy of an object.
+struct Redundancy {
+    /// The number of voting components.
+    components: u32,
+    /// The number of components that may be missing.
+    max_missing: u32,
+    replicas: u32,
+}
+
+fn redundancy(plan: &Plan) -> Redundancy {
     let kind = plan.storage.kind.unwrap_or_default();
-    match (kind, plan.storage.protection) {
+    let (components, max_missing, replicas) = match (kind, plan.storage.protection) {
         // vSAN and Nutanix add tiebreakers to their replicas.
         (StorageKind::VsanOriginal | StorageKind::VsanExpress, Some(Protection::ThreeCopies)) => {
             (5, 2, 3)
@@ -36,6 +45,11 @@ fn redundancy(plan: &Plan) -> (u32, u32, u32) {
         (StorageKind::Ceph, Some(Protection::ThreeCopies)) => (3, 1, 3),
         (_, Some(Protection::ThreeCopies)) => (3, 2, 3),
         _ => (2, 1, 2),
+    };
+    Redundancy {
+        components,
+        max_missing,
+        replicas,
     }
 }
 
@@ -64,11 +78,11 @@ struct StorageState<'a> {
 /// Whether storage stays available if any `failures` failure units fail while the `drained` hosts
 /// are down.
 ///
-/// The two results differ only if the plan does not specify the location of the external device.
-/// The first covers every possible location, and the second assumes a third site.
-pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> (bool, bool) {
+/// The result is `IfElsewhere` if the plan does not specify the location of the external device, and
+/// survival depends on it being in a third site.
+pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> Health {
     if is_unusable(plan) {
-        return (false, false);
+        return Health::Lost;
     }
     // If each VM lists its replica hosts, draining alone stops only the VMs that have no replica
     // elsewhere.
@@ -103,10 +117,13 @@ pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> (bool, bool) {
         [site] => site.clone(),
         _ => ResolvedLocation::External,
     };
-    (
-        sites.into_iter().all(survives_at),
-        survives_at(assumed_site),
-    )
+    if sites.into_iter().all(survives_at) {
+        Health::Kept
+    } else if survives_at(assumed_site) {
+        Health::IfElsewhere
+    } else {
+        Health::Lost
+    }
 }
 
 /// Whether storage stays available if `host` fails, but the rest of its fault domain does not.
@@ -197,7 +214,7 @@ impl StorageState<'_> {
 
     /// The number of components on hosts, which excludes the witness.
     fn components(&self) -> u32 {
-        redundancy(self.plan).0 - u32::from(self.has_witness)
+        redundancy(self.plan).components - u32::from(self.has_witness)
     }
 
     /// The maximum number of an object's components per domain and per host, if they are spread
@@ -295,14 +312,19 @@ impl StorageState<'_> {
             (0..hosts).filter(|host| !self.serves_io(*host)).collect();
         self.data_hosts.iter().any(|host| self.serves_io(*host))
             && (self.plan.storage.kind != Some(StorageKind::Ceph) || has_monitor_quorum)
-            && self.max_components_on(&unavailable) + missing_witness <= redundancy(self.plan).1
+            && self.max_components_on(&unavailable) + missing_witness
+                <= redundancy(self.plan).max_missing
             && self.has_pool_quorum()
             && self.meets_ceph_min_size()
     }
 
     /// Ceph blocks writes if fewer than `min_size` replicas are up, even if none was lost.
     fn meets_ceph_min_size(&self) -> bool {
-        let (components, max_missing, _) = redundancy(self.plan);
+        let Redundancy {
+            components,
+            max_missing,
+            ..
+        } = redundancy(self.plan);
         let is_storage_up =
             |host: &usize| self.plan.hosts[*host].drives != Some(0) && !self.down.contains(host);
         let up = (0..self.plan.hosts.len()).filter(is_storage_up).count() as u32;
@@ -342,7 +364,7 @@ impl StorageState<'_> {
             .filter(|host| self.plan.hosts[*host].drives != Some(0))
             .collect();
         // The limit counts only replicas, so a tiebreaker needs an additional domain.
-        let (max_per_domain, _) = self.component_limits(redundancy(self.plan).2);
+        let (max_per_domain, _) = self.component_limits(redundancy(self.plan).replicas);
         let slots_per_domain = self.domains(&up).into_iter().map(|domain| {
             let hosts = up.iter().filter(|host| self.domain(**host) == domain);
             hosts.count().min(max_per_domain)

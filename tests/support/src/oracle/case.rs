@@ -174,86 +174,13 @@ impl Case {
     /// Generates 2–5 hosts and 1–7 VMs, often with little free capacity. With `placed`, each VM has
     /// a current host, on which it usually fits.
     pub fn random(random: &mut Random, placed: bool) -> Case {
-        let identical_hosts = random.chance(40);
-        let host_count = 2 + random.below(3) as usize + usize::from(placed && random.chance(20));
-        let mut random_host = || OracleHost {
-            memory: 6 + random.below(7),
-            cores: 6 + random.below(7),
-            threads: None,
-            domain: None,
-            site: None,
-            reserve_mib: 0,
-            clock_mhz: 2_500,
-            gpus: 0,
-            state: HostState::InService,
-            has_drives: true,
-        };
-        let first = random_host();
-        let mut hosts: Vec<OracleHost> = (0..host_count)
-            .map(|_| {
-                if identical_hosts {
-                    first.clone()
-                } else {
-                    random_host()
-                }
-            })
-            .collect();
+        let mut hosts = random_hosts(random, placed);
+        let host_count = hosts.len();
         let has_domains = random.chance(25);
         for host in &mut hosts {
             host.domain = (has_domains && random.chance(80)).then(|| random.below(3));
         }
-        let has_rules = random.chance(60);
-        let some_are_bound = random.chance(20);
-        let vm_count = 1 + random.below(if placed { 7 } else { 6 }) as usize;
-        let mut vms: Vec<OracleVm> = Vec::new();
-        // The free GiB and cores of each host, which are negative if it is overloaded.
-        let mut free: Vec<(i64, i64)> = hosts
-            .iter()
-            .map(|host| (host.memory as i64, host.cores as i64))
-            .collect();
-        for _ in 0..vm_count {
-            let memory = 1 + random.below(6);
-            let vcpus = 1 + random.below(5);
-            let mut current_host = None;
-            if placed {
-                let start = random.below(host_count as u64) as usize;
-                let first_fit = (0..host_count)
-                    .map(|step| (start + step) % host_count)
-                    .find(|h| free[*h].0 >= memory as i64 && free[*h].1 >= vcpus as i64);
-                let chosen = first_fit.unwrap_or(start);
-                free[chosen].0 -= memory as i64;
-                free[chosen].1 -= vcpus as i64;
-                current_host = Some(chosen);
-            }
-            let allowed = (has_rules && random.chance(20)).then(|| {
-                let mut set: Vec<usize> = (0..host_count).filter(|_| random.chance(60)).collect();
-                set.extend(current_host.or(Some(0)));
-                set.sort_unstable();
-                set.dedup();
-                set
-            });
-            let host_bound = some_are_bound && random.chance(25);
-            if host_bound && !placed {
-                current_host = Some(random.below(host_count as u64) as usize);
-            }
-            vms.push(OracleVm {
-                current_host,
-                highly_available: !random.chance(15),
-                host_bound,
-                priority: match random.below(4) {
-                    0 => Priority::High,
-                    1 => Priority::Low,
-                    _ => Priority::Medium,
-                },
-                anti_affinity: (has_rules && random.chance(30)).then(|| random.below(2)),
-                allowed,
-                ..OracleVm::new(memory, vcpus)
-            });
-        }
-        if has_rules && random.chance(30) {
-            let may_be_split = random.chance(25);
-            add_affinity_group(random, &mut vms, may_be_split);
-        }
+        let vms = random_vms(random, &hosts, placed);
         let mut case = Case {
             anti_affinity_by: [FailureUnit::Host; 2],
             affinity_by: FailureUnit::Host,
@@ -402,6 +329,92 @@ impl Case {
     pub fn restarts(&self, vm: &OracleVm) -> bool {
         vm.highly_available && !vm.host_bound && vm.priority != Priority::NoAutoStart
     }
+}
+
+/// Generates 2–4 hosts, or up to 5 with `placed`.
+fn random_hosts(random: &mut Random, placed: bool) -> Vec<OracleHost> {
+    let identical_hosts = random.chance(40);
+    let host_count = 2 + random.below(3) as usize + usize::from(placed && random.chance(20));
+    let mut random_host = || OracleHost {
+        memory: 6 + random.below(7),
+        cores: 6 + random.below(7),
+        threads: None,
+        domain: None,
+        site: None,
+        reserve_mib: 0,
+        clock_mhz: 2_500,
+        gpus: 0,
+        state: HostState::InService,
+        has_drives: true,
+    };
+    let first = random_host();
+    (0..host_count)
+        .map(|_| {
+            if identical_hosts {
+                first.clone()
+            } else {
+                random_host()
+            }
+        })
+        .collect()
+}
+
+/// Generates VMs and their rules. With `placed`, each VM has a current host.
+fn random_vms(random: &mut Random, hosts: &[OracleHost], placed: bool) -> Vec<OracleVm> {
+    let host_count = hosts.len();
+    let has_rules = random.chance(60);
+    let some_are_bound = random.chance(20);
+    let vm_count = 1 + random.below(if placed { 7 } else { 6 }) as usize;
+    let mut vms: Vec<OracleVm> = Vec::new();
+    // The free GiB and cores of each host, which are negative if it is overloaded.
+    let mut free: Vec<(i64, i64)> = hosts
+        .iter()
+        .map(|host| (host.memory as i64, host.cores as i64))
+        .collect();
+    for _ in 0..vm_count {
+        let memory = 1 + random.below(6);
+        let vcpus = 1 + random.below(5);
+        let mut current_host = None;
+        if placed {
+            let start = random.below(host_count as u64) as usize;
+            let first_fit = (0..host_count)
+                .map(|step| (start + step) % host_count)
+                .find(|h| free[*h].0 >= memory as i64 && free[*h].1 >= vcpus as i64);
+            let chosen = first_fit.unwrap_or(start);
+            free[chosen].0 -= memory as i64;
+            free[chosen].1 -= vcpus as i64;
+            current_host = Some(chosen);
+        }
+        let allowed = (has_rules && random.chance(20)).then(|| {
+            let mut set: Vec<usize> = (0..host_count).filter(|_| random.chance(60)).collect();
+            set.extend(current_host.or(Some(0)));
+            set.sort_unstable();
+            set.dedup();
+            set
+        });
+        let host_bound = some_are_bound && random.chance(25);
+        if host_bound && !placed {
+            current_host = Some(random.below(host_count as u64) as usize);
+        }
+        vms.push(OracleVm {
+            current_host,
+            highly_available: !random.chance(15),
+            host_bound,
+            priority: match random.below(4) {
+                0 => Priority::High,
+                1 => Priority::Low,
+                _ => Priority::Medium,
+            },
+            anti_affinity: (has_rules && random.chance(30)).then(|| random.below(2)),
+            allowed,
+            ..OracleVm::new(memory, vcpus)
+        });
+    }
+    if has_rules && random.chance(30) {
+        let may_be_split = random.chance(25);
+        add_affinity_group(random, &mut vms, may_be_split);
+    }
+    vms
 }
 
 /// Adds up to three VMs to an affinity group. They have the same current host unless `may_be_split`

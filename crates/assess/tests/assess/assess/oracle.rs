@@ -100,9 +100,9 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
                 .all(|failed_hosts| quorum_oracle::keeps_quorum(&plan, &[], failed_hosts)),
             None => reported.votes == Health::Kept,
         };
-        let (has_storage, has_storage_if_offsite) = match plan.storage.kind {
+        let expected = match plan.storage.kind {
             Some(_) => storage_oracle::survives(&plan, &[], failures),
-            None => (true, true),
+            None => Health::Kept,
         };
         assert_eq!(
             reported.votes == Health::Kept,
@@ -110,11 +110,7 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
             "seed {seed}, k {failures}: votes {reported:?} of {}",
             quorum_oracle::describe_config(&plan)
         );
-        let expected = match (has_storage, has_storage_if_offsite) {
-            (true, _) => Health::Kept,
-            (false, true) => Health::IfElsewhere,
-            (false, false) => Health::Lost,
-        };
+        let has_storage = expected == Health::Kept;
         let checks_storage = answers.ground.data.is_some();
         assert!(
             reported.data == expected || !checks_storage,

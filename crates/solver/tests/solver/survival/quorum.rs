@@ -348,7 +348,7 @@ fn disk_only_quorum_assumes_disk_is_in_a_site() {
 fn tolerance_depends_on_size_of_witness_site() {
     // The closure returns the site failures that quorum tolerates for these site sizes and witness
     // location.
-    let place = |sizes: &[usize], place: Option<WitnessPlace>| {
+    let tolerated = |sizes: &[usize], place: Option<WitnessPlace>| {
         let mut plan = sites(PlatformId::HyperV2022, sizes);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.quorum = Some(QuorumRule::Majority);
@@ -357,14 +357,14 @@ fn tolerance_depends_on_size_of_witness_site() {
     };
     // Sites with three hosts and one host, plus a file share, have five votes and need three. The
     // large site's failure breaks quorum wherever the share is.
-    assert_eq!(place(&[3, 1], Some(WitnessPlace::Elsewhere)), Some(0));
+    assert_eq!(tolerated(&[3, 1], Some(WitnessPlace::Elsewhere)), Some(0));
     // Three sites of two have seven votes and need four. Losing a site and the share leaves four.
-    assert_eq!(place(&[2, 2, 2], None), Some(1));
-    assert_eq!(place(&[2, 2, 2], in_site(1)), Some(1));
+    assert_eq!(tolerated(&[2, 2, 2], None), Some(1));
+    assert_eq!(tolerated(&[2, 2, 2], in_site(1)), Some(1));
     // Sites of two, two and one have six votes. The share may fail with the small site only.
-    assert_eq!(place(&[2, 2, 1], in_site(2)), Some(1));
-    assert_eq!(place(&[2, 2, 1], in_site(0)), Some(0));
-    assert_eq!(place(&[2, 2, 1], None), Some(0));
+    assert_eq!(tolerated(&[2, 2, 1], in_site(2)), Some(1));
+    assert_eq!(tolerated(&[2, 2, 1], in_site(0)), Some(0));
+    assert_eq!(tolerated(&[2, 2, 1], None), Some(0));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use headroom::survival::{Health, QuorumAndStorage};
 use headroom::validate::check;
 
 use super::storage::oracle_is_available;
-use test_support::oracle::{Random, failure_combinations};
+use test_support::oracle::{Random, cases, failure_combinations};
 use test_support::quorum_oracle::{failure_units, keeps_quorum};
 use test_support::sites::sites;
 
@@ -77,13 +77,8 @@ fn random_plan(random: &mut Random) -> Plan {
 
 #[test]
 fn quorum_and_storage_match_brute_force() {
-    let cases = std::env::var("HEADROOM_ORACLE_CASES");
-    let cases = cases
-        .ok()
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(6_000);
     let mut lost_quorum_cases = 0;
-    for seed in 0..cases {
+    for seed in cases(6_000) {
         let plan = random_plan(&mut Random::new(seed));
         let Some(cluster) = check(&plan).cluster else {
             continue;

@@ -4,6 +4,7 @@
 use headroom::assess::{Answers, Basis, assess};
 use headroom::model::{HostState, Plan};
 use headroom::settings::Effort;
+use headroom::survival::Health;
 
 use crate::migration::schedule::quorum::wave_claims;
 use crate::migration::schedule::schedule_update;
@@ -60,7 +61,7 @@ fn find_flaw(
     if let Some(failed) = without_quorum {
         return Some(format!("quorum does not survive {failed:?}"));
     }
-    if checks_storage && !storage_oracle::survives(plan, &offline, failures).0 {
+    if checks_storage && storage_oracle::survives(plan, &offline, failures) != Health::Kept {
         return Some(format!("storage does not survive {failures}"));
     }
     let case = case_at(current, moment);

@@ -11,12 +11,10 @@ use headroom::survival::Health;
 use headroom::units::DiskSpace;
 use headroom::validate::check;
 
-use super::{first_pool, storage_plan};
+use super::{TB, first_pool, storage_plan};
 use test_support::simple::answers;
 use test_support::sites::sites;
 use test_support::wording;
-
-const TB: u64 = 1_000;
 
 /// vSAN stores two copies and one witness component, or three and two, and needs a majority of
 /// them. Nutanix needs five nodes to tolerate two failures. The expected tolerances are for three,

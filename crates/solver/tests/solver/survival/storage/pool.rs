@@ -13,13 +13,11 @@ use headroom::survival::storage::StorageModel;
 use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::validate::check;
 
-use super::{storage_model, storage_plan};
-use test_support::oracle::Random;
+use super::{TB, storage_model, storage_plan};
+use test_support::oracle::{Random, cases};
 use test_support::simple::answers;
 use test_support::sites::sites;
 use test_support::wording;
-
-const TB: u64 = 1_000;
 
 pub(super) fn pool(name: &str) -> Pool {
     Pool {
@@ -395,19 +393,10 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
     (plan, oracles)
 }
 
-/// The number of random cases to run, which `HEADROOM_ORACLE_CASES` overrides.
-pub(super) fn cases(default: u64) -> u64 {
-    let cases = std::env::var("HEADROOM_ORACLE_CASES");
-    cases
-        .ok()
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(default)
-}
-
 #[test]
 fn multiple_pools_match_brute_force() {
     let mut unavailable_cases = 0;
-    for seed in 0..cases(3_000) {
+    for seed in cases(3_000) {
         let mut random = Random::new(seed);
         let (mut plan, oracles) = random_cluster(&mut random);
         let cluster = check(&plan).cluster.expect("no error");
