@@ -264,7 +264,7 @@ mod tests {
     use super::bound_unplaced;
     use crate::cluster::FreeCapacity;
     use crate::packing::patterns::PatternLimits;
-    use crate::packing::{Batch, Need, nonempty};
+    use crate::packing::{Batch, Need};
     use crate::placement::fixtures::{cluster, kind};
     use crate::settings::Effort;
 

@@ -30,7 +30,6 @@ impl Random {
 /// The seeds to test, by default `0..default_count`. `HEADROOM_ORACLE_FIRST` overrides the first
 /// seed, and `HEADROOM_ORACLE_CASES` the count.
 pub fn cases(default_count: u64) -> std::ops::Range<u64> {
-    let env_number = |name| std::env::var(name).ok()?.parse().ok();
     let first = env_number("HEADROOM_ORACLE_FIRST").unwrap_or(0);
     // WebAssembly runs the same code more slowly. Fewer cases are enough to confirm that it behaves
     // the same.
@@ -39,7 +38,17 @@ pub fn cases(default_count: u64) -> std::ops::Range<u64> {
     } else {
         default_count
     };
-    first..first + env_number("HEADROOM_ORACLE_CASES").unwrap_or(default_count)
+    first..first + case_count(default_count)
+}
+
+/// The number of random cases, which `HEADROOM_ORACLE_CASES` overrides. It is the same on every
+/// target, for tests that assert how often an outcome occurred.
+pub fn case_count(default_count: u64) -> u64 {
+    env_number("HEADROOM_ORACLE_CASES").unwrap_or(default_count)
+}
+
+fn env_number(name: &str) -> Option<u64> {
+    std::env::var(name).ok()?.parse().ok()
 }
 
 /// The seeds of a slow test: the quarter of [`cases`] that `PROPTEST_RNG_SEED` selects.

@@ -10,7 +10,7 @@ use headroom::survival::{Health, QuorumAndStorage};
 use headroom::validate::check;
 
 use super::storage::oracle_is_available;
-use test_support::oracle::{Random, cases, failure_combinations};
+use test_support::oracle::{Random, case_count, failure_combinations};
 use test_support::quorum_oracle::{failure_units, keeps_quorum};
 use test_support::sites::sites;
 
@@ -78,7 +78,7 @@ fn random_plan(random: &mut Random) -> Plan {
 #[test]
 fn quorum_and_storage_match_brute_force() {
     let mut lost_quorum_cases = 0;
-    for seed in cases(6_000) {
+    for seed in 0..case_count(6_000) {
         let plan = random_plan(&mut Random::new(seed));
         let Some(cluster) = check(&plan).cluster else {
             continue;

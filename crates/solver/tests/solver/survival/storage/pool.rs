@@ -14,7 +14,7 @@ use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::validate::check;
 
 use super::{TB, storage_model, storage_plan};
-use test_support::oracle::{Random, cases};
+use test_support::oracle::{Random, case_count};
 use test_support::simple::answers;
 use test_support::sites::sites;
 use test_support::wording;
@@ -396,7 +396,7 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
 #[test]
 fn multiple_pools_match_brute_force() {
     let mut unavailable_cases = 0;
-    for seed in cases(3_000) {
+    for seed in 0..case_count(3_000) {
         let mut random = Random::new(seed);
         let (mut plan, oracles) = random_cluster(&mut random);
         let cluster = check(&plan).cluster.expect("no error");
