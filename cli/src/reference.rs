@@ -26,14 +26,14 @@ accepts `--help`, and `headroom --version` prints the version. For pipelines and
   messages. Other formats keep tabs and line ends, and replace the rest.
 
 The chart in the overview shows the failure that the capacity check names. If that check passes, it shows the
-failure of the largest hosts, fault domains or sites. The load is that of the restart plan that Headroom found.
+failure of the largest hosts, fault domains or sites. The load is that after the restarts that the scheduler simulation predicts.
 
 ## Exit codes
 
 | Code | Meaning |
 |---|---|
 | 0 | The command produced a result. Without `--require`, this includes clusters that are not safe |
-| 1 | `assess --require K` only: a check fails, a search is undecided, or the [inventory is incomplete](import.md#incomplete-inventories). With `--strict`, any unconfirmed check |
+| 1 | `assess` or `what-if` with `--require K`: a check fails, a search is undecided, or the [inventory is incomplete](import.md#incomplete-inventories). With `--strict`, any unconfirmed check |
 | 2 | No result: invalid arguments, unreadable input, a plan with errors, nothing to export, or a failed write |
 
 With several clusters, the highest code applies. A pipe that closes early does not change the code.
