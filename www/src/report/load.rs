@@ -11,6 +11,7 @@ use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmI
 use headroom::report::hosts::load;
 use headroom::units::{Memory, count};
 use headroom_analysis::capacity::load::Loads;
+use headroom_model::units::whole_gib;
 use headroom_text::chart::{AXIS_LENGTH, labeled_memory_ticks};
 use serde::{Deserialize, Serialize};
 
@@ -376,7 +377,7 @@ fn format_rounded(kib: i64) -> String {
     if kib < GIB {
         memory_rounded_up(kib)
     } else {
-        format!("{} GiB", count(gib(kib)))
+        whole_gib(Memory::from_kib(kib as u64))
     }
 }
 

@@ -12,7 +12,8 @@ use headroom::migration::band::Range;
 use headroom::model::Plan;
 use headroom::model::platform::MoveTool;
 use headroom::report::migration::time_cell;
-use headroom::units::{Memory, count, fixed};
+use headroom::units::{Memory, fixed};
+use headroom_model::units::whole_gib;
 use serde::{Deserialize, Serialize};
 
 /// A card with one prominent value, its range and an explanation.
@@ -87,6 +88,6 @@ fn rounded_memory(memory: Memory) -> String {
     match memory.gib() {
         gib if gib < 0.1 => memory.to_string(),
         gib if gib < 10.0 => format!("{} GiB", fixed(gib, 1)),
-        gib => format!("{} GiB", count(gib.round() as u64)),
+        _ => whole_gib(memory),
     }
 }
