@@ -1,6 +1,6 @@
 //! The keywords of a plan file, with one type per choice.
 //!
-//! The keywords come from the model's [`Choice`] table. The type names and doc comments are frozen,
+//! The keywords come from the model's [`Choice`] table. The type names are frozen,
 //! because they appear in released schemas. `docs/document.md` explains the keywords.
 
 use std::fmt;
@@ -67,37 +67,37 @@ keywords! {
     Profile for WorkloadProfile, default General;
     /// The order in which a guest writes to its working set.
     Pattern for WritePattern;
-    /// How much room a VM with dynamic memory needs.
+    /// The amount of dynamic memory that counts as a VM's demand.
     DynamicMemoryCount for DynamicMemoryCount;
-    /// How the failures to tolerate follow one another.
+    /// Whether failures are simultaneous or sequential.
     FailureOrder for FailureOrder;
-    /// What may move after a failure.
+    /// Whether running VMs may move after a failure.
     AfterFailure for AfterFailure;
-    /// What fails as one.
+    /// The hosts that fail together: one host, a fault domain or a site.
     FailureUnit for FailureUnit, default Host;
     /// Which VMs may stay down after a failure.
     Shed for Shed;
-    /// How long proofs are searched for.
+    /// The step budget of the searches.
     SearchBudget for SearchBudget;
-    /// What votes beside the hosts.
+    /// The type of quorum witness.
     Witness for Witness;
-    /// What carries the pages of a migration.
+    /// The transport for the memory pages of a migration.
     Transport for Transport;
-    /// What goes through a network port of a host.
+    /// A kind of traffic on a host's network port.
     PortRole for PortRole;
-    /// How network ports are joined.
+    /// The teaming mode of network ports.
     Team for Team;
     /// How a running VM moves.
     Method for MigrationMethod;
-    /// What a cluster does with the VMs of a host that has fallen silent.
+    /// How a cluster treats the VMs of an unresponsive host.
     Resiliency for Resiliency;
-    /// What holds the disks of the VMs.
+    /// The storage type.
     StorageKind for StorageKind;
-    /// What goes on when a VM of a service does not.
+    /// How a service recovers when one of its VMs fails.
     Takeover for Takeover;
     /// The disk that the nodes of a guest cluster share.
     SharedDisk for SharedDisk;
-    /// How data survive the loss of drives and hosts.
+    /// The redundancy scheme of a storage pool.
     Protection for Protection;
     /// How the platform chooses a host for each VM that restarts.
     Scheduler for Scheduler;
@@ -113,7 +113,7 @@ keywords! {
     NoteResult for NoteResult;
 }
 
-/// How the memory that the hypervisor needs for each VM is found.
+/// The rule for the hypervisor's memory overhead per VM.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
@@ -122,7 +122,7 @@ pub enum VmOverheadRule {
 }
 
 // Released schemas list these keywords in another order than forms do.
-/// How the cluster decides that enough of it is left.
+/// The quorum rule.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "kebab-case")]
@@ -134,7 +134,7 @@ pub enum QuorumRule {
     DiskOnly,
 }
 
-/// Where the witness stands.
+/// The location of a witness or of external storage.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]

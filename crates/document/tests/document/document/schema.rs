@@ -17,32 +17,45 @@ const SCHEMAS: [&str; 4] = [
     include_str!("../../../../../docs/schema/plan-v4.schema.json"),
 ];
 
-/// The schemas up to this version never change.
+/// The fields and constraints of the versions up to this one never change.
 const LAST_FROZEN_VERSION: u32 = 4;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
 }
 
+fn generated_schema(version: u32) -> String {
+    serde_json::to_string_pretty(&document::schema(version)).unwrap() + "\n"
+}
+
+/// The lines of a schema, without the text of its descriptions.
+fn constraints(schema: &str) -> Vec<&str> {
+    let lines = schema.lines();
+    lines
+        .map(|line| line.split("\"description\": \"").next().unwrap())
+        .collect()
+}
+
+/// The files of earlier versions keep the descriptions with which they were published.
 #[test]
 fn published_schemas_match_the_types() {
-    for (version, published) in (1..).zip(SCHEMAS) {
-        let text = serde_json::to_string_pretty(&document::schema(version)).unwrap() + "\n";
-        #[cfg(not(target_family = "wasm"))]
-        if version > LAST_FROZEN_VERSION
-            && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1")
-        {
-            let root = test_support::ROOT;
-            let file = format!("{root}/docs/schema/plan-v{version}.schema.json");
-            std::fs::write(file, text).unwrap();
-            continue;
-        }
+    for (version, published) in (1..=LAST_FROZEN_VERSION).zip(SCHEMAS) {
         assert!(
-            text == published,
-            "docs/schema/plan-v{version}.schema.json differs from the types; HEADROOM_BLESS=1 \
-             rewrites it, except for the final versions up to {LAST_FROZEN_VERSION}"
+            constraints(&generated_schema(version)) == constraints(published),
+            "the types changed version {version} of the plan file, which is final"
         );
     }
+    let file = format!("docs/schema/plan-v{}.schema.json", document::VERSION);
+    let newest = generated_schema(document::VERSION);
+    #[cfg(not(target_family = "wasm"))]
+    if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+        std::fs::write(format!("{}/{file}", test_support::ROOT), newest).unwrap();
+        return;
+    }
+    assert!(
+        newest == SCHEMAS[document::VERSION as usize - 1],
+        "{file} differs from the types; HEADROOM_BLESS=1 rewrites it"
+    );
 }
 
 /// Validates a document against the schema of its version. The result is empty if it is valid.
