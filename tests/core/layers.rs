@@ -90,8 +90,8 @@ const LAYERS: [(&str, &[&str]); 7] = [
     (
         "www/src",
         &[
-            "kit", "report", "state", "requests", "versions", "tabs", "library", "browser", "page",
-            "dialogs", "plan", "views", "app",
+            "shared", "percent", "example", "routes", "report", "requests", "state", "versions",
+            "tabs", "library", "browser", "kit", "page", "dialogs", "plan", "views", "app",
         ],
     ),
 ];

@@ -1,21 +1,40 @@
 //! The Headroom web app. `bin/` has its two WebAssembly modules: one for the UI and its workers,
 //! and one that reads inventories.
 //!
-//! [`state`] changes only through actions. Workers assess plans ([`requests`]) and return text, tables
-//! and charts ([`report`]). The UI consists of the root ([`app`]), the [`views`], the [`plan`] form
-//! and the [`dialogs`], which share a [`page`] context and the elements in [`kit`]. [`browser`]
-//! wraps the browser APIs, [`library`] stores plans and fleets, [`versions`] retains their earlier
-//! states, and [`tabs`] merges edits from several tabs.
+//! Each module uses only those listed before it.
+//!
+//! | Module | Role |
+//! |---|---|
+//! | `shared` | Reference-counted values with cheap comparisons |
+//! | `percent` | Percent-encoding of URL parameters |
+//! | `example` | The example plans |
+//! | `routes` | The sections, tabs and URL keys of the views |
+//! | `report` | The text, tables and charts that workers return |
+//! | `requests` | The requests that workers handle |
+//! | `state` | The application state, which changes only through actions |
+//! | `versions` | The earlier states of a saved plan |
+//! | `tabs` | Merging edits from several tabs |
+//! | `library` | Saved plans and fleets |
+//! | `browser` | Wrappers for browser APIs, including workers |
+//! | `kit` | Shared UI elements and hooks |
+//! | `page` | The context that views and dialogs receive |
+//! | `dialogs` | Modal dialogs |
+//! | `plan` | The forms that edit a plan |
+//! | `views` | The content of each route |
+//! | `app` | The root component and its effects |
 
 mod app;
 mod browser;
 mod dialogs;
+mod example;
 mod kit;
 mod library;
 mod page;
 mod plan;
 mod report;
 mod requests;
+mod routes;
+mod shared;
 pub mod state;
 mod tabs;
 mod versions;

@@ -6,7 +6,6 @@ use yew::prelude::*;
 use crate::browser::address::Address;
 use crate::browser::dom::focus_soon;
 use crate::kit::{Icon, empty_state, sends};
-use crate::plan::Target;
 use crate::state::{Action, Field, Model, ViewState};
 
 /// The model and the callbacks that every view receives.
@@ -37,6 +36,14 @@ pub enum Opened {
     Examples,
     /// The keyboard shortcuts.
     Keys,
+}
+
+/// The destination of a link.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Target {
+    Field(Field),
+    /// A view, by its key.
+    View(&'static str),
 }
 
 impl Page<'_> {

@@ -11,8 +11,8 @@ use yew::prelude::*;
 use crate::browser::worker::{self, RequestHandle, WorkerResponse, send_pooled};
 use crate::report::Report;
 use crate::requests::assess::{Assess, Simulate};
+use crate::requests::open::OpenError;
 use crate::requests::refine::{ApplyRefinement, RefineResults, Refinement};
-use crate::state::open::OpenError;
 use crate::state::{Action, Model, Notice};
 
 /// The pause in typing after which the plan is assessed. It avoids showing results for “1” and “12”

@@ -9,9 +9,9 @@ use yew::prelude::*;
 
 use super::assessment::ByIdentity;
 use crate::browser::worker::{RequestHandle, WorkerResponse, send_pooled};
-use crate::kit::Shared;
 use crate::requests::fleet::{FindNextStep, RateCluster};
 use crate::requests::{MainModule, Routed, WorkerRequest};
+use crate::shared::Shared;
 use crate::state::{Action, FleetAction, FleetState, Model};
 
 /// The most searches for fixes that are queued at a time, so that other requests get a turn.

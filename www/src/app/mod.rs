@@ -34,8 +34,8 @@ use crate::kit::chart::patterns;
 use crate::kit::explain::ShownPlan;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
+use crate::routes::shortcut;
 use crate::state::{self, Action, Notice, NoticeButton, StartupInputs};
-use crate::views::routes::shortcut;
 
 /// Loads the initial state, then replaces the prerendered HTML with the running app.
 pub fn start() {
@@ -179,7 +179,7 @@ fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
 pub fn first_view() -> String {
     use crate::browser::prerendered;
     use crate::requests::{assess::Assess, run_sync};
-    let plan = state::example::plan();
+    let plan = crate::example::plan();
     let example = plan.clone();
     let assess_example = move || run_sync(Assess, &example);
     let embedded_data = prerendered::data_element(&plan, &assess_example());

@@ -6,8 +6,11 @@ use yew::prelude::*;
 use crate::browser::dom::on_arrow_key;
 use crate::kit::{Icon, roving_tabindex};
 use crate::page::Page;
-use crate::views::routes::{Route, Section, SidebarEntry};
+use crate::routes::{Route, Section};
 use crate::views::{problems, proposal_banner};
+
+/// The name, the subtitle and the icon of a link in the sidebar.
+type SidebarEntry = (&'static str, &'static str, Icon);
 
 /// The sidebar entries shown while no cluster is open, each with the key of its view.
 const TASKS: [(&str, SidebarEntry); 4] = [
@@ -25,7 +28,12 @@ pub fn sidebar(page: Page<'_>) -> Html {
     let current = page.model.route();
     let section_link = |section: Section| {
         let key = section.routes().next().map_or("", |route| route.key);
-        link(page, key, current.section == section, section.entry())
+        link(
+            page,
+            key,
+            current.section == section,
+            section_entry(section),
+        )
     };
     let task_link = |(key, entry)| link(page, key, current.key == key, entry);
     let has_cluster = page.model.has_cluster();
@@ -53,12 +61,28 @@ pub fn sidebar(page: Page<'_>) -> Html {
     }
 }
 
+fn section_entry(section: Section) -> SidebarEntry {
+    let (subtitle, icon) = match section {
+        Section::Start => ("", Icon::Home),
+        Section::Fleet => ("", Icon::Clusters),
+        Section::Overview => ("", Icon::Gauge),
+        Section::Failover => ("Can I lose a host?", Icon::Shield),
+        Section::Migration => ("How long is a VM down?", Icon::Migrate),
+        Section::Placement => ("Where should VMs run?", Icon::Layers),
+        Section::Inventory => ("Hosts, VMs and settings", Icon::Servers),
+        Section::Compare => ("", Icon::Copy),
+        Section::Preview => ("", Icon::Copy),
+        Section::Report => ("", Icon::Report),
+    };
+    (section.title(), subtitle, icon)
+}
+
 fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: SidebarEntry) -> Html {
-    let (name, request, icon) = entry;
+    let (name, subtitle, icon) = entry;
     html! {
         <a href={page.href(key)} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
             { icon.html() }
-            <span><span>{ name }</span>if !request.is_empty() { <small>{ request }</small> }</span>
+            <span><span>{ name }</span>if !subtitle.is_empty() { <small>{ subtitle }</small> }</span>
         </a>
     }
 }

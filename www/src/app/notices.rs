@@ -8,9 +8,10 @@ use yew::prelude::*;
 
 use crate::browser::dom::activate_new_version;
 use crate::dialogs::unsaved::download_unsaved;
+use crate::example;
 use crate::kit::{Icon, icon, sends};
 use crate::page::{Opened, Page};
-use crate::state::{Action, AddressWarning, Notice, NoticeButton, Origin, Tone, example};
+use crate::state::{Action, AddressWarning, Notice, NoticeButton, Origin, Tone};
 
 /// How long a confirmation stays, in milliseconds. One with a button to act on stays longer.
 fn duration_ms(notice: &Notice) -> u32 {

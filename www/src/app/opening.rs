@@ -13,8 +13,8 @@ use crate::browser::storage::{self, SessionItem, with_library};
 use crate::browser::{prerendered, worker};
 use crate::requests::assess::Assess;
 use crate::requests::fleet_file::{LINK_PREFIX, ReadFleetLink};
+use crate::requests::open::OpenError;
 use crate::requests::plan_io::{OpenPlan, ResumePlan};
-use crate::state::open::OpenError;
 use crate::state::place::{Id, Place, cluster_id};
 use crate::state::{
     self, Action, FleetState, Model, Notice, NoticeButton, ProposalAction, StartupInputs, Visit,

@@ -11,14 +11,16 @@ use yew::prelude::*;
 
 use super::{App, AppProps, first_view};
 use crate::dialogs::dialog;
+use crate::example;
 use crate::kit::explain::ShownPlan;
-use crate::kit::table::{PreviewHandler, PrintMode, ProposedChange};
-use crate::kit::{Answer, Shared, answer, shared};
-use crate::page::Opened;
-use crate::page::Page;
+use crate::kit::table::{PreviewHandler, PrintMode};
+use crate::kit::{Answer, answer};
+use crate::page::{Opened, Page};
 use crate::requests::assess::Assess;
 use crate::requests::{run_sync, topics};
-use crate::state::{self, Action, StartupInputs, ViewState, example};
+use crate::shared;
+use crate::shared::Shared;
+use crate::state::{self, Action, ProposedChange, StartupInputs, ViewState};
 
 mod wording;
 
@@ -67,7 +69,7 @@ fn check_view(view: &'static str, expected: &str) {
         start: Rc::new(example_start(view)),
     });
     assert!(html.contains(expected), "{view}: {html}");
-    let route = crate::views::routes::find(view).expect("a route");
+    let route = crate::routes::find(view).expect("a route");
     let selected = format!("is-{}\"", route.key.replace('/', "-"));
     assert!(html.contains(&selected), "{view}: {html}");
 }

@@ -9,8 +9,8 @@ use crate::browser::dom;
 use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
 use crate::plan::menu::PlanMenu;
+use crate::routes::Section;
 use crate::state::{Action, Model, ViewSubject};
-use crate::views::routes::Section;
 use crate::views::verdict;
 
 /// The name of the open cluster.

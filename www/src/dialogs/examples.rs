@@ -4,10 +4,11 @@ use yew::prelude::*;
 
 use super::PlanDialogProps;
 use crate::browser::worker;
+use crate::example;
 use crate::kit::Dialog;
+use crate::requests::open::OpenError;
 use crate::requests::plan_io::OpenPlan;
-use crate::state::open::OpenError;
-use crate::state::{Action, Notice, example};
+use crate::state::{Action, Notice};
 
 /// The dialog. Opening an example is one undoable step.
 #[component]

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::kit::Dialog;
-use crate::views::routes::ROUTES;
+use crate::routes::ROUTES;
 
 /// The keys and the description of each shortcut that does not open a view.
 const SHORTCUTS: [(&str, &str); 13] = [
@@ -31,7 +31,7 @@ const SHORTCUTS: [(&str, &str); 13] = [
 /// Renders the dialog.
 pub fn keys(on_close: Callback<()>) -> Html {
     let views = ROUTES.iter().filter_map(|route| {
-        let mut breadcrumb = vec![route.section.entry().0, route.title];
+        let mut breadcrumb = vec![route.section.title(), route.title];
         breadcrumb.dedup();
         let keys = format!("G, then {}", route.letter?.to_uppercase());
         Some((keys, breadcrumb.join(" › ")))

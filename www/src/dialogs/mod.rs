@@ -21,7 +21,7 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
             let proposed = page
                 .model
                 .proposal()
-                .map(|proposal| crate::kit::Shared(proposal.plan.clone()));
+                .map(|proposal| crate::shared::Shared(proposal.plan.clone()));
             let content = share::Content::Plan(plan.into(), proposed);
             html! { <share::Share {content} {dispatch} {on_close} /> }
         }

@@ -16,8 +16,9 @@ use super::PlanDialogProps;
 use crate::browser::dom::focus;
 use crate::browser::worker;
 use crate::kit::dialog::close;
-use crate::kit::{Answer, Dialog, Shared, WORKER_FAILED, answer};
+use crate::kit::{Answer, Dialog, WORKER_FAILED, answer};
 use crate::requests::topics::MigrationEffect;
+use crate::shared::Shared;
 use crate::state::{Action, Edit};
 
 /// The form and the texts of its inputs.

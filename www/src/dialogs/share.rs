@@ -8,9 +8,10 @@ use yew::prelude::*;
 
 use super::exports::save;
 use crate::browser::{address, clipboard, files, worker};
-use crate::kit::{Dialog, Icon, Shared, note};
+use crate::kit::{Dialog, Icon, note};
 use crate::requests::fleet_file::{ToFleetFile, ToFleetLink};
 use crate::requests::proposal_link::ToSharedLink;
+use crate::shared::Shared;
 use crate::state::{Action, FleetState, Notice};
 
 /// Discord truncates longer messages.

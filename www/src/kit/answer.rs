@@ -10,9 +10,9 @@ use headroom::report::blocks::{self, Block, Table, TextSection};
 use web_sys::HtmlDetailsElement;
 use yew::prelude::*;
 
-use super::Shared;
 use super::chart::Chart;
 use super::printing::use_print_mode;
+use crate::shared::Shared;
 use table::{DataTable, PrintMode};
 
 /// How many characters of consecutive notes are shown before the remaining notes are folded.
@@ -177,8 +177,8 @@ pub fn shared_blocks(blocks: &[Block]) -> Shared<Vec<AnswerBlock>> {
 #[cfg(test)]
 mod tests {
     use super::{Answer, AnswerBlock, answer};
-    use crate::kit::Shared;
-    use crate::kit::shared;
+    use crate::shared;
+    use crate::shared::Shared;
     use headroom::base::Status;
     use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
     use yew::prelude::*;

@@ -11,8 +11,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Shared;
 use super::names::CommonAffixes;
+use crate::shared::Shared;
 
 /// Names longer than this lose their common prefix and suffix.
 const MAX_NAME_CHARS: usize = 16;

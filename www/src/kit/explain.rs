@@ -6,9 +6,10 @@ use headroom::base::explain::{DEFAULT, Explanation, Input};
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use super::{Dialog, Shared, WORKER_FAILED};
+use super::{Dialog, WORKER_FAILED};
 use crate::browser::worker;
 use crate::requests::topics::Explain;
+use crate::shared::Shared;
 
 /// A context with the plan that the displayed results belong to.
 #[derive(Debug, Clone)]

@@ -5,6 +5,7 @@
 //! | [`answer`] | A result from the core, with text, tables, charts and details |
 //! | [`card`] | Cards, notes, empty states and lists of facts |
 //! | [`controls`] | The segmented control and the meter |
+//! | [`inputs`] | Text inputs for forms that do not edit the plan |
 //! | [`state`], [`Icon`] | Statuses, check states and icons |
 //! | [`chart`] | A chart |
 //! | [`table`] | A paginated table |
@@ -14,7 +15,6 @@
 //! | [`explain`] | The derivation of a value |
 //! | [`printing`] | Expanding reports when printing starts |
 //! | [`names`] | Shortened names |
-//! | [`shared`] | A shared immutable value |
 //! | [`virtual_list`] | A virtualized list |
 
 pub mod answer;
@@ -26,10 +26,10 @@ pub mod dialog;
 pub mod explain;
 mod file_button;
 mod icon;
+pub mod inputs;
 pub mod names;
 pub mod printing;
 mod request;
-pub mod shared;
 mod state;
 pub mod virtual_list;
 
@@ -44,7 +44,6 @@ pub use explain::ExplainButton;
 pub use file_button::FileButton;
 pub use icon::Icon;
 pub use request::{RequestState, use_progressive_request, use_request};
-pub use shared::Shared;
 pub use state::{
     check_class, check_icon, check_state, check_style, icon, pill, status_pill, status_text,
 };

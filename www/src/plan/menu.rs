@@ -12,9 +12,10 @@ use crate::browser::dom::pick_files;
 use crate::browser::storage::unused_name;
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
+use crate::example;
 use crate::kit::{Icon, sends};
 use crate::page::Opened;
-use crate::state::{Action, ViewState, example};
+use crate::state::{Action, ViewState};
 
 /// Properties of [`PlanMenu`].
 #[derive(Properties)]

@@ -2,7 +2,7 @@
 //!
 //! | Module | Role |
 //! |---|---|
-//! | `layout` | Which card contains a setting, and which fields apply to a plan |
+//! | `layout` | The sections of a host or VM, and which fields apply to a plan |
 //! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
 //! | `groups`, `row`, `printed_rows` | The host and VM tables |
 //! | `settings`, `notes`, `affinity` | The other tabs |
@@ -36,7 +36,7 @@ pub use notes::notes;
 use platform::PlatformChoice;
 use search::search;
 pub use settings::{network, policy, storage};
-pub use targets::{Target, resolution_link, route_of};
+pub use targets::resolution_link;
 
 /// The Hosts tab.
 pub fn hosts(page: Page<'_>) -> Html {

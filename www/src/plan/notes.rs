@@ -9,10 +9,10 @@ use headroom::model::{CheckKind, ImportNote, NoteResult};
 use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
-use super::{Target, search};
+use super::search;
 use crate::browser::dom::pick_files;
 use crate::kit::{Card, Icon, empty_state, icon, sends};
-use crate::page::Page;
+use crate::page::{Page, Target};
 use crate::state::{Action, Edit, Field};
 
 const NO_EFFECT: &str = "No import note affects the status";

@@ -15,7 +15,7 @@ use crate::browser::dom::focus_soon;
 use crate::browser::worker::send_detached;
 use crate::kit::Icon;
 use crate::requests::inventory::ReadRows;
-use crate::state::open::OpenResult;
+use crate::requests::open::OpenResult;
 use crate::state::{Action, Edit, Field, Notice, Path, TableKind, has_header_row, parse_cells};
 
 /// The headers of the read-only columns that summarize a row's details.

@@ -8,13 +8,13 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::inputs::FormInputs;
-use super::layout::{Panel, detail_sections};
-use super::{Target, route_of};
+use super::layout::detail_sections;
 use crate::browser::dom::{focus_soon, on_arrow_key};
 use crate::kit::Icon;
-use crate::page::Page;
+use crate::page::{Page, Target};
+use crate::routes;
+use crate::state::panels::{Panel, route_of};
 use crate::state::{Action, Field, TableKind, ViewState};
-use crate::views::routes;
 
 /// The search box of the Inventory tabs.
 pub fn search(page: Page<'_>) -> Html {
@@ -187,7 +187,7 @@ const INPUT_ID: &str = "search-settings";
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::example;
+    use crate::example;
 
     #[test]
     fn settings_are_found_by_label_help_path_and_option() {

@@ -6,11 +6,13 @@ use yew::prelude::*;
 
 use super::field_list::FieldList;
 use super::inputs::FormInputs;
-use super::layout::{self, PANELS, Panel, Visibility, visibility};
+use super::layout::{Visibility, visibility};
 use super::search;
 use super::targets::{NOTES, resolution_link};
 use crate::kit::{Card, Icon, check_state, sends};
 use crate::page::{Opened, Page, focus_field};
+use crate::routes;
+use crate::state::panels::{PANELS, Panel};
 use crate::state::{Action, Edit, Field, Path};
 
 /// The Storage tab.
@@ -23,7 +25,7 @@ pub fn storage(page: Page<'_>) -> Html {
         <>
             { search(page) }
             { check_result(page, CheckKind::Storage) }
-            { panels(page, &inputs, layout::STORAGE) }
+            { panels(page, &inputs, routes::STORAGE) }
             <Card title="Additional pools" class="item-card"
                 subtitle="For datastores or volumes with another type or protection."
                 actions={add_button(&inputs, "Add a pool", Edit::AddPool, first_field)}>
@@ -35,7 +37,7 @@ pub fn storage(page: Page<'_>) -> Html {
 
 /// The Network tab.
 pub fn network(page: Page<'_>) -> Html {
-    html! { <>{ search(page) }{ panels(page, &FormInputs::from_page(page), layout::NETWORK) }</> }
+    html! { <>{ search(page) }{ panels(page, &FormInputs::from_page(page), routes::NETWORK) }</> }
 }
 
 /// The Policy tab.
@@ -51,7 +53,7 @@ pub fn policy(page: Page<'_>) -> Html {
     html! {
         <>
             { search(page) }
-            { panels(page, &inputs, layout::POLICY) }
+            { panels(page, &inputs, routes::POLICY) }
             <Card title="Services" class="item-card"
                 subtitle="Applications on the VMs, such as a guest cluster or a web farm."
                 actions={add_button(&inputs, "Add a service", Edit::AddService, first_field)}>

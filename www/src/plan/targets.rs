@@ -1,38 +1,18 @@
-//! Link targets in the inventory. Maps each field to its view, and each undecided check to the
-//! input that would decide it.
+//! Links each undecided check to the input that would decide it.
 
 use headroom::model::{CheckKind, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory};
 use headroom::units::Percent;
 use headroom::{Check, CheckState};
 
-use super::layout::{self, Panel};
+use crate::page::Target;
+use crate::routes;
 use crate::state::Field;
-
-/// The destination of a link.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Target {
-    Field(Field),
-    /// A view, by its key.
-    View(&'static str),
-}
 
 /// The text and the target of a link.
 type Link = (&'static str, Target);
 
 /// The Import notes tab.
 pub const NOTES: Target = Target::View("plan/notes");
-
-/// The key of the view that contains a field.
-pub fn route_of(field: Field) -> &'static str {
-    match field {
-        Field::Name | Field::Platform | Field::Host(..) => "plan",
-        Field::Vm(..) => "plan/vms",
-        Field::Pool(..) => layout::STORAGE,
-        Field::Service(..) => layout::POLICY,
-        Field::Rule(..) => "affinity",
-        Field::Setting(path) => Panel::containing(path).map_or(layout::POLICY, |panel| panel.route),
-    }
-}
 
 /// Returns a link to the input that would decide an assumed or unconfirmed check, or `None` for any
 /// other state. An unresolved import note takes precedence over other causes.
@@ -57,7 +37,7 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Storage => disk_usage_link(plan),
         CheckKind::Rules => ("Add rules", Target::View("affinity")),
         CheckKind::Ha if is_assumed => setting_link("Confirm HA", "policy.haEnabled"),
-        CheckKind::Ha => ("Add a service", Target::View(layout::POLICY)),
+        CheckKind::Ha => ("Add a service", Target::View(routes::POLICY)),
         CheckKind::Cpu if plan.policy.vcpu_target.is_some() => {
             setting_link("Review the target", "policy.vcpusPerCoreTarget")
         }

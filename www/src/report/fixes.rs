@@ -12,7 +12,7 @@ use headroom_text::report::advice::{action_remarks, fix_sentence};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 /// The fixes that are offered for a plan.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use super::host_numbers::hosts_from_numbers;
 use super::load::{Arrival, BarState, LoadChart, bar_state, gib, load_chart, scale_end};
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 /// The load of each host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -48,7 +48,7 @@ use headroom::units::count;
 use headroom_analysis::analysis::plan_results::{PlanResults, tolerated_failures};
 use serde::{Deserialize, Serialize};
 
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 pub use headroom::report::input::InputPlace;
 pub use headroom_text::report::failure::finding::Finding;

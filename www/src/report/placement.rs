@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 
 use super::LoadChart;
 use super::load::{Arrival, load_chart, scale_end};
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 /// The maximum number of hosts that the charts show initially.
 const MAX_HOSTS: usize = 16;

@@ -17,7 +17,7 @@ use headroom_text::report::{FailureModel, rules, services};
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 /// The utilization of each storage pool whose size is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,9 +11,9 @@ use serde::{Deserialize, Serialize};
 
 use super::plan_io::Exported;
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
 use crate::report::Report;
 use crate::report::fixes::Fixes;
+use crate::shared::Shared;
 
 /// Requests the ranked fixes of the plan. The best one so far arrives as a partial response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

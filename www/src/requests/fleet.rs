@@ -20,10 +20,10 @@ use headroom::validate::check;
 use headroom_analysis::advice::transition::AddedHardware;
 use serde::{Deserialize, Serialize};
 
+use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
 use crate::report::fixes::Fixes;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 
 /// An imported cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -12,9 +12,9 @@ use headroom::model::Plan;
 use serde::{Deserialize, Serialize};
 
 use super::fleet::{Export, Member};
+use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 
 /// The start of a fleet link.
 pub const LINK_PREFIX: &str = "f1.";

@@ -26,8 +26,8 @@ use self::preview::preview;
 pub use self::preview::{ImportPreview, InputGroup};
 use super::fleet::Export;
 use super::fleet_file::FleetFile;
+use super::open::{OpenError, OpenResult};
 use super::{WorkerCache, WorkerRequest};
-use crate::state::open::{OpenError, OpenResult};
 
 /// The progress or the result of reading files.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

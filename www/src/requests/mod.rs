@@ -45,6 +45,7 @@ pub mod growth;
 pub mod inventory;
 pub mod migration;
 pub mod move_vm;
+pub mod open;
 pub mod pairs;
 pub mod placement;
 pub mod plan_io;
@@ -274,8 +275,8 @@ mod tests {
         ModulePart, Routed, StartupRequests, WorkerCache, assess::Assess, decode, encode,
         handle_encoded,
     };
+    use crate::example;
     use crate::report::Report;
-    use crate::state::example;
 
     #[test]
     fn encoded_request_gives_the_same_response_as_a_direct_call() {

@@ -188,9 +188,10 @@ mod tests {
     use test_support::wording;
 
     use super::{ListHostVms, MovePreview, MoveVm, VmSelector};
+    use crate::example;
     use crate::requests::assess::PlannedHosts;
     use crate::requests::run_sync;
-    use crate::state::{Edit, example};
+    use crate::state::Edit;
     use headroom::model::Plan;
 
     fn preview_move(plan: &Plan, request: MoveVm) -> MovePreview {

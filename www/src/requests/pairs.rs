@@ -47,8 +47,8 @@ mod tests {
     use test_support::wording;
 
     use super::{CheckPairs, Matrix};
+    use crate::example;
     use crate::requests::run_sync;
-    use crate::state::example;
     use headroom::base::Status;
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
     use headroom::units::Memory;

@@ -5,9 +5,9 @@ use headroom::model::Plan;
 use headroom::settings::Effort;
 use serde::{Deserialize, Serialize};
 
+use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
-use crate::state::example;
-use crate::state::open::OpenError;
+use crate::example;
 
 /// Opens a plan from a document, a link or the name of an example.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -14,9 +14,9 @@ use headroom::model::{HostGroup, PlacementRule, Plan, VmGroup};
 use headroom_text::report::change::hosts_of;
 use serde::{Deserialize, Serialize};
 
+use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 
 const VERSION: &str = "1";
 /// The length of `BASE`.

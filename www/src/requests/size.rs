@@ -13,9 +13,9 @@ use headroom_text::report::sizing::{
 };
 use serde::{Deserialize, Serialize};
 
+use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
-use crate::kit::Shared;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 
 /// An optional numeric input. Each sets the field of a similar name in the core's [`Request`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -314,8 +314,8 @@ fn set_by(design: &Design) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::example;
     use crate::requests::run_sync;
-    use crate::state::example;
 
     fn request(platform: PlatformId) -> SizeCluster {
         SizeCluster {

@@ -6,11 +6,13 @@ use headroom::model::Plan;
 use js_sys::Array;
 
 use super::import_warnings::ImportWarnings;
-use super::open::{OpenError, OpenResult, PlanReadResult};
 use super::place::Id;
-use super::{Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ViewState, Visit};
-use crate::kit::table::ProposedChange;
+use super::{
+    Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ProposedChange, ViewState,
+    Visit,
+};
 use crate::report::{Report, SimulatedFailure};
+use crate::requests::open::{OpenError, OpenResult, PlanReadResult};
 
 /// A user command or an external event that the reducer applies to the model.
 #[derive(Debug, Clone, PartialEq)]

@@ -12,10 +12,10 @@ use headroom::report::fleet::{Fleet, FleetCluster};
 use js_sys::Array;
 
 use super::ViewState;
-use super::open::OpenError;
 use super::place::{Id, split_cluster_id};
-use crate::kit::Shared;
 use crate::requests::fleet::{Export, Member, NextStep, Rating};
+use crate::requests::open::OpenError;
+use crate::shared::Shared;
 use table::TableState;
 
 /// A change to the fleet.

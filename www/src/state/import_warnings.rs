@@ -89,9 +89,10 @@ fn truncate_warnings(warnings: &[String]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::example;
     use crate::requests::assess::Assess;
     use crate::requests::run_sync;
-    use crate::state::{Action, Edit, Model, Notice, example};
+    use crate::state::{Action, Edit, Model, Notice};
     use yew::Reducible;
 
     #[test]

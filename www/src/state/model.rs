@@ -22,7 +22,7 @@ use super::{
     Proposal, Tone, ViewState, ViewSubject,
 };
 use crate::report::{Report, ReportAnswers, SimulatedFailure};
-use crate::views::routes;
+use crate::routes;
 
 /// The complete application state of one browser tab.
 #[derive(Debug, Clone)]

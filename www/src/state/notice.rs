@@ -1,6 +1,6 @@
 //! Notifications that confirm an action or report its failure. They never contain findings.
 
-use super::open::OpenError;
+use crate::requests::open::OpenError;
 
 /// A message at the bottom of the window.
 #[derive(Debug, Clone, PartialEq)]

@@ -4,13 +4,21 @@ use std::rc::Rc;
 
 use headroom::model::Plan;
 
-use super::open::PlanReadResult;
-use crate::kit::table::ProposedChange;
 use crate::report::ReportAnswers;
 use crate::requests::fixes::ProposalPreview;
+use crate::requests::open::PlanReadResult;
 
 /// The route that compares a proposal with the current plan.
 pub const PREVIEW_ROUTE: &str = "preview";
+
+/// A plan before and after a change that the user wants to preview.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ProposedChange {
+    /// The plan for which the change was calculated.
+    pub before: Rc<Plan>,
+    /// The plan with the change.
+    pub after: Rc<Plan>,
+}
 
 /// A proposed change of one plan.
 #[derive(Debug, Clone)]

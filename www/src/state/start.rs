@@ -5,7 +5,8 @@ use std::rc::Rc;
 use headroom::model::Plan;
 use yew::Reducible;
 
-use super::{Action, LastInputs, Model, ViewState, example};
+use super::{Action, LastInputs, Model, ViewState};
+use crate::example;
 use crate::report::Report;
 
 /// The data from which the initial model is built.
@@ -55,8 +56,8 @@ mod tests {
 
     use super::*;
     use crate::requests::assess::{Assess, PlannedHosts};
+    use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
-    use crate::state::open::{OpenError, PlanReadResult};
     use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
     use headroom::model::PlatformId;
 

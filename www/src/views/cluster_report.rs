@@ -13,11 +13,12 @@ use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
 use super::report_layout::{PrintButton, Printable, include_checkbox, letterhead, report_section};
-use super::routes::ROUTES;
 use super::{Page, sizing};
-use crate::kit::{Shared, sends};
+use crate::kit::sends;
 use crate::page::Opened;
 use crate::report::ReportAnswers;
+use crate::routes::ROUTES;
+use crate::shared::Shared;
 use crate::state::{Action, ViewState};
 
 /// The maximum number of findings in the summary. The details list them all.

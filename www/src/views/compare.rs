@@ -12,15 +12,17 @@ use super::Page;
 use crate::browser::storage::{SessionItem, format_time, read_session, write_session};
 use crate::browser::worker::{self, WorkerResponse};
 use crate::dialogs::versions::use_saved_entries;
+use crate::example;
 use crate::kit::answer::render_blocks;
 use crate::kit::explain::ShownPlan;
-use crate::kit::{Answer, Card, FileButton, Icon, Shared, WORKER_FAILED, empty_state};
+use crate::kit::{Answer, Card, FileButton, Icon, WORKER_FAILED, empty_state};
 use crate::library::{LibraryEntry, SavedItem};
+use crate::requests::open::OpenError;
 use crate::requests::plan_io::OpenPlan;
 use crate::requests::topics::ComparePlans;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 use crate::state::place::Id;
-use crate::state::{Model, ViewState, example};
+use crate::state::{Model, ViewState};
 
 /// A plan in memory that the open one can be compared with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -19,11 +19,12 @@ use super::hovered_vm::use_hovered_vm;
 use super::vm_move::{MoveContext, VmMover, use_vm_mover};
 use crate::kit::table::DataTable;
 use crate::kit::{
-    CollapsibleCard, ExplainButton, Segment, Shared, roving_tabindex, segmented, sends, status_text,
+    CollapsibleCard, ExplainButton, Segment, roving_tabindex, segmented, sends, status_text,
 };
 use crate::report::{
     BarState, FailureImpact, LoadBar, LoadChart, PlacementOffer, ReportAnswers, RestartReport,
 };
+use crate::shared::Shared;
 use crate::state::{Action, Freshness};
 
 /// The maximum number of bars in one chart. Browsers are slow to draw thousands of them.

@@ -19,8 +19,9 @@ use crate::kit::answer::{AnswerBlock, Details};
 use crate::kit::chart::relative_position;
 use crate::kit::explain::ShownPlan;
 use crate::kit::names::CommonAffixes;
-use crate::kit::{Card, Shared, WORKER_FAILED, icon};
+use crate::kit::{Card, WORKER_FAILED, icon};
 use crate::requests::pairs::CheckPairs;
+use crate::shared::Shared;
 use crate::state::Action;
 
 /// The maximum number of failures in the list of worst cases.

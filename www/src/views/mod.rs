@@ -22,7 +22,6 @@ mod problems;
 mod qr_code;
 pub mod readiness;
 mod report_layout;
-pub mod routes;
 mod sizing;
 mod start;
 mod topic;
@@ -34,6 +33,7 @@ use yew::Html;
 
 use crate::page::{Page, focus_field};
 use crate::plan;
+use crate::routes;
 pub use fixes::proposal_banner;
 pub use print_header::print_header;
 pub use problems::problems;
@@ -81,7 +81,7 @@ pub fn render(route: &routes::Route, page: Page<'_>) -> Html {
 mod tests {
     #[test]
     fn every_route_has_a_view() {
-        for route in super::routes::ROUTES {
+        for route in crate::routes::ROUTES {
             assert!(super::renderer(route.key).is_some(), "{}", route.key);
         }
     }

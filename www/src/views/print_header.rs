@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::report_layout::use_current_date;
-use super::routes::Section;
 use super::{Page, clusters};
+use crate::routes::Section;
 use crate::state::ViewSubject;
 
 /// The header for the open view.

@@ -7,9 +7,9 @@ use headroom::units::count;
 use yew::prelude::*;
 
 use super::Page;
-use super::routes::{self, Section};
 use crate::kit::icon;
 use crate::report::ProblemText;
+use crate::routes::{self, Section};
 use crate::state::{Field, InvalidInput};
 
 /// The maximum number of causes listed for a group, and of fields linked for a cause.

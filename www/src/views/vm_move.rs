@@ -14,7 +14,7 @@ use crate::browser::dom::on_arrow_key;
 use crate::browser::worker;
 use crate::kit::chart::relative_position;
 use crate::requests::move_vm::{MovePreview, MoveVm, VmSelector};
-use crate::state::open::OpenError;
+use crate::requests::open::OpenError;
 use crate::state::{Action, Edit, Notice, NoticeButton};
 
 /// The distance in pixels at which a click becomes a drag.

@@ -20,18 +20,20 @@ use super::unsaved::save_failure_notice;
 use crate::browser::files::encode_form;
 use crate::browser::storage;
 use crate::browser::worker::{Worker, WorkerResponse, prestart_pool, send_pooled};
+use crate::example;
+use crate::kit::Dialog;
 use crate::kit::answer::AnswerBlock;
 use crate::kit::dialog::close;
-use crate::kit::{Dialog, Shared};
 use crate::library::SavedItem;
 use crate::requests::MainModule;
 use crate::requests::fleet::{Export, ImportEachCluster};
 use crate::requests::inventory::{
     CompareSlots, ImportPlan, ImportPreview, ImportProgress, ReadFiles, UpdatePreview,
 };
-use crate::state::open::{OpenError, OpenResult};
+use crate::requests::open::{OpenError, OpenResult};
+use crate::shared::Shared;
 use crate::state::place::Id;
-use crate::state::{self, Action, FleetAction, FleetState, Model, Notice, NoticeButton, example};
+use crate::state::{self, Action, FleetAction, FleetState, Model, Notice, NoticeButton};
 pub use form::finding;
 use progress::ProgressBar;
 

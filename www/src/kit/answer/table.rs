@@ -14,7 +14,9 @@ use super::{Details, shared_blocks};
 use crate::kit::explain::ShownPlan;
 pub use crate::kit::printing::PrintMode;
 use crate::kit::printing::use_print_mode;
-use crate::kit::{ExplainButton, Icon, Shared, status_text};
+use crate::kit::{ExplainButton, Icon, status_text};
+use crate::shared::Shared;
+use crate::state::ProposedChange;
 
 /// The most columns that fit on a phone.
 const MAX_PHONE_COLUMNS: usize = 4;
@@ -28,15 +30,6 @@ const PREVIEW_ROWS: usize = 8;
 /// The context that receives the change of a row when its button is pressed.
 #[derive(Clone, PartialEq)]
 pub struct PreviewHandler(pub Callback<ProposedChange>);
-
-/// A proposed change.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ProposedChange {
-    /// The plan for which the change was calculated.
-    pub before: Rc<Plan>,
-    /// The plan with the change.
-    pub after: Rc<Plan>,
-}
 
 /// Properties of [`DataTable`].
 #[derive(Properties, PartialEq)]

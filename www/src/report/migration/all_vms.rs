@@ -17,7 +17,7 @@ use super::bars::{TimeBar, TimeChart};
 use super::{
     FAILURE, LIVE, ResultCard, quick_migration_name, quick_migration_text, rounded_memory,
 };
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 const MAX_BARS: usize = 6;
 

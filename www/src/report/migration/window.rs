@@ -16,7 +16,7 @@ use headroom_text::report::migration::{effects, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::ResultCard;
-use crate::kit::Shared;
+use crate::shared::Shared;
 
 /// The most hosts that each get a row in the timeline. Larger clusters get a row for each wave.
 const MAX_HOST_ROWS: usize = 24;
@@ -243,8 +243,8 @@ fn timeline_by_wave(timeline: &Drawing, update: &RollingUpdate) -> Drawing {
 
 #[cfg(test)]
 mod tests {
+    use crate::example;
     use crate::requests::{migration::PatchWindow, run_sync};
-    use crate::state::example;
 
     #[test]
     fn the_duration_is_stated_once_and_times_have_no_zero_parts() {

@@ -22,9 +22,9 @@ use headroom_text::report::what_if::instructions::{
 use serde::{Deserialize, Serialize};
 
 use super::chart::memory_chart;
-use crate::kit::Shared;
 use crate::report::fixes::FixOption;
 use crate::report::load::{Arrival, LoadChart};
+use crate::shared::Shared;
 
 /// The maximum number of alternatives to offer.
 const MAX_ALTERNATIVES: usize = 3;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::{Freshness, Model};
-use crate::kit::Shared;
 use crate::requests::fleet::Rating;
+use crate::shared::Shared;
 use crate::state::fleet::{FixSearch, FleetAction};
 use crate::state::place::{Id, cluster_id, split_cluster_id};
 use crate::state::{Document, FleetState};
@@ -124,11 +124,12 @@ mod tests {
     use yew::Reducible;
 
     use super::Model;
-    use crate::kit::Shared;
+    use crate::example;
     use crate::requests::fleet::RateCluster;
     use crate::requests::fleet::two_cluster_export;
     use crate::requests::run_sync;
-    use crate::state::{Action, Edit, FleetAction, FleetState, ViewState, example};
+    use crate::shared::Shared;
+    use crate::state::{Action, Edit, FleetAction, FleetState, ViewState};
 
     impl Model {
         fn apply(&mut self, action: Action) {

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use super::Model;
-use crate::kit::table::ProposedChange;
-use crate::state::{Edit, Notice, NoticeButton, PREVIEW_ROUTE, Proposal, ProposalAction};
+use crate::state::{
+    Edit, Notice, NoticeButton, PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange,
+};
 
 impl Model {
     /// The proposed change of the plan. An edit hides it, and undoing that edit brings it back.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::Reducible;
 
 use super::Model;
-use crate::plan::route_of;
+use crate::state::panels::route_of;
 use crate::state::rows::remap_host_numbers;
 use crate::state::{Action, Notice, NoticeButton, Origin};
 

@@ -7,10 +7,11 @@ use yew::prelude::*;
 use super::{Page, open_cluster};
 use crate::browser::storage;
 use crate::browser::worker::{Worker, WorkerResponse, send_detached};
-use crate::kit::{Card, FileButton, Shared, sends};
+use crate::kit::{Card, FileButton, sends};
 use crate::requests::fleet::{ImportEarlierExport, RateFleet};
+use crate::requests::open::OpenError;
+use crate::shared::Shared;
 use crate::state::fleet::Baseline;
-use crate::state::open::OpenError;
 use crate::state::{Action, FleetAction, FleetState};
 use crate::views::compare::{self, Source};
 

@@ -21,10 +21,10 @@ mod table;
 
 use yew::prelude::*;
 
-use super::routes::CLIENT_REPORT;
 use super::{Page, sizing};
 use crate::browser::dom::pick_files;
 use crate::kit::{Icon, empty_state, sends};
+use crate::routes::CLIENT_REPORT;
 use crate::state::fleet::table::TableState;
 use crate::state::{Action, FleetAction, FleetState, ViewState};
 

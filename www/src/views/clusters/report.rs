@@ -7,9 +7,11 @@ use yew::prelude::*;
 use super::{findings, summary};
 use crate::kit::answer::blocks;
 use crate::kit::explain::ShownPlan;
+use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::table::{DataTable, PrintMode};
-use crate::kit::{Card, Shared, sends, status_pill};
+use crate::kit::{Card, sends, status_pill};
 use crate::page::Page;
+use crate::shared::Shared;
 use crate::state::fleet::ClusterEntry;
 use crate::state::{Action, FleetAction, FleetState, ViewState};
 use crate::views::failure::FailureChart;
@@ -19,7 +21,6 @@ use crate::views::report_layout::{
 };
 use crate::views::sizing::options::{ReportOption, use_options};
 use crate::views::sizing::{self, Inventory, option_assumptions, option_table};
-use crate::views::start::inputs::{FormErrors, TextInput};
 
 const TITLE_KEY: &str = "title";
 const AUTHOR_KEY: &str = "author";

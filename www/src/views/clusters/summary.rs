@@ -198,11 +198,11 @@ mod tests {
     use std::rc::Rc;
 
     use super::{reasons, title};
-    use crate::kit::Shared;
     use crate::requests::fleet::RateCluster;
     use crate::requests::fleet::{TWO_CLUSTERS, read_file};
     use crate::requests::inventory::ImportProgress;
     use crate::requests::run_sync;
+    use crate::shared::Shared;
     use crate::state::FleetState;
 
     #[test]

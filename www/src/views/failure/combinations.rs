@@ -7,11 +7,12 @@ use headroom::model::CheckKind;
 use yew::prelude::*;
 
 use super::notes::{caveat, failure_link, simulated_note};
+use crate::kit::Card;
 use crate::kit::chart::{Chart, legend};
 use crate::kit::table::DataTable;
-use crate::kit::{Card, Shared};
 use crate::page::Page;
 use crate::report::ReportAnswers;
+use crate::shared::Shared;
 use crate::views::matrix::PairMatrix;
 
 /// Renders how many combinations of failures the cluster survives.

@@ -7,10 +7,11 @@ use headroom::Summary;
 use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
+use crate::kit::WORKER_FAILED;
 use crate::kit::explain::ShownPlan;
-use crate::kit::{Shared, WORKER_FAILED};
 use crate::report::{HostLoadReport, ReportAnswers};
 use crate::requests::{MainModule, Routed, WorkerRequest};
+use crate::shared::Shared;
 
 /// The results that a longer search can change while the plan stays the same. [`use_reply`] repeats
 /// its request when they change.

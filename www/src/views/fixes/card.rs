@@ -12,13 +12,12 @@ use super::change::{lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
 use crate::kit::explain::ShownPlan;
-use crate::kit::table::ProposedChange;
 use crate::kit::{Card, note, sends};
 use crate::page::Page;
 use crate::plan::resolution_link;
 use crate::report::ReportAnswers;
 use crate::report::fixes::{FixOption, Fixes};
-use crate::state::Action;
+use crate::state::{Action, ProposedChange};
 
 /// Any further fixes are collapsed.
 const MAX_VISIBLE_FIXES: usize = 3;

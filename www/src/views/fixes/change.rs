@@ -8,10 +8,10 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser::{clipboard, files, worker};
-use crate::kit::Shared;
 use crate::requests::fixes::{ScriptKind, ToScript};
+use crate::requests::open::OpenError;
 use crate::requests::plan_io::Exported;
-use crate::state::open::OpenError;
+use crate::shared::Shared;
 use crate::state::{Action, Notice};
 
 /// The warning that is appended to the confirmation of a copied script.

@@ -9,10 +9,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::dom::focus_soon;
-use crate::kit::table::ProposedChange;
 use crate::kit::{Segment, segmented};
 use crate::page::Page;
-use crate::state::{Action, Edit, Field, ProposalAction};
+use crate::state::{Action, Edit, Field, ProposalAction, ProposedChange};
 
 /// The route of the preview that includes these controls.
 pub const WHAT_IF_ROUTE: &str = "preview/what-if";

@@ -9,10 +9,10 @@ use yew::prelude::*;
 use super::Page;
 use super::fixes::script_buttons;
 use crate::kit::explain::ShownPlan;
-use crate::kit::table::ProposedChange;
-use crate::kit::{Shared, sends};
+use crate::kit::sends;
 use crate::report::placement::Recommendation;
-use crate::state::Action;
+use crate::shared::Shared;
+use crate::state::{Action, ProposedChange};
 use headroom::model::Plan;
 
 pub use comparison::placement;

@@ -246,9 +246,10 @@ fn services_card(props: &ResultsProps, checklist: &Checklist) -> Html {
 mod tests {
     use headroom::model::Service;
 
+    use crate::example;
     use crate::requests::checks::CheckReadiness;
     use crate::requests::run_sync;
-    use crate::state::{Field, example};
+    use crate::state::Field;
 
     #[test]
     fn every_input_of_a_check_is_a_field_of_the_app() {

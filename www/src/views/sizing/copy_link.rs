@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::browser::{address, clipboard, worker};
 use crate::kit::explain::ShownPlan;
 use crate::kit::{Dialog, Icon};
+use crate::requests::open::OpenError;
 use crate::requests::proposal_link::ToSharedLink;
-use crate::state::open::OpenError;
 use crate::state::{Action, Notice};
 
 /// The content of the link.

@@ -15,9 +15,10 @@ use super::request::{
     DEFAULT_STORAGE, HOST_SIZES, PlatformChoice, SizingInputs, VmSource, id, param,
     platform_choices, sample_rows,
 };
-use crate::kit::{Segment, Shared, segmented};
+use crate::kit::inputs::{FormErrors, TextInput, host_memory};
+use crate::kit::{Segment, segmented};
 use crate::requests::size::NumericInput;
-use crate::views::start::inputs::{FormErrors, TextInput, host_memory};
+use crate::shared::Shared;
 use crate::views::start::vm_rows;
 
 /// The platforms that always have a checkbox.

@@ -2,7 +2,7 @@
 
 use headroom::model::Plan;
 
-use crate::kit::Shared;
+use crate::shared::Shared;
 use crate::state::Model;
 
 /// The open cluster and the open fleet.

@@ -9,8 +9,8 @@ use yew::prelude::*;
 
 use super::request::PlatformChoice;
 use crate::browser::worker::{WorkerResponse, send_pooled};
+use crate::requests::open::OpenError;
 use crate::requests::size::{HostCount, NumericInput, SizeCluster};
-use crate::state::open::OpenError;
 
 /// The debounce delay before a request starts. Canceling a running request terminates its worker,
 /// which is too costly for each keystroke.

@@ -10,8 +10,8 @@ use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
 use super::request::{SizingInputs, VmSource};
 use crate::requests::size::{HostCount, SizeCluster};
+use crate::routes::CLIENT_REPORT;
 use crate::state::{Action, FleetAction, ViewState};
-use crate::views::routes::CLIENT_REPORT;
 
 /// The key of an option in a report's settings. It may repeat.
 pub const OPTION_KEY: &str = "option";

@@ -14,10 +14,10 @@ use headroom::units::{Memory, Percent, excerpt, parse_percent};
 
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
-use crate::kit::Shared;
+use crate::kit::inputs::{self, FormErrors};
 use crate::requests::size::{NumericInput, SizeCluster};
+use crate::shared::Shared;
 use crate::state::{escape, unescape};
-use crate::views::start::inputs::{self, FormErrors};
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 
 /// The ids of the inputs.
@@ -506,7 +506,7 @@ fn parse_optional_percent(text: &str, min: u64, max: u64) -> Result<Option<Perce
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::state::example;
+    use crate::example;
 
     fn parse_query(query: &str, inventory: &Inventory) -> SizingInputs {
         let pairs = query.split('&').filter_map(|part| part.split_once('='));

@@ -5,8 +5,8 @@ use headroom::model::{HostGroup, Plan, PlatformId, PlatformVersion, StorageKind}
 use headroom::settings::host::host_reserve;
 use headroom::units::{DiskSpace, Memory, parse_disk_space};
 
-use super::inputs::{self, FormErrors};
 use super::vm_rows::{self, Row};
+use crate::kit::inputs::{self, FormErrors};
 
 /// The ids of the inputs.
 pub mod id {

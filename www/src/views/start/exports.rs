@@ -6,7 +6,7 @@ use crate::browser::dom::pick_files;
 use crate::browser::{files, worker};
 use crate::kit::{Card, Icon};
 use crate::requests::collect::Script;
-use crate::state::open::OpenError;
+use crate::requests::open::OpenError;
 use crate::state::{Action, Notice};
 
 /// The collection script of each platform, as `(platform, text before, script, text after)`.

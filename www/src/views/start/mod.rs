@@ -2,7 +2,6 @@
 
 mod description;
 mod exports;
-pub(super) mod inputs;
 mod params;
 mod quick_form;
 mod tasks;

@@ -8,10 +8,10 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::description::{ClusterDescription, id};
-use super::inputs::{FormErrors, TextInput};
 use super::{params, vm_rows};
 use crate::browser::dom::focus_soon;
 use crate::browser::storage;
+use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Card, Segment, segmented};
 use crate::state::{Action, Notice, NoticeButton, ViewState};
 

@@ -6,9 +6,9 @@ use headroom::model::{VmGroup, fresh_name};
 use headroom::units::Memory;
 use yew::prelude::*;
 
-use super::inputs::{self, FormErrors, TextInput};
 use crate::browser::dom::focus_soon;
 use crate::kit::Icon;
+use crate::kit::inputs::{self, FormErrors, TextInput};
 
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;

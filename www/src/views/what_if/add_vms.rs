@@ -6,12 +6,12 @@ use super::parts::{headline, memory_card, result_panel, steps};
 use super::vm_form::{VmRows, form};
 use crate::browser::address;
 use crate::kit::explain::ShownPlan;
-use crate::kit::table::{DataTable, ProposedChange};
+use crate::kit::table::DataTable;
 use crate::kit::{Card, sends, status_pill, use_progressive_request};
 use crate::page::{Opened, Page};
 use crate::report::what_if::addition::{Addition, Procedure};
 use crate::requests::what_if::AddVms;
-use crate::state::{Action, ProposalAction, ViewState};
+use crate::state::{Action, ProposalAction, ProposedChange, ViewState};
 use crate::views::fixes::{compact_fix, script_buttons};
 use crate::views::growth;
 

@@ -9,10 +9,10 @@ use yew::prelude::*;
 
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
+use crate::kit::inputs::{self, FormErrors, TextInput};
 use crate::kit::{Card, Icon};
 use crate::requests::what_if::NewVms;
 use crate::state::{ViewState, escape, unescape};
-use crate::views::start::inputs::{self, FormErrors, TextInput};
 
 const COLUMNS: [&str; 4] = ["Name", "Count", "Memory", "vCPUs"];
 const MAX_ROWS: usize = 100;

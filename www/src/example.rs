@@ -5,7 +5,7 @@
 use headroom::format::document;
 use headroom::model::{Plan, PlatformId};
 
-const MAIN: &str = include_str!("../../../examples/plans/120-servers-on-12-hosts.json");
+const MAIN: &str = include_str!("../../examples/plans/120-servers-on-12-hosts.json");
 
 /// The example that the start page links to.
 pub fn plan() -> Plan {
@@ -30,7 +30,7 @@ macro_rules! example {
             name: $name,
             title: $title,
             shows: $shows,
-            document: include_str!(concat!("../../../examples/plans/", $name, ".json")),
+            document: include_str!(concat!("../../examples/plans/", $name, ".json")),
         }
     };
 }

@@ -2,11 +2,6 @@
 //!
 //! Released URLs must keep opening the same content, so a key is never renamed or reused.
 
-use crate::kit::Icon;
-
-/// A section's name, the question that its views answer, and its icon.
-pub type SidebarEntry = (&'static str, &'static str, Icon);
-
 /// A group of views with a common heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Section {
@@ -32,19 +27,19 @@ impl Section {
         Section::Inventory,
     ];
 
-    /// The section's entry in the sidebar.
-    pub fn entry(self) -> SidebarEntry {
+    /// The section's name in the navigation.
+    pub fn title(self) -> &'static str {
         match self {
-            Section::Start => ("Start", "", Icon::Home),
-            Section::Fleet => ("All clusters", "", Icon::Clusters),
-            Section::Overview => ("Overview", "", Icon::Gauge),
-            Section::Failover => ("Failover", "Can I lose a host?", Icon::Shield),
-            Section::Migration => ("Migration", "How long is a VM down?", Icon::Migrate),
-            Section::Placement => ("Placement", "Where should VMs run?", Icon::Layers),
-            Section::Inventory => ("Inventory", "Hosts, VMs and settings", Icon::Servers),
-            Section::Compare => ("Compare", "", Icon::Copy),
-            Section::Preview => ("Preview", "", Icon::Copy),
-            Section::Report => ("Report", "", Icon::Report),
+            Section::Start => "Start",
+            Section::Fleet => "All clusters",
+            Section::Overview => "Overview",
+            Section::Failover => "Failover",
+            Section::Migration => "Migration",
+            Section::Placement => "Placement",
+            Section::Inventory => "Inventory",
+            Section::Compare => "Compare",
+            Section::Preview => "Preview",
+            Section::Report => "Report",
         }
     }
 
@@ -121,6 +116,11 @@ pub const ALIASES: &[(&str, &str, Option<char>)] = &[
     ("report", "short", Some('w')),
     ("present", "short", Some('e')),
 ];
+
+/// The keys of the Inventory tabs with settings.
+pub const STORAGE: &str = "plan/storage";
+pub const NETWORK: &str = "plan/network";
+pub const POLICY: &str = "plan/policy";
 
 /// The route of the fleet's printable report.
 pub const CLIENT_REPORT: &str = "clusters/report";
@@ -207,15 +207,15 @@ pub static ROUTES: &[Route] = {
             "Which VMs does the cluster run?",
             "A row with a count stands for that many identical VMs.",
         ),
-        Route::new("plan/storage", Inventory, "Storage").heading(
+        Route::new(STORAGE, Inventory, "Storage").heading(
             "Where are the VM disks?",
             "The storage type decides which failures the disks survive.",
         ),
-        Route::new("plan/network", Inventory, "Network").heading(
+        Route::new(NETWORK, Inventory, "Network").heading(
             "How are the hosts connected?",
             "The network sets the time that migrations and patching take.",
         ),
-        Route::new("plan/policy", Inventory, "Policy").heading(
+        Route::new(POLICY, Inventory, "Policy").heading(
             "What must the cluster survive?",
             "Fields that you leave empty use the default shown in gray.",
         ),
