@@ -30,6 +30,7 @@ mod example;
 mod kit;
 mod library;
 mod page;
+mod percent;
 mod plan;
 mod report;
 mod requests;

@@ -37,5 +37,5 @@ pub use model::{Freshness, Model};
 pub use notice::{Notice, NoticeButton, Tone};
 pub use proposal::{PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange};
 pub use start::{StartupInputs, start};
-pub use view_state::{LastInputs, ViewState, ViewSubject, escape, unescape};
+pub use view_state::{LastInputs, ViewState, ViewSubject};
 pub use visit::{AddressWarning, Visit};

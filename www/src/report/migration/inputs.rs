@@ -12,6 +12,8 @@ use headroom::units::{
 use headroom::{EstimateRequest, Memory};
 use serde::{Deserialize, Serialize};
 
+use crate::percent::{escape, unescape};
+
 /// An input of the calculator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Input {
@@ -104,7 +106,7 @@ impl InputTexts {
                 Input::Workload => WorkloadProfile::General.word().key,
                 _ => "",
             };
-            let text = param.map_or_else(|| default.to_owned(), |(_, text)| decode(text));
+            let text = param.map_or_else(|| default.to_owned(), |(_, text)| unescape(text));
             texts = texts.with(input, text);
         }
         texts
@@ -115,7 +117,7 @@ impl InputTexts {
     pub fn params(&self) -> Vec<(String, String)> {
         let is_included =
             |input: &Input| Input::REQUIRED.contains(input) || !self.get(*input).is_empty();
-        let param = |input: Input| (input.key_label_unit().0.to_owned(), encode(self.get(input)));
+        let param = |input: Input| (input.key_label_unit().0.to_owned(), escape(self.get(input)));
         Input::all().filter(is_included).map(param).collect()
     }
 
@@ -222,29 +224,6 @@ fn parse_seconds(text: &str) -> Option<f64> {
     (0.0..=MAX_BOOT_SECONDS)
         .contains(&seconds)
         .then_some(seconds)
-}
-
-/// Percent-encodes text for use in a URL.
-fn encode(text: &str) -> String {
-    let encoded = |byte: u8| match byte {
-        b'.' | b'-' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => char::from(byte).to_string(),
-        other => format!("%{other:02X}"),
-    };
-    text.bytes().map(encoded).collect()
-}
-
-fn decode(text: &str) -> String {
-    let mut parts = text.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        let escaped = part.split_at_checked(2);
-        let escaped =
-            escaped.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
-        let (byte, rest) = escaped.unwrap_or((b'%', part));
-        bytes.push(byte);
-        bytes.extend(rest.bytes());
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 #[cfg(test)]

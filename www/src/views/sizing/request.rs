@@ -15,9 +15,9 @@ use headroom::units::{Memory, Percent, excerpt, parse_percent};
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
 use crate::kit::inputs::{self, FormErrors};
+use crate::percent::{escape, escape_row, unescape, unescape_cells};
 use crate::requests::size::{NumericInput, SizeCluster};
 use crate::shared::Shared;
-use crate::state::{escape, unescape};
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 
 /// The ids of the inputs.
@@ -312,10 +312,7 @@ impl SizingInputs {
 
     /// Reads comma-separated rows of the form `count:memory:vcpus`.
     fn read_rows(&mut self, rows: &str) {
-        let row = |row: &str| {
-            let mut cells = row.splitn(3, ':').map(unescape);
-            [(); 3].map(|()| cells.next().unwrap_or_default())
-        };
+        let row = |row: &str| unescape_cells(row.splitn(3, ':'));
         self.rows = rows.split(',').map(row).collect();
         if self.rows.len() > MAX_ROWS {
             self.rows.truncate(MAX_ROWS);
@@ -353,10 +350,7 @@ impl SizingInputs {
             params.push(("clusters", numbers.join(",")));
         }
         if self.source == VmSource::Rows || self.rows != sample_rows() {
-            let rows = self
-                .rows
-                .iter()
-                .map(|row| row.each_ref().map(|cell| escape(cell)).join(":"));
+            let rows = self.rows.iter().map(escape_row);
             params.push(("rows", rows.collect::<Vec<_>>().join(",")));
         }
         params.push(("platforms", self.platforms.join(",")));

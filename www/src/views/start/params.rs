@@ -5,14 +5,13 @@ use headroom::settings::choices::Choice;
 
 use super::description::ClusterDescription;
 use super::vm_rows::{MAX_ROWS, Row};
-use crate::state::{escape, unescape};
+use crate::percent::{escape, escape_row, unescape, unescape_cells};
 
 /// Encodes the form as URL parameters.
 pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
     let version = form.version.map(PlatformVersion::key);
     let platform = version.or(form.platform.map(|platform| platform.facts().key));
     let storage = form.chosen_storage.map(|kind| kind.word().key);
-    let row = |row: &Row| row.each_ref().map(|text| escape(text)).join(":");
     let params = [
         ("platform", platform.unwrap_or_default().to_owned()),
         ("hosts", escape(&form.hosts)),
@@ -21,7 +20,10 @@ pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
         ("storage", storage.unwrap_or_default().to_owned()),
         ("drives", escape(&form.drives)),
         ("drivesize", escape(&form.drive_size)),
-        ("rows", Vec::from_iter(form.vms.iter().map(row)).join(",")),
+        (
+            "rows",
+            Vec::from_iter(form.vms.iter().map(escape_row)).join(","),
+        ),
     ];
     params.map(|(name, value)| (name.to_owned(), value)).into()
 }
@@ -50,8 +52,7 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
 }
 
 fn read_row(text: &str) -> Row {
-    let mut cells = text.split(':');
-    std::array::from_fn(|_| unescape(cells.next().unwrap_or_default()))
+    unescape_cells(text.split(':'))
 }
 
 #[cfg(test)]

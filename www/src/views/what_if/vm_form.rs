@@ -11,8 +11,9 @@ use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
 use crate::kit::{Card, Icon};
+use crate::percent::{escape, escape_row, unescape_cells};
 use crate::requests::what_if::NewVms;
-use crate::state::{ViewState, escape, unescape};
+use crate::state::ViewState;
 
 const COLUMNS: [&str; 4] = ["Name", "Count", "Memory", "vCPUs"];
 const MAX_ROWS: usize = 100;
@@ -48,10 +49,8 @@ impl VmRows {
             .unwrap_or_default()
             .split(',');
         let row = |text: &str| {
-            let mut cells = [names.next().unwrap_or_default()]
-                .into_iter()
-                .chain(text.splitn(3, ':'));
-            std::array::from_fn(|_| unescape(cells.next().unwrap_or_default()))
+            let name = names.next().unwrap_or_default();
+            unescape_cells([name].into_iter().chain(text.splitn(3, ':')))
         };
         let rows = match view_state.param("rows") {
             Some(text) => text.split(',').map(row).collect(),
@@ -64,7 +63,7 @@ impl VmRows {
     pub fn params(&self) -> Vec<(String, String)> {
         let joined =
             |cell: fn(&Row) -> String| Vec::from_iter(self.rows.iter().map(cell)).join(",");
-        let sizes = joined(|[_, sizes @ ..]| sizes.each_ref().map(|text| escape(text)).join(":"));
+        let sizes = joined(|[_, sizes @ ..]| escape_row(sizes));
         let mut params = vec![("rows".to_owned(), sizes)];
         if self.rows.iter().any(|[name, ..]| !name.is_empty()) {
             params.push((
