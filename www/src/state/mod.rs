@@ -15,7 +15,7 @@ pub mod json_merge;
 mod messages;
 mod model;
 mod notice;
-pub mod panels;
+pub(crate) mod panels;
 pub mod place;
 mod proposal;
 mod rows;
