@@ -1,8 +1,9 @@
-//! A reference-counted immutable value that several components can show.
+//! Reference-counted immutable values that are cheap to compare when a component renders.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
+use headroom::model::Plan;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A serializable `Rc` whose equality check compares the pointers before the values.
@@ -57,5 +58,27 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Shared<T> {
 impl<T> From<Rc<T>> for Shared<T> {
     fn from(value: Rc<T>) -> Shared<T> {
         Shared(value)
+    }
+}
+
+/// An `Rc` that compares by pointer, as a cheap dependency of an effect. This is sufficient because
+/// plans and reports are immutable.
+#[derive(Clone)]
+pub struct ByIdentity<T>(pub Rc<T>);
+
+impl<T> PartialEq for ByIdentity<T> {
+    fn eq(&self, other: &ByIdentity<T>) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// A context with the plan that the displayed results belong to.
+#[derive(Debug, Clone)]
+pub struct ShownPlan(pub Rc<Plan>);
+
+impl PartialEq for ShownPlan {
+    /// Plans are immutable, so comparing pointers is sufficient.
+    fn eq(&self, other: &ShownPlan) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
     }
 }

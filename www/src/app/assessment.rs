@@ -13,6 +13,7 @@ use crate::report::Report;
 use crate::requests::assess::{Assess, Simulate};
 use crate::requests::open::OpenError;
 use crate::requests::refine::{ApplyRefinement, RefineResults, Refinement};
+use crate::shared::ByIdentity;
 use crate::state::{Action, Model, Notice};
 
 /// The pause in typing after which the plan is assessed. It avoids showing results for “1” and “12”
@@ -25,17 +26,6 @@ pub fn use_answers(model: &Model, dispatch: &Callback<Action>) {
     use_assessment(model, dispatch);
     use_refinement(model, dispatch);
     use_simulation(model, dispatch);
-}
-
-/// An `Rc` that compares by pointer, as a cheap dependency of an effect. This is sufficient because
-/// plans and reports are immutable.
-#[derive(Clone)]
-pub(super) struct ByIdentity<T>(pub(super) Rc<T>);
-
-impl<T> PartialEq for ByIdentity<T> {
-    fn eq(&self, other: &ByIdentity<T>) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
 }
 
 /// Requests the first assessment of each plan that has no results yet.

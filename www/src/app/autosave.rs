@@ -8,7 +8,6 @@ use gloo_timers::callback::Timeout;
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use super::assessment::ByIdentity;
 use super::opening::read_fleet;
 use crate::browser::listen::StorageChange;
 use crate::browser::storage::{self, now, with_library};
@@ -17,6 +16,7 @@ use crate::dialogs::unsaved::save_failure_notice;
 use crate::requests::fleet_file::ToFleetFile;
 use crate::requests::plan_io::ToDocument;
 use crate::requests::proposal_link::ToSharedLink;
+use crate::shared::ByIdentity;
 use crate::state::place::Id;
 use crate::state::{Action, Document, FleetAction, FleetState, Model, Notice, Origin};
 use crate::tabs::{ConflictWinner, MergeResult, RemoteWrite};

@@ -7,11 +7,10 @@ use std::rc::Rc;
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use super::assessment::ByIdentity;
 use crate::browser::worker::{RequestHandle, WorkerResponse, send_pooled};
 use crate::requests::fleet::{FindNextStep, RateCluster};
 use crate::requests::{MainModule, Routed, WorkerRequest};
-use crate::shared::Shared;
+use crate::shared::{ByIdentity, Shared};
 use crate::state::{Action, FleetAction, FleetState, Model};
 
 /// The most searches for fixes that are queued at a time, so that other requests get a turn.

@@ -31,10 +31,10 @@ use crate::browser::{address, dom, worker};
 use crate::dialogs;
 use crate::dialogs::import::{Import, revision};
 use crate::kit::chart::patterns;
-use crate::kit::explain::ShownPlan;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
 use crate::routes::shortcut;
+use crate::shared::ShownPlan;
 use crate::state::{self, Action, Notice, NoticeButton, StartupInputs};
 
 /// Loads the initial state, then replaces the prerendered HTML with the running app.

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::assessment::ByIdentity;
 use crate::browser::address;
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
 use crate::requests::fixes::AssessProposal;
 use crate::requests::open::OpenError;
 use crate::requests::proposal_link::{ReadProposal, WriteProposal};
+use crate::shared::ByIdentity;
 use crate::state::{Action, Model, ProposalAction};
 
 /// Reads, assesses and writes the proposal whenever it changes.

@@ -12,14 +12,13 @@ use yew::prelude::*;
 use super::{App, AppProps, first_view};
 use crate::dialogs::dialog;
 use crate::example;
-use crate::kit::explain::ShownPlan;
 use crate::kit::table::{PreviewHandler, PrintMode};
 use crate::kit::{Answer, answer};
 use crate::page::{Opened, Page};
 use crate::requests::assess::Assess;
 use crate::requests::{run_sync, topics};
 use crate::shared;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::{self, Action, ProposedChange, StartupInputs, ViewState};
 
 mod wording;

@@ -1,26 +1,12 @@
 //! The button that opens the derivation of a value. A worker writes the derivation on demand.
 
-use std::rc::Rc;
-
 use headroom::base::explain::{DEFAULT, Explanation, Input};
-use headroom::model::Plan;
 use yew::prelude::*;
 
 use super::{Dialog, WORKER_FAILED};
 use crate::browser::worker;
 use crate::requests::topics::Explain;
-use crate::shared::Shared;
-
-/// A context with the plan that the displayed results belong to.
-#[derive(Debug, Clone)]
-pub struct ShownPlan(pub Rc<Plan>);
-
-impl PartialEq for ShownPlan {
-    /// Plans are immutable, so comparing pointers is sufficient.
-    fn eq(&self, other: &ShownPlan) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+use crate::shared::{Shared, ShownPlan};
 
 /// The value to explain.
 #[derive(Properties, PartialEq)]

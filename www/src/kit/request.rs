@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::WORKER_FAILED;
-use super::explain::ShownPlan;
 use crate::browser::worker::{WorkerResponse, send_pooled};
 use crate::requests::WorkerRequest;
+use crate::shared::ShownPlan;
 
 /// The latest result of a request.
 pub struct RequestState<T> {

@@ -14,13 +14,12 @@ use crate::browser::worker::{self, WorkerResponse};
 use crate::dialogs::versions::use_saved_entries;
 use crate::example;
 use crate::kit::answer::render_blocks;
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Answer, Card, FileButton, Icon, WORKER_FAILED, empty_state};
 use crate::library::{LibraryEntry, SavedItem};
 use crate::requests::open::OpenError;
 use crate::requests::plan_io::OpenPlan;
 use crate::requests::topics::ComparePlans;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::place::Id;
 use crate::state::{Model, ViewState};
 

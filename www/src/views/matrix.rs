@@ -17,11 +17,10 @@ use super::topic::NOTHING_TO_REPORT;
 use crate::browser::worker::{RequestHandle, send_each};
 use crate::kit::answer::{AnswerBlock, Details};
 use crate::kit::chart::relative_position;
-use crate::kit::explain::ShownPlan;
 use crate::kit::names::CommonAffixes;
 use crate::kit::{Card, WORKER_FAILED, icon};
 use crate::requests::pairs::CheckPairs;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::Action;
 
 /// The maximum number of failures in the list of worst cases.

@@ -5,9 +5,8 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use yew::prelude::*;
 
 use crate::browser::{address, worker};
-use crate::kit::explain::ShownPlan;
 use crate::requests::proposal_link::ToSharedLink;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 
 /// The QR code of a longer link is too dense to scan from paper.
 const MAX_LINK_LENGTH: usize = 1_200;

@@ -9,10 +9,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::Page;
-use crate::kit::explain::ShownPlan;
 use crate::kit::table::PreviewHandler;
 use crate::kit::{Answer, CollapsibleCard, answer, use_request};
 use crate::requests::topics;
+use crate::shared::ShownPlan;
 use crate::state::Action;
 
 /// Which topic to show, and how.

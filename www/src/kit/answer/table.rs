@@ -11,11 +11,10 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::{Details, shared_blocks};
-use crate::kit::explain::ShownPlan;
 pub use crate::kit::printing::PrintMode;
 use crate::kit::printing::use_print_mode;
 use crate::kit::{ExplainButton, Icon, status_text};
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::ProposedChange;
 
 /// The most columns that fit on a phone.

@@ -6,12 +6,11 @@ use yew::prelude::*;
 
 use super::{findings, summary};
 use crate::kit::answer::blocks;
-use crate::kit::explain::ShownPlan;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, sends, status_pill};
 use crate::page::Page;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::fleet::ClusterEntry;
 use crate::state::{Action, FleetAction, FleetState, ViewState};
 use crate::views::failure::FailureChart;

@@ -12,12 +12,12 @@ use yew::prelude::*;
 use super::bars::{load_chart, load_legend};
 use super::notes::{beyond_target_pill, failure_link, restore_button};
 use super::request::{Revision, use_reply};
-use crate::kit::explain::ShownPlan;
 use crate::kit::names::is_ipv4_address;
 use crate::kit::{Card, Segment, icon, note, segmented, sends};
 use crate::page::Page;
 use crate::report::{ChartNote, FailureScenario, ReportAnswers, WorstFailure};
 use crate::requests::failure::DrawFailure;
+use crate::shared::ShownPlan;
 use crate::state::Action;
 
 /// More failures than this are chosen from a menu.

@@ -6,12 +6,12 @@ use yew::prelude::*;
 
 use super::notes::caveat;
 use super::request::use_reply;
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Answer, Card, answer};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::report::migration::ResultCard;
 use crate::requests::failure::EstimateOutage;
+use crate::shared::ShownPlan;
 
 /// Renders the outage estimates, with a caveat if some VMs may not restart.
 pub fn outage(page: Page<'_>, answers: &ReportAnswers) -> Html {

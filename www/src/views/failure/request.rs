@@ -8,10 +8,9 @@ use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
 use crate::kit::WORKER_FAILED;
-use crate::kit::explain::ShownPlan;
 use crate::report::{HostLoadReport, ReportAnswers};
 use crate::requests::{MainModule, Routed, WorkerRequest};
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 
 /// The results that a longer search can change while the plan stays the same. [`use_reply`] repeats
 /// its request when they change.

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::notes::{beyond_target_pill, failure_link};
 use super::request::{Revision, use_reply};
-use crate::kit::explain::ShownPlan;
 use crate::kit::{icon, status_text};
 use crate::report::{FailureScenario, FailureScenarios, Finding};
 use crate::requests::failure::ListFailures;
+use crate::shared::ShownPlan;
 use crate::state::Action;
 
 const MAX_ROWS: usize = 12;

@@ -11,12 +11,12 @@ use yew::prelude::*;
 use super::change::{lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Card, note, sends};
 use crate::page::Page;
 use crate::plan::resolution_link;
 use crate::report::ReportAnswers;
 use crate::report::fixes::{FixOption, Fixes};
+use crate::shared::ShownPlan;
 use crate::state::{Action, ProposedChange};
 
 /// Any further fixes are collapsed.

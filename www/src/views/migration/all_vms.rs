@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::results;
-use crate::kit::explain::ShownPlan;
 use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, Icon, empty_state, note, use_request};
 use crate::requests::migration::AllVmTimes;
+use crate::shared::ShownPlan;
 use crate::views::topic::Topic;
 
 /// The parts of the tab that act on the plan.

@@ -10,11 +10,11 @@ use yew::prelude::*;
 use super::form::Form;
 use super::{Page, results};
 use crate::browser::{address, clipboard};
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Card, ExplainButton, Icon, empty_state, note, use_request};
 use crate::report::migration::calculator::Calculation;
 use crate::report::migration::inputs::{InputErrors, InputTexts};
 use crate::requests::migration::EstimateVm;
+use crate::shared::ShownPlan;
 use crate::state::{Action, ViewState};
 
 /// The platform to use if no cluster is open. It supports all three migration methods.

@@ -11,9 +11,9 @@ use yew::prelude::*;
 use super::{Page, results};
 use crate::browser::dom::focus_soon;
 use crate::kit::answer::blocks;
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Card, Icon, facts, note, use_request};
 use crate::requests::calibrate::Calibrate;
+use crate::shared::ShownPlan;
 use crate::state::{Action, Edit};
 
 /// The logs that each platform provides.

@@ -8,10 +8,9 @@ use yew::prelude::*;
 
 use super::Page;
 use super::fixes::script_buttons;
-use crate::kit::explain::ShownPlan;
 use crate::kit::sends;
 use crate::report::placement::Recommendation;
-use crate::shared::Shared;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::{Action, ProposedChange};
 use headroom::model::Plan;
 

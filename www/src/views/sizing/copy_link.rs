@@ -5,10 +5,10 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::browser::{address, clipboard, worker};
-use crate::kit::explain::ShownPlan;
 use crate::kit::{Dialog, Icon};
 use crate::requests::open::OpenError;
 use crate::requests::proposal_link::ToSharedLink;
+use crate::shared::ShownPlan;
 use crate::state::{Action, Notice};
 
 /// The content of the link.

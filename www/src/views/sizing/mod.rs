@@ -16,7 +16,7 @@ mod totals;
 use yew::prelude::*;
 
 use super::Page;
-use crate::kit::explain::ShownPlan;
+use crate::shared::ShownPlan;
 use crate::state::{Action, ViewState};
 use copy_link::CopyLink;
 pub use inventory::Inventory;
