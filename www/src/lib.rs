@@ -54,8 +54,8 @@ pub use requests::{
 };
 
 /// Starts the UI.
-pub fn start(modules: WorkerConfig) {
-    browser::worker::configure(modules);
+pub fn start(config: WorkerConfig) {
+    browser::worker::configure(config);
     app::start();
 }
 

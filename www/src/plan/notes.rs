@@ -81,7 +81,7 @@ pub fn notes(page: Page<'_>) -> Html {
             if !other_warnings.is_empty() {
                 <Card title="Other notes from the import"
                     subtitle="Assumptions and warnings at the time of the import. They are stored in this browser only.">
-                    <ul class="note-list">{ for other_warnings.into_iter().map(|text| warning(text)) }</ul>
+                    <ul class="note-list">{ for other_warnings.into_iter().map(|text| warning_item(text)) }</ul>
                 </Card>
             }
         </>
@@ -201,7 +201,7 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
 }
 
 /// Renders a warning, with its problem code split off if it has one.
-fn warning(warning: &str) -> Html {
+fn warning_item(warning: &str) -> Html {
     let code_and_text = warning
         .split_once(": ")
         .filter(|(code, _)| !code.contains(' '));

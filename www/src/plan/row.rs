@@ -288,7 +288,7 @@ fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
                     )));
                     dispatch.emit(Action::Notify(Notice::opened(
                         "the pasted text",
-                        result.remarks,
+                        result.warnings,
                     )));
                 }
                 Err(error) => dispatch.emit(Action::Notify(Notice::open_failed(&error))),

@@ -43,7 +43,7 @@ pub struct OpenResult {
     /// The name of the detected import format. Empty for a plan file or a link.
     pub kind: String,
     /// Import warnings about assumed or skipped data, errors first.
-    pub remarks: Vec<String>,
+    pub warnings: Vec<String>,
     /// The plan, or why there is none.
     pub outcome: Result<Plan, OpenError>,
 }
@@ -53,7 +53,7 @@ impl Default for OpenResult {
         OpenResult {
             is_link: false,
             kind: String::new(),
-            remarks: Vec::new(),
+            warnings: Vec::new(),
             outcome: Ok(Plan::empty("", PlatformId::HyperV2022)),
         }
     }
@@ -70,7 +70,7 @@ impl OpenResult {
                 Kind::Document | Kind::Link => String::new(),
                 kind => kind.to_string(),
             },
-            remarks: problems.iter().map(Problem::to_string).collect(),
+            warnings: problems.iter().map(Problem::to_string).collect(),
             outcome: Ok(opened.plan),
         }
     }

@@ -112,11 +112,11 @@ impl OpenResult {
             Ok(plan) => {
                 let description = match self.kind.as_str() {
                     // A plan file is not an import, so its stored warnings still apply.
-                    "" if self.remarks.is_empty() => return Action::open(plan, source_name),
+                    "" if self.warnings.is_empty() => return Action::open(plan, source_name),
                     "" => source_name.to_owned(),
                     kind => format!("{source_name} as {kind}"),
                 };
-                Action::Open(Rc::new(plan), Notice::opened(&description, self.remarks))
+                Action::Open(Rc::new(plan), Notice::opened(&description, self.warnings))
             }
         }
     }

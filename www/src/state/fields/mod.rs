@@ -122,11 +122,11 @@ impl DisplayValue {
     }
 
     /// Formats the effective value of a setting of a host, VM, pool, service, rule or plan.
-    fn item<T: HasSettings>(path: Path, setting: &T, plan: &Plan) -> DisplayValue {
+    fn from_setting<T: HasSettings>(path: Path, owner: &T, plan: &Plan) -> DisplayValue {
         let Some(field) = find_definition::<T>(path) else {
             return DisplayValue::default();
         };
-        let setting = field.effective(setting, plan);
+        let setting = field.effective(owner, plan);
         let is_text = field.kind.options().is_empty();
         let text = if setting.is_default() && is_text {
             field.default_text(setting.value)
@@ -164,10 +164,9 @@ fn find_definition<T: HasSettings>(path: Path) -> Option<&'static fields::Field<
 }
 
 /// Whether a value differs from that of a plan file which omits the field.
-fn has_value<T: HasSettings>(path: Path, setting: Option<&T>) -> bool {
-    let field_and_owner = find_definition::<T>(path).zip(setting);
-    field_and_owner
-        .is_some_and(|(field, setting)| field.entered(setting) != field.entered(&T::plain()))
+fn has_value<T: HasSettings>(path: Path, owner: Option<&T>) -> bool {
+    let field_and_owner = find_definition::<T>(path).zip(owner);
+    field_and_owner.is_some_and(|(field, owner)| field.entered(owner) != field.entered(&T::plain()))
 }
 
 /// Converts a path received from a worker to the equal `'static` path, if the setting exists.
@@ -205,9 +204,9 @@ fn set_dynamic(group: &mut VmGroup, enable: bool) {
     };
 }
 
-fn write<T: HasSettings>(path: Path, setting: Option<&mut T>, text: &str) -> Result<(), String> {
-    match (find_definition::<T>(path), setting) {
-        (Some(field), Some(setting)) => field.read(setting, text),
+fn write<T: HasSettings>(path: Path, owner: Option<&mut T>, text: &str) -> Result<(), String> {
+    match (find_definition::<T>(path), owner) {
+        (Some(field), Some(owner)) => field.read(owner, text),
         _ => Ok(()),
     }
 }
@@ -289,28 +288,27 @@ impl Field {
             Field::Platform => Some(DisplayValue::from_text(plan.platform_key())),
             Field::Host(index, path) => {
                 let group = plan.hosts.get(index);
-                group.map(|group| DisplayValue::item(path, group, plan))
+                group.map(|group| DisplayValue::from_setting(path, group, plan))
             }
             Field::Vm(index, IS_DYNAMIC) => {
                 let yes_or_no = |group| Kind::YesNo.exact(is_dynamic(group).into());
                 vm(index).map(|group| DisplayValue::from_text(yes_or_no(group)))
             }
-            Field::Vm(index, path) => {
-                vm(index).map(|group| DisplayValue::item(storage_path(group, path), group, plan))
-            }
+            Field::Vm(index, path) => vm(index)
+                .map(|group| DisplayValue::from_setting(storage_path(group, path), group, plan)),
             Field::Pool(index, path) => {
                 let pool = plan.pools.get(index);
-                pool.map(|pool| DisplayValue::item(path, pool, plan))
+                pool.map(|pool| DisplayValue::from_setting(path, pool, plan))
             }
             Field::Service(index, path) => {
                 let service = plan.services.get(index);
-                service.map(|service| DisplayValue::item(path, service, plan))
+                service.map(|service| DisplayValue::from_setting(path, service, plan))
             }
             Field::Rule(index, path) => plan
                 .rules
                 .get(index)
-                .map(|rule| DisplayValue::item(path, rule, plan)),
-            Field::Setting(path) => Some(DisplayValue::item(path, plan, plan)),
+                .map(|rule| DisplayValue::from_setting(path, rule, plan)),
+            Field::Setting(path) => Some(DisplayValue::from_setting(path, plan, plan)),
         };
         shown.unwrap_or_default()
     }
