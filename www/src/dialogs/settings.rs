@@ -16,6 +16,7 @@ use super::PlanDialogProps;
 use crate::browser::dom::focus;
 use crate::browser::worker;
 use crate::kit::dialog::close;
+use crate::kit::form::{default_label, severity_class};
 use crate::kit::{Answer, Dialog, WORKER_FAILED, answer};
 use crate::requests::topics::MigrationEffect;
 use crate::shared::Shared;
@@ -197,13 +198,10 @@ fn vm_selector(
 /// An input with its label, origin, message and hint.
 fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, String)>) -> Html {
     let (mark, source) = match (input.differs, input.origin) {
-        (false, Some(Origin::Default { source, verified })) => {
-            (if verified { "default" } else { "assumed" }, source)
-        }
+        (false, Some(origin @ Origin::Default { source, .. })) => (default_label(origin), source),
         _ => ("", ""),
     };
     let problem = input.problem.as_ref();
-    let is_invalid = problem.is_some_and(|problem| problem.severity == Severity::Error);
     let message = problem.map(ToString::to_string).unwrap_or_default();
     let placeholder = if input.differs {
         "mixed"
@@ -215,7 +213,7 @@ fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, St
             state,
             input.name,
             placeholder,
-            is_invalid.then_some("true"),
+            has_error(input).then_some("true"),
             on_input,
         )
     } else {
@@ -241,11 +239,7 @@ fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, St
             <span class="default-mark" title={source}>{ mark }<span class="hidden">{ format!(": {source}") }</span></span>
         }
     };
-    let class = match problem.map(|problem| problem.severity) {
-        Some(Severity::Error) => "is-wrong",
-        Some(Severity::Warning) => "is-doubtful",
-        None => "",
-    };
+    let class = problem.map_or("", |problem| severity_class(problem.severity));
     html! { <div class={class}>{ labeled_field(input.name, input.label, &message, mark, control) }
     if !input.hint.is_empty() { <p class="field-help" id={input_id(input.name) + "-help"}>{ input.hint }</p> }</div> }
 }
@@ -292,14 +286,15 @@ fn input_id(name: &str) -> String {
     format!("settings-{name}").replace(['.', '[', ']'], "-")
 }
 
+fn has_error(input: &Input) -> bool {
+    let problem = input.problem.as_ref();
+    problem.is_some_and(|problem| problem.severity == Severity::Error)
+}
+
 /// The `id` of the first invalid input.
 fn first_invalid_id(form: &Form) -> String {
     let mut inputs = form.parts.iter().flat_map(|part| &part.inputs);
-    let is_invalid = |input: &&Input| {
-        let problem = input.problem.as_ref();
-        problem.is_some_and(|problem| problem.severity == Severity::Error)
-    };
     inputs
-        .find(is_invalid)
+        .find(|input| has_error(input))
         .map_or_else(String::new, |input| input_id(input.name))
 }

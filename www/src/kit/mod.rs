@@ -5,6 +5,7 @@
 //! | [`answer`] | A result from the core, with text, tables, charts and details |
 //! | [`card`] | Cards, notes, empty states and lists of facts |
 //! | [`controls`] | The segmented control and the meter |
+//! | [`form`] | Default labels, validation styles and dropdowns |
 //! | [`inputs`] | Text inputs for forms that do not edit the plan |
 //! | [`state`], [`Icon`] | Statuses, check states and icons |
 //! | [`chart`] | A chart |
@@ -25,6 +26,7 @@ mod controls;
 pub mod dialog;
 pub mod explain;
 mod file_button;
+pub mod form;
 mod icon;
 pub mod inputs;
 pub mod names;

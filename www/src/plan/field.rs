@@ -3,12 +3,14 @@
 //! The text is parsed on each keystroke and stays as typed. It is reformatted when the input loses
 //! focus or the plan changes in another way.
 
+use headroom::base::problem::Severity;
 use headroom::base::words::capitalized;
 use headroom::settings::Origin;
 use headroom::settings::value::ChoiceOption;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::kit::form::{default_label, severity_class, use_selected_option};
 use crate::kit::{Icon, sends};
 use crate::state::{Action, DisplayValue, Edit, Field, Message};
 
@@ -39,13 +41,9 @@ pub struct FieldInputProps {
 pub fn FieldInput(props: &FieldInputProps) -> Html {
     let texts = props.field.labels();
     let is_default = props.value.is_default() && props.invalid_text.is_none();
-    let severity_class = match &props.message {
-        Some(message) if message.is_error => Some("is-wrong"),
-        Some(_) => Some("is-doubtful"),
-        None => None,
-    };
+    let severity = props.message.as_ref().map(|message| message.severity);
     html! {
-        <div class={classes!("field", is_default.then_some("is-default"), severity_class)}>
+        <div class={classes!("field", is_default.then_some("is-default"), severity.map(severity_class))}>
             <label for={props.field.id()} class={props.hide_label.then_some("hidden")}>{ texts.label }</label>
             <span class="field-line">
                 if texts.choices.is_empty() {
@@ -154,16 +152,6 @@ fn default_option(props: &FieldInputProps) -> Option<String> {
     })
 }
 
-/// The label of a default value. A default without a verified source is an assumption.
-fn default_label(origin: Origin) -> &'static str {
-    match origin {
-        Origin::Default {
-            verified: false, ..
-        } => "assumed",
-        _ => "default",
-    }
-}
-
 /// A mark on a default, or a reset button on an entered value.
 fn default_marker_or_reset(props: &FieldInputProps) -> Html {
     let Some(origin) = props.value.origin else {
@@ -214,7 +202,9 @@ impl FieldInputProps {
 
     fn aria_invalid(&self) -> Option<&'static str> {
         let message = self.message.as_ref();
-        message.filter(|message| message.is_error).map(|_| "true")
+        message
+            .filter(|message| message.severity == Severity::Error)
+            .map(|_| "true")
     }
 }
 
@@ -225,15 +215,4 @@ pub fn on_choice(field: Field, dispatch: &Callback<Action>) -> Callback<Event> {
         let key = event.target_unchecked_into::<HtmlSelectElement>().value();
         dispatch.emit(Action::Edit(Edit::Text(field, key)));
     })
-}
-
-/// Selects an option on every render. The `selected` attribute only sets the initial one.
-#[hook]
-pub fn use_selected_option(select: &NodeRef, key: &str) {
-    let (select, key) = (select.clone(), key.to_owned());
-    use_effect(move || {
-        if let Some(select) = select.cast::<HtmlSelectElement>() {
-            select.set_value(&key);
-        }
-    });
 }

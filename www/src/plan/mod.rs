@@ -29,7 +29,6 @@ use crate::kit::Card;
 use crate::page::Page;
 use crate::state::{Field, TableKind};
 pub use affinity::affinity;
-pub use field::use_selected_option;
 use groups::GroupTable;
 use inputs::FormInputs;
 pub use notes::notes;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use headroom::base::problem::Severity;
 use headroom::base::words::counted;
 use headroom::model::{HostGroup, Plan, Power, VmGroup};
 use headroom::settings::choices::Choice;
@@ -14,6 +15,7 @@ use super::layout::{Sections, detail_sections};
 use crate::browser::dom::focus_soon;
 use crate::browser::worker::send_detached;
 use crate::kit::Icon;
+use crate::kit::form::severity_class;
 use crate::requests::inventory::ReadRows;
 use crate::requests::open::OpenResult;
 use crate::state::{Action, Edit, Field, Notice, Path, TableKind, has_header_row, parse_cells};
@@ -145,10 +147,12 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
             }
         });
     }
-    let (class, label_suffix) = match inputs.messages.worst_is_error(&detail_fields) {
-        None => (None, ""),
-        Some(true) => (Some("is-wrong"), ", has an error"),
-        Some(false) => (Some("is-doubtful"), ", has a warning"),
+    let severity = inputs.messages.worst_severity(&detail_fields);
+    let class = severity.map(severity_class);
+    let label_suffix = match severity {
+        None => "",
+        Some(Severity::Error) => ", has an error",
+        Some(Severity::Warning) => ", has a warning",
     };
     let toggle = {
         let is_expanded = is_expanded.clone();

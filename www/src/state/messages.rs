@@ -1,5 +1,7 @@
 //! The validation messages of each input: parse errors and problems from the core.
 
+use headroom::base::problem::Severity;
+
 use super::Field;
 use crate::report::ProblemText;
 
@@ -12,9 +14,10 @@ pub struct InvalidInput {
     pub text: String,
     /// The error message.
     pub cause: String,
-    /// The history's step count before the first keystroke and after the last. They differ if a
-    /// prefix of the text was valid and created an undo step.
-    pub steps: (usize, usize),
+    /// The history's step count before the first keystroke.
+    pub steps_before: usize,
+    /// The step count after the last keystroke. It is higher if a prefix of the text was valid.
+    pub steps_after: usize,
 }
 
 /// A warning about a value that was accepted but is ambiguous.
@@ -32,7 +35,7 @@ pub struct InputWarning {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Message {
     /// Whether the problem prevents an assessment.
-    pub is_error: bool,
+    pub severity: Severity,
     /// The fault and the suggested fix.
     pub text: String,
 }
@@ -65,7 +68,7 @@ impl Messages {
         let mut messages = Messages::default();
         for input in invalid_inputs {
             let message = Message {
-                is_error: true,
+                severity: Severity::Error,
                 text: input.cause.clone(),
             };
             messages.add(input.field, message, Some(input.text.clone()));
@@ -77,7 +80,7 @@ impl Messages {
             .for_each(|problem| messages.add_problem(problem));
         for warning in warnings {
             let message = Message {
-                is_error: false,
+                severity: Severity::Warning,
                 text: warning.cause.clone(),
             };
             messages.add(warning.field, message, None);
@@ -91,7 +94,11 @@ impl Messages {
 
     fn add_problem(&mut self, problem: &ProblemText) {
         let message = Message {
-            is_error: problem.is_error,
+            severity: if problem.is_error {
+                Severity::Error
+            } else {
+                Severity::Warning
+            },
             text: format!("{} {}", problem.cause, problem.action),
         };
         match problem.input.as_ref().and_then(Field::from_place) {
@@ -151,13 +158,9 @@ impl Messages {
         self.by_field.get(range).unwrap_or_default()
     }
 
-    /// Returns `Some(true)` if any of these inputs has an error, `Some(false)` if they have only
-    /// warnings, and `None` if they have no messages.
-    pub fn worst_is_error(&self, fields: &[Field]) -> Option<bool> {
-        let mut worst = None;
-        for message in fields.iter().filter_map(|field| self.for_field(*field)) {
-            worst = worst.max(Some(message.is_error));
-        }
-        worst
+    /// The highest severity among the messages of these inputs.
+    pub fn worst_severity(&self, fields: &[Field]) -> Option<Severity> {
+        let messages = fields.iter().filter_map(|field| self.for_field(*field));
+        messages.map(|message| message.severity).max()
     }
 }

@@ -40,10 +40,10 @@ pub struct Model {
     /// Warnings about ambiguous values, with at most one per input.
     input_warnings: Vec<InputWarning>,
     /// The most recently assessed plan and its report, which may have errors.
-    last_assessed: (Rc<Plan>, Rc<Report>),
+    last_assessed: AssessedPlan,
     /// The plan and report that the views show. While the open plan has errors, this stays at its
     /// last valid state, if it has had one.
-    displayed: (Rc<Plan>, Rc<Report>),
+    displayed: AssessedPlan,
     /// The plan that the workers failed to assess.
     failed_plan: Option<Rc<Plan>>,
     /// Whether a different plan was opened after the last assessment. The next report then replaces
@@ -87,6 +87,13 @@ pub struct Model {
     pub visit_count: u32,
 }
 
+/// A plan and its report.
+#[derive(Debug, Clone)]
+struct AssessedPlan {
+    plan: Rc<Plan>,
+    report: Rc<Report>,
+}
+
 /// Whether the displayed results match the open plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Freshness {
@@ -110,8 +117,11 @@ impl Model {
             last_id: seed,
             invalid_inputs: Vec::new(),
             input_warnings: Vec::new(),
-            last_assessed: (plan.clone(), report.clone()),
-            displayed: (plan, report),
+            last_assessed: AssessedPlan {
+                plan: plan.clone(),
+                report: report.clone(),
+            },
+            displayed: AssessedPlan { plan, report },
             failed_plan: None,
             is_newly_opened: false,
             is_typing: false,
@@ -192,12 +202,12 @@ impl Model {
 
     /// The plan that the displayed results describe.
     pub fn assessed_plan(&self) -> &Rc<Plan> {
-        &self.displayed.0
+        &self.displayed.plan
     }
 
     /// The displayed report.
     pub fn report(&self) -> &Rc<Report> {
-        &self.displayed.1
+        &self.displayed.report
     }
 
     /// The displayed results, or `None` if no valid plan has been assessed yet.
@@ -207,7 +217,7 @@ impl Model {
 
     /// Whether the open plan has no report yet.
     pub fn needs_assessment(&self) -> bool {
-        !Rc::ptr_eq(&self.last_assessed.0, self.plan())
+        !Rc::ptr_eq(&self.last_assessed.plan, self.plan())
     }
 
     /// Whether the workers failed to assess the open plan.
@@ -218,7 +228,7 @@ impl Model {
 
     /// Whether the displayed results match the open plan.
     pub fn freshness(&self) -> Freshness {
-        if !self.invalid_inputs.is_empty() || self.last_assessed.1.answers.is_none() {
+        if !self.invalid_inputs.is_empty() || self.last_assessed.report.answers.is_none() {
             Freshness::Outdated
         } else if self.has_assessment_failed() {
             Freshness::Failed
@@ -231,7 +241,7 @@ impl Model {
 
     /// The problems of the most recently assessed plan.
     pub fn problems(&self) -> &[crate::report::ProblemText] {
-        &self.last_assessed.1.problems
+        &self.last_assessed.report.problems
     }
 
     /// The warnings and assumptions of the import that the plan came from.
@@ -295,8 +305,8 @@ impl Model {
             .iter()
             .find(|input| input.field == field);
         // If a prefix of the text was valid, it has already created an undo step.
-        let first_step = match existing.filter(|existing| existing.steps.1 == steps) {
-            Some(existing) => existing.steps.0,
+        let steps_before = match existing.filter(|existing| existing.steps_after == steps) {
+            Some(existing) => existing.steps_before,
             None => steps - usize::from(self.document.history.is_typing(field)),
         };
         self.invalid_inputs.retain(|input| input.field != field);
@@ -304,7 +314,8 @@ impl Model {
             field,
             text: text.to_owned(),
             cause,
-            steps: (first_step, steps),
+            steps_before,
+            steps_after: steps,
         });
         self.refresh_messages();
     }
@@ -364,16 +375,16 @@ impl Model {
         if !Rc::ptr_eq(&plan, self.plan()) {
             return;
         }
-        self.last_assessed = (plan, report);
+        self.last_assessed = AssessedPlan { plan, report };
         self.failed_plan = None;
         let is_newly_opened = std::mem::take(&mut self.is_newly_opened);
         if is_newly_opened
-            || self.last_assessed.1.answers.is_some()
-            || self.displayed.1.answers.is_none()
+            || self.last_assessed.report.answers.is_some()
+            || self.displayed.report.answers.is_none()
         {
             self.displayed = self.last_assessed.clone();
         }
-        if !self.displayed.1.can_refine {
+        if !self.displayed.report.can_refine {
             self.counting = None;
         }
         self.refresh_messages();
@@ -395,9 +406,9 @@ impl Model {
     /// valid prefix created. With no edits left, returns to the previous plan.
     fn undo(&mut self) {
         let steps = self.document.history.step_count();
-        let is_last = |input: &mut InvalidInput| input.steps.1 >= steps;
+        let is_last = |input: &mut InvalidInput| input.steps_after >= steps;
         if let Some(input) = self.invalid_inputs.pop_if(is_last) {
-            if input.steps.0 < steps {
+            if input.steps_before < steps {
                 self.document.history.discard_step();
                 self.mark_edited();
             }

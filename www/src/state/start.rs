@@ -59,6 +59,7 @@ mod tests {
     use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
     use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
+    use headroom::base::problem::Severity;
     use headroom::model::PlatformId;
 
     /// The assessed model after starting with an optional saved plan and an optional link.
@@ -171,7 +172,7 @@ mod tests {
         let model = apply_actions(initial_model(None, None), [type_text("131072")]);
         let message = model.messages.for_field(field).expect("a warning");
         assert!(
-            !message.is_error && message.text.contains("131072 MiB"),
+            message.severity == Severity::Warning && message.text.contains("131072 MiB"),
             "{message:?}"
         );
         assert!(model.freshness() == Freshness::Current);

@@ -74,8 +74,9 @@ where
                 )));
             }
         };
-        let (request, plan) = (inputs.0.clone(), inputs.1.as_ref().map(|plan| &plan.0));
-        let job = if inputs.2.is_some() {
+        let (request, plan, revision) = inputs;
+        let (request, plan) = (request.clone(), plan.as_ref().map(|plan| &plan.0));
+        let job = if revision.is_some() {
             worker::send(request, plan, receive);
             None
         } else {

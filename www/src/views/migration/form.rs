@@ -1,13 +1,13 @@
 //! The input card of the migration calculator.
 
-use headroom::model::{PlatformId, WorkloadProfile};
+use headroom::model::WorkloadProfile;
 use headroom::settings::choices::Choice;
 use headroom::units::{excerpt, parse_bit_rate};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::kit::form::{platform_options, use_selected_option};
 use crate::kit::{Segment, facts, segmented};
-use crate::plan::use_selected_option;
 use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
 
 const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
@@ -115,13 +115,6 @@ impl FormProps {
 
     fn platform(&self, select_ref: NodeRef) -> Html {
         let input = Input::Platform;
-        let choices: Vec<_> = PlatformId::all().flat_map(PlatformId::choices).collect();
-        let families = choices.chunk_by(|previous, next| previous.1.family == next.1.family).map(|members| {
-            let options = members.iter().map(|&(key, platform)| html! {
-                <option value={key} selected={key == self.texts.get(input)}>{ platform.name }</option>
-            });
-            html! { <optgroup label={members.first().map(|first| first.1.family)}>{ for options }</optgroup> }
-        });
         let onchange = self.setter(input, |event: Event| {
             event.target_unchecked_into::<HtmlSelectElement>().value()
         });
@@ -130,7 +123,7 @@ impl FormProps {
                 <label class="label" for={id(input)}>{ input.key_label_unit().1 }</label>
                 <select id={id(input)} ref={select_ref} {onchange} aria-invalid={self.error(input).map(|_| "true")}
                     aria-describedby={self.message_id(input)}>
-                    { for families }
+                    { platform_options(Some(self.texts.get(input))) }
                 </select>
                 { self.message(input) }
             </div>

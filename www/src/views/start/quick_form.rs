@@ -11,6 +11,7 @@ use super::description::{ClusterDescription, id};
 use super::{params, vm_rows};
 use crate::browser::dom::focus_soon;
 use crate::browser::storage;
+use crate::kit::form::platform_options;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{Card, Segment, segmented};
 use crate::state::{Action, Notice, NoticeButton, ViewState};
@@ -136,25 +137,17 @@ fn platform_select(form: &FormHandle, errors: &FormErrors) -> Html {
         form.version = PlatformVersion::from_key(&key);
         form.platform = PlatformId::from_key(&key).or(form.version.map(PlatformVersion::base));
     });
-    let platforms: Vec<PlatformId> = PlatformId::all().collect();
     let chosen = form
         .version
         .map(PlatformVersion::key)
         .or(form.platform.map(|platform| platform.facts().key));
-    let option = |(key, facts): (&'static str, &'static Platform)| {
-        html! { <option value={key} selected={chosen == Some(key)}>{ facts.name }</option> }
-    };
-    let family = |members: &[PlatformId]| {
-        let label = members.first().map(|platform| platform.facts().family);
-        html! { <optgroup {label}>{ for members.iter().flat_map(|id| id.choices()).map(option) }</optgroup> }
-    };
     html! {
         <div class="entry">
             <label class="label" for={id::PLATFORM}>{ "Platform" }</label>
             <select id={id::PLATFORM} {onchange} aria-invalid={errors.get(id::PLATFORM).map(|_| "true")}
                 aria-describedby={errors.message_id(id::PLATFORM)}>
                 <option value="" disabled={true} selected={form.platform.is_none()}>{ "Select…" }</option>
-                { for platforms.chunk_by(|previous, next| previous.facts().family == next.facts().family).map(family) }
+                { platform_options(chosen) }
             </select>
             { errors.message(id::PLATFORM) }
         </div>
