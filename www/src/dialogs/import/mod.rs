@@ -7,6 +7,7 @@ mod destination;
 mod form;
 mod progress;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use headroom::base::words::counted;
@@ -118,108 +119,36 @@ pub fn Import(props: &ImportProps) -> Html {
     let worker = use_memo((), |()| Worker::start());
     let preview = use_state(|| None::<Rc<ImportPreview>>);
     let details = use_details(preview.as_deref());
-    // The completed fraction of the running request, or `None` if no request is running.
     let progress = use_state(|| Some(0.0));
-    // The plan that the preview is based on.
-    let previewed_plan = use_mut_ref(|| props.plan.clone());
-    // The legends of the groups that are always shown. The list only grows, so that a group stays
-    // in place after the user has filled it in.
-    let questions = use_mut_ref(Vec::<String>::new);
-    // The open plan without unchanged example data.
+    let pending_fleet = use_state(|| None::<FleetState>);
     let user_plan = use_memo(Shared(props.plan.clone()), |Shared(plan)| {
         without_example_data(plan, &example::all()).map(Rc::new)
     });
-    let user_plan = Option::clone(&user_plan);
-    // Imported clusters, until the user chooses to add them to the open fleet or to replace it.
-    let pending_fleet = use_state(|| None::<FleetState>);
-    let on_update = {
-        let set_pending_fleet = pending_fleet.setter();
-        let (preview, progress, props) = (preview.setter(), progress.setter(), props.clone());
-        let questions = questions.clone();
-        move |update: Option<ImportProgress>| match update {
-            Some(ImportProgress::Reading(fraction)) => progress.set(Some(fraction)),
-            Some(ImportProgress::Preview(new_preview)) => {
-                if new_preview.separate_clusters.is_some() {
-                    prestart_pool::<MainModule>();
-                }
-                form::add_questions(&mut questions.borrow_mut(), &new_preview);
-                progress.set(None);
-                preview.set(Some(Rc::from(new_preview)));
-            }
-            Some(ImportProgress::Fleet(export)) => {
-                open_fleet(export, &props, None, &set_pending_fleet)
-            }
-            Some(ImportProgress::Clusters(export)) => {
-                open_fleet(export, &props, Some(""), &set_pending_fleet)
-            }
-            Some(ImportProgress::Backup(texts)) => finish(&props, [restore_backup(&texts)]),
-            Some(ImportProgress::Opened(result)) => {
-                finish(&props, [result.into_action(&props.source_name)])
-            }
-            None => finish(
-                &props,
-                [OpenResult::worker_failed().into_action(&props.source_name)],
-            ),
-        }
-    };
+    let state = Rc::new(ImportState {
+        props: props.clone(),
+        user_plan: Option::clone(&user_plan),
+        form: use_node_ref(),
+        preview: preview.setter(),
+        progress: progress.setter(),
+        pending_fleet: pending_fleet.setter(),
+        previewed_plan: use_mut_ref(|| props.plan.clone()),
+        questions: use_mut_ref(Vec::new),
+        input_count: use_mut_ref(|| 0),
+    });
     {
-        // Start reading after the first render.
-        let (worker, user_plan, props) = (worker.clone(), user_plan.clone(), props.clone());
-        let on_update = on_update.clone();
-        use_effect_with((), move |()| {
-            let request = ReadFiles {
-                saved_mappings: storage::column_mappings(),
-                has_user_plan: user_plan.is_some(),
-                form: props.revision.map(|revision| revision.form.to_string()),
-            };
-            let on_response = move |response| match response {
-                WorkerResponse::Partial(update) => on_update(Some(update)),
-                WorkerResponse::Final(update) => on_update(update),
-            };
-            worker.send_streaming(
-                request,
-                user_plan.as_ref(),
-                Some(&props.sources),
-                on_response,
-            );
-        });
+        let (state, worker) = (state.clone(), worker.clone());
+        use_effect_with((), move |()| state.read_files(&worker));
     }
-    // Counts input events, so that a late preview does not overwrite newer input.
-    let input_count = use_mut_ref(|| 0_u32);
-    let form = use_node_ref();
     let refresh = {
-        let (worker, user_plan, form) = (worker.clone(), user_plan.clone(), form.clone());
-        let (on_update, progress) = (on_update.clone(), progress.setter());
-        let (previewed_plan, plan, input_count) = (
-            previewed_plan.clone(),
-            props.plan.clone(),
-            input_count.clone(),
-        );
-        move || {
-            previewed_plan.replace(plan.clone());
-            progress.set(Some(0.0));
-            let request = UpdatePreview {
-                form: encode_form(&form),
-                has_user_plan: user_plan.is_some(),
-            };
-            let (on_update, progress, input_count) =
-                (on_update.clone(), progress.clone(), input_count.clone());
-            let count_at_request = *input_count.borrow();
-            worker.send(request, user_plan.as_ref(), move |update| {
-                if *input_count.borrow() == count_at_request {
-                    on_update(update);
-                } else {
-                    progress.set(None);
-                }
-            });
-        }
+        let (state, worker) = (state.clone(), worker.clone());
+        move || state.refresh_preview(&worker)
     };
     {
         // Refresh the preview if the open plan has changed since it was requested.
         let refresh = refresh.clone();
-        let is_outdated = !Rc::ptr_eq(&previewed_plan.borrow(), &props.plan);
-        use_effect_with((preview.is_some(), is_outdated), move |state| {
-            if *state == (true, true) {
+        let is_outdated = !Rc::ptr_eq(&state.previewed_plan.borrow(), &props.plan);
+        use_effect_with(preview.is_some() && is_outdated, move |needs_refresh| {
+            if *needs_refresh {
                 refresh();
             }
         });
@@ -239,25 +168,21 @@ pub fn Import(props: &ImportProps) -> Html {
         return html! { <ProgressBar label="Reading" fraction={*progress} cancel={Some(cancel)} /> };
     };
     let onsubmit = {
-        let (form, progress, props) = (form.clone(), progress.setter(), props.clone());
+        let state = state.clone();
         let imports_separately = form::imports_each_cluster(&current_preview);
         move |event: SubmitEvent| {
             event.prevent_default();
-            progress.set(Some(0.0));
-            let (props, form) = (props.clone(), encode_form(&form));
-            if imports_separately {
-                import_each_cluster(&worker, props, form, pending_fleet.setter());
-            } else {
-                import_plan(&worker, props, form, user_plan.as_ref());
-            }
+            state.submit(&worker, imports_separately);
         }
     };
     // Show the new value immediately, without waiting for the worker.
     let oninput = {
-        let (preview, current_preview) = (preview.setter(), current_preview.clone());
+        let (state, current_preview) = (state.clone(), current_preview.clone());
         move |event: InputEvent| {
-            *input_count.borrow_mut() += 1;
-            preview.set(Some(Rc::new(form::with_input(&current_preview, &event))));
+            *state.input_count.borrow_mut() += 1;
+            state
+                .preview
+                .set(Some(Rc::new(form::with_input(&current_preview, &event))));
         }
     };
     let replaces_edits = form::imports_each_cluster(&current_preview)
@@ -267,8 +192,8 @@ pub fn Import(props: &ImportProps) -> Html {
             .is_some_and(|revision| revision.has_edits);
     html! {
         <Dialog title="Import this inventory?" class="import" on_close={cancel.clone()}>
-            <form ref={form} {oninput} onchange={move |_| refresh()} {onsubmit}>
-                { form::content(&current_preview, &props.source_name, &questions.borrow(), &details) }
+            <form ref={state.form.clone()} {oninput} onchange={move |_| refresh()} {onsubmit}>
+                { form::content(&current_preview, &props.source_name, &state.questions.borrow(), &details) }
                 if replaces_edits {
                     <p class="soft">{ "The new import does not have your edits. The edited clusters stay under “Plans in this browser”." }</p>
                 }
@@ -283,6 +208,104 @@ pub fn Import(props: &ImportProps) -> Html {
 }
 
 type InventoryWorker = Worker<crate::requests::InventoryModule>;
+
+/// The state that the event handlers and worker callbacks of [`Import`] share.
+///
+/// The worker owns its callbacks, so it must not be a field. That cycle would keep it running after
+/// the user cancels.
+struct ImportState {
+    props: ImportProps,
+    /// The open plan without unchanged example data.
+    user_plan: Option<Rc<Plan>>,
+    form: NodeRef,
+    preview: UseStateSetter<Option<Rc<ImportPreview>>>,
+    /// The completed fraction of the running request, or `None` if no request is running.
+    progress: UseStateSetter<Option<f64>>,
+    /// Imported clusters, until the user chooses to add them to the open fleet or to replace it.
+    pending_fleet: PendingFleetSetter,
+    /// The plan that the preview is based on.
+    previewed_plan: Rc<RefCell<Rc<Plan>>>,
+    /// The legends of the groups that are always shown. The list only grows, so that a group stays
+    /// in place after the user has filled it in.
+    questions: Rc<RefCell<Vec<String>>>,
+    /// Counts input events, so that a late preview does not overwrite newer input.
+    input_count: Rc<RefCell<u32>>,
+}
+
+impl ImportState {
+    /// Sends the sources to the worker.
+    fn read_files(self: &Rc<Self>, worker: &InventoryWorker) {
+        let revision = self.props.revision.as_ref();
+        let request = ReadFiles {
+            saved_mappings: storage::column_mappings(),
+            has_user_plan: self.user_plan.is_some(),
+            form: revision.map(|revision| revision.form.to_string()),
+        };
+        let state = self.clone();
+        let on_response = move |response| match response {
+            WorkerResponse::Partial(update) => state.receive(Some(update)),
+            WorkerResponse::Final(update) => state.receive(update),
+        };
+        let sources = Some(&self.props.sources);
+        worker.send_streaming(request, self.user_plan.as_ref(), sources, on_response);
+    }
+
+    /// Requests a preview for the current form and the open plan.
+    fn refresh_preview(self: &Rc<Self>, worker: &InventoryWorker) {
+        self.previewed_plan.replace(self.props.plan.clone());
+        self.progress.set(Some(0.0));
+        let request = UpdatePreview {
+            form: encode_form(&self.form),
+            has_user_plan: self.user_plan.is_some(),
+        };
+        let state = self.clone();
+        let count_at_request = *self.input_count.borrow();
+        worker.send(request, self.user_plan.as_ref(), move |update| {
+            if *state.input_count.borrow() == count_at_request {
+                state.receive(update);
+            } else {
+                state.progress.set(None);
+            }
+        });
+    }
+
+    /// Handles an update from the worker. `None` means that the worker failed.
+    fn receive(&self, update: Option<ImportProgress>) {
+        let props = &self.props;
+        let open = |result: OpenResult| finish(props, [result.into_action(&props.source_name)]);
+        match update {
+            Some(ImportProgress::Reading(fraction)) => self.progress.set(Some(fraction)),
+            Some(ImportProgress::Preview(preview)) => {
+                if preview.separate_clusters.is_some() {
+                    prestart_pool::<MainModule>();
+                }
+                form::add_questions(&mut self.questions.borrow_mut(), &preview);
+                self.progress.set(None);
+                self.preview.set(Some(Rc::from(preview)));
+            }
+            Some(ImportProgress::Fleet(export)) => {
+                open_fleet(export, props, None, &self.pending_fleet)
+            }
+            Some(ImportProgress::Clusters(export)) => {
+                open_fleet(export, props, Some(""), &self.pending_fleet)
+            }
+            Some(ImportProgress::Backup(texts)) => finish(props, [restore_backup(&texts)]),
+            Some(ImportProgress::Opened(result)) => open(*result),
+            None => open(OpenResult::worker_failed()),
+        }
+    }
+
+    /// Runs the import with the options in the form.
+    fn submit(&self, worker: &InventoryWorker, imports_separately: bool) {
+        self.progress.set(Some(0.0));
+        let (props, form) = (self.props.clone(), encode_form(&self.form));
+        if imports_separately {
+            import_each_cluster(worker, props, form, self.pending_fleet.clone());
+        } else {
+            import_plan(worker, props, form, self.user_plan.as_ref());
+        }
+    }
+}
 
 /// Imports one plan, and opens its overview.
 fn import_plan(
