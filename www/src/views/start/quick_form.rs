@@ -1,7 +1,6 @@
 //! The form that creates a plan from a platform, hosts, a storage type and VM sizes.
 
 use headroom::assess::checks::words::memory_rounded_up;
-use headroom::model::platform::Platform;
 use headroom::model::{PlatformId, PlatformVersion, StorageKind};
 use headroom::settings::choices::Choice;
 use web_sys::HtmlSelectElement;
