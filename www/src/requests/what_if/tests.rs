@@ -1,8 +1,10 @@
 //! Checks the results of both what-if requests against the plans that they produce.
 
+use headroom::SummaryStatus;
 use headroom::base::Status;
 use headroom::model::{HostGroup, HostState, PlatformId, VmGroup, VmOverhead, Witness};
 use headroom::units::Memory;
+use headroom_analysis::advice::recommendation::Recommendation;
 
 use super::*;
 use crate::requests::run_sync;
