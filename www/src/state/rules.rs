@@ -43,7 +43,7 @@ fn group_of(vm: &VmGroup, kind: RuleKind) -> Option<(&str, FailureUnit)> {
 /// The named rules in their order, followed by the groups by name, with “db2” before “db10”.
 pub fn effective_rules(plan: &Plan) -> Vec<Rule> {
     let anti_affinity_is_hard = EffectivePolicy::from_plan(plan).anti_affinity_is_hard.value;
-    let is_hard = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
+    let is_hard = |kind: RuleKind| kind.is_hard_by_default(anti_affinity_is_hard);
     let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (index, vm) in plan.vms.iter().enumerate() {
         for name in &vm.rules {

@@ -49,7 +49,7 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
         let is_drs_only =
             rule.kind == RuleKind::Affinity && plan.platform.facts().key.starts_with("vsphere");
         let hard = rule.hard.or(is_drs_only.then_some(false));
-        let hard_by_default = rule.kind == RuleKind::Affinity || anti_affinity_is_hard;
+        let hard_by_default = rule.kind.is_hard_by_default(anti_affinity_is_hard);
         let is_field_unused = |&index: &usize| {
             let vm = plan.vms.get_mut(index);
             vm.is_some_and(|vm| group_fields(vm, rule.kind).0.is_none())

@@ -27,3 +27,11 @@ pub enum RuleKind {
     #[default]
     AntiAffinity,
 }
+
+impl RuleKind {
+    /// Whether a rule of this kind is hard unless it specifies otherwise.
+    #[doc(hidden)]
+    pub fn is_hard_by_default(self, anti_affinity_is_hard: bool) -> bool {
+        self == RuleKind::Affinity || anti_affinity_is_hard
+    }
+}

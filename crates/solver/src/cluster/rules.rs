@@ -55,7 +55,7 @@ impl<'a> PlanRules<'a> {
             .policy
             .anti_affinity_is_hard
             .unwrap_or(platform_default);
-        let is_hard_by_default = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
+        let is_hard_by_default = |kind: RuleKind| kind.is_hard_by_default(anti_affinity_is_hard);
         let mut all = Vec::new();
         let mut declared: Lookup<&str, usize> = Lookup::default();
         for (index, rule) in plan.rules.iter().enumerate() {
