@@ -96,13 +96,6 @@ const LAYERS: [(&str, &[&str]); 7] = [
     ),
 ];
 
-/// The existing uses of a higher layer, one per line.
-const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
-
-/// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
-/// this list.
-const KNOWN_CYCLES: [(&str, &str, &str); 0] = [];
-
 /// The path of a module below the crate: `["format", "link"]`.
 type Module = Vec<String>;
 
@@ -314,10 +307,6 @@ fn cycles(mut graph: Graph) -> Vec<String> {
 
 #[test]
 fn each_module_uses_only_lower_layers() {
-    let mut known: BTreeSet<&str> = KNOWN_UPWARD_USES
-        .lines()
-        .filter(|line| !line.starts_with('#'))
-        .collect();
     let mut violations = Vec::new();
     for (sources, layers) in LAYERS {
         let modules = scan_crate(sources);
@@ -335,9 +324,7 @@ fn each_module_uses_only_lower_layers() {
             }
         }
     }
-    violations.retain(|violation| !known.remove(violation.as_str()));
     expect_none("A module uses only the layers before it", &violations);
-    assert!(known.is_empty(), "Remove from upward_uses.txt: {known:#?}");
 }
 
 /// The graph omits crate roots, so an item of `lib.rs` could hide a use of a higher layer.
@@ -360,21 +347,10 @@ fn importer_uses_no_items_of_its_crate_root() {
 fn files_form_no_cycles() {
     let mut violations = Vec::new();
     for sources in CORE.into_iter().chain(PROGRAMS) {
-        let full_graph = dependency_graph(&scan_crate(sources));
-        assert!(!full_graph.is_empty(), "no file in {sources}");
-        let mut without_known = full_graph.clone();
-        for known @ (_, from, to) in KNOWN_CYCLES.iter().filter(|known| known.0 == sources) {
-            let (from, to) = (module(from), module(to));
-            let exists = without_known
-                .get_mut(&from)
-                .is_some_and(|used| used.remove(&to));
-            assert!(
-                exists && reachable(&full_graph, &to).contains(&from),
-                "Remove from KNOWN_CYCLES: {known:?}"
-            );
-        }
+        let graph = dependency_graph(&scan_crate(sources));
+        assert!(!graph.is_empty(), "no file in {sources}");
         violations.extend(
-            cycles(without_known)
+            cycles(graph)
                 .iter()
                 .map(|cycle| format!("{sources}: {cycle}")),
         );
