@@ -8,7 +8,7 @@ use headroom::model::Plan;
 use headroom_text::report::advice::fix_summary::{
     duration_sentence, limitation_notes, result_label,
 };
-use headroom_text::report::advice::{action_remarks, fix_sentence};
+use headroom_text::report::advice::{action_notes, fix_sentence};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
@@ -99,7 +99,7 @@ impl FixOption {
             change: ChangeSummary::between(plan, &action.plan),
             cost: cost.to_owned(),
             is_free,
-            notes: action_remarks(action),
+            notes: action_notes(action),
             is_optional: action.is_optional(current),
             duration: duration_sentence(action),
             status: action.then.summary.status,

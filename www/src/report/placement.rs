@@ -20,7 +20,7 @@ use headroom_analysis::advice::moves::time_ranges;
 use headroom_analysis::advice::transition::count_moved_vms;
 use headroom_analysis::analysis::move_only_fix::{MoveOnlyFix, move_only_fix};
 use headroom_analysis::capacity::load::Loads;
-use headroom_text::report::advice::{action_remarks, moves_with_status};
+use headroom_text::report::advice::{action_notes, moves_with_status};
 use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
@@ -120,7 +120,7 @@ impl Recommendation {
         }
         if let Some((action, _)) = fix {
             let change = ChangeSummary::between(plan, &action.plan);
-            let mut sentences = action_remarks(action);
+            let mut sentences = action_notes(action);
             sentences.push(format!(
                 "After this change: {}",
                 action.then.summary.headline

@@ -10,7 +10,7 @@ use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::what_if::WhatIf;
 use headroom_analysis::analysis::addition::{choose_fix, moves_of_existing_vms};
-use headroom_text::report::advice::{action_remarks, fix_sentence};
+use headroom_text::report::advice::{action_notes, fix_sentence};
 use headroom_text::report::change::{ChangeSummary, restart_hosts_table};
 use headroom_text::report::what_if::conditions;
 use headroom_text::report::what_if::headlines::{
@@ -136,7 +136,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> (He
     let procedure = Procedure {
         cautions: assumed_placement_note(result)
             .into_iter()
-            .chain(fix.into_iter().flat_map(action_remarks))
+            .chain(fix.into_iter().flat_map(action_notes))
             .collect(),
         steps,
         preferences,

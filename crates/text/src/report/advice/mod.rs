@@ -42,7 +42,7 @@ pub use growth::growth;
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
 #[doc(hidden)]
-pub use steps::{fix as fix_sentence, notes as action_remarks, sentences as action_sentences};
+pub use steps::{fix as fix_sentence, notes as action_notes, sentences as action_sentences};
 
 /// Topics that have their own options, and that [`all`] therefore omits.
 pub const STANDALONE_TOPICS: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];
