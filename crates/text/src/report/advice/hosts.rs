@@ -100,7 +100,7 @@ fn describe_cheapest(failure_model: FailureModel, failures: u32, mix: &Mix) -> S
         list(hosts, 2),
         count(mix.price),
         if mix.is_cheapest {
-            "No cheaper purchase is enough."
+            "No cheaper mix of one or two priced host classes is enough."
         } else {
             "A cheaper purchase might be enough."
         }
