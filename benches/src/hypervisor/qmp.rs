@@ -14,6 +14,8 @@ pub type QemuResult<T> = Result<T, String>;
 /// A connection to one QEMU process, with the events received so far.
 pub struct Qmp {
     reader: BufReader<UnixStream>,
+    /// The incomplete line received so far, which must outlast a read timeout.
+    line: Vec<u8>,
     events: Vec<Value>,
 }
 
@@ -32,6 +34,7 @@ impl Qmp {
         };
         let mut qmp = Qmp {
             reader: BufReader::new(stream),
+            line: Vec::new(),
             events: Vec::new(),
         };
         // Skip the greeting.
@@ -85,12 +88,12 @@ impl Qmp {
         stream
             .set_read_timeout(Some(timeout))
             .map_err(socket_error)?;
-        let mut line = String::new();
-        match self.reader.read_line(&mut line) {
+        match self.reader.read_until(b'\n', &mut self.line) {
             Ok(0) => Err("QEMU has ended.".to_owned()),
             Ok(_) => {
+                let line = std::mem::take(&mut self.line);
                 let message: Value =
-                    serde_json::from_str(&line).map_err(|error| error.to_string())?;
+                    serde_json::from_slice(&line).map_err(|error| error.to_string())?;
                 if message.get("event").is_some() {
                     self.events.push(message.clone());
                 }
