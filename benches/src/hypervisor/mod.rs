@@ -12,7 +12,6 @@ mod qmp;
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use case::{Bottleneck, Case, GRID, Measurement};
 use headroom::migration::Outcome;
@@ -30,11 +29,11 @@ const COLUMNS: &str = "limited,pattern,memory_mib,fill_mib,window_mib,dirty_mb_s
 /// `links` includes the cases that rate-limit the loopback interface. `disks` selects the grid with
 /// disk mirroring.
 pub fn run(links: bool, disks: bool, file: Option<&Path>) -> Result<(), String> {
+    if links {
+        qemu::claim_loopback()?;
+    }
     let folder = std::env::temp_dir().join(format!("headroom-qemu-{}", std::process::id()));
     fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-    if links {
-        qemu::run(Command::new("ip").args(["link", "set", "lo", "up"]))?;
-    }
     let csv = if disks {
         mirror::run(&folder)
     } else {
@@ -72,7 +71,7 @@ fn measure_memory(links: bool, folder: &Path) -> String {
         .iter()
         .filter(|case| links || case.bottleneck == Bottleneck::Cap)
     {
-        let measured = match qemu::measure(case, folder) {
+        let measured = match qemu::measure(case, folder, links) {
             Ok(measured) => measured,
             Err(error) => {
                 eprintln!("not measured: {error}");

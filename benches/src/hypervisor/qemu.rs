@@ -31,10 +31,13 @@ impl Drop for Machine {
     }
 }
 
-/// Measures one case, with temporary files in `folder`.
-pub fn measure(case: &Case, folder: &Path) -> QemuResult<Measurement> {
+/// Measures one case, with temporary files in `folder`. Changes the loopback interface only if
+/// `links` is set.
+pub fn measure(case: &Case, folder: &Path, links: bool) -> QemuResult<Measurement> {
     let guest = assemble(case, folder, &[])?;
-    limit_link(case)?;
+    if links {
+        limit_link(case)?;
+    }
     let load = load();
     let (serial, target_serial) = (folder.join("serial"), folder.join("silent"));
     let mut source = start(case, folder, "source", [&guest, &serial], None, false)?;
@@ -156,7 +159,26 @@ pub fn assemble(case: &Case, folder: &Path, extra_defines: &[(&str, u64)]) -> Qe
     Ok(image)
 }
 
+/// Brings up the loopback interface of a new network namespace.
+///
+/// Fails if the interface is already up, because other programs may then be using it.
+pub fn claim_loopback() -> QemuResult<()> {
+    let listing = Command::new("ip")
+        .args(["link", "show", "dev", "lo", "up"])
+        .output()
+        .map_err(|error| format!("`ip` could not be started: {error}."))?;
+    let is_down = listing.status.success() && listing.stdout.trim_ascii().is_empty();
+    if !is_down {
+        return Err(
+            "`--links` needs a new network namespace. Run it with `unshare -n`.".to_owned(),
+        );
+    }
+    run(Command::new("ip").args(["link", "set", "lo", "up"]))
+}
+
 /// Sets or removes the rate limit of the loopback interface, as the case requires.
+///
+/// This discards the interface's root qdisc, so [`claim_loopback`] must have succeeded.
 pub fn limit_link(case: &Case) -> QemuResult<()> {
     let rate = format!("{}bit", case.bandwidth * 8_000_000);
     let limit = ["rate", &rate, "burst", "256k", "latency", "100ms"];
