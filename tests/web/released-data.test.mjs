@@ -1,4 +1,4 @@
-// Addresses and links of earlier releases open the same view and the same plan.
+// Addresses, links and browser storage of earlier releases open the same view and the same plans.
 import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,7 +8,7 @@ import { chooseFromMenu, launchBrowser, loadCore, MERGED, openPage, ROUTES, repo
 const RELEASED = ['plan', 'hosts', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth',
   'readiness', 'rules', 'compare', 'clusters', 'short', 'report', 'present', 'overview', 'size', 'checks', 'calculator',
   'calibrate', 'moves', 'affinity', 'plan/vms', 'plan/storage', 'plan/network', 'plan/policy', 'plan/notes', 'preview',
-  'start', 'new', 'preview/what-if'];
+  'start', 'new', 'preview/what-if', 'down', 'add', 'clusters/report'];
 
 test('every released address opens its view, under its section and tab', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#failed=10' });
@@ -41,4 +41,38 @@ test('a link of every version opens on the overview and saves as its whole plan'
     assert.deepEqual(problems, [], name);
     await page.close();
   }
+});
+
+test('browser storage 2 and fleet link 1 open whole', async (t) => {
+  const sample = (name) => readFile(join(repository, 'tests/links/web-app', name), 'utf8');
+  const [storage, fleet] = [JSON.parse(await sample('storage-2.json')), JSON.parse(await sample('fleet.json'))];
+  const served = await servePage(t);
+  const download = async (page, click) => {
+    const [file] = await Promise.all([page.waitForEvent('download'), click()]);
+    return JSON.parse(await readFile(await file.path(), 'utf8'));
+  };
+  const assertFleet = async ({ page, problems }, expected) => {
+    assert.deepEqual(await download(page, () => page.getByRole('button', { name: 'Save all clusters' }).click()), expected);
+    assert.deepEqual(problems, []);
+  };
+  const linked = await openPage(await launchBrowser(t), served, { hash: `#${(await sample('fleet-link-1.txt')).trim()}` });
+  // A link contains neither the file name nor the text of import warnings.
+  await assertFleet(linked, { ...fleet, source: 'a link', clusters: [{}, { edited: true }] });
+
+  const context = await launchBrowser(t);
+  await context.addInitScript((entries) => location.protocol === 'http:' && Object.assign(localStorage, entries), storage);
+  const { page, problems } = await openPage(context, served, { hash: '' });
+  const [id] = storage['headroom.last.v2'].split(' ');
+  await page.locator('.menu > summary').getByText('Büro').waitFor();
+  assert.deepEqual(await download(page, () => chooseFromMenu(page, 'Save as a file')), JSON.parse(storage[`headroom.plan.v2.${id}`]));
+
+  await chooseFromMenu(page, 'Plans in this browser…');
+  await page.getByText('2 earlier versions').click();
+  const newestFirst = Object.keys(storage).filter((key) => key.startsWith(`headroom.version.v2.${id}.`)).reverse();
+  for (const [index, key] of newestFirst.entries()) {
+    const save = page.locator('.earlier').getByRole('button', { name: 'Save: Büro' }).nth(index);
+    assert.deepEqual(await download(page, () => save.click()), JSON.parse(storage[key]));
+  }
+  await page.getByRole('button', { name: 'Open: Clusters from “North.csv”' }).click();
+  await assertFleet({ page, problems }, fleet);
 });
