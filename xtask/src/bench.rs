@@ -3,8 +3,8 @@
 //! The `headroom-bench` package has both the program and the module for `tests/web/bench.mjs`. They
 //! print measurements but assert nothing, because times depend on the machine.
 
-use crate::bindings::{self, Bindings};
-use crate::failure::{Failure, TaskResult};
+use crate::bindings;
+use crate::failure::TaskResult;
 use crate::process::{self, cargo, program};
 use crate::{dist, js, tools};
 
@@ -107,7 +107,9 @@ fn measure_in_the_browser() -> TaskResult {
         name: MODULE,
         goal: bindings::BuildGoal::Size,
     };
-    write(&module.build()?)?;
+    // `bench.mjs` loads the module from this folder.
+    let folder = bindings::target_folder().join("bench");
+    module.build()?.write(&folder, MODULE)?;
     dist::run()?;
     run_browser_script("bench.mjs")
 }
@@ -121,20 +123,6 @@ pub fn run_browser_script(script: &str) -> TaskResult {
             .arg(format!("tests/web/{script}"))
             .env("CHROMIUM", tools::require_chromium()?),
     )
-}
-
-/// Writes the module to `target/bench`, from which `bench.mjs` loads it.
-fn write(module: &Bindings) -> TaskResult {
-    let folder = bindings::target_folder().join("bench");
-    std::fs::create_dir_all(&folder).map_err(Failure::for_path(&folder))?;
-    for (name, content) in [
-        (format!("{MODULE}.js"), &module.javascript),
-        (format!("{MODULE}_bg.wasm"), &module.wasm),
-    ] {
-        let path = folder.join(name);
-        std::fs::write(&path, content).map_err(Failure::for_path(&path))?;
-    }
-    Ok(())
 }
 
 #[cfg(test)]

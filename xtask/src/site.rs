@@ -57,7 +57,11 @@ pub fn is_immutable(name: &str, content: &[u8]) -> bool {
 
 /// The first 12 hexadecimal digits of SHA-256.
 pub fn hash(content: &[u8]) -> String {
-    Sha256::digest(content)
+    short_hex(&Sha256::digest(content))
+}
+
+fn short_hex(digest: &[u8]) -> String {
+    digest
         .iter()
         .take(6)
         .map(|byte| format!("{byte:02x}"))
@@ -153,12 +157,7 @@ impl Assembly {
             hasher.update(name);
             hasher.update(content);
         }
-        let version: String = hasher
-            .finalize()
-            .iter()
-            .take(6)
-            .map(|b| format!("{b:02x}"))
-            .collect();
+        let version = short_hex(&hasher.finalize());
         let files: Vec<String> = self.site.keys().map(|name| format!("'./{name}'")).collect();
         let text = String::from_utf8_lossy(source)
             .replace("['@files@']", &format!("[{}]", files.join(", ")))
