@@ -1,8 +1,8 @@
-; A guest of 512 bytes that changes memory at a known rate.
+; A 512-byte guest that dirties memory at a known rate.
 ;
-; In protected mode it fills FILL_MIB with pseudo-random words from 1 MiB on, says so on the serial
-; port, and then at every tick of the timer, 200 times a second, changes PAGES_PER_TICK pages of the
-; first WINDOW_MIB: one after another, or (RANDOM) any. How many it has changed stands at COUNTER.
+; In protected mode, it fills FILL_MIB with pseudo-random words, starting at 1 MiB, and signals
+; completion on the serial port. On each timer tick (200 Hz), it then dirties PAGES_PER_TICK pages of
+; the first WINDOW_MIB, in order or (RANDOM) at random. The number of dirtied pages is at COUNTER.
 ;
 ; With DISK_BYTES_PER_TICK, it also writes blocks of 64 KiB to the secondary IDE disk by DMA, within
 ; the first DISK_BLOCKS: in order, or (DISK_RANDOM) at random. The number of blocks is at DISK_COUNTER.
@@ -26,7 +26,7 @@ TICK            equ 1193182 / 200
         cli
         xor ax, ax
         mov ds, ax
-        in al, 0x92             ; the gate of address line 20
+        in al, 0x92             ; the A20 gate
         or al, 2
         out 0x92, al
         lgdt [table_of_gdt]

@@ -36,7 +36,7 @@ fn each_field_of_the_document_is_documented() {
         let key_entry = format!("    \"{}\",", camel_case(name));
         assert!(
             LINK_KEYS_SOURCE.contains(&key_entry),
-            "{field} is not in src/format/link_codec/keys.rs"
+            "{field} is not in crates/document/src/link_codec/keys.rs"
         );
     }
     assert!(count > 50, "only {count} fields found");
