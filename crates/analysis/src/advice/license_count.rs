@@ -1,4 +1,7 @@
 //! Counts the cores or processors that a plan's hosts must license.
+//!
+//! Invariant: the minimums per processor and per host apply to each host, but the minimum order
+//! applies once to the whole plan.
 
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::model::Plan;

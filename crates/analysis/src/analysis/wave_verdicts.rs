@@ -2,6 +2,9 @@
 //!
 //! The first wave is assessed like any other recommendation. Later waves update that result in place, unless a move
 //! changes more than a VM's host, as it does for replicas.
+//!
+//! Invariant: a result is reused only if every unit runs in both waves. If the update is not
+//! possible, the wave is assessed from scratch.
 
 use std::cell::Cell;
 

@@ -1,4 +1,9 @@
 //! Runs all checks for the waves of a rolling update, and finds the alternatives to its schedule.
+//!
+//! The waves are divided among maintenance windows by next fit.
+//!
+//! Invariant: a wave is never split across windows, and a wave that cannot be assessed does not
+//! pass.
 
 use std::time::Duration;
 

@@ -1,4 +1,8 @@
 //! Memory utilization of the hosts that remain after the target number of failures.
+//!
+//! It compares totals, without the failure units that have the most memory.
+//!
+//! Invariant: the result does not depend on the placement, so it never proves that the VMs fit.
 
 use std::cmp::Reverse;
 

@@ -9,6 +9,9 @@
 //!
 //! The ranges combine favorable and unfavorable values of the durations, the patches, MTBF and
 //! repair time ([`crate::settings::ranges`]).
+//!
+//! Invariant: the total downtime of a method is at most one year. The probability of exceeding the
+//! tolerance is reported separately, and is not part of that total.
 
 use std::time::Duration;
 

@@ -10,6 +10,9 @@
 //! A guest cluster therefore helps when the guest itself is patched or fails, because another node
 //! serves meanwhile. Times are means over the running VMs. A VM that fits on no other host, or may
 //! run on no other, is down for as long as its host is, whatever the method.
+//!
+//! Invariant: a method has a duration for all four events or no estimate at all, so no event is
+//! missing from a yearly total.
 
 use std::time::Duration;
 

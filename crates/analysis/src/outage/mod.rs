@@ -3,7 +3,7 @@
 //! outage = detection + start-up of the restart + boot
 //!
 //! Detection is the platform's time from the failure to the first restart order. [`Outage`] is for
-//! a VM that restarts immediately, and excludes the restart queue, fencing and concurrent boots. A
+//! a VM that restarts immediately, and excludes the restart queue and concurrent boots. A
 //! [`timeline`] includes these for each VM, from [`detection`] to the boot [`storm`].
 //! [`availability`] sums a year.
 //!

@@ -13,6 +13,9 @@
 //! If enough nodes remain, the downtime lasts only until another guest takes over or a load
 //! balancer detects the failure. A *node* is one instance of the service, and `spare` is the number
 //! of nodes that may be down simultaneously.
+//!
+//! Invariant: all services and their alternatives are evaluated on the same simulated failures. The
+//! extra nodes and restarts of an alternative are assumed to fit.
 
 mod downtime;
 mod nodes;

@@ -1,6 +1,9 @@
 //! The demand and the eligible hosts after a failure, computed from individual VMs.
 //!
 //! This shares no code with the solvers, so that proofs and their checks are independent of them.
+//!
+//! Invariant: after a failure, demands are lower bounds for every initial placement, so an
+//! infeasible instance rules out all placements.
 
 use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size, Vm, VmIndex};
 

@@ -2,6 +2,9 @@
 //!
 //! In each dimension, Σ demand ≤ Σ capacity − the k largest capacities. Calculators for identical hosts test ⌈Σ
 //! demand / capacity per host⌉ + k ≤ hosts instead.
+//!
+//! Invariant: under the rules' assumptions, both tests are necessary conditions. A “no” is
+//! reliable, but a “yes” ignores that a VM cannot be split across hosts.
 
 use crate::cluster::Dimension;
 use crate::rules::rule_view::{largest_positions, sum_without_largest, total};

@@ -1,4 +1,7 @@
 //! Compares each rule's answer with the proved one, and explains any difference.
+//!
+//! Invariant: a rule is called wrong only if it contradicts a proved result. A rule that guards
+//! against the restart order is not too strict if an order is found that strands a VM.
 
 use crate::assess::Answers;
 use crate::cluster::HostIndex;

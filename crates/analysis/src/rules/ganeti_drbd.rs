@@ -3,6 +3,9 @@
 //! Reserved memory of a node = max over its peers of Σ memory of the instances whose primary
 //! is the peer and whose secondary is the node. A node fails the check iff its free memory
 //! does not exceed it. Source: ganeti, src/Ganeti/HTools/Node.hs.
+//!
+//! Invariant: after a “yes” for one failure, every secondary has the memory for its DRBD instances,
+//! whichever node fails. The rule makes no claim about other VMs.
 
 use crate::cluster::Dimension;
 use crate::model::PlatformId;

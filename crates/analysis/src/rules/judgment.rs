@@ -2,6 +2,8 @@
 //!
 //! A rule is dangerous if it accepts any number of failures that is proved not survivable, even beyond the target,
 //! because users rely on the number that it reports. It is too strict if it rejects a target that is survived.
+//!
+//! Invariant: a claim that is neither proved nor refuted is never judged wrong.
 
 use crate::rules::{RuleAnswer, RuleVerdict};
 

@@ -3,6 +3,9 @@
 //! The one (RF2) or two (RF3) hosts with the most memory may fail. Each segment is as large as the
 //! largest VM, and small VMs share segments. Only memory counts. Source: Nutanix, VM high
 //! availability guarantee.
+//!
+//! Invariant: neither answer is a proof. Only the failure of the largest hosts is tested, and free
+//! memory below a whole segment is ignored.
 
 use crate::cluster::Dimension;
 use crate::model::PlatformId;

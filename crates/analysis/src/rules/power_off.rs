@@ -2,6 +2,10 @@
 //!
 //! The remaining hosts must keep quorum, and a witness disk allows one more to be off. Source: Microsoft, System
 //! Center, VM load balancing and power optimization.
+//!
+//! Of n hosts, ⌊(n − 3) / 2⌋ may be off, or ⌊(n − 2) / 2⌋ with a witness disk.
+//!
+//! Invariant: more than half of the hosts stay on. Capacity is not considered.
 
 use super::WINDOWS;
 use crate::model::PlatformId;

@@ -13,6 +13,9 @@
 //!
 //! A proof check does not pass if only one VM is orphaned and no host has additional memory. The
 //! full checks run only if N^R < 5000. Source: Microsoft KB 3023928.
+//!
+//! Invariant: under the rule's assumptions, each check is a sufficient condition. A “yes” is
+//! reliable, but a “no” may be too strict.
 
 use crate::cluster::Dimension;
 use crate::rules::rule_view::{largest_positions, largest_sum, sum_without_largest, total};

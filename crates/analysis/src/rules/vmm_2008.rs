@@ -4,6 +4,9 @@
 //! its VMs into slots, smallest first. The cluster is not overcommitted if its free slots exceed
 //! the total (free + used) slots of the R largest hosts, where R is the number of failures. Source:
 //! Microsoft KB 2463008; sanjars.com.
+//!
+//! Invariant: under the rule's assumptions, a “yes” is reliable, because each used slot of the
+//! failed hosts has a free one on a survivor. A “no” may be too strict.
 
 use crate::base::sorting::sort_by;
 use crate::cluster::{Dimension, VmIndex};

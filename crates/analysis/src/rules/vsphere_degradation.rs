@@ -3,6 +3,9 @@
 //! With tolerance p, vSphere warns if memory in use × (1 − p) exceeds the capacity after the
 //! failures. It never blocks, and at the default p = 100% it never warns. Source: vSphere
 //! Availability 8.0.
+//!
+//! Invariant: neither answer is a proof, because the rule compares only totals of memory in use. At
+//! p = 100% it gives no answer instead of a “yes”.
 
 use crate::cluster::Dimension;
 use crate::cluster::sizing::running_memory;

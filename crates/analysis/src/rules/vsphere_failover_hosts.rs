@@ -2,6 +2,9 @@
 //!
 //! As many hosts must be empty as may fail. After a failure, they are tried before the others. Their size is not
 //! checked. Source: vSphere Availability, failover hosts.
+//!
+//! Invariant: the answer depends only on the number of empty hosts, so neither “yes” nor “no” is a
+//! proof.
 
 use crate::cluster::Dimension;
 use crate::rules::{

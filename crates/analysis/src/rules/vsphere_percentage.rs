@@ -4,6 +4,8 @@
 //! requirement is its reservation, with at least 32 MHz of CPU and with the memory overhead. For N
 //! identical hosts, the share is failures / N. Source: vSphere Availability 6.7, cluster resource
 //! percentage.
+//!
+//! Invariant: the rule compares only totals, so a “yes” does not prove that each VM fits on a host.
 
 use crate::cluster::Dimension;
 use crate::cluster::sizing::{reservation_surcharge, vm_overhead};

@@ -5,6 +5,9 @@
 //! host has min(⌊CPU / slot CPU⌋, ⌊memory / slot memory⌋) slots. The current failover capacity is
 //! the largest k for which enough slots remain without the k hosts that have the most.
 //!
+//! Invariant: a “yes” is reliable only under the rule's assumptions, above all that VMs reserve
+//! everything that they need. A “no” may be too strict.
+//!
 //! Source: vSphere Availability 6.0.1 pages 23 to 26, 6.5, 6.7.
 
 use crate::cluster::sizing::vm_overhead;

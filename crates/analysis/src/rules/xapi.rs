@@ -1,5 +1,12 @@
 //! The HA planner of XenServer and XCP-ng, which looks for a restart plan for every failure.
 //!
+//! In a small pool, it tests each failure by placing the largest VM first, on the host with the
+//! most free memory. In a large one, it counts slots of the largest VM's size. `xapi_plan`
+//! implements both.
+//!
+//! Invariant: under the rule's assumptions, a “yes” is reliable in both modes, but a “no” does not
+//! prove that no plan exists.
+//!
 //! Source: xen-api, ocaml/xapi/binpack.ml, xapi_ha_vm_failover.ml and xapi_clustering.ml.
 
 use crate::cluster::Dimension;

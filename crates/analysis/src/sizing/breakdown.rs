@@ -1,4 +1,7 @@
 //! Divides the installed capacity of a design among spare hosts, overheads, the margin and the VMs.
+//!
+//! Invariant: free capacity is the remainder, and never negative. The uses therefore add up to the
+//! installed capacity plus overcommit, unless they exceed it.
 
 use std::collections::BTreeMap;
 

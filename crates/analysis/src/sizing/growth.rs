@@ -1,4 +1,8 @@
 //! Adds the VMs that a yearly growth rate predicts.
+//!
+//! The rate is compounded in fixed-point arithmetic, and applied to the count of each VM size.
+//!
+//! Invariant: existing VMs are unchanged, and the added count, memory and vCPUs are rounded up.
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,9 @@
 //! Calculates the hosts that each constraint requires by itself (a *need*). The search starts at
 //! the largest need.
+//!
+//! A resource needs ⌈total demand / capacity per host⌉ hosts, plus those that may fail.
+//!
+//! Invariant: no VM is placed here, so a host count that meets every need must still pass a trial.
 
 use super::errors::{impossible, no_vms};
 use super::limit::{Limit, Resource, demand};

@@ -1,5 +1,10 @@
 //! Host counts that the largest VM and anti-affinity rules need for restarts, which total demand
 //! does not capture.
+//!
+//! Both are pigeonhole arguments. More hosts must survive than the other VMs can fill, or than the
+//! other members of a rule occupy.
+//!
+//! Invariant: neither count depends on a placement or a restart order.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -3,6 +3,9 @@
 //! In Pacemaker, a soft rule is a colocation score. A plan does not contain such scores, so no host
 //! count could be confirmed with a soft rule. Anti-affinity therefore becomes mandatory for as many
 //! members as get a separate host anyway, and affinity is omitted.
+//!
+//! Invariant: a replaced rule keeps at most `MAX_SOFT_RULE_HOSTS` members, and no two that must
+//! share a host.
 
 use super::exclude::members;
 use super::restart::MAX_SOFT_RULE_HOSTS;

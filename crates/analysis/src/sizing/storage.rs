@@ -1,4 +1,10 @@
 //! Evaluates quorum and storage for any number of hosts, without placing the VMs.
+//!
+//! Host counts and drive sizes are searched on a plan with a single VM that has the disk space of
+//! all VMs.
+//!
+//! Invariant: a host count for protection or disk space has passed the storage model, and an
+//! explicitly requested protection is never replaced.
 
 use super::bisect::first_passing;
 use super::errors::impossible;

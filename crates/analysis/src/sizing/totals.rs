@@ -1,4 +1,8 @@
 //! VMs that are known only by their totals.
+//!
+//! The totals are divided evenly, and the first VMs take the remainders.
+//!
+//! Invariant: the VMs add up to the given vCPUs, and to the given memory rounded up to a whole MiB.
 
 use super::errors::{invalid, too_many_vms};
 use crate::base::problem::Problem;

@@ -1,4 +1,10 @@
-//! Runs all checks on one host count, with the VMs spread evenly. The bare minimum may need another placement.
+//! Runs all checks on one host count, with the VMs spread evenly.
+//!
+//! If the sizing has no margin and the even spread lacks capacity, the solver searches for another
+//! placement.
+//!
+//! Invariant: a trial passes only if no check fails or is unconfirmed, and the data protection is
+//! complete. A scheduler that the plan specifies is never changed.
 
 use super::limit::{Limit, Resource};
 use super::storage::is_complete;

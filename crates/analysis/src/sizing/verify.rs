@@ -1,4 +1,7 @@
 //! Completes the plan of a sized cluster, and gives it the full verdict.
+//!
+//! Invariant: at most one host is added for headroom, and only if the larger cluster passes its own
+//! trial.
 
 use super::limit::{Limit, Resource, scarcest_resource};
 use super::search::{ClusterSize, max_hosts};

@@ -1,4 +1,6 @@
 //! Proposes placements for a changed plan, each with the moves that lead to it.
+//!
+//! Invariant: a placement is proposed only if its moves can be ordered so that none is stuck.
 
 use std::collections::BTreeMap;
 

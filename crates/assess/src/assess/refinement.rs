@@ -2,6 +2,9 @@
 //!
 //! If the plan has no current placement, the longer search may find a new one. All results that
 //! depend on the placement are then recalculated.
+//!
+//! Invariant: the search for a placement is repeated only while it is undecided, so a refinement
+//! never replaces a found placement or a refutation.
 
 use serde::{Deserialize, Serialize};
 

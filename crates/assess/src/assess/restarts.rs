@@ -2,6 +2,9 @@
 //!
 //! Each host failure is simulated, as for all other restart results. A VM that stays down gets no
 //! restart time.
+//!
+//! Invariant: the simulation is skipped only if HA restarts nothing, or if capacity is proved for
+//! every host failure and the restart check does not fail.
 
 use std::cell::LazyCell;
 

@@ -5,6 +5,9 @@
 //!
 //! In the second variant, a host starts its VMs sequentially. It needs capacity for what they keep,
 //! plus the largest amount that one of them releases. Any start order then succeeds.
+//!
+//! Invariant: that condition is sufficient but not necessary, so the second variant refutes
+//! nothing, and never tolerates fewer failures than the main result.
 
 use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, Placement};

@@ -6,6 +6,8 @@
 //! on whether they also wait for a failed host, so the default range covers both. An isolated host
 //! that still runs is a separate case: platforms wait for it, stop its VMs first, or leave them
 //! running. The sources are in the failover table of the platforms.
+//!
+//! Invariant: a measured detection time replaces the whole sum, so no timer is added to it.
 
 use std::time::Duration;
 

@@ -10,6 +10,8 @@
 //! The first two are exact for such a guest (measured with QEMU 7.2). The third is derived, and its
 //! shape parameter is an assumption. All start with slope D and saturate at W. Because u is
 //! concave, u(T)/T never grows with T, which the convergence proof in `precopy` requires.
+//!
+//! Invariant: u(T) ≤ min(D·T, W) for every pattern.
 
 use std::time::Duration;
 

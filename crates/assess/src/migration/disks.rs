@@ -9,6 +9,9 @@
 //!
 //! P is S without a replica. With a replica of age a, P = S·(1 − exp(−w·a/S)). The copy never
 //! finishes if w ≥ B. While memory is copied, every write is mirrored over the same link.
+//!
+//! Invariant: a copy that cannot catch up has no duration, and leaves no goodput for memory, so the
+//! migration does not converge either.
 
 use std::time::Duration;
 

@@ -10,6 +10,8 @@
 //!
 //! One connection uses one link. Concurrent migrations share the path.
 //!
+//! Invariant: a migration that shares the path is never faster than it would be alone.
+//!
 //! Sources: the header sizes of Ethernet, IPv4, TCP with timestamps and RoCE v2; the result agrees
 //! with 119.5 to 122.8 MB/s seen on 1 GbE (aidanfinn.com, live migration of Windows Server 2012).
 

@@ -2,6 +2,9 @@
 //!
 //! Each input that still has its default is pinned to its likely value, as if it had been measured,
 //! and the range is sampled again.
+//!
+//! Invariant: an input is suggested only if pinning it narrows the range, or if the range has no
+//! upper bound to compare with.
 
 use super::ranges::{self, Range, UncertainInput};
 use super::{Environment, VmInputs};

@@ -11,6 +11,9 @@
 //! more MiB add a round and make it small. Unless the plan specifies all three, a typical fraction
 //! of the allowed size is used. QEMU pauses a guest that keeps writing as soon as its limit allows,
 //! so a known dirty rate sets a lower bound on the final copy.
+//!
+//! Invariant: the estimated final copy changes only times and volumes. Whether a migration finishes
+//! is decided by the model.
 
 mod postcopy;
 mod progress;

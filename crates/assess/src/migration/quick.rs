@@ -5,6 +5,9 @@
 //! S is the state file: assigned memory on Hyper-V, touched memory elsewhere. Pause, move and
 //! resume are known only together (measured with QEMU 7.2: 31 to 61 ms).
 //!
+//! Invariant: the VM is down for the whole migration, so the time does not depend on the dirty
+//! rate.
+//!
 //! Sources: save-and-restore measurements of QEMU 7.2, which the formula matches to within 0.7% to
 //! 1.2%; Microsoft's values for Gigabit storage, from 8 s for 512 MB to 2 min for 8 GB
 //! (blogs.vmware.com/vmtn, April 2008).

@@ -5,6 +5,9 @@
 //! abort. Nova could instead force completion (`live_migration_timeout_action`), throttle or use
 //! post-copy, and KubeVirt could pause the VM.
 //!
+//! Invariant: every rule is evaluated as pre-copy on the same VM and network. Only the copy loop,
+//! the stop conditions and the timeout differ.
+//!
 //! Sources: each row names its own.
 
 use std::time::Duration;

@@ -1,4 +1,6 @@
 //! Bisection for the smallest value that satisfies a monotonic predicate.
+//!
+//! Invariant: the upper end always satisfies the predicate, so a returned value does too.
 
 /// The smallest value in `low..=high` that satisfies `predicate`, or `None` if there is none. Once
 /// true, the predicate must stay true for all larger values.

@@ -2,6 +2,8 @@
 //!
 //! Pacemaker treats a timeout as a failure of the VM, which it stops and starts again. Other
 //! managers cancel the migration. `docs/export.md` lists the timeouts and their sources.
+//!
+//! Invariant: a migration that does not converge exceeds any timeout.
 
 use std::collections::BTreeSet;
 use std::time::Duration;

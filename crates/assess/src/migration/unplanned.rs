@@ -2,8 +2,11 @@
 //!
 //! outage = detection + VM startup + boot
 //!
-//! Restart queues, fencing and concurrent boots are modeled per VM in [`crate::outage::timeline`],
+//! Restart queues and concurrent boots are modeled per VM in [`crate::outage::timeline`],
 //! not here.
+//!
+//! Invariant: the estimate assumes that the VM restarts. Callers must check capacity, quorum and
+//! storage.
 
 use std::time::Duration;
 

@@ -1,6 +1,9 @@
 //! Failover of Hyper-V 2008 R2: each VM goes to its preferred owner, or else to the node with the
 //! fewest cluster groups. If it does not fit there, the next node is tried.
 //!
+//! Invariant: this greedy simulation never overcommits a node. Its result applies only to the
+//! simulated order, which is by priority and then by `Order`.
+//!
 //! Source: Microsoft, "Understanding Hyper-V Virtual Machine (VM) Failover Policies". The order of
 //! the VMs is not documented.
 

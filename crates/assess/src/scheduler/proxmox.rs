@@ -3,6 +3,9 @@
 //! Services are taken in the order of their ids, without priorities. Rules select the candidate
 //! nodes, the best score wins, and ties go to the first node name. No mode checks whether the VM
 //! fits, or whether the node has its disks. Source: pve-ha-manager 5.2.0, `src/PVE/HA/Manager.pm`.
+//!
+//! Invariant: this greedy simulation decides each service once, and counts it on its new node
+//! before the next. A guest that is sent to a node without its disks stays down.
 
 mod bound;
 mod rules;
@@ -37,7 +40,8 @@ pub(super) struct Manager {
     ranks_preferences: bool,
     usage: Vec<Usage>,
     rules: Rules,
-    /// The HA services of each node. Stopped ones are recovered too, and count for one round.
+    /// The HA services of each node. Stopped ones are recovered too, and add to their new node's
+    /// load for the rest of that recovery.
     services: Vec<Vec<VmIndex>>,
 }
 

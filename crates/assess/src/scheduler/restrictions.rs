@@ -1,4 +1,10 @@
 //! Strict node rules that keep Proxmox VE from recovering a guest to a node without its disks.
+//!
+//! A rule permits the intersection of the hosts that have the disks of each running, protected
+//! member of an affinity group.
+//!
+//! Invariant: a rule includes the current hosts of those members, so it moves none of them, and it
+//! permits at least two hosts.
 
 use std::collections::BTreeMap;
 

@@ -2,6 +2,9 @@
 //! memory. If that plan is incomplete, the VMs start in their start order instead. Best-effort VMs,
 //! which a plan lists with low priority, are not planned. They start afterward, in any order.
 //!
+//! Invariant: all protected VMs are decided before any other starts, so a best-effort VM never
+//! takes their capacity.
+//!
 //! Source: xen-api, `ocaml/xapi/xapi_ha_vm_failover.ml` and `binpack.ml`.
 
 use super::budget::Budget;

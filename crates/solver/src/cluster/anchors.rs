@@ -5,6 +5,9 @@
 //! is the one with the most memory, preferring those where all members may run. The rule thus
 //! becomes a set of allowed hosts, like possible owners. If all hosts of the anchor fail, the VMs
 //! restart together in the next domain or site, the *fallback*.
+//!
+//! Invariant: the sequence of locations is fixed when the cluster is built. A group advances in it
+//! only when its location has no surviving host, never for lack of capacity.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -2,6 +2,9 @@
 //!
 //! A host is *open* if units may be placed on it. A *location group* is an anti-affinity group that
 //! separates its members by fault domain or site, not only by host.
+//!
+//! Invariant: placing a unit checks nothing, so a packing is valid only if its caller first tests
+//! that the host accepts the unit.
 
 use super::{Claim, Cluster, HostIndex, Size};
 use crate::model::FailureUnit;

@@ -1,4 +1,10 @@
 //! Groups units with the same demand and the same allowed hosts into kinds.
+//!
+//! Kinds and allowed sets are interned. VMs that must share a host are merged by adding their
+//! demands, intersecting their allowed hosts and uniting their anti-affinity groups.
+//!
+//! Invariant: two units have the same kind only if all their claims are equal, so they are
+//! interchangeable in any packing.
 
 use super::build::{Builder, is_sheddable};
 use super::host_set::Fallback;

@@ -2,6 +2,9 @@
 //!
 //! Running vCPUs are counted over the hosts that remain after the worst failure. A VM cannot be split, so the
 //! count is also made in blocks of each VM size: a host with a limit of 64 runs 21 VMs of 3 vCPUs, not 21⅓.
+//!
+//! Invariant: the counts are necessary conditions. If one is exceeded, no placement is within the
+//! limits, but passing them all does not prove that one is.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;

@@ -1,7 +1,10 @@
 //! Splits anti-affinity groups that have more members than there are hosts, domains or sites.
 //!
 //! A soft rule lets such members share a location. To spread them as far as possible, the group is
-//! split into several groups that can each be satisfied.
+//! dealt round-robin into subgroups.
+//!
+//! Invariant: no subgroup has more members than there are locations in service, and hard groups are
+//! never split.
 
 use std::collections::BTreeSet;
 

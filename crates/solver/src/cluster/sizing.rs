@@ -8,6 +8,8 @@
 //! startup memory, even if it releases some later. VMs that restart together need that memory
 //! simultaneously, for an unknown time.
 //!
+//! Invariant: a VM's restart demand is at least its running demand in every dimension.
+//!
 //! Sources: the platform's facts ([`crate::model::platform`]), each overridden by the plan.
 
 use crate::base::explain::{DEFAULT, Explanation, Input};

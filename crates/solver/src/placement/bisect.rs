@@ -1,4 +1,7 @@
 //! Binary search over a range of counts.
+//!
+//! Invariant: the result is the end of the range or has passed the predicate, even if the predicate
+//! is not monotone.
 
 /// The smallest number in `low..high` that satisfies the monotone `predicate`, or `high` if none
 /// does.

@@ -1,7 +1,8 @@
 //! A mutable packing for local search.
 //!
-//! Greedy heuristics only add units, but local search also removes them. This type keeps each
-//! host's free capacity consistent with its contents.
+//! Greedy heuristics only add units, but local search also removes them.
+//!
+//! Invariant: each host's free capacity is its initial one, less the demand of its contents.
 
 use crate::cluster::{Claim, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::{Assignment, Batch, Need, Packing};

@@ -3,6 +3,9 @@
 //! Counts go up to three or to the target, and further while every set survives. The web app
 //! analyzes small counts immediately and leaves the others to its worker. Both use this module, so
 //! they agree on the remaining work.
+//!
+//! Invariant: a pass visits the counts in ascending order, each at most once, and never repeats a
+//! level whose sets are all decided.
 
 use crate::settings::Effort;
 use crate::survival::{Level, PlacementState, Verdict, level, slots, test_count};

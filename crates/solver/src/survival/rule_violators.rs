@@ -2,6 +2,12 @@
 //!
 //! Such a VM may stay where it is, because a failure elsewhere does not stop it. But rearrangement
 //! never moves a VM into such a position.
+//!
+//! It tests each batch against the hard rules and the VMs that cannot move, and counts the members
+//! of each anti-affinity group per location.
+//!
+//! Invariant: all movable VMs of an overloaded host or of a conflict are listed, even if moving one
+//! would be enough.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,7 @@
 //! Finds the VMs that stay down after a failure, and ranks failures by severity.
+//!
+//! Invariant: a proved failure always outranks an undecided one. Otherwise the failure with more
+//! unplaced memory is worse, and the first one wins a tie.
 
 use super::level::{FailingSet, Level};
 use super::restart::{self, LeftOver, Restart, restart_memory};
@@ -47,8 +50,8 @@ pub(super) fn record_unplaced_if_worst(
     }
 }
 
-/// The rank of a failure. Proved failures rank above undecided ones, and ties go to the larger
-/// unplaced memory.
+/// The rank of a failure. Proved failures rank above undecided ones, and then more unplaced memory
+/// ranks higher.
 #[derive(PartialEq, PartialOrd)]
 pub(super) struct Severity {
     pub(super) is_proved: bool,

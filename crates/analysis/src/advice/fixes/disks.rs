@@ -1,4 +1,9 @@
 //! Proposes storage changes so that VM disks fit and survive failures.
+//!
+//! The size of external storage is calculated, and the number of drives is found by linear search.
+//!
+//! Invariant: a proposed size or drive count was tested to fit the pool's data. The steps for
+//! surviving failures are only candidates, which the caller must assess.
 
 use std::collections::BTreeMap;
 

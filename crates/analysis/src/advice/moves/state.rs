@@ -1,4 +1,7 @@
 //! The state of the move search: the host of each unit, and the moves that are possible next.
+//!
+//! Invariant: each move updates the free capacity and the counts of violations, so they always
+//! describe the current placement, which may be invalid.
 
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};

@@ -1,4 +1,9 @@
 //! Estimates ranges for the total time and the downtime of VM moves.
+//!
+//! The sampled ranges of the VMs are combined bound by bound.
+//!
+//! Invariant: the range of a move contains its likely time. A sequence has no upper bound if any of
+//! its moves has none.
 
 use std::time::Duration;
 

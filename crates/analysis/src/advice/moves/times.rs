@@ -1,4 +1,8 @@
 //! Estimates the time and downtime of moving a unit.
+//!
+//! Its VMs move in sequence, so their times add up, and the longest downtime counts.
+//!
+//! Invariant: if the time of any VM is unknown, so is that of the unit.
 
 use std::time::Duration;
 

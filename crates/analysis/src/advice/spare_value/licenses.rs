@@ -4,6 +4,9 @@
 //! processor and 16 per host. Datacenter covers all VMs. Standard covers 2 each time that all cores
 //! are licensed. A license can move once in 90 days, so each host needs licenses for all VMs that
 //! it runs after a failure.
+//!
+//! Invariant: the licensed cores are never fewer than the physical ones, and an edition for a host
+//! with Windows VMs is chosen only if it has a price.
 
 use crate::model::platform::LicensedCores;
 
@@ -46,7 +49,7 @@ pub enum Edition {
 ///
 /// ```
 /// use headroom::advice::spare_value::{Edition, windows};
-/// // Two processors of 8 cores, 1,000 and 6,000 for 16 cores: seven pairs of VMs cost more than Datacenter.
+/// // Standard costs 1,000 and Datacenter 6,000. A 13th VM would need a seventh Standard license.
 /// assert_eq!(windows(16, 2, 12, [Some(1_000), Some(6_000)]), Some((Edition::Standard, 6_000)));
 /// assert_eq!(windows(16, 2, 13, [Some(1_000), Some(6_000)]), Some((Edition::Datacenter, 6_000)));
 /// ```

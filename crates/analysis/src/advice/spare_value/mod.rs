@@ -1,7 +1,7 @@
 //! Compares the yearly cost of tolerating no, one and two host failures.
 //!
 //! All hosts are new and of one class: the cheapest if classes have prices, or else the most
-//! common. Their number is proved as for [`hosts to offer_purchase`](super::hosts).
+//! common. Their number is proved as for [the hosts to buy](super::hosts).
 //!
 //! yearly cost = hosts · price / years + licenses + electricity + hours of downtime · outage cost
 //! per hour
@@ -9,6 +9,9 @@
 //! Downtime is that of [`crate::outage::availability`] for this number of hosts. Without a spare,
 //! most VMs are down while their host is patched or repaired. With k spares, they are also down
 //! while more than k hosts are. Costs without a price are omitted and reported.
+//!
+//! Invariant: each level has a sufficient number of hosts, which is marked as minimal only if that
+//! is proved.
 
 mod licenses;
 mod peak_vms;

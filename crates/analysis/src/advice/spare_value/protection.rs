@@ -5,6 +5,9 @@
 //!
 //! A guest cluster has one more VM than it needs. Without failover, no spare host is needed for the
 //! service.
+//!
+//! Invariant: every alternative is priced as a share of the current cluster's cost. The cluster is
+//! not sized again.
 
 use super::super::hosts::most_common_host;
 use super::fixed_amounts;

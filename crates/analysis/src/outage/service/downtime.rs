@@ -2,6 +2,12 @@
 //!
 //! Throughout, `takeover` is the mechanism that protects the service, and `spare` is the number of
 //! its nodes that may be down simultaneously.
+//!
+//! The nodes that go down together are sorted by their likely recovery time, and the service is
+//! back once at most `spare` of them remain down.
+//!
+//! Invariant: a time per event is that of the worst guest or host, while the yearly total covers
+//! all of them.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -1,4 +1,9 @@
 //! The `cpu` check: the ratio of vCPUs to physical cores, and the measured load, after the target failures.
+//!
+//! Both compare cluster totals, without the failure units that have the most cores or CPU capacity.
+//!
+//! Invariant: only exceeding the hard vCPU-to-core limit fails the check. A high load, a missed
+//! target or a ratio above the default makes it unconfirmed.
 
 use std::cmp::Reverse;
 

@@ -2,6 +2,8 @@
 //!
 //! The cluster may not actually use the proposed placement, so a check that passes only with that
 //! placement is unconfirmed.
+//!
+//! Invariant: an even spread can make a check unconfirmed, but never makes one fail.
 
 use super::{Check, CheckState, capacity, restart};
 use crate::assess::{Answers, Basis};

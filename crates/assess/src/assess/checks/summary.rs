@@ -1,4 +1,6 @@
 //! The status and the headline that follow from the checks.
+//!
+//! Invariant: a cluster is Safe or Tight only if no check fails and none is unconfirmed.
 
 use serde::{Deserialize, Serialize};
 

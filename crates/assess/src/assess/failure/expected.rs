@@ -1,5 +1,8 @@
 //! Derives the expected outcome for each VM from the best restart plan and the scheduler's
 //! prediction.
+//!
+//! Invariant: if the scheduler's decisions replace the best plan, that plan's moves and shutdowns
+//! on surviving hosts are dropped. Only those that the scheduler makes remain.
 
 use super::Failures;
 use crate::base::sorting::sort_by_key;

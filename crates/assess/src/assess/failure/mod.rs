@@ -2,6 +2,9 @@
 //! and the predicted behavior of the platform's scheduler.
 //!
 //! Outages, yearly downtime, charts, exports and the web app all use [`Failures::evaluate`].
+//!
+//! Invariant: a failure counts as survived only if the best restart plan survives it, and the
+//! scheduler is not predicted to fail.
 
 mod expected;
 mod ranking;

@@ -1,4 +1,9 @@
 //! Compares link speeds, and finds the slowest one that meets a downtime or duration.
+//!
+//! It scans the standard speeds and the requested one in ascending order.
+//!
+//! Invariant: a reported speed was estimated together with any setting that is suggested with it,
+//! and met every requested limit.
 
 use std::time::Duration;
 

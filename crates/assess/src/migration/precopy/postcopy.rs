@@ -9,6 +9,8 @@
 //! libvirt and OpenStack make one pre-copy pass first. Only the memory dirtied during that pass
 //! follows the VM, and the risk window is u(V₀ / B) / B.
 //!
+//! Invariant: with any positive goodput, the migration finishes, whatever the dirty rate.
+//!
 //! Source: measurements of QEMU 7.2. Each remaining page was sent once, and the VM was paused for
 //! 51 ms at 50 MB/s, mostly to drain the socket buffers.
 

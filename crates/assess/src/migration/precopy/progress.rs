@@ -2,6 +2,9 @@
 //!
 //! That is the case if its state repeats, which Brent's cycle detection finds, or if pending memory
 //! shrinks at a falling rate that is too low for the remaining passes.
+//!
+//! Invariant: a cycle is reported only if the whole `LoopState` recurs, to within a byte. The test
+//! of the rate is an extrapolation from three passes, not a proof.
 
 /// The state that determines the next passes.
 #[derive(Clone, Copy)]

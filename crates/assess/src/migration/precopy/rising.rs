@@ -3,6 +3,11 @@
 //! Proxmox VE doubles the limit every six passes. oVirt steps through a list at each stall, and
 //! OpenStack Nova and KubeVirt do so on a timer. The migration keeps sending dirty memory until the
 //! first sufficient limit takes effect, so it ends late and with a long downtime.
+//!
+//! Each limit is simulated as a separate migration whose switchover waits for that limit, and the
+//! earliest finish wins.
+//!
+//! Invariant: the result never finishes later than it would with the initial limit.
 
 use std::time::Duration;
 

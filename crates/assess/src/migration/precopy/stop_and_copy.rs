@@ -4,6 +4,8 @@
 //!
 //! Each page is sent once and none is dirtied, which gives the shortest total time and the longest
 //! downtime. Tools call it non-live, cold or paused migration.
+//!
+//! Invariant: the result does not depend on the dirty rate or the stop rule.
 
 use super::{Limit, Migration, Outcome, StallReason, Times, final_goodput, stall};
 use crate::units::seconds;

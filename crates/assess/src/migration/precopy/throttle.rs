@@ -8,6 +8,9 @@
 //! and so keeps (10 ms/tick + 1) ticks per cycle. QEMU 7.2 measured 37.7 and 28.8 s where the model
 //! predicts 37.2 and 30.2 s.
 //!
+//! Invariant: the throttle never decreases, and the throttled dirty rate never exceeds the original
+//! one.
+//!
 //! Source: QEMU 10.2.2, migration/ram.c, cpu-throttle.c and options.c.
 
 use super::Migration;

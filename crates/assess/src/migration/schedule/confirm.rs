@@ -1,4 +1,7 @@
 //! Confirms a wave with all checks of the verdict, and tries other destinations if one does not pass.
+//!
+//! Invariant: confirmation never raises a wave's tolerance. Any tolerance above zero that remains
+//! has passed the checks with the returned placement.
 
 use super::wave::WavePlanner;
 use super::{Wave, WaveObstacle};

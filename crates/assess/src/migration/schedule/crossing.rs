@@ -3,6 +3,11 @@
 //! Host rules are safe, because a host is drained before other VMs arrive. But one member may still
 //! be leaving a site while another arrives on a different host there. A member that is shut down
 //! there also counts, because it restarts while the other one leaves.
+//!
+//! It matches the arrivals of each hard group against its departures, by location.
+//!
+//! Invariant: the test ignores timing, so it reports such a unit even if some order of the moves
+//! would be safe.
 
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
 use crate::model::FailureUnit;

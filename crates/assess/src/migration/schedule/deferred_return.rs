@@ -3,6 +3,9 @@
 //! Tools such as Xen Orchestra drain one host after another and move all VMs back at the end. Each
 //! host then also runs VMs from earlier drains, so a nearly full pool can get stuck partway. Each
 //! host is drained as in [`wave`](super::wave), from the placement at that point.
+//!
+//! Invariant: a host is reported only if its VMs all find capacity from the original placement, so
+//! the deferred return is the cause.
 
 use super::wave::WavePlanner;
 use super::{RollingUpdate, ShutdownReason, Wave};

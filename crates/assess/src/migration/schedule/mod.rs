@@ -7,14 +7,16 @@
 //! is a discrete-event simulation, in integer microseconds, of migrations that share links and
 //! storage.
 //!
-//! The proof for a fully drained wave also covers the drain. VMs that are still on a host A of the
-//! wave can follow the proved placement after any failure. If A fails, they restart on their
-//! targets, or where the proof puts them. Otherwise their targets have more free capacity than the
-//! proof needs. The proof includes that A may run its VMs. A test fails hosts at every moment of
-//! the schedule.
+//! The proof for a fully drained wave also covers every moment of the drain. A VM that has not
+//! moved yet already has capacity reserved on its target. If its host fails, it restarts there, or
+//! wherever the proof restarts it if the target fails too. Otherwise it keeps running where it is,
+//! and the other hosts have more free capacity than the proof needs. This requires a valid initial
+//! placement, which is checked too. A test fails hosts at every moment of the schedule.
 //!
 //! [`time_ranges`] repeats the simulation with favorable and unfavorable values of the uncertain
 //! inputs.
+//!
+//! Invariant: a wave's tolerance is a proved lower bound, while all times are estimates.
 
 mod confirm;
 mod crossing;
@@ -228,7 +230,7 @@ pub struct HostSchedule {
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
 /// let update = plan_rolling_update(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
-/// // Three hosts with votes: one after another.
+/// // By default, hosts are patched one at a time.
 /// assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
 /// # Ok::<(), &str>(())
 /// ```

@@ -9,6 +9,9 @@
 //! - A stopped VM only changes its owner.
 //! - Local disks, or the changes since their last replication, are copied first.
 //! - A VM that cannot migrate is shut down while its host is down.
+//!
+//! Invariant: a move depends only on the VM's shape and the concurrency, not on its hosts or its
+//! start time, so it can be cached.
 
 use std::time::Duration;
 

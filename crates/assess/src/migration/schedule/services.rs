@@ -2,6 +2,11 @@
 //!
 //! A node is interrupted if it cannot migrate live while its host is patched. Hosts do not share a wave if their
 //! interrupted nodes together stop a service. An anti-affinity group counts as a service that needs its majority.
+//!
+//! Outages are found by a sweep over the schedule's steps in order of their start.
+//!
+//! Invariant: a wave of one host is always allowed, because its nodes go down together in any
+//! grouping.
 
 use std::collections::{BTreeMap, BTreeSet};
 

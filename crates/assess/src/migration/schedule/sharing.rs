@@ -2,6 +2,9 @@
 //!
 //! Each of n migrations gets capacity / n of a resource. All values are integers. Work is counted
 //! in microseconds or in millionths of a byte, so one byte per second is one unit per microsecond.
+//!
+//! Invariant: work is rounded down and time is rounded up, so no transfer ends sooner than its
+//! share allows.
 
 use std::time::Duration;
 

@@ -2,6 +2,9 @@
 //!
 //! On most platforms only migrations that are copying use a slot, and the same number can be in
 //! setup meanwhile.
+//!
+//! Invariant: a moving unit occupies at most one kind of slot, and always on both its source and
+//! its target.
 
 use super::Limits;
 use crate::cluster::HostIndex;

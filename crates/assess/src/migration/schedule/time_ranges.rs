@@ -11,6 +11,9 @@
 //! the patched hosts, every VM is down for that time.
 //!
 //! The most influential input is the one whose range alone changes the total time the most.
+//!
+//! Invariant: every range contains the likely time, even if favorable inputs happen to give a
+//! longer schedule.
 
 use std::time::Duration;
 

@@ -1,4 +1,10 @@
 //! Builds a rolling update: groups the hosts, confirms each wave, and simulates the migrations.
+//!
+//! Among the candidate groupings, the highest tolerance wins, then the least downtime, then the
+//! shortest time.
+//!
+//! Invariant: a parallel update is offered as an alternative only if every wave meets the target,
+//! it shuts down no more units than the serial one, and it ends sooner.
 
 use std::cmp::Reverse;
 

@@ -1,5 +1,10 @@
 //! Applies order constraints and fencing to an assignment, to find resources that cannot start and
 //! running ones that restart.
+//!
+//! Stops and restarts are propagated to a fixed point.
+//!
+//! Invariant: a resource only changes to stopped or to restarting, never back and never to another
+//! node, so the iteration ends.
 
 use super::cib::Control;
 use super::imported::OrderConstraint;

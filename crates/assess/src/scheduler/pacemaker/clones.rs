@@ -1,4 +1,10 @@
 //! Assigns and promotes the instances of a clone, at most one on each node.
+//!
+//! Nodes are chosen greedily. Those that already run an instance come first, and promotion goes by
+//! score.
+//!
+//! Invariant: only a node with a running instance is promoted, and a tie for the last instances is
+//! an undetermined choice.
 
 use super::cib::{Control, Instances};
 use super::constraint::MergeOptions;

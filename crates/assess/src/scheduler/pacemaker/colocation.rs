@@ -1,5 +1,11 @@
 //! How colocations change node scores. A dependent follows its assigned primaries, and a primary takes the scores
 //! of its dependents into account.
+//!
+//! Scores are merged depth first along the constraints, and a resource that is already being merged
+//! is skipped, which breaks cycles.
+//!
+//! Invariant: an optional colocation with a primary never takes away a resource's last available
+//! node. A mandatory one can.
 
 use super::constraint::{Colocation, MergeOptions};
 use super::settings::Strategy;

@@ -2,6 +2,9 @@
 //!
 //! Capacities are compared by a majority of their attributes, which is not transitive. Without a node that beats all
 //! others, Pacemaker's choice depends on the order of a hash table.
+//!
+//! Invariant: the choice is then undetermined among the Smith set, which contains the winner of
+//! every order of comparisons.
 
 use std::cmp::Ordering;
 

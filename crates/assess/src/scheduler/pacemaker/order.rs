@@ -2,6 +2,11 @@
 //!
 //! Resources are compared by priority, then by the score on their current node, then by their
 //! scores on all nodes, best node first. The `default` strategy sorts by priority only.
+//!
+//! Resources with the same scores share a *profile*, whose sort key is built once.
+//!
+//! Invariant: resources with equal keys keep their order in the configuration. They are assigned in
+//! one step only if all of them stay on the same node and fit there together.
 
 use super::constraint::MergeOptions;
 use super::settings::Strategy;

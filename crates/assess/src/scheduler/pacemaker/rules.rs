@@ -1,4 +1,9 @@
 //! Derives colocation constraints from the rules of a plan, which do not specify their direction.
+//!
+//! Affinity becomes a chain, and anti-affinity a constraint for each pair.
+//!
+//! Invariant: a dependent always follows its primaries in the simulated direction, so the
+//! constraints of one rule have no cycle.
 
 use super::constraint::Colocation;
 use crate::cluster::{Cluster, VmIndex};

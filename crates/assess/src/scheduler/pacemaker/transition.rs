@@ -1,4 +1,9 @@
 //! One run of Pacemaker's scheduler: sort the resources, then assign each to its best node.
+//!
+//! The assignment is greedy, and visits a resource's group and primaries first.
+//!
+//! Invariant: each resource is assigned at most once, without backtracking. A run that exceeds the
+//! step budget or `MAX_DEPTH` gives no outcome, not a partial one.
 
 use std::ops::{Index, IndexMut};
 
@@ -31,7 +36,7 @@ pub(super) struct ResourceScores {
     pub(super) is_merging: bool,
 }
 
-/// The [`ResourceScores`] of such resources, indexed by resource.
+/// The [`ResourceScores`] of the resources that have their own profile, indexed by resource.
 pub(super) struct ScoreTable<'a> {
     resources: &'a [Resource],
     by_profile: Vec<ResourceScores>,
@@ -171,7 +176,7 @@ impl<'a> Transition<'a> {
                 && (*score == -INFINITY || (*score > 0 && !profile.preferred.contains(host)));
             scores[*host] = if is_removed { 0 } else { *score };
         }
-        // A list that begins with the present host only records that the VM stays there.
+        // The current host at the start of the list gets no score. It only records that the VM stays.
         let other_preferred = profile.preferred.strip_prefix(profile.home.as_slice());
         let is_exported = self.cib.imported.is_some()
             && other_preferred.is_some_and(|other_preferred| other_preferred.len() == 1);

@@ -2,6 +2,12 @@
 //!
 //! The members of an affinity group share their node rules and anti-affinity rules, whether or not
 //! they run. Source: pve-ha-manager 5.2.0, `src/PVE/HA/Rules.pm` and `Rules/ResourceAffinity.pm`.
+//!
+//! Anti-affinity removes nodes first. Affinity then selects the remaining node that runs the most
+//! members of the group.
+//!
+//! Invariant: rules only narrow the candidates, so affinity never overrides a node rule or
+//! anti-affinity.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,9 @@
 //! The load of a node, as the HA manager counts it.
+//!
+//! The best node has the fewest guests, or the best TOPSIS score for its shares of CPU and memory.
+//!
+//! Invariant: loads only grow during a recovery, and a recovered guest counts with its configured
+//! size.
 
 use crate::scheduler::simulator::{Guest, Node};
 use crate::scheduler::topsis::{self, Alternative};

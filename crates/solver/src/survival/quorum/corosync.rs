@@ -6,6 +6,9 @@
 //! votes of a quorum device if the hosts' votes differ from one, so the device is assumed to have a
 //! single vote in that case.
 //!
+//! Invariant: with these options, the expected votes stay the same after a failure, so the order of
+//! failures does not matter.
+//!
 //! Sources: votequorum(5), and `calculate_quorum` in Corosync's `exec/votequorum.c`.
 
 use super::{LostVotes, Quorum, Tally};

@@ -1,4 +1,9 @@
 //! Finds quorum changes that would let a cluster survive more failures.
+//!
+//! It tries the remedies in a fixed order, and finds a host count by linear search.
+//!
+//! Invariant: a new or relocated witness is proposed only if a recount shows that it tolerates more
+//! failures. The other remedies carry no such guarantee.
 
 use super::{LostVotes, Quorum, RankedUnits};
 use crate::model::{QuorumRule, Witness};

@@ -2,6 +2,9 @@
 //!
 //! With *static* quorum, the total never changes, so failed voters count against the majority. With
 //! *dynamic* quorum, the cluster reassigns votes among the survivors after each failure.
+//!
+//! Invariant: a tally is the worst case for its number of failed hosts. If dynamic quorum leaves a
+//! host without a vote, that host is assumed to survive.
 
 use crate::model::{QuorumRule, Witness};
 

@@ -1,6 +1,10 @@
 //! Checks the quorum of hyperconverged storage, which is separate from the cluster's.
 //!
 //! Ceph needs a majority of its monitors, and Storage Spaces Direct a majority of a pool's drives.
+//!
+//! The worst case is that the failure units with the most hosts, or the most drives, fail.
+//!
+//! Invariant: a number of failures passes only if every smaller number does.
 
 use super::pool::Pool;
 use crate::base::sorting::sort_by_key;

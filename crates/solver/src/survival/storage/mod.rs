@@ -10,6 +10,8 @@
 //!
 //! A VM needs every pool that contains one of its disks, so storage is as safe as the worst pool in
 //! use ([`mod@pool`]).
+//!
+//! Invariant: a pool that no VM needs is left out when the health of the pools is combined.
 
 mod absent;
 mod majority;

@@ -1,5 +1,8 @@
 //! Data protection schemes, with their space overhead and the failures that they tolerate.
 //!
+//! Invariant: every scheme tolerates fewer missing pieces than it stores. Its overhead is an exact
+//! ratio of integers, and greater than 1.
+//!
 //! Sources: Microsoft, Storage Spaces Direct (fault tolerance, nested resiliency, plan volumes);
 //! VMware vSAN documentation and Broadcom KB 394410; Ceph and Proxmox VE administration guides;
 //! Nutanix, resilient capacity. Where a table has values for hybrid and all-flash servers, the more
