@@ -201,11 +201,10 @@ struct PassObserver {
 
 impl PassObserver {
     /// Gives up after this many seconds, and records nothing.
-    fn until(until: f64) -> PassObserver {
-        let passes = None;
+    fn until(deadline: f64) -> PassObserver {
         PassObserver {
-            deadline: until,
-            passes,
+            deadline,
+            passes: None,
         }
     }
 

@@ -24,13 +24,13 @@ pub(super) struct PartialPacking<'a> {
 /// A packing with more unplaced units of other kinds is not worth repairing.
 const MAX_UNPLACED: u32 = 2_000;
 
-/// Places the units that `packing` left over by ejecting units of `kind`. Returns `None` if there
+/// Places the units that `packing` left over by ejecting units of `ejectable`. Returns `None` if there
 /// are too many, or if ejecting does not free enough capacity.
 pub(super) fn eject<'a>(
     portfolio: &Portfolio,
     free: &FreeCapacity<'a>,
     packing: &Packing,
-    kind: KindIndex,
+    ejectable: KindIndex,
 ) -> Option<PartialPacking<'a>> {
     let mut partial = PartialPacking {
         loads: HostLoads::new(free, packing, portfolio.need),
@@ -38,7 +38,7 @@ pub(super) fn eject<'a>(
     };
     let mut other_batches: Vec<Batch> = Vec::new();
     for batch in &packing.left_over {
-        if batch.kind == kind {
+        if batch.kind == ejectable {
             partial.unplaced += batch.count
         } else {
             other_batches.push(*batch)
@@ -50,38 +50,47 @@ pub(super) fn eject<'a>(
     for batch in other_batches {
         let mut remaining = partial.loads.add_first_fit(batch.kind, batch.count);
         while remaining > 0 {
-            remaining -= partial.displace(kind, batch.kind, remaining)?;
+            remaining -= partial.displace(ejectable, batch.kind, remaining)?;
         }
     }
-    partial.fill_gaps(kind);
+    partial.fill_gaps(ejectable);
     Some(partial)
 }
 
 impl PartialPacking<'_> {
-    /// Places the unplaced units of `kind` wherever they fit.
-    pub(super) fn fill_gaps(&mut self, kind: KindIndex) {
-        self.unplaced = self.loads.add_first_fit(kind, self.unplaced);
+    /// Places the unplaced units of `ejectable` wherever they fit.
+    pub(super) fn fill_gaps(&mut self, ejectable: KindIndex) {
+        self.unplaced = self.loads.add_first_fit(ejectable, self.unplaced);
     }
 
-    /// Ejects the fewest possible units of `kind` from one host, and places up to `max_count` units
+    /// Ejects the fewest possible units of `ejectable` from one host, and places up to `max_count` units
     /// of `incoming` there. Returns the number placed, or `None` if no host qualifies.
-    fn displace(&mut self, kind: KindIndex, incoming: KindIndex, max_count: u32) -> Option<u32> {
-        let (ejected, host) = self.fewest_to_eject(kind, incoming)?;
-        self.loads.remove(kind, host, ejected);
+    fn displace(
+        &mut self,
+        ejectable: KindIndex,
+        incoming: KindIndex,
+        max_count: u32,
+    ) -> Option<u32> {
+        let (ejected, host) = self.fewest_to_eject(ejectable, incoming)?;
+        self.loads.remove(ejectable, host, ejected);
         self.unplaced += ejected;
         let count = self.loads.fit_count(incoming, host, max_count);
         self.loads.add(incoming, host, count);
         (count > 0).then_some(count)
     }
 
-    /// Finds the host where the fewest units of `kind` must be ejected to fit one of `incoming`.
+    /// Finds the host where the fewest units of `ejectable` must be ejected to fit one of `incoming`.
     /// Returns that number and the host.
-    fn fewest_to_eject(&self, kind: KindIndex, incoming: KindIndex) -> Option<(u32, HostIndex)> {
+    fn fewest_to_eject(
+        &self,
+        ejectable: KindIndex,
+        incoming: KindIndex,
+    ) -> Option<(u32, HostIndex)> {
         let free = self.loads.free();
-        let (claim, incoming_claim) = (self.loads.claim(kind), self.loads.claim(incoming));
+        let (claim, incoming_claim) = (self.loads.claim(ejectable), self.loads.claim(incoming));
         let mut best: Option<(u32, HostIndex)> = None;
         for host in free.open_hosts() {
-            let present = self.loads.count(kind, host);
+            let present = self.loads.count(ejectable, host);
             if present == 0 || !free.is_legal(incoming_claim, host) {
                 continue;
             }

@@ -46,7 +46,7 @@ impl Transition<'_> {
             let Colocation {
                 primary,
                 score,
-                scope: by,
+                scope,
                 ..
             } = colocation;
             self.assign(primary, depth + 1)?;
@@ -63,11 +63,11 @@ impl Transition<'_> {
             };
             let mut has_primary = vec![false; self.counts.len()];
             for host in hosts {
-                has_primary[cluster.location_of(by, *host)] = true;
+                has_primary[cluster.location_of(scope, *host)] = true;
             }
             let mut scores = self.scored[resource].scores.clone();
             for host in cluster.host_indices() {
-                let added = match (has_primary[cluster.location_of(by, host)], score) {
+                let added = match (has_primary[cluster.location_of(scope, host)], score) {
                     (true, INFINITY) => 0,
                     (true, _) => score,
                     (false, INFINITY) => -INFINITY,

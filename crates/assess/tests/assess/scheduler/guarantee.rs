@@ -36,7 +36,7 @@ fn random_plan(seed: u64) -> Plan {
     }
     let [has_priorities, has_rules, has_preferences] =
         [40, 40, 20].map(|share| random.chance(share));
-    let mut members: Vec<(String, String)> = Vec::new();
+    let mut used_group_host_pairs: Vec<(String, String)> = Vec::new();
     for vm in &mut plan.vms {
         let home = vm.current_hosts[0].clone();
         vm.vcpus = 1 + random.below(4) as u32;
@@ -44,10 +44,10 @@ fn random_plan(seed: u64) -> Plan {
             vm.priority =
                 [Priority::High, Priority::Medium, Priority::Low][random.below(3) as usize];
         }
-        let member = (format!("group{}", random.below(4)), home.clone());
-        if has_rules && random.chance(50) && !members.contains(&member) {
-            vm.anti_affinity = Some(member.0.clone());
-            members.push(member);
+        let pair = (format!("group{}", random.below(4)), home.clone());
+        if has_rules && random.chance(50) && !used_group_host_pairs.contains(&pair) {
+            vm.anti_affinity = Some(pair.0.clone());
+            used_group_host_pairs.push(pair);
         }
         let other_host = format!("h{}", 1 + random.below(hosts as u64));
         if has_rules && random.chance(25) && other_host != home {
