@@ -10,12 +10,18 @@ use crate::model::{
 use crate::settings::EffectivePolicy;
 use crate::units::DiskSpace;
 
+/// The start of the name of every added host.
+const NEW_HOST_PREFIX: &str = "new-host";
+
+/// The pool name that selects the first pool, `plan.storage`.
+const FIRST_POOL: &str = "";
+
 /// The plan with `count` more hosts like `template`. They are not added to the possible owners of
 /// any VM.
 ///
 /// If hosts fail independently, each new host joins the location with the least memory. It gets a
-/// rack of its own if an anti-affinity rule separates VMs by rack. If fault domains or sites fail,
-/// each new host forms its own. Use [`with_hosts_in`] to add hosts to existing ones.
+/// fault domain of its own if an anti-affinity rule separates VMs by fault domain. If fault domains
+/// or sites fail, each new host forms its own. Use [`with_hosts_in`] to add hosts to existing ones.
 pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     let hosts_fail_alone = EffectivePolicy::from_plan(plan).failure_unit.value == FailureUnit::Host;
     let mut locations = if hosts_fail_alone {
@@ -28,24 +34,26 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     }
     for _ in 0..count {
         if let Some(smallest) = locations.iter_mut().min_by_key(|location| location.memory) {
+            // Count at least 1 KiB, so that hosts without memory still break ties between locations.
             smallest.memory = smallest.memory.saturating_add(template.memory.kib().max(1));
             smallest.added += 1;
         }
     }
-    let vm_needs_racks = |vm: &VmGroup| {
+    let vm_needs_domains = |vm: &VmGroup| {
         vm.anti_affinity.is_some() && vm.anti_affinity_by == FailureUnit::FaultDomain
     };
-    let rule_needs_racks = |rule: &PlacementRule| {
+    let rule_needs_domains = |rule: &PlacementRule| {
         rule.kind == RuleKind::AntiAffinity && rule.by == FailureUnit::FaultDomain
     };
-    let needs_racks =
-        plan.vms.iter().any(vm_needs_racks) || plan.rules.iter().any(rule_needs_racks);
+    let needs_domains =
+        plan.vms.iter().any(vm_needs_domains) || plan.rules.iter().any(rule_needs_domains);
     let mut plan = plan.clone();
     for location in locations.into_iter().filter(|location| location.added > 0) {
         plan.hosts.push(HostGroup {
-            name: fresh_host_name(&plan, "new-host"),
+            name: fresh_host_name(&plan, NEW_HOST_PREFIX),
             count: location.added,
-            fault_domain: location.fault_domain.filter(|_| !needs_racks),
+            // A host without a fault domain forms one of its own.
+            fault_domain: location.fault_domain.filter(|_| !needs_domains),
             site: location.site,
             ..template.clone()
         });
@@ -158,7 +166,10 @@ pub fn with_hosts_in(
             domain_member.and_then(|group| group.site.clone())
         };
         plan.hosts.push(HostGroup {
-            name: fresh_host_name(&plan, &format!("new-host-{}", domain.replace(' ', "-"))),
+            name: fresh_host_name(
+                &plan,
+                &format!("{NEW_HOST_PREFIX}-{}", domain.replace(' ', "-")),
+            ),
             count: *count,
             fault_domain: (!is_site).then(|| domain.clone()),
             site,
@@ -174,8 +185,10 @@ pub fn with_hosts_in(
 pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     let mut plan = plan.clone();
     if count > 0 {
+        // The measured CPU load belongs to the existing VMs, and the new ones add to it.
         plan.pin_cpu_load();
         let disks = mean_disks(&plan);
+        // A plain push would double the allocation of a list that may be very long.
         plan.vms.reserve_exact(1);
         plan.vms.push(VmGroup {
             count,
@@ -206,7 +219,7 @@ fn mean_disks(plan: &Plan) -> Vec<Disk> {
         }
     }
     let other_pools = plan.pools.iter().map(|pool| pool.name.clone());
-    let names = std::iter::once(String::new()).chain(other_pools);
+    let names = std::iter::once(FIRST_POOL.to_owned()).chain(other_pools);
     let mean = names.zip(totals).map(|(pool, sum)| {
         let size = sum.mul_div(1, vm_count.max(1));
         Disk {
@@ -265,37 +278,37 @@ pub fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
 pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
     let before = group.clone();
     group.current_hosts = hosts.to_vec();
+    if let Some(replicas) = replicas_after_move(&before, group) {
+        group.copies_on = replicas;
+    }
+}
+
+/// The replica list with which each VM of `moved` has its disks on the same hosts as `before`.
+/// `None` if the group has no replicas, or if there is no such list.
+fn replicas_after_move(before: &VmGroup, moved: &VmGroup) -> Option<Vec<String>> {
     if before.copies_on.is_empty() {
-        return;
+        return None;
     }
-    // Each VM has its disks on the same hosts as before.
-    let disk_hosts = |group: &VmGroup, member: u32| -> BTreeSet<String> {
-        let current_host = group.current_host(member).map(str::to_owned);
-        group
-            .copies_on
-            .iter()
-            .cloned()
-            .chain(current_host)
-            .collect()
-    };
-    let copies = (0..group.count).flat_map(|member| {
-        let current_host = group.current_host(member);
-        let mut disk_hosts = disk_hosts(&before, member);
-        disk_hosts.retain(|host| Some(host.as_str()) != current_host);
-        disk_hosts
-    });
-    let copies: BTreeSet<String> = copies.collect();
-    let after = VmGroup {
-        copies_on: copies.into_iter().collect(),
-        ..group.clone()
-    };
+    let old_disk_hosts = |member| disk_hosts(&before.copies_on, before.current_host(member));
+    let mut replicas = BTreeSet::new();
+    for member in 0..moved.count {
+        let hosts = old_disk_hosts(member).into_iter();
+        replicas.extend(hosts.filter(|host| Some(*host) != moved.current_host(member)));
+    }
+    let replicas: Vec<String> = replicas.into_iter().map(str::to_owned).collect();
+    let keeps_disk_hosts = (0..moved.count)
+        .all(|member| disk_hosts(&replicas, moved.current_host(member)) == old_disk_hosts(member));
     // An empty list would mean that every host reaches the disks.
-    let has_replicas = !after.copies_on.is_empty();
-    if has_replicas
-        && (0..group.count).all(|member| disk_hosts(&after, member) == disk_hosts(&before, member))
-    {
-        *group = after;
-    }
+    (keeps_disk_hosts && !replicas.is_empty()).then_some(replicas)
+}
+
+/// The hosts that have the disks of a replicated VM.
+fn disk_hosts<'a>(replicas: &'a [String], current_host: Option<&'a str>) -> BTreeSet<&'a str> {
+    replicas
+        .iter()
+        .map(String::as_str)
+        .chain(current_host)
+        .collect()
 }
 
 /// Shortens a `current_hosts` list to one name if all are equal, or to none if all are empty.
@@ -311,10 +324,13 @@ fn compact_host_names(mut names: Vec<String>) -> Vec<String> {
 
 /// Whether a host has the name that advice gives to new ones. An existing host may have it too.
 pub fn is_new(host: &HostGroup) -> bool {
-    host.name.starts_with("new-host")
+    host.name.starts_with(NEW_HOST_PREFIX)
 }
 
-/// How many hosts for which [`is_new`] holds are in each site, if there are several.
+/// How many hosts that match [`is_new`] are in each site, if there are several.
+///
+/// Names can be ambiguous, so advice identifies added hosts by their position at the end of the
+/// plan. This function is for callers that do not know how many were added.
 pub fn sites_of_new(plan: &Plan) -> Vec<(String, u32)> {
     count_by_site(plan, plan.hosts.iter().filter(|host| is_new(host)))
 }
@@ -371,8 +387,10 @@ pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
         }
     };
     if let Some(index) = pool.checked_sub(1) {
-        let pool = plan.pools.get_mut(index);
-        return pool.into_iter().for_each(|pool| add(&mut pool.drives));
+        if let Some(extra_pool) = plan.pools.get_mut(index) {
+            add(&mut extra_pool.drives);
+        }
+        return;
     }
     let storage = &mut plan.storage;
     if let (Some(raw), Some(drives)) = (storage.raw, storage.drives.filter(|drives| *drives > 0)) {

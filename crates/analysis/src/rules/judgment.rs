@@ -8,6 +8,8 @@
 use crate::rules::{RuleAnswer, RuleVerdict};
 
 /// Whether a rule and the proved answer agree.
+///
+/// The name of a disagreement gives the rule's answer first, and then the proved one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Agreement {
     /// The rule agrees with the proved result.
@@ -50,14 +52,18 @@ pub fn accepts_failures(answer: &RuleAnswer, target: u32, hosts: u32) -> Option<
     if max_accepted_failures(answer, target).is_some_and(|max_accepted| hosts <= max_accepted) {
         return Some(true);
     }
-    // Without a number, a “no” applies to the target and to more failures.
-    let is_covered =
-        answer.largest.is_some() || (answer.says == RuleVerdict::No && hosts >= target);
-    let is_rejected = matches!(answer.says, RuleVerdict::Yes | RuleVerdict::No) && is_covered;
+    let has_max_failures = answer.largest.is_some();
+    let is_rejected = match answer.says {
+        RuleVerdict::Yes => has_max_failures,
+        // Without a number, a “no” applies to the target and to more failures.
+        RuleVerdict::No => has_max_failures || hosts >= target,
+        RuleVerdict::NotApplicable(_) | RuleVerdict::Nothing(_) => false,
+    };
     is_rejected.then_some(false)
 }
 
-/// Judges a result of [`accepts_failures`] against a proof.
+/// Judges a result of [`accepts_failures`] for exactly `hosts` failed hosts. Use it to compare one
+/// failure count at a time, and [`judge`] for the answer as a whole.
 pub fn judge_acceptance(accepts: Option<bool>, proof: Proof, hosts: u32) -> Agreement {
     match accepts {
         None => Agreement::Silent,
@@ -77,7 +83,8 @@ pub(super) fn max_accepted_failures(answer: &RuleAnswer, target: u32) -> Option<
     }
 }
 
-/// Judges an answer against a proof, for `target` failed hosts.
+/// Judges an answer as a whole: its verdict on `target` failed hosts, and the largest number of
+/// failures that it accepts. Use [`judge_acceptance`] for a single failure count.
 pub fn judge(answer: &RuleAnswer, proof: Proof, target: u32) -> Agreement {
     let is_survived = |hosts: u32| proof.survives(hosts);
     let is_refuted = |hosts: u32| proof.refutes(hosts);

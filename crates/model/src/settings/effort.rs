@@ -3,8 +3,21 @@
 use crate::model::{Plan, SearchBudget};
 use crate::settings::EffectivePolicy;
 
+/// A limit on failure sets that covers all 2,016 pairs of 64 hosts, but not their 41,664 triples.
+const SETS_FOR_PAIRS: u64 = 4_000;
+
 /// The work limits of the searches. They count steps, not time, so results are the same on every
 /// machine.
+///
+/// `samples`, `counts` and `explains` are switches, and `failures` is a minimum. Every other field
+/// is a maximum.
+///
+/// | Preset | Use |
+/// |---|---|
+/// | [`Effort::INTERACTIVE`] | An immediate result |
+/// | [`Effort::BRIEF`] | One cluster of a fleet, with more failure sets than `INTERACTIVE` |
+/// | [`Effort::QUICK`] | A first background pass, with a longer placement search than `INTERACTIVE` |
+/// | [`Effort::THOROUGH`] | The final result, with the highest limits |
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Effort {
     /// Failure sets tested for each number of failures.
@@ -50,7 +63,7 @@ impl Effort {
 
     /// The budget for each cluster of a fleet. It covers all 2,016 pairs of 64 hosts.
     pub const BRIEF: Effort = Effort {
-        sets: 4_000,
+        sets: SETS_FOR_PAIRS,
         counts: false,
         ..Effort::INTERACTIVE
     };
@@ -91,10 +104,11 @@ impl Effort {
         Effort::THOROUGH.for_budget(budget)
     }
 
-    /// The budget to decide the target, and one more failure if that means at most pairs. It omits the headroom
-    /// search. At 64 hosts, there are 2,016 pairs and 41,664 triples.
+    /// Reduces this budget to what decides the plan's failure target, without the headroom search.
+    ///
+    /// For a target of up to two failures, it allows at most enough failure sets for all pairs of 64
+    /// hosts, and no sampling. For a higher target, it keeps this budget's sets and sampling.
     pub fn to_decide(self, plan: &Plan) -> Effort {
-        const SETS_FOR_PAIRS: u64 = 4_000;
         let beyond_pairs = EffectivePolicy::from_plan(plan).tolerate.value > 2;
         let max_sets = if beyond_pairs {
             u64::MAX
@@ -110,7 +124,10 @@ impl Effort {
         }
     }
 
-    /// The problem size that this budget allows relative to [`Effort::THOROUGH`], for quadratic cost.
+    /// The factor on the numbers of VM kinds, host classes and units that the expensive searches accept.
+    ///
+    /// `rounds` measures how far this budget is scaled beyond [`Effort::THOROUGH`]. Cost is taken to be
+    /// quadratic in size, so 16 times the rounds give a factor of 4. The factor is at least 1.
     #[doc(hidden)]
     pub fn breadth(self) -> usize {
         (self.rounds / Effort::THOROUGH.rounds).max(1).isqrt() as usize

@@ -10,6 +10,8 @@ use crate::cluster::{Claim, FreeCapacity, HostIndex};
 
 /// Places each unit of the sorted batches on the emptiest of the next `choices` accepting hosts,
 /// and returns whether all fit. Placed units are deducted from `free`.
+///
+/// With one choice there is nothing to compare, so each host takes as many units of a batch as fit.
 pub(crate) fn fit_round_robin(
     free: &mut FreeCapacity,
     weights: &Weights,
@@ -24,6 +26,7 @@ pub(crate) fn fit_round_robin(
         let mut remaining = batch.count;
         while remaining > 0 {
             let chosen = match choices {
+                // A shortcut that saves counting, because an accepting host fits at least one unit.
                 1 if remaining == 1 => cursor.next_accepting(free, claim).map(|host| (host, 1)),
                 1 => cursor
                     .next_accepting(free, claim)

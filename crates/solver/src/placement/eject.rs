@@ -1,8 +1,9 @@
-//! Maximizes the units of one kind by ejecting them in favor of other unplaced units.
+//! Repairs an incomplete packing, to count how many probe VMs fit with all other VMs.
 //!
-//! An incomplete packing becomes one whose unplaced units are all of that kind. Its units are
-//! removed wherever another unit needs the capacity, and small units then fill the gaps. Every
-//! packing thus gives a count that fits, without a second attempt with fewer units.
+//! The [kind](crate::cluster::Kind) that is being counted is *ejectable*. Wherever a
+//! [unit](crate::cluster::Unit) of another kind needs capacity, ejectable units are removed, and
+//! they then fill the remaining gaps. Those that end up placed are a count that fits, without a
+//! second attempt with fewer units.
 //!
 //! Invariant: this greedy repair returns a valid packing in which all units of the other kinds are
 //! placed.
@@ -12,12 +13,12 @@ use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
 use crate::packing::portfolio::Portfolio;
 use crate::packing::{Batch, Packing};
 
-/// A packing of all units except some of the kind that is being maximized.
+/// A packing of all units except some of the ejectable kind.
 #[derive(Debug, Clone)]
 pub(super) struct PartialPacking<'a> {
     /// The contents of each host.
     pub(super) loads: HostLoads<'a>,
-    /// The number of units of that kind that are not placed.
+    /// The number of ejectable units that are not placed.
     pub(super) unplaced: u32,
 }
 
@@ -112,7 +113,7 @@ impl PartialPacking<'_> {
 #[cfg(test)]
 mod tests {
     use super::eject;
-    use crate::cluster::FreeCapacity;
+    use crate::cluster::{FreeCapacity, HostIndex};
     use crate::packing::Need;
     use crate::packing::portfolio::Portfolio;
     use crate::placement::fixtures::{cluster, kind, packing};
@@ -121,20 +122,29 @@ mod tests {
     /// them is enough for both it and an unplaced VM of 1 GiB.
     #[test]
     fn ejects_the_fewest_units() {
-        let cluster = cluster(&[(1, 11, 8)], &[(3, 3, 1), (1, 4, 1), (1, 1, 1)], (3, 1));
+        let (host_gib, cores, vcpus) = (11, 8, 1);
+        let (probe_gib, large_gib, small_gib) = (3, 4, 1);
+        // Each group begins with its count.
+        let hosts = [(1, host_gib, cores)];
+        let vms = [
+            (3, probe_gib, vcpus),
+            (1, large_gib, vcpus),
+            (1, small_gib, vcpus),
+        ];
+        let cluster = cluster(&hosts, &vms, (probe_gib, vcpus));
         let portfolio = Portfolio::new(&cluster, Need::Running);
-        let free = FreeCapacity::empty(&cluster, true);
-        let incomplete = packing(&cluster, &[(3, 0, 3)], &[(4, 1), (1, 1)]);
-        let probe = kind(&cluster, 3, 1);
-        let partial = eject(&portfolio, &free, &incomplete, probe);
-        let on_host = partial.map(|partial| {
-            let count = |gib| {
-                partial
-                    .loads
-                    .count(kind(&cluster, gib, 1), crate::cluster::HostIndex(0))
-            };
-            (partial.unplaced, count(3), count(4), count(1))
-        });
-        assert_eq!(on_host, Some((1, 2, 1, 1)));
+        let obey_exclusions = true;
+        let free = FreeCapacity::empty(&cluster, obey_exclusions);
+        let host = HostIndex(0);
+        let placed = [(probe_gib, host.0, 3)];
+        let unplaced = [(large_gib, 1), (small_gib, 1)];
+        let incomplete = packing(&cluster, &placed, &unplaced);
+        let kind_of = |gib| kind(&cluster, gib, vcpus);
+
+        let partial = eject(&portfolio, &free, &incomplete, kind_of(probe_gib)).unwrap();
+
+        let count = |gib| partial.loads.count(kind_of(gib), host);
+        assert_eq!(partial.unplaced, 1);
+        assert_eq!([probe_gib, large_gib, small_gib].map(count), [2, 1, 1]);
     }
 }

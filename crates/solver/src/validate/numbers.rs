@@ -9,6 +9,12 @@ use crate::model::{HostState, Plan, VmMemory};
 use crate::settings::EffectivePolicy;
 use crate::units::{Memory, count, excerpt};
 
+const MHZ_PER_GHZ: u64 = 1_000;
+const MAX_CLOCK_GHZ: u64 = 1_000;
+const MAX_CPU_RESERVATION_GHZ: u64 = 1_000_000;
+const MAX_HOST_PIB: u64 = MAX_HOST_MEMORY.kib() >> 40;
+const MAX_VM_TIB: u64 = MAX_VM_MEMORY.kib() >> 30;
+
 pub(super) fn check_e1005_empty_group(plan: &Plan, problems: &mut Vec<Problem>) {
     // A host group with a count of 0 is valid. It describes a model to buy.
     let vms = plan
@@ -45,7 +51,7 @@ pub(super) fn check_e1008_host_memory(plan: &Plan, problems: &mut Vec<Problem>) 
                     Memory::ZERO => format!("The memory of host “{name}” is 0 or unknown."),
                     memory => format!("Host “{name}” has {memory} of memory."),
                 },
-                "Enter more than 0 and at most 1 PiB.",
+                &format!("Enter more than 0 and at most {MAX_HOST_PIB} PiB."),
             ));
         }
     }
@@ -73,7 +79,7 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
                 code::INVALID_VM_MEMORY,
                 Place::Vm(index, "vms[].memoryMib"),
                 format!("“{}” has {amount} of memory.", excerpt(&group.name)),
-                "Enter more than 0 and at most 256 TiB.",
+                &format!("Enter more than 0 and at most {MAX_VM_TIB} TiB."),
             ));
         }
     }
@@ -82,7 +88,7 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
 pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, group) in plan.hosts.iter().enumerate() {
         let missing = group.cores == 0 && group.state == HostState::InService;
-        if missing || group.cores > MAX_CPUS || group.clock.mhz() > 1_000_000 {
+        if missing || group.cores > MAX_CPUS || group.clock.mhz() > MAX_CLOCK_GHZ * MHZ_PER_GHZ {
             let name = excerpt(&group.name);
             let cores = count(u64::from(group.cores));
             problems.push(Problem::error(
@@ -93,7 +99,11 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
                 } else {
                     format!("Host “{name}” has {cores} cores at {}.", group.clock)
                 },
-                "Enter 1 to 65,536 cores and at most 1,000 GHz.",
+                &format!(
+                    "Enter 1 to {} cores and at most {} GHz.",
+                    count(MAX_CPUS.into()),
+                    count(MAX_CLOCK_GHZ)
+                ),
             ));
         } else if group.cores > 0 && plan.cores_for_vms(group) == 0 {
             problems.push(Problem::error(
@@ -105,7 +115,9 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
         }
     }
     for (index, group) in plan.vms.iter().enumerate() {
-        if group.vcpus > MAX_CPUS || group.cpu_reservation.mhz() > 1_000_000_000 {
+        if group.vcpus > MAX_CPUS
+            || group.cpu_reservation.mhz() > MAX_CPU_RESERVATION_GHZ * MHZ_PER_GHZ
+        {
             problems.push(Problem::error(
                 code::INVALID_CPUS,
                 Place::Vm(index, "vms[].vcpus"),
@@ -115,7 +127,11 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
                     count(u64::from(group.vcpus)),
                     group.cpu_reservation
                 ),
-                "Enter at most 65,536 vCPUs and 1,000,000 GHz.",
+                &format!(
+                    "Enter at most {} vCPUs and {} GHz.",
+                    count(MAX_CPUS.into()),
+                    count(MAX_CPU_RESERVATION_GHZ)
+                ),
             ));
         }
     }
@@ -195,7 +211,10 @@ pub(super) fn check_e1024_probe(plan: &Plan, problems: &mut Vec<Problem>) {
                     probe.memory,
                     count(u64::from(probe.vcpus))
                 ),
-                "Enter more than 0 and at most 256 TiB, and at most 65,536 vCPUs.",
+                &format!(
+                    "Enter more than 0 and at most {MAX_VM_TIB} TiB, and at most {} vCPUs.",
+                    count(MAX_CPUS.into())
+                ),
             ));
         }
     }
