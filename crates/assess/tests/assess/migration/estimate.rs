@@ -9,6 +9,7 @@ use headroom::model::WorkloadProfile::{self, Cache, DatabaseWrite, General, Idle
 use headroom::settings::choices::Choice;
 use headroom::units::{BitRate, ByteRate, DiskSpace};
 use headroom::{EstimateRequest, Memory, PlatformId, estimate};
+use headroom_model::base::code::{INVALID_ESTIMATE_REQUEST, UNKNOWN_PLATFORM, UNREADABLE_OPTIONS};
 use serde_json::{Value, json};
 
 fn request(gib: u64, gigabits: u64, workload: WorkloadProfile) -> EstimateRequest {
@@ -28,7 +29,10 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
     let workloads = WorkloadProfile::ALL.iter().cycle();
     for (index, (platform, workload)) in PlatformId::all().zip(workloads).enumerate() {
         let (platform, workload) = (platform.facts().key, workload.word().key);
+        // Rotate through the other inputs, instead of testing every combination on every platform.
         let link = [1, 10, 25, 10, 40][index % 5];
+        let has_memory_in_use = index % 2 == 1;
+        let has_local_disks = index % 4 == 3;
         let mut input = json!({
             "platform": platform, "workload": workload, "memoryMib": 32_768,
             "linkGigabitsPerSecond": link, "links": 2,
@@ -37,14 +41,14 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
             "name": "vm", "memoryMib": 32_768, "vcpus": 4, "workload": {"profile": workload},
         });
         for object in [&mut input, &mut vm] {
-            if index % 2 == 1 {
+            if has_memory_in_use {
                 object["memoryInUseMib"] = 20_000.into();
             }
-            if index % 4 == 3 {
+            if has_local_disks {
                 object["diskMib"] = 200_000.into();
             }
         }
-        vm["localDisks"] = (index % 4 == 3).into();
+        vm["localDisks"] = has_local_disks.into();
         let plan = json!({
             "format": "headroom-plan", "version": 3, "platform": platform, "vms": [vm],
             "hosts": [{"name": "host1", "count": 3, "memoryMib": 262_144, "cores": 16}],
@@ -57,6 +61,7 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
             &assessed["answers"]["migration"]["vms"][0],
             estimate_json(&input),
         );
+        // In JSON, `bands` has the ranges, and `helps` the remedies for a migration that stalls.
         let ranges = &assessed["bands"];
         assert!(ranges["quickDowntime"].is_object(), "{input}");
         assert_eq!(estimated["live"]["total"], ranges["liveTotal"], "{input}");
@@ -107,8 +112,12 @@ fn a_large_database_takes_more_than_a_minute() {
     request.platform = Some(PlatformId::Vsphere8);
     let ranges = estimate(&request).unwrap().main.ranges;
     let total = ranges.live.unwrap().total;
+    // A database uses 85% of its 256 GiB. That is 234 GB, or 74.8 s at 25 Gbit/s.
     assert!(total.low > Duration::from_secs(74), "{total:?}");
+    // The factor is not derived. It guards against a range too wide to be useful.
     assert!(total.high.unwrap() < 6 * total.low, "{total:?}");
+    // Writing and then reading 234 GB takes over 300 s, even at a favorable 1.5 GB/s. The limit
+    // allows for less memory in use.
     assert!(ranges.quick.unwrap().low > Duration::from_secs(240));
 }
 
@@ -189,21 +198,33 @@ fn a_migration_that_does_not_converge_names_a_link_that_does() {
 
 #[test]
 fn invalid_input_is_rejected() {
-    for (input, code) in [
-        (json!({"memoryMib": 0}), 1090),
-        (json!({"memoryMib": -1024}), 1090),
-        (json!({"memoryMib": 1e30}), 1090),
-        (json!({"memoryMib": 1024, "memoryInUseMib": 2048}), 1090),
-        (json!({"memoryMib": 1024, "linkGigabitsPerSecond": 0}), 1090),
-        (json!({"memoryMib": 1024, "links": 0}), 1090),
-        (json!({"memoryMib": 1024, "maxDowntimeSeconds": -1}), 1090),
-        (json!({"memoryMib": 1024, "replicated": true}), 1090),
-        (json!({"memoryMib": 1024, "platform": "unknown"}), 3004),
-        (json!({"memoryMib": 1024, "workload": "unknown"}), 3008),
-        (json!({"memory": 1024}), 3008),
-        (json!([1024]), 3008),
-    ] {
+    let invalid_values = [
+        json!({"memoryMib": 0}),
+        json!({"memoryMib": -1024}),
+        json!({"memoryMib": 1e30}),
+        json!({"memoryMib": 1024, "memoryInUseMib": 2048}),
+        json!({"memoryMib": 1024, "linkGigabitsPerSecond": 0}),
+        json!({"memoryMib": 1024, "links": 0}),
+        json!({"memoryMib": 1024, "maxDowntimeSeconds": -1}),
+        json!({"memoryMib": 1024, "replicated": true}),
+    ];
+    let unreadable = [
+        json!({"memoryMib": 1024, "workload": "unknown"}),
+        json!({"memory": 1024}),
+        json!([1024]),
+    ];
+    let assert_rejected = |input: Value, code| {
         let result = request_from_json(&input.to_string()).and_then(|request| estimate(&request));
         assert_eq!(result.unwrap_err().code.0, code, "{input}");
+    };
+    for input in invalid_values {
+        assert_rejected(input, INVALID_ESTIMATE_REQUEST);
     }
+    for input in unreadable {
+        assert_rejected(input, UNREADABLE_OPTIONS);
+    }
+    assert_rejected(
+        json!({"memoryMib": 1024, "platform": "unknown"}),
+        UNKNOWN_PLATFORM,
+    );
 }

@@ -20,7 +20,7 @@ fn every_time_of_a_vm_has_an_explanation() {
         outage::explain::unplanned(&plan, 0),
     ];
     for explanation in explanations {
-        let explanation = explanation.unwrap_or_else(|| unreachable!());
+        let explanation = explanation.expect("Hyper-V has all three times");
         assert!(!explanation.result.is_empty());
         assert!(explanation.inputs.len() >= 3, "{explanation:?}");
         for input in explanation.inputs {
@@ -51,8 +51,9 @@ fn the_explanation_of_a_stall_includes_remedies() {
     vm.workload.profile = WorkloadProfile::DatabaseWrite;
     let mut plan = plan(PlatformId::KvmPacemaker, &[vm]);
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
-    let result = explain::live(&plan, 0).map(|live| live.result);
-    let result = result.unwrap_or_default();
+    let result = explain::live(&plan, 0).unwrap().result;
+    let sufficient_link_speed = "1.75 Gbit/s";
+    assert!(result.contains(sufficient_link_speed), "{result}");
     wording::record(&result);
 }
 

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use headroom::cluster::Dimension;
 use headroom::model::{FailureOrder, Priority, Scheduler};
 use headroom::scheduler::RestartState;
 use headroom::units::CpuRatio;
@@ -13,14 +14,22 @@ use super::{Case, plan};
 
 const VCPUS_PER_HOST: u32 = 16;
 
+/// Keeps the initial placement valid on hosts of 64 GiB.
+const MAX_GIB_PER_HOST: u64 = 60;
+
 /// Three to five hosts with a few VMs each, and randomly chosen priorities, rules and limits.
 fn random_plan(seed: u64) -> Plan {
+    // The generator sets the lowest bit of its state, so even seeds are sure to stay distinct.
     let mut random = Random::new(seed << 1);
     let hosts = 3 + random.below(3) as usize;
+    // The brute force is exponential in the displaced VMs, and larger clusters may lose two hosts.
+    let max_vms_per_host = if hosts == 3 { 4 } else { 3 };
     let mut sizes = vec![Vec::new(); hosts];
     for _ in 0..hosts as u64 + random.below(8) {
         let (host, gib) = (random.below(hosts as u64) as usize, 2 + random.below(30));
-        if sizes[host].len() < 7 - hosts.min(4) && sizes[host].iter().sum::<u64>() + gib <= 60 {
+        if sizes[host].len() < max_vms_per_host
+            && sizes[host].iter().sum::<u64>() + gib <= MAX_GIB_PER_HOST
+        {
             sizes[host].push(gib);
         }
     }
@@ -36,6 +45,7 @@ fn random_plan(seed: u64) -> Plan {
     }
     let [has_priorities, has_rules, has_preferences] =
         [40, 40, 20].map(|share| random.chance(share));
+    // No two members of an anti-affinity group may start on the same host.
     let mut used_group_host_pairs: Vec<(String, String)> = Vec::new();
     for vm in &mut plan.vms {
         let home = vm.current_hosts[0].clone();
@@ -104,8 +114,10 @@ impl BruteForce<'_> {
         let waiting: Vec<usize> = (0..self.vm_hosts.len())
             .filter(|vm| self.vm_hosts[*vm].is_none())
             .collect();
-        let is_sequence = self.plan.policy.failure_order.is_some();
+        let is_sequence = self.plan.policy.failure_order == Some(FailureOrder::OneAfterAnother);
         if waiting.is_empty() {
+            // All VMs run. This is either the start, or the point at which the next failure of a
+            // sequence occurs. Simultaneous failures have all occurred before the first restart.
             return (is_sequence || self.failed.is_empty())
                 && self.strands_after_failure(failures, is_sequence);
         }
@@ -149,6 +161,7 @@ impl BruteForce<'_> {
             for vm_host in &mut self.vm_hosts {
                 vm_host.take_if(|vm_host| *vm_host == host);
             }
+            // Either the restarts begin now, or another host fails simultaneously.
             let strands = self.strands(failures - 1)
                 || (!is_sequence && self.strands_after_failure(failures - 1, false));
             self.failed.pop();
@@ -166,7 +179,7 @@ fn the_guarantee_agrees_with_a_brute_force() {
         let case = Case::new(&plan);
         let mut brute_force = BruteForce {
             plan: &plan,
-            usable: Memory::from_kib(case.cluster.hosts[0].capacity.0[0] as u64),
+            usable: Memory::from_kib(case.cluster.hosts[0].capacity[Dimension::Memory] as u64),
             vm_hosts: case
                 .cluster
                 .vms

@@ -4,8 +4,11 @@ use headroom::model::{Plan, PlatformId, Pool, Protection, QuorumRule, StorageKin
 use headroom::settings::host::host_reserve;
 use headroom::units::Memory;
 use headroom::validate::check;
+use headroom_model::base::code;
 use test_support::simple::{answers, simple_plan};
 use test_support::sites::lightly_loaded;
+
+const UNSPECIFIED: StorageKind = StorageKind::NotTold;
 
 const IMPLIED: [(PlatformId, StorageKind); 2] = [
     (PlatformId::NutanixAhv, StorageKind::Nutanix),
@@ -20,6 +23,10 @@ fn cluster(platform: PlatformId, hosts: &[u64]) -> Plan {
     plan
 }
 
+fn tolerated_by_quorum_and_storage(plan: &Plan) -> Option<u32> {
+    answers(plan).ground.tolerated_failures()
+}
+
 fn reserve(plan: &Plan) -> Memory {
     host_reserve(plan, &plan.hosts[0]).value
 }
@@ -27,7 +34,7 @@ fn reserve(plan: &Plan) -> Memory {
 #[test]
 fn omitting_the_storage_is_the_same_as_naming_the_implied_one() {
     for (platform, kind) in IMPLIED {
-        for (hosts, omitted) in [(2, None), (4, Some(StorageKind::NotTold)), (8, None)] {
+        for (hosts, omitted) in [(2, None), (4, Some(UNSPECIFIED)), (8, None)] {
             let mut plan = cluster(platform, &vec![256; hosts]);
             plan.pools.push(Pool {
                 name: "second".to_owned(),
@@ -43,27 +50,32 @@ fn omitting_the_storage_is_the_same_as_naming_the_implied_one() {
 }
 
 #[test]
-fn four_nutanix_nodes_survive_one_failure_with_any_redundancy_factor() {
+fn three_or_four_nutanix_nodes_survive_one_failure_with_any_redundancy_factor() {
     for hosts in [3, 4] {
         for protection in [None, Some(Protection::ThreeCopies)] {
             let mut plan = lightly_loaded(PlatformId::NutanixAhv, hosts);
             plan.storage.protection = protection;
-            assert_eq!(answers(&plan).ground.tolerated_failures(), Some(1));
+            assert_eq!(tolerated_by_quorum_and_storage(&plan), Some(1));
         }
     }
-    let mut five_hosts = lightly_loaded(PlatformId::NutanixAhv, 5);
-    assert_eq!(answers(&five_hosts).ground.tolerated_failures(), Some(1));
-    five_hosts.storage.protection = Some(Protection::ThreeCopies);
-    assert_eq!(answers(&five_hosts).ground.tolerated_failures(), Some(2));
+}
+
+#[test]
+fn five_nutanix_nodes_survive_two_failures_with_three_copies() {
+    let mut plan = lightly_loaded(PlatformId::NutanixAhv, 5);
+    assert_eq!(tolerated_by_quorum_and_storage(&plan), Some(1));
+    plan.storage.protection = Some(Protection::ThreeCopies);
+    assert_eq!(tolerated_by_quorum_and_storage(&plan), Some(2));
 }
 
 #[test]
 fn azure_local_survives_two_failures_unless_it_runs_on_a_san() {
     let mut plan = lightly_loaded(PlatformId::AzureLocal, 8);
-    assert_eq!(answers(&plan).ground.tolerated_failures(), Some(2));
+    assert_eq!(tolerated_by_quorum_and_storage(&plan), Some(2));
+    // A quorum rule without the storage pool is how a plan specifies Azure Local on a SAN.
     plan.policy.quorum = Some(QuorumRule::Dynamic);
-    assert_eq!(plan.storage_kind(), StorageKind::NotTold);
-    assert_eq!(answers(&plan).ground.tolerated_failures(), Some(4));
+    assert_eq!(plan.storage_kind(), UNSPECIFIED);
+    assert_eq!(tolerated_by_quorum_and_storage(&plan), Some(4));
 }
 
 #[test]
@@ -71,7 +83,7 @@ fn storage_is_implied_only_on_hyperconverged_platforms() {
     for platform in PlatformId::all() {
         let plan = lightly_loaded(platform, 4);
         let implied = IMPLIED.iter().find(|(candidate, _)| *candidate == platform);
-        let expected = implied.map_or(StorageKind::NotTold, |(_, kind)| *kind);
+        let expected = implied.map_or(UNSPECIFIED, |(_, kind)| *kind);
         assert_eq!(
             (plan.storage_kind(), plan.unsupported_storage()),
             (expected, None)
@@ -95,10 +107,13 @@ fn every_platform_has_a_reserve_that_leaves_most_of_a_small_host() {
 #[test]
 fn the_xen_control_domain_grows_with_the_host_up_to_8_gib() {
     let dom0 = |gib| reserve(&cluster(PlatformId::XcpNg, &[gib])).gib();
+    // 1 GiB plus 5% of 64 GiB.
     assert!((dom0(64) - 4.2).abs() < 0.05);
     assert_eq!(dom0(512), 8.0);
 }
 
+/// The sizes are the assumptions of `settings::storage_memory`. All but the Nutanix controller VM are
+/// capped at a quarter of the host, which is 8 GiB on the small one.
 #[test]
 fn storage_services_use_memory_before_any_drive_is_entered() {
     for (platform, kind, gib_on_large_host, gib_on_small_host) in [
@@ -139,7 +154,7 @@ fn ceph_without_a_number_of_drives_gets_a_warning() {
         check(plan)
             .problems
             .iter()
-            .any(|problem| problem.code.0 == 1048)
+            .any(|problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY)
     };
     let mut plan = cluster(PlatformId::Proxmox, &[256; 4]);
     assert!(!warns(&plan));
@@ -147,5 +162,6 @@ fn ceph_without_a_number_of_drives_gets_a_warning() {
     assert!(warns(&plan));
     plan.storage.drives = Some(6);
     assert!(!warns(&plan));
+    // 2 GiB for Proxmox VE, and 8 GiB for the OSD of each drive.
     assert_eq!(reserve(&plan), Memory::from_gib(2 + 6 * 8));
 }

@@ -13,6 +13,7 @@ fn counts_every_failing_set_among_thousands() {
     let large: Vec<(u64, usize)> = (0..20).map(|host| (12, host)).collect();
     let small = (0..20).flat_map(|host| std::iter::repeat_n((1, host), 13));
     let small: Vec<(u64, usize)> = small.collect();
+    // There are C(20, 3) = 1,140 sets of three hosts, and C(20, 4) = 4,845 of four.
     for (vms, failures, sets) in [(large, 3, 1_140), (small, 4, 4_845)] {
         let answers = answers(&simple_plan(&[16; 20], &vms));
         let level = level(&answers.placement_state(), failures, Effort::THOROUGH);
@@ -28,6 +29,7 @@ fn counts_every_failing_set_among_thousands() {
 fn brief_effort_counts_all_sets_only_up_to_the_target() {
     let vms: Vec<(u64, usize)> = (0..20).map(|host| (12, host)).collect();
     let mut plan = simple_plan(&[16; 20], &vms);
+    // All C(20, 2) = 190 pairs fail.
     for (tolerate, failed) in [(1, 1), (2, 190)] {
         plan.policy.tolerate = Some(tolerate);
         let level = level(&answers(&plan).placement_state(), 2, Effort::BRIEF);
