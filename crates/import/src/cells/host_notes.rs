@@ -16,7 +16,7 @@ use headroom_document::code;
 /// Reads a host's notes, keeping the worst state and the first significant text.
 pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {
     let note_cells = entry.texts(Column::Note);
-    let note_cells = note_cells.map(|cell| (cell, states::note_state(cell)));
+    let note_cells = note_cells.map(|cell| (cell, states::parse_state_from_note(cell)));
     let conditions = entry.texts(Column::Condition);
     let conditions = conditions.map(|cell| (cell, states::condition_state(cell)));
     let mut notes = HostNotes::default();

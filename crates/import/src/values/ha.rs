@@ -4,7 +4,7 @@ use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
 use crate::model::HostState;
 use crate::values::state_words::{MachineState, exact_state};
-use crate::values::states::{note_state, parse_bool};
+use crate::values::states::{parse_bool, parse_state_from_note};
 
 /// Whether a line states that HA is off, as in “HA status: disabled”.
 pub(crate) fn mentions_ha_off(line: &str) -> bool {
@@ -62,6 +62,6 @@ pub(crate) fn parse_host_ha_state(cell: &str) -> Result<HostState, String> {
     if is_ha_off(cell) {
         Ok(HostState::InService)
     } else {
-        note_state(cell)
+        parse_state_from_note(cell)
     }
 }

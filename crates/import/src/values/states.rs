@@ -303,7 +303,7 @@ pub(crate) fn is_benign(cell: &str) -> bool {
 
 /// Derives a host's state from a note, which may be a phrase (“in maintenance since Monday”) or a
 /// role (“Witness”, “Standby”).
-pub(crate) fn note_state(cell: &str) -> Result<HostState, String> {
+pub(crate) fn parse_state_from_note(cell: &str) -> Result<HostState, String> {
     const MAINTENANCE_PHRASES: &str = "maintenance|wartung|manutenzione|mantenimiento|onderhoud";
     const OFFLINE_TERMS: &str = "out of order|out of service|decommissioned|broken|defect|not in use|do not use|\
                         defekt|ausser betrieb|ausser dienst|hors service|not in cluster|not in the cluster|switched off|turned off|powered off|\
@@ -342,7 +342,7 @@ pub(crate) fn condition_state(cell: &str) -> Result<HostState, String> {
     if is_negated || is_one_of(&word, COMPONENT_STATES) || is_one_of(&word, STOPPED) {
         Ok(HostState::InService)
     } else {
-        note_state(cell)
+        parse_state_from_note(cell)
     }
 }
 
