@@ -23,10 +23,11 @@ impl HostTotals {
     }
 }
 
-/// The evidence about the platform in a host's row.
+/// The evidence about the platform in a host's row. `layout::platform` defines the levels.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub(crate) struct HostPlatform {
-    /// The platform whose tools write the row's format.
+    /// The platform whose tools write the row's format. If another vendor's tool imitates a vSphere
+    /// format, it is the platform in the row's cells.
     pub(crate) from_format: Option<PlatformId>,
     /// The platform that a cell names with its version.
     pub(crate) named: Option<PlatformId>,

@@ -39,7 +39,11 @@ type Transform = fn(&mut Inventory, &PipelineInput<'_, '_>);
 const TRANSFORMS: &[Transform] = &[
     |inventory, input| {
         (inventory.named_platform, inventory.likely_platform) =
-            platform::detect(input.tables, inventory.platform);
+            match platform::detect(input.tables, inventory.platform) {
+                platform::Detected::Named(id) => (Some(id), None),
+                platform::Detected::Likely(id) => (None, Some(id)),
+                platform::Detected::Unknown => (None, None),
+            };
     },
     |inventory, input| inventory.record_unread_sheets(input.sources),
     |inventory, input| inventory.virtualize_physical_servers(input.tables),

@@ -1,4 +1,6 @@
 //! Chooses the platform of an imported cluster, and records when it is a guess.
+//!
+//! The user's choice comes first. [`crate::layout::platform`] describes the order of the other evidence.
 
 use crate::assemble::selection::Selection;
 use crate::base::problem::Place;
@@ -7,6 +9,7 @@ use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
 use crate::options::Options;
 use crate::problems::Problems;
+use crate::values::platforms::is_version_specific;
 use headroom_document::code;
 
 /// The evidence about a cluster's platform.
@@ -116,7 +119,7 @@ impl PlatformEvidence {
         );
         // A tool's format identifies an unversioned platform exactly. Any other choice is recorded
         // as a guess.
-        if self.from_format.is_none() || facts.key.ends_with(|c: char| c.is_ascii_digit()) {
+        if self.from_format.is_none() || is_version_specific(plan.platform) {
             plan.import_notes.push(ImportNote {
                 code: Some(code::ASSUMED_PLATFORM.into()),
                 ..ImportNote::read(CheckKind::Inventory)

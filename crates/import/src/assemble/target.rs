@@ -18,12 +18,14 @@ pub(crate) fn retained_rows<'a, T>(
 /// Inserts the retained rows of the current plan before the imported ones. If the inventory has no
 /// hosts or no VMs, `plan` already has the current ones.
 pub(crate) fn merge_current_rows(plan: &mut Plan, current: &Plan) {
-    if plan.hosts != current.hosts {
+    let already_has_current_hosts = plan.hosts == current.hosts;
+    if !already_has_current_hosts {
         let hosts = retained_rows(&current.hosts, &plan.hosts, |host| &host.name);
         let hosts: Vec<HostGroup> = hosts.into_iter().cloned().collect();
         plan.hosts.splice(0..0, hosts);
     }
-    if plan.vms != current.vms {
+    let already_has_current_vms = plan.vms == current.vms;
+    if !already_has_current_vms {
         let vms = retained_rows(&current.vms, &plan.vms, |vm| &vm.name);
         let vms: Vec<VmGroup> = vms.into_iter().cloned().collect();
         plan.vms.splice(0..0, vms);

@@ -10,7 +10,10 @@ pub(crate) fn flatten(text: &str) -> Option<String> {
     const MARKERS: [&str; 2] = ["\"remote\"", "\"entity_results\""];
     let is_candidate =
         text.starts_with(['{', '[']) && MARKERS.iter().any(|marker| text.contains(marker));
-    let tree: Value = is_candidate.then(|| serde_json::from_str(text).ok())??;
+    if !is_candidate {
+        return None;
+    }
+    let tree: Value = serde_json::from_str(text).ok()?;
     let mut rows = proxmox_remote_rows(&tree);
     rows.extend(prism_group_rows(&tree));
     // Keep the total, because the response may be one page of a longer list.
@@ -23,6 +26,7 @@ fn array_items<'v>(value: &'v Value, field: &str) -> impl Iterator<Item = &'v Va
     array.into_iter().flatten()
 }
 
+/// Reads `[{"remote": "north", "resources": [{…}]}]`, and adds the remote's name to each resource.
 fn proxmox_remote_rows(tree: &Value) -> Vec<Value> {
     let remotes = tree.as_array().or_else(|| tree.get("data")?.as_array());
     let rows = remotes.into_iter().flatten().flat_map(|remote| {
@@ -42,6 +46,7 @@ fn prism_group_rows(tree: &Value) -> Vec<Value> {
         array_items(tree, "group_results").flat_map(|group| array_items(group, "entity_results"));
     let rows = entities.map(|entity| {
         let fields = array_items(entity, "data").filter_map(|field| {
+            // A field looks like `{"name": "vm_name", "values": [{"values": ["web"]}]}`.
             let value = field.pointer("/values/0/values/0")?;
             Some((field.get("name")?.as_str()?.to_owned(), value.clone()))
         });

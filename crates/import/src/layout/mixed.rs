@@ -17,6 +17,7 @@ use crate::layout::row_kinds::split_by_row_kind;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::values::is_amount;
+use crate::values::platforms::is_product;
 use crate::values::states::parse_bool;
 use headroom_document::code;
 
@@ -237,9 +238,7 @@ impl Table<'_> {
         let contains_products = |index: &usize| {
             let mut cells = cells(*index).filter(|cell| !cell.is_empty()).peekable();
             cells.peek().is_some()
-                && cells.all(|cell| {
-                    platform::is_product(cell) || cell.len() > 1 && parse_bool(cell).is_ok()
-                })
+                && cells.all(|cell| is_product(cell) || cell.len() > 1 && parse_bool(cell).is_ok())
         };
         // A hypervisor column with “VMware ESXi 8” in every row is a product column, unless another
         // header explicitly denotes VM names. “Server” does not count as such a header.
@@ -253,7 +252,7 @@ impl Table<'_> {
             let may_list_hosts = self.rows.len() > 1 && !self.header.raw().any(names_vms);
             is_hypervisor_column
                 && may_list_hosts
-                && platform::is_product(&without_digits)
+                && is_product(&without_digits)
                 && cells(*index).all(|cell| cell == first)
         };
         let indices = self

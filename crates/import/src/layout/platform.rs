@@ -1,16 +1,29 @@
 //! Detects the hypervisor and its version in an inventory.
 //!
-//! The source is a host column, a line above a table, or a header such as “ESXi host”. A cluster's
-//! own hosts take precedence over the rest of the inventory.
+//! There are three levels of evidence:
+//!
+//! | Level | Source | Example |
+//! |---|---|---|
+//! | `named` | Text that identifies one platform | “VMware ESXi 7.0.3” |
+//! | `from_format` | The tool that wrote the export | RVTools implies vSphere |
+//! | `likely` | A product without a version, for which a default is assumed | the header “ESXi host” |
+//!
+//! This module collects the evidence, for each host in [`HostPlatform`] and for the whole inventory
+//! in [`detect`]. `assemble::platform` then chooses. It uses the first level in the table that has a
+//! value, but ignores a named platform whose vendor contradicts the next such level. At each level, a
+//! cluster's own hosts take precedence over the inventory.
 
 use std::collections::BTreeSet;
 
-use crate::headers::column_header::{ColumnHeader, compact, folded};
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::header_row::{Recognized, RowKind};
-use crate::headers::vocabulary::is_one_of;
 use crate::host_evidence::HostPlatform;
 use crate::layout::split::Table;
-use crate::model::{PlatformId, PlatformVersion};
+use crate::model::PlatformId;
+use crate::values::platforms::{
+    from_bare_esxi_version, is_product, is_version_specific, likely_platform, named_platform,
+    vendor, xenserver_release,
+};
 
 /// Substrings of headers for a host's hypervisor product or its version.
 const HEADER_PARTS: &str =
@@ -31,40 +44,27 @@ impl HostPlatform {
         from_format: Option<PlatformId>,
         cells: impl Iterator<Item = &'a str> + Clone,
     ) -> HostPlatform {
-        let likely = cells
-            .clone()
-            .filter(|cell| is_product(cell))
-            .find_map(from_vendor_name);
-        let is_vsphere = from_format == Some(PlatformId::Vsphere8);
-        let bare_version = || {
+        let has_vsphere_format = from_format.is_some_and(is_vsphere);
+        let likely = cells.clone().find_map(likely_platform_in_cell);
+        let mut named = cells.clone().find_map(named_platform);
+        if named.is_none() && has_vsphere_format {
+            named = cells.clone().find_map(from_bare_esxi_version);
+        }
+        let version = named.and_then(|platform| {
             cells
                 .clone()
-                .filter(|_| is_vsphere)
-                .find_map(|cell| from_product_version(&format!("esxi {cell}")))
+                .find_map(|cell| xenserver_release(platform, cell))
+        });
+        let from_format = match named.or(likely) {
+            // Tools for other platforms imitate RVTools, and only the cells show whose export it is.
+            Some(platform) if has_vsphere_format && !is_vsphere(platform) => Some(platform),
+            _ => from_format,
         };
-        let named = cells
-            .clone()
-            .find_map(from_product_version)
-            .or_else(bare_version);
-        // Tools for other platforms imitate the layout of RVTools.
-        let is_imitation = is_vsphere
-            && named
-                .or(likely)
-                .is_some_and(|id| !id.facts().key.starts_with("vsphere"));
         HostPlatform {
-            from_format: if is_imitation {
-                named.or(likely)
-            } else {
-                from_format
-            },
+            from_format,
             named,
-            version: cells.clone().find_map(|cell| {
-                PlatformVersion::from_release(
-                    named?,
-                    folded(cell).split_once("xenserver")?.1.trim(),
-                )
-            }),
             likely,
+            version,
         }
     }
 
@@ -77,91 +77,98 @@ impl HostPlatform {
     }
 }
 
-/// Detects the platform from all tables, as (exact, likely).
-///
-/// The likely platform is the default version of a product that is named without one. Both are
-/// `None` if the tables name no platform or several.
-pub(crate) fn detect(
-    tables: &[Table<'_>],
-    from_format: Option<PlatformId>,
-) -> (Option<PlatformId>, Option<PlatformId>) {
-    let is_vsphere = from_format.is_some_and(|id| id.facts().key.starts_with("vsphere"));
-    let (mut versioned, mut likely) = (BTreeSet::new(), BTreeSet::new());
+/// The platform that the text of a whole inventory indicates.
+pub(crate) enum Detected {
+    Named(PlatformId),
+    Likely(PlatformId),
+    /// The tables mention no platform, or several.
+    Unknown,
+}
+
+/// Detects the platform from all tables. Likely platforms count only if none is named.
+pub(crate) fn detect(tables: &[Table<'_>], from_format: Option<PlatformId>) -> Detected {
+    let mut mentions = Mentions::default();
     for table in tables {
-        let captions = [table.caption.as_str(), &table.source.sheet.name];
-        versioned.extend(captions.into_iter().filter_map(from_product_version));
-        likely.extend(captions.into_iter().filter_map(from_vendor_name));
-        let host_columns = table
-            .header
-            .indexes_matching("host, host name, current host, current host name, host on");
-        let headers = host_columns
-            .iter()
-            .filter_map(|&index| table.header.raw().nth(index));
-        likely.extend(headers.filter_map(from_vendor_name));
-        let formats = crate::formats::matching_formats(&table.header);
-        let are_hosts = match formats.first() {
+        mentions.add_captions_and_headers(table);
+        mentions.add_cells(table, from_format);
+    }
+    let named = Vec::from_iter(mentions.named);
+    let likely = Vec::from_iter(mentions.likely);
+    match (named.as_slice(), likely.as_slice()) {
+        (&[platform], _) => Detected::Named(platform),
+        // “VMware” does not specify the version, and “KVM” does not specify the HA manager.
+        ([], &[platform])
+            if is_version_specific(platform) || platform == PlatformId::KvmPacemaker =>
+        {
+            Detected::Likely(platform)
+        }
+        // A product such as “PVE” has only one platform, so nothing is guessed.
+        ([], &[platform]) => Detected::Named(platform),
+        _ => Detected::Unknown,
+    }
+}
+
+/// The platforms that the tables mention, by level of evidence.
+#[derive(Default)]
+struct Mentions {
+    named: BTreeSet<PlatformId>,
+    likely: BTreeSet<PlatformId>,
+}
+
+impl Mentions {
+    /// Reads the caption, the sheet name, and the headers of host columns, such as “ESXi host”.
+    fn add_captions_and_headers(&mut self, table: &Table<'_>) {
+        const HOST_PHRASES: &str = "host, host name, current host, current host name, host on";
+        for caption in [&table.caption, &table.source.sheet.name] {
+            self.named.extend(named_platform(caption));
+            self.likely.extend(likely_platform(caption));
+        }
+        for header in table.header.columns() {
+            if header.matches(HOST_PHRASES) {
+                self.likely.extend(likely_platform(&header.raw));
+            }
+        }
+    }
+
+    /// Reads the cells of the platform columns.
+    fn add_cells(&mut self, table: &Table<'_>, from_format: Option<PlatformId>) {
+        let are_hosts = match crate::formats::matching_formats(&table.header).first() {
             Some(format) => format.rows == RowKind::Hosts,
             None => table.recognized() == Recognized::As(RowKind::Hosts),
         };
-        let indexes = table
-            .header
-            .indexes_where(|header| is_platform_column(header, are_hosts));
-        for row in &table.rows {
-            let cells = indexes.iter().map(|&index| row.cell(index));
-            likely.extend(
-                cells
-                    .filter(|cell| is_product(cell))
-                    .filter_map(from_vendor_name),
-            );
-            let cells = indexes.iter().map(|&index| (index, row.cell(index).trim()));
-            versioned.extend(cells.filter_map(|(index, cell)| {
-                let header = table.header.raw().nth(index).unwrap_or_default();
-                let is_esxi = is_vsphere || header.to_lowercase().contains("esxi");
-                // PowerCLI reports only the version, such as “7.0.3”.
-                if is_esxi && cell.starts_with(|c: char| c.is_ascii_digit()) {
-                    from_product_version(&format!("esxi {cell}"))
+        for (index, header) in table.header.columns().enumerate() {
+            if !is_platform_column(header, are_hosts) {
+                continue;
+            }
+            // `HostPlatform::new` has only the format to explain a bare version. Here, a header such
+            // as “ESXi version” can do so too.
+            let is_esxi_column =
+                from_format.is_some_and(is_vsphere) || header.raw.to_lowercase().contains("esxi");
+            for row in &table.rows {
+                self.likely.extend(likely_platform_in_cell(row.cell(index)));
+                let cell = row.cell(index).trim();
+                if is_esxi_column && cell.starts_with(|c: char| c.is_ascii_digit()) {
+                    self.named.extend(from_bare_esxi_version(cell));
                 } else {
-                    from_product_version(cell)
+                    self.named.extend(named_platform(cell));
                 }
-            }));
+            }
         }
     }
-    let single = |platforms: &BTreeSet<PlatformId>| {
-        platforms.first().filter(|_| platforms.len() == 1).copied()
-    };
-    match single(&likely).filter(|_| versioned.is_empty()) {
-        Some(platform) if has_versions(platform) => (None, Some(platform)),
-        None => (single(&versioned), None),
-        platform => (platform, None),
+}
+
+/// Like [`likely_platform`], but ignores host names such as “esxi01”, which a “Hypervisor” column may
+/// contain.
+fn likely_platform_in_cell(cell: &str) -> Option<PlatformId> {
+    if is_product(cell) {
+        likely_platform(cell)
+    } else {
+        None
     }
 }
 
-/// Whether a product name leaves a choice of versions (`vsphere-8`) or, for KVM, of HA managers.
-fn has_versions(platform: PlatformId) -> bool {
-    let key = platform.facts().key;
-    key.ends_with(|c: char| c.is_ascii_digit()) || key.starts_with("kvm")
-}
-
-/// The default version of the platform whose vendor or product a text names.
-fn from_vendor_name(text: &str) -> Option<PlatformId> {
-    const VENDORS: [(&str, &str); 13] = [
-        ("proxmox", "proxmox-ve"),
-        ("pve", "proxmox-ve"),
-        ("xcpng", "xcp-ng"),
-        ("xenserver", "xenserver-8"),
-        ("nutanix", "nutanix-ahv"),
-        ("ahv", "nutanix-ahv"),
-        ("acropolis", "nutanix-ahv"),
-        ("esx", "vsphere-8"),
-        ("vmware", "vsphere-8"),
-        ("vsphere", "vsphere-8"),
-        ("hyperv", "hyper-v-2022"),
-        ("kvm", "kvm-pacemaker"),
-        ("qemu", "kvm-pacemaker"),
-    ];
-    let text = compact(text).replace("hypervisor", "");
-    let vendor = VENDORS.iter().find(|(name, _)| text.contains(name));
-    PlatformId::from_key(vendor?.1)
+fn is_vsphere(platform: PlatformId) -> bool {
+    platform.facts().key.starts_with("vsphere")
 }
 
 /// Whether a table's hosts run hypervisors from different vendors, and so cannot be one cluster.
@@ -173,21 +180,7 @@ pub(crate) fn has_mixed_vendors(table: &Table<'_>) -> bool {
         .rows
         .iter()
         .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
-    const VENDORS: [&str; 6] = [
-        "hyper-v|windows server|azure",
-        "esx|vsphere|vmware",
-        "proxmox",
-        "xcp|xenserver|citrix",
-        "nutanix|ahv",
-        "kvm|libvirt",
-    ];
-    let vendors = cells.filter_map(|cell| {
-        let cell = folded(cell);
-        VENDORS
-            .iter()
-            .position(|names| names.split('|').any(|name| cell.contains(name)))
-    });
-    vendors.collect::<BTreeSet<_>>().len() > 1
+    cells.filter_map(vendor).collect::<BTreeSet<_>>().len() > 1
 }
 
 /// Whether any cell under this header names a platform.
@@ -199,93 +192,5 @@ pub(crate) fn column_names_platform(table: &Table<'_>, header: &str) -> bool {
         .rows
         .iter()
         .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
-    cells.any(|cell| from_product_version(cell).is_some() || is_product(cell))
-}
-
-/// The platform that a text names. For a product with several supported versions, the text must
-/// include one.
-fn from_product_version(text: &str) -> Option<PlatformId> {
-    const PRODUCTS: [(&str, &str); 18] = [
-        ("pve-manager", "proxmox-ve"),
-        ("proxmox", "proxmox-ve"),
-        ("xcp-ng", "xcp-ng"),
-        ("xenserver", "xenserver-8"),
-        ("citrix hypervisor", "xenserver-8"),
-        ("nutanix ahv", "nutanix-ahv"),
-        ("azure local", "azure-local"),
-        ("azure stack hci", "azure-local"),
-        ("server 2025", "hyper-v-2025"),
-        ("server 2022", "hyper-v-2022"),
-        ("server 2019", "hyper-v-2019"),
-        ("server 2016", "hyper-v-2016"),
-        ("server 2012 r2", "hyper-v-2012-r2"),
-        ("server 2012", "hyper-v-2012"),
-        ("server 2008 r2", "hyper-v-2008-r2"),
-        ("server 2008", "hyper-v-2008"),
-        ("libvirt", "kvm-pacemaker"),
-        ("qemu/kvm", "kvm-pacemaker"),
-    ];
-    // “Hyper-V 2019” means Windows Server 2019.
-    let text = folded(text).replace("hyper-v ", "server ");
-    let product = PRODUCTS.iter().find(|(name, _)| text.contains(name));
-    let vsphere = || {
-        let (_, version) = ["esxi", "vsphere"]
-            .iter()
-            .find_map(|name| text.split_once(name))?;
-        let major = version.trim_start_matches([' ', 'v']).chars().next()?;
-        ['6', '7', '8', '9']
-            .contains(&major)
-            .then(|| format!("vsphere-{major}"))
-    };
-    let key = product.map(|(_, key)| (*key).to_owned()).or_else(vsphere)?;
-    PlatformId::from_key(&key)
-}
-
-/// Whether a cell is a product name such as “VMware ESXi 8.0.2” or “KVM”, rather than a host name
-/// such as “esxi01”.
-pub(crate) fn is_product(cell: &str) -> bool {
-    const PRODUCTS: &str = "\
-        vmware esxi vsphere hyperv microsofthyperv windowsserver kvm qemu proxmox xcpng xenserver \
-        citrix ahv nutanix acropolis ovirt pve";
-    let has_digits = cell.contains(|c: char| c.is_ascii_digit());
-    let is_version = cell.contains(' ') && (cell.contains('.') || cell.contains("20"));
-    let mut letters = compact(cell);
-    letters.retain(char::is_alphabetic);
-    if has_digits || cell.contains(' ') {
-        (is_version || !has_digits) && PRODUCTS.split(' ').any(|name| letters.starts_with(name))
-    } else {
-        is_one_of(&letters, PRODUCTS)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{from_product_version, from_vendor_name};
-
-    #[test]
-    fn detects_platform_from_product_and_version() {
-        for (text, expected) in [
-            ("Proxmox VE 8.2", Some("proxmox-ve")),
-            ("VMware ESXi 7.0.3 build-20328353", Some("vsphere-7")),
-            (
-                "Microsoft Windows Server 2012 R2 Datacenter",
-                Some("hyper-v-2012-r2"),
-            ),
-            ("Hyper-V 2019", Some("hyper-v-2019")),
-            ("VMware ESXi", None),
-            ("Ubuntu 24.04", None),
-        ] {
-            let actual = from_product_version(text).map(|id| id.facts().key);
-            assert_eq!(actual, expected, "{text}");
-        }
-        for (text, expected) in [
-            ("VMware ESXi", Some("vsphere-8")),
-            ("esxi_hostname", Some("vsphere-8")),
-            ("Hypervisor", None),
-            ("PVE 8.2.4", Some("proxmox-ve")),
-        ] {
-            let actual = from_vendor_name(text).map(|id| id.facts().key);
-            assert_eq!(actual, expected, "{text}");
-        }
-    }
+    cells.any(|cell| named_platform(cell).is_some() || is_product(cell))
 }

@@ -139,13 +139,13 @@ fn form_value(source: HostsFrom) -> &'static str {
     }
 }
 
-/// The preview's form inputs for the target plan. `opened` is the plan that the import would
+/// The preview's form inputs for the target plan. `imported` is the plan that the import would
 /// produce.
 pub(crate) fn target_inputs(
     inventory: &Inventory,
     options: &Options,
     current: Option<&Plan>,
-    opened: Option<&Plan>,
+    imported: Option<&Plan>,
 ) -> Vec<Input> {
     let mut inputs = Vec::new();
     if current.is_some_and(|plan| overlaps(inventory, plan)) {
@@ -154,6 +154,7 @@ pub(crate) fn target_inputs(
             ("kept", "keep them, and update those with the same name"),
         ];
         let label = "Hosts and VMs in the current plan";
+        // In the released names of this option, “present” means the current plan.
         inputs.push(Input::binary_select(
             "present",
             label,
@@ -161,15 +162,14 @@ pub(crate) fn target_inputs(
             options.keeps_present,
         ));
     }
-    let unchanged_label = |value: Option<String>| match value {
-        Some(value) if !value.is_empty() => format!("unchanged: {value}"),
+    // Once the user has chosen a platform, the plan no longer shows which one was detected.
+    let default_label = match imported {
+        Some(plan) if options.platform.is_none() => {
+            format!("unchanged: {}", plan.platform.facts().name)
+        }
         _ => "unchanged".to_owned(),
     };
-    let platform = opened.map(|plan| plan.platform.facts().name.to_owned());
-    let mut platforms = vec![(
-        String::new(),
-        unchanged_label(platform.filter(|_| options.platform.is_none())),
-    )];
+    let mut platforms = vec![(String::new(), default_label)];
     platforms.extend(PlatformId::all().map(|id| {
         let facts = id.facts();
         (facts.key.to_owned(), facts.name.to_owned())
@@ -182,7 +182,7 @@ pub(crate) fn target_inputs(
     });
     inputs.push(Input {
         name: "plan-name".to_owned(),
-        label: match opened {
+        label: match imported {
             Some(plan) if options.name.is_empty() => format!("Name (default “{}”)", plan.name),
             _ => "Name".to_owned(),
         },

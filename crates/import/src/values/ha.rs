@@ -20,6 +20,7 @@ pub(crate) fn mentions_ha_off(line: &str) -> bool {
         let pair = end.checked_sub(1).and_then(|start| words.get(start..=end));
         is_single_word || pair.is_some_and(|pair| is_one_of(&pair.concat(), HA_TERMS))
     };
+    // “0” is a boolean too, but in “HA errors: 0” it is a count.
     let is_off = |word: &&str| word.chars().all(char::is_alphabetic) && means_off(word);
     let mut ends = (0..words.len()).filter(|end| ha_term_ends_at(*end));
     ends.any(|end| words.iter().skip(end + 1).take(MAX_DISTANCE).any(is_off))
@@ -45,14 +46,16 @@ pub(crate) fn parse_protected(cell: &str) -> Result<bool, String> {
         unprotected unmanaged ignored ungeschutzt nonprotege nonprotegee noprotegido noprotegida nonprotetto \
         nonprotetta naoprotegida onbeschermd notprotected nichtgeschutzt nietbeschermd notmanaged none keine";
     let word = compact(cell);
-    match () {
-        () if is_one_of(&word, YES) => Ok(true),
-        () if is_one_of(&word, NO) => Ok(false),
+    if is_one_of(&word, YES) {
+        return Ok(true);
+    }
+    if is_one_of(&word, NO) {
+        return Ok(false);
+    }
+    match parse_bool(cell) {
         // Running states such as “OK” and “Started” also mean yes.
-        () => parse_bool(cell).or_else(|cause| match exact_state(&word) {
-            Some(MachineState::On) => Ok(true),
-            _ => Err(cause),
-        }),
+        Err(_) if exact_state(&word) == Some(MachineState::On) => Ok(true),
+        parsed => parsed,
     }
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod amounts;
 pub(crate) mod ha;
 pub(crate) mod names;
+pub(crate) mod platforms;
 pub(crate) mod state_words;
 pub(crate) mod states;
 

@@ -23,7 +23,10 @@ impl Inventory {
     /// Adds each node group as a selectable cluster.
     pub(crate) fn add_ganeti(&mut self, file: &str, text: &str) {
         // The text was already validated when it was decoded.
-        let Ok(ganeti::GanetiCluster { opened, groups }) = ganeti::open_groups(text, &|_| true)
+        let Ok(ganeti::GanetiCluster {
+            opened,
+            group_of_host,
+        }) = ganeti::open_groups(text, &|_| true)
         else {
             return;
         };
@@ -33,7 +36,7 @@ impl Inventory {
             rows: opened.plan.hosts.len() + opened.plan.vms.len(),
             ..TableRecord::default()
         });
-        for (host, group) in opened.plan.hosts.into_iter().zip(groups) {
+        for (host, group) in opened.plan.hosts.into_iter().zip(group_of_host) {
             self.hosts.push(HostRecord {
                 cluster: ClusterName::new(&group),
                 ..HostRecord::from(host)

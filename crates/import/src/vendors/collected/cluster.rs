@@ -14,48 +14,83 @@ use crate::units::Memory;
 use crate::values::names::UniqueNames;
 use headroom_document::{code, limits};
 
-/// A note template, as (check, result, text). The names of the affected hosts, VMs or rules replace
-/// `{}` in the text.
-pub(crate) type Finding = (CheckKind, NoteResult, &'static str);
+/// The template of a note about several hosts, VMs or rules. Notes are sorted by these fields.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Finding {
+    check: CheckKind,
+    result: NoteResult,
+    /// The affected names replace `{}`.
+    text: &'static str,
+}
 
-pub(crate) const UNREAD_RULE: Finding = (
+impl Finding {
+    /// A finding that does not affect the result of the check.
+    pub(crate) const fn informational(check: CheckKind, text: &'static str) -> Finding {
+        Finding {
+            check,
+            result: NoteResult::Read,
+            text,
+        }
+    }
+
+    /// The export lacks something that the check needs, so the check is unconfirmed.
+    pub(crate) const fn unconfirmed(check: CheckKind, text: &'static str) -> Finding {
+        Finding {
+            check,
+            result: NoteResult::NotExported,
+            text,
+        }
+    }
+
+    /// Relevant input could not be used, so the check is unconfirmed and no requirement is met.
+    pub(crate) const fn blocking(check: CheckKind, text: &'static str) -> Finding {
+        Finding {
+            check,
+            result: NoteResult::Unread,
+            text,
+        }
+    }
+
+    /// The input shows that the check fails.
+    pub(crate) const fn failed(check: CheckKind, text: &'static str) -> Finding {
+        Finding {
+            check,
+            result: NoteResult::Failed,
+            text,
+        }
+    }
+}
+
+pub(crate) const UNREAD_RULE: Finding = Finding::blocking(
     CheckKind::Rules,
-    NoteResult::Unread,
     "These rules could not be imported: {}. Enter them in the plan.",
 );
-pub(crate) const UNKNOWN_DISKS: Finding = (
+pub(crate) const UNKNOWN_DISKS: Finding = Finding::unconfirmed(
     CheckKind::Storage,
-    NoteResult::NotExported,
     "The inventory does not show which hosts can reach the disks of these VMs: {}.",
 );
-pub(crate) const POOLED_DEVICE: Finding = (
+pub(crate) const POOLED_DEVICE: Finding = Finding::blocking(
     CheckKind::Rules,
-    NoteResult::Unread,
     "These VMs need a passthrough device that other hosts may lack: {}. Enter their possible owners.",
 );
-pub(crate) const VM_IS_DOWN: Finding = (
+pub(crate) const VM_IS_DOWN: Finding = Finding::failed(
     CheckKind::Ha,
-    NoteResult::Failed,
     "HA cannot start these VMs: {}. Repair them, then collect the inventory again.",
 );
-pub(crate) const LOCAL_IMAGE: Finding = (
+pub(crate) const LOCAL_IMAGE: Finding = Finding::blocking(
     CheckKind::Storage,
-    NoteResult::Unread,
     "These VMs have an ISO image from local storage attached, and start only on nodes with that file: {}.",
 );
-const TOO_MANY_VMS: Finding = (
+const TOO_MANY_VMS: Finding = Finding::blocking(
     CheckKind::Inventory,
-    NoteResult::Unread,
     "These VMs exceed the import limit and are left out: {}.",
 );
-const NO_HOST: Finding = (
+const NO_HOST: Finding = Finding::failed(
     CheckKind::Rules,
-    NoteResult::Failed,
     "Rules or storage leave no host for these VMs: {}.",
 );
-const EQUAL_PREFERENCES: Finding = (
+const EQUAL_PREFERENCES: Finding = Finding::unconfirmed(
     CheckKind::Restart,
-    NoteResult::NotExported,
     "These VMs prefer several hosts equally, which is not simulated: {}.",
 );
 
@@ -154,6 +189,10 @@ impl CollectedCluster {
 
     pub(crate) fn vm_index(&self, id: &str) -> Option<usize> {
         self.vm_indices.get(id).copied()
+    }
+
+    pub(crate) fn host_name(&self, id: &str) -> Option<&str> {
+        Some(&self.plan.hosts[self.host_index(id)?].name)
     }
 
     /// The names of the hosts with these ids. Unknown ids are skipped.
@@ -328,7 +367,7 @@ impl CollectedCluster {
 
     /// Whether any finding concerns this check.
     pub(crate) fn has_finding(&self, check: CheckKind) -> bool {
-        self.findings.keys().any(|finding| finding.0 == check)
+        self.findings.keys().any(|finding| finding.check == check)
             || self
                 .plan
                 .import_notes
@@ -338,7 +377,15 @@ impl CollectedCluster {
 
     /// Turns the findings into notes.
     pub(super) fn note_findings(&mut self) {
-        for ((check, result, text), names) in std::mem::take(&mut self.findings) {
+        for (
+            Finding {
+                check,
+                result,
+                text,
+            },
+            names,
+        ) in std::mem::take(&mut self.findings)
+        {
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
             self.note(check, result, &text.replace("{}", &list_names(&names)));
         }

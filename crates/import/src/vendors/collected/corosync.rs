@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::CollectedCluster;
+use super::cluster::Finding;
 use crate::model::{CheckKind, NoteResult, Witness};
 
 #[derive(Default)]
@@ -87,9 +88,7 @@ impl<'a> Corosync<'a> {
             match cluster.host_index(node.name).or_else(|| cluster.host_index(&name_of(node.id)?)) {
                 Some(index) => cluster.plan.hosts[index].votes = node.votes.filter(|&votes| votes != 1),
                 None => cluster.flag(
-                    (
-                        CheckKind::Quorum,
-                        NoteResult::Unread,
+                    Finding::blocking(CheckKind::Quorum,
                         "These Corosync nodes have votes, but are not among the cluster's hosts: {}.",
                     ),
                     if node.name.is_empty() { node.id } else { node.name },

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::{LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
+use super::cluster::{Finding, LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
 use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
@@ -83,7 +83,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
             }
         } else {
             const NO_GROUP: &str = "No cluster group was found for these VMs, so their owners and rules are unknown: {}.";
-            cluster.flag_vm((CheckKind::Rules, NoteResult::Unread, NO_GROUP), index);
+            cluster.flag_vm(Finding::blocking(CheckKind::Rules, NO_GROUP), index);
         }
         networks.apply(&mut cluster, index, record);
         apply_storage(&mut cluster, index, record, resources);
@@ -111,7 +111,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         if cluster.vm_index(id).is_none() {
             const UNLISTED: &str =
                 "The VMs of these cluster groups could not be read and are left out: {}.";
-            cluster.flag((CheckKind::Inventory, NoteResult::Unread, UNLISTED), group);
+            cluster.flag(Finding::blocking(CheckKind::Inventory, UNLISTED), group);
         }
     }
     set_cpu_load(&mut cluster, &inventory);
@@ -231,7 +231,7 @@ fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
         const NO_VOTE: &str =
             "These nodes have no vote, but are counted with one: {}. Check quorum by hand.";
         cluster.flag(
-            (CheckKind::Quorum, NoteResult::Unread, NO_VOTE),
+            Finding::blocking(CheckKind::Quorum, NO_VOTE),
             node.text("name"),
         );
     }

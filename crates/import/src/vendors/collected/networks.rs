@@ -7,11 +7,10 @@ use serde_json::Value;
 use super::CollectedCluster;
 use super::cluster::Finding;
 use super::fields::Fields;
-use crate::model::{CheckKind, HostState, NoteResult};
+use crate::model::{CheckKind, HostState};
 
-const ON_ONE_HOST: Finding = (
+const ON_ONE_HOST: Finding = Finding::blocking(
     CheckKind::Rules,
-    NoteResult::Unread,
     "These VMs use a network that no other host has, so they may be unable to restart: {}. Add the network to all hosts.",
 );
 

@@ -171,19 +171,16 @@ fn add_guest(cluster: &mut CollectedCluster, guest: &Value) {
 ///
 /// A stopped guest that HA is to start counts as running, because it needs capacity.
 pub(crate) fn flag_ha_states(cluster: &mut CollectedCluster, resources: &[Value]) {
-    const FROZEN: Finding = (
+    const FROZEN: Finding = Finding::blocking(
         CheckKind::Ha,
-        NoteResult::Unread,
         "HA does not recover guests in the state “freeze”: {}. Check whether HA is disarmed or a node is restarting.",
     );
-    const RECOVERING: Finding = (
+    const RECOVERING: Finding = Finding::blocking(
         CheckKind::Ha,
-        NoteResult::Unread,
         "HA is still recovering these guests from a failure: {}.",
     );
-    const NOT_STARTED: Finding = (
+    const NOT_STARTED: Finding = Finding::blocking(
         CheckKind::Ha,
-        NoteResult::Unread,
         "These guests are stopped although HA should run them, and they count as running: {}. Check why they do not start.",
     );
     for guest in resources {
@@ -230,9 +227,8 @@ fn apply_status(cluster: &mut CollectedCluster, status: &[Value]) {
             && (text.contains("dead") || text.contains("unable to read"))
         {
             cluster.flag(
-                (
+                Finding::blocking(
                     CheckKind::Ha,
-                    NoteResult::Unread,
                     "The HA service does not respond on these nodes: {}.",
                 ),
                 manager.text("node"),
@@ -251,9 +247,8 @@ pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
         .as_object()
         .is_some_and(|errors| !errors.is_empty())
     {
-        const CONFLICT: Finding = (
+        const CONFLICT: Finding = Finding::blocking(
             CheckKind::Rules,
-            NoteResult::Unread,
             "HA ignores these rules, because they conflict: {}. Correct them in Proxmox VE.",
         );
         return cluster.flag(CONFLICT, name);
@@ -346,9 +341,8 @@ fn set_scheduler(cluster: &mut CollectedCluster, crs: &Value) {
         "dynamic" => Scheduler::ProxmoxDynamic,
         other => {
             return cluster.flag(
-                (
+                Finding::unconfirmed(
                     CheckKind::Restart,
-                    NoteResult::NotExported,
                     "The scheduler mode {} is not simulated.",
                 ),
                 other,

@@ -133,9 +133,8 @@ pub(super) fn read(
 
 /// Adds the default limit of the ZFS cache to the reserve. Source: pve-docs, `local-zfs.adoc`.
 fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) {
-    const ASSUMED_CACHE: Finding = (
+    const ASSUMED_CACHE: Finding = Finding::informational(
         CheckKind::Capacity,
-        NoteResult::Read,
         "The reserve of {} includes an assumed ZFS cache of 10% of memory, at most 16 GiB. Nodes installed before Proxmox VE 8.1 use up to 50%.",
     );
     for index in 0..cluster.plan.hosts.len() {
@@ -231,9 +230,8 @@ fn parse_size(text: &str) -> Option<DiskSpace> {
 
 /// Uses the least redundant pool, because the inventory does not map storage names to pools.
 fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value]) {
-    const UNMODELED_POOL: Finding = (
+    const UNMODELED_POOL: Finding = Finding::blocking(
         CheckKind::Storage,
-        NoteResult::Unread,
         "These Ceph pools are erasure-coded, or stop writing when one copy is missing: {}. Check their redundancy.",
     );
     cluster.plan.storage.kind = Some(StorageKind::Ceph);
@@ -262,14 +260,12 @@ fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value])
 /// Estimates storage access from the storage rows of `/cluster/resources`, which does not list each
 /// guest's disks.
 pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
-    const UNEVEN: Finding = (
+    const UNEVEN: Finding = Finding::blocking(
         CheckKind::Storage,
-        NoteResult::Unread,
         "Some nodes lack shared storage that these guests may use: {}. Collect the cluster with proxmox-ve.sh.",
     );
-    const MAYBE_LOCAL: Finding = (
+    const MAYBE_LOCAL: Finding = Finding::unconfirmed(
         CheckKind::Storage,
-        NoteResult::NotExported,
         "The export does not show whether these guests use local disks: {}. Collect the cluster with proxmox-ve.sh.",
     );
     let storages = read_storages(cluster, resources);

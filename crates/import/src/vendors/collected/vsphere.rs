@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::{POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
+use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
 use super::networks::Networks;
 use crate::base::problem::Problem;
 use crate::model::{
-    CheckKind, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, Power, Priority,
-    RuleKind, StorageKind, VmGroup,
+    CheckKind, HostGroup, HostState, PlacementRule, PlatformId, Power, Priority, RuleKind,
+    StorageKind, VmGroup,
 };
 use crate::settings::processors::vendor;
 use crate::units::{DiskSpace, Megahertz, Memory};
@@ -69,7 +69,7 @@ pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> 
         for name in orphans.iter().take(5) {
             const ORPHANS: &str =
                 "Running VMs on hosts that are not in the inventory are left out, such as {}.";
-            cluster.flag((CheckKind::Inventory, NoteResult::Unread, ORPHANS), name);
+            cluster.flag(Finding::blocking(CheckKind::Inventory, ORPHANS), name);
         }
         clusters.push(cluster);
     }
@@ -108,7 +108,7 @@ fn read_cluster(
         let has_agent = ["", "master", "connectedToMaster"].contains(&record.text("haState"));
         if is_ha_enabled && host.state == HostState::InService && !has_agent {
             const NO_AGENT: &str = "The HA agent is not ready on these hosts: {}.";
-            cluster.flag((CheckKind::Ha, NoteResult::Unread, NO_AGENT), &host.name);
+            cluster.flag(Finding::blocking(CheckKind::Ha, NO_AGENT), &host.name);
         }
         cluster.add_host(record.text("id"), host)?;
         networks.add_host(&cluster, record.text("id"), record);
@@ -124,7 +124,7 @@ fn read_cluster(
         };
         if is_ha_enabled && record.flag("protected") == Some(false) {
             const UNPROTECTED: &str = "vSphere HA reports these VMs as unprotected: {}.";
-            cluster.flag_vm((CheckKind::Ha, NoteResult::Unread, UNPROTECTED), index);
+            cluster.flag_vm(Finding::blocking(CheckKind::Ha, UNPROTECTED), index);
         }
         networks.apply(&mut cluster, index, record);
         has_vsan |= apply_storage(&mut cluster, index, record, datastores);
@@ -271,7 +271,7 @@ fn apply_storage(
         const FAULT_TOLERANT: &str =
             "Fault Tolerance is not modeled. These VMs count as ordinary VMs: {}.";
         cluster.flag_vm(
-            (CheckKind::Rules, NoteResult::NotExported, FAULT_TOLERANT),
+            Finding::unconfirmed(CheckKind::Rules, FAULT_TOLERANT),
             index,
         );
     }

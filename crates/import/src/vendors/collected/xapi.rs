@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value};
 
 use super::CollectedCluster;
-use super::cluster::{POOLED_DEVICE, UNKNOWN_DISKS};
+use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
 use crate::base::problem::Problem;
@@ -211,9 +211,8 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
         // These repositories are on the hosts' own drives.
         if matches!(types.get(vdi.text("sr-uuid")), Some(&"linstor" | &"xosan")) {
             cluster.flag_vm(
-                (
+                Finding::unconfirmed(
                     CheckKind::Storage,
-                    NoteResult::NotExported,
                     "The inventory does not show which hosts store the replicas of these VMs: {}.",
                 ),
                 index,

@@ -33,7 +33,7 @@ pub fn open(text: &str) -> Result<Opened, Problem> {
 pub(super) struct GanetiCluster {
     pub(super) opened: Opened,
     /// The node group of each host of the plan.
-    pub(super) groups: Vec<String>,
+    pub(super) group_of_host: Vec<String>,
 }
 
 /// Imports the selected node groups, with the instances whose primary node is in one of them. The
@@ -47,7 +47,7 @@ pub(super) fn open_groups(
     let dump = dump.retain_groups(is_selected);
     let groups = dump.nodes.iter().map(|node| dump.group_of(node).to_owned());
     Ok(GanetiCluster {
-        groups: groups.collect(),
+        group_of_host: groups.collect(),
         opened: to_plan::convert(&dump)?,
     })
 }

@@ -3,21 +3,19 @@
 use super::super::cluster::Finding;
 use super::{CollectedCluster, MergedCluster};
 use crate::inventory::Inventory;
-use crate::model::{CheckKind, HostState, NoteResult, PlatformId, VmGroup};
+use crate::model::{CheckKind, HostState, PlatformId, VmGroup};
 use crate::report::{list_names, refusal};
 use crate::units::Memory;
 use headroom_document::code;
 
 const MAX_PLACEHOLDER_CORES: u32 = 1024;
 
-const NO_MEMORY: Finding = (
+const NO_MEMORY: Finding = Finding::blocking(
     CheckKind::Inventory,
-    NoteResult::Unread,
     "These VMs have no memory size in the inventory and are left out: {}. Import a VM table together with it.",
 );
-const NO_CORES: Finding = (
+const NO_CORES: Finding = Finding::unconfirmed(
     CheckKind::Cpu,
-    NoteResult::NotExported,
     "The CIB has no CPU capacity for these nodes: {}. Their cores are placeholders. Import a host table together with it.",
 );
 

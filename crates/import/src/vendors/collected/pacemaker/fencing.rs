@@ -25,19 +25,16 @@ const KDUMP_MILLISECONDS: u32 = 60_000;
 /// A negative watchdog timeout means twice SBD's, which is 5 s by default.
 const AUTOMATIC_WATCHDOG_MILLISECONDS: u32 = 10_000;
 
-const NO_DEVICE: Finding = (
+const NO_DEVICE: Finding = Finding::failed(
     Ha,
-    Failed,
     "No working fence device covers {}. The VMs of a node that cannot be fenced stay down. Add, enable or repair its device, and check it with “stonith_admin --list NODE”.",
 );
-const UNKNOWN_DEVICE: Finding = (
+const UNKNOWN_DEVICE: Finding = Finding::blocking(
     Ha,
-    Unread,
     "The inventory does not show whether a fence device covers {}. Check it with “stonith_admin --list NODE”, and set pcmk_host_list on the device.",
 );
-const ASSUMED_DEVICE: Finding = (
+const ASSUMED_DEVICE: Finding = Finding::informational(
     Ha,
-    Read,
     "The inventory does not list the targets of every fence device, so coverage of {} is assumed. Check it with “stonith_admin --list NODE”.",
 );
 

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::CollectedCluster;
+use super::super::cluster::Finding;
 use super::resources::Primitive;
 use super::status::Status;
 use super::values::Attributes;
 use super::xml::Element;
+use crate::model::CheckKind;
 use crate::model::pacemaker::{Resource, ResourceKind};
-use crate::model::{CheckKind, NoteResult};
 
 #[derive(Default)]
 pub(super) struct ResourceGraph<'a> {
@@ -50,7 +51,7 @@ impl<'a> ResourceGraph<'a> {
             if !is_modeled {
                 const OPTIONS: &str = "These bundles, or the options of these clones or groups, are not simulated: {}. Confirm the failover with crm_simulate.";
                 cluster.flag(
-                    (CheckKind::Restart, NoteResult::Unread, OPTIONS),
+                    Finding::blocking(CheckKind::Restart, OPTIONS),
                     top.get("id"),
                 );
             }

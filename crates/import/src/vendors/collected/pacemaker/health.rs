@@ -3,10 +3,11 @@
 //! Source: “Tracking Node Health” in Pacemaker Explained.
 
 use super::super::CollectedCluster;
+use super::super::cluster::Finding;
 use super::Node;
 use super::values::{Attributes, score};
+use crate::model::CheckKind;
 use crate::model::pacemaker::INFINITY;
-use crate::model::{CheckKind, NoteResult};
 
 /// Returns the hosts with a health score of `-INFINITY`, and reports those with other scores.
 pub(super) fn banned_hosts(
@@ -47,7 +48,7 @@ pub(super) fn banned_hosts(
         } else if base < 0 || scores.iter().any(|&score| score != 0) {
             const SCORED: &str =
                 "The health scores of these nodes affect placement and are not modeled: {}.";
-            cluster.flag((CheckKind::Rules, NoteResult::Unread, SCORED), node.name);
+            cluster.flag(Finding::blocking(CheckKind::Rules, SCORED), node.name);
         }
     }
     cluster.host_names(banned)

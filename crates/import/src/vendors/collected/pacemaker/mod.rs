@@ -17,12 +17,12 @@ mod xml;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::CollectedCluster;
-use super::cluster::VM_IS_DOWN;
+use super::cluster::{Finding, VM_IS_DOWN};
 use super::corosync::Corosync;
 use super::envelope::Envelope;
 use crate::base::problem::Problem;
 use crate::model::CheckKind::{Ha, Inventory, Quorum, Restart};
-use crate::model::NoteResult::{Failed, NotExported, Read, Unread};
+use crate::model::NoteResult::{Failed, NotExported, Unread};
 use crate::model::pacemaker::{
     self as stored, CPU_ATTRIBUTE, Configuration, MAX_NAMES, MEMORY_ATTRIBUTES,
 };
@@ -58,7 +58,7 @@ pub(super) fn detect(text: &str) -> bool {
 struct Node<'a> {
     name: &'a str,
     id: &'a str,
-    /// Its name in the plan.
+    /// Its name in the plan, which [`add_host`] returns. It is empty until then.
     host: String,
     is_online: bool,
     /// Its transient and permanent attributes.
@@ -103,8 +103,12 @@ pub(super) fn read(
             "The CIB has no status section, so node states and current hosts are unknown.",
         );
     }
-    add_hosts(&mut cluster, &mut nodes, &primitives, memory_key)?;
-    set_policy(&mut cluster, &options, &vms);
+    for node in &mut nodes {
+        node.host = add_host(&mut cluster, node, &primitives, memory_key)?;
+    }
+    clear_vm_overhead(&mut cluster);
+    let scheduler = read_scheduler(&options);
+    set_policy(&mut cluster, scheduler, &options, &vms);
     add_vms(
         &mut cluster,
         &cib,
@@ -112,6 +116,7 @@ pub(super) fn read(
         &vms,
         memory_key,
         status.as_ref(),
+        scheduler,
     );
     let status = status.unwrap_or_default();
     let mut configuration =
@@ -132,14 +137,25 @@ pub(super) fn read(
         cluster.note(Restart, Unread, &text);
     }
     set_quorum(&mut cluster, &cib, &options, &nodes, envelope)?;
+    flag_unsupported_resources(&mut cluster, &primitives, &vms, &status);
+    flag_conditional_attributes(&mut cluster, &primitives, &nodes, &options);
+    Ok(cluster)
+}
+
+/// Reports the VMs and nodes that the plan cannot represent.
+fn flag_unsupported_resources(
+    cluster: &mut CollectedCluster,
+    primitives: &[Primitive<'_>],
+    vms: &[&Primitive<'_>],
+    status: &Status<'_>,
+) {
     for primitive in primitives
         .iter()
         .filter(|primitive| primitive.is_vm && !primitive.is_single())
     {
         cluster.flag(
-            (
+            Finding::blocking(
                 Inventory,
-                Unread,
                 "These VMs are in clones or bundles and are left out: {}.",
             ),
             primitive.id,
@@ -149,15 +165,20 @@ pub(super) fn read(
         // A guest node is one of the VMs.
         if !vms.iter().any(|vm| vm.meta.text("remote-node") == *name) {
             cluster.flag(
-                (
-                    Inventory,
-                    Unread,
-                    "Pacemaker Remote nodes are not modeled: {}.",
-                ),
+                Finding::blocking(Inventory, "Pacemaker Remote nodes are not modeled: {}."),
                 name,
             );
         }
     }
+}
+
+/// Reports the resources, nodes and cluster options whose attributes were read only in part.
+fn flag_conditional_attributes(
+    cluster: &mut CollectedCluster,
+    primitives: &[Primitive<'_>],
+    nodes: &[Node<'_>],
+    options: &Attributes<'_>,
+) {
     let conditional = primitives
         .iter()
         .filter(|primitive| primitive.meta.is_partial || primitive.utilization.is_partial)
@@ -168,15 +189,13 @@ pub(super) fn read(
     let conditional = conditional.chain(conditional_nodes.map(|node| node.name));
     for name in conditional.chain(options.is_partial.then_some("crm_config")) {
         cluster.flag(
-            (
+            Finding::blocking(
                 Inventory,
-                Unread,
                 "Attributes that depend on rules or references were not read: {}.",
             ),
             name,
         );
     }
-    Ok(cluster)
 }
 
 fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>> {
@@ -228,7 +247,7 @@ fn read_configuration(
     configuration.resources = graph.resources;
     for clone in configuration.unstable_clones() {
         const UNSTABLE: &str = "These clones have no stickiness: {}. Pacemaker may swap their instances after any change, which reboots the VMs that need them. Set their resource-stickiness to 1.";
-        cluster.flag((Restart, Read, UNSTABLE), &clone.name);
+        cluster.flag(Finding::informational(Restart, UNSTABLE), &clone.name);
     }
     let levels = configuration.priority_levels();
     for (resource, vm) in graph.vms {
@@ -255,27 +274,32 @@ fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str 
         .unwrap_or(MEMORY_ATTRIBUTES[0])
 }
 
-fn add_hosts(
+/// Adds a node as a host, and returns its unique name in the plan.
+fn add_host(
     cluster: &mut CollectedCluster,
-    nodes: &mut [Node<'_>],
+    node: &Node<'_>,
     primitives: &[Primitive<'_>],
     memory_key: &str,
-) -> Result<(), Problem> {
-    for node in nodes {
-        let size = Memory::from_mib(node.utilization.amount(memory_key).unwrap_or(0).into());
-        let cores = node.utilization.amount(CPU_ATTRIBUTE);
-        let mut host = HostGroup::new(node.name, size, cores.unwrap_or(0));
-        // A node's utilization is the capacity available to resources, so no reserve applies.
-        host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
-        if !node.is_online {
-            host.state = HostState::Offline;
-        } else if node.takes_no_resources(primitives) {
-            host.state = HostState::Maintenance;
-        }
-        cluster.add_host(node.name, host)?;
-        node.host = cluster.host_names([node.name]).concat();
+) -> Result<String, Problem> {
+    let size = Memory::from_mib(node.utilization.amount(memory_key).unwrap_or(0).into());
+    let cores = node.utilization.amount(CPU_ATTRIBUTE);
+    let mut host = HostGroup::new(node.name, size, cores.unwrap_or(0));
+    // A node's utilization is the capacity available to resources, so no reserve applies.
+    host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
+    if !node.is_online {
+        host.state = HostState::Offline;
+    } else if node.takes_no_resources(primitives) {
+        host.state = HostState::Maintenance;
     }
-    // Memory from a table is physical, so the platform's reserve and overhead apply to it.
+    cluster.add_host(node.name, host)?;
+    Ok(cluster.host_name(node.name).unwrap_or_default().to_owned())
+}
+
+/// Sets the VM overhead to zero if the CIB has node sizes, because Pacemaker adds none to utilization.
+///
+/// Otherwise, the sizes must come from a host table that is imported with the CIB. That memory is
+/// physical, so the platform's default overhead still applies.
+fn clear_vm_overhead(cluster: &mut CollectedCluster) {
     if cluster
         .plan
         .hosts
@@ -284,7 +308,6 @@ fn add_hosts(
     {
         cluster.plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     }
-    Ok(())
 }
 
 fn add_vms(
@@ -294,12 +317,13 @@ fn add_vms(
     vms: &[&Primitive<'_>],
     memory_key: &str,
     status: Option<&Status<'_>>,
+    scheduler: Scheduler,
 ) {
     let defaults = Attributes::new(cib.select("configuration/op_defaults/meta_attributes"));
     let timeout = milliseconds(defaults.text("timeout")).unwrap_or(DEFAULT_TIMEOUT_MILLISECONDS);
-    let enforces_utilization = cluster.plan.policy.scheduler != Some(Scheduler::PacemakerDefault);
+    let enforces_utilization = scheduler != Scheduler::PacemakerDefault;
     let mut exhausted = BTreeSet::new();
-    let unmanaged: BTreeSet<&str> = nodes
+    let nodes_in_maintenance: BTreeSet<&str> = nodes
         .iter()
         .filter(|node| node.attributes.is_enabled("maintenance"))
         .map(|node| node.name)
@@ -316,7 +340,7 @@ fn add_vms(
         let active = status.map_or(&[][..], |status| status.active(primitive.id));
         if active.len() > 1 {
             const MULTIPLY_ACTIVE: &str = "These VMs are recorded as active on several nodes: {}. Collect the inventory again.";
-            cluster.flag((Ha, Unread, MULTIPLY_ACTIVE), primitive.id);
+            cluster.flag(Finding::blocking(Ha, MULTIPLY_ACTIVE), primitive.id);
         }
         let host = active.last().copied();
         let (is_managed, should_run) = (!primitive.is_unmanaged(), !primitive.is_disabled());
@@ -324,14 +348,14 @@ fn add_vms(
             vm.power = Power::Stopped;
             if should_run && is_managed {
                 cluster.flag(VM_IS_DOWN, primitive.id);
-                exhausted
-                    .extend(exceeded_attributes(primitive, nodes).filter(|_| enforces_utilization));
+                if enforces_utilization {
+                    exhausted.extend(exceeded_attributes(primitive, nodes));
+                }
             }
-        } else if !is_managed || host.is_some_and(|host| unmanaged.contains(host)) {
+        } else if !is_managed || host.is_some_and(|host| nodes_in_maintenance.contains(host)) {
             cluster.flag(
-                (
+                Finding::blocking(
                     Ha,
-                    Unread,
                     "Pacemaker does not recover these VMs while they are unmanaged: {}.",
                 ),
                 primitive.id,
@@ -364,8 +388,8 @@ fn exceeded_attributes(vm: &Primitive<'_>, nodes: &[Node<'_>]) -> impl Iterator<
         })
 }
 
-fn set_policy(cluster: &mut CollectedCluster, options: &Attributes<'_>, vms: &[&Primitive<'_>]) {
-    let scheduler = match options
+fn read_scheduler(options: &Attributes<'_>) -> Scheduler {
+    match options
         .text("placement-strategy")
         .to_ascii_lowercase()
         .as_str()
@@ -374,7 +398,15 @@ fn set_policy(cluster: &mut CollectedCluster, options: &Attributes<'_>, vms: &[&
         "utilization" => Scheduler::PacemakerUtilization,
         "minimal" => Scheduler::PacemakerMinimal,
         _ => Scheduler::PacemakerDefault,
-    };
+    }
+}
+
+fn set_policy(
+    cluster: &mut CollectedCluster,
+    scheduler: Scheduler,
+    options: &Attributes<'_>,
+    vms: &[&Primitive<'_>],
+) {
     let policy = &mut cluster.plan.policy;
     policy.scheduler = Some(scheduler);
     policy.ha_enabled =

@@ -14,12 +14,11 @@ use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::constraints::add_rule;
 use super::graph::ResourceGraph;
+use crate::model::CheckKind;
 use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Resource, add_scores};
-use crate::model::{CheckKind, NoteResult};
 
-const CONFINED: Finding = (
+const CONFINED: Finding = Finding::informational(
     CheckKind::Capacity,
-    NoteResult::Read,
     "These VMs need a resource that can run on one node only: {}. Look for its failed probes, fail counts and bans with “crm_mon -1 --include=all”.",
 );
 
