@@ -33,16 +33,19 @@ impl ClusterName {
         }
     }
 
-    /// This name with its datacenter or its source left out.
-    pub(crate) fn without(&self, omit_datacenter: bool, omit_source: bool) -> ClusterName {
-        let copy_unless = |text: &String, omit| {
-            if omit { String::new() } else { text.clone() }
-        };
-        ClusterName {
+    /// The shorter forms by which a row may refer to this cluster: without its datacenter, without
+    /// its source, and without both.
+    pub(crate) fn partial_names(&self) -> [ClusterName; 3] {
+        let qualified = |datacenter: &str, source: &str| ClusterName {
             name: self.name.clone(),
-            datacenter: copy_unless(&self.datacenter, omit_datacenter),
-            source: copy_unless(&self.source, omit_source),
-        }
+            datacenter: datacenter.to_owned(),
+            source: source.to_owned(),
+        };
+        [
+            qualified("", &self.source),
+            qualified(&self.datacenter, ""),
+            qualified("", ""),
+        ]
     }
 }
 
@@ -174,7 +177,10 @@ pub(crate) struct Clusters {
     pub(crate) all: Vec<Cluster>,
     /// The index in `all` of each host record's cluster.
     pub(crate) host_clusters: Vec<u32>,
-    /// The index in `all` of each VM record's cluster. It is `u32::MAX` if the cluster was dropped
+    /// The index in `all` of each VM record's cluster. It is [`NO_CLUSTER`] if the cluster was dropped
     /// for having only templates or stopped VMs.
     pub(crate) vm_clusters: Vec<u32>,
 }
+
+/// The cluster index of a record whose cluster was dropped.
+pub(crate) const NO_CLUSTER: u32 = u32::MAX;

@@ -51,8 +51,10 @@ impl CpuLoad {
 /// Sets the load of a running VM, unless it already has a higher one. The zero reported for a
 /// stopped VM is not a measurement.
 pub(crate) fn set_vm_load(vm: &mut VmGroup, mhz: Option<f64>) {
-    if let Some(mhz) =
-        mhz.filter(|mhz| mhz.is_finite() && *mhz >= 0.0 && vm.power == Power::Running)
+    if let Some(mhz) = mhz
+        && mhz.is_finite()
+        && mhz >= 0.0
+        && vm.power == Power::Running
     {
         vm.cpu_load = vm
             .cpu_load

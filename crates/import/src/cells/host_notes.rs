@@ -23,10 +23,7 @@ pub(crate) fn read(entry: &Entry<'_>) -> HostNotes {
     for (cell, state) in note_cells.chain(conditions) {
         let state = state.ok().filter(|state| *state != HostState::InService);
         notes.is_explicit |= state.is_some() && states::starts_with_state(cell);
-        notes.state = match (notes.state, state) {
-            (Some(previous), Some(state)) => Some(states::worse(previous, state)),
-            (previous, state) => previous.or(state),
-        };
+        notes.state = states::worse_known(notes.state, state);
         // A value such as “OK” does not count as a note.
         if notes.text.is_empty() && !states::is_benign(cell) {
             cell.clone_into(&mut notes.text);
@@ -41,7 +38,8 @@ pub(crate) fn is_struck_through(entry: &Entry<'_>) -> bool {
     name.starts_with("~~") && name.ends_with("~~")
 }
 
-/// Whether a host is planned or retired, according to a note or a suffix of its name.
+/// Whether a host is planned or retired, according to a note or a suffix of its name, as in “h4
+/// (planned)”. A name that is commented out, such as “#h4” or “(h4)”, counts too.
 pub(crate) fn is_absent(entry: &Entry<'_>) -> bool {
     let name = entry.text(Column::Name).unwrap_or_default();
     let name_parts = name.split_once([' ', '(', '[', ',']);
@@ -71,7 +69,7 @@ impl Inventory {
         }
         for host in &mut self.hosts {
             let note_applies = host.notes.is_explicit || !runs_vms(&host.host.name);
-            if let Some(state) = host.notes.state.filter(|_| note_applies) {
+            if note_applies && let Some(state) = host.notes.state {
                 host.host.state = states::worse(host.host.state, state);
             }
         }
@@ -97,10 +95,8 @@ impl Inventory {
                 )
             })
             .collect();
-        if !busy_hosts.is_empty()
-            && !idle_hosts.is_empty()
-            && 2 * hosts_without_note >= self.hosts.len()
-        {
+        let notes_are_unusual = 2 * hosts_without_note >= self.hosts.len();
+        if !busy_hosts.is_empty() && !idle_hosts.is_empty() && notes_are_unusual {
             let idle_hosts: Vec<&str> = idle_hosts.iter().map(String::as_str).collect();
             self.problems.warn_input(
                 code::DOUBTFUL_HOST,

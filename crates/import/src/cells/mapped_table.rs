@@ -49,7 +49,8 @@ impl<'a> MappedTable<'a> {
     /// is inferred from the values, with a warning.
     pub(crate) fn new(
         header: &'a HeaderRow,
-        (kind, format): (RowKind, &'static str),
+        kind: RowKind,
+        format: &'static str,
         mapping: Vec<(Column, usize)>,
         default_unit: &str,
         body: TableBody<'a>,
@@ -80,15 +81,13 @@ impl<'a> MappedTable<'a> {
             .into_iter()
             .partition(|(column, _)| *column == Column::Unit);
         for (column, index) in unit_columns.into_iter().chain(other_columns) {
-            let has_unit = !header.unit(index).is_empty();
-            let Some(column) = table.refine_column(column, index, (are_hosts, has_unit)) else {
+            let Some(column) = table.refine_column(column, index, are_hosts) else {
                 continue;
             };
             if column == Column::Unit {
                 table.unit_column = Some(index);
             }
-            let unit =
-                table.column_unit(header, (column, index), (default_unit, are_hosts), problems);
+            let unit = table.column_unit(column, index, default_unit, are_hosts, problems);
             table.columns.push(MappedColumn {
                 column,
                 index,
@@ -148,12 +147,7 @@ impl<'a> MappedTable<'a> {
     ///
     /// For example, a percentage (`50%`) is not an amount, and a frequency (`67.2 GHz`) is not a
     /// CPU count.
-    fn refine_column(
-        &self,
-        column: Column,
-        index: usize,
-        (are_hosts, has_unit): (bool, bool),
-    ) -> Option<Column> {
+    fn refine_column(&self, column: Column, index: usize, are_hosts: bool) -> Option<Column> {
         /// Values up to this are assumed to be disk counts rather than sizes in GB.
         const MAX_DISKS: u32 = 16;
         let is_disk_count =
@@ -161,33 +155,42 @@ impl<'a> MappedTable<'a> {
         let cells = self.rows.iter().map(|row| row.cell(index).trim());
         let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
         let is_cpus = matches!(column, Column::Cores | Column::Cpus | Column::Threads);
-        match () {
-            () if cells.peek().is_none() => Some(column),
-            () if column == Column::Count && self.is_row_numbering(index, are_hosts) => None,
-            () if column == Column::Unit && !cells.clone().all(is_unit) => None,
-            () if column.is_disk() && !has_unit && cells.clone().all(is_disk_count) => None,
+        if cells.peek().is_none() {
+            return Some(column);
+        }
+        let has_other_meaning = match column {
+            Column::Count => self.is_row_numbering(index, are_hosts),
+            // “Unit” may be a business unit or a position in a rack.
+            Column::Unit => !cells.clone().all(is_unit),
             // A “Cores/Threads” column with values such as 16/32 is not a ratio.
-            () if column == Column::ThreadsPerCore
-                && cells.clone().any(|cell| cell.contains('/')) =>
-            {
-                None
+            Column::ThreadsPerCore => cells.clone().any(|cell| cell.contains('/')),
+            _ if column.is_disk() => {
+                self.header.unit(index).is_empty() && cells.clone().all(is_disk_count)
             }
-            () if column.is_numeric() && cells.clone().all(|cell| cell.ends_with('%')) => None,
-            () if is_cpus && cells.clone().all(is_clock) => Some(Column::TotalClock),
-            () if is_cpus && cells.all(values::is_cpu_model) => None,
-            () => Some(column),
+            _ => false,
+        };
+        let is_percentage = column.is_numeric() && cells.clone().all(|cell| cell.ends_with('%'));
+        if has_other_meaning || is_percentage {
+            None
+        } else if is_cpus && cells.clone().all(is_clock) {
+            Some(Column::TotalClock)
+        } else if is_cpus && cells.all(values::is_cpu_model) {
+            None
+        } else {
+            Some(column)
         }
     }
 
     /// The unit of a column: from its header, else `default_unit`, else inferred from its values.
     fn column_unit(
         &self,
-        header: &HeaderRow,
-        (column, index): (Column, usize),
-        (default_unit, are_hosts): (&str, bool),
+        column: Column,
+        index: usize,
+        default_unit: &str,
+        are_hosts: bool,
         problems: &mut Problems,
     ) -> String {
-        let header_unit = match header.unit(index) {
+        let header_unit = match self.header.unit(index) {
             "bytes" | "byte" => "b",
             // Headers are lowercased, so restore the capital B. Rates are in bytes, not bits.
             "kb/s" => "kB/s",
@@ -197,10 +200,11 @@ impl<'a> MappedTable<'a> {
         };
         let uses_unit_column = header_unit.is_empty() && self.unit_column.is_some();
         if column.is_memory() && !uses_unit_column {
-            let without_unit = self.amounts_without_unit(index, header.unit(index));
+            let without_unit = self.amounts_without_unit(index, self.header.unit(index));
             amounts::infer_unit(
                 column,
-                (header_unit, default_unit),
+                header_unit,
+                default_unit,
                 are_hosts,
                 &without_unit,
                 problems,
@@ -233,7 +237,7 @@ impl<'a> MappedTable<'a> {
         let cells = self.rows.iter().map(|row| row.cell(index));
         cells
             .filter(|cell| !values::has_unit(cell))
-            .map(|cell| values::normalize_number(cell, unit, self.decimal, self.separator).0)
+            .map(|cell| values::normalize_number(cell, unit, self.decimal, self.separator).text)
             .filter_map(|number| units::read_decimal(&number))
             .map(units::Decimal::to_f64)
             .filter(|&number| number > 0.0)
@@ -259,23 +263,24 @@ impl<'a> MappedTable<'a> {
         let numeric: Vec<(usize, &str)> = numeric
             .map(|mapped| (mapped.index, mapped.unit.as_str()))
             .collect();
-        let ambiguous = self.rows.iter().find_map(|row| {
-            let cells = numeric.iter().map(|&(index, unit)| (row.cell(index), unit));
-            let mut parsed = cells.map(|(cell, unit)| {
-                let parsed = values::normalize_number(cell, unit, self.decimal, self.separator);
-                (cell, parsed.0, parsed.1)
-            });
-            parsed
-                .find(|(.., is_ambiguous)| *is_ambiguous)
-                .map(|(cell, number, _)| (row.line(), cell, number))
-        });
-        if let Some((line, cell, number)) = ambiguous {
-            problems.warn(
-                code::AMBIGUOUS_NUMBER,
-                Place::Row(line),
-                format!("“{}” is ambiguous and was read as {number}.", excerpt(cell)),
-                "Write numbers without thousands separators.",
-            );
+        for row in &self.rows {
+            for &(index, unit) in &numeric {
+                let cell = row.cell(index);
+                let number = values::normalize_number(cell, unit, self.decimal, self.separator);
+                if number.is_ambiguous {
+                    problems.warn(
+                        code::AMBIGUOUS_NUMBER,
+                        Place::Row(row.line()),
+                        format!(
+                            "“{}” is ambiguous and was read as {}.",
+                            excerpt(cell),
+                            number.text
+                        ),
+                        "Write numbers without thousands separators.",
+                    );
+                    return;
+                }
+            }
         }
     }
 }
@@ -438,7 +443,7 @@ impl<'a> Entry<'a> {
             _ => cell.rsplit(" / ").next(),
         };
         let space = self
-            .parse_amount((part.unwrap_or_default(), unit), read_memory)
+            .parse_amount(part.unwrap_or_default(), unit, read_memory)
             .map(Some)
             .unwrap_or_else(|cause| {
                 problems.warn(
@@ -474,18 +479,20 @@ impl<'a> Entry<'a> {
         parse: fn(&str) -> Result<T, String>,
     ) -> Result<Option<T>, String> {
         let cell = self.cells(column).next();
-        cell.map(|cell| self.parse_amount(cell, parse)).transpose()
+        cell.map(|(cell, unit)| self.parse_amount(cell, unit, parse))
+            .transpose()
     }
 
     /// Parses an amount, using the column's `unit` if the cell has none.
     fn parse_amount<T>(
         &self,
-        (cell, unit): (&str, &str),
+        cell: &str,
+        unit: &str,
         parse: fn(&str) -> Result<T, String>,
     ) -> Result<T, String> {
         let cell: &str = &values::normalize_amount(cell);
         let (decimal, separator) = (self.table.decimal, self.table.separator);
-        let (mut text, _) = values::normalize_number(cell, unit, decimal, separator);
+        let mut text = values::normalize_number(cell, unit, decimal, separator).text;
         if !values::has_unit(cell) {
             text += unit;
         }
@@ -508,9 +515,8 @@ impl<'a> Entry<'a> {
 
     /// The number in a text, with the table's decimal separator.
     pub(crate) fn parse_decimal(&self, cell: &str) -> Option<f64> {
-        let (text, _) =
-            values::normalize_number(cell, "", self.table.decimal, self.table.separator);
-        units::read_decimal(&text).map(units::Decimal::to_f64)
+        let number = values::normalize_number(cell, "", self.table.decimal, self.table.separator);
+        units::read_decimal(&number.text).map(units::Decimal::to_f64)
     }
 
     /// Whether any cell at these column indexes is non-empty.

@@ -70,7 +70,7 @@ pub(crate) fn parse_host(
     host.reserve = entry.optional_amount(Column::Reserve, read_memory, problems);
     host.fault_domain = entry
         .text(Column::FaultDomain)
-        .and_then(|cell| fault_domain(cell).0);
+        .and_then(|cell| fault_domain(cell).name);
     host.state = state;
     host.processor = processors::read_model(entry);
     Ok(HostRecord {
@@ -156,23 +156,18 @@ pub(crate) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
     for (column, parse) in COLUMNS {
         for cell in entry.texts(column).filter(|cell| !is_date(cell)) {
             let state = entry.value_or_warn(parse(cell).map(Some), problems);
-            worst = match (worst, state) {
-                (Some(previous), Some(state)) => Some(states::worse(previous, state)),
-                (previous, state) => previous.or(state),
-            };
+            worst = states::worse_known(worst, state);
         }
     }
     if entry.text(Column::OutOfServiceSince).is_some() {
         worst = Some(HostState::Offline);
     }
     let state_in_name = entry.text(Column::Name).and_then(state_from_name);
-    match (worst, state_in_name) {
-        (Some(previous), Some(state)) => Some(states::worse(previous, state)),
-        (previous, state) => previous.or(state),
-    }
+    states::worse_known(worst, state_in_name)
 }
 
-/// The number of cores, read directly or derived from the sockets, CPUs or threads.
+/// The number of cores. In order of precedence, it is the cores column, sockets × cores per socket,
+/// the CPUs column, or threads ÷ threads per core.
 fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Problem> {
     let read = |column| entry.read(column, values::parse_count_cell);
     if let Some(cores) = read(Column::Cores)? {
@@ -361,18 +356,22 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
 fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
     let startup = entry.nonzero_memory(Column::Startup)?;
     let assigned = entry.nonzero_memory(Column::Assigned)?;
-    // Only dynamic memory can differ from its startup value.
+    // Without a column for it, dynamic memory is inferred from the sizes. Only dynamic memory can
+    // differ from its startup value.
     let has_changed = startup.is_some() && assigned.is_some() && startup != assigned;
     let is_dynamic = entry.read(Column::Dynamic, states::parse_bool)?;
     let minimum = entry.nonzero_memory(Column::Minimum)?;
     let maximum = entry.nonzero_memory(Column::Maximum)?;
     // Hyper-V reports a maximum of 1 TiB for VMs with static memory.
-    let has_limits = minimum < maximum && maximum.is_some_and(|max| max < Memory::from_gib(1024));
-    let may_grow = startup.is_some() && startup < maximum && has_limits;
-    let minimum = minimum.or(startup.filter(|_| may_grow));
+    let limit = maximum.filter(|&max| max < Memory::from_gib(1024));
+    let has_limits = limit.is_some_and(|max| minimum.is_none_or(|min| min < max));
+    // A VM that may grow, such as from 4 to 16 GiB, has its startup memory as the default minimum.
+    let minimum = match (minimum, startup, limit) {
+        (None, Some(startup), Some(max)) if startup < max => Some(startup),
+        _ => minimum,
+    };
     let is_dynamic = is_dynamic.unwrap_or(has_changed || has_limits && minimum.is_some());
-    if let (true, Some(startup), Some(minimum), Some(maximum)) =
-        (is_dynamic, startup, minimum, maximum)
+    if is_dynamic && let (Some(startup), Some(minimum), Some(maximum)) = (startup, minimum, maximum)
     {
         return Ok(VmMemory::Dynamic {
             startup,
@@ -419,10 +418,12 @@ fn vm_role(entry: &Entry<'_>) -> VmRole {
         states::parse_bool(cell) == Ok(true) || KINDS.contains(&cell)
     });
     let mut ft_roles = entry.texts(Column::FaultToleranceRole);
-    match () {
-        () if is_template => VmRole::Template,
-        () if ft_roles.any(states::is_ft_secondary) => VmRole::FtSecondary,
-        () => VmRole::Vm,
+    if is_template {
+        VmRole::Template
+    } else if ft_roles.any(states::is_ft_secondary) {
+        VmRole::FtSecondary
+    } else {
+        VmRole::Vm
     }
 }
 
@@ -469,11 +470,18 @@ pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), 
     Ok(())
 }
 
+#[derive(Default)]
+struct FaultDomain {
+    /// The name of the innermost named level.
+    name: Option<String>,
+    /// Whether other levels have names too.
+    has_multiple_levels: bool,
+}
+
 /// Parses a fault domain from `Get-ClusterNode`, such as `Site:Bonn, Rack:R1, Chassis:`.
 ///
-/// Returns the name of the innermost named level, and whether other levels have names too. Any
-/// other text is used as the name.
-fn fault_domain(cell: &str) -> (Option<String>, bool) {
+/// Any other text is used as the name, except PowerShell's placeholder `System.…`.
+fn fault_domain(cell: &str) -> FaultDomain {
     let mut names = Vec::new();
     for level in ["chassis", "rack", "site"] {
         for part in cell.trim_matches(['{', '}']).split([',', ';']) {
@@ -484,11 +492,17 @@ fn fault_domain(cell: &str) -> (Option<String>, bool) {
     }
     if names.is_empty() {
         let is_name = !cell.starts_with("System.");
-        return (is_name.then(|| cell.to_owned()), false);
+        return FaultDomain {
+            name: is_name.then(|| cell.to_owned()),
+            has_multiple_levels: false,
+        };
     }
     names.retain(|name| !name.is_empty());
     let has_multiple_levels = names.len() > 1;
-    (names.into_iter().next(), has_multiple_levels)
+    FaultDomain {
+        name: names.into_iter().next(),
+        has_multiple_levels,
+    }
 }
 
 /// Merges a row of another table into a host's record. Returns whether the row names several levels
@@ -508,13 +522,14 @@ pub(crate) fn add_to_host(
     if let Some(cluster) = entry.text(Column::Cluster) {
         record.cluster.name = cluster.to_owned();
     }
-    let (domain, has_multiple_levels) = entry
+    let domain = entry
         .text(Column::FaultDomain)
-        .map_or((None, false), fault_domain);
-    if domain.is_some() {
-        record.host.fault_domain = domain;
+        .map(fault_domain)
+        .unwrap_or_default();
+    if domain.name.is_some() {
+        record.host.fault_domain = domain.name;
     }
-    has_multiple_levels
+    domain.has_multiple_levels
 }
 
 /// Parses a cluster row, with its witness and the admission control values that vCenter reports.
@@ -570,31 +585,30 @@ pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem>
 /// The state in the suffix of a host name, as in “h3 (offline)”, “h3 - OFFLINE” or
 /// “h3_decommissioned”.
 fn state_from_name(name: &str) -> Option<HostState> {
+    /// The starts of notes about a future host, as in “h3 (from 2030)”.
+    const FUTURE_PREFIXES: &str =
+        "ab 20|from 20|noch nicht|not yet|a partir de 20|desde 20|vanaf 20|pas encore";
     let is_out_of_service = |state: &HostState| *state != HostState::InService;
-    let in_brackets = name
-        .split_once(['(', '['])
-        .and_then(|(_, suffix)| states::find_host_state(suffix));
-    let after_separator = || {
-        let (_, suffix) = name.split_once([' ', ':', '/', '_', '–'])?;
-        let word = compact(suffix);
-        // A suffix may also describe the host's role, as in “backup standby”.
-        let is_unavailable = states::is_out_of_service(&word) || states::is_off(&word);
-        is_unavailable.then(|| states::host_state(&word).ok())?
-    };
-    let future_host = || {
-        const FUTURE_PREFIXES: &str =
-            "ab 20|from 20|noch nicht|not yet|a partir de 20|desde 20|vanaf 20|pas encore";
-        let (_, suffix) = name.split_once(['(', '['])?;
-        let suffix = folded(suffix);
-        let mut prefixes = FUTURE_PREFIXES.split('|');
-        prefixes
-            .any(|prefix| suffix.starts_with(prefix))
-            .then_some(HostState::Maintenance)
-    };
-    in_brackets
-        .filter(is_out_of_service)
-        .or_else(future_host)
-        .or_else(|| after_separator().filter(is_out_of_service))
+    if let Some((_, in_brackets)) = name.split_once(['(', '[']) {
+        if let Some(state) = states::find_host_state(in_brackets).filter(is_out_of_service) {
+            return Some(state);
+        }
+        let note = folded(in_brackets);
+        if FUTURE_PREFIXES
+            .split('|')
+            .any(|prefix| note.starts_with(prefix))
+        {
+            return Some(HostState::Maintenance);
+        }
+    }
+    let (_, suffix) = name.split_once([' ', ':', '/', '_', '–'])?;
+    let word = compact(suffix);
+    // A suffix may also describe the host's role, as in “backup standby”.
+    if states::is_out_of_service(&word) || states::is_off(&word) {
+        states::host_state(&word).ok().filter(is_out_of_service)
+    } else {
+        None
+    }
 }
 
 /// Derives a Kubernetes node's state from its conditions or taints. An unreachable node is offline,
@@ -609,11 +623,13 @@ fn node_conditions(cell: &str) -> Result<HostState, String> {
         _ => key == "node.kubernetes.io/unreachable" || key == "node.kubernetes.io/not-ready",
     };
     let is_unschedulable = |_: &str, value: &str| matches!(value, "NoSchedule" | "NoExecute");
-    Ok(match () {
-        () if any_condition(is_unreachable) => HostState::Offline,
-        () if any_condition(is_unschedulable) => HostState::Maintenance,
-        () => HostState::InService,
-    })
+    if any_condition(is_unreachable) {
+        Ok(HostState::Offline)
+    } else if any_condition(is_unschedulable) {
+        Ok(HostState::Maintenance)
+    } else {
+        Ok(HostState::InService)
+    }
 }
 
 #[cfg(test)]

@@ -209,6 +209,8 @@ impl<'a> LabeledRows<'a> {
 
     /// Whether a row is the total of all rows above it, rather than a subtotal.
     fn is_grand_total(&self, index: usize, name: &str) -> bool {
+        /// A total may be rounded down.
+        const MIN_SHARE_OF_SUM: f64 = 0.98;
         let name = name.to_lowercase();
         let is_subtotal = ["sub", "zwischen"]
             .iter()
@@ -220,7 +222,8 @@ impl<'a> LabeledRows<'a> {
         let after = self.labels.iter().enumerate().skip(index + 1);
         let mut later_totals = after.filter(|(_, label)| label.is_some());
         // A total may precede the rows that it sums.
-        let is_sum = sum > 0.0 && memory(index).is_some_and(|candidate| candidate >= sum * 0.98);
+        let is_sum =
+            sum > 0.0 && memory(index).is_some_and(|candidate| candidate >= sum * MIN_SHARE_OF_SUM);
         !is_subtotal && is_sum && !later_totals.any(|(later, _)| memory(later) > memory(index))
     }
 
@@ -270,6 +273,8 @@ impl<'a> LabeledRows<'a> {
         let is_statistic =
             |min_rows| self.is_statistic(index, candidate, label.statistic, min_rows);
         if !label.is_unambiguous {
+            // The name may be that of a machine. A subtotal such as “Total Prod” can appear between data
+            // rows, but a statistic such as “Max” only at the end.
             let is_sum = label.statistic == Statistic::Sum;
             let is_plausible = is_sum && (kind == RowKind::Hosts || others_have_identity)
                 || self.only_totals_follow(index);
@@ -282,7 +287,9 @@ impl<'a> LabeledRows<'a> {
             // “total-1” on a host is a VM.
             return !label.has_number && is_statistic(2);
         }
-        others_have_identity || is_statistic(if self.only_totals_follow(index) { 1 } else { 2 })
+        // Equaling a single row is weak evidence, which is enough only at the end of the table.
+        let min_rows = if self.only_totals_follow(index) { 1 } else { 2 };
+        others_have_identity || is_statistic(min_rows)
     }
 
     /// Checks whether the last host row is a total, regardless of its name.
@@ -361,24 +368,15 @@ impl<'a> LabeledRows<'a> {
         };
         let numbered = self.entries.iter().take_while(|entry| is_numbered(entry));
         let numbered_count = numbered.count();
-        let rows = self
-            .entries
-            .iter()
-            .zip(&self.labels)
-            .zip(&self.has_identity);
-        let rows_below = rows.skip(numbered_count);
-        let is_suspect =
-            |((entry, label), has_identity): &((&Entry<'_>, &Option<SummaryLabel>), &bool)| {
-                let is_counted = !totals.contains_key(&entry.line());
-                label.is_none() && !**has_identity && !is_numbered(entry) && is_counted
-            };
-        let suspects = rows_below.clone().filter(is_suspect);
+        let mut rows_below = self.entries.iter().enumerate().skip(numbered_count);
+        let suspects = rows_below.clone().filter(|&(index, entry)| {
+            let is_counted = !totals.contains_key(&entry.line());
+            self.labels[index].is_none() && !self.has_identity(index) && is_counted
+        });
         let names: Vec<&str> = suspects
-            .filter_map(|((entry, _), _)| entry.text(Column::Name))
+            .filter_map(|(_, entry)| entry.text(Column::Name))
             .collect();
-        let are_last = rows_below
-            .clone()
-            .all(|((entry, _), _)| !is_numbered(entry));
+        let are_last = rows_below.all(|(_, entry)| !is_numbered(entry));
         if numbered_count > 1 && are_last && !names.is_empty() {
             problems.warn_input(
                 code::DOUBTFUL_HOST,
@@ -395,7 +393,8 @@ impl<'a> LabeledRows<'a> {
     }
 
     /// Whether the last row equals the capacity of at least three hosts above it after one fails,
-    /// and does not follow their naming scheme.
+    /// and does not follow their naming scheme. An example is “Left” with 512 GiB, below “h1” to “h3”
+    /// with 256 GiB each.
     fn is_capacity_after_failure(&self, name: &str) -> bool {
         const MIN_HOSTS: usize = 3;
         let stem = |name: &str| {

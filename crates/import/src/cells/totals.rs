@@ -81,9 +81,9 @@ fn used_memory(cell: &str, header: &ColumnHeader, installed: Memory) -> Option<M
             .then(|| Memory::from_kib((installed.kib() as f64 * percent / 100.0) as u64))
     } else if values::has_unit(&cell) {
         read_memory(&cell).ok()
+    } else if header.unit.is_empty() {
+        None
     } else {
-        read_memory(&format!("{cell} {}", header.unit))
-            .ok()
-            .filter(|_| !header.unit.is_empty())
+        read_memory(&format!("{cell} {}", header.unit)).ok()
     }
 }

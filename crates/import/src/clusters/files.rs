@@ -49,7 +49,9 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
             table.source.location(),
             original.unwrap_or(table).source.location(),
         );
-        originals.extend(original.is_none().then_some(table));
+        if original.is_none() {
+            originals.push(table);
+        }
     }
     FileClusters {
         distinct_tables: names.values().collect::<BTreeSet<_>>().len(),
@@ -82,12 +84,20 @@ impl FileClusters {
     }
 }
 
+/// The files that list hosts under one cluster name.
+struct ClusterFiles<'t> {
+    /// The name as it was first written.
+    name: String,
+    files: BTreeSet<&'t str>,
+    host_count: u64,
+}
+
 impl Inventory {
     /// Separates clusters that have the same name in several files, if each file lists its own
     /// hosts and the VMs on them.
     pub(crate) fn separate_files(&mut self, tables: &[TableSpan]) {
         let shared_names = self.names_in_several_files(tables);
-        let files = shared_names.iter().flat_map(|(_, files)| files);
+        let files = shared_names.iter().flat_map(|cluster| &cluster.files);
         let files: BTreeSet<&str> = files.copied().collect();
         let affected_tables = tables.iter().filter(|table| files.contains(&*table.file));
         for table in affected_tables {
@@ -101,7 +111,10 @@ impl Inventory {
                 .filter(|cluster| cluster.source.is_empty())
                 .for_each(|cluster| cluster.source.clone_from(&table.file));
         }
-        let names: Vec<&str> = shared_names.iter().map(|(name, _)| name.as_str()).collect();
+        let names: Vec<&str> = shared_names
+            .iter()
+            .map(|cluster| cluster.name.as_str())
+            .collect();
         if !names.is_empty() {
             self.problems.warn_input(
                 code::SEVERAL_CLUSTERS,
@@ -116,16 +129,14 @@ impl Inventory {
     }
 
     /// The cluster names to separate, each with the files that use it.
-    fn names_in_several_files<'t>(
-        &self,
-        tables: &'t [TableSpan],
-    ) -> Vec<(String, BTreeSet<&'t str>)> {
+    fn names_in_several_files<'t>(&self, tables: &'t [TableSpan]) -> Vec<ClusterFiles<'t>> {
         let files: BTreeSet<&str> = tables.iter().map(|table| &*table.file).collect();
         if files.len() < 2 {
             return Vec::new();
         }
         let files_by_host = self.files_by_host(tables);
         let host_files = |name: &String| files_by_host.get(&short_name(name));
+        // A file is self-contained if its VMs run on its own hosts, and on none from other files.
         let is_self_contained = |file: &str| {
             let vms = tables.iter().filter(|table| table.file == file);
             let vms = vms.flat_map(|table| self.vms.get(table.vms.clone()).unwrap_or_default());
@@ -139,27 +150,30 @@ impl Inventory {
             let is_named = !host.cluster.name.is_empty() && host.cluster.source.is_empty();
             is_named && host_files(&host.host.name).is_some_and(|files| files.len() == 1)
         };
-        // For each cluster: its name as written, its files and its host count.
-        let mut clusters: BTreeMap<ClusterName, (String, BTreeSet<&str>, u64)> = BTreeMap::new();
+        let mut clusters: BTreeMap<ClusterName, ClusterFiles<'t>> = BTreeMap::new();
         for table in tables
             .iter()
             .filter(|table| self_contained.contains(&*table.file))
         {
             let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
             for host in hosts.iter().filter(is_in_one_file) {
-                let new_entry = || (host.cluster.name.clone(), BTreeSet::new(), 0);
+                let new_entry = || ClusterFiles {
+                    name: host.cluster.name.clone(),
+                    files: BTreeSet::new(),
+                    host_count: 0,
+                };
                 let cluster = clusters.entry(host.cluster.normalized());
-                let (_, files, host_count) = cluster.or_insert_with(new_entry);
-                files.insert(&table.file);
-                *host_count += u64::from(host.host.count);
+                let cluster = cluster.or_insert_with(new_entry);
+                cluster.files.insert(&table.file);
+                cluster.host_count += u64::from(host.host.count);
             }
         }
         // With one file per host, the hosts were exported individually and form one cluster.
-        let to_separate = clusters.into_values().filter(|(_, files, host_count)| {
-            let file_count = files.len() as u64;
-            file_count > 1 && *host_count > file_count
+        let to_separate = clusters.into_values().filter(|cluster| {
+            let file_count = cluster.files.len() as u64;
+            file_count > 1 && cluster.host_count > file_count
         });
-        to_separate.map(|(name, files, _)| (name, files)).collect()
+        to_separate.collect()
     }
 
     /// The files that list each host, keyed by its short name and by its id.
@@ -213,7 +227,7 @@ impl Inventory {
     }
 
     /// Fills the empty cluster cells of hosts or VMs from the row above.
-    pub(crate) fn fill_clusters_down(&mut self, (first_host, first_vm): (usize, usize)) {
+    pub(crate) fn fill_clusters_down(&mut self, first_host: usize, first_vm: usize) {
         let hosts = self.hosts.get_mut(first_host..).unwrap_or_default();
         let hosts = hosts
             .iter_mut()
@@ -237,7 +251,7 @@ impl Inventory {
 
     /// Assigns the records from these indexes onward to the cluster `name`, unless they specify a
     /// cluster.
-    pub(crate) fn assign_cluster(&mut self, (first_host, first_vm): (usize, usize), name: &str) {
+    pub(crate) fn assign_cluster(&mut self, first_host: usize, first_vm: usize, name: &str) {
         let hosts = self.hosts.iter_mut().skip(first_host);
         let vms = self.vms.iter_mut().skip(first_vm);
         let clusters = hosts.map(|host| &mut host.cluster);
@@ -274,8 +288,11 @@ fn fill_down(rows: Vec<(&mut ClusterName, &String)>) -> Vec<String> {
         .first()
         .is_some_and(|(cluster, _)| !cluster.name.is_empty());
     let are_merged = first_has_value && distinct.len() == values.len() && values.len() < rows.len();
+    if !are_merged {
+        return Vec::new();
+    }
     let (mut above, mut filled) = (ClusterName::default(), Vec::new());
-    for (cluster, name) in rows.into_iter().filter(|_| are_merged) {
+    for (cluster, name) in rows {
         if cluster.name.is_empty() {
             cluster.clone_from(&above);
             filled.push(name.clone());

@@ -18,7 +18,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::{Interner, Lookup};
-use crate::cluster::{Cluster, ClusterKind, ClusterName, Clusters};
+use crate::cluster::{Cluster, ClusterKind, ClusterName, Clusters, NO_CLUSTER};
 use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
 use crate::model::Power;
 use crate::problems::Problems;
@@ -59,6 +59,7 @@ impl Inventory {
     /// Clears the VMs' cluster names if they seem to name guest clusters or resource pools.
     ///
     /// That is assumed if no host names a cluster, and the VMs on some host disagree about theirs.
+    /// For example, one host runs VMs of both “SQL cluster” and “Web cluster”.
     pub(crate) fn discard_guest_clusters(&mut self) {
         let has_cluster_info =
             |host: &HostRecord| host.is_from_tool || !host.cluster.name.is_empty();
@@ -156,7 +157,8 @@ impl Inventory {
     /// Warns about stopped VMs that are skipped because they belong to none of several clusters.
     pub(crate) fn check_vms_without_cluster(&self, problems: &mut Problems) {
         let vms = self.vms.iter().zip(&self.clusters.vm_clusters);
-        let unassigned = vms.filter(|(vm, cluster)| **cluster == u32::MAX && vm.role == VmRole::Vm);
+        let unassigned =
+            vms.filter(|(vm, cluster)| **cluster == NO_CLUSTER && vm.role == VmRole::Vm);
         let names: Vec<&str> = unassigned.map(|(vm, _)| vm.vm.name.as_str()).collect();
         if self.clusters.has_multiple() {
             problems.warn_names(
@@ -249,8 +251,7 @@ impl ClusterFinder {
         let index = self.clusters.len() as u32;
         self.clusters.push(Cluster::new(ClusterKind::Named, name));
         self.by_name.insert(normalized.clone(), index);
-        for (omit_datacenter, omit_source) in [(true, false), (false, true), (true, true)] {
-            let partial_name = normalized.without(omit_datacenter, omit_source);
+        for partial_name in normalized.partial_names() {
             if partial_name != *normalized {
                 record_match(&mut self.by_partial_name, partial_name, index);
             }
@@ -316,6 +317,7 @@ impl ClusterFinder {
                 Some(cluster) => cluster,
                 None if is_named(host) => self.add_ambiguous(&host.cluster),
                 None if is_standalone(host) => self.standalone_cluster(host),
+                // The cluster that the VMs name was registered first.
                 None if vms_name_one_cluster => 0,
                 None => self.unnamed_cluster(),
             });
@@ -448,7 +450,7 @@ impl ClusterFinder {
         for (new, &old) in (0..).zip(&order) {
             new_indexes.insert(old, new);
         }
-        let remap = |old: &u32| new_indexes.get(old).copied().unwrap_or(u32::MAX);
+        let remap = |old: &u32| new_indexes.get(old).copied().unwrap_or(NO_CLUSTER);
         let sorted = order.iter().filter_map(|&old| clusters.get(old as usize));
         Clusters {
             all: assign_labels(sorted.cloned().collect()),
@@ -518,10 +520,7 @@ impl HostClusterIndex {
 pub(crate) fn scope_keys(name: &ClusterName) -> Vec<String> {
     let name = name.normalized();
     let mut scopes = Vec::new();
-    for (omit_datacenter, omit_source) in
-        [(false, false), (true, false), (false, true), (true, true)]
-    {
-        let part = name.without(omit_datacenter, omit_source);
+    for part in std::iter::once(&name).chain(&name.partial_names()) {
         scopes.push(format!(
             "{}\0{}\0{}",
             part.name, part.datacenter, part.source

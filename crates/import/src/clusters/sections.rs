@@ -64,14 +64,13 @@ impl Inventory {
         }
         for table in tables {
             let file_hosts = hosts_by_file.get(table.file.as_str()).map(Vec::as_slice);
-            let Some(host) = file_hosts.and_then(|file_hosts| match file_hosts {
-                [only] => self.hosts.get(*only).filter(|host| host.host.count == 1),
-                _ => None,
-            }) else {
-                continue;
-            };
-            let name = host.host.name.clone();
-            self.set_missing_host(&name, table.vms.clone());
+            if let Some(&[only]) = file_hosts
+                && let Some(record) = self.hosts.get(only)
+                && record.host.count == 1
+            {
+                let name = record.host.name.clone();
+                self.set_missing_host(&name, table.vms.clone());
+            }
         }
     }
 
@@ -91,19 +90,12 @@ impl Inventory {
         let tables: Vec<TableSpan> = tables
             .filter(|table| !table.hosts.is_empty() || !table.vms.is_empty())
             .collect();
-        let sections = sections_by_caption(&tables)
-            .filter(|sections| self.are_clusters(sections, 1))
-            .or_else(|| {
-                let sections = sections_by_order(&tables);
-                let is_unambiguous =
-                    self.are_clusters(&sections, 2) && !self.has_cross_section_vms(&sections);
-                is_unambiguous.then_some(sections)
-            });
-        if sections.is_none() {
+        let Some(sections) = self.cluster_sections(&tables) else {
             self.warn_about_possible_clusters(&tables);
             self.warn_about_idle_host_tables(&tables);
-        }
-        for section in sections.unwrap_or_default() {
+            return;
+        };
+        for section in sections {
             for &index in &section.hosts {
                 if let Some(host) = self.hosts.get_mut(index) {
                     host.cluster.name.clone_from(&section.name);
@@ -120,6 +112,22 @@ impl Inventory {
                 }
             }
         }
+    }
+
+    /// The sections, if they are separate clusters. Captions such as “Cluster North” take precedence
+    /// over the order of the tables, such as hosts, VMs, hosts, VMs.
+    fn cluster_sections(&self, tables: &[TableSpan]) -> Option<Vec<Section>> {
+        /// Without a caption, one host with its VMs may be a partial export of a larger cluster.
+        const MIN_HOSTS_WITHOUT_CAPTION: u64 = 2;
+        if let Some(sections) = sections_by_caption(tables)
+            && self.are_clusters(&sections, 1)
+        {
+            return Some(sections);
+        }
+        let sections = sections_by_order(tables);
+        let is_unambiguous = self.are_clusters(&sections, MIN_HOSTS_WITHOUT_CAPTION)
+            && !self.has_cross_section_vms(&sections);
+        is_unambiguous.then_some(sections)
     }
 
     /// Splits a host table at each subheading.
@@ -283,10 +291,11 @@ impl Inventory {
 fn sections_by_caption(tables: &[TableSpan]) -> Option<Vec<Section>> {
     let mut sections: Vec<Section> = Vec::new();
     for table in tables {
-        match (table.cluster.is_empty(), table.hosts.is_empty()) {
-            (true, true) => continue,
-            (true, false) => return None,
-            (false, _) => {}
+        if table.cluster.is_empty() {
+            if !table.hosts.is_empty() {
+                return None;
+            }
+            continue;
         }
         let existing = sections
             .iter()

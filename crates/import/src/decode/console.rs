@@ -20,6 +20,7 @@ pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
     let lines = || text.lines().map(str::trim);
     let table_lines = lines().filter(is_table_line).count();
     let other_lines = lines().filter(|line| !line.is_empty()).count() - table_lines;
+    // A table needs a header, a border and a row, and must make up at least half of the text.
     if table_lines < 3 || other_lines > table_lines {
         return None;
     }
@@ -107,7 +108,7 @@ pub(crate) fn convert_mediawiki(text: &str) -> Option<String> {
 /// Console listings that cannot be imported, as (command to use instead, listings).
 ///
 /// Listings are separated by `; `. Each has the form `name = keyword, keyword`, and matches if all
-/// keywords occur in the first lines.
+/// keywords occur in the first lines. The first match wins.
 const UNSUPPORTED_LISTINGS: [(&str, &str); 12] = [
     (
         "pvesh get /cluster/resources --output-format json",

@@ -27,8 +27,7 @@ impl RecordTable {
     ) -> Result<(), ExceededLimit> {
         let mut row: Vec<Option<String>> = Vec::new();
         for (path, text) in cells {
-            let (column, _) = self.columns.insert_full(path);
-            let index = column;
+            let (index, _) = self.columns.insert_full(path);
             if index >= limits::COLUMNS {
                 return Err(ExceededLimit::Columns);
             }

@@ -22,6 +22,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<DecodedText, Problem> {
         [0xef, 0xbb, 0xbf, rest @ ..] => utf8_or_windows(rest),
         [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
         [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        // Without a byte order mark, an ASCII first character shows the order: “H” is `48 00` or `00 48`.
         [first, 0, ..] if *first != 0 => utf16(bytes, u16::from_le_bytes),
         [0, second, ..] if *second != 0 => utf16(bytes, u16::from_be_bytes),
         _ => utf8_or_windows(bytes),

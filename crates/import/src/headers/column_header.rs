@@ -47,6 +47,7 @@ const MAX_HEADER_LEN: usize = 64;
 impl ColumnHeader {
     pub(crate) fn new(raw: &str) -> ColumnHeader {
         let (key, unit) = key_and_unit(raw);
+        // “Memory %” is not a size, and “No.” is not a count.
         let mut words = if raw.contains('%') || is_one_of(&key, ROW_NUMBER_KEYS) {
             Vec::new()
         } else {
@@ -61,14 +62,17 @@ impl ColumnHeader {
             |allowed: &str| !words.is_empty() && words.iter().all(|word| is_one_of(word, allowed));
         let is_rate = unit.ends_with("hz") || unit.ends_with("/s") || unit.ends_with("ps");
         let is_amount = !(unit.is_empty() || is_rate);
-        let implied_word = match () {
+        let implied_word = if unit.ends_with("hz") && has_only("cpu vcpu core") {
             // “CPU (GHz)” is a clock speed, not a CPU count.
-            () if unit.ends_with("hz") && has_only("cpu vcpu core") => Some("clock"),
+            Some("clock")
+        } else if is_amount && has_only("startup minimum maximum assigned") {
             // “Startup GB” means memory. Other unqualified sizes may be disk sizes.
-            () if is_amount && has_only("startup minimum maximum assigned") => Some("memory"),
+            Some("memory")
+        } else if is_amount && matches!(words.as_slice(), ["configured" | "used"]) {
             // Without the word “memory”, “Provisioned MiB” and “Used GB” mean disk space.
-            () if is_amount && matches!(words.as_slice(), ["configured" | "used"]) => Some("disk"),
-            () => None,
+            Some("disk")
+        } else {
+            None
         };
         words.extend(implied_word);
         words.sort_unstable();
@@ -176,7 +180,10 @@ impl ColumnHeader {
     }
 }
 
-/// Splits a header into its key and its unit.
+/// Splits a header into its key and its unit, so that “Memory in GiB” gives `memory` and `gib`.
+///
+/// A letter in brackets (“RAM [G]”) is tried first, then a separate word (“RAM Go”), then a suffix
+/// (“MemoryGB”).
 fn key_and_unit(raw: &str) -> (String, String) {
     if let Some((header, unit)) = letter_unit(raw) {
         return (key_and_unit(header).0, unit.to_owned());
@@ -205,7 +212,7 @@ fn key_and_unit(raw: &str) -> (String, String) {
         "" => key,
         _ => key.trim_end_matches('/'),
     };
-    // Remove the “in” from “Memory in MB”, but not from “Min MB”.
+    // Remove the “in” from “Memory in MB”, but not from “Min MB”. “RAMinMB” is not a minimum.
     let is_minimum = key.ends_with("min") && !key.ends_with("ramin") && !parts.contains(&"in");
     let key = match key.strip_suffix("in") {
         Some(rest) if !(unit.is_empty() || rest.is_empty() || is_minimum) => rest,

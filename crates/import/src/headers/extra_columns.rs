@@ -54,6 +54,9 @@ impl HeaderRow {
 
     /// The columns outside `mapping` that may mark a host as out of service. Exports are often
     /// edited by hand, and tools use several names for the state.
+    ///
+    /// A date (“Retired since”) takes precedence over a known header (“Drained”), which takes
+    /// precedence over one that only contains a word for a state (“vCenter status”).
     pub(crate) fn extra_state_columns(&self, mapping: &[(Column, usize)]) -> Vec<(Column, usize)> {
         // “Available (GB)” is memory.
         let headers = self.columns().enumerate();

@@ -93,7 +93,7 @@ impl HeaderRow {
             };
             let is_new =
                 split_commas(PHRASES).any(|words| field.matches(words) && !self.has(words));
-            if let Some(header) = self.headers.get_mut(index).filter(|_| is_new) {
+            if is_new && let Some(header) = self.headers.get_mut(index) {
                 *header = field;
             }
         }
@@ -102,10 +102,9 @@ impl HeaderRow {
     /// A copy in which the column at `index` has no meaning.
     pub(crate) fn ignoring_column(&self, index: usize) -> HeaderRow {
         let mut headers: Vec<ColumnHeader> = self.raw().map(ColumnHeader::new).collect();
-        headers
-            .get_mut(index)
-            .into_iter()
-            .for_each(ColumnHeader::clear_meaning);
+        if let Some(header) = headers.get_mut(index) {
+            header.clear_meaning();
+        }
         HeaderRow::from_headers(headers)
     }
 
@@ -119,15 +118,18 @@ impl HeaderRow {
         let column_count = self.headers.len().max(row.cells().count());
         let headers = (0..column_count).map(|index| {
             let upper = self.headers.get(index).map_or("", |header| &header.raw);
+            // A merged cell has its text only in its first column.
             above = if upper.is_empty() { above } else { upper };
             let below = row.cell(index).trim();
             let combined = ColumnHeader::new(&format!("{above} {below}"));
-            match () {
-                () if below.is_empty() => ColumnHeader::new(upper),
-                () if is_recognized(&combined) || !is_recognized(&ColumnHeader::new(below)) => {
-                    combined
-                }
-                () => ColumnHeader::new(below),
+            if below.is_empty() {
+                return ColumnHeader::new(upper);
+            }
+            // “Memory” above “GB” needs both rows, but “Sizing” above “Cores” only the lower one.
+            if is_recognized(&combined) || !is_recognized(&ColumnHeader::new(below)) {
+                combined
+            } else {
+                ColumnHeader::new(below)
             }
         });
         HeaderRow::from_headers(headers.collect())
@@ -138,8 +140,9 @@ impl HeaderRow {
         let hostname = self.find_key("hostname");
         let host_columns = self.indexes_matching("host, current host, on, host on");
         let are_vms = self.has(ONLY_VMS) && !self.has(ONLY_HOSTS) && !self.has(VM_NAMES);
-        if let Some(index) =
-            hostname.filter(|index| are_vms && host_columns.iter().any(|other| other != index))
+        if are_vms
+            && let Some(index) = hostname
+            && host_columns.iter().any(|&other| other != index)
         {
             self.set_meaning(index, "vm");
         }
@@ -154,19 +157,19 @@ impl HeaderRow {
         };
         let memory = self.indexes_matching("memory");
         let (first, last) = (host.min(vm), host.max(vm));
-        let is_side_by_side = matches!(memory.as_slice(), [left, right] if first < *left && *left < last && last < *right);
+        // Each of the two names must be followed by its own memory column.
+        let [left, right] = memory[..] else {
+            return;
+        };
+        if !(first < left && left < last && last < right) {
+            return;
+        }
         let host_columns = if host < vm {
             host + 1..vm
         } else {
             host + 1..self.headers.len()
         };
-        for header in self
-            .headers
-            .get_mut(host_columns)
-            .into_iter()
-            .flatten()
-            .filter(|_| is_side_by_side)
-        {
+        for header in self.headers.get_mut(host_columns).unwrap_or_default() {
             header.add_word("host");
         }
     }
@@ -183,8 +186,11 @@ impl HeaderRow {
                 |header: &ColumnHeader| header.is_one_of(WORKLOAD_KEYS) && header.unit.is_empty();
             let are_vms = self.has(ONLY_VMS) && !self.has(ONLY_HOSTS);
             let workload = self.headers.iter().position(is_workload);
-            let first = || self.guess_name_column().filter(|_| are_vms);
-            if let Some(index) = workload.or_else(first) {
+            if let Some(index) = workload {
+                // “Application, Host, RAM”.
+                self.set_meaning(index, "vm");
+            } else if are_vms && let Some(index) = self.guess_name_column() {
+                // An unknown first header, followed by “Host, vCPU, RAM”.
                 self.set_meaning(index, "vm");
             }
         }
@@ -203,11 +209,14 @@ impl HeaderRow {
     }
 
     /// Whether the rows seem to be things on hosts rather than hosts, because an unrecognized name
-    /// column precedes the host and there are no core counts.
+    /// column precedes the host and there are no core counts, as in “Switch, Host, Memory”.
     pub(crate) fn lists_host_components(&self) -> bool {
-        let host = self.find_phrase(HOST_NAMES);
+        let (Some(name), Some(host)) = (self.guess_name_column(), self.find_phrase(HOST_NAMES))
+        else {
+            return false;
+        };
         let has_cores = self.has_one_of(HOST_COLUMNS, &[CORES, &[Column::Sockets]].concat());
-        self.guess_name_column() < host && self.guess_name_column().is_some() && !has_cores
+        name < host && !has_cores
     }
 
     /// Whether only an ambiguous word such as “server” suggests that the rows are hosts.
@@ -280,14 +289,19 @@ impl HeaderRow {
     /// For a table without a name column, returns a copy that uses the first column as the name.
     /// Returns `None` if the other headers do not determine the row kind.
     pub(crate) fn with_first_column_as_name(&self) -> Option<(HeaderRow, RowKind)> {
+        if !self.has_memory() {
+            return None;
+        }
         // A count column determines the kind, as in “Group, Number of VMs, RAM per VM”.
         let has_cores = || self.has("core, thread, clock, socket");
-        let kind_from_count = match () {
-            () if self.has("host count") => Some((RowKind::Hosts, "host")),
-            () if self.has("vm count") && !has_cores() => Some((RowKind::Vms, "vm")),
-            () => None,
+        let kind_from_count = if self.has("host count") {
+            Some((RowKind::Hosts, "host"))
+        } else if self.has("vm count") && !has_cores() {
+            Some((RowKind::Vms, "vm"))
+        } else {
+            None
         };
-        if let Some((kind, word)) = kind_from_count.filter(|_| self.has_memory()) {
+        if let Some((kind, word)) = kind_from_count {
             let is_name = |header: &ColumnHeader| {
                 header.unit.is_empty() && !header.matches("host count, vm count")
             };
@@ -295,7 +309,7 @@ impl HeaderRow {
             row.set_meaning(self.headers.iter().position(is_name)?, word);
             return Some((row, kind));
         }
-        let index = self.guess_name_column().filter(|_| self.has_memory())?;
+        let index = self.guess_name_column()?;
         let are_hosts = self.has_host_only_column() || self.has("model") && self.has(ONLY_HOSTS);
         let (kind, word) = match (are_hosts, self.has(ONLY_VMS)) {
             (true, false) => (RowKind::Hosts, "host"),
@@ -314,29 +328,46 @@ impl HeaderRow {
             .position(|header| header.matches(phrases))
     }
 
-    /// Classifies the table's rows as hosts or VMs.
+    /// Classifies the table's rows as hosts or VMs. The first matching rule applies:
+    ///
+    /// 1. A VM name (“VM”), or a name next to a host (“Name, Host”), means VMs.
+    /// 2. A host name means hosts, unless the other columns describe VMs (“Host, Template”).
+    /// 3. A plain “Name” depends on the other columns. “vCPU” means VMs and “Cores” means hosts.
+    ///    With both or neither, a table with memory is ambiguous.
+    /// 4. Without any name, VM sizes (“VM memory, vCPU”) mean VMs.
     pub(crate) fn recognize(&self) -> Recognized {
         let has_name = self.has("name");
         let names_hosts = self.has(HOST_NAMES);
         if self.has(VM_NAMES) || has_name && names_hosts {
             return Recognized::As(RowKind::Vms);
         }
-        let only_vms = has_name && self.has(ONLY_VMS);
-        let only_hosts = self.has(ONLY_HOSTS);
-        match () {
+        let has_host_columns = self.has(ONLY_HOSTS);
+        if names_hosts {
             // A VM table whose name column was removed.
-            () if names_hosts
-                && !only_hosts
-                && (self.has("template, id vm") || self.lists_unnamed_vms()) =>
-            {
-                Recognized::As(RowKind::Vms)
+            let are_vms =
+                !has_host_columns && (self.has("template, id vm") || self.lists_unnamed_vms());
+            return Recognized::As(if are_vms {
+                RowKind::Vms
+            } else {
+                RowKind::Hosts
+            });
+        }
+        if has_name {
+            let has_vm_columns = self.has(ONLY_VMS);
+            if has_vm_columns && !has_host_columns {
+                return Recognized::As(RowKind::Vms);
             }
-            () if names_hosts => Recognized::As(RowKind::Hosts),
-            () if only_vms && !only_hosts => Recognized::As(RowKind::Vms),
-            () if has_name && only_hosts && !only_vms => Recognized::As(RowKind::Hosts),
-            () if has_name && self.has_memory() => Recognized::Ambiguous,
-            () if self.lists_unnamed_vms() => Recognized::As(RowKind::Vms),
-            () => Recognized::No,
+            if has_host_columns && !has_vm_columns {
+                return Recognized::As(RowKind::Hosts);
+            }
+            if self.has_memory() {
+                return Recognized::Ambiguous;
+            }
+        }
+        if self.lists_unnamed_vms() {
+            Recognized::As(RowKind::Vms)
+        } else {
+            Recognized::No
         }
     }
 
@@ -393,7 +424,9 @@ impl HeaderRow {
         };
         let unused = [Column::Source, Column::Datacenter];
         let unused = unused.into_iter().find(|&column| !has(&mapping, column));
-        if let Some(unused) = unused.filter(|_| has(&mapping, Column::Cluster)) {
+        if has(&mapping, Column::Cluster)
+            && let Some(unused) = unused
+        {
             let id_columns = mapping
                 .iter_mut()
                 .filter(|(_, index)| id_columns.contains(index));
@@ -406,6 +439,7 @@ impl HeaderRow {
                 *column != Column::Memory || !max_columns.contains(index)
             });
         }
+        // Proxmox VE's `mem` is the memory in use, which is imported only for VMs.
         if self.has_key(PROXMOX_KEYS) {
             let mem_columns = self.indexes_where(|header| header.key == "mem");
             for (column, index) in &mut mapping {
@@ -433,7 +467,10 @@ impl HeaderRow {
         let mut mapping = Vec::new();
         for &(column, phrases) in columns {
             let indexes = self.indexes_where(|header| matches(header, phrases));
-            for phrase in split_commas(phrases).take_while(|_| !indexes.is_empty()) {
+            if indexes.is_empty() {
+                continue;
+            }
+            for phrase in split_commas(phrases) {
                 let matching = indexes
                     .iter()
                     .filter(|&&index| matches(&self.headers[index], phrase));

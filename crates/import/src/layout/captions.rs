@@ -39,7 +39,8 @@ pub(crate) fn row_kind(row: &HeaderRow) -> Option<RowKind> {
     parse_row_kind(single_cell(row)?)
 }
 
-/// The row kind that a caption, sheet name or JSON key indicates.
+/// The row kind that a caption, sheet name or JSON key indicates. The first keyword wins, so “VMs
+/// per host” means VMs.
 pub(crate) fn parse_row_kind(line: &str) -> Option<RowKind> {
     const VMS: &str = "\
         vm vms virtualmachine virtualmachines instances virtual guest guests virtuelle virtuelles \
@@ -49,10 +50,14 @@ pub(crate) fn parse_row_kind(line: &str) -> Option<RowKind> {
         nodos physical";
     let line = folded(line);
     let mut words = line.split(|c: char| !c.is_alphanumeric());
-    words.find_map(|word| match () {
-        () if is_one_of(word, VMS) => Some(RowKind::Vms),
-        () if is_one_of(word, HOSTS) => Some(RowKind::Hosts),
-        () => None,
+    words.find_map(|word| {
+        if is_one_of(word, VMS) {
+            Some(RowKind::Vms)
+        } else if is_one_of(word, HOSTS) {
+            Some(RowKind::Hosts)
+        } else {
+            None
+        }
     })
 }
 
@@ -75,10 +80,10 @@ pub(crate) fn is_planned_or_retired(line: &str) -> bool {
 
 /// The host in a caption such as “VMs on hv01”; empty if there is none.
 pub(crate) fn host(row: &HeaderRow) -> String {
-    let is_vm_caption = row_kind(row) == Some(RowKind::Vms);
-    let line = single_cell(row)
-        .filter(|_| is_vm_caption)
-        .unwrap_or_default();
+    if row_kind(row) != Some(RowKind::Vms) {
+        return String::new();
+    }
+    let line = single_cell(row).unwrap_or_default();
     let separators = [" on ", " auf ", " sur ", " en ", " su ", " op ", ": "];
     let name = separators
         .iter()

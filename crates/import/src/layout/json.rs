@@ -41,10 +41,10 @@ pub(crate) fn extract_tables(text: &str) -> Result<JsonTables, Problem> {
         row.cells()
             .any(|header| header.ends_with(nested::ARRAY_MARKER))
     });
-    match are_nested.then(|| nested::hoist_arrays(text)).flatten() {
-        Some(text) => read(&text),
-        None => Ok(tables),
+    if are_nested && let Some(hoisted) = nested::hoist_arrays(text) {
+        return read(&hoisted);
     }
+    Ok(tables)
 }
 
 fn read(text: &str) -> Result<JsonTables, Problem> {

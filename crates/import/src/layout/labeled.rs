@@ -54,12 +54,14 @@ struct VirshRecord<'a> {
 /// Parses labeled lines into sheets. Returns `None` if the text is not in this form. `file` is the
 /// file name.
 pub(crate) fn parse(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Problem> {
+    /// The memory of the first record is near the top, below any shell prompts.
+    const MAX_SCANNED_LINES: usize = 60;
     let is_virsh_line = |line: &str| {
         ["Memory size:", "Max memory:"]
             .iter()
             .any(|label| line.trim_start().starts_with(label))
     };
-    if !text.lines().take(60).any(is_virsh_line) {
+    if !text.lines().take(MAX_SCANNED_LINES).any(is_virsh_line) {
         let sheets = parse_generic_records(text);
         return Ok((!sheets.is_empty()).then_some(sheets));
     }
@@ -84,6 +86,7 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Proble
             record.line = number;
         }
         record.fields.push((label, value));
+        // These are the last fields that are read of a node and of a domain.
         if matches!(label, "Memory size" | "Used memory") {
             record.flush(&mut nodes, &mut domains);
         }
@@ -212,8 +215,13 @@ impl RecordTables {
             // Records with different first labels, such as “Host: h1” and “VM: a”, never share a
             // table.
             let same_first_label = table_labels.first() == labels.first();
-            let factor = if same_first_label { 2 } else { 1 };
-            factor * shared > labels.len().min(table_labels.len())
+            let smaller_count = labels.len().min(table_labels.len());
+            let threshold = if same_first_label {
+                smaller_count / 2
+            } else {
+                smaller_count
+            };
+            shared > threshold
         };
         let index = self
             .tables

@@ -40,17 +40,29 @@ pub(crate) fn classify_tables<'a>(
     }
     skip_planned_tables(&mut tables, problems);
     skip_device_tables(&mut tables, problems);
-    let has_hosts = tables.iter().any(Table::certainly_lists_hosts);
-    let referenced_hosts: BTreeSet<String> = tables.iter().flat_map(Table::hosts_of_vms).collect();
-    let has_table_of_kind =
-        [RowKind::Hosts, RowKind::Vms].map(|kind| tables.iter().any(has_row_kind(kind)));
-    let tables = tables.into_iter();
-    let tables =
-        tables.map(|table| table.classify(has_hosts, has_table_of_kind, &referenced_hosts));
+    let evidence = RowKindEvidence {
+        has_certain_host_table: tables.iter().any(Table::certainly_lists_hosts),
+        has_host_table: tables.iter().any(has_row_kind(RowKind::Hosts)),
+        has_vm_table: tables.iter().any(has_row_kind(RowKind::Vms)),
+        referenced_hosts: tables.iter().flat_map(Table::hosts_of_vms).collect(),
+    };
     tables
+        .into_iter()
+        .map(|table| table.classify(&evidence))
         .flat_map(|table| split_by_row_kind(table, problems))
         .flat_map(split_off_hosts)
         .collect()
+}
+
+/// Facts about all tables, which help to classify an ambiguous one.
+struct RowKindEvidence {
+    /// See [`Table::certainly_lists_hosts`].
+    has_certain_host_table: bool,
+    /// Includes a table that has only an ambiguous header, such as “Server”.
+    has_host_table: bool,
+    has_vm_table: bool,
+    /// The lowercase names of the hosts on which VMs run.
+    referenced_hosts: BTreeSet<String>,
 }
 
 fn has_row_kind(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
@@ -176,16 +188,7 @@ impl Table<'_> {
     }
 
     /// Resolves an ambiguous row kind with evidence from the other tables.
-    ///
-    /// - `has_hosts`: whether any table certainly lists hosts.
-    /// - `has_table_of_kind`: whether any table is recognized as `[hosts, VMs]`.
-    /// - `referenced_hosts`: the lowercase names of the hosts on which VMs run.
-    fn classify(
-        mut self,
-        has_hosts: bool,
-        has_table_of_kind: [bool; 2],
-        referenced_hosts: &BTreeSet<String>,
-    ) -> Self {
+    fn classify(mut self, evidence: &RowKindEvidence) -> Self {
         if self.has_vendor_format() {
             self.row_kind = None;
             return self;
@@ -194,7 +197,7 @@ impl Table<'_> {
         if self.recognized() == Recognized::Ambiguous
             && self
                 .row_names()
-                .any(|name| referenced_hosts.contains(&name))
+                .any(|name| evidence.referenced_hosts.contains(&name))
         {
             self.header = self.header.with_row_kind(RowKind::Hosts);
             self.row_kind = Some(RowKind::Hosts);
@@ -202,13 +205,9 @@ impl Table<'_> {
         }
         // Use the first column as the name only if no other table has this row kind. Otherwise this
         // may be a summary by department, which has the same headers as a VM table.
-        let [has_host_table, has_vm_table] = has_table_of_kind;
-        let is_only_table = |kind| {
-            !(if kind == RowKind::Vms {
-                has_vm_table
-            } else {
-                has_host_table
-            })
+        let is_only_table = |kind| match kind {
+            RowKind::Vms => !evidence.has_vm_table,
+            _ => !evidence.has_host_table,
         };
         if self.recognized() == Recognized::No
             && let Some((header, kind)) = self.header.with_first_column_as_name()
@@ -219,12 +218,15 @@ impl Table<'_> {
         }
         let is_ambiguous =
             self.header.recognize() == Recognized::Ambiguous || self.header.may_be_vms();
-        // If another table lists the hosts, “servers” are VMs.
-        let inferred_kind = (has_hosts && is_ambiguous).then_some(RowKind::Vms);
-        let row_kind = self.row_kind.take().or(inferred_kind);
-        if let Some(kind) = row_kind.filter(|_| is_ambiguous) {
+        if !is_ambiguous {
+            // A clear header takes precedence over the caption.
+            self.row_kind = None;
+        } else if self.row_kind.is_none() && evidence.has_certain_host_table {
+            // If another table lists the hosts, “servers” are VMs.
+            self.row_kind = Some(RowKind::Vms);
+        }
+        if let Some(kind) = self.row_kind {
             self.header = self.header.with_row_kind(kind);
-            self.row_kind = Some(kind);
         }
         self
     }
@@ -266,9 +268,11 @@ impl Table<'_> {
 /// Splits a table whose rows contain a VM and its host's size into a VM table and a table of distinct
 /// hosts.
 fn split_off_hosts(table: Table<'_>) -> Vec<Table<'_>> {
-    let host_header = table.header.embedded_host_headers();
     let is_generic_vm_table = !table.has_vendor_format() && has_row_kind(RowKind::Vms)(&table);
-    let Some((host_header, name_column)) = host_header.filter(|_| is_generic_vm_table) else {
+    if !is_generic_vm_table {
+        return vec![table];
+    }
+    let Some((host_header, name_column)) = table.header.embedded_host_headers() else {
         return vec![table];
     };
     // vSphere's “Host CPU”, in MHz, is the VM's CPU usage and not the host's size.

@@ -77,6 +77,8 @@ impl HoistedRows {
             .filter_map(|(key, value)| Some((key.clone(), array_kind(key, value, has_memory)?)));
         let arrays: Vec<(String, RowKind)> = arrays.collect();
         let contains_hosts = arrays.iter().any(|(_, kind)| *kind == RowKind::Hosts);
+        // An object such as `{"name": "a", "memory": 256, "vms": […]}` is a host, wherever it appears.
+        // Without the memory, it is a cluster.
         let is_host = value_kind == Some(RowKind::Hosts)
             || !arrays.is_empty() && !contains_hosts && has_memory;
         let mut child_parents = parents.clone();

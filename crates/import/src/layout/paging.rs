@@ -53,8 +53,11 @@ impl Page {
             .objects
             .iter()
             .map(|object| paging_hint(object, rows));
-        let hints = hints.chain(tables.arrays.iter().map(|sheet| (0, has_next_link(sheet))));
-        let (missing, has_next) = hints.fold((0, false), merge_hints);
+        let hints = hints.chain(tables.arrays.iter().map(|sheet| PagingHint {
+            missing: 0,
+            has_next: has_next_link(sheet),
+        }));
+        let PagingHint { missing, has_next } = hints.fold(PagingHint::default(), merge_hints);
         ((missing > 0 || has_next) && rows > 0).then(|| Page {
             file: file.to_owned(),
             missing,
@@ -63,9 +66,18 @@ impl Page {
     }
 }
 
-/// Combines two results of [`paging_hint`].
-fn merge_hints(a: (u64, bool), b: (u64, bool)) -> (u64, bool) {
-    (a.0.max(b.0), a.1 || b.1)
+/// Evidence that a response is incomplete, with the fields of [`Page`]. The default is no evidence.
+#[derive(Default)]
+struct PagingHint {
+    missing: u64,
+    has_next: bool,
+}
+
+fn merge_hints(a: PagingHint, b: PagingHint) -> PagingHint {
+    PagingHint {
+        missing: a.missing.max(b.missing),
+        has_next: a.has_next || b.has_next,
+    }
 }
 
 /// Whether a sheet contains entries, rather than metadata of the response.
@@ -78,12 +90,11 @@ fn entry_count(sheet: &Sheet) -> u64 {
     sheet.row_count().saturating_sub(1) as u64
 }
 
-/// Reads a metadata object. Returns the number of entries beyond `rows`, and whether another page
-/// follows.
-fn paging_hint(object: &Sheet, rows: u64) -> (u64, bool) {
+/// Reads a metadata object, such as `{"total": 250, "limit": 100}`, of a response with `rows` entries.
+fn paging_hint(object: &Sheet, rows: u64) -> PagingHint {
     let mut lines = object.rows();
     let (Some(headers), Some(cells)) = (lines.next(), lines.next()) else {
-        return (0, false);
+        return PagingHint::default();
     };
     /// A larger number is assumed not to be an entry count.
     const MAX_TOTAL: u64 = 10_000_000;
@@ -102,27 +113,38 @@ fn paging_hint(object: &Sheet, rows: u64) -> (u64, bool) {
             part.is_empty() || is_one_of(&part, ENVELOPE_KEYS) || part.ends_with("response")
         };
         if !parent_path.split('.').all(is_envelope) {
-            return (0, false);
+            return PagingHint::default();
         }
         let number = cell.parse::<u64>().ok();
         match (compact(name).as_str(), number) {
-            ("remainingitemcount", Some(remaining)) => (remaining, false),
+            ("remainingitemcount", Some(remaining)) => PagingHint {
+                missing: remaining,
+                has_next: false,
+            },
             ("total" | "count", Some(_))
                 if !is_paged && !parent_path.to_lowercase().ends_with("response") =>
             {
-                (0, false)
+                PagingHint::default()
             }
-            (name, Some(total)) if is_one_of(name, TOTAL_KEYS) && total < MAX_TOTAL => {
-                (total.saturating_sub(rows), false)
-            }
-            ("next", _) => (0, cell.contains(['/', '?', '='])),
+            (name, Some(total)) if is_one_of(name, TOTAL_KEYS) && total < MAX_TOTAL => PagingHint {
+                missing: total.saturating_sub(rows),
+                has_next: false,
+            },
+            // “next” counts only if it looks like a link, such as `/vms?page=2`.
+            ("next", _) => PagingHint {
+                missing: 0,
+                has_next: cell.contains(['/', '?', '=']),
+            },
             (name, _) => {
                 let is_set = !["", "false", "0", "null"].contains(&cell.trim());
-                (0, is_set && is_one_of(name, NEXT_PAGE_KEYS))
+                PagingHint {
+                    missing: 0,
+                    has_next: is_set && is_one_of(name, NEXT_PAGE_KEYS),
+                }
             }
         }
     });
-    hints.fold((0, false), merge_hints)
+    hints.fold(PagingHint::default(), merge_hints)
 }
 
 /// Whether this is an OpenStack `links` array with a link to the next page.
@@ -170,6 +192,7 @@ pub(crate) fn report_missing(pages: &[Page], sheets: &[(&str, &Sheet)], problems
                 .any(|other| other.file == file && other.has_next)
         };
         let missing = match page.missing {
+            // Without a total, at least one entry is missing unless the last page was imported.
             0 => u64::from(!other_pages.iter().any(|(file, ..)| is_last(file))),
             count => count.saturating_sub(
                 other_pages

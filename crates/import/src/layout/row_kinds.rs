@@ -78,6 +78,8 @@ struct LabelColumn {
 }
 
 impl LabelColumn {
+    /// Finds the first column that distinguishes the rows. “Type” and “Role” take precedence over
+    /// “Virtual”, and that over “Model”.
     fn find(table: &Table<'_>) -> Option<LabelColumn> {
         type HeaderFilter = fn(&ColumnHeader) -> bool;
         const STRATEGIES: [(HeaderFilter, LabelParser); 3] = [
@@ -143,9 +145,13 @@ fn label_from_model(cell: &str) -> Option<RowLabel> {
     let is_vm = VM_MODEL_PREFIXES
         .iter()
         .any(|prefix| model.starts_with(prefix));
-    is_vm
-        .then_some(RowLabel::Vm)
-        .or((!model.is_empty()).then_some(RowLabel::Physical))
+    if is_vm {
+        Some(RowLabel::Vm)
+    } else if model.is_empty() {
+        None
+    } else {
+        Some(RowLabel::Physical)
+    }
 }
 
 /// Splits a table with a type column into hosts, by cluster, and VMs. Other rows are left out with a
@@ -177,17 +183,17 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
             Some(RowLabel::Other) => skipped.push(column.row_name(row)),
             Some(RowLabel::Physical) if has_hypervisors => skipped.push(column.row_name(row)),
             Some(RowLabel::Hypervisor | RowLabel::Physical) => {
-                hosts
-                    .last_mut()
-                    .into_iter()
-                    .for_each(|(_, rows)| rows.push(*row));
+                if let Some((_, rows)) = hosts.last_mut() {
+                    rows.push(*row);
+                }
             }
             // An unknown type, such as an appliance, is assumed to run on a host.
             None if has_vms => vms.push(*row),
-            None if is_blank => hosts
-                .last_mut()
-                .into_iter()
-                .for_each(|(_, rows)| rows.push(*row)),
+            None if is_blank => {
+                if let Some((_, rows)) = hosts.last_mut() {
+                    rows.push(*row);
+                }
+            }
             None => skipped.push(column.row_name(row)),
         }
     }

@@ -116,10 +116,14 @@ fn summary_sheet(
     Some(sheet)
 }
 
+/// The indexes of a server's two series in a counter log.
+const CPU_SERIES: usize = 0;
+const FREE_MEMORY_SERIES: usize = 1;
+
 /// A counter path in a column header, such as `\\SERVER\Memory\Available MBytes`.
 struct Counter<'a> {
     server: &'a str,
-    /// The index into the server's series: 0 for CPU usage, 1 for free memory.
+    /// [`CPU_SERIES`] or [`FREE_MEMORY_SERIES`].
     series_index: usize,
     unit: &'static str,
 }
@@ -135,10 +139,14 @@ impl<'a> Counter<'a> {
         let cpu_keywords = ["processor time", "prozessorzeit"];
         let free_keywords = ["available", "verfugbar"];
         let has = |words: &[&str]| words.iter().any(|word| counter.contains(word));
-        let (series_index, unit) = match () {
-            () if object.contains("(_total)") && has(&cpu_keywords) => (0, "%"),
-            () if !object.contains('(') && has(&free_keywords) => (1, counter_unit(&counter)?),
-            () => return None,
+        let (series_index, unit) = if object.contains("(_total)") && has(&cpu_keywords) {
+            // `Processor(_Total)\% Processor Time`, and not a single core.
+            (CPU_SERIES, "%")
+        } else if !object.contains('(') && has(&free_keywords) {
+            // `Memory\Available MBytes`, and not an instance such as `NUMA Node Memory(0)`.
+            (FREE_MEMORY_SERIES, counter_unit(&counter)?)
+        } else {
+            return None;
         };
         Some(Counter {
             server,
@@ -177,21 +185,25 @@ fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
         };
         let is_same_server = |server: &Server<'_>| server.name.eq_ignore_ascii_case(counter.server);
         let server_index = servers.iter().position(is_same_server).unwrap_or_else(|| {
-            let series = ["CPU %", "memory free (MiB)"].map(|column_header| Series {
-                column_header: column_header.to_owned(),
-                is_free: column_header.contains("free"),
-                unit: if column_header.contains('%') { "%" } else { "" },
-                samples: Vec::new(),
-            });
+            let cpu = Series {
+                column_header: "CPU %".to_owned(),
+                unit: "%",
+                ..Series::default()
+            };
+            let free_memory = Series {
+                column_header: "memory free (MiB)".to_owned(),
+                is_free: true,
+                ..Series::default()
+            };
             servers.push(Server {
                 name: counter.server,
                 constant_cells: vec![counter.server],
-                series: series.into(),
+                series: vec![cpu, free_memory],
             });
             servers.len() - 1
         });
-        if counter.series_index == 1 {
-            servers[server_index].series[1].column_header =
+        if counter.series_index == FREE_MEMORY_SERIES {
+            servers[server_index].series[FREE_MEMORY_SERIES].column_header =
                 format!("memory free ({})", counter.unit);
         }
         counter_columns.push((index, server_index, counter.series_index));
@@ -212,13 +224,16 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
     let time_columns = time_columns
         .filter(|(_, column_header)| TIMESTAMP_HEADERS.contains(&compact(column_header).as_str()));
     let time_columns: Vec<usize> = time_columns.map(|(index, _)| index).collect();
-    let header = (!time_columns.is_empty()).then(|| HeaderRow::new(&header_row))?;
+    if time_columns.is_empty() {
+        return None;
+    }
+    let header = HeaderRow::new(&header_row);
     if header.recognize() != Recognized::As(RowKind::Hosts) {
         return None;
     }
     let (columns, _) = header.map_by_words(RowKind::Hosts);
     let mut names = columns.iter().filter(|(column, _)| *column == Column::Name);
-    let name_column = names.next()?.1;
+    let &(_, name_column) = names.next()?;
     let usage_columns = header.indexes_where(|column_header| {
         let is_used = column_header.raw.contains('%')
             || column_header.has_part(USED)
@@ -234,6 +249,7 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
         .iter()
         .map(|row| row.cell(name_column).trim())
         .collect();
+    // If no name repeats, this is an ordinary host table with a date column.
     if usage_columns.is_empty() || distinct_names.len() >= rows.len() {
         return None;
     }

@@ -53,7 +53,9 @@ fn table_starts(headers: &[&str], is_table: impl Fn(&Range<usize>) -> bool) -> V
     let mut runs = Vec::new();
     let mut start = 0;
     for index in (0..=headers.len()).filter(|index| is_blank(*index)) {
-        runs.extend((start < index).then_some(start..index));
+        if start < index {
+            runs.push(start..index);
+        }
         start = index + 1;
     }
     if runs.len() < 2 {

@@ -98,16 +98,11 @@ fn tables_in<'a>(
             (RowRole::Data, Some(last)) if last.may_be_subheading() && !has_no_amount(&row) => {
                 // The previous line may be a subheading, such as a department name. If so, this row
                 // continues an earlier table.
-                match tables
-                    .iter_mut()
-                    .rev()
-                    .find(|table| table.has_rows_like(&row))
-                {
-                    Some(table) => table.rows.push(row),
-                    None => tables
-                        .last_mut()
-                        .into_iter()
-                        .for_each(|last| last.rows.push(row)),
+                let continued = tables.iter_mut().rfind(|table| table.has_rows_like(&row));
+                if let Some(table) = continued {
+                    table.rows.push(row);
+                } else if let Some(last) = tables.last_mut() {
+                    last.rows.push(row);
                 }
             }
             (RowRole::Data, Some(last)) => last.rows.push(row),
@@ -196,14 +191,17 @@ impl RowRole {
             return RowRole::Data;
         }
         let header = HeaderRow::new(row);
-        match () {
-            () if header.fingerprint() == table_above.header.fingerprint() => {
-                RowRole::RepeatedHeader
-            }
-            () if is_certain_header(&header) => RowRole::Header(header),
-            () if may_start_table && is_known(&header) => RowRole::Header(header),
-            () if may_start_table && table_above.rows_have_amounts() => RowRole::Header(header),
-            () => RowRole::Data,
+        if header.fingerprint() == table_above.header.fingerprint() {
+            return RowRole::RepeatedHeader;
+        }
+        // After a gap or a caption, weaker evidence is enough. Even unknown text, such as “Updated in
+        // May”, cannot be data of a table whose rows have numbers.
+        let starts_table = is_certain_header(&header)
+            || may_start_table && (is_known(&header) || table_above.rows_have_amounts());
+        if starts_table {
+            RowRole::Header(header)
+        } else {
+            RowRole::Data
         }
     }
 }
@@ -219,6 +217,7 @@ impl<'a> Table<'a> {
     /// Removes subheadings, such as department names, and returns them as orphan rows. A subheading
     /// is a single text cell that is followed by a row with amounts.
     fn extract_subheadings(&mut self) -> Vec<OrphanRow> {
+        // With only two columns, a single cell may be a machine whose size is missing.
         if self.header.non_empty_count() < 3
             || !self.header.has_memory()
             || !self.rows_have_amounts()
@@ -227,7 +226,10 @@ impl<'a> Table<'a> {
         }
         let only_cell = |row: &Row<'a>| {
             let mut cells = row.cells().map(str::trim).filter(|cell| !cell.is_empty());
-            cells.next().filter(|_| cells.next().is_none())
+            match (cells.next(), cells.next()) {
+                (Some(only), None) => Some(only),
+                _ => None,
+            }
         };
         let next_has_amounts = self.rows.iter().skip(1).map(|row| !has_no_amount(row));
         let next_has_amounts: Vec<bool> = next_has_amounts.chain([false]).collect();
@@ -236,15 +238,15 @@ impl<'a> Table<'a> {
             .into_iter()
             .zip(next_has_amounts)
         {
-            match only_cell(&row).filter(|_| precedes_data && has_no_amount(&row)) {
-                Some(subheading) => {
+            match only_cell(&row) {
+                Some(subheading) if precedes_data && has_no_amount(&row) => {
                     self.subheadings.push((row.line(), subheading.to_owned()));
                     orphan_rows.push(OrphanRow {
                         line: row.line(),
                         excerpt: excerpt(subheading),
                     });
                 }
-                None => rows.push(row),
+                _ => rows.push(row),
             }
         }
         self.rows = rows;
@@ -252,7 +254,7 @@ impl<'a> Table<'a> {
     }
 
     /// Whether `row` is the second line of a two-line header. Such a line has no name and no
-    /// numbers.
+    /// numbers, like `,Sockets,Cores,GB` below `Host,CPU,,Memory`.
     fn header_continues_in(&self, row: &Row<'_>) -> bool {
         let first = self.header.raw().position(|header| !header.is_empty());
         let filled = row.cells().filter(|cell| !cell.trim().is_empty()).count();
@@ -435,7 +437,9 @@ impl<'a> Table<'a> {
             let (columns, _) = self.header.map_by_keys(format.rows, format.reads);
             read_columns.extend(columns.into_iter().map(|(_, index)| index));
         }
-        if let (true, Recognized::As(kind)) = (formats.is_empty(), self.recognized()) {
+        if formats.is_empty()
+            && let Recognized::As(kind) = self.recognized()
+        {
             let (columns, _) = self.header.map_by_words(kind);
             read_columns.extend(columns.into_iter().map(|(_, index)| index));
         }

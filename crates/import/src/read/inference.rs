@@ -190,7 +190,9 @@ fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
         controllervm cvm vsan arc osd eigenbedarf reserv hostos hypervisormemory hypervisorram overhead \
         system dom0 parentpartition";
     const EXCLUDED: &str = "disk cpu core port ip search";
-    let already_mapped = mapping.iter().any(|(column, _)| *column == Column::Reserve);
+    if mapping.iter().any(|(column, _)| *column == Column::Reserve) {
+        return None;
+    }
     let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
     let indexes = table
         .header
@@ -201,7 +203,7 @@ fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
         cells.peek().is_some() && cells.all(values::is_amount)
     };
     let mut indexes = indexes.into_iter().filter(|index| !is_read(index));
-    indexes.find(has_amounts).filter(|_| !already_mapped)
+    indexes.find(has_amounts)
 }
 
 /// Warns if a column shows that HA is off on any host.
@@ -298,9 +300,10 @@ pub(crate) fn warn_about_total_memory(
             .parse()
             .is_ok_and(|count: u32| count > 1)
     };
-    let header = table.header.columns().nth(memory);
-    let header = header.filter(|header| header.has_part(TOTAL));
-    if let Some(header) = header.filter(|_| table.rows.iter().any(has_multiple_hosts)) {
+    if let Some(header) = table.header.columns().nth(memory)
+        && header.has_part(TOTAL)
+        && table.rows.iter().any(has_multiple_hosts)
+    {
         problems.warn_input(
             code::DOUBTFUL_HOST,
             format!(
@@ -352,7 +355,9 @@ pub(crate) fn warn_about_non_hypervisors(table: &Table<'_>, problems: &mut Probl
 fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option<usize> {
     const KEYWORDS: &str = "cluster pool farm hostgroup hagroup hagruppe hagrupo memberof gehortzu membrede failovergroup computegroup verbund parent klaster grappe кластер 集群 クラスタ";
     const EXCLUDED: &str = "storage disk size role version";
-    let already_mapped = mapping.iter().any(|(column, _)| *column == Column::Cluster);
+    if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
+        return None;
+    }
     let by_header = table
         .header
         .indexes_where(|header| header.has_part(KEYWORDS) && !header.has_part(EXCLUDED));
@@ -373,9 +378,7 @@ fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
     };
     let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
     let mut candidates = candidates.into_iter().filter(|index| !is_read(index));
-    candidates
-        .find(has_shared_names)
-        .filter(|_| !already_mapped)
+    candidates.find(has_shared_names)
 }
 
 /// Maps the columns by the user's `choice`, or else by their headers. Returns the mapping and the

@@ -36,16 +36,16 @@ impl Inventory {
         let mut mapped_tables = Vec::new();
         let mut sections = Vec::new();
         for table in tables {
-            let record_starts = (self.hosts.len(), self.vms.len());
-            let previous_counts = (self.cluster_records.len(), mapped_tables.len());
+            let (first_host, first_vm) = (self.hosts.len(), self.vms.len());
+            let (first_cluster, first_table) = (self.cluster_records.len(), mapped_tables.len());
             let (mark, first_fact) = (self.problems.mark(), self.facts.len());
             self.read_table(table, options, &mut mapped_tables, steps);
             // If the table's file is a separate cluster, assign everything just added to that
             // cluster.
             if let Some(name) = file_clusters.cluster_name(table) {
-                self.assign_cluster(record_starts, &name);
-                self.add_cluster_alias(previous_counts.0, &name);
-                let new_tables = mapped_tables.iter_mut().skip(previous_counts.1);
+                self.assign_cluster(first_host, first_vm, &name);
+                self.add_cluster_alias(first_cluster, &name);
+                let new_tables = mapped_tables.iter_mut().skip(first_table);
                 new_tables.for_each(|mapped| mapped.cluster.clone_from(&name));
                 self.problems.attribute_to_file(mark, &name);
                 let new_facts = self.facts.iter_mut().skip(first_fact);
@@ -58,8 +58,8 @@ impl Inventory {
                 caption: table.caption.clone(),
                 subheadings: table.subheadings.clone(),
                 host: table.host.clone(),
-                hosts: record_starts.0..self.hosts.len(),
-                vms: record_starts.1..self.vms.len(),
+                hosts: first_host..self.hosts.len(),
+                vms: first_vm..self.vms.len(),
             });
         }
         self.infer_clusters(&sections);
@@ -106,7 +106,8 @@ impl Inventory {
             let body = table.body(rows);
             let mut mapped = MappedTable::new(
                 &table.header,
-                (format.rows, format.name),
+                format.rows,
+                format.name,
                 mapping,
                 format.memory_unit,
                 body,
@@ -173,7 +174,8 @@ impl Inventory {
         let body = table.body(table.rows.clone());
         let mut mapped = MappedTable::new(
             &table.header,
-            (kind, ""),
+            kind,
+            "",
             mapping,
             "",
             body,
@@ -280,7 +282,7 @@ impl Inventory {
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
         vms.for_each(|vm| vm.is_from_tool = has_count);
-        self.fill_clusters_down((first_host, first_vm));
+        self.fill_clusters_down(first_host, first_vm);
         self.fill_hosts_down(first_vm);
     }
 }

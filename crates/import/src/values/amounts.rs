@@ -18,6 +18,8 @@ const MIN_VM_MEDIAN_MIB: f64 = 512.0;
 /// The median host is assumed to have at least 2 GiB, and less than 2 TiB.
 const MIN_HOST_MEDIAN_MIB: f64 = 2048.0;
 
+/// No host is assumed to reach 64 TiB.
+const MAX_HOST_MIB: f64 = 64.0 * 1024.0 * 1024.0;
 /// A median of this or more is in bytes, because in MiB it would be 16 TiB.
 const MIN_MEDIAN_BYTES: f64 = 16_777_216.0;
 
@@ -25,7 +27,8 @@ const MIN_MEDIAN_BYTES: f64 = 16_777_216.0;
 /// Otherwise it is inferred from the values, with a warning.
 pub(crate) fn infer_unit(
     column: Column,
-    (header_unit, default_unit): (&str, &str),
+    header_unit: &str,
+    default_unit: &str,
     are_hosts: bool,
     amounts: &[f64],
     problems: &mut Problems,
@@ -35,7 +38,8 @@ pub(crate) fn infer_unit(
     };
     // A single value may be an outlier, so it does not override the header.
     let may_override = !column.is_disk() && amounts.len() > 1;
-    if !(header_unit.is_empty() || may_override && is_wrong(header_unit)) {
+    let is_overridden = may_override && is_wrong(header_unit);
+    if !header_unit.is_empty() && !is_overridden {
         return header_unit.to_owned();
     }
     let is_tool_export = !default_unit.is_empty();
@@ -171,7 +175,7 @@ fn is_implausible(unit: &str, are_hosts: bool, amounts: &[f64]) -> bool {
         .filter(|&&amount| amount * mib_per_unit < min_mib);
     let all_too_large = amounts
         .iter()
-        .all(|&amount| amount * mib_per_unit >= MIN_MEDIAN_BYTES * 4.0);
+        .all(|&amount| amount * mib_per_unit >= MAX_HOST_MIB);
     !amounts.is_empty() && (2 * too_small.count() > amounts.len() || all_too_large)
 }
 

@@ -65,56 +65,73 @@ fn has_decimal_mark(cell: &str, mark: char) -> bool {
     }
 }
 
-/// Rewrites a number with a decimal point and without a thousands separator. `unit` is the unit of
-/// its column.
+/// A number with a decimal point and without a thousands separator, followed by its unit, if any.
+pub(crate) struct NormalizedNumber {
+    pub(crate) text: String,
+    /// Whether the only mark could separate decimals or thousands, as in `1,024`.
+    pub(crate) is_ambiguous: bool,
+}
+
+/// Normalizes the number in a cell. `unit` is the unit of its column, and `separator` is the cell
+/// separator.
 ///
-/// Also returns whether the number was ambiguous, because its only mark could separate decimals or
-/// thousands.
+/// A small unit takes precedence over `decimal`, so `4.096 MB` is always 4096 MB. A thousands comma
+/// is ambiguous between tabs, because pasted cells have tabs in every locale.
 pub(crate) fn normalize_number(
     cell: &str,
     unit: &str,
     decimal: DecimalSeparator,
     separator: char,
-) -> (String, bool) {
+) -> NormalizedNumber {
+    let unambiguous = |text| NormalizedNumber {
+        text,
+        is_ambiguous: false,
+    };
     if is_digits(cell) {
-        return (cell.to_owned(), false);
+        return unambiguous(cell.to_owned());
     }
     let cell = to_ascii_forms(cell.trim());
     let cell = cell.as_str();
     if let Some(number) = expand_exponent(cell) {
-        return (number, false);
+        return unambiguous(number);
     }
     let end = cell
         .find(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | ',')))
         .unwrap_or(cell.len());
     let (number, rest) = cell.split_at(end);
-    let may_be_thousands = |mark: char| {
-        number
-            .split_once(mark)
-            .is_some_and(|(integer, after)| after.len() == 3 && !integer.starts_with('0'))
+    let mut marks = number.chars().filter(|c| matches!(c, '.' | ','));
+    let (Some(mark), None) = (marks.next(), marks.next()) else {
+        // Only a single mark needs interpretation.
+        return unambiguous(cell.to_owned());
     };
-    let mark_counts = (number.matches('.').count(), number.matches(',').count());
+    let (integer, after_mark) = number.split_once(mark).unwrap_or_default();
+    let without_mark = || format!("{integer}{after_mark}{rest}");
     // Sizes are not given in thousandths of a megabyte, so the mark separates thousands.
-    if let ((1, 0) | (0, 1), Some(mark_index)) = (mark_counts, number.find(['.', ',']))
-        && mark_index <= 3
-        && number.len() == mark_index + 4
+    if integer.len() <= 3
+        && after_mark.len() == 3
         && is_small_unit(if rest.trim().is_empty() { unit } else { rest })
     {
-        let is_unambiguous =
-            decimal == DecimalSeparator::Point && mark_counts == (0, 1) && separator != '\t';
-        return (number.replace(['.', ','], "") + rest, !is_unambiguous);
+        let is_unambiguous = decimal == DecimalSeparator::Point && mark == ',' && separator != '\t';
+        return NormalizedNumber {
+            text: without_mark(),
+            is_ambiguous: !is_unambiguous,
+        };
     }
-    match (decimal, mark_counts) {
-        (DecimalSeparator::Comma, (0, 1)) => {
-            (number.replace(',', ".") + rest, may_be_thousands(','))
-        }
-        (DecimalSeparator::Comma, (1, 0)) if may_be_thousands('.') => {
-            (number.replace('.', "") + rest, true)
-        }
-        (DecimalSeparator::Point, (0, 1)) if may_be_thousands(',') => {
-            (number.replace(',', "") + rest, separator == '\t')
-        }
-        _ => (cell.to_owned(), false),
+    let may_be_thousands = after_mark.len() == 3 && !integer.starts_with('0');
+    match (decimal, mark) {
+        (DecimalSeparator::Comma, ',') => NormalizedNumber {
+            text: format!("{integer}.{after_mark}{rest}"),
+            is_ambiguous: may_be_thousands,
+        },
+        (DecimalSeparator::Comma, '.') if may_be_thousands => NormalizedNumber {
+            text: without_mark(),
+            is_ambiguous: true,
+        },
+        (DecimalSeparator::Point, ',') if may_be_thousands => NormalizedNumber {
+            text: without_mark(),
+            is_ambiguous: separator == '\t',
+        },
+        _ => unambiguous(cell.to_owned()),
     }
 }
 
@@ -147,7 +164,10 @@ fn expand_exponent(cell: &str) -> Option<String> {
                 .all(|c| c.is_ascii_digit() || marks.contains(&c))
     };
     let is_valid = is_number(number, &['.', ',']) && is_number(digits, &[]);
-    let value: f64 = is_valid.then(|| cell.replace(',', ".").parse().ok())??;
+    if !is_valid {
+        return None;
+    }
+    let value: f64 = cell.replace(',', ".").parse().ok()?;
     const MAX_VALUE: f64 = 1e18;
     (value < MAX_VALUE).then(|| value.to_string())
 }
@@ -198,7 +218,55 @@ fn cores_in_description(cell: &str) -> Option<u32> {
     let text = text.split('@').next().unwrap_or_default();
     let has_prefix =
         |word: &str, prefixes: &str| prefixes.split(' ').any(|prefix| word.starts_with(prefix));
-    // Collect each number that does not follow a letter, with the word after it.
+    let numbers = numbers_with_words(text)?;
+    // “32 (64)” means 32 cores and 64 threads.
+    if let [(cores, ""), (_threads, "")] = numbers[..]
+        && text.ends_with(')')
+    {
+        return Some(cores);
+    }
+    // “16C” or “16 cores”, anywhere in the text.
+    let labeled_cores = numbers
+        .iter()
+        .find(|(_, word)| *word == "c" || has_prefix(word, CORE_WORDS))
+        .map(|&(cores, _)| cores);
+    if !starts_with_digit(text) {
+        return labeled_cores;
+    }
+    let &(first_number, first_word) = numbers.first()?;
+    if starts_with_socket_count(text) {
+        let cores_per_socket = labeled_cores.or_else(|| {
+            // “2 x 16”, but not “2 x Xeon 6248”.
+            let after_times = text.split(TIMES_SIGNS).nth(1)?;
+            let &(second_number, _) = numbers.get(1)?;
+            starts_with_digit(after_times).then_some(second_number)
+        })?;
+        return Some(first_number.saturating_mul(cores_per_socket));
+    }
+    // “4 vCPUs” counts only if no number is labeled as cores.
+    labeled_cores.or(has_prefix(first_word, CPU_WORDS).then_some(first_number))
+}
+
+const TIMES_SIGNS: [char; 3] = ['x', '×', '*'];
+
+fn starts_with_digit(text: &str) -> bool {
+    text.trim_start().starts_with(|c: char| c.is_ascii_digit())
+}
+
+/// Whether the leading number is a multiplier, as in “2 x …” or “2 sockets x …”, but not “2 xeon”.
+fn starts_with_socket_count(text: &str) -> bool {
+    let starts_with_times = |text: &str| text.starts_with(TIMES_SIGNS) && !text.starts_with("xe");
+    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
+    let after_word = after_number
+        .trim_start_matches(char::is_alphabetic)
+        .trim_start();
+    starts_with_times(after_number) || starts_with_times(after_word)
+}
+
+/// Each number in a text with the word after it, so that “2x16 cores” gives (2, “x”) and (16, “cores”).
+///
+/// Skips digits in a name (“e5”) or after a decimal point. Returns `None` if a number is too large.
+fn numbers_with_words(text: &str) -> Option<Vec<(u32, &str)>> {
     let mut numbers: Vec<(u32, &str)> = Vec::new();
     let mut previous = ' ';
     let mut rest = text;
@@ -216,43 +284,7 @@ fn cores_in_description(cell: &str) -> Option<u32> {
         numbers.push((number, &word[..end.unwrap_or(word.len())]));
         (previous, rest) = ('0', after_number);
     }
-    // “32 (64)” means 32 cores and 64 threads.
-    if let (Some((cores, "")), [_, (_, "")], true) =
-        (numbers.first(), numbers.as_slice(), text.ends_with(')'))
-    {
-        return Some(*cores);
-    }
-    let starts_with_digit = text.trim_start().starts_with(|c: char| c.is_ascii_digit());
-    let first = numbers.first().copied().filter(|_| starts_with_digit);
-    // Look for a leading socket count, as in “2 x …” or “2 sockets x …”.
-    let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    let starts_with_times =
-        |text: &str| text.starts_with(['x', '×', '*']) && !text.starts_with("xe");
-    let word = after_number
-        .trim_start_matches(char::is_alphabetic)
-        .trim_start();
-    let multiplier = first.filter(|_| starts_with_times(after_number) || starts_with_times(word));
-    let mut cores = numbers.iter();
-    let cores = cores.find(|(_, word)| *word == "c" || has_prefix(word, CORE_WORDS));
-    let cores_per_socket = cores.map(|(number, _)| *number).or_else(|| {
-        // “2 x 16”, but not “2 x Xeon 6248”.
-        let after_times = text.split(['x', '×', '*']).nth(1)?.trim_start();
-        let (number, _) = numbers.get(1)?;
-        after_times
-            .starts_with(|c: char| c.is_ascii_digit())
-            .then_some(*number)
-    });
-    match (multiplier, cores_per_socket) {
-        (Some((sockets, _)), Some(cores_per_socket)) => {
-            Some(sockets.saturating_mul(cores_per_socket))
-        }
-        (Some(_), None) => None,
-        _ => cores
-            .or(first
-                .as_ref()
-                .filter(|(_, word)| has_prefix(word, CPU_WORDS)))
-            .map(|(number, _)| *number),
-    }
+    Some(numbers)
 }
 
 /// Whether a cell looks like a CPU model without a core count.
@@ -266,7 +298,7 @@ pub(crate) fn parse_count_cell(cell: &str) -> Result<u32, String> {
     if only_digits && let Ok(number) = cell.parse() {
         return Ok(number);
     }
-    if let Some(cores) = (!only_digits).then(|| cores_in_description(cell)).flatten() {
+    if !only_digits && let Some(cores) = cores_in_description(cell) {
         return Ok(cores);
     }
     // Cores and their threads: “32/64”.
@@ -337,18 +369,19 @@ fn sum_or_total(cell: &str) -> Option<String> {
     let is_sum = cell.contains('+');
     let parts = cell.split(if is_sum { '+' } else { '/' });
     let parts: Vec<(u64, String)> = parts.map(split).collect::<Option<_>>()?;
-    let (first, last) = (parts.first()?, parts.last()?);
-    let same_unit = parts.iter().all(|part| part.1 == first.1);
-    match (parts.len(), is_sum) {
-        (2.., true) if same_unit => {
-            let total = parts
-                .iter()
-                .fold(0_u64, |total, part| total.saturating_add(part.0));
-            Some(format!("{total}{}", first.1))
-        }
-        (2, false) if same_unit && first.0 <= last.0 => Some(format!("{}{}", last.0, last.1)),
-        _ => None,
+    let (_, unit) = parts.first()?;
+    if parts.iter().any(|(_, other_unit)| other_unit != unit) {
+        return None;
     }
+    let total = match parts[..] {
+        [_, _, ..] if is_sum => parts
+            .iter()
+            .map(|&(number, _)| number)
+            .fold(0, u64::saturating_add),
+        [(used, _), (total, _)] if used <= total => total,
+        _ => return None,
+    };
+    Some(format!("{total}{unit}"))
 }
 
 /// Removes a leading “about”, a footnote mark and a note in parentheses from an amount. For “90 /

@@ -70,6 +70,14 @@ pub(crate) fn worse(a: HostState, b: HostState) -> HostState {
     }
 }
 
+/// Like [`worse`], but either state may be unknown.
+pub(crate) fn worse_known(a: Option<HostState>, b: Option<HostState>) -> Option<HostState> {
+    match (a, b) {
+        (Some(a), Some(b)) => Some(worse(a, b)),
+        _ => a.or(b),
+    }
+}
+
 fn unrecognized(cell: &str, expected: &str) -> String {
     format!("“{}” is not recognized. Use {expected}.", excerpt(cell))
 }
@@ -92,10 +100,12 @@ pub(crate) fn is_check_mark(cell: &str) -> bool {
 /// Parses yes or no, in many languages.
 pub(crate) fn parse_bool(cell: &str) -> Result<bool, String> {
     let word = folded(cell);
-    match () {
-        () if is_one_of(&word, YES) => Ok(true),
-        () if is_one_of(&word, NO) => Ok(false),
-        () => Err(unrecognized(cell, "yes or no")),
+    if is_one_of(&word, YES) {
+        Ok(true)
+    } else if is_one_of(&word, NO) {
+        Ok(false)
+    } else {
+        Err(unrecognized(cell, "yes or no"))
     }
 }
 
@@ -127,6 +137,9 @@ pub(crate) fn parse_power(cell: &str) -> Result<PowerStatus, String> {
         "3" | "6" | "32779" => Some(STOPPED),
         _ => None,
     };
+    if let Some(status) = from_code {
+        return Ok(status);
+    }
     let from_state = |state| match state {
         MachineState::On | MachineState::Transitioning => RUNNING,
         MachineState::Paused => (Power::Running, Some(SpecialState::Paused)),
@@ -138,19 +151,25 @@ pub(crate) fn parse_power(cell: &str) -> Result<PowerStatus, String> {
         MachineState::Maintenance => (Power::Running, Some(SpecialState::Unrecognized)),
     };
     let word = compact(cell);
-    let is_word = cell.trim().starts_with(char::is_alphabetic);
-    let from_bool = || parse_bool(cell).ok().filter(|_| is_word);
-    let from_bool = || from_bool().map(|runs| if runs { RUNNING } else { STOPPED });
-    let in_use = || is_one_of(&word, IN_USE).then_some(RUNNING);
-    let from_disabled = is_one_of(&word, "disabled").then_some(STOPPED);
-    let status = from_code
-        .or(from_disabled)
-        .or_else(|| parse_state(cell).map(from_state))
-        .or_else(in_use)
-        .or_else(from_bool);
-    status
-        .or(is_word.then_some((Power::Running, Some(SpecialState::Unrecognized))))
-        .ok_or_else(|| unrecognized(cell, "running or stopped"))
+    // A disabled host is in maintenance, but a disabled VM is off.
+    if is_one_of(&word, "disabled") {
+        return Ok(STOPPED);
+    }
+    if let Some(state) = parse_state(cell) {
+        return Ok(from_state(state));
+    }
+    if is_one_of(&word, IN_USE) {
+        return Ok(RUNNING);
+    }
+    // A symbol such as “-” must not be read as “no”, which would stop the VM.
+    if !cell.trim().starts_with(char::is_alphabetic) {
+        return Err(unrecognized(cell, "running or stopped"));
+    }
+    Ok(match parse_bool(cell) {
+        Ok(true) => RUNNING,
+        Ok(false) => STOPPED,
+        Err(_) => (Power::Running, Some(SpecialState::Unrecognized)),
+    })
 }
 
 /// Whether a cell marks the secondary of a fault-tolerant VM. Role 1 is the primary.
@@ -313,6 +332,7 @@ pub(crate) fn parse_state_from_note(cell: &str) -> Result<HostState, String> {
     /// Phrases which show that a note is about a contract, the past or the future.
     const IRRELEVANT_PHRASES: &str = "contract|vertrag|contrat|support| was | were | will |replaced|repaired| fixed|\
                           ersetzt|repariert|getauscht|behoben| war | wird | wurde | etait | sera |remplace";
+    // The padding lets a phrase with spaces, such as “ rma ”, match a whole word at either end.
     let text = format!(
         " {} ",
         folded(cell).replace(|c: char| !c.is_alphanumeric(), " ")
@@ -320,14 +340,18 @@ pub(crate) fn parse_state_from_note(cell: &str) -> Result<HostState, String> {
     let contains_any = |phrases: &str| phrases.split('|').any(|phrase| text.contains(phrase));
     let word = compact(cell);
     let is_state = state_of(&word).is_some() && !is_one_of(&word, INCONCLUSIVE);
-    match () {
-        () if contains_any(IRRELEVANT_PHRASES) || state_of(&word) == Some(MachineState::On) => {
-            Ok(HostState::InService)
-        }
-        () if contains_any(OFFLINE_TERMS) => Ok(HostState::Offline),
-        () if contains_any(MAINTENANCE_PHRASES) => Ok(HostState::Maintenance),
-        () if is_state => host_state(cell),
-        () => Ok(HostState::InService),
+    // Irrelevant phrases come first, so that “broken fan replaced” and “maintenance contract” leave
+    // the host in service.
+    if contains_any(IRRELEVANT_PHRASES) || state_of(&word) == Some(MachineState::On) {
+        Ok(HostState::InService)
+    } else if contains_any(OFFLINE_TERMS) {
+        Ok(HostState::Offline)
+    } else if contains_any(MAINTENANCE_PHRASES) {
+        Ok(HostState::Maintenance)
+    } else if is_state {
+        host_state(cell)
+    } else {
+        Ok(HostState::InService)
     }
 }
 
