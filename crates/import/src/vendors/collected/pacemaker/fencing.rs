@@ -15,7 +15,7 @@ use super::resources::Primitive;
 use super::values::{Attributes, milliseconds};
 use super::xml::Element;
 use crate::model::CheckKind::Ha;
-use crate::model::NoteResult::{Failed, Read, Unread};
+use crate::model::NoteResult::{Failed, Unread};
 use crate::model::pacemaker as stored;
 
 /// Agents that power nothing off, and so cannot confirm that a node without power is down.
