@@ -103,7 +103,7 @@ pub mod migration {
 
 /// Text about the moves that make a cluster safe.
 pub mod moves {
-    /// The column headers for [`MoveRow`].
+    /// The column headers for [`crate::report::moves::MoveRow`].
     #[doc(hidden)]
     #[deprecated = "the last column is now called Downtime"]
     pub const COLUMNS: [&str; 6] = ["Step", "VM", "From", "To", "Time", "Blackout"];

@@ -1,6 +1,6 @@
 //! Renders an analysis as text, for terminals and logs.
 //!
-//! [`outline`] selects the content, as headings, paragraphs and tables with their tones. The
+//! [`outline()`] selects the content, as headings, paragraphs and tables with their tones. The
 //! [`Display`](std::fmt::Display) of an [`Outline`] aligns the tables but wraps and colors nothing.
 //! The CLI lays out the same outline for the width of its terminal.
 
@@ -22,7 +22,7 @@ use crate::report::blocks::TextSection;
 use crate::report::{self, advice};
 use crate::settings::Effort;
 
-/// The text of an analysis. See [`outline`] for its content.
+/// The text of an analysis. See [`outline()`] for its content.
 pub fn from_analysis(analysis: &Analysis, options: &Options, details: bool) -> String {
     outline(analysis, options, None, details).to_string()
 }

@@ -9,8 +9,8 @@
 //! | [`hosts`] | The hosts to buy, for each class |
 //! | `mix` | The cheapest mix of host classes |
 //! | [`smallest`] | The least memory of a single additional host |
-//! | [`frontier`] | The combinations of two VM sizes that fit |
-//! | [`growth`] | The month in which the cluster is full |
+//! | [`frontier()`] | The combinations of two VM sizes that fit |
+//! | [`growth()`] | The month in which the cluster is full |
 //! | [`moves`] | The fewest moves that make the cluster safe |
 //! | [`start`] | The best host for a new VM |
 //! | [`balance`](mod@balance) | Moves that balance the load |

@@ -1,7 +1,7 @@
 //! Infeasibility proofs that can be checked without trusting Headroom.
 //!
 //! [`Formula`] encodes the placement of all VMs after a failure as pseudo-Boolean inequalities, from the plan
-//! alone. [`derivation`] derives a contradiction in the format of VeriPB, an independent proof checker.
+//! alone. [`derivation()`] derives a contradiction in the format of VeriPB, an independent proof checker.
 //! `docs/proof.md` describes both files.
 
 mod bits;

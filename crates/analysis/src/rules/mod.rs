@@ -2,7 +2,7 @@
 //!
 //! Each platform has its own rule for how many hosts can fail, based on slots, totals, reserves or a greedy plan.
 //! Each rule has a file here with its assumptions, guarantee and source. All are computed on the same data as the
-//! proved answer ([`compare`]).
+//! proved answer ([`compare()`]).
 //!
 //! Rules count single hosts ([`target_host_failures`]) and use the tested placement. Most check only memory, none follows
 //! anti-affinity, and only Ganeti's read possible owners.

@@ -144,7 +144,7 @@ pub enum Limit {
     StoppedFirst,
 }
 
-/// A migration that never finishes. [`remedy`] finds settings with which it would.
+/// A migration that never finishes. [`remedy()`] finds settings with which it would.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stall {
     /// Why the migration never ends.

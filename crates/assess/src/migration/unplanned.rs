@@ -2,7 +2,7 @@
 //!
 //! outage = detection + VM startup + boot
 //!
-//! Restart queues and concurrent boots are modeled per VM in [`crate::outage::timeline`],
+//! Restart queues and concurrent boots are modeled per VM in `outage::timeline`,
 //! not here.
 //!
 //! Invariant: the estimate assumes that the VM restarts. Callers must check capacity, quorum and

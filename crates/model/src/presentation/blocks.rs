@@ -59,7 +59,7 @@ pub struct Row {
     pub cells: Vec<Cell>,
     /// Expandable details, shown below the row across all columns.
     pub details: Option<Details>,
-    /// The key under which [`super::explain::for_key`] has the row's derivations, or empty.
+    /// The key under which `report::explain::for_key` has the row's derivations, or empty.
     pub explained: String,
     /// The plan with the row's action applied, if it has one.
     pub changed: Option<Box<Plan>>,

@@ -1,7 +1,7 @@
 //! A renderer-independent chart, made of rows of marks between a name and a value.
 //!
 //! Horizontal positions run from 0 to [`AXIS_LENGTH`], so a chart scales to any width. Vertical positions are pixels from
-//! the top of the row. The web app renders a drawing as elements, and [`crate::format::export`] writes it to a
+//! the top of the row. The web app renders a drawing as elements, and `format::export` writes it to a
 //! file.
 
 use serde::{Deserialize, Serialize};

@@ -31,13 +31,13 @@ pub enum Reason {
         needed: i64,
         /// The total free capacity of those hosts.
         room: i64,
-        /// The hosts, as an index into [`Cluster::allowed_sets`]. `None` means all hosts.
+        /// The hosts, as an index into [`crate::cluster::Cluster::allowed_sets`]. `None` means all hosts.
         hosts: Option<usize>,
     },
     /// An anti-affinity group has more members than there are hosts, fault domains or sites that
     /// can accept one.
     Exclusion {
-        /// Position in [`Cluster::exclusion_groups`].
+        /// Position in [`crate::cluster::Cluster::exclusion_groups`].
         group: u32,
         /// Members to be placed.
         members: u32,

@@ -1,7 +1,7 @@
 //! The state of quorum and storage after a failure.
 //!
 //! A failure is not survived if a VM does not fit, quorum is lost, or storage becomes unavailable.
-//! [`crate::survival::level`] and [`crate::survival::test`] decide capacity for one placement.
+//! [`crate::survival::level()`] and [`crate::survival::test`] decide capacity for one placement.
 //! [`super::QuorumAndStorage`] decides the other two, which do not depend on placement. Every claim
 //! of survival must check all three, and [`ClusterHealth::and`] is the only place that combines
 //! them.
