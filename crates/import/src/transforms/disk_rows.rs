@@ -1,15 +1,29 @@
 //! Totals the disks of a VM that has several rows in one table.
 //!
 //! The rows are separate disks if their disk sizes or disk names differ. Otherwise they repeat one
-//! size, as in a table with a row for each IP address.
+//! size, as in a table with a row for each IP address. A generic table could also mean disks of equal
+//! size, so its storage check is then unconfirmed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cells::mapped_table::MappedTable;
+use crate::facts::Issue;
 use crate::headers::header_row::RowKind;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::VmRecord;
+use crate::model::{CheckKind, NoteResult};
 use crate::units::DiskSpace;
+use headroom_document::code;
+
+const REPEATED_SIZE: Issue = Issue {
+    code: code::LEFT_OUT_ROWS,
+    note: Some((CheckKind::Storage, NoteResult::NotExported)),
+    text: (
+        "VM has several rows with the same disk size, which is counted once",
+        "VMs have several rows with the same disk size, which is counted once",
+    ),
+    action: "If the rows are separate disks, add a “Disk name” column. Otherwise, keep one row per VM.",
+};
 
 /// The keys of headers for columns that can identify a disk.
 const DISK_NAME_KEYS: &str =
@@ -41,7 +55,8 @@ pub(super) fn add_disks(first: &mut VmRecord, later: &[VmRecord], names: &DiskNa
     let disks = rows
         .iter()
         .map(|row| (row.vm.disk, names.0.get(&(row.table_number, row.line))));
-    if disks.collect::<BTreeSet<_>>().len() == 1 {
+    let repeats_size = rows.len() > 1 && disks.collect::<BTreeSet<_>>().len() == 1;
+    if repeats_size {
         rows.truncate(1);
     }
     let size = rows
@@ -54,4 +69,7 @@ pub(super) fn add_disks(first: &mut VmRecord, later: &[VmRecord], names: &DiskNa
         .reduce(DiskSpace::plus);
     first.vm.disk = size;
     first.vm.disk_used = used.or(first.vm.disk_used);
+    if repeats_size && !first.is_from_tool {
+        first.flag(&REPEATED_SIZE, "");
+    }
 }

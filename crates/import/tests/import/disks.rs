@@ -1,5 +1,6 @@
 //! VM disk sizes from tools and generic tables.
 
+use headroom::model::CheckKind;
 use headroom::units::DiskSpace;
 
 use test_support::inventories::{MERGE_CLUSTERS, codes, open_with_form};
@@ -82,5 +83,14 @@ fn totals_the_disks_of_a_vm_with_several_rows() {
             text += &format!("a,1,4,h1,{size},device{index}\n");
         }
         assert_disks(&[&text], &[("a", total_gib * 1024, 0)]);
+        let notes = open_with_form(&[("a", &text)], MERGE_CLUSTERS)
+            .plan
+            .import_notes;
+        let is_unconfirmed = notes.iter().any(|note| note.check == CheckKind::Storage);
+        assert_eq!(
+            is_unconfirmed,
+            total_gib < sizes.iter().sum::<u64>(),
+            "{notes:?}"
+        );
     }
 }
