@@ -492,7 +492,7 @@ mod tests {
         );
         check(r#"{"a":1.5,"b":{"c":"x"}}"#, &[("", &["a|b.c", "1.5|x"])]);
         check(
-            r#"{"Get-VM":[{"n":1}],"Get-VMHost":{"n":2,"o":{"p":3}},hyperv::NODES:null}"#,
+            r#"{"Get-VM":[{"n":1}],"Get-VMHost":{"n":2,"o":{"p":3}},"Get-ClusterNode":null}"#,
             &[("Get-VM", &["n", "1"]), ("Get-VMHost", &["n|o.p", "2|3"])],
         );
         check(
