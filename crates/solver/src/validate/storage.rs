@@ -1,4 +1,7 @@
 //! Checks storage pools, their data protection, and whether the VM disks fit.
+//!
+//! Pool index 0 is `plan.storage`, so `plan.pools[i]` has pool index `i + 1`. A *holder* is a host
+//! with drives in a pool. The number in a check's name is a problem code that it reports.
 
 use super::repeats::Repeats;
 use crate::base::code;
@@ -61,6 +64,7 @@ pub(super) fn check_e1048_ceph_memory(plan: &Plan, problems: &mut Vec<Problem>) 
 pub(super) fn check_e1051_pool_names(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, pool) in plan.pools.iter().enumerate() {
         let cause = match plan.pool_index(&pool.name) {
+            // Messages count from 1, and pool 1 is `plan.storage`.
             _ if pool.name.trim().is_empty() => format!("Pool {} has no name.", index + 2),
             Some(first) if first != index + 1 => {
                 format!("Two pools are named “{}”.", excerpt(&pool.name))
@@ -116,6 +120,7 @@ pub(super) fn check_e1052_disks(plan: &Plan, problems: &mut Vec<Problem>) {
 /// Replicated VMs without replica hosts.
 pub(super) fn check_e1060_replica_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
     let is_replicated = plan.storage_kind() == StorageKind::Replicated;
+    // With two hosts, the replica can only be on the other one.
     if !is_replicated || plan.host_count() <= 2 {
         return;
     }
@@ -214,6 +219,7 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
             ),
             "Choose another data protection.",
         ),
+        // `places` is the number of locations that the scheme needs. A witness counts as one.
         Some(scheme) if hosts + u32::from(storage.witness.is_some()) < scheme.places => report(
             code::TOO_FEW_STORAGE_HOSTS,
             format!(
@@ -246,6 +252,7 @@ pub(super) fn check_e1047_pool_full(plan: &Plan, cluster: &Cluster, problems: &m
     let storage = StorageModel::from_cluster(cluster);
     for pool in storage.iter().flat_map(|storage| &storage.pools) {
         let (used, name) = (pool.storage.used, pool.storage.name.as_str());
+        // `usable(0)` is the capacity without failures.
         let Some(capacity) = pool.usable(0).filter(|capacity| used > *capacity) else {
             continue;
         };

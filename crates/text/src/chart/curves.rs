@@ -3,6 +3,9 @@
 //!
 //! Each point simulates one VM of the given workload with typical memory usage. All other inputs
 //! come from the plan. A line ends where the migration stops converging.
+//!
+//! In a position, x runs from 0 to `AXIS_LENGTH`, and y is in pixels from the top. Both axes are
+//! logarithmic.
 
 use std::time::Duration;
 
@@ -58,6 +61,7 @@ pub fn curves(plan: &Plan, workload: Workload, times: &[VmTimes]) -> Option<Curv
     let points = sweep(plan, workload, &memories, &speeds);
     let x_axis = Logarithmic::new(1.0, 1024.0);
     let plot_row = |name: &str, metric: fn(&Outcome) -> Option<Duration>| {
+        // A logarithmic axis cannot show zero, so times start at 1 ms.
         let seconds = |outcome: &Outcome| Some(metric(outcome)?.as_secs_f64().max(0.001));
         let marks = plan.vms.iter().zip(times).filter_map(|(group, times)| {
             let memory = VmInputs::from_group(group, plan.platform).in_use;
@@ -143,6 +147,7 @@ fn panel(
             (Tone::Line, Tone::Label)
         };
         if let (Some(end), Some(position)) = (line.points.last(), line.label) {
+            // Text is placed by its baseline, so adding 4 pixels centers it on the point.
             if line.is_truncated {
                 row.text(Tone::Bad, (end.0, end.1 + 4.0), 0.0, "×");
             }
@@ -204,9 +209,11 @@ fn seconds_axis<'a>(values: impl Iterator<Item = &'a (f64, f64)>) -> Logarithmic
         (low.min(*seconds), high.max(*seconds))
     });
     if low.is_infinite() {
+        // There are no values, so any range will do.
         return Logarithmic::new(1.0, 60.0);
     }
     // Span at least two decades, so that differences of a few percent do not look large.
+    // A wider range still gets a margin factor of √1.7 ≈ 1.3 at each end.
     let margin = (100.0 / (high / low)).max(1.7).sqrt();
     Logarithmic::new(low / margin, high * margin)
 }
@@ -220,18 +227,18 @@ fn separate_labels(lines: &mut [Line]) {
     // Moving a label can cause a new overlap, so make as many passes as there are labels.
     for iteration in 0..lines.len() * lines.len() {
         let current = iteration % lines.len();
-        let Some(label) = lines[current].label else {
+        let Some((label_x, label_y)) = lines[current].label else {
             continue;
         };
         let new_y = lines.iter().enumerate().find_map(|(other, line)| {
             let (x, y) = line.label.filter(|_| other != current)?;
-            let overlaps = (x - label.0).abs() < LABEL_WIDTH && (y - label.1).abs() < LABEL_HEIGHT;
+            let overlaps = (x - label_x).abs() < LABEL_WIDTH && (y - label_y).abs() < LABEL_HEIGHT;
             // At equal height, the later label moves.
-            let is_lower = label.1 > y || (label.1 == y && current > other);
+            let is_lower = label_y > y || (label_y == y && current > other);
             (overlaps && is_lower).then_some(y + LABEL_HEIGHT)
         });
         if let Some(y) = new_y {
-            lines[current].label = Some((label.0, y));
+            lines[current].label = Some((label_x, y));
         }
     }
 }

@@ -1,8 +1,11 @@
 //! Host load chart: one bar for each host, on a common memory scale.
 //!
-//! From the left, a bar shows running VMs (largest first), restarted VMs, free capacity and reserved memory. VMs of
-//! similar size form one block, divided by thin lines where they are wide enough to see. The number of elements
-//! therefore does not grow with the number of VMs.
+//! From the left, a bar shows running VMs (largest first), restarted VMs, free capacity and
+//! reserved memory. VMs of similar size form one block, divided by thin lines where they are wide
+//! enough to see. The number of elements therefore does not grow with the number of VMs.
+//!
+//! A *unit* is one VM, or several that are placed together. Units of one *kind* have the same
+//! demand, and a *batch* is a number of units of one kind.
 
 use super::drawing::{BAR_HEIGHT, Row, Shape, Tone, legend, scale_to_axis};
 use super::{Drawing, Tick, memory_ticks};
@@ -150,6 +153,7 @@ pub fn units_on(
     let mut units: Vec<UnitIndex> = all_units
         .filter(|unit| placement.host_of(*unit) == Some(host))
         .collect();
+    // This must match the order in which `draw_bar` draws the blocks and their batches.
     let sort_key = |unit: &UnitIndex| {
         let tone = tone_of(size_of(*unit));
         let size_class = SIZE_CLASSES
@@ -176,6 +180,7 @@ fn keeps_its_host(
     let host_survives = placement
         .host_of(unit)
         .is_some_and(|host| !outcome.failed.contains(&host));
+    // `left_over` lists the units that found no host. Those of a failed host stay in its bar.
     let is_stopped = host_survives && outcome.left_over.contains(&unit);
     !is_moved && !is_stopped && !cluster.unit(unit).vms.iter().all(is_shed)
 }
@@ -365,6 +370,7 @@ fn caption(cluster: &Cluster, bars: &[HostBar], is_after_failure: bool) -> Strin
         .filter(|bar| bar.state == BarState::Serving)
         .max_by_key(|bar| {
             let share = bar.used.kib() as f64 / bar.room.kib().max(1) as f64;
+            // Floats are not `Ord`, so compare millionths. The first host wins a tie.
             ((share * 1e6) as u64, std::cmp::Reverse(bar.host))
         });
     let Some(bar) = fullest else {

@@ -47,6 +47,8 @@ fn last_month_shown(growth: &Growth) -> Option<u32> {
     let last = growth.months.below.as_ref()?.number;
     Some(match &growth.months.above {
         Some(first_full) => {
+            // Show a sixth more months, and at least one, but stop at the end of the forecast
+            // (`most`). The first full month is always shown.
             (first_full.number + first_full.number / 6 + 1).min(growth.most.max(first_full.number))
         }
         None => last,
@@ -82,6 +84,7 @@ pub fn runway(
             0
         }
     })?;
+    // The line for the extra host only falls, so its first point is its highest.
     let max_headroom = max_headroom
         .max(extra_host_points.first().map_or(0, |(_, vms)| *vms))
         .max(1);
@@ -96,6 +99,7 @@ pub fn runway(
     let y_span = (max_headroom + max_excess) as f64;
     let to_y = |vms: f64| scale_to_axis(max_excess as f64 + vms, y_span);
     let y_ticks = count_ticks(max_headroom.min(u64::from(u32::MAX)) as u32).into_iter();
+    // These ticks span the whole axis. Compress them into the part above the capacity line.
     let y_ticks = y_ticks.map(|tick| Tick {
         at: to_y(tick.at / AXIS_LENGTH * max_headroom as f64),
         ..tick
@@ -208,6 +212,7 @@ mod tests {
             );
         }
         assert!(bars.len() > first_full, "the first full month is shown");
+        // Pixels count from the top, so a shorter bar has a larger `top`.
         let tops = bars[..=last].windows(2);
         assert!(
             tops.into_iter().all(|pair| pair[0].1 <= pair[1].1),

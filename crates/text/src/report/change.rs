@@ -2,6 +2,9 @@
 //!
 //! The description depends only on the two plans, so links do not need to store it. Hosts are
 //! matched by name and VMs by position.
+//!
+//! An *action* is a phrase of the title, and a *line* is a detail below it. VMs beyond the current
+//! plan's count are new, so a proposal must append its VMs and keep the order of the others.
 
 use std::collections::BTreeMap;
 
@@ -77,10 +80,12 @@ impl ChangeLine {
 struct MatchedVm<'a> {
     name: String,
     groups: [&'a VmGroup; 2],
+    /// `None` if that plan specifies no host for the VM.
     hosts: [Option<&'a str>; 2],
 }
 
 impl MatchedVm<'_> {
+    /// Whether the VM gets a new host, even if it had none before.
     fn is_moved(&self) -> bool {
         self.hosts[0] != self.hosts[1] && self.hosts[1].is_some()
     }
@@ -102,6 +107,8 @@ impl ChangeSummary {
             is_unordered: false,
         };
         let matched = match_vms(current, proposed);
+        // The order of these calls is the order of the lines and actions. `describe_settings` also
+        // depends on whether `describe_hosts` added an action.
         builder.describe_hosts();
         builder.describe_settings();
         builder.describe_groups(&matched);
@@ -193,6 +200,7 @@ fn build_title(mut actions: Vec<String>) -> String {
         actions[..=index].rotate_right(1);
     }
     if actions.len() > MAX_ACTIONS {
+        // The count takes the last slot, so it always covers at least two actions.
         let omitted = actions.split_off(MAX_ACTIONS - 1).len() as u64;
         actions.push(format!(
             "and {}",
@@ -294,6 +302,7 @@ impl SummaryBuilder<'_> {
     /// Describes hosts that are added or removed, or whose state or fields change.
     fn describe_hosts(&mut self) {
         let [current, proposed] = self.plans;
+        // Matched hosts are taken out, which leaves those that the proposal removes.
         let mut unmatched: BTreeMap<String, &HostGroup> = hosts_of(current).collect();
         let mut added_by_size: BTreeMap<String, u64> = BTreeMap::new();
         let (mut names_by_detail, mut matched_hosts) = (BTreeMap::new(), Vec::new());
@@ -369,6 +378,7 @@ impl SummaryBuilder<'_> {
                 self.add_line(check.remedy_on(proposed.platform), "");
             }
         }
+        // Changed import notes reach the title only if no host or setting has added an action.
         if current.import_notes != proposed.import_notes && self.actions.is_empty() {
             let notes = current.import_notes.iter();
             let mut resolved = notes.filter(|note| !proposed.import_notes.contains(note));
@@ -472,6 +482,7 @@ impl SummaryBuilder<'_> {
         // One move may free the capacity for another, so list the moves in execution order if there
         // are few enough.
         let order_matters = routes.len() > 1;
+        // The steps can outnumber the moved VMs, so the limit is checked again below.
         let steps = (order_matters && moved <= MAX_LINES as u64).then(|| {
             let [current, proposed] = self.plans;
             ordered_moves(

@@ -1,4 +1,7 @@
 //! Compares two plans: their results side by side, and the inputs that differ.
+//!
+//! Every two-element array is `[before, after]`. Hosts, VMs and rules are matched by name, so a
+//! rename appears as one new and one removed entry. Tables without rows are omitted.
 
 use std::collections::BTreeMap;
 
@@ -17,8 +20,8 @@ use crate::settings::fields::Field;
 use crate::settings::{Effort, HasSettings};
 use crate::units::{Memory, count, whole_gib};
 
-/// The changes from the first plan to the second, each given with its title. Use the same effort as for the other
-/// results, so that the numbers agree.
+/// The changes from the first plan to the second, each given with its title. Use the same effort as
+/// for the other results, so that the numbers agree.
 pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     let [before, after] = plans.map(|(_, plan)| plan);
     if before == after {
@@ -34,7 +37,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     });
     let titles = plans.map(|(title, _)| title);
     let moves = sides.each_ref().map(Side::moves);
-    let changed = changed_settings(before, after);
+    let setting_rows = changed_settings(before, after);
     let mut groups = changed_groups("Host", &before.hosts, &after.hosts, |host| &host.name);
     groups.extend(changed_groups("VM", &before.vms, &after.vms, |vm| &vm.name));
     let headers_for = |subject| [subject, "Setting", titles[0], titles[1]];
@@ -61,7 +64,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
         Table::new(
             "Settings that differ",
             ["Setting", titles[0], titles[1]],
-            changed,
+            setting_rows,
         ),
     ];
     let tables = tables.into_iter().filter(|table| !table.rows.is_empty());
@@ -123,12 +126,12 @@ impl Value {
     fn cell(&self) -> Cell {
         match self {
             Value::Text(cell) => cell.clone(),
-            Value::Count(group_size) => count(*group_size).into(),
+            Value::Count(number) => count(*number).into(),
             Value::Memory(memory) => format_total_memory(*memory).into(),
         }
     }
 
-    /// The signed difference from `before`.
+    /// The signed difference from `before`. Empty unless both are counts or both are memory.
     fn change_since(&self, before: &Value) -> String {
         let (is_decrease, difference) = match (before, self) {
             (Value::Count(before), Value::Count(after)) => {
@@ -270,6 +273,7 @@ fn changed_notes(before: &[ImportNote], after: &[ImportNote]) -> Vec<Vec<String>
 /// Adds a contact column if any listed VM has a contact.
 fn with_contacts(mut table: Table, plans: [&Plan; 2]) -> Table {
     let vms = plans.into_iter().flat_map(|plan| &plan.vms);
+    // The key must equal the row label that `changed_groups` builds.
     let contacts = vms.filter_map(|vm| Some((format!("VM {}", vm.name), vm.contact.as_deref()?)));
     let contacts: BTreeMap<String, &str> = contacts.collect();
     let contact_of = |row: &Row| contacts.get(&row.cells.first()?.text).copied();

@@ -1,4 +1,12 @@
 //! Text for one failure scenario: what happens to the VMs of the failed hosts.
+//!
+//! A result has two outcomes. `expected` is what the platform does, and `best_case` is the best
+//! arrangement found. In an outcome, `verdict` covers capacity alone, `standing` is the health of
+//! quorum and storage, and `left_over` lists the units (VMs placed together) that stay down. *Shed*
+//! VMs are those that the policy leaves down or shuts down.
+//!
+//! `Cause::Data` means storage. `Health::IfElsewhere` means that the cluster survives only if its
+//! witness or storage is in an independent location.
 
 pub mod finding;
 pub mod sentences;
@@ -39,9 +47,11 @@ pub struct FailureText {
 pub fn describe(failures: &Failures, result: &FailureResult) -> FailureText {
     let mut text = failure(failures.cluster(), failures.placement, &result.expected);
     let is_best_case = result.expected == result.best_case;
+    // If the platform does worse than the best case, lead with the harm.
     if let Some(problem) = problem(failures.cluster(), result).filter(|_| !is_best_case) {
         (text.status, text.sentence) = (tone(result), problem);
         text.why = unplaced_reason(failures.cluster(), failures.placement, &result.best_case);
+        // A blocker affects all VMs, so drop the note that counts only the unprotected ones.
         text.not_restarted.take_if(|_| result.blocker.is_some());
     }
     text
@@ -91,6 +101,7 @@ pub(super) fn effect(cluster: &Cluster, result: &FailureResult) -> Option<String
 pub fn failure(cluster: &Cluster, placement: &Placement, outcome: &FailureOutcome) -> FailureText {
     let failed = failed_name(cluster, outcome);
     let (status, sentence) = capacity_outcome(cluster, placement, outcome, &failed);
+    // Lost quorum or storage is appended to a capacity failure, and replaces any other result.
     let (status, sentence) = match (outcome.standing.overall(), outcome.verdict) {
         (Health::Kept, _) => (status, sentence),
         (Health::Lost, Verdict::Fails) => (
@@ -197,6 +208,7 @@ fn capacity_outcome(
         }
         Verdict::Survives => {
             let subject = match (restarted, running) {
+                // "All" would wrongly include the stopped VMs.
                 (restarted, running) if restarted == running && stopped > 0 => vms(restarted),
                 (1, 1) => "The only VM".to_owned(),
                 (2, 2) => "Both VMs".to_owned(),
@@ -258,7 +270,8 @@ fn capacity_outcome(
     (status, sentences.join(" "))
 }
 
-/// The VMs that stay down or are shut down under the policy, if any. Every text about restarts includes this.
+/// The VMs that stay down or are shut down under the policy, if any. Every text about restarts
+/// includes this.
 pub(super) fn describe_shed(cluster: &Cluster, vms: &ShedVms) -> Option<String> {
     const MAX_NAMES: usize = 6;
     let names = |vms: &[VmIndex]| list(vms.iter().map(|vm| vm_name(cluster, *vm)), MAX_NAMES);

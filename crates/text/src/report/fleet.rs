@@ -1,7 +1,8 @@
 //! Ranks several clusters by risk, and compares them with an earlier export.
 //!
-//! Each cluster is assessed separately, because VMs restart only within their own. A row stores the table's values and
-//! the sizes of the VMs and hosts, so that a later export can be compared without the plans.
+//! Each cluster is assessed separately, because VMs restart only within their own. A row stores the
+//! table's values and the sizes of the VMs and hosts, so that a later export can be compared
+//! without the plans.
 
 use std::collections::BTreeMap;
 
@@ -250,6 +251,7 @@ impl Fleet {
         let rows = self.clusters.iter().map(|cluster| {
             let cells = cluster.texts().into_iter().map(Cell::from);
             let mut cells: Vec<Cell> = cells.collect();
+            // Column 1 is the verdict.
             if let Some(cell) = cells.get_mut(1) {
                 cell.tone = Some(cluster.status);
             }
@@ -334,6 +336,7 @@ impl Fleet {
             let index = unmatched.iter().position(|old| matches(old))?;
             Some(unmatched.remove(index))
         };
+        // Match all names first, so that a match by hosts cannot take another cluster's namesake.
         let by_name = self.clusters.iter();
         let by_name: Vec<_> = by_name
             .map(|new| (new, take_match(&|old| old.name == new.name)))
@@ -410,6 +413,7 @@ pub(super) fn verdict_change(
     cause_suffix: &str,
 ) -> Option<(ChangeKind, String)> {
     let name = &new.name;
+    // A change in tolerance takes precedence over one in status. `None` ranks below N+0.
     let (kind, text) = match (old.survives, new.survives) {
         (Some(higher), lower) if lower.is_none_or(|lower| lower < higher) => match lower {
             Some(lower) if lower > 0 => (
@@ -444,9 +448,11 @@ pub(super) fn verdict_change(
     Some((kind, text))
 }
 
-/// The host and VM changes that reduce free capacity, largest first, followed by those that add to it.
+/// The host and VM changes that reduce free capacity, largest first, followed by those that add to
+/// it.
 fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
     const MAX_LISTED: usize = 3;
+    // Each entry is (free capacity lost, description).
     let mut reductions: Vec<(Memory, String)> = Vec::new();
     for (host, memory) in &old.hosts {
         match new.hosts.get(host) {

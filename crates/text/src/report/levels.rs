@@ -2,6 +2,12 @@
 //!
 //! A *level* is the result for one number of failures. Each of its *sets* is one scenario, a
 //! combination of hosts that fail.
+//!
+//! A level's counts cover capacity alone. Sets that are neither `survived` nor `failed` are
+//! undecided or untested. Quorum and storage come from `answers.ground`, where `data` and
+//! `Cause::Data` mean storage. A number of failures is *refuted* if it is proved that no placement
+//! tolerates it. In a failing set, `left_over` lists the units (VMs placed together) that stay
+//! down, and `reason` is the proof, if there is one.
 
 use serde::{Deserialize, Serialize};
 
@@ -52,7 +58,8 @@ pub fn chip(answers: &Answers, level: &Level) -> Chip {
     }
 }
 
-/// The share of survived sets, such as `63/66` or `≥ 40/1,225`, or else the state of quorum or storage.
+/// The share of survived sets, such as `63/66` or `≥ 40/1,225`, or else the state of quorum or
+/// storage.
 pub fn share(answers: &Answers, level: &Level) -> String {
     share_with(answers, level, capacity_share)
 }
@@ -65,6 +72,7 @@ fn share_with(answers: &Answers, level: &Level, format_share: fn(&Level) -> Stri
         _ => "quorum",
     };
     match (health.overall(), capacity) {
+        // Name the lost component, unless capacity fails and no set is survived anyway.
         (Health::Lost, _) if level.survived > 0 || capacity != Verdict::Fails => {
             format!("{component} lost")
         }
@@ -163,6 +171,7 @@ fn capacity_sentence(answers: &Answers, level: &Level) -> String {
     }
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     match answers.capacity_verdict(level) {
+        // The tests decided nothing, but this number of failures is refuted.
         Verdict::Fails if level.verdict == Verdict::Undecided => infeasible_sentence(answers),
         Verdict::Survives if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
         Verdict::Survives => {
@@ -241,6 +250,7 @@ fn upper_bound_sentence(answers: &Answers, failure_model: FailureModel, level: &
     }
 }
 
+/// Describes a level without a failing set, so every tested set is either survived or undecided.
 fn undecided_sentence(failure_model: FailureModel, level: &Level) -> String {
     let (events, total) = (failure_model.events(level.failures), count(level.sets));
     let (survived, undecided) = (count(level.survived), level.tested - level.survived);
@@ -383,6 +393,7 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
 pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     let best_case = best_case_takeaway(answers, levels);
     match answers.failures_tolerated(levels, &answers.summary_in(levels)) {
+        // Another check allows fewer failures than capacity, quorum and storage do.
         Some(max_failures) if Some(max_failures) < answers.tolerated_in(levels) => {
             let failures = counted(max_failures.into(), "failure", "failures");
             let cause = if answers.failures().ha_blocker().is_some() {
@@ -396,12 +407,14 @@ pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     }
 }
 
+/// The summary for capacity, quorum and storage, ignoring the other checks.
 fn best_case_takeaway(answers: &Answers, levels: &[Level]) -> String {
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     let tolerated = answers.tolerated_in(levels);
     let first_not_survived = levels
         .iter()
         .find(|level| answers.verdict(level) != Verdict::Survives);
+    // `None` is less than any `Some`, so this is false without a refutation.
     let is_refuted = answers.refuted() > tolerated;
     match (tolerated, first_not_survived) {
         (_, Some(level)) if level.verdict == Verdict::Undecided && is_refuted => {

@@ -1,6 +1,10 @@
 //! Summarizes migration times and formats their ranges.
 //!
 //! [`times`] has the table for each VM, and [`downtime_chart`] plots the same values.
+//!
+//! A slice of `VmTimes` has one entry for each group of `plan.vms`, in the same order. A *quick*
+//! migration saves and restores the VM, and a *bound* VM cannot leave its host. Each `*_note` is
+//! empty or starts with a space, so that it can be appended.
 
 mod chart;
 pub mod effects;
@@ -99,16 +103,17 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
     let diverging = count_vms(|outcome| matches!(outcome, Outcome::DoesNotConverge(_)));
     let throttled_or_paused =
         count_vms(|outcome| matches!(outcome, Outcome::Forced { .. } | Outcome::Slowed { .. }));
-    let slowest = slowest(times)
+    let slowest_completed = slowest(times)
         .into_iter()
         .filter(|index| {
             times[*index]
                 .live
                 .is_some_and(|live| live.times().is_some())
         })
+        // Despite its name, `downtime` also gives the range of the total time.
         .find_map(|index| Some((index, sampler.downtime(&plan.vms[index]).live?)));
     let qualifier = if diverging > 0 { " that completes" } else { "" };
-    let slowest_note = match slowest {
+    let slowest_note = match slowest_completed {
         Some((index, slowest)) => format!(
             " The slowest{qualifier}, {}, takes {}, with {} of downtime.",
             named(&plan.vms[index].name),
@@ -273,6 +278,7 @@ pub fn drawing(curves: &Curves, workload: Workload) -> Drawing {
 /// Summarizes the curves.
 pub fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
     let workload = workload.profile.word().phrase;
+    // The fastest link on which some VM does not converge, with the smallest such VM.
     let fastest_diverging = curves
         .points
         .iter()
@@ -305,9 +311,9 @@ fn saturation_speed(curves: &Curves) -> Option<BitRate> {
         at_speed.map(|point| point.live).collect::<Vec<_>>()
     };
     let (fastest, slower) = curves.speeds.split_last()?;
-    let fastest = outcomes_at(fastest);
+    let fastest_outcomes = outcomes_at(fastest);
     slower
         .iter()
         .copied()
-        .find(|speed| outcomes_at(speed) == fastest)
+        .find(|speed| outcomes_at(speed) == fastest_outcomes)
 }

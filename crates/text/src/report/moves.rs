@@ -1,4 +1,11 @@
 //! Describes the moves that make a cluster safe.
+//!
+//! A solution has ordered `steps`, and `stuck` moves for which no order was found. `at_least` is
+//! the proved lower bound on the number of moves. If `refuted` is set, no placement meets the
+//! failure target, and the moves only make every VM fit on a permitted host.
+//!
+//! A *unit* is a VM, or several that move together. `cluster.apart` lists the affinity groups that
+//! are currently split across hosts.
 
 use std::time::Duration;
 
@@ -102,6 +109,7 @@ fn capacity_text(cluster: &Cluster, advice: &Advice) -> MovesText {
         Advice::Moves(solution) => solution.refuted.as_ref(),
         _ => None,
     };
+    // A clause that follows "because" or "After 2 moves,".
     let goal = match cluster.failures {
         failures if failures == 0 || refuted.is_some() => {
             "every VM fits on a permitted host".to_owned()

@@ -1,4 +1,8 @@
 //! Platform facts as text, and the differences between two platforms.
+//!
+//! A *fact* is a limit or default with its source. Platforms are compared by position and by
+//! formatted value, so each must list the same subjects in the same order. A fact that a platform
+//! does not have therefore gets a placeholder, such as "unknown" or "none".
 
 mod timers;
 
@@ -148,6 +152,7 @@ fn memory(platform: PlatformId) -> Vec<FactText> {
     ]
 }
 
+/// The storage type that the platform implies, or a placeholder fact with the value `None`.
 fn implied_storage(facts: &Platform) -> Fact<Option<StorageKind>> {
     let unspecified = Fact::verified(None, "the platform supports several kinds of storage");
     let implied = facts.implied_storage;
@@ -222,6 +227,7 @@ fn failover(platform: PlatformId) -> Vec<FactText> {
 
 fn migration(platform: PlatformId) -> Vec<FactText> {
     let (facts, details) = (platform.facts(), platform.details());
+    // Move the `Option` into the fact, so that a platform without a cap also has this subject.
     let cap = facts.bandwidth_cap.map(|cap| cap.with(Some(cap.value)));
     let cap = cap.unwrap_or(Fact::unverified(None, "no default limit found"));
     vec![

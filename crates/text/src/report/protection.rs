@@ -1,7 +1,11 @@
 //! Compares the ways to protect a service, and recommends one.
 //!
-//! The recommendation depends on whether the service is stateful, whether its application is cluster-aware, and which
-//! disk its nodes can share. Other settings of the plan can imply those answers.
+//! The recommendation depends on whether the service is stateful, whether its application is
+//! cluster-aware, and which disk its nodes can share. Other settings of the plan can imply those
+//! answers. An answer of `None` is unknown, and makes the recommendation conditional.
+//!
+//! `Takeover` is the kind of protection, and its variant `HostCluster` is a restart by HA. A
+//! service's *nodes* are its VMs, of which `needed` must run.
 
 use std::time::Duration;
 
@@ -98,6 +102,7 @@ pub(super) fn site_failure_conditions(
         outcome,
         SiteFailureOutcome::GoesOn(_) | SiteFailureOutcome::Restarts(_)
     );
+    // `ground.data` is the storage model, which is absent if the plan specifies no storage type.
     let assumes_storage = runs_in_cluster && answers.ground.data.is_none();
     let storage_condition = assumes_storage.then(|| "storage survives".to_owned());
     let conditions: Vec<String> = location_condition
@@ -115,6 +120,7 @@ pub(super) fn site_failure_cell(outcome: &SiteFailureOutcome, condition: &Option
             delayed_cell("continues elsewhere", time, Status::Ok)
         }
         SiteFailureOutcome::Restarts(time) => time_cell(time),
+        // `lost` is the period whose data is lost, and `back` the time until the service is up.
         SiteFailureOutcome::Replica { lost, back } => {
             let text = format!("{} of data lost, manual failover", duration(*lost));
             delayed_cell(&text, back, Status::Tight)
@@ -248,13 +254,13 @@ pub(super) fn compare_protections(
         .iter()
         .enumerate()
         .map(|(index, option)| row(option, Some(index) == cheapest, has_host_costs));
-    let [patched, crashes, host_patched, fails, site_fails] = EVENTS;
+    let [guest_patched, guest_crashes, host_patched, host_fails, site_fails] = EVENTS;
     let headers = [
         "Protection",
-        patched,
-        crashes,
+        guest_patched,
+        guest_crashes,
         host_patched,
-        fails,
+        host_fails,
         site_fails,
         "Data loss",
         "Per year",
@@ -283,6 +289,7 @@ pub(super) fn compare_protections(
         .collect()
 }
 
+/// The cells must be in the order of the headers in `compare_protections`.
 fn row(option: &ProtectionOption, is_cheapest: bool, has_host_costs: bool) -> Row {
     let suffix = match (is_cheapest, has_host_costs) {
         (false, _) => "",
@@ -400,6 +407,7 @@ fn missing_features(plan: &Plan, service: &Service, result: &ServiceAnswer) -> V
         None => Some("monitoring (not specified)"),
     };
     let has_replica = matches!(replica(plan, service), Ok(Some(_)));
+    // A witness is not reported as missing if the plan does not specify whether there is one.
     let lacks_witness = result.needs_witness && service.has_witness.is_some();
     let stays_down = groups(plan, service).any(|group| !group.restarts());
     let missing = [

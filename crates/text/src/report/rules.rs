@@ -1,4 +1,10 @@
 //! Text that compares the vendors' admission rules with the proved answer.
+//!
+//! A rule's answer has its verdict for the target (`says`), the most host failures that it accepts
+//! (`largest`), and its intermediate results (`figures`). An `Agreement` names the rule's answer
+//! first and the proved one second, so `NoThoughYes` is too strict and `YesThoughNo` is dangerous.
+//!
+//! `answers.ground` models quorum (`Cause::Votes`) and storage (`Cause::Data`).
 
 mod matrix;
 pub mod title;
@@ -263,6 +269,7 @@ pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
     {
         return reason.to_owned();
     }
+    // A restart order that leaves a VM down takes precedence over any other discrepancy.
     if let Some(order) = &compared.stranding_order {
         let problem = describe_effect(&answers.cluster, order, &str::to_owned);
         let clause = failed_clause(&answers.cluster, &order.failed);
@@ -352,8 +359,8 @@ fn describe_restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
 
 /// A rule's intermediate results as tables.
 pub fn calculation_tables(cluster: &Cluster, compared: &RuleComparison) -> Vec<Table> {
-    let row = |columns: usize, row: &Vec<Value>| {
-        let mut cells: Vec<String> = row
+    let row = |columns: usize, values: &Vec<Value>| {
+        let mut cells: Vec<String> = values
             .iter()
             .map(|value| format_value(cluster, value))
             .collect();

@@ -1,5 +1,12 @@
 //! Storage under failures, checked against published examples and against brute force over every
 //! placement of the pieces (copies or fragments) on small clusters.
+//!
+//! `sites(platform, &[2, 1])` has two hosts in `site0` and one in `site1`, and whole sites fail
+//! unless the test sets `failure_unit`. `usable(n)` is the capacity after `n` failures. A tolerance
+//! of `None` means that the storage is unavailable even without a failure. `storage.apart` is the
+//! unit across which copies are spread.
+//!
+//! Problem 1044 is an unsupported protection, and 1047 a pool that is too full.
 
 mod four_copies;
 mod maintenance;
@@ -115,6 +122,7 @@ fn nutanix_resilient_capacity_excludes_largest_nodes() {
         first_pool(&plan).usable(failures)
     };
     let space = |gigabytes| Some(DiskSpace::from_gigabytes(gigabytes));
+    // 50 TB remain without the 12 TB node, and 40 TB without the two largest nodes.
     assert_eq!(usable(Protection::TwoCopies, 1), space(22_500));
     assert_eq!(usable(Protection::ThreeCopies, 1), space(15_000));
     assert_eq!(usable(Protection::ThreeCopies, 2), space(12_000));
@@ -234,6 +242,7 @@ fn storage_capacity_limits_headroom() {
         vm.disk = Some(DiskSpace::from_gigabytes(500));
     }
     // 8 TB raw with two copies at 80% fill gives 3.2 TB, or 2.4 TB after a failure. 1 TB is used.
+    // The remaining 1.4 TB are enough for two more VMs of 500 GB.
     let answers = answers(&plan);
     assert_eq!(
         (answers.headroom.at_least, answers.headroom.at_most),
@@ -253,7 +262,9 @@ fn storage_capacity_limits_headroom() {
 /// pieces, each represented as a bit set of hosts.
 pub(super) fn oracle_is_available(pool: &Pool, missing: &[usize]) -> bool {
     let storage = &pool.storage;
+    // The number of copies, and how many of them may be missing.
     let (pieces, tolerates) = match (storage.kind, storage.protection) {
+        // Ceph blocks writes when only one of three copies remains.
         (StorageKind::Ceph, Protection::ThreeCopies) => (3, 1),
         (_, Protection::ThreeCopies) => (3, 2),
         // Two racks tolerate a whole rack and one more host. Otherwise the limit is two.
@@ -283,7 +294,7 @@ pub(super) fn oracle_is_available(pool: &Pool, missing: &[usize]) -> bool {
                 .iter()
                 .all(|domain| in_domain(domain) <= max_per_domain)
     };
-    // Every host has a monitor.
+    // Ceph needs a majority of its monitors, and every host has one.
     if storage.kind == StorageKind::Ceph && 2 * (hosts - missing.len()) <= hosts {
         return false;
     }
@@ -320,6 +331,7 @@ fn availability_matches_brute_force_over_layouts() {
             plan.policy.failure_unit = Some(FailureUnit::Host);
         }
         let pool = first_pool(&plan);
+        // Entry `n` is whether the pool survives every set of `n` failed units (hosts or sites).
         let mut available_by_count = vec![true; pool.storage.units.len() + 1];
         for set in 0u32..1 << pool.storage.units.len() {
             let failing = pool.storage.units.iter().enumerate();

@@ -1,4 +1,8 @@
 //! Describes the recommended actions, each with the verdict that it leads to.
+//!
+//! `now` is the evaluation of the current plan, and an action's `then` is that of the changed plan.
+//! In an evaluation, `lacks` lists deficiencies such as missing disk space, and `limits` the
+//! exceeded platform limits. The first action is the best one and determines the headline.
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
@@ -27,14 +31,17 @@ pub(super) fn describe_partial(recommendations: &RecommendedActions) -> Option<T
 fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> TextSection {
     let current = &*recommendations.now;
     let headline = match recommendations.actions.first() {
+        // Lead with the action if it is required, or improves a cluster that already recovers.
         Some(best)
             if !best.is_optional(current)
                 || current.summary.status.recovers() && best.then.improves_on(current) =>
         {
             with_status(best)
         }
+        // Otherwise, describe the current state first and offer the action after it.
         Some(best) => {
             let prefix = match best.cost() {
+                // The action's own sentence names the month in which it is due.
                 Some(Cost::Later) => "",
                 _ if best.then.answers.tolerated() > current.answers.tolerated() => {
                     "To survive one more failure: "
@@ -63,6 +70,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         ("Fixes, cheapest first", false),
         ("Optional improvements", true),
     ] {
+        // Number before filtering, so that both tables share one sequence.
         let actions = (1..)
             .zip(&recommendations.actions)
             .filter(|(_, action)| action.is_optional(current) == is_optional);
@@ -78,6 +86,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         });
         let rows: Vec<Row> = rows.collect();
         if !rows.is_empty() {
+            // Only the first table starts with the current plan for comparison.
             let unchanged = blocks.is_empty().then(|| {
                 row(
                     "No change".to_owned(),
@@ -102,6 +111,8 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
     TextSection { headline, blocks }
 }
 
+/// The notes below the tables: a caveat about moves, the open checks if no action is required, and
+/// the confirmations that no action includes.
 fn notes(recommendations: &RecommendedActions) -> Vec<String> {
     let current = &recommendations.now;
     let mut notes = Vec::new();
@@ -204,6 +215,8 @@ pub(super) fn with_status(action: &Action) -> String {
     }
 }
 
+/// The verdict after an action. It adds the number of tolerated failures if that exceeds both the
+/// target and the current number.
 fn describe_result(action: &Action, current: &PlanEvaluation) -> String {
     let after = &action.then;
     let mut parts = vec![after.summary.headline.clone()];

@@ -2,6 +2,9 @@
 //!
 //! The search for each host class gives two proved bounds. `below` is the largest number of new
 //! hosts known to be too few, and `above` the smallest known to be enough.
+//!
+//! A bound's `tried` is the trial with that many new hosts, and `now` the trial without any. A
+//! *class* is a size of host to buy. Its `like` is the template host, and `most` the search limit.
 
 use super::super::FailureModel;
 use super::super::blocks::{Block, Row, Table, TextSection};
@@ -70,6 +73,7 @@ pub fn hosts(failure_model: FailureModel, purchases: &[Purchases]) -> TextSectio
     }
 }
 
+/// The method note, with the assumptions about new hosts and CPU.
 fn assumptions(cluster: &Cluster) -> String {
     let model = FailureModel::from_cluster(cluster);
     let failure_mode = if model.has_domain_failures() {
@@ -120,12 +124,15 @@ pub(super) fn host_size(host: &HostGroup) -> String {
 
 /// The next common server memory size: a power of two, or one and a half times that.
 fn common_size(memory: Memory) -> Memory {
+    // 2, 3, 4, 6, 8, 12 GiB and so on.
     let sizes = (0..24).flat_map(|power| [2 << power, 3 << power]);
     let mut sizes = sizes.map(Memory::from_gib);
     sizes.find(|size| *size >= memory).unwrap_or(memory)
 }
 
 /// The size to order for a host. Platforms report a few percent less memory than is installed.
+/// A value up to 4% below a common size becomes that size, so 251 GiB gives 256 GiB. Any other
+/// value is rounded up to whole GiB.
 pub fn nominal(memory: Memory) -> Memory {
     let common = common_size(memory);
     if memory.kib() >= common.kib() / 100 * 96 {
@@ -322,6 +329,7 @@ pub(super) fn why_too_few(bound: Option<&BracketEnd>) -> String {
     let Some(trial) = bound.map(|bound| &bound.tried) else {
         return String::new();
     };
+    // Report the first obstacle: host capacity, a platform limit, storage or quorum, disk space.
     if matches!(trial.answer, Answer::Impossible(_)) {
         return match list_locations(&trial.domains).as_str() {
             "" => refutation_text(bound),
@@ -367,6 +375,7 @@ fn minimality_caveat(bracket: &Bracket, enough: u32) -> &'static str {
 /// hosts that fail independently.
 fn tried_locations_clause(failure_model: FailureModel, bound: &BracketEnd) -> String {
     let cluster = &bound.tried.cluster;
+    // New hosts come last. A failure unit without a name is a host that fails independently.
     let new_host = cluster.host_indices().last();
     let mut independent_units = cluster
         .failure_units
@@ -440,6 +449,8 @@ fn class_row(failure_model: FailureModel, class: &ClassPurchase) -> Row {
     row_with_reason(cells, "Why fewer are not enough", why_too_few(insufficient))
 }
 
+/// The row for the smallest single host that is enough. Its bounds count memory steps, not hosts.
+/// Only the sufficient size is rounded up to a common size.
 fn smallest_row(failure_model: FailureModel, host: &SmallestHost) -> Row {
     let (insufficient, sufficient) = (host.steps.below.as_ref(), host.steps.above.as_ref());
     let memory = |bound: &BracketEnd| SmallestHost::memory(bound.number).to_string();

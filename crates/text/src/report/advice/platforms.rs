@@ -50,9 +50,11 @@ const COLUMNS: [&str; 7] = [
 /// The results for the plan on one platform.
 struct PlatformResult {
     plan: Plan,
+    /// The verdict's status, unless `flag_exceeded_limits` overrides it.
     status: Status,
     text: VerdictText,
     headroom: String,
+    /// The table cell for the longest migration. The headline compares platforms by this text.
     migration: String,
     /// The results of the platform's admission rules, if it has any.
     rules: Option<String>,
@@ -60,6 +62,7 @@ struct PlatformResult {
     failures: u32,
     /// The lower and upper bound of the headroom.
     headroom_bounds: (u32, u32),
+    /// The migration sentence for the row's details.
     migration_summary: String,
     problems: Vec<Problem>,
 }
@@ -253,16 +256,16 @@ impl PlatformResult {
             let name = excerpt(&service.name);
             let has_unsupported_disk =
                 |result: &PlatformResult| has_unsupported_disk(&result.plan, service);
-            let disk = service.shared_disk.unwrap_or_default().word().phrase;
-            let disk = (has_unsupported_disk(self) && !has_unsupported_disk(current))
-                .then(|| format!("Service {name} cannot fail over with {disk} on this platform."));
+            let disk_type = service.shared_disk.unwrap_or_default().word().phrase;
+            let disk_note = (has_unsupported_disk(self) && !has_unsupported_disk(current))
+                .then(|| format!("Service {name} cannot fail over with {disk_type} on this platform."));
             let has_replica = replica(&current.plan, service).is_ok();
             let replica_error = replica(&self.plan, service).err();
             let replica_error = replica_error.filter(|_| has_replica);
-            let replica = replica_error.map(|reason| {
+            let replica_note = replica_error.map(|reason| {
                 format!("Service {name} has no replica on this platform ({reason}).")
             });
-            [disk, replica].into_iter().flatten()
+            [disk_note, replica_note].into_iter().flatten()
         });
         let uses_affinity = (PlanRules::from_plan(&self.plan).all.iter())
             .any(|rule| rule.kind == RuleKind::Affinity && !rule.groups.is_empty());
@@ -338,6 +341,7 @@ fn fact_row((current, other): &(FactText, FactText)) -> Vec<String> {
 }
 
 /// Formats the longest total time and the longest downtime, which may belong to different VMs.
+/// If no VM can migrate live, gives the longest downtime of a quick migration.
 fn longest_migration(times: &[VmTimes]) -> String {
     let live: Vec<Outcome> = times.iter().filter_map(|times| times.live).collect();
     if live.is_empty() {

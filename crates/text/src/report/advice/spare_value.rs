@@ -1,5 +1,9 @@
 //! Describes the yearly cost and downtime with zero, one and two spare hosts. Each of these options
 //! is a *level*.
+//!
+//! A level's `like` is its template host, `is_least` is whether its host count is proved minimal,
+//! and `plays_all` is whether all failures were simulated. `asked` is the plan's failure target. An
+//! amount of `None` means that its price is not specified.
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::migration::{time_cell, with_range};
@@ -115,6 +119,7 @@ fn spares_label(level: &Level) -> String {
     }
 }
 
+/// The headline if missing prices leave no cheapest level. It compares the first two levels.
 fn downtime_headline(comparison: &CostComparison) -> String {
     let downtime = |level: &Level| {
         format!(
@@ -210,7 +215,8 @@ fn amount_cell(amount: f64) -> Cell {
     Cell::from(rounded(amount))
 }
 
-/// Names the missing prices.
+/// Names the missing prices. The required ones are needed to find the cheapest level, and the
+/// optional ones are only left out of the total.
 fn missing_price_notes(plan: &Plan, comparison: &CostComparison) -> impl Iterator<Item = String> {
     let costs = &plan.costs;
     let required = [
@@ -275,6 +281,7 @@ fn editions(windows: &Windows) -> String {
 /// The number of Windows Server VMs, if it is specified and affects the licenses.
 fn windows_vms_input(plan: &Plan) -> Option<Input> {
     let vms = plan.costs.windows_vms?;
+    // Only the Standard edition is licensed by the number of VMs.
     plan.costs.standard.map(|_| {
         Input::new(
             "VMs with Windows Server",
@@ -316,6 +323,7 @@ fn explain(plan: &Plan, comparison: &CostComparison) -> Explanation {
         watts.input("watts per host"),
         Input::new(
             "electricity per host and year",
+            // One watt for 8,760 hours is 0.00876 MWh.
             format!("{} MWh", fixed(f64::from(watts.value) * 8.76e-3, 2)),
             "365 days",
         ),

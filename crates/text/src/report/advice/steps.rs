@@ -1,4 +1,8 @@
 //! The sentences for the steps and fixes of a recommended action.
+//!
+//! An action has two lists of parts, `steps` (such as purchases and moves) and `fixes` (such as
+//! enabling HA). Its `plan` already contains all of them, and `then` is that plan's evaluation. The
+//! number passed to `list` limits how many items are named.
 
 use super::super::blocks::{Block, Details};
 use super::super::moves::{has_disk_replicas, moves as describe_moves};
@@ -73,6 +77,7 @@ fn describe(action: &Action, include_listed: bool) -> Vec<String> {
         .chain(steps)
         .chain(fixes(true))
         .collect();
+    // The closing side effect joins the last entry, so that it is not an instruction of its own.
     let last = join_sentences(sentences.pop(), after);
     sentences.extend(last);
     sentences
@@ -149,6 +154,7 @@ pub fn fix(fix: &Fix) -> String {
 }
 
 fn scheduler_instruction(mode: Scheduler) -> String {
+    // The key starts with the product, and the rest is that product's own name for the mode.
     let key = mode.word().key;
     match key.split_once('-') {
         Some(("pacemaker", strategy)) => {
@@ -320,6 +326,7 @@ fn describe_purchase(purchase: &HostPurchase) -> String {
 /// refers to the proposed placement.
 fn move_instruction(relocation: &PlacementChange) -> String {
     let Some(moves) = &relocation.moves else {
+        // `places` contains the host names of the proposed placement.
         let (cluster, used_hosts) = (&relocation.cluster, relocation.places.concat());
         let empty = cluster
             .hosts_in_service()
@@ -330,6 +337,7 @@ fn move_instruction(relocation: &PlacementChange) -> String {
         };
     };
     let cluster = &relocation.cluster;
+    // `stuck` lists the moves for which no feasible order was found.
     let steps: Vec<&Move> = moves.steps.iter().chain(&moves.stuck).collect();
     if steps.len() <= MAX_INLINE_MOVES {
         let (started, migrated): (Vec<&Move>, Vec<&Move>) = steps

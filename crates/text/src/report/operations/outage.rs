@@ -1,4 +1,11 @@
 //! Describes the outage after a host, fault domain or site fails.
+//!
+//! A *timeline* is the detection and the restarts after one failure. Its `standing` is the health
+//! of quorum and storage. VMs that stay down are `left_over` (no host found), `not_restarted` (not
+//! protected by HA) or `shed` (left down by policy).
+//!
+//! `NeverStarts::NoData` means that storage is unavailable, whereas `NoStorage` means that the plan
+//! specifies a read rate of zero.
 
 use std::time::Duration;
 
@@ -94,6 +101,7 @@ fn worst_site_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let plan = analysis.plan();
     let targets_sites = answers.cluster.failure_unit == FailureUnit::Site;
     let by_site = analysis.site_timelines().filter(|_| !targets_sites);
+    // From here on, `answers` is the assessment with sites as the failure unit.
     let Some((answers, timelines)) = by_site else {
         return Vec::new();
     };
@@ -166,6 +174,7 @@ fn headline(cluster: &Cluster, worst: &Timeline) -> String {
     let restart_count = worst.restarted().len() as u64;
     let shed_note =
         describe_shed(cluster, &worst.shed).map_or_else(String::new, |shed| format!(" {shed}"));
+    // The start of the sentence that the `Ok` arms below complete.
     let lead = match problem(cluster, &worst.result) {
         Some(problem) if restart_count == 0 && worst.restarts.is_ok() => {
             return problem + &shed_note;
@@ -387,6 +396,7 @@ fn isolated_host_note(detection: &Detection) -> String {
     }
 }
 
+/// Notes on the resiliency period and on the VMs that HA does not restart.
 fn notes(cluster: &Cluster, worst: &Timeline) -> Vec<String> {
     let mut notes = Vec::from_iter(resiliency_period_warning(&worst.detection));
     let names = |vms: &[VmIndex]| {
@@ -423,6 +433,7 @@ fn boot_assumptions(plan: &Plan) -> String {
 }
 
 /// Warns that sources disagree about the resiliency period, unless the plan specifies it.
+/// The period is how long Hyper-V waits for an unresponsive host before it restarts the VMs.
 pub(super) fn resiliency_period_warning(detection: &Detection) -> Option<String> {
     let is_disputed = !detection.wait.value.is_zero() && detection.wait.is_default();
     is_disputed.then(|| {

@@ -3,6 +3,10 @@
 //! The update proceeds in *waves*, which are sets of hosts that are in maintenance together. Each
 //! host is drained, patched, and then *refilled* with its VMs. A *lane* is the timeline of one
 //! host.
+//!
+//! A lane's `start`, `empty` (drained), `patched` and `refilled` are times since the update began.
+//! A step with `back` returns a VM to its host. `at_once` is the number of concurrent migrations
+//! per host, and `hosts_at_once` the maximum size of a wave.
 
 use std::collections::BTreeSet;
 
@@ -202,7 +206,7 @@ fn shutdown_sentence(schedule: &Schedule) -> Option<String> {
     }
 }
 
-/// The sentence that ends the headline if the schedule stops services.
+/// The finding that names the services that the schedule interrupts, if any.
 fn stopped_services(plan: &Plan, outages: &[ServiceOutage]) -> Option<String> {
     let names = outages.iter().map(|outage| service_name(plan, outage));
     match outages.len() {
@@ -321,6 +325,7 @@ fn timeline_chart(
 /// Names the host that takes longest, with the duration of each phase.
 fn chart_caption(cluster: &Cluster, schedule: &Schedule) -> String {
     let lane_duration = |lane: &Lane| lane.refilled.saturating_sub(lane.start);
+    // The first lane wins a tie, whereas `max_by_key` would return the last.
     let mut slowest: Option<&Lane> = None;
     for lane in &schedule.lanes {
         if slowest.is_none_or(|slowest| lane_duration(lane) > lane_duration(slowest)) {
@@ -361,6 +366,7 @@ fn step_spans(cluster: &Cluster, schedule: &Schedule, lane: &Lane) -> Vec<Span> 
             && (step.from == lane.host) != step.back
             && (step.from == lane.host || step.to == lane.host)
         {
+            // Either an outbound move from this host, or a return to it.
             spans.push(span(step.start, step.end, Tone::Move, &name));
         }
     }
@@ -469,6 +475,7 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
     let is_or_are = |wave: &Wave| are(wave.hosts.len() as u64);
     if let Some(wave) = update.waves.iter().find(|wave| !wave.is_proved()) {
         let reason = match &wave.doubt {
+            // Quorum or storage is the obstacle.
             Some(WaveObstacle::Ground(cause, severity)) => shortfall(cluster, wave, *cause, *severity),
             Some(WaveObstacle::Impossible(refutation)) => refutation_reason(cluster, refutation),
             Some(WaveObstacle::OthersWouldMove) => {
@@ -534,6 +541,7 @@ fn deferred_return_warning(cluster: &Cluster, stuck: &StuckDrain) -> String {
     )
 }
 
+/// Counts the outbound moves, without returns and shutdowns.
 fn moved_vm_count(schedule: &Schedule) -> u64 {
     let outbound = schedule
         .steps

@@ -1,4 +1,8 @@
 //! Describes the yearly downtime and availability of a VM.
+//!
+//! A *method* is a way to run the VM: without a cluster, with quick or live migration, or in a
+//! guest cluster. Its downtime is split either into `planned` (patches) and `unplanned` (failures),
+//! or into `cluster` (host patches and failures), guest patches and guest crashes.
 
 use std::time::Duration;
 
@@ -78,8 +82,8 @@ fn method_name(method: Method) -> &'static str {
 /// The yearly downtime with one method, or `None` if it cannot be calculated.
 fn method_result(year: &Year, wanted: Method) -> Option<&MethodYear> {
     let mut methods = year.methods.iter();
-    let entry = methods.find(|(method, _)| *method == wanted)?;
-    entry.1.as_ref().ok()
+    let (_, result) = methods.find(|(method, _)| *method == wanted)?;
+    result.as_ref().ok()
 }
 
 /// The result for live migration if it is possible, or else for quick migration.
@@ -105,6 +109,7 @@ fn guest_downtime_note(plan: &Plan, year: &Year) -> Option<String> {
     ))
 }
 
+/// The downtime with the best migration method, or else without a cluster.
 fn headline(year: &Year) -> String {
     let clustered = best_migration_result(year).map(|best| {
         let migration = match best.method {
@@ -144,6 +149,7 @@ fn availability_percent(downtime: &Range) -> String {
     // A narrow range still gets only two digits of the unavailability.
     let width = (percent(downtime.low) - percent(high)).max((100.0 - likely) / 10.0);
     let mut decimals = 0;
+    // The value of the last digit shown, in percentage points like `width`.
     let mut step = 1.0;
     while decimals < MAX_DECIMALS && (step > width || fixed(likely, decimals) == "100") {
         (decimals, step) = (decimals + 1, step / 10.0);
@@ -155,6 +161,7 @@ fn availability_percent(downtime: &Range) -> String {
 /// both are equal.
 fn nines_range(downtime: &Range) -> String {
     let format_nines = |end: Duration| Some(fixed(nines(end)?, 1));
+    // The highest downtime gives the fewest nines.
     let bounds = downtime
         .high
         .and_then(format_nines)
@@ -249,6 +256,7 @@ fn method_table(year: &Year) -> Table {
                 Cell::from(method_name(*method)),
                 Cell::from(no_result_reason(*reason)),
             ];
+            // Pad the row to the seven columns below.
             cells.resize(7, Cell::default());
             Row::from(cells)
         }
@@ -284,6 +292,7 @@ fn excess_failure_table(year: &Year) -> Table {
     let tolerated = year.tolerated.map_or("none".to_owned(), |number| {
         counted(number.into(), "failure", "failures")
     });
+    // `beyond` is the probability that too many are down, and `beyond_between` is its range.
     let (probability_text, time_text) = match year.beyond {
         None => ("unknown".to_owned(), "unknown".to_owned()),
         Some(probability) => {

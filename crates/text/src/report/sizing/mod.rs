@@ -1,4 +1,8 @@
 //! The text of a sizing: the result, a table of options, and the reasons for each.
+//!
+//! An *option* is a platform with a host model. Its *design* is the recommended clusters, or an
+//! error if there are none. The *bare minimum* is the host count without any margin. A design's
+//! `limit` is the result with one host fewer, and its `needs` are the host counts by constraint.
 
 mod tables;
 
@@ -91,6 +95,7 @@ pub fn table(sizing: &Sizing) -> Table {
                 design.limit.resource.label().to_owned(),
                 design.summary.label.clone(),
                 count(design.licensed_cores),
+                // The cost excludes external storage.
                 match design.cost {
                     Some(cost) if !design.storage.kind.is_on_hosts() => {
                         format!("{} + SAN", count(cost))
@@ -115,6 +120,7 @@ pub fn table(sizing: &Sizing) -> Table {
     without_empty_columns(Table::new(caption, headers, sizing.options.iter().map(row)))
 }
 
+/// The host's memory, cores and clock, and its drives unless the storage is external.
 fn host_description(option: &SizingOption) -> String {
     let details = option.details;
     let clock = details
@@ -201,6 +207,7 @@ fn large_vm_advice(design: &Design) -> Option<String> {
         "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs and size them separately.", count(hosts_by_totals)))
 }
 
+/// States the memory use, CPU load and vCPU-to-core ratio, each rounded up.
 fn utilization(design: &Design) -> String {
     let percent = |share: Percent| share.hundredths().div_ceil(100);
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
@@ -259,6 +266,7 @@ pub fn one_fewer(design: &Design) -> String {
     let hosts = counted(limit.hosts.into(), "host", "hosts");
     let lacks_only_margin = design.bare_minimum.is_none_or(|min| min < design.hosts());
     let result = match limit.hosts {
+        // The cluster has one host, so there is no smaller one to describe.
         0 => return limit.reason.clone(),
         _ if limit.is_undecided => "may be enough, but could not be confirmed",
         _ if !limit.is_proved => "does not pass with the VMs spread evenly",

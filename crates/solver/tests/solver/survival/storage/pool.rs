@@ -1,5 +1,9 @@
 //! Clusters with several pools, checked against published examples and against brute force over
 //! every failure set.
+//!
+//! The first pool is `plan.storage`, which a disk can name as `""`. `plan.pools` contains the
+//! others, whereas `StorageModel::pools` includes the first. The argument of `usable`, `data_fits`
+//! and `more_vms` is a number of failures.
 
 use headroom::cluster::HostIndex;
 use headroom::model::{
@@ -39,8 +43,8 @@ fn codes(plan: &Plan) -> Vec<u16> {
     problems.iter().map(|problem| problem.code.0).collect()
 }
 
-/// Microsoft, plan volumes: four servers of 16 drives of 2 TB; with volumes of 24 TB as three copies and of
-/// 24 TB with dual parity the pool is exactly full.
+/// Microsoft, plan volumes: four servers have 16 drives of 2 TB each. A 24 TB three-way mirror and
+/// a 24 TB dual-parity volume fill them exactly. One more GB causes problem 1047 (pool too full).
 #[test]
 fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
     let _wording = wording::snapshot!();
@@ -72,7 +76,7 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
         .iter()
         .find(|problem| problem.code.0 == 1047 && problem.cause.contains("“Archive”"));
     wording::check(&full.unwrap().cause, &["24.001 TB", "Archive", "24 TB"]);
-    // With disks an eighth of the size, eight times as many VMs fit.
+    // With disks an eighth of the size, 16 VMs fit instead of 2, which is 14 more.
     for disk in plan.vms.iter_mut().flat_map(|vm| &mut vm.disks) {
         disk.size = DiskSpace::from_gigabytes(disk.size.bytes() / 8_000_000_000);
     }
@@ -177,6 +181,8 @@ fn the_drives_of_all_pools_take_memory() {
     assert_eq!(tolerated_per_pool(storage_model(&plan)), [Some(2), Some(1)]);
 }
 
+/// The codes are 1043 (invalid value), 1045 (too few hosts with drives), 1051 (invalid pool name),
+/// 1052 (unknown pool), 1053 (disks specified twice) and 1054 (unknown host).
 #[test]
 fn reports_invalid_pools_and_disks() {
     let mut plan = storage_plan(StorageKind::Ceph, Protection::ThreeCopies, 3, (4, TB));
@@ -229,6 +235,7 @@ fn reports_invalid_pools_and_disks() {
         codes_after(&|plan| plan.pools[1].protection = Some(Protection::DualParity)),
         [1045]
     );
+    // Too many pools is the only problem reported, although the names are duplicates too.
     plan.pools = vec![pool("HDD"); 21];
     assert_eq!(codes(&plan), [1003]);
 }
@@ -240,6 +247,7 @@ struct OraclePool {
     copies: Option<usize>,
     /// The hosts that store copies. For external storage, the host that it fails with, if any.
     hosts: Vec<usize>,
+    /// Whether a running VM uses the pool, or it is the only pool.
     is_needed: bool,
     /// The number of hosts in the cluster. A pool on fewer hosts needs its own majority of drives.
     cluster_size: usize,
@@ -294,6 +302,7 @@ impl OraclePool {
         });
         let missing: &[usize] = if is_rebuilt { &[] } else { missing };
         let surviving_units = units.iter().filter(|unit| !failed.contains(&unit[0]));
+        // The failure of the last unit is not tested.
         remaining_failures == 0
             || surviving_units.clone().count() == 1
             || surviving_units.into_iter().all(|unit| {
@@ -338,12 +347,15 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
         // Locate external storage on a host or elsewhere, and restrict some other pools to a subset
         // of the hosts.
         if copies.is_none() {
+            // Half of these indices match no host, which means elsewhere.
             let host = random.below(2 * hosts as u64) as usize;
             holders.retain(|holder| *holder == host);
             let name = plan.hosts.get(host).map(|host| host.name.clone());
             new_pool.place = Some(name.map_or(WitnessPlace::Elsewhere, WitnessPlace::FaultDomain));
         } else if random.chance(50) {
             holders.retain(|_| random.chance(70));
+            // The first pool excludes a host by giving it no drives. The others list their hosts,
+            // and an empty list means all hosts.
             match index {
                 0 => (0..hosts).for_each(|host| {
                     plan.hosts[host].drives = (!holders.contains(&host)).then_some(0);
@@ -409,6 +421,8 @@ fn multiple_pools_match_brute_force() {
         let units: Vec<Vec<usize>> = units
             .map(|unit| unit.iter().map(|host| host.position()).collect())
             .collect();
+        // Entry `n` is whether the pools survive every set of `n` failed units. Each `set` is a bit
+        // set of units, and the set of all units is skipped.
         let mut available_by_count = vec![true; units.len()];
         for set in 0u32..(1 << units.len()) - 1 {
             let failing = units
@@ -454,5 +468,6 @@ fn multiple_pools_match_brute_force() {
             );
         }
     }
+    // Guards against a generator whose clusters always survive.
     assert!(unavailable_cases > 1_000, "{unavailable_cases}");
 }
