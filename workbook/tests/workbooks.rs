@@ -1,4 +1,9 @@
 //! Tests of the reader with valid, corrupt and malicious workbooks.
+//!
+//! A workbook is a ZIP archive, whose files are called *parts*. The fixtures give a cell as text or
+//! as a raw `<c>` element. `V_INFO`, `V_HOST` and `V_DISK` are RVTools sheets.
+//!
+//! E3501 means that the workbook is damaged or invalid, and E3502 that it exceeds a limit.
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
@@ -94,10 +99,12 @@ fn rejects_workbook_beyond_limits() {
         let row: Vec<&str> = row.iter().map(String::as_str).collect();
         workbook(&[("s", &[header, &row])])
     };
+    // Excel allows 32,767 characters in a cell, and each takes at most 4 bytes in UTF-8.
     let sheets = read(&with_owners(32_767)).unwrap();
     let longest = sheets[0].rows().last().unwrap().cell(3);
     assert_eq!(longest.len(), 32_767);
     assert_rejected(&with_owners(4 * 32_767 + 1), "E3502", &["32,767"]);
+    // The limit is 200 sheets, including empty ones.
     let empty: &[&[&str]] = &[];
     let names: Vec<String> = (0..200).map(|number| format!("s{number}")).collect();
     let mut sheets: Vec<(&str, &[&[&str]])> =
@@ -142,6 +149,7 @@ fn rejects_zip_bombs() {
         parts.push(extra_part);
         zip_parts(&parts)
     };
+    // 2,500,000 strings with 17 bytes of XML each unpack to about 40 MiB.
     let strings = "<si><t>a</t></si>".repeat(2_500_000);
     assert_rejected(
         &with_part(shared_strings("2500000", &strings)),
@@ -159,6 +167,7 @@ fn rejects_zip_bombs() {
         "E3502",
         &[],
     );
+    // An excessive string count is found even if it is far from the start of the part.
     let padding = format!("<!-- {} -->", "x".repeat(100_000));
     let late_count = part(
         "xl/sharedStrings.xml",
@@ -182,6 +191,7 @@ fn false_declared_sizes_do_not_bypass_limits() {
     let size = u32::try_from(entries.last().unwrap().1.len())
         .unwrap()
         .to_le_bytes();
+    // Overwrite the part's unpacked size wherever the ZIP headers declare it.
     let false_size = 10_u32.to_le_bytes();
     let offsets: Vec<usize> = (0..bytes.len() - 4)
         .filter(|&offset| bytes[offset..offset + 4] == size)
@@ -235,6 +245,7 @@ fn malformed_sheet_xml_never_panics() {
         "<c t=\"b\"><v>2</v></c>",
         "<c r=\"B2\"><v>-</v></c>",
     ];
+    // A linear congruential generator with a fixed seed makes the sheets reproducible.
     let mut rng_state = 1_u64;
     for _ in 0..2_000 {
         let mut text = String::new();
@@ -312,6 +323,7 @@ fn empty_rows_do_not_count_toward_limits() {
         .iter_mut()
         .find(|(name, _)| name.contains("sheet1"))
         .unwrap();
+    // Rows 1 to 3 are the header and the two VMs.
     let rows: String = (4..=1_048_576)
         .map(|row| match row % 2 {
             0 => format!("<row r=\"{row}\"/>"),
@@ -401,6 +413,7 @@ fn reports_monotonic_progress() {
     );
 }
 
+/// The sheets have about 2 MB of text, which is enough for the reader to use a second thread.
 #[test]
 fn the_sheets_of_a_large_workbook_keep_their_order() {
     let name = "x".repeat(1_000);

@@ -1,5 +1,11 @@
 //! Autosaves plans and fleets, and applies changes saved by other tabs. The user's own plans go to
 //! browser storage, and shared plans to the URL. A worker serializes them.
+//!
+//! A save to storage has three stages. The worker returns the text, the *library* (the saved items
+//! of this browser) stages it, and `flush` writes it. The model can change while the worker runs.
+//! Plans are compared by `Rc` pointer, so an equal copy counts as an unsaved change.
+//!
+//! A *fleet* is a set of imported clusters. "Report" here means the inputs of a fleet's report.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -170,6 +176,7 @@ impl Autosaver {
                     .pending_fleet_writes
                     .set(autosaver.pending_fleet_writes.get() - 1);
                 let Some(text) = text else {
+                    // Reset the count, so that the next save retries these clusters.
                     autosaver.saved_clusters.replace((id, first));
                     return autosaver.report_failed_worker();
                 };
@@ -195,7 +202,7 @@ impl Autosaver {
         let result = storage::flush();
         let unsaved = with_library(|library| library.unsaved_count());
         match (result, self.reported_unsaved.replace(unsaved)) {
-            (Err(cause), reported_unsaved) if reported_unsaved < unsaved => {
+            (Err(cause), already_reported) if already_reported < unsaved => {
                 self.notify(save_failure_notice(cause))
             }
             (Ok(()), 1..) => self.dispatch.emit(Action::Saved),
@@ -255,6 +262,7 @@ impl Autosaver {
                 let saved = if outcome.equals_remote {
                     outcome.plan.clone()
                 } else {
+                    // A new `Rc` matches no plan, so `is_changed` becomes true.
                     Rc::new(Plan::clone(base))
                 };
                 self.set_saved(&id, Origin::Own, saved);
@@ -314,6 +322,7 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
                 autosaver.merge_count.get(),
             ),
             move |_| {
+                // The next edit or merge drops the timer, which cancels it.
                 let timer = Timeout::new(SAVE_DELAY_MS, move || autosaver.save_now());
                 move || drop(timer)
             },

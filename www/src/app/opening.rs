@@ -2,6 +2,12 @@
 //!
 //! Loading is a chain of callbacks, because a worker parses each text. It reads the saved fleet,
 //! the saved plan and the link payload, in that order, and ends with a list of actions to dispatch.
+//!
+//! The *payload* is data encoded in the URL itself. A *place* has the IDs of a plan and a fleet (a
+//! set of imported clusters). A *proposal* is a change that is previewed but not yet applied.
+//!
+//! The plan ID comes from the first of these that has one: the URL, the history entry, the open
+//! plan if it has the same link, and at startup the last session.
 
 use std::rc::Rc;
 
@@ -49,6 +55,7 @@ pub fn load_initial_state(on_done: impl FnOnce(StartupInputs) + 'static) {
                 actions,
                 ..StartupInputs::for_example(Rc::default())
             };
+            // Apply the actions to find out which plan opens. `start.plan` represents the example.
             let plan = state::start(&start).plan().clone();
             if Rc::ptr_eq(&plan, &start.plan)
                 && let Some((example, report)) = prerendered::example_with_report()
@@ -181,6 +188,7 @@ impl Loader {
             match flatten_response(response) {
                 Ok(plan) => self.visit.plan = Some(Rc::new(plan)),
                 Err(refusal) => {
+                    // Keep the ID of an unreadable plan only if the URL itself contains it.
                     self.visit.place.plan = self.address.place.plan.clone();
                     self.actions_after.push(Action::Unreadable(refusal));
                 }
@@ -239,6 +247,7 @@ impl Loader {
         }
     }
 
+    /// Finishes without the link's content, and reports why it could not be opened.
     fn fail(mut self: Box<Self>, refusal: &OpenError) {
         self.actions_after
             .push(Action::Notify(Notice::open_failed(refusal)));
@@ -248,6 +257,7 @@ impl Loader {
     /// Passes the collected actions to `on_done`. A proposal in the URL is ignored unless
     /// `allow_proposal` is set, which means that it can belong to the loaded plan.
     fn finish(self, allow_proposal: bool) {
+        // Copy the proposal, so that the comparison ignores it.
         let current = Address {
             proposal: self.address.proposal.clone(),
             ..Address::current()

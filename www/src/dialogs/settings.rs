@@ -1,5 +1,9 @@
 //! The dialog for advanced settings, with a preview of their effect on migrations. The core
 //! describes and parses the form, so no setting is named here.
+//!
+//! Each input event applies all texts to a copy of the plan, and a worker calculates the effect.
+//! The open plan changes only on Apply. Settings of VMs apply to the groups that the `Chooser`
+//! selects. An input `differs` if those groups have different values.
 
 use std::rc::Rc;
 
@@ -44,6 +48,8 @@ impl FormState {
             .map(|input| (input.name.to_owned(), initial_text(input)))
             .collect();
         if let Some(chooser) = &parsed.form.chooser {
+            // `CURRENT_SCOPE` records which VMs the texts belong to, while `VMS` follows the
+            // selector.
             texts.push((CURRENT_SCOPE.to_owned(), chooser.chosen.clone()));
             texts.push((VMS.to_owned(), chooser.chosen.clone()));
             texts.push((FIND.to_owned(), String::new()));
@@ -62,6 +68,7 @@ impl FormState {
 }
 
 /// The text of an input before it is edited.
+/// A dropdown has special options for mixed values and for the default.
 fn initial_text(input: &Input) -> String {
     match input {
         Input {
@@ -197,6 +204,7 @@ fn vm_selector(
 
 /// An input with its label, origin, message and hint.
 fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, String)>) -> Html {
+    // The label and the source of the default. Both are empty if no common default applies.
     let (mark, source) = match (input.differs, input.origin) {
         (false, Some(origin @ Origin::Default { source, .. })) => (default_label(origin), source),
         _ => ("", ""),
@@ -234,13 +242,13 @@ fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, St
         }
     };
     let is_empty = state.text(input.name).is_empty();
-    let mark = html! {
+    let mark_html = html! {
         if !mark.is_empty() && is_empty {
             <span class="default-mark" title={source}>{ mark }<span class="hidden">{ format!(": {source}") }</span></span>
         }
     };
     let class = problem.map_or("", |problem| severity_class(problem.severity));
-    html! { <div class={class}>{ labeled_field(input.name, input.label, &message, mark, control) }
+    html! { <div class={class}>{ labeled_field(input.name, input.label, &message, mark_html, control) }
     if !input.hint.is_empty() { <p class="field-help" id={input_id(input.name) + "-help"}>{ input.hint }</p> }</div> }
 }
 
@@ -259,7 +267,7 @@ fn text_input(
     state: &FormState,
     name: &'static str,
     placeholder: &str,
-    is_invalid: Option<&'static str>,
+    aria_invalid: Option<&'static str>,
     on_input: &Callback<(String, String)>,
 ) -> Html {
     let on_input = on_input.clone();
@@ -269,7 +277,7 @@ fn text_input(
     });
     html! {
         <input type="text" id={input_id(name)} value={state.text(name)} placeholder={placeholder.to_owned()} autocomplete="off"
-            spellcheck="false" aria-invalid={is_invalid} aria-describedby={format!("{0}-message {0}-help", input_id(name))} {oninput} />
+            spellcheck="false" aria-invalid={aria_invalid} aria-describedby={format!("{0}-message {0}-help", input_id(name))} {oninput} />
     }
 }
 

@@ -1,4 +1,8 @@
 //! The dialog that lists the plans, fleets and versions saved in this browser.
+//!
+//! A *version* is a snapshot of a plan, has that plan's ID, and opens as a copy. A *fleet* is a set
+//! of imported clusters. All three kinds are a `LibraryEntry`, and `VersionRow` renders any of
+//! them. Deleting takes two clicks, of which the first only changes the button.
 
 use headroom::base::words::{capitalized, counted};
 use headroom::model::Plan;
@@ -121,6 +125,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
         |entry: &&LibraryEntry| props.open.as_ref().is_some_and(|(id, _)| *id == entry.id);
     let (mut open_versions, others): (Vec<&LibraryEntry>, Vec<&LibraryEntry>) =
         versions.iter().partition(is_open);
+    // The open plan itself has the "Open now" row.
     open_versions.retain(|entry| matches!(entry.item, SavedItem::Version(_)));
     html! {
         <Dialog title="Plans in this browser" class="versions" on_close={props.on_close.clone()}>
@@ -158,6 +163,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
 }
 
 /// Groups each plan with its versions. Versions without an ID are grouped by name.
+/// No group is empty, and the entries keep their order.
 fn group_by_plan<'a>(versions: &[&'a LibraryEntry]) -> Vec<Vec<&'a LibraryEntry>> {
     let mut plans: Vec<Vec<&LibraryEntry>> = Vec::new();
     for version in versions {
@@ -204,7 +210,7 @@ fn delete(item: &SavedItem, dispatch: &Callback<Action>) -> bool {
     is_deleted
 }
 
-/// A stored plan.
+/// A stored plan, fleet or version.
 #[derive(Properties, PartialEq)]
 struct VersionRowProps {
     version: LibraryEntry,
@@ -252,7 +258,7 @@ fn VersionRow(props: &VersionRowProps) -> Html {
             files::save(&file, "application/json", &text);
         })
     };
-    let delete = {
+    let delete_button = {
         let (item, dispatch) = (item.clone(), props.dispatch.clone());
         let button_text = if *is_confirming {
             "Delete permanently"
@@ -277,7 +283,7 @@ fn VersionRow(props: &VersionRowProps) -> Html {
             <td>
                 <button type="button" onclick={open} aria-label={label("Open")}>{ "Open" }</button>{ " " }
                 <button type="button" onclick={save} aria-label={label("Save")}>{ "Save" }</button>{ " " }
-                { delete }
+                { delete_button }
             </td>
         </tr>
     }

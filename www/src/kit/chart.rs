@@ -3,6 +3,10 @@
 //! Every chart is one tab stop. Arrow keys move between marks, a pointer or touch selects the
 //! nearest one, and a tooltip describes it. Positions are percentages, so a chart fits any width,
 //! and container queries hide the labels that would overlap.
+//!
+//! A drawing has rows, each rendered as a *lane* with a name, *marks* (bars, lines, dots and
+//! labels) and a value (`figure`). In a row, `x` runs from 0 to `AXIS_LENGTH`, while `y` and a
+//! label's horizontal offset (`aside`) are in pixels.
 
 use headroom::chart::drawing::{Drawing, MIN_WIDTH, Mark, Row, Shape, Tone, path};
 use headroom::chart::navigation::{Direction, MarkPosition};
@@ -31,6 +35,7 @@ fn common_affixes<'a>(rows: impl Iterator<Item = &'a Row>) -> CommonAffixes<'a> 
 /// The class that hides a label unless its `.plot` is wide enough. `share` is the part of the plot's
 /// width that the label may take. `None`: the label never fits.
 pub fn width_class(label: &str, share: f64) -> Option<&'static str> {
+    // Plot widths in pixels, ascending. Each class needs a container query in the style sheet.
     const WIDTHS: [(f64, &str); 6] = [
         (140.0, "from-140"),
         (220.0, "from-220"),
@@ -100,12 +105,12 @@ pub fn Chart(props: &ChartProps) -> Html {
         }
     };
     let longest = |text: &dyn Fn(&Row) -> usize| drawing.rows.iter().map(text).max().unwrap_or(0);
-    let chars = longest(&|row| affixes.shorten(&row.name).chars().count())
+    let name_and_value_chars = longest(&|row| affixes.shorten(&row.name).chars().count())
         + longest(&|row| row.figure.chars().count());
     let class = classes!(
         "chart",
         "lanes",
-        (chars > MAX_INLINE_CHARS).then_some("has-long-labels"),
+        (name_and_value_chars > MAX_INLINE_CHARS).then_some("has-long-labels"),
         drawing.rows.iter().any(is_plot).then_some("has-plot"),
         (drawing.rows.len() > 10).then_some("is-dense"),
     );
@@ -232,6 +237,7 @@ fn lane_cells(row: &Row, affixes: CommonAffixes<'_>, selected: Option<usize>) ->
 }
 
 /// Hides every second label of an axis while the labels would overlap.
+/// `None` means that the label is always visible.
 fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
     let ticks = axis.marks.iter().filter_map(|mark| match &mark.shape {
         Shape::Text { x, text, .. } => Some((*x, text.as_str())),
@@ -239,7 +245,7 @@ fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
     });
     let steps = ticks.clone().zip(ticks.clone().skip(1));
     let step = steps
-        .map(|(tick, next)| next.0 - tick.0)
+        .map(|((x, _), (next_x, _))| next_x - x)
         .fold(AXIS_LENGTH, f64::min);
     let (_, longest) = ticks.max_by_key(|(_, text)| text.len())?;
     // The outer labels are not centered, so they need more than their share.
@@ -247,6 +253,8 @@ fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
 }
 
 /// Hides the label of a bar while the bar is too narrow for it.
+/// A bar's label is a text that directly follows the bar in `marks` and has the same `x`. Other
+/// marks get `None`, and are always visible.
 fn bar_label_class(row: &Row, index: usize) -> Option<&'static str> {
     match row.marks.get(index.checked_sub(1)?..=index)? {
         [

@@ -1,4 +1,7 @@
 //! The Affinity rules tab: every rule with its VMs, and the VMs that are restricted to hosts.
+//!
+//! A rule is either an entry of `plan.rules` (`RuleId::Named`), or a group name that its VMs share
+//! (`RuleId::Group`). Its members are indices into `plan.vms`. A *chip* is a VM's small label.
 
 use std::collections::BTreeMap;
 
@@ -71,6 +74,7 @@ fn Rules(props: &RulesProps) -> Html {
                 .iter()
                 .any(|index| contains(&plan.vms[*index].name));
         matches += usize::from(is_match);
+        // The open rule stays listed regardless of the search and the limit.
         if is_open || (is_match && matches <= *limit) {
             rows.push(row(inputs, rule, is_open, &open_rule.setter()));
         }
@@ -169,6 +173,7 @@ fn row(
     let remove = {
         let edit = match &rule.id {
             RuleId::Named(index) => Edit::RemoveRule(*index),
+            // A group exists only on its VMs, so removing all members deletes it.
             group => Edit::Assign(group.clone(), rule.members.clone(), false),
         };
         let (open_rule, dispatch) = (open_rule.clone(), inputs.dispatch.clone());
@@ -221,6 +226,7 @@ fn RuleEditor(props: &RuleEditorProps) -> Html {
     let is_match = |index: &usize| plan.vms[*index].name.to_lowercase().contains(&needle);
     let candidates = (0..plan.vms.len()).filter(|index| rule.id.accepts(plan, &plan.vms[*index]));
     let candidates: Vec<usize> = candidates.filter(is_match).collect();
+    // The search also filters the members if there are too many to list.
     let is_long = rule.members.len() > MAX_LISTED;
     let members = rule
         .members
@@ -228,8 +234,8 @@ fn RuleEditor(props: &RuleEditorProps) -> Html {
         .filter(|index| !is_long || is_match(index));
     let members: Vec<&usize> = members.collect();
     // The clicked button disappears, so the focus returns to the search.
-    let assign = |vms: Vec<usize>, is_member: bool| {
-        let edit = Action::Edit(Edit::Assign(rule.id.clone(), vms, is_member));
+    let assign = |vms: Vec<usize>, should_be_member: bool| {
+        let edit = Action::Edit(Edit::Assign(rule.id.clone(), vms, should_be_member));
         let send = sends(&inputs.dispatch, edit);
         Callback::from(move |event: MouseEvent| {
             send.emit(event);
@@ -289,6 +295,7 @@ fn RuleEditor(props: &RuleEditorProps) -> Html {
 }
 
 /// Maps each host restriction, as `(field path, host names)`, to the indices of its VM groups.
+/// VMs that are bound to their current host share one entry without host names.
 fn host_rules(plan: &Plan) -> BTreeMap<(Path, &[String]), Vec<usize>> {
     let mut rules: BTreeMap<(Path, &[String]), Vec<usize>> = BTreeMap::new();
     for (index, vm) in plan.vms.iter().enumerate() {
@@ -312,6 +319,7 @@ fn host_rules(plan: &Plan) -> BTreeMap<(Path, &[String]), Vec<usize>> {
 const POSSIBLE_OWNERS: Path = "vms[].possibleOwners";
 const PREFERRED_OWNERS: Path = "vms[].preferredOwners";
 
+/// The read-only list of host restrictions. Each VM links to the field that sets its restriction.
 #[component]
 fn HostRules(props: &RulesProps) -> Html {
     let (inputs, plan) = (&props.inputs, &props.inputs.plan);

@@ -1,4 +1,8 @@
 //! The virtualized table of hosts or VMs, with search, sorting and bulk editing.
+//!
+//! Each row is a *group* of one or more identical hosts or VMs. A row's `index` refers to the plan,
+//! and its `position` to the search results. The virtual list uses positions, so the search must be
+//! cleared before a row is revealed by its index.
 
 use headroom::base::words::{counted, vms};
 use headroom::model::Plan;
@@ -81,6 +85,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Edit(Edit::add(groups)));
             query.set(String::new());
+            // The new row is appended, so its index is the previous row count.
             virtual_list.reveal(row_count);
             focus_soon(groups.field(row_count, groups.columns()[0]).id());
         })
@@ -94,6 +99,8 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     };
     let row = |position: usize| {
         let index = matches[position];
+        // During fast scrolling, rows are keyed by their slot in the viewport to reuse the
+        // elements.
         if let Some(slot) = virtual_list.slot(position) {
             html! { <BriefRow key={format!("slot {slot}")} table={groups} {index} inputs={inputs.clone()} /> }
         } else if virtual_list.is_editable(position) {
@@ -186,6 +193,7 @@ fn header_row(groups: TableKind, is_long: bool, dispatch: &Callback<Action>) -> 
             </button>
         }
     };
+    // In the order of `TableKind::columns`.
     let labels = ["Name", "Count", "Memory", cpu_label];
     let headers = groups.columns().into_iter().zip(labels).enumerate();
     html! {
@@ -264,7 +272,8 @@ fn BulkEdit(props: &BulkEditProps) -> Html {
             text.set(event.target_unchecked_into::<HtmlSelectElement>().value());
         })
     };
-    let texts = groups.field(0, path).labels();
+    // Labels are the same in every row, so any index will do.
+    let labels = groups.field(0, path).labels();
     // Without `selected`, a browser selects the option that was rendered first, which is the last one.
     let field_option = |option_path: &Path| {
         html! { <option selected={*option_path == path}>{ groups.field(0, option_path).labels().label }</option> }
@@ -280,12 +289,12 @@ fn BulkEdit(props: &BulkEditProps) -> Html {
                 <select aria-label="Field to change" onchange={on_field_change}>
                     { for paths.iter().map(field_option) }
                 </select>
-                if texts.choices.is_empty() {
+                if labels.choices.is_empty() {
                     <input aria-label="New value" value={(*text).clone()} oninput={on_text_input} />
                 } else {
                     <select aria-label="New value" onchange={on_value_change}>
                         { value_option("", "default") }
-                        { for texts.choices.iter().map(|choice| value_option(choice.key, choice.label)) }
+                        { for labels.choices.iter().map(|choice| value_option(choice.key, choice.label)) }
                     </select>
                 }
                 <button type="button" onclick={sends(&props.dispatch, Action::Edit(edit))}>{ "Change" }</button>

@@ -1,4 +1,8 @@
 //! The table row of a host, VM or group, with its expandable details.
+//!
+//! A *group* is a number of identical hosts or VMs. The *epoch* is a counter that increases when
+//! the plan changes other than by typing. A row renders again only if `GroupRowProps::eq` finds a
+//! difference, so extend that comparison when a row starts to show other data.
 
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -221,9 +225,9 @@ pub fn BriefRow(props: &GroupRowProps) -> Html {
 fn use_expanded(name: &str, epoch: u32) -> UseStateHandle<bool> {
     let is_expanded = use_state(|| false);
     let previous = use_mut_ref(|| (name.to_owned(), epoch));
-    let previous = previous.replace((name.to_owned(), epoch));
+    let (previous_name, previous_epoch) = previous.replace((name.to_owned(), epoch));
     // Typing a new name leaves the epoch unchanged, so renaming does not collapse the row.
-    let is_different_group = previous.0 != name && previous.1 != epoch;
+    let is_different_group = previous_name != name && previous_epoch != epoch;
     if is_different_group && *is_expanded {
         is_expanded.set(false);
     }
@@ -267,6 +271,7 @@ fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
         let Some(text) = crate::browser::clipboard::pasted_text(&event) else {
             return;
         };
+        // Leave text that is not a cell range to the browser's own paste.
         let Some(cells) = parse_cells(&text) else {
             return;
         };

@@ -1,4 +1,12 @@
 //! View data that compares the current placement with a proposed one, and lists the fewest moves.
+//!
+//! There are three sources of a proposal. A *fix* (`MoveOnlyFix`) is a recommended action that
+//! needs only moves and restart preferences, and its `then` is the result afterward. It takes
+//! precedence over `Analysis::moves`, the fewest moves that capacity needs. Both count as
+//! `FewestMoves`. A `Rebalance` is `Answers::planned`, which places all VMs from scratch.
+//!
+//! `Answers::placement` is the placement that the verdict assessed. It is the current one, except
+//! with `Basis::Planned`, which means that the plan has none.
 
 use headroom::advice::change::placed;
 use headroom::advice::moves::Advice;
@@ -144,6 +152,8 @@ impl Recommendation {
             }
             Advice::Moves(fewest_moves) => {
                 let after = fewest_moves.leads_to(&answers.cluster);
+                // `refuted` proves that no placement meets the target. `stuck` has the moves for
+                // which no feasible order was found.
                 let title = match text.rows.as_slice() {
                     _ if fewest_moves.refuted.is_some() => "Moving VMs is not enough".to_owned(),
                     [row] if fewest_moves.stuck.is_empty() => {
@@ -171,17 +181,19 @@ impl PlacementReport {
     /// Compares the current placement with the result of the `preferred` method, falling back to
     /// the other method.
     pub fn new(analysis: &Analysis, preferred: PlacementMethod) -> Option<PlacementReport> {
+        // The settled analysis matches what the web app shows when its workers are done. `false`
+        // skips counting the failure sets of all levels.
         let (fix, analysis) = (move_only_fix(analysis), &analysis.settled(false));
         let answers = analysis.answers()?;
         let has_current = answers.basis != Basis::Planned;
-        let fewest = match has_current.then(|| analysis.moves()).flatten() {
+        let fewest_for_capacity = match has_current.then(|| analysis.moves()).flatten() {
             Some(Advice::Moves(fewest_moves)) => Some(fewest_moves.leads_to(&answers.cluster)),
             Some(Advice::Safe) => Some(answers.placement.clone()),
             _ => None,
         };
         let fewest = fix
             .map(|(_, fewest_moves)| fewest_moves.leads_to(&answers.cluster))
-            .or(fewest);
+            .or(fewest_for_capacity);
         let rebalanced = match &answers.planned {
             Answer::Placed(planned) => Some(&planned.placement),
             _ => None,
@@ -224,6 +236,7 @@ impl PlacementReport {
 
 /// Charts the host load of the assessed and the proposed placement on one scale. The second chart
 /// highlights arriving VMs.
+/// It uses the `restarted` segment for them, although no host fails.
 fn load_charts(answers: &Answers, proposed: &Placement) -> (LoadChart, LoadChart) {
     let (cluster, assessed) = (&answers.cluster, &answers.placement);
     let (before, after) = (
@@ -257,6 +270,7 @@ fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
         return Vec::new();
     }
     let mut hosts: Vec<_> = before.bars.iter().zip(&after.bars).collect();
+    // Floats are not `Ord`, so the key is the negated share in steps of 0.01%.
     let descending = |share: f32| -(share * 1e4) as i32;
     sort_by_key(&mut hosts, |(current, proposed)| {
         let leaving = current.used() - proposed.running.width;
@@ -285,13 +299,13 @@ impl ProposedPlacement {
         let (plan, cluster) = (analysis.plan(), &answers.cluster);
         let moved_count = count_moved_vms(answers, placement);
         let is_unchanged = moved_count == 0 && *placement == answers.placement;
-        let fix = fix
+        let fix_action = fix
             .map(|(action, _)| action)
             .filter(|_| method == PlacementMethod::FewestMoves);
-        let moved_plan = fix
+        let moved_plan = fix_action
             .map(|action| action.plan.clone())
             .or_else(|| (!is_unchanged).then(|| placed(plan, cluster, placement)));
-        let summary = match (method, fix) {
+        let summary = match (method, fix_action) {
             (_, Some(action)) => Some(action.then.summary.clone()),
             (PlacementMethod::FewestMoves, _) => analysis.summary_after_moves().cloned(),
             _ => moved_plan.as_ref().and_then(|moved_plan| {
@@ -330,6 +344,7 @@ impl ProposedPlacement {
     }
 }
 
+/// Lists the VMs, with a column for each placement that exists. An empty host name means no host.
 fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> Table {
     let is_moved = |row: &PlacementRow| {
         has_proposal && !row.host_now.is_empty() && row.host_now != row.host_planned

@@ -1,4 +1,12 @@
 //! The model from which all views render.
+//!
+//! Workers assess plans asynchronously, so the model has three plans that can differ. An edit
+//! changes `plan()` immediately. When its report arrives, that plan becomes `last_assessed` and, if
+//! it is valid, `displayed`. They are compared by `Rc` pointer. A report without `answers` means
+//! that the plan has errors.
+//!
+//! A *document* is a plan with its ID, origin and undo history. A *fleet* is a set of imported
+//! clusters. Text that cannot be parsed stays in `invalid_inputs` and never enters the plan.
 
 mod documents;
 mod fleet;
@@ -169,6 +177,8 @@ impl Model {
             return ViewSubject::Plan;
         };
         let param = |name| self.view_state.params.iter().find(|(key, _)| key == name);
+        // `vms` names the source of the VMs to size. Without it, the source is inferred, as in
+        // `SizingInputs::from_params`.
         match (route.key, param("vms").map(|(_, value)| value.as_str())) {
             ("clusters", _) | ("size", Some("fleet")) => ViewSubject::Fleet,
             ("size", Some("cluster")) => ViewSubject::Plan,
@@ -285,11 +295,14 @@ impl Model {
                     self.document
                         .history
                         .push(Rc::new(plan), edit.typed_field());
+                    // `update_input_state` has handled typing and known row shifts. Any other edit,
+                    // such as a sort, may also have moved rows.
                     if edit.row_shift().is_none() && !matches!(edit, Edit::Text(..)) {
                         self.remap_invalid_inputs(&before);
                     }
                     self.is_typing = edit.typed_field().is_some();
                     self.mark_edited();
+                    // After an edit, Redo no longer switches to the plan that Undo left.
                     self.document.next = None;
                 }
                 self.refresh_messages();
@@ -406,6 +419,7 @@ impl Model {
     /// valid prefix created. With no edits left, returns to the previous plan.
     fn undo(&mut self) {
         let steps = self.document.history.step_count();
+        // Invalid text is the latest action if no step was recorded after it.
         let is_last = |input: &mut InvalidInput| input.steps_after >= steps;
         if let Some(input) = self.invalid_inputs.pop_if(is_last) {
             if input.steps_before < steps {

@@ -1,4 +1,7 @@
 //! The Compare view, which shows the differences from another plan.
+//!
+//! The other plan is either a `Source`, which is in memory, or the text of a saved version, link or
+//! file, which a worker parses first. A worker then compares the two plans.
 
 use std::rc::Rc;
 
@@ -77,6 +80,7 @@ pub fn compare(page: Page<'_>) -> Html {
     let is_requested =
         |(source, _): &(Source, ShownPlan)| view_state(*source).params == model.view_state.params;
     let requested = sources.iter().position(is_requested);
+    // Move the requested source to the front, which selects it.
     sources.rotate_left(requested.unwrap_or_default());
     html! { <Comparison key={&*model.document().id} id={model.document().id.clone()} {sources} /> }
 }
@@ -129,6 +133,7 @@ fn Comparison(props: &ComparisonProps) -> Html {
                         let plan = ShownPlan(Rc::new(plan));
                         other.set(Some(OtherPlan { option, plan }));
                     }
+                    // Show the parser's error only for text that resembles JSON or a link.
                     Err(refusal) if text.trim_start().starts_with('{') || text.contains('#') => {
                         error.set(format!("{} {}", refusal.cause, refusal.action));
                     }
@@ -218,6 +223,7 @@ fn plan_select(
             "" => option(index.to_string(), version.name.clone()),
             time => option(index.to_string(), format!("{}, {time}", version.name)),
         };
+    // A plan from a link or a file has no option, so the placeholder shows its name.
     let unlisted = other.filter(|_| selected.is_empty());
     let placeholder = unlisted.map_or("Choose a plan".to_owned(), |other| {
         title(&other.plan.0).to_string()
@@ -256,10 +262,10 @@ fn link_input(open: &Callback<String>, label: &'static str) -> Html {
 fn file_button(open: &Callback<String>, class: &'static str) -> Html {
     let open = open.clone();
     let on_files = Callback::from(move |files: FileList| {
-        let (open, file_button) = (open.clone(), files.get(0));
+        let (open, file) = (open.clone(), files.get(0));
         spawn_local(async move {
-            if let Some(file_button) = file_button {
-                let text = JsFuture::from(file_button.text()).await.ok();
+            if let Some(file) = file {
+                let text = JsFuture::from(file.text()).await.ok();
                 open.emit(text.and_then(|text| text.as_string()).unwrap_or_default());
             }
         });
@@ -280,8 +286,9 @@ fn Differences(props: &DifferencesProps) -> Html {
     let result = use_state(|| None::<((Option<ShownPlan>, ShownPlan), Option<Shared<Answer>>)>);
     let setter = result.setter();
     use_effect_with(plans.clone(), move |plans| {
-        let job = plans.0.as_ref().map(|current| {
-            let request = ComparePlans(Box::new(Plan::clone(&plans.1.0)));
+        let (open_plan, other_plan) = plans;
+        let job = open_plan.as_ref().map(|current| {
+            let request = ComparePlans(Box::new(Plan::clone(&other_plan.0)));
             let plans = plans.clone();
             worker::send_pooled(request, Some(&current.0), move |response| {
                 if let WorkerResponse::Final(text) = response {

@@ -3,6 +3,11 @@
 //!
 //! Each bar of the left chart is a button that fails or restores its host. VMs can be dragged between
 //! those bars.
+//!
+//! Hosts are identified by 1-based numbers. A click changes `view_state.failed` immediately, while
+//! the `impact` of that failure arrives later from a worker. Its `clause` names the failure, and
+//! also serves as a key that recreates elements when the failure changes. "Planned" in the code is
+//! "proposed" on screen.
 
 use std::rc::Rc;
 
@@ -41,9 +46,10 @@ pub fn hosts(page: Page<'_>) -> Html {
         .simulated
         .as_ref()
         .and_then(|simulated| simulated.impact.as_ref());
-    let position = impact
+    let failure_clause = impact
         .map(|impact| impact.clause.clone())
         .unwrap_or_default();
+    // The view key in the URL, the title, the subtitle and the content of each section.
     let sections = [
         (
             "failures",
@@ -63,7 +69,7 @@ pub fn hosts(page: Page<'_>) -> Html {
             .iter()
             .filter(|(key, ..)| (page.model.view_state.view == *key) == open);
         let cards = sections.cloned().map(|(id, title, subtitle, content)| html! {
-            <CollapsibleCard key={id} {id} {title} {subtitle} {open} layout_key={position.clone()}><div class="stack">{ content }</div></CollapsibleCard>
+            <CollapsibleCard key={id} {id} {title} {subtitle} {open} layout_key={failure_clause.clone()}><div class="stack">{ content }</div></CollapsibleCard>
         });
         cards.collect()
     };
@@ -81,6 +87,7 @@ fn simulation(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let can_move = page.model.freshness() == Freshness::Current && !has_failed;
     let plan = can_move.then(|| Shared(page.model.plan().clone()));
     let is_proposed = match answers.offer {
+        // The plan has no current placement to show.
         PlacementOffer::Adopt => true,
         PlacementOffer::Compare => page.model.shows_planned,
         PlacementOffer::Nothing => false,
@@ -245,6 +252,7 @@ fn HostButtons(props: &HostButtonsProps) -> Html {
     let description = hovered_host
         .and_then(bar_of)
         .map_or(hint, |bar| &bar.description);
+    // The buttons of hosts in maintenance are disabled, so they cannot take the focus.
     let tab_stop = visible_bars
         .iter()
         .find(|bar| bar.state != BarState::Maintenance)

@@ -2,6 +2,11 @@
 //!
 //! Each cell shows the result if the hosts of its row and its column both fail, so the diagonal
 //! contains the single failures.
+//!
+//! Rows and columns are indices into `Matrix::hosts`, which has each host's name and 1-based
+//! number. `Matrix::places` has the index ranges of fault domains or sites. `Matrix::already`
+//! describes a problem that exists before any failure, and replaces the chart. Pairs are *beyond
+//! the target* if the cluster is not required to survive them.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -31,6 +36,7 @@ const TOO_MANY_PAIRS: &str =
     "There are too many pairs of hosts to check each one. See the table below for a summary.";
 
 /// The maximum number of host names along each side of the matrix.
+/// A larger matrix also has no symbols in its cells.
 const MAX_LABELS: usize = 16;
 /// Names longer than this lose their common prefix and suffix.
 const MAX_NAME_LEN: usize = 8;
@@ -224,6 +230,7 @@ fn MatrixChart(props: &MatrixChartProps) -> Html {
         let cursor = cursor.clone();
         use_effect_with(rows, move |rows| match rows[..] {
             [host] => cursor.set((host, host)),
+            // A pair has two mirrored cells. Do not leave the one that the user has just selected.
             [first, second] if *cursor != (first, second) => cursor.set((second, first)),
             _ => {}
         });
@@ -275,10 +282,10 @@ fn MatrixChart(props: &MatrixChartProps) -> Html {
             failure.sentence
         )
     });
-    let step = size.div_ceil(MAX_LABELS).max(1);
+    let label_interval = size.div_ceil(MAX_LABELS).max(1);
     let labels = |class: &'static str| {
         let label = |(index, (name, _)): (usize, &(String, u32))| {
-            html! { <li>if index % step == 0 { <span>{ affixes.shorten(name).to_owned() }</span> }</li> }
+            html! { <li>if index % label_interval == 0 { <span>{ affixes.shorten(name).to_owned() }</span> }</li> }
         };
         html! { <ul {class} aria-hidden="true">{ for matrix.hosts.iter().enumerate().map(label) }</ul> }
     };
@@ -362,6 +369,7 @@ fn Cells(props: &CellsProps) -> Html {
     };
     let single_fails = |row, column| row == column && has_status(Status::Broken)(row, column);
     let pair_fails = |row, column| row != column && has_status(Status::Broken)(row, column);
+    // SVG paths relative to the top left corner of a cell, which measures 1 by 1.
     const SQUARE: &str = "m.06 .06h.88v.88h-.88z";
     const CROSS: &str = "m.38 .38 .24 .24m0-.24-.24 .24";
     html! {

@@ -1,4 +1,8 @@
-//! The verdict: the overview's header with a tile for each check that needs attention, and the status in the top bar.
+//! Renders the verdict as the overview's header and as the status in the top bar.
+//!
+//! The *verdict* is the overall result of the checks for the *target*, the failures that the
+//! cluster must survive. Each check has a *tile*. The verdict can describe an earlier state of the
+//! plan, while the target control shows and edits the open plan.
 
 use std::rc::Rc;
 
@@ -143,7 +147,7 @@ fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
             format!("{} {noun}", list(names, usize::MAX)),
         )
     };
-    // The headline of a cluster that recovers already states this.
+    // `Safe` and `Tight` omit this clause, because their headline already states the assumption.
     let basis = if is_spread_assumed {
         ", assuming that VMs are spread evenly"
     } else {
@@ -212,6 +216,7 @@ fn emblem(tone: Status) -> Html {
     html! { <span class={classes!("emblem", tone.key())}>{ icon.html() }</span> }
 }
 
+/// Renders a check with its finding, or with its detail if the finding would repeat `headline`.
 fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
     let is_repeated = check.finding == headline && !check.detail.is_empty();
     let text = if is_repeated {
@@ -237,6 +242,7 @@ fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
 /// The control that sets what the cluster must survive. It always includes the plan's own target.
 fn target_control(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let plan = page.model.plan();
+    // A target is a number of failures and the unit that fails.
     let current = (
         plan.policy
             .tolerate
@@ -269,6 +275,7 @@ fn target_control(page: Page<'_>, answers: &ReportAnswers) -> Html {
             onclick: page.dispatch.reform(move |_| {
                 let mut plan = Plan::clone(&plan);
                 plan.policy.tolerate = Some(number);
+                // Hosts are the default unit, which the plan leaves unspecified.
                 plan.policy.failure_unit = (unit != FailureUnit::Host).then_some(unit);
                 Action::Edit(Edit::Replace(Rc::new(plan)))
             }),

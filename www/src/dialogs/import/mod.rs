@@ -2,6 +2,10 @@
 //!
 //! Plans, links and exports with several clusters open immediately. Other tables change the plan
 //! only after the user confirms a preview.
+//!
+//! The stages are `read_files`, `refresh_preview` after each change of the form, `submit` and
+//! `finish`. All use the same worker, because the files are sent to it only once. The options
+//! travel as URL-encoded form fields. Clusters that are imported separately form a *fleet*.
 
 mod destination;
 mod form;
@@ -66,7 +70,9 @@ impl PartialEq for ImportProps {
 pub struct Revision {
     /// The options of that import, as URL-encoded form fields.
     form: Rc<str>,
+    /// The fleet that the import created.
     fleet: Id,
+    /// Whether that fleet has edited clusters or report settings.
     has_edits: bool,
 }
 
@@ -89,6 +95,7 @@ fn use_details(preview: Option<&ImportPreview>) -> Option<Shared<Vec<AnswerBlock
         let (outcome, slots) = (preview.details.clone(), preview.slots.clone()?);
         Some(Shared::new(CompareSlots { outcome, slots }))
     });
+    // The result is stored with its request, so that a newer preview does not show it.
     let completed = use_state(|| None::<(Shared<CompareSlots>, Shared<Vec<AnswerBlock>>)>);
     let setter = completed.setter();
     use_effect_with(slot_request.clone(), move |slot_request| {
@@ -157,6 +164,7 @@ pub fn Import(props: &ImportProps) -> Html {
         let props = props.clone();
         Callback::from(move |()| finish(&props, []))
     };
+    // The choice of a destination replaces the preview and the progress bar.
     if let Some((imported, open_fleet_name)) =
         pending_fleet.as_ref().zip(props.open_fleet_name.as_ref())
     {
@@ -287,6 +295,7 @@ impl ImportState {
                 open_fleet(export, props, None, &self.pending_fleet)
             }
             Some(ImportProgress::Clusters(export)) => {
+                // No dialog was needed, so the form is empty and the default options apply.
                 open_fleet(export, props, Some(""), &self.pending_fleet)
             }
             Some(ImportProgress::Backup(texts)) => finish(props, [restore_backup(&texts)]),

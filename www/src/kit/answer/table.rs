@@ -1,6 +1,10 @@
 //! A paginated table.
 //!
 //! Printable views provide the [`PrintMode`] context, which renders every row when printing starts.
+//!
+//! Two columns are appended if a row needs them. "Method" opens the derivation whose key is in
+//! `Row::explained`. "Change" previews the plan in `Row::changed`, and requires the
+//! `PreviewHandler` and `ShownPlan` contexts. `Cell::between` is the range of an estimated value.
 
 use std::rc::Rc;
 
@@ -51,6 +55,7 @@ pub fn DataTable(props: &DataTableProps) -> Html {
     let print_mode = use_print_mode();
     let matches = matching_rows(table, &query);
     let last_page = matches.len().saturating_sub(1) / page_size;
+    // The table may have become shorter since the page was selected.
     let shown_page = (*page).min(last_page);
     let (first_row, max_rows) = match print_mode {
         None => (shown_page * page_size, page_size),
@@ -135,9 +140,11 @@ pub fn DataTable(props: &DataTableProps) -> Html {
 }
 
 /// For each column, whether it is right-aligned: its cells are short, and most start with a number.
+/// The first column names the row, so it is never right-aligned.
 fn numeric_columns(table: &Table) -> Vec<bool> {
     let is_numeric = |column: usize| {
         let cells = table.rows.iter().filter_map(|row| row.cells.get(column));
+        // Ignore empty cells and placeholders such as "–".
         let cells = cells.filter(|cell| cell.text.chars().any(char::is_alphanumeric));
         let starts_with_number = |cell: &&Cell| {
             let text = cell
@@ -193,6 +200,7 @@ fn preview_button(
 }
 
 /// Renders a row, followed by a full-width row with its details if it has any.
+/// `button` is `None` if the table has no "Change" column.
 fn row(
     row: &Row,
     (table, numeric): (&Table, &[bool]),

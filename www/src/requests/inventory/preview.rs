@@ -2,6 +2,10 @@
 //!
 //! A *question* is a group of inputs whose values the files do not determine, so the dialog always
 //! shows it.
+//!
+//! The importer supplies each group as `Controls`, which is `closed` if it starts collapsed. This
+//! module recognizes the groups by the names of their inputs. `Choice::One` is a dropdown with its
+//! `(value, label)` options and the selected value, and `Choice::Either` is a radio button.
 
 use headroom::base::problem::Problem;
 use headroom::base::words::{counted, vms};
@@ -85,7 +89,8 @@ pub fn preview(
         },
         slots: slots.map(Box::new),
     };
-    if preview.clusters < 2 || options.cluster != ClusterSelection::Undecided {
+    let is_single_plan = preview.clusters < 2 || options.cluster != ClusterSelection::Undecided;
+    if is_single_plan {
         let ignore_progress = &mut |_| {};
         let opened = tables
             .parsed
@@ -128,6 +133,7 @@ fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
 }
 
 impl ImportPreview {
+    /// Completes the preview of a single plan. After an error, `can_import` stays false.
     fn describe_plan(&mut self, opened: &Result<Opened, Problem>, options: &Options) {
         let Ok(opened @ Opened { plan, problems, .. }) = opened else {
             return;
@@ -140,6 +146,7 @@ impl ImportPreview {
         self.prompt_for_platform(std::iter::once(opened), options);
     }
 
+    /// Completes the preview of clusters that are imported separately.
     fn describe_clusters(
         &mut self,
         imported: &Result<ImportedClusters, Problem>,
@@ -185,7 +192,9 @@ impl ImportPreview {
         let Some(group) = groups.find(|group| group.controls.legend == PLATFORM) else {
             return;
         };
+        // The group remains a question after the user has selected a platform.
         group.is_question = assumed.is_some() || options.platform.is_some();
+        // Name the assumed platform in the label of the dropdown's first option.
         if let Some((assumed, input)) = assumed.zip(group.controls.inputs.first_mut())
             && let Choice::One(values, _) = &mut input.choice
             && let Some((_, default)) = values.first_mut()

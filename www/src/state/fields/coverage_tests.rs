@@ -2,6 +2,10 @@
 //!
 //! The test changes each input, records which fields change, and compares them with the published
 //! schema.
+//!
+//! Both sides are sets of paths such as `vms[].memoryMib`. If a new field is reported as missing
+//! although it has an input, check that the input accepts one of `SAMPLE_TEXTS`, and that
+//! `sample_plans` has an item in the field's list.
 
 use std::collections::BTreeSet;
 
@@ -41,17 +45,20 @@ fn collect_schema_paths(root: &Value, node: &Value, path: &str, paths: &mut BTre
         let name = name.trim_start_matches("#/$defs/");
         return collect_schema_paths(root, &root["$defs"][name], path, paths);
     }
+    // An optional field is `anyOf` its type and null.
     let any_of = node.get("anyOf").and_then(Value::as_array);
     if let Some(non_null) =
         any_of.and_then(|variants| variants.iter().find(|variant| variant["type"] != "null"))
     {
         return collect_schema_paths(root, non_null, path, paths);
     }
+    // Descend into a list of objects. A list of plain values or enum keys is one field.
     let items = node["items"].get("$ref").and_then(Value::as_str);
     let items = items.map(|name| &root["$defs"][name.trim_start_matches("#/$defs/")]);
     if items.is_some_and(|items| items.get("enum").is_none()) {
         return collect_schema_paths(root, &node["items"], &format!("{path}[]"), paths);
     }
+    // All variants of a union contribute their fields.
     if let Some(variants) = node.get("oneOf").and_then(Value::as_array)
         && node.get("properties").is_none()
     {
@@ -86,6 +93,7 @@ fn collect_changed_paths(before: &Value, after: &Value, path: &str, paths: &mut 
                 collect_changed_paths(before, after, &format!("{path}[]"), paths);
             }
         }
+        // If only one side is an object, its members are compared with null.
         _ if objects.iter().any(Option::is_some) => {
             for name in objects
                 .into_iter()
@@ -151,6 +159,7 @@ fn exercise_dialog(plan: &Plan, paths: &mut BTreeSet<String>) {
     for input in form.parts.iter().flat_map(|part| &part.inputs) {
         let keys = input.choices.iter().map(|(key, _)| *key);
         for text in keys.chain(SAMPLE_TEXTS) {
+            // `about` selects the VMs that the texts apply to, here the first group.
             let selection = ("about".to_owned(), "0".to_owned());
             let texts = [selection, (input.name.to_owned(), text.to_owned())];
             record_changes(
@@ -237,6 +246,7 @@ fn every_field_of_a_document_can_be_edited() {
     // The Pacemaker configuration changes through the hosts, VMs and rules that it refines.
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
     schema_paths.insert("importNotes".to_owned());
+    // Detect a schema that could not be parsed or traversed.
     assert!(
         schema_paths.len() > 80,
         "only {} fields found",

@@ -2,6 +2,12 @@
 //!
 //! Each input is a [`Field`]. Most are settings, whose label, options, parser and format come from
 //! the core. Clearing an optional field restores its default.
+//!
+//! A *definition* (`fields::Field<T>`) is the core's description of a setting, and its *owner* is
+//! the `T` that stores the value. A value is *pinned* if it was entered in place of a default.
+//!
+//! Two VM inputs are special. `IS_DYNAMIC` switches the kind of memory without using a definition,
+//! and `VM_MEMORY` also edits `VM_STARTUP`, which has no input of its own.
 
 #[cfg(test)]
 mod coverage_tests;
@@ -92,6 +98,7 @@ pub struct FieldLabels {
 ///
 /// Returns `None` if the size should stay exact. That applies to round sizes that users enter, and
 /// to sizes below 10 GiB that rounding would change by more than 1%.
+/// A size is round if it is a multiple of 0.25 GiB or, for a disk, of 0.1 GB.
 fn rounded_size(kind: Kind, value: Value<'_>) -> Option<String> {
     const GIB: u64 = 1 << 30;
     let bytes = match (kind, value) {
@@ -204,6 +211,7 @@ fn set_dynamic(group: &mut VmGroup, enable: bool) {
     };
 }
 
+/// Parses `text` into a setting. Does nothing if the setting or its owner does not exist.
 fn write<T: HasSettings>(path: Path, owner: Option<&mut T>, text: &str) -> Result<(), String> {
     match (find_definition::<T>(path), owner) {
         (Some(field), Some(owner)) => field.read(owner, text),
@@ -230,6 +238,7 @@ fn write_rule(plan: &mut Plan, index: usize, path: Path, text: &str) -> Result<(
         if rule.name.is_empty() || count_rules_named(&rule.name) > 0 {
             return Err("Enter a name that no other rule has.".to_owned());
         }
+        // If another rule also has the old name, the VMs keep referring to that rule.
         if count_rules_named(&before.name) == 1 {
             let names = plan.vms.iter_mut().flat_map(|vm| &mut vm.rules);
             for name in names.filter(|name| **name == before.name) {
@@ -325,7 +334,8 @@ impl Field {
             Field::Host(index, path) => write(path, plan.hosts.get_mut(index), text)?,
             Field::Vm(index, IS_DYNAMIC) => {
                 if let Some(group) = plan.vms.get_mut(index) {
-                    set_dynamic(group, text == NO_YES[1].key);
+                    let is_yes = text == NO_YES[1].key;
+                    set_dynamic(group, is_yes);
                 }
             }
             Field::Vm(index, path) => {
@@ -426,6 +436,8 @@ mod tests {
     #[test]
     fn imported_memory_is_shown_in_whole_gib() {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
+        // 4,087 MiB is within 1% of 4 GiB, but 2,400 MiB is far from 2 GiB. The last two sizes are
+        // multiples of 0.25 GiB.
         for (mib, text, is_rounded) in [
             (2_096_603, "2047 GiB", true),
             (4_087, "4 GiB", true),

@@ -1,4 +1,8 @@
 //! The tables and sentences that the client report and the Markdown export share.
+//!
+//! They describe a *fleet*, which is a set of imported clusters. Each cluster first gets its
+//! `rating`, which includes the summary `row()`, and later its `advice`, the result of the search
+//! for a fix.
 
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, list, verb};
@@ -62,8 +66,9 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
 }
 
 /// The status, the size, the memory use and the next step of each cluster.
+/// Clusters that are still being calculated are omitted.
 pub fn overview_table(clusters: &FleetState) -> Table {
-    let row = |entry: &ClusterEntry| {
+    let cells_of = |entry: &ClusterEntry| {
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
         let platform = entry
             .plan
@@ -85,6 +90,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
             next_step(entry)?,
         ];
         let mut cells = texts.map(Cell::from).to_vec();
+        // "Status" is the second column, and the only one that is not plain text.
         cells.insert(1, Cell::with_status(row.label(), row.status));
         Some(cells)
     };
@@ -100,7 +106,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
     Table::new(
         "Clusters and next steps",
         headers,
-        by_risk(clusters).into_iter().filter_map(row),
+        by_risk(clusters).into_iter().filter_map(cells_of),
     )
 }
 
@@ -141,6 +147,7 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let entries = by_risk(clusters);
     let fixes = entries.iter().filter_map(|entry| recommended_fix(entry));
     let added = AddedHardware::total(fixes.map(|step| step.added));
+    // Lists and counts the matching clusters, or returns `None` if there are none.
     let names_and_count = |include: fn(&ClusterEntry) -> bool| {
         let names: Vec<_> = entries
             .iter()
@@ -152,19 +159,19 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let total = added_hardware_sentence(added);
     let need_purchase =
         names_and_count(|entry| recommended_fix(entry).is_some_and(|step| step.is_purchase));
-    let need_purchase = need_purchase
+    let purchase_sentence = need_purchase
         .map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
     let unresolved = names_and_count(|entry| {
         entry.status().is_none()
             || entry.needs_fix() && !recommended_fix(entry).is_some_and(|step| step.is_complete)
     });
-    let unresolved = unresolved.map(|(names, _)| {
+    let unresolved_sentence = unresolved.map(|(names, _)| {
         format!("No complete fix is confirmed for {names}, so the total may be higher.")
     });
     [total]
         .into_iter()
-        .chain(need_purchase)
-        .chain(unresolved)
+        .chain(purchase_sentence)
+        .chain(unresolved_sentence)
         .collect()
 }
 
@@ -174,18 +181,19 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
     let edited = "The inventory was edited after the import.".to_owned();
     let guessed =
         "The export does not name the platform, so the status depends on a guess.".to_owned();
-    let assumed = entries.iter().flat_map(|entry| {
-        let assumed = checks_of(entry).iter().filter(|check| {
+    let sentences_by_cluster = entries.iter().flat_map(|entry| {
+        // The first sentence of `method` covers the inventory for all clusters.
+        let assumed_checks = checks_of(entry).iter().filter(|check| {
             check.state == CheckState::Assumed && check.kind != CheckKind::Inventory
         });
-        let spread = entry
+        let placement_sentence = entry
             .rating
             .as_ref()
             .and_then(|rating| rating.assumed_placement.as_ref());
-        let sentences = assumed
+        let sentences = assumed_checks
             .map(|check| &check.finding)
             .chain(is_platform_guessed(entry).then_some(&guessed))
-            .chain(spread)
+            .chain(placement_sentence)
             .chain(entry.is_edited().then_some(&edited));
         sentences.map(|text| (&entry.name, text))
     });
@@ -195,6 +203,6 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
     ];
     method
         .into_iter()
-        .chain(grouped(assumed, entries.len()))
+        .chain(grouped(sentences_by_cluster, entries.len()))
         .collect()
 }

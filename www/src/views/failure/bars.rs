@@ -1,6 +1,9 @@
 //! Draws a [`LoadChart`]: named host bars with a scale and a limit line.
 //!
 //! Positions and widths are fractions of the plot's width.
+//!
+//! A bar's `limit` is its host's usable memory, and its `misfit` is demand that does not fit there.
+//! `is_short` refers to a shortage of capacity, not to the bar's length.
 
 use headroom::base::words::capitalized;
 use yew::prelude::*;
@@ -51,6 +54,7 @@ pub fn axis(chart: &LoadChart) -> Html {
     let (limit, limit_label) = chart
         .limit
         .as_ref()
+        // Without a limit on the axis, no tick is near it.
         .map_or((f32::MAX, ""), |(position, label)| (*position, label));
     let step = chart.ticks.get(1).map_or(1.0, |(position, _)| *position);
     let tick = |(index, (position, label)): (usize, &(f32, String))| {
@@ -92,6 +96,7 @@ pub fn axis(chart: &LoadChart) -> Html {
     }
 }
 
+/// A segment of a bar. A minimum width keeps tiny amounts visible.
 fn rect(class: &'static str, from: f32, width: f32) -> Html {
     html! { <rect {class} x={percent(from)} width={percent(width.max(0.004))} height="100%" rx="5" /> }
 }
@@ -125,6 +130,7 @@ fn bar_shapes(bar: &LoadBar) -> Html {
         .iter()
         .map(|position| format!("M{position:.3} 0v1"))
         .collect();
+    // A label may use only the part of its segment that is left of the limit line.
     let clipped_width = |from: f32, to: f32| to.min(bar.limit) - from;
     html! {
         <>
@@ -206,6 +212,7 @@ pub fn unplaced_row(chart: &LoadChart) -> Html {
 pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
     let any_bar = |test: fn(&LoadBar) -> bool| chart.bars.iter().any(test);
     let misfit = chart.bars.iter().find_map(|bar| bar.misfit.as_ref());
+    // The CSS class of each mark, and its text if the legend should list it.
     let entries = [
         (
             "is-running",

@@ -1,4 +1,8 @@
 //! The overview's card that draws the worst failure to scale.
+//!
+//! A *scenario* is a set of hosts that fail together. The *picker* selects one, with a button (a
+//! `Segment`) for each or with a menu. The selection is stored in the model's view state, and a
+//! worker calculates its chart.
 
 use std::rc::Rc;
 
@@ -68,6 +72,7 @@ fn FailureCard(props: &CardProps) -> Html {
     };
     let has_link =
         failure.chart.omitted > 0 || (!failure.failed.is_empty() && failure.notes.is_empty());
+    // A simulated failure that the picker does not offer gets a button that restores the hosts.
     let is_listed = failure.failed.is_empty()
         || picker_scenarios(failure)
             .iter()
@@ -117,14 +122,15 @@ fn common_prefix_len(names: &[&String]) -> usize {
     };
     let ends = first.char_indices().map(|(offset, _)| offset);
     let prefix = first.get(..ends.take_while(is_shared).last().unwrap_or(0));
+    // Do not split a number: "hv10" and "hv11" share "hv1", but only "hv" is dropped.
     let prefix = prefix
         .unwrap_or_default()
         .trim_end_matches(|c: char| c.is_ascii_digit());
-    let is_number = |name: &&String| {
+    let continues_with_digit = |name: &&String| {
         name.get(prefix.len()..)
             .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     };
-    if names.iter().all(is_number) {
+    if names.iter().all(continues_with_digit) {
         prefix.len()
     } else {
         prefix.rfind(['-', '_', ' ']).map_or(0, |offset| offset + 1)
@@ -151,11 +157,11 @@ fn picker(failure: &WorstFailure, dispatch: &Callback<Action>) -> Html {
         0
     };
     let name = |(index, name): (usize, &String)| {
-        let (start, rest) = name.split_at_checked(prefix_len).unwrap_or(("", name));
+        let (prefix, rest) = name.split_at_checked(prefix_len).unwrap_or(("", name));
         html! {
             <>
                 if index > 0 { { " + " } }
-                if chars <= MAX_PICKER_CHARS { <span class="desktop-only">{ start.to_owned() }</span> }
+                if chars <= MAX_PICKER_CHARS { <span class="desktop-only">{ prefix.to_owned() }</span> }
                 { rest.to_owned() }
             </>
         }

@@ -1,4 +1,8 @@
 //! The overview's card of ranked fixes.
+//!
+//! The card renders again for each result of the running search. The *target* is the failures that
+//! the cluster must survive. If the cluster needs a fix, optional improvements are collapsed below
+//! the fixes. Otherwise they form the main list.
 
 use std::rc::Rc;
 
@@ -75,6 +79,7 @@ struct FixCardProps {
 #[component]
 fn FixCard(props: &FixCardProps) -> Html {
     let search = use_fixes();
+    // Also true while the search has no result.
     let is_empty = search.fixes.iter().all(|fixes| fixes.options.is_empty());
     let (title, subtitle) = heading(props.status, search.fixes.as_deref());
     html! {
@@ -103,6 +108,7 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
     let has_no_fixes = fixes.is_some_and(|fixes| fixes.options.is_empty());
     let has_gaps = fixes.is_some_and(|fixes| fixes.has_gaps);
     match status {
+        // The guard also matches a result without any options.
         SummaryStatus::NotSafe | SummaryStatus::Unconfirmed
             if fixes.is_some_and(|fixes| fixes.options.iter().all(|remedy| remedy.is_optional)) =>
         {
@@ -122,6 +128,7 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
 
 /// Renders the fixes in rank order. If the cluster needs a fix, the best one is expanded.
 fn fix_list(props: &FixCardProps, fixes: &Fixes) -> Html {
+    // Statuses are ordered from worst to best, so this includes `NotSafe`.
     let is_needed = props.status <= SummaryStatus::Unconfirmed;
     let option = |(index, remedy): (usize, &FixOption)| {
         if index == 0 && is_needed {

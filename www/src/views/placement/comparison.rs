@@ -1,4 +1,7 @@
 //! The view “Current and proposed”: both placements with their status and host load, and every VM.
+//!
+//! A worker calculates the proposal, either with the fewest moves or as a full rebalance. A plan
+//! without a current placement can *adopt* the proposal, which sets the current host of each VM.
 
 use headroom::Summary;
 use yew::prelude::*;
@@ -101,6 +104,7 @@ fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         return html! { <div key="waiting" class={classes!("card", request.classes())}>{ request.status_line() }</div> };
     };
     let links = &props.links;
+    // `main_hosts` is empty for a small cluster. A printable report always shows all hosts.
     let is_large = !comparison.main_hosts.is_empty() && !is_report;
     let charts = ChartOptions {
         plan,
@@ -197,7 +201,9 @@ fn proposed_card(
     let (dispatch, plan) = (&props.links.dispatch, charts.plan);
     let (label, summary) = match (&proposal.summary, &proposal.moved_plan) {
         (Some(summary), _) => ("After this change", Some(summary)),
+        // No VM moves, so the plan's own verdict applies.
         (None, None) => ("With this placement", Some(&props.summary)),
+        // VMs move, but the result has no verdict, so only the chart is shown.
         (None, Some(_)) => ("", None),
     };
     let is_optional = proposal.moved_plan.is_some() && props.summary.status.recovers();
@@ -257,6 +263,7 @@ impl ChartOptions<'_> {
             self.host_filter
                 .is_none_or(|hosts| hosts.contains(&bar.host))
         });
+        // These charts use the `restarted` segment for VMs that move to the host.
         let has_moves = shown.bars.iter().any(|bar| bar.restarted.is_some());
         html! {
             <div>

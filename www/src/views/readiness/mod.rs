@@ -1,4 +1,8 @@
 //! The Readiness view: counts, failed checks, open questions, and passed checks on demand.
+//!
+//! A check is decided by a field of the plan or by the user's answer, which can also *accept* the
+//! risk. Its `code`, such as H1, identifies it, and its `area` is its topic. The lists are grouped
+//! by each check's first outcome in this view, while the counts and labels use the current outcome.
 
 mod answer;
 
@@ -84,6 +88,7 @@ fn Results(props: &ResultsProps) -> Html {
         items_in(CheckGroup::Unanswered),
         items_in(CheckGroup::Resolved),
     );
+    // `CheckOutcome` is ordered with the most severe first.
     sort_by_key(&mut failed, |item| first_outcome(item));
     html! {
         <div key="result" class="stack with-progress" aria-busy={request.is_loading.to_string()}>
@@ -232,6 +237,7 @@ fn go_to_service(props: &ResultsProps, index: usize, path: Path) -> Callback<Mou
 }
 
 fn services_card(props: &ResultsProps, checklist: &Checklist) -> Html {
+    // An index past the last service adds one.
     let onclick = go_to_service(props, props.plan.services.len(), "services[].name");
     let actions =
         html! { <button type="button" class="no-print" {onclick}>{ "Add a service" }</button> };

@@ -1,4 +1,8 @@
 //! The card with the inputs of the sizing calculator.
+//!
+//! The form does not store the inputs. Each edit emits a changed copy of `SizingInputs`, whose
+//! texts the `request` module validates. An optional input is named by its URL parameter, and an
+//! empty text selects its default. Numeric inputs appear in the order of `SPECS`.
 
 use headroom::base::words::{counted, vms};
 use headroom::model::{Plan, PlatformId, Protection};
@@ -71,6 +75,7 @@ impl SizingForm<'_> {
         })
     }
 
+    /// One button of a segmented control, which applies `change` when clicked.
     fn segment(
         &self,
         label: &str,
@@ -84,6 +89,7 @@ impl SizingForm<'_> {
         }
     }
 
+    /// A labeled segmented control, with the error of the input `id`.
     fn choice(
         &self,
         id: &str,
@@ -202,6 +208,7 @@ impl SizingForm<'_> {
         }
     }
 
+    /// Renders a checkbox for each imported cluster, identified by its 1-based number.
     fn clusters(&self) -> Html {
         let is_selected = |number: &usize| self.inputs.clusters.contains(number);
         let checkbox = |(number, plan): &(usize, Shared<Plan>)| {
@@ -284,6 +291,7 @@ impl SizingForm<'_> {
         let add = self.edit(|inputs, event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
             inputs.platforms.push(select.value());
+            // Return the menu to its prompt.
             select.set_value("");
         });
         let option = |&(key, facts): &PlatformChoice| html! { <option {key} value={key}>{ facts.name }</option> };
@@ -319,6 +327,7 @@ impl SizingForm<'_> {
                 inputs.failures = failures.to_string()
             })
         };
+        // The last button is 3, or a higher target from the URL or the open clusters.
         let choices = [0, 1, 2, chosen.unwrap_or_default().max(3)];
         self.choice(
             id::FAILURES,
@@ -374,16 +383,16 @@ impl SizingForm<'_> {
         ]
         .into_iter()
         .chain(kinds);
-        let optional = |name, label, mut options: Vec<_>| {
+        let optional_select = |name, label, mut options: Vec<_>| {
             options.insert(0, ("", "Default"));
             self.select(name, label, options, inputs.get(name), &self.setter(name))
         };
         html! {
             <Group title="Storage details" {is_used}>
                 { self.select("type", "Storage type", kinds, &inputs.storage, &self.edit(|inputs, key| inputs.storage = key)) }
-                { optional(param::PROTECTION, "Data protection", protections.collect()) }
+                { optional_select(param::PROTECTION, "Data protection", protections.collect()) }
                 { self.number_inputs(&numbers) }
-                { optional(param::DISK_SPACE, "Disk space", vec![("used", "Used"), ("provisioned", "Provisioned")]) }
+                { optional_select(param::DISK_SPACE, "Disk space", vec![("used", "Used"), ("provisioned", "Provisioned")]) }
             </Group>
         }
     }

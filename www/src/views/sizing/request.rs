@@ -2,6 +2,10 @@
 //!
 //! The URL contains each input as it was typed, so an invalid value in a link appears in its field
 //! with an error.
+//!
+//! `from_params` derives defaults from the `Inventory`, which is the open cluster and the *fleet*
+//! of imported clusters, and overrides them from the URL. `params` is its inverse. `requests`
+//! parses the texts into one worker request per platform.
 
 use std::collections::BTreeMap;
 
@@ -88,12 +92,16 @@ pub struct SizingInputs {
     /// The 1-based positions of the selected clusters in the fleet.
     pub clusters: Vec<usize>,
     pub rows: Vec<Row>,
+    /// The memory per host, in GiB unless the text has a unit.
     pub memory: String,
     pub cores: String,
     /// Platform keys.
     pub platforms: Vec<String>,
+    /// The number of host failures to survive.
     pub failures: String,
+    /// `DEFAULT_STORAGE`, or one of `Request::storage_keys`.
     pub storage: String,
+    /// The yearly growth in percent.
     pub growth: String,
     pub years: String,
     /// The optional inputs that are not empty, by URL parameter.
@@ -119,11 +127,13 @@ impl SizingInputs {
         let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
         let largest = hosts().map(|host| host.memory).max();
         let largest = largest.unwrap_or(Memory::from_gib(512)).gib().ceil() as u64;
+        // Round up to a common size or, above those, to whole TiB.
         let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
         let cores = hosts()
             .map(|host| host.cores)
             .filter(|cores| *cores > 0)
             .max();
+        // A target in fault domains or sites is not a number of hosts, so it is ignored.
         let counts_hosts = |plan: &&Plan| {
             plan.policy
                 .failure_unit
@@ -186,6 +196,8 @@ impl SizingInputs {
         if let Some(rows) = param("rows") {
             inputs.read_rows(rows);
         }
+        // Without `vms`, totals take precedence over rows, and rows over the default source. `new`
+        // has already selected the cluster or the fleet.
         match param("vms") {
             None if param("totalvms").is_some() => inputs.source = VmSource::Totals,
             None if param("rows").is_none() => {}
@@ -386,11 +398,14 @@ impl SizingInputs {
         (requests.unwrap_or_default(), errors)
     }
 
+    /// Builds the requests, and adds to `errors`. The result can be `Some` despite an error, so the
+    /// caller must check both.
     fn parse(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Vec<SizeCluster>> {
         let clusters = self.plans(inventory);
         if self.source == VmSource::Fleet && clusters.is_empty() {
             errors.add(id::SOURCE, "Select at least one cluster.");
         }
+        // `None` uses the VMs of `clusters`. Totals are passed in `numbers`.
         let vms = match self.source {
             VmSource::Cluster | VmSource::Fleet => None,
             VmSource::Rows => Some(vm_rows::parse(&self.rows, None, errors)),
@@ -467,6 +482,7 @@ impl SizingInputs {
         let mut numbers = Vec::new();
         for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
             let text = self.get(spec.param).trim();
+            // An input without a placeholder has no default.
             let is_required = spec.placeholder.is_empty()
                 || spec.number == NumericInput::Drives && !self.get("drivesize").trim().is_empty();
             if is_required || !text.is_empty() {
@@ -528,6 +544,7 @@ mod tests {
                 .first()
                 .map(|request| (request.clusters.len(), request.failures))
         };
+        // Each cluster's target equals its number, so the highest is 4. There is no cluster 3.
         assert_eq!(clusters_and_target(""), Some((3, 4)));
         assert_eq!(
             clusters_and_target("vms=fleet&clusters=4,1,4"),
