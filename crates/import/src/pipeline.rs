@@ -1,4 +1,9 @@
 //! Builds the [`Inventory`] of some files: reads their tables, then runs every transform and check.
+//!
+//! A `Table` is a header and its rows. A `MappedTable` adds the meaning of each column. Reading
+//! creates the host and VM records, and a *join* completes them from supplementary tables
+//! (`VmFacts`, `HostFacts`). A *collected* cluster is built by a reader in `vendors::collected`,
+//! and not from tables.
 
 use std::cell::RefCell;
 
@@ -22,6 +27,7 @@ struct PipelineInput<'a, 'p> {
     options: &'a Options,
     tables: &'a [Table<'a>],
     mapped_tables: &'a [MappedTable<'a>],
+    /// Counts the processed rows. The joins advance it through a shared reference.
     steps: RefCell<RowProgress<'a, 'p>>,
 }
 
@@ -142,6 +148,7 @@ impl Inventory {
         for transform in TRANSFORMS {
             transform(&mut inventory, &input);
         }
+        // Moved out, so that a check can add problems while it borrows the inventory.
         let mut problems = std::mem::take(&mut inventory.problems);
         for check in CHECKS {
             check(&inventory, &input, &mut problems);

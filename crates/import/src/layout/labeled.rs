@@ -3,6 +3,8 @@
 //! This covers `virsh nodeinfo` and `virsh dominfo`, concatenated with or without blank lines, and
 //! records with arbitrary fields, as from `xe vm-list params=all` and `Format-List`. Labels are those
 //! of the `C` locale.
+//!
+//! In `virsh` output, a *node* is a host and a *domain* is a VM.
 
 use crate::base::problem::Problem;
 use crate::decode::csv;
@@ -96,6 +98,7 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Proble
     }
     record.flush(&mut nodes, &mut domains);
     let sheets = [nodes, domains].into_iter();
+    // Every sheet has a header row, so only a second row is a record.
     Ok(Some(sheets.filter(|sheet| sheet.row_count() > 1).collect()))
 }
 
@@ -114,7 +117,7 @@ impl VirshRecord<'_> {
             let mut fields = self.fields.iter();
             fields
                 .find(|(existing, _)| *existing == label)
-                .map(|field| field.1)
+                .map(|&(_, text)| text)
         };
         let (sheet, headers): (_, &[&str]) = match (value("Memory size"), value("Max memory")) {
             (Some(_), _) => (nodes, &NODE_FIELDS),
@@ -125,6 +128,7 @@ impl VirshRecord<'_> {
             }
         };
         if headers == NODE_FIELDS {
+            // The row count includes the header, so it is this node's number, starting at 1.
             let default_name = match (self.file_stem, sheet.row_count()) {
                 ("", number) => format!("host{number}"),
                 (file, 1) => file.to_owned(),
@@ -197,6 +201,7 @@ struct RecordTables {
     /// Each table, with the labels of its first record.
     tables: Vec<(Vec<String>, RecordTable)>,
     rows: usize,
+    /// Whether a size limit was exceeded, in which case all tables are discarded.
     exceeds_limit: bool,
 }
 
@@ -216,6 +221,7 @@ impl RecordTables {
             // table.
             let same_first_label = table_labels.first() == labels.first();
             let smaller_count = labels.len().min(table_labels.len());
+            // `shared` must exceed the threshold, so the full count rules out a match.
             let threshold = if same_first_label {
                 smaller_count / 2
             } else {

@@ -1,6 +1,13 @@
 //! Decides whether each table lists hosts or VMs, and splits tables that mix both.
 //!
 //! For tables with a type column, see [`row_kinds`](crate::layout::row_kinds).
+//!
+//! The passes run in this order:
+//!
+//! 1. Correct the headers whose cells show another meaning, because later passes rely on headers.
+//! 2. Skip tables of planned machines and of devices, so that they do not count as evidence.
+//! 3. Classify each table with the evidence from all remaining ones.
+//! 4. Split the tables that contain both hosts and VMs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -161,6 +168,7 @@ impl Table<'_> {
             .rows
             .iter()
             .flat_map(|row| indices.iter().map(|&index| row.cell(index)));
+        // Remove duplicates first, so that each name is converted only once.
         let cells = cells.collect::<Interner<_>>().into_iter();
         let names = cells.map(|cell| cell.trim().to_lowercase());
         names.filter(|name| !name.is_empty()).collect()
@@ -188,6 +196,8 @@ impl Table<'_> {
     }
 
     /// Resolves an ambiguous row kind with evidence from the other tables.
+    ///
+    /// Afterward, a `row_kind` of `None` means that the header alone decides.
     fn classify(mut self, evidence: &RowKindEvidence) -> Self {
         if self.has_vendor_format() {
             self.row_kind = None;
@@ -272,6 +282,7 @@ fn split_off_hosts(table: Table<'_>) -> Vec<Table<'_>> {
     if !is_generic_vm_table {
         return vec![table];
     }
+    // `host_header` is empty for each column that does not describe the host.
     let Some((host_header, name_column)) = table.header.embedded_host_headers() else {
         return vec![table];
     };

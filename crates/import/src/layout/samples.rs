@@ -2,6 +2,8 @@
 //!
 //! A performance counter log (PDH-CSV, as written by Windows, `typeperf` and `relog`) has one column
 //! per counter and server. Other tables name the server in each row.
+//!
+//! The summary has the columns “p95 …” and “peak …”, from which `transforms::physical` sizes VMs.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -65,6 +67,7 @@ impl<'a> Series<'a> {
     /// Returns the original text of the samples at the 95th percentile (nearest rank) and at peak
     /// usage.
     fn p95_and_peak(&mut self) -> [&'a str; 2] {
+        // Sort from the lowest usage to the highest.
         self.samples.sort_by(|a, b| {
             if self.is_free {
                 b.0.total_cmp(&a.0)
@@ -158,6 +161,7 @@ impl<'a> Counter<'a> {
 
 /// The unit with which the name of a counter ends.
 fn counter_unit(counter: &str) -> Option<&'static str> {
+    // The first match wins, so “bytes” must follow “mbytes” and “kbytes”.
     const UNITS: [(&str, &str); 5] = [
         ("mbytes", "MiB"),
         ("mb", "MiB"),
@@ -178,6 +182,7 @@ fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
         .take(2)
         .find(|row| row.cell(0).trim().starts_with(COUNTER_LOG_PREFIX))?;
     let mut servers: Vec<Server<'_>> = Vec::new();
+    // (column index, server index, series index)
     let mut counter_columns = Vec::new();
     for (index, column_header) in header.cells().enumerate().skip(1) {
         let Some(counter) = Counter::parse(column_header) else {
@@ -235,10 +240,10 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
     let mut names = columns.iter().filter(|(column, _)| *column == Column::Name);
     let &(_, name_column) = names.next()?;
     let usage_columns = header.indexes_where(|column_header| {
-        let is_used = column_header.raw.contains('%')
+        let is_usage = column_header.raw.contains('%')
             || column_header.has_part(USED)
             || column_header.has_part(FREE);
-        is_used && (column_header.has_part(CPU) || column_header.has_part(MEMORY))
+        is_usage && (column_header.has_part(CPU) || column_header.has_part(MEMORY))
     });
     let headers: Vec<&str> = header.raw().collect();
     let constant_columns = (0..headers.len())

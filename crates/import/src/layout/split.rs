@@ -3,6 +3,12 @@
 //! A recognized header starts a table. A blank row followed by a row without numbers ends it, because
 //! that row is another header or a note. Rows above a header, repeated headers and notes are orphan
 //! rows, which are left out and reported.
+//!
+//! Tables that are side by side are first separated into column ranges. Each range is then cut into
+//! blocks from top to bottom. Last, the blocks that are only text become orphan rows.
+//!
+//! A *caption* is a single cell above a table, and a *subheading* is one between its rows. An
+//! *amount* is a number with an optional unit. A sheet with `Layout::Records` is never split.
 
 use std::ops::Range;
 
@@ -113,6 +119,7 @@ fn tables_in<'a>(
             (RowRole::Header(header), _) => {
                 tables.push(context.start_table(source, header, row.line()))
             }
+            // Does not occur, because the first row is always classified as a header.
             (_, None) => {}
         }
     }
@@ -149,6 +156,9 @@ impl CaptionContext {
         let caption = captions::single_cell(&header);
         self.is_planned = caption.map_or(self.is_planned, captions::is_planned_or_retired);
         Table {
+            // Each `replace` gives this table the value from the previous block, and stores the
+            // value from this header for the next. `cluster` and `is_planned` instead persist until
+            // a caption changes them.
             row_kind: std::mem::replace(&mut self.row_kind, captions::row_kind(&header)),
             cluster: self.cluster.clone(),
             caption: std::mem::replace(&mut self.caption, caption.unwrap_or_default().to_owned()),
@@ -182,6 +192,7 @@ impl RowRole {
         if table_above.source.layout == Layout::Records || !has_no_amount(row) {
             return RowRole::Data;
         }
+        // From here on, the row has only text.
         let may_start_table = is_after_gap || table_above.is_caption();
         // Rows about devices have no numbers, and parsing each as a header is slow.
         let is_value = |cell: &str| {
@@ -333,6 +344,7 @@ impl<'a> Table<'a> {
         })
     }
 
+    /// Every line of a note, including its header, identified by its first non-empty cell.
     fn orphan_rows(&self) -> impl Iterator<Item = OrphanRow> {
         let first = self.header.raw().find(|header| !header.is_empty());
         let head = OrphanRow {
@@ -480,6 +492,7 @@ impl<'a> Table<'a> {
 /// Fails the import if two consecutive notes are really a header and a data row with a different
 /// separator. Their hosts or VMs would otherwise be missing.
 fn refuse_other_separator(source: &Source, notes: &[Table<'_>], problems: &mut Problems) {
+    // A line with another separator was not split, so its first cell is the whole line.
     let first_cells = notes.iter().map(|table| {
         let header = table.header.raw().next().unwrap_or_default();
         (table.line, header)

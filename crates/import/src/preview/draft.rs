@@ -1,5 +1,9 @@
 //! Builds the import preview: the tables found, the options, the assumptions, and what was left out and
 //! why.
+//!
+//! The preview assembles the plan as the import would, and describes it. `current` is the plan that
+//! is already open, whose hosts or VMs may be kept. `opened` is the assembled plan with its
+//! warnings.
 
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
@@ -164,16 +168,16 @@ fn cluster_inputs(inventory: &Inventory, selection: &ClusterSelection) -> Vec<In
 
 /// Inputs for the general import options that apply to this inventory.
 fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
-    let filter_templates = |is_template| {
+    let vms_by_template_flag = |is_template| {
         inventory
             .vms
             .iter()
             .filter(move |vm| (vm.role == VmRole::Template) == is_template)
     };
-    let stopped = filter_templates(false)
+    let stopped = vms_by_template_flag(false)
         .filter(|record| record.vm.power == Power::Stopped)
         .count();
-    let templates = filter_templates(true).count();
+    let templates = vms_by_template_flag(true).count();
     let mut inputs = Vec::new();
     let mut add_checkbox = |name: &str, label: String, value| {
         inputs.push(Input {
@@ -285,6 +289,7 @@ fn mapping_controls(table: &TableRecord, mapping: &GenericMapping) -> Controls {
     }
 }
 
+/// Returns the headline, warnings and table overview, and the input for the slot comparison.
 fn describe_outcome(
     inventory: &Inventory,
     opened: Result<Opened, Problem>,
@@ -301,6 +306,7 @@ fn describe_outcome(
         push_warnings(&mut text.blocks, &opened.problems);
     } else {
         let mut other_problems = inventory.problems.clone().into_list();
+        // The fatal error is already in the headline.
         other_problems.retain(|problem| {
             opened
                 .as_ref()
@@ -378,6 +384,7 @@ fn headline(plan: &Plan) -> String {
         .map(|vm| u64::from(vm.count))
         .sum();
     let host_count = plan.host_count();
+    // The pair counts the hosts with unknown memory and those with unknown cores.
     let hosts_text = match host_sizes::count_unknown(&plan.hosts) {
         _ if host_count == 0 => "no hosts".to_owned(),
         (0, _) => format!(
@@ -437,6 +444,7 @@ fn table_overview(inventory: &Inventory) -> Table {
         .iter()
         .take(MAX_TABLES)
         .map(|table| {
+            // A table that was not read has an empty description.
             let (read_as, rows) = match (table.description.as_str(), table.skip_reason) {
                 ("", "") => ("ignored".to_owned(), table.rows.to_string()),
                 ("", skip_reason) => {

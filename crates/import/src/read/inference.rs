@@ -1,6 +1,13 @@
 //! Infers the column meanings of tables that match no tool's format.
 //!
 //! Throughout this module, `mapping` pairs the meaning of each mapped column with its index.
+//!
+//! [`map_columns`] runs first. For a host table that the user has not mapped,
+//! [`map_extra_host_columns`] then finds more columns by their values. The warnings come last,
+//! because some depend on which columns remain unmapped.
+//!
+//! Keyword lists are separated by spaces. `has_part` matches a fragment of a header, and
+//! `is_one_of` the whole header.
 
 use std::collections::BTreeSet;
 
@@ -32,6 +39,7 @@ pub(crate) fn map_extra_host_columns<'t>(
     mapping: &mut Vec<(Column, usize)>,
     ignored: &mut Vec<&'t str>,
 ) -> Option<AmbiguousColumn> {
+    // The order matters, because each search that takes `mapping` sees the earlier results.
     mapping.extend(table.header.extra_state_columns(mapping));
     map_out_of_service_notes(table, mapping);
     mapping.extend(find_cluster_column(table, mapping).map(|index| (Column::Cluster, index)));
@@ -42,6 +50,7 @@ pub(crate) fn map_extra_host_columns<'t>(
         .partition(|(column, index)| !is_state(*column) || contains_state(table, *index));
     *mapping = usable;
     let header_of = |(_, index): &(Column, usize)| table.header.raw().nth(*index);
+    // Update `ignored` to list the unmapped headers once each, in column order.
     ignored.extend(rejected.iter().filter_map(header_of));
     ignored.sort_by_key(|ignored| table.header.raw().position(|header| header == *ignored));
     ignored.dedup();
@@ -137,6 +146,7 @@ pub(crate) fn find_ambiguous_flag(
     table: &Table<'_>,
     mapping: &[(Column, usize)],
 ) -> Option<AmbiguousColumn> {
+    /// Features that can be on or off without taking a host out of service.
     const UNRELATED_PARTS: &str = "\
         gpu ssd nvme ssh ntp tpm drs vmotion evc backup monitor licen encrypt ipmi idrac ilo \
         thread boot vsan fc iscsi cstate powerstate turbo firewall antivir";
@@ -173,6 +183,7 @@ pub(crate) fn find_ambiguous_flag(
             "If it shows which hosts can run VMs, rename it to “In service” or “Maintenance”. \
              Otherwise, remove it.",
         ),
+        // The warning is dropped if both groups run VMs, which empty groups never do.
         hosts: if always_warn {
             Default::default()
         } else {
@@ -189,6 +200,7 @@ fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
     const KEYWORDS: &str = "\
         controllervm cvm vsan arc osd eigenbedarf reserv hostos hypervisormemory hypervisorram overhead \
         system dom0 parentpartition";
+    // These rule out headers such as “System disk”, and “Search”, which contains “arc”.
     const EXCLUDED: &str = "disk cpu core port ip search";
     if mapping.iter().any(|(column, _)| *column == Column::Reserve) {
         return None;
@@ -241,7 +253,8 @@ pub(crate) fn warn_about_possible_clusters(
     if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
         return;
     }
-    let divides = |index: &usize| {
+    // The column has several values, and at least two hosts share one.
+    let forms_groups = |index: &usize| {
         let cells = table.rows.iter().map(|row| row.cell(*index).trim());
         let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
         let names: BTreeSet<&str> = cells.iter().copied().collect();
@@ -261,7 +274,7 @@ pub(crate) fn warn_about_possible_clusters(
     }
     let header = indexes
         .into_iter()
-        .find(divides)
+        .find(forms_groups)
         .and_then(|index| table.header.raw().nth(index));
     if let Some(header) = header {
         problems.warn_input(

@@ -1,4 +1,13 @@
 //! Maps the columns of each table, and rejects the tables that lack required ones.
+//!
+//! A table that matches a tool's export format uses that format's columns. Any other table is
+//! *generic*, and is mapped by the user's `choice` or else by its headers.
+//!
+//! Errors are deferred, because another table may supply the data. `refusal` applies only if no
+//! hosts and no VMs are found, and `no_vms_error` only if no VMs are found.
+//!
+//! The variables `first_*` and `mark` record the end of a list before a step, to identify the
+//! records and problems that the step adds.
 
 use std::collections::BTreeSet;
 
@@ -171,6 +180,7 @@ impl Inventory {
                 "If a column contains data that the plan needs, rename it.",
             );
         }
+        // A generic table has no format name and no default memory unit, so both are empty.
         let body = table.body(table.rows.clone());
         let mut mapped = MappedTable::new(
             &table.header,
@@ -198,6 +208,7 @@ impl Inventory {
         if kind == Some(RowKind::Hosts) {
             ignored.retain(|header| !cpu_load::is_load_column(&ColumnHeader::new(header)));
         }
+        // `ReportedState` is the variant of the host state for generic tables.
         for (column, _) in mapping
             .iter_mut()
             .filter(|(column, _)| *column == Column::HostState)
@@ -281,6 +292,7 @@ impl Inventory {
         self.read_rows(&mapped, None, steps);
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
+        // With a Count column, names are taken literally, as in a tool's export.
         vms.for_each(|vm| vm.is_from_tool = has_count);
         self.fill_clusters_down(first_host, first_vm);
         self.fill_hosts_down(first_vm);

@@ -1,4 +1,8 @@
 //! Merges hosts and VMs that are listed more than once.
+//!
+//! VM rows are first merged within each table, which combines their disks, and then across tables
+//! (see `vm_tables`). Hosts are merged after their cluster names are completed, because the cluster
+//! is part of their key. A *short name* is a lowercase host name without its domain.
 
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
@@ -14,6 +18,7 @@ use crate::units::{Memory, excerpt};
 use crate::values::states::worse;
 use headroom_document::code;
 
+/// Joins the parts of a cluster's name with NUL, for use as a map key.
 fn cluster_key(cluster: &ClusterName) -> String {
     format!(
         "{}\0{}\0{}",
@@ -42,6 +47,7 @@ fn is_same_host(existing: &HostRecord, host: &HostRecord) -> bool {
     let names_match =
         name(existing) == name(host) || has_no_domain(existing) || has_no_domain(host);
     let ids_match = existing.id == host.id || existing.id.is_empty() || host.id.is_empty();
+    // With the same name, `==` compares only the other values.
     let renamed = HostGroup {
         name: existing.host.name.clone(),
         ..host.host.clone()
@@ -55,6 +61,7 @@ fn is_same_host(existing: &HostRecord, host: &HostRecord) -> bool {
 /// Merges a duplicate into `existing`, filling in missing values and keeping the smaller capacity.
 /// Returns whether memory or cores conflict.
 fn merge_host(existing: &mut HostGroup, host: &HostGroup) -> bool {
+    // A size of zero means unknown.
     let (memory, cores) = (existing.memory, existing.cores);
     let has_conflict = memory > Memory::ZERO && host.memory > Memory::ZERO && memory != host.memory
         || cores > 0 && host.cores > 0 && cores != host.cores;
@@ -68,6 +75,7 @@ fn merge_host(existing: &mut HostGroup, host: &HostGroup) -> bool {
     existing.reserve = existing.reserve.max(host.reserve);
     existing.threads = existing.threads.into_iter().chain(host.threads).min();
     existing.processor = existing.processor.take().or_else(|| host.processor.clone());
+    // A host without a clock value has the default one.
     let unspecified = HostGroup::new("", Memory::ZERO, 0).clock;
     let clocks = [existing.clock, host.clock]
         .into_iter()
@@ -142,6 +150,7 @@ impl Inventory {
 
     /// Merges the rows that one table has for the same VM.
     fn merge_duplicate_vms(&mut self, tables: &[MappedTable<'_>]) {
+        // The duplicates of each VM, by its index in `vms`.
         let mut later_rows: BTreeMap<usize, Vec<VmRecord>> = BTreeMap::new();
         let mut first_index_by_key: BTreeMap<(usize, String), usize> = BTreeMap::new();
         let mut vms: Vec<VmRecord> = Vec::with_capacity(self.vms.len());
@@ -171,6 +180,7 @@ impl Inventory {
 
     /// Completes the cluster of a host from another table that names it more fully.
     fn complete_cluster_names(&mut self) {
+        // The most specific cluster names that occur with each short host name.
         let mut clusters: BTreeMap<String, Vec<ClusterName>> = BTreeMap::new();
         for host in self
             .hosts
@@ -184,6 +194,7 @@ impl Inventory {
             }
         }
         for host in &mut self.hosts {
+            // An empty cluster cell, unlike a missing column, is taken to mean no cluster.
             if host.cluster.name.is_empty() && host.has_cluster_column {
                 continue;
             }

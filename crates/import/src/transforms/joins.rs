@@ -1,4 +1,7 @@
 //! Joins supplementary tables to the hosts and VMs in the inventory.
+//!
+//! A supplementary table adds values, such as HA states or fault domains, to existing records and
+//! creates none. VMs match by ID or name. Hosts match by name without the domain.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -68,6 +71,7 @@ impl Inventory {
         tables: impl Iterator<Item = &'l MappedTable<'l>>,
     ) {
         if self.named_platform == Some(PlatformId::Proxmox) {
+            // An empty format name means a generic table.
             let reports =
                 tables.filter(|table| table.format.is_empty() && table.header.has_key("hastate"));
             let unprotected = reports
@@ -99,11 +103,13 @@ impl Inventory {
         vm_indices: &VmLookup,
         steps: &mut RowProgress<'_, '_>,
     ) {
+        /// The type of a VM's group in a Windows failover cluster, as a number and as a name.
         const VM_GROUP_TYPES: [&str; 2] = ["111", "VirtualMachine"];
         let (mut non_vm_rows, mut type_name_cells) = (0, 0_u64);
         let mut unlisted: BTreeMap<ClusterName, Vec<String>> = BTreeMap::new();
         for entry in table.entries() {
             steps.advance();
+            // PowerShell's CSV export writes the type name of a list instead of its items.
             type_name_cells += u64::from(
                 entry
                     .text_or_empty(Column::AntiAffinity)
@@ -138,6 +144,8 @@ impl Inventory {
         self.warn_about_vm_join(table, unlisted, type_name_cells);
     }
 
+    /// Reports the names that match no VM (`unlisted`), unless there are no VMs at all, and the
+    /// number of anti-affinity cells that contain only a type name.
     fn warn_about_vm_join(
         &mut self,
         table: &MappedTable<'_>,
@@ -175,6 +183,8 @@ impl Inventory {
 
     /// Indexes the VMs by name and by ID. Each key is also stored with its cluster, because names
     /// and IDs can repeat across clusters.
+    ///
+    /// An ID has the prefix `id `. The first VM wins a repeated name, and the last a repeated ID.
     pub(crate) fn index_vms(&self) -> VmLookup {
         let mut vm_indices = VmLookup::default();
         for (index, record) in (0..).zip(&self.vms) {
@@ -192,6 +202,7 @@ impl Inventory {
         vm_indices
     }
 
+    /// Adds each row's values to the first host with that short name, and reports unknown nodes.
     fn join_host_table(&mut self, table: &MappedTable<'_>, steps: &mut RowProgress<'_, '_>) {
         let mut host_indices: BTreeMap<String, u32> = BTreeMap::new();
         for (index, record) in (0..).zip(&self.hosts) {
@@ -212,6 +223,7 @@ impl Inventory {
                 continue;
             };
             let mark = self.problems.mark();
+            // The result is whether the row names several levels of fault domains.
             if records::add_to_host(record, &entry, &mut self.problems) {
                 in_several_domains.push(name);
             }

@@ -3,6 +3,9 @@
 //! This applies to a table of servers with peak usage and no VMs. Each server becomes a VM with its
 //! peak CPU and memory usage plus 25%. Averages are not used, because they hide working hours. Servers
 //! that seem to be redundant are reported, because their VMs could share a host.
+//!
+//! The servers have already been read as hosts. Those in a usage table are moved to the VMs, and
+//! the others remain hosts. Sizes and usage may be in separate tables, which are matched by name.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -80,10 +83,10 @@ impl Inventory {
         }
         let peaks: BTreeMap<String, PeakUsage> =
             server_tables(tables).flat_map(read_peaks).collect();
-        let peak_of = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
+        let measured_peak = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
         // “Max. memory” may be the installed maximum, because real usage is not 100% everywhere.
         let is_partly_used = |server: &HostRecord| {
-            peak_of(server).is_some_and(|peak| peak.is_below_capacity(&server.host))
+            measured_peak(server).is_some_and(|peak| peak.is_below_capacity(&server.host))
         };
         if !self.hosts.iter().any(is_partly_used) {
             return self.warn_about_missing_peaks(tables);
@@ -208,6 +211,8 @@ impl Inventory {
     }
 
     /// Warns that servers without usage data keep their full size, which overstates their demand.
+    ///
+    /// `header` is that of the usage column. If there is none, `default_header` is suggested.
     fn warn_about_missing_usage(
         &mut self,
         resource: &str,
@@ -281,6 +286,9 @@ fn server_tables<'t, 'a>(tables: &'t [Table<'a>]) -> impl Iterator<Item = &'t Ta
 }
 
 /// The VM that a server becomes.
+///
+/// Sizes are rounded up to whole GiB and vCPUs, and capped at the installed size. For example, 16
+/// cores at 30% give 16 × 0.3 × 1.25 = 6 vCPUs. An unmeasured resource keeps its full size.
 fn as_vm(server: &HostGroup, peak: PeakUsage) -> VmGroup {
     let needed = |installed: f64, share: Option<f64>| match share {
         Some(share) => libm::ceil(installed * share * SIZING_FACTOR)
@@ -325,6 +333,7 @@ fn peak_headers(table: &Table<'_>) -> Vec<String> {
 
 /// The short name and peak usage of each server. Empty if the table has no name or usage column.
 fn read_peaks(table: &Table<'_>) -> Vec<(String, PeakUsage)> {
+    // Each is the column's index and whether it contains percentages.
     let [cpu, memory] = peak_columns(&table.header)
         .map(|index| index.map(|index| (index, has_percents(table, index))));
     let (columns, _) = table.header.map_by_words(RowKind::Hosts);

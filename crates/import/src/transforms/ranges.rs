@@ -2,6 +2,9 @@
 //!
 //! Such a name is expanded only if the user confirms it. Otherwise its row is one machine, and the
 //! inventory is unconfirmed.
+//!
+//! The first pattern that matches wins. Hosts and VMs share bracket ranges, full ranges and
+//! multipliers. VMs then also try name lists, dotted ranges, short ranges and count suffixes.
 
 use std::collections::BTreeSet;
 
@@ -56,6 +59,7 @@ impl Inventory {
         let proves_single_hosts = |record: &&HostRecord| {
             let host = &record.host;
             let is_referenced_generic = !record.is_from_tool && is_referenced(host);
+            // False if the row's count would give its hosts numbered names.
             let keeps_name = member_name(&host.name, host.count, 0) == host.name;
             is_referenced_generic && (!keeps_name || parse_pattern(&host.name).is_some())
         };
@@ -79,6 +83,7 @@ impl Inventory {
         let generic_vms = self.vms.iter().filter(|record| !record.is_from_tool);
         let generic_vm_tables: BTreeSet<usize> =
             generic_vms.map(|record| record.table_number).collect();
+        // The (table number, line) of each row that specifies a power state.
         let mut rows_with_power = BTreeSet::new();
         for table in tables
             .iter()
@@ -135,6 +140,7 @@ fn expand_or_flag<T: Clone>(
     flag: fn(&mut T, &'static Issue, &str),
     expand: bool,
 ) -> usize {
+    // Records before the first match stay in place. The rest are removed and appended again.
     let first_match = records
         .iter()
         .position(|record| pattern_of(record).is_some());
@@ -207,6 +213,7 @@ fn parse_short_range(name: &str) -> Option<Vec<String>> {
     let (stem, first) = split_trailing_number(first);
     let ends_with_number = !last.is_empty() && last.chars().all(|c| c.is_ascii_digit());
     let is_series = stem.ends_with(char::is_alphabetic) && stem.len() > 1 && first.len() <= 2;
+    // A range starts at 1 or is zero-padded. Other numbers may be versions, as in `centos7-64`.
     let is_plausible_start =
         first == "1" && last.len() <= 2 || first.starts_with('0') && first.len() == last.len();
     (ends_with_number && is_series && is_plausible_start)
@@ -251,6 +258,7 @@ fn parse_count_suffix(name: &str) -> Option<u32> {
 fn parse_bracket_range(name: &str) -> Option<Vec<String>> {
     let (prefix, rest) = name.split_once('[')?;
     let (numbers, suffix) = rest.split_once(']')?;
+    // `db[1..4]` is accepted too.
     let (first, last) = numbers.split_once(['-', '.'])?;
     let last = last.trim_start_matches('.');
     expand_range(first, last, |number| format!("{prefix}{number}{suffix}"))

@@ -3,6 +3,10 @@
 //! `Get-DrsRule` identifies VMs by reference (`VirtualMachine-vm-42`) or by name.
 //! `Get-DrsVMHostRule` specifies `MustRunOn` or `ShouldRunOn`. Proxmox VE has HA rules (`vm:100`),
 //! or node groups before version 9. CloudStack lists each VM's groups in its row.
+//!
+//! Node groups are read first, because a row can refer to one instead of defining a rule. Each row
+//! is then parsed into a [`RuleEffect`] and applied to its members. VMs are looked up by the keys
+//! of `Inventory::index_vms`, in which an ID has the prefix `id `.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,21 +54,22 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
     let groups: Vec<(String, RuleEffect)> = groups
         .map(|entry| (entry.text_or_empty(Column::Name), host_affinity(&entry)))
         .collect();
+    // Reversed, so that the first group with a name wins.
     let by_name: BTreeMap<&str, &RuleEffect> = groups
         .iter()
         .rev()
         .map(|(name, effect)| (name.as_str(), effect))
         .collect();
-    let has_members = !rules.is_empty();
+    let has_rule_tables = !rules.is_empty();
     let ambiguous = ambiguous_ids(vms);
     for entry in rules.into_iter().flat_map(MappedTable::entries) {
         // An id that several clusters have is known only if the rule's file is one of them.
-        let file = ClusterName::new(&entry.table().cluster);
+        let file_cluster = ClusterName::new(&entry.table().cluster);
         let find_vm = |key: &String| {
             let anywhere = || vm_indices.get(key).filter(|_| !ambiguous.contains(key));
             let in_file = vm_indices
-                .get(&cluster_key(&file, key))
-                .filter(|_| !file.name.is_empty());
+                .get(&cluster_key(&file_cluster, key))
+                .filter(|_| !file_cluster.name.is_empty());
             in_file.or_else(anywhere).copied()
         };
         let parsed = match entry.text(Column::HostGroup) {
@@ -85,10 +90,11 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
             Err(problem) => problems.push_for(entry.origin(), problem, None),
         }
     }
+    // Without a rule table, no VM is assigned to these groups, so their restrictions are lost.
     let strict_groups = groups
         .iter()
         .filter(|(_, effect)| matches!(effect, RuleEffect::MustRunOn(_)));
-    for (name, _) in strict_groups.filter(|_| !has_members) {
+    for (name, _) in strict_groups.filter(|_| !has_rule_tables) {
         problems.push(rule_warning(
             0,
             name,
@@ -137,6 +143,7 @@ fn parse_rule(entry: &Entry<'_>) -> Result<Option<RuleEffect>, Problem> {
         }
     };
     let members = entry.text(Column::Members).unwrap_or_default();
+    // PowerShell's CSV export writes a type name (`System.…`) instead of the list.
     if members.is_empty() || members.starts_with("System.") {
         return Err(not_imported(entry, "its VMs are not named"));
     }
@@ -174,6 +181,7 @@ pub(crate) fn apply(
         let mut prefixes = ["VirtualMachine-", "VirtualMachine:", "vm:", "ct:"].iter();
         let id = prefixes.find_map(|prefix| member.strip_prefix(prefix));
         let id = id.unwrap_or(&member);
+        // IDs take precedence over the name. Proxmox VE lists `vm:100` as `qemu/100`.
         let keys = [
             format!("id {member}"),
             format!("id {id}"),
@@ -198,6 +206,7 @@ pub(crate) fn apply(
             continue;
         };
         origin = record.origin();
+        // A group with at most `parts` members cannot exceed the limit, so it needs no rule.
         if parts == 1 {
             apply_to_vm(record, effect, &name);
         } else if member_indices.len() > parts {
@@ -276,6 +285,7 @@ pub(crate) fn apply_to_vm(record: &mut VmRecord, effect: &RuleEffect, name: &str
             if !vm.possible_owners.is_empty() {
                 allowed.retain(|host| vm.possible_owners.contains(host));
             }
+            // An empty list of possible owners would mean all hosts.
             if allowed.is_empty() {
                 record.flag(&UNSUPPORTED, name);
             } else {

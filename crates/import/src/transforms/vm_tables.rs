@@ -2,6 +2,10 @@
 //!
 //! Two rows with one name are one VM if they have the same id or host. Otherwise they are one only if their tables
 //! overlap, because separate tables of hosts or departments can each have a VM called "web".
+//!
+//! Tables *overlap* if most names of the smaller one are also in the larger one. If two rows
+//! disagree, the VM gets the larger size, counts as running or protected if either row specifies
+//! that, and is flagged with [`CONFLICT`].
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,8 +46,9 @@ const CONFLICT: Issue = Issue {
 struct VmMatcher {
     /// The short name of each host by its id.
     host_names: BTreeMap<String, String>,
-    /// The VM names and the hosts in each table.
+    /// The lowercase VM names, by table number.
     names: BTreeMap<usize, BTreeSet<String>>,
+    /// The (table number, short name) of each host on which a table places a VM.
     hosts: BTreeSet<(usize, String)>,
     /// Cached results of `overlap`, by pair of table numbers.
     overlaps: BTreeMap<(usize, usize), bool>,
@@ -72,6 +77,7 @@ impl VmMatcher {
         matcher
     }
 
+    /// The short name of a VM's current host, which the row may specify by id.
     fn host(&self, row: &VmRecord) -> Option<String> {
         let host = row.vm.current_host(0)?;
         Some(
@@ -131,6 +137,7 @@ impl VmMatcher {
 }
 
 impl Inventory {
+    /// Merges each row into a matching VM from other tables, or else keeps it as a new VM.
     pub(super) fn merge_vm_tables(&mut self, mapped_tables: &[MappedTable<'_>]) {
         if self
             .vms
@@ -155,6 +162,7 @@ impl Inventory {
         let mut namesakes: BTreeMap<String, Vec<(usize, Vec<usize>)>> = BTreeMap::new();
         for mut row in rows {
             let candidates = namesakes.entry(row.vm.name.to_lowercase()).or_default();
+            // Each match has both rows' hosts (if both are known), the VM's index and its tables.
             let matching =
                 candidates
                     .iter_mut()
@@ -174,6 +182,7 @@ impl Inventory {
             let hosts_differ = |hosts: &Option<(String, String)>| {
                 hosts.as_ref().is_some_and(|(left, right)| left != right)
             };
+            // Prefer a match whose host does not differ.
             let Some((hosts, index, tables)) =
                 matching.min_by_key(|(hosts, ..)| hosts_differ(hosts))
             else {
@@ -182,6 +191,7 @@ impl Inventory {
                 continue;
             };
             let existing = &mut self.vms[index];
+            // Each row's table and memory before the merge, for the warning.
             let sources =
                 [&*existing, &row].map(|record| (record.table_number, record.vm.memory.assigned()));
             // A table without a power column has only the default state, so the other table wins.
@@ -206,9 +216,9 @@ impl Inventory {
             {
                 existing.vm.current_hosts = std::mem::take(&mut row.vm.current_hosts);
             }
-            let is_resized = merge_sizes(existing, &row);
+            let demand_differs = merge_sizes(existing, &row);
             merge_details(existing, row, is_ha_disputed);
-            for (table, memory) in sources.into_iter().filter(|_| is_disputed || is_resized) {
+            for (table, memory) in sources.into_iter().filter(|_| is_disputed || demand_differs) {
                 let mut source = self.table_location(table);
                 if sources[0].1 != sources[1].1 {
                     source = format!("{memory} in {source}");
@@ -252,6 +262,7 @@ fn merge_sizes(existing: &mut VmRecord, row: &VmRecord) -> bool {
 fn merge_rules(vm: &mut VmGroup, other: &VmGroup) -> bool {
     vm.host_bound |= other.host_bound;
     vm.restarts_to_move |= other.restarts_to_move;
+    // `|` does not short-circuit, so every field is filled.
     fill(&mut vm.priority, &other.priority)
         | fill(&mut vm.affinity, &other.affinity)
         | fill(&mut vm.anti_affinity, &other.anti_affinity)
@@ -263,6 +274,7 @@ fn merge_details(existing: &mut VmRecord, row: VmRecord, is_ha_disputed: bool) {
     // A VM that may be protected needs capacity.
     existing.vm.highly_available =
         is_ha_disputed || existing.vm.highly_available && row.vm.highly_available;
+    // `Some(true)` wins over `Some(false)`, which wins over `None`.
     existing.ha_state = existing.ha_state.max(row.ha_state);
     existing.is_protected = existing.is_protected.max(row.is_protected);
     fill(&mut existing.vm.contact, &row.vm.contact);

@@ -25,6 +25,9 @@ const MIN_MEDIAN_BYTES: f64 = 16_777_216.0;
 
 /// The unit of memory or disk values: the header's unit, else the tool's default, if it is plausible.
 /// Otherwise it is inferred from the values, with a warning.
+///
+/// Units are lowercase, and `b` means bytes. An empty unit means none. Only a tool's export has a
+/// `default_unit`.
 pub(crate) fn infer_unit(
     column: Column,
     header_unit: &str,
@@ -102,6 +105,8 @@ fn warn_about_mixed_units(unit: &str, amounts: &[f64], problems: &mut Problems) 
     const OUTLIER_FACTOR: f64 = 16.0;
     let median_amount = median(amounts).unwrap_or_default();
     let threshold = (median_amount / OUTLIER_FACTOR).clamp(MIN_VM_MIB, MIN_VM_MEDIAN_MIB);
+    // A value below 128 MiB is always an outlier. If the median exceeds 2 GiB, so is any value up
+    // to 1/16 of the median, but none above 512 MiB.
     let outliers = amounts.iter().filter(|&&amount| {
         amount > 0.0 && (amount < MIN_VM_MIB || amount <= threshold && threshold > MIN_VM_MIB)
     });
@@ -158,6 +163,7 @@ fn guess_disk_unit(median: f64) -> &'static str {
 /// Whether the values are implausible in `unit`, because more than half would be too small for a
 /// host or VM, or all would be too large for any host.
 fn is_implausible(unit: &str, are_hosts: bool, amounts: &[f64]) -> bool {
+    // `ko`, `mo` and `to` are French. Any unit that is not listed counts as GiB.
     let mib_per_unit = match unit {
         "b" => 1.0 / 1_048_576.0,
         "kib" | "kb" | "ko" => 1.0 / 1024.0,

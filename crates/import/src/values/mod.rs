@@ -1,4 +1,8 @@
 //! Parses the text of single cells: numbers, sizes, states, priorities and names.
+//!
+//! An *amount* is a number with an optional unit, and a *mark* is a point or comma in it. Word
+//! lists are separated by spaces. `folded` lowercases a text and removes its accents, and `compact`
+//! also removes punctuation and spaces.
 
 pub(crate) mod amounts;
 pub(crate) mod ha;
@@ -59,6 +63,7 @@ fn has_decimal_mark(cell: &str, mark: char) -> bool {
         Some((integer, rest)) => {
             let digits = rest.chars().take_while(char::is_ascii_digit).count();
             let is_number = !integer.is_empty() && integer.chars().all(|c| c.is_ascii_digit());
+            // Exactly three digits may be a group of thousands, as in `1,024`.
             is_number && digits > 0 && digits != 3 && !rest.contains(mark)
         }
         None => false,
@@ -272,6 +277,7 @@ fn numbers_with_words(text: &str) -> Option<Vec<(u32, &str)>> {
     let mut rest = text;
     while let Some(character) = rest.chars().next() {
         let is_digit = |c: char| c.is_ascii_digit();
+        // A number may follow “x”, as in “2x16”, but no other letter.
         if !is_digit(character) || previous.is_alphanumeric() && previous != 'x' || previous == '.'
         {
             (previous, rest) = (character, &rest[character.len_utf8()..]);
@@ -329,6 +335,7 @@ pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
     if let Some(total) = sum_or_total(cell) {
         return Cow::Owned(total);
     }
+    // Split `16 x 32 GB DDR4` into modules (16), number (32), unit (GB) and suffix (DDR4).
     let parts = cell.split_once(['x', 'X', '×', '*']);
     let parts =
         parts.and_then(|(modules, module_size)| Some((parse_integer(modules)?, module_size)));
@@ -340,12 +347,12 @@ pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
         .unwrap_or(unit.len());
     let (unit, suffix) = unit.split_at(end);
     // “8 GB / 16 GB” is two amounts.
-    let is_amount = |word: &str| {
+    let is_second_amount = |word: &str| {
         let is_clock = word.to_lowercase().ends_with("hz") || word.ends_with("/s");
         word.starts_with(|c: char| c.is_ascii_digit()) && !is_clock
     };
     let mut words = suffix.split(|c: char| c.is_whitespace() || matches!(c, '(' | '/' | ','));
-    let is_annotation = suffix.starts_with([' ', '(']) && !words.any(is_amount);
+    let is_annotation = suffix.starts_with([' ', '(']) && !words.any(is_second_amount);
     match (parts, parse_integer(number)) {
         (Some((modules, _)), Some(module_size)) if is_annotation || suffix.is_empty() => {
             Cow::Owned(format!("{}{unit}", modules.saturating_mul(module_size)))
@@ -419,6 +426,7 @@ fn reduces_size(suffix: &str) -> bool {
 
 /// Parses a restart priority. `None` means that restarts are disabled.
 pub(crate) fn parse_priority(cell: &str) -> Result<Option<Priority>, String> {
+    // 3000, 2000, 1000 and 0 are the priorities of Windows failover clusters. 1 to 3 are ranks.
     const WORDS: [(Priority, &str); 4] = [
         (
             Priority::High,

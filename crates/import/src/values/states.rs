@@ -1,6 +1,13 @@
 //! Parses VM states, host states and yes/no values with the [word lists](crate::values::state_words).
 //!
 //! An unrecognized word never means stopped, so a VM in an unknown state needs capacity.
+//!
+//! Each kind of host column has its own parser, because the same word can have opposite meanings.
+//! “Yes” means maintenance in [`maintenance_state`], but in service in [`enabled_state`] and
+//! [`live_state`].
+//!
+//! Words are listed in lowercase and without accents, as `folded` returns them. Lists that are
+//! compared with `compact` text also omit spaces and punctuation, as in `notclustered`.
 
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
@@ -28,6 +35,7 @@ fn strip_constant_prefix(cell: &str) -> &str {
         .unwrap_or(cell)
 }
 
+/// Looks up the whole cell in the word lists, and then its first clause.
 fn parse_state(cell: &str) -> Option<MachineState> {
     let word = compact(strip_constant_prefix(cell.trim()));
     // An explanation may follow the state, as in “Powered off (archive)”.
@@ -127,6 +135,8 @@ pub(crate) type PowerStatus = (Power, Option<SpecialState>);
 
 /// Parses a VM's power state. Any VM that occupies memory on a host counts as running. Numbers are
 /// Hyper-V's state codes.
+///
+/// Codes take precedence over state words, and those over yes/no values.
 pub(crate) fn parse_power(cell: &str) -> Result<PowerStatus, String> {
     const RUNNING: PowerStatus = (Power::Running, None);
     const STOPPED: PowerStatus = (Power::Stopped, None);
@@ -306,6 +316,7 @@ pub(crate) fn starts_with_state(cell: &str) -> bool {
         let prefix = words.get(..length).map(|words| compact(&words.concat()));
         prefix.is_some_and(|prefix| exact_state(&prefix).is_some())
     };
+    // In a longer note, the first word alone is not enough. The state must span two or three words.
     words.len() <= 2 && state_of(&compact(cell)).is_some()
         || prefix_is_state(2)
         || prefix_is_state(3)

@@ -1,4 +1,11 @@
 //! A cluster that a reader builds, with hosts and VMs addressed by the platform's ids.
+//!
+//! A reader adds hosts first, because VMs and restrictions refer to them. It then adds VMs, and
+//! restricts them before it sets preferences, because `prefer` drops hosts that are not allowed.
+//! Last, `finish` turns the findings into import notes.
+//!
+//! An `index` is a position in `plan.hosts` or `plan.vms`. Lists of `hosts` contain plan names, not
+//! ids. A *protected* VM is one that HA is meant to restart.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -145,6 +152,8 @@ impl CollectedCluster {
     }
 
     /// Adds a host. A name that is taken gets a number.
+    ///
+    /// A repeated id is ignored.
     pub(crate) fn add_host(&mut self, id: &str, mut host: HostGroup) -> Result<(), Problem> {
         if self.plan.hosts.len() >= limits::HOSTS {
             return Err(super::too_many_hosts(&self.name.name));
@@ -164,6 +173,8 @@ impl CollectedCluster {
     }
 
     /// Adds a VM that runs on the host with this id, and returns its index. Unknown sizes are zero.
+    ///
+    /// Returns `None` if the id is repeated or the import limit is reached.
     pub(crate) fn add_vm(&mut self, id: &str, host: &str, mut vm: VmGroup) -> Option<usize> {
         vm.name = name_or(&vm.name, id);
         if self.plan.vms.len() >= limits::ROWS {
@@ -306,9 +317,11 @@ impl CollectedCluster {
             owners.len()
         };
         let are_equal = ranks.first().map(|ranked| ranked.1) == ranks.last().map(|ranked| ranked.1);
+        // The same rank for every allowed host is no preference.
         if are_equal && ranks.len() == allowed_count {
             return;
         }
+        // Preferred owners are an ordered list, which cannot express a tie for the best target.
         let is_tie = first
             .zip(second)
             .is_some_and(|(first, second)| first.1 == second.1);

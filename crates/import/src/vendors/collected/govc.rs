@@ -1,6 +1,8 @@
 //! Converts the output of `vsphere-govc.sh` to the inventory that [`super::vsphere`] reads.
 //!
 //! Sources in govmomi: `cli/object/collect.go` and `cli/cluster/rule/info.go`.
+//!
+//! In the vSphere API, `das` is the name for HA. A missing text field is read as `""`.
 
 use std::collections::BTreeMap;
 
@@ -37,6 +39,7 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         .iter()
         .map(|record| (record.text("id"), record.text("name")))
         .collect();
+    // Follows a host's cluster and folders up to its datacenter's name, or `""` if there is none.
     let datacenter_of = |host: &Value| {
         let ancestors = std::iter::successors(Some(reference(host, "parent")), |id| {
             parents.get(id).copied()
@@ -50,6 +53,7 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     let overrides = clusters
         .iter()
         .flat_map(|cluster| cluster.field("configurationEx").list("dasVmConfig"));
+    // A VM's override has the priority in two places. The one in `dasSettings` takes precedence.
     let priorities = overrides.map(|vm_config| {
         let priority = vm_config.field("dasSettings").text("restartPriority");
         (
@@ -62,6 +66,8 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         )
     });
     let priorities: BTreeMap<&str, &str> = priorities.collect();
+    // Each line has a VM's id and the property that marks a passthrough device, as in `vm-42
+    // systemid`. The other properties are `alloweddevice` and `vgpu`.
     let mut devices: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (vm, kind) in envelope
         .required("passthrough")?
@@ -134,6 +140,8 @@ fn references<'a>(record: &'a Value, key: &str) -> Vec<&'a str> {
 }
 
 /// The type of each rule, by the id of its cluster and its name.
+///
+/// An empty type means unknown.
 fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
     let mut types = BTreeMap::new();
     let (mut cluster, mut rule) = ("", "");
@@ -155,15 +163,17 @@ fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
 
 fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
     let config = record.field("configurationEx");
-    let das = config.field("dasConfig");
+    let ha_config = config.field("dasConfig");
     let groups: BTreeMap<&str, &Value> = config
         .list("group")
         .iter()
         .map(|group| (group.text("name"), group))
         .collect();
     let rules = config.list("rule").iter().map(|rule| {
-        let is_anti = rule.text("affineHostGroupName").is_empty();
-        let hosts = groups.get(rule.text(if is_anti {
+        // A VM-to-VM rule lists its VMs itself. A VM-to-host rule names a VM group and either an
+        // affine or an anti-affine host group.
+        let has_no_affine_hosts = rule.text("affineHostGroupName").is_empty();
+        let hosts = groups.get(rule.text(if has_no_affine_hosts {
             "antiAffineHostGroupName"
         } else {
             "affineHostGroupName"
@@ -173,8 +183,9 @@ fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Valu
             Some("ClusterAffinityRuleSpec") => "Affinity",
             Some("ClusterAntiAffinityRuleSpec") => "AntiAffinity",
             _ if !rule.text("dependsOnVmGroup").is_empty() => "Dependency",
+            // An empty type means unknown.
             _ if hosts.is_none() || vms.is_none() => "",
-            _ => match (rule.is_true("mandatory"), is_anti) {
+            _ => match (rule.is_true("mandatory"), has_no_affine_hosts) {
                 (true, false) => "MustRunOn",
                 (true, true) => "MustNotRunOn",
                 (false, false) => "ShouldRunOn",
@@ -185,6 +196,7 @@ fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Valu
             "name": rule.text("name"),
             "enabled": rule.is_true("enabled"),
             "type": kind,
+            // From the VM group if there is one, and otherwise from the rule itself.
             "vms": references(vms.unwrap_or(rule), "vm"),
             "hosts": hosts.map(|group| references(group, "host")),
         })
@@ -192,10 +204,10 @@ fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Valu
     json!({
         "id": record.text("id"),
         "name": record.text("name"),
-        "haEnabled": das.is_true("enabled"),
-        "hostMonitoring": das.text("hostMonitoring"),
-        "priority": das.field("defaultVmSettings").text("restartPriority"),
-        "options": das.list("option"),
+        "haEnabled": ha_config.is_true("enabled"),
+        "hostMonitoring": ha_config.text("hostMonitoring"),
+        "priority": ha_config.field("defaultVmSettings").text("restartPriority"),
+        "options": ha_config.list("option"),
         "vsanEsa": config.field("vsanConfigInfo").is_true("vsanEsaEnabled"),
         "effectiveMemoryMB": record.field("summary").number("effectiveMemory"),
         "rules": rules.collect::<Vec<_>>(),
@@ -235,7 +247,8 @@ fn convert_host(record: &Value, datacenter: &str) -> Value {
 fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
     let storage = record.field("summary.storage");
     let used = storage.number("committed").unwrap_or(0);
-    let has_fixed = devices.contains(&"systemid");
+    // A device with a system id belongs to one host. Other devices may exist on several.
+    let has_fixed_device = devices.contains(&"systemid");
     json!({
         "id": record.text("id"),
         "name": record.text("name"),
@@ -254,8 +267,8 @@ fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
         "diskUsed": used,
         "networks": references(record, "network"),
         "datastores": references(record, "datastore"),
-        "fixedDevice": has_fixed,
-        "pooledDevice": !has_fixed && !devices.is_empty(),
+        "fixedDevice": has_fixed_device,
+        "pooledDevice": !has_fixed_device && !devices.is_empty(),
     })
 }
 

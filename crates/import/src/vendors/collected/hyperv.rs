@@ -1,6 +1,12 @@
 //! Reads the output of `hyper-v.ps1`.
 //!
 //! Source: Microsoft's references of the FailoverClusters and Hyper-V modules.
+//!
+//! Each machine appears twice, matched by short name. `nodes` has its cluster membership, and
+//! `hosts` its hardware. A clustered VM belongs to a cluster *group*, which has its priority and
+//! preferred owners. The group's *resources* have the possible owners.
+//!
+//! Hosts are read first, then VMs with their groups, and last the rules, which refer to groups.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,6 +26,8 @@ use crate::model::{
 use crate::units::{Megahertz, Memory};
 
 /// The first build number of each version of Windows Server.
+///
+/// The newest comes first, because the first match wins.
 const BUILDS: [(u64, PlatformId); 7] = [
     (26_100, PlatformId::HyperV2025),
     (20_348, PlatformId::HyperV2022),
@@ -63,6 +71,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
     let groups = Groups::new(&inventory);
+    // VM indices, by group name and by anti-affinity class.
     let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     let mut anti_affinity_classes: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for record in inventory.list("vms") {
@@ -118,6 +127,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     Ok(cluster)
 }
 
+/// Records the sum of the hosts' CPU usage as a current load, not a peak.
 fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
     let loads = inventory.list("hosts").iter().filter_map(|record| {
         let host = &cluster.plan.hosts[cluster.host_index(&short_name(record.text("name")))?];
@@ -135,6 +145,7 @@ fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
     }
 }
 
+/// Azure Local if any host runs it, and otherwise the version of the oldest node.
 fn detect_platform(inventory: &Value) -> Option<PlatformId> {
     let mut systems = inventory
         .list("hosts")
@@ -178,6 +189,7 @@ fn read_host(node: &Value, record: &Value) -> HostGroup {
             .filter_map(|domain| domain.strip_prefix(level));
         names.find(|name| !name.is_empty()).map(str::to_owned)
     };
+    // Use the smallest fault domain.
     host.fault_domain = domain_at("Chassis:")
         .or(domain_at("Rack:"))
         .or(domain_at("Site:"));
@@ -215,6 +227,7 @@ fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
         kind if kind.starts_with("File Share") => Witness::FileShare,
         _ => Witness::Disk,
     });
+    // A witness that is not online provides no vote.
     if !matches!(quorum.text("state"), "" | "Online") {
         policy.witness = Some(Witness::None);
     }
@@ -336,6 +349,7 @@ fn apply_group(cluster: &mut CollectedCluster, index: usize, group: &Value, reso
     let preferred = hosts(cluster, group.texts("preferredOwners"));
     let vm = &mut cluster.plan.vms[index];
     vm.preferred_owners = preferred;
+    // Windows uses 1000 for low, 2000 for medium and 3000 for high.
     vm.priority = match group.number("priority") {
         Some(0) => Priority::NoAutoStart,
         Some(1..2000) => Priority::Low,
@@ -365,6 +379,7 @@ fn apply_storage(
     record: &Value,
     resources: &[&Value],
 ) {
+    // Network shares and Cluster Shared Volumes are shared. A `\\?\` prefix is not a server name.
     let is_shared = |path: &str| {
         let path = path.to_ascii_lowercase();
         let is_remote = path.starts_with(r"\\") && !path.starts_with(r"\\?\");
@@ -374,6 +389,7 @@ fn apply_storage(
     if paths.is_empty() {
         cluster.flag_vm(UNKNOWN_DISKS, index);
     } else if !paths.iter().all(|path| is_shared(path)) {
+        // The drive letters of the other paths, such as `d:`.
         let drives: BTreeSet<String> = paths
             .iter()
             .filter(|path| !is_shared(path))
@@ -416,6 +432,7 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, members: &BTreeMap<&st
     if by == FailureUnit::Site && cluster.plan.hosts.iter().any(|host| host.site.is_none()) {
         return cluster.flag(UNREAD_RULE, name);
     }
+    // `soft` applies only to anti-affinity.
     let hard = Some(kind == RuleKind::Affinity || !rule.is_true("soft"));
     let vms = rule
         .texts("groups")

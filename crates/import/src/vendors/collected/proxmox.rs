@@ -2,6 +2,10 @@
 //!
 //! Sources: `PVE/API2/Cluster.pm` in pve-manager, and `src/PVE/API2/HA/` and `src/PVE/HA/Rules/` in
 //! pve-ha-manager.
+//!
+//! A *guest* is a VM or a container, identified by its HA service id (`sid`), such as `vm:100`. The
+//! section `resources` lists the nodes and guests. It is read first, because the HA sections refer
+//! to them and override their states.
 
 use std::collections::BTreeMap;
 
@@ -25,6 +29,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     let corosync = envelope.optional("corosync").map(Corosync::parse);
     let name = corosync.as_ref().and_then(Corosync::cluster_name);
     let mut cluster = CollectedCluster::new(name.unwrap_or("Proxmox VE"), PlatformId::Proxmox);
+    // A node's `maxcpu` counts logical processors.
     cluster.has_only_threads = true;
     let resources = envelope.records("resources")?;
     let status = envelope.records("ha-status")?;
@@ -158,6 +163,7 @@ fn add_guest(cluster: &mut CollectedCluster, guest: &Value) {
         .number("maxdisk")
         .filter(|&bytes| bytes > 0)
         .map(DiskSpace::from_bytes);
+    // Containers cannot migrate live.
     vm.restarts_to_move = id.starts_with("ct:");
     vm.highly_available = !matches!(guest.text("hastate"), "" | "ignored");
     if guest.text("status") == "stopped" {
@@ -205,6 +211,8 @@ pub(crate) fn flag_ha_states(cluster: &mut CollectedCluster, resources: &[Value]
     }
 }
 
+/// Reads whether HA is armed, whether the cluster has quorum, and the state of each node's local
+/// resource manager (`lrm`).
 fn apply_status(cluster: &mut CollectedCluster, status: &[Value]) {
     let is_disarmed =
         of_type(status, "fencing").any(|fencing| fencing.text("armed-state").starts_with("disarm"));
@@ -237,6 +245,7 @@ fn apply_status(cluster: &mut CollectedCluster, status: &[Value]) {
     }
 }
 
+/// Imports an HA rule. Resource affinity becomes a hard rule, and node affinity sets owners.
 pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
     if rule.is_true("disable") {
         return;
@@ -299,6 +308,8 @@ pub(crate) fn apply_groups(cluster: &mut CollectedCluster, managed: &[Value], gr
 }
 
 /// Applies a list of nodes with priorities, such as `pve1:2,pve2`.
+///
+/// Higher priorities are preferred, and the default is 0. A strict list excludes all other nodes.
 fn apply_nodes(cluster: &mut CollectedCluster, index: usize, nodes: &str, is_strict: bool) {
     let mut ranks = BTreeMap::new();
     for item in split_list(nodes) {

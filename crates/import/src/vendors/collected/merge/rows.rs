@@ -1,4 +1,15 @@
 //! Moves table rows from the inventory to the collected clusters that they describe.
+//!
+//! A *collected* cluster was read from a platform's own output, and tables that are imported with
+//! it may list the same machines. Each pass removes the rows that it takes:
+//!
+//! 1. Hosts that match a collected host. Their cluster cells become aliases of that cluster.
+//! 2. VMs that match a collected VM, unless they run on a host that is still in the inventory.
+//! 3. Other hosts whose cluster cell is an alias.
+//! 4. Other VMs whose host or cluster cell points to a collected cluster.
+//!
+//! A row with a count is expanded into its members only if the first member matches. A *name-only*
+//! host is referenced, but no table describes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -47,6 +58,7 @@ pub(super) fn take_by_cluster(
 struct RowMatcher<'a> {
     clusters: &'a [MergedCluster],
     index: CollectedIndex<'a>,
+    /// One entry for each of `clusters`.
     rows: Vec<ClusterRows>,
 }
 
@@ -118,8 +130,9 @@ impl RowMatcher<'_> {
                 .vms
                 .extend((0..count).map(member).filter(|row| !self.take_vm(row)));
         }
-        let partial = std::mem::take(&mut inventory.vcpu_rows);
-        let matched = partial.iter().filter(|row| self.take_vm(row)).count();
+        // A table needs no memory column if all of its VMs match collected ones.
+        let rows_without_memory = std::mem::take(&mut inventory.vcpu_rows);
+        let matched = rows_without_memory.iter().filter(|row| self.take_vm(row)).count();
         if matched == inventory.vms_without_memory.len() {
             inventory
                 .problems
@@ -130,6 +143,7 @@ impl RowMatcher<'_> {
     /// Assigns a row to the collected VMs that it matches, and returns whether there are any.
     fn take_vm(&mut self, row: &VmRecord) -> bool {
         let matches = self.index.vms(row);
+        // Other roles, such as templates, count as matched but contribute no values.
         if row.role == VmRole::Vm {
             self.check_ambiguity(&matches, row.table_number, &row.vm.name);
             for &(cluster, index) in &matches {
@@ -148,6 +162,8 @@ impl RowMatcher<'_> {
         let in_use = inventory.current_hosts_of(inventory.vms.iter());
         inventory.hosts.retain(|row| {
             let has_vms = in_use.contains(&short_name(&row.host.name));
+            // A name-only host stays only while a remaining VM runs on it. A host without a cluster
+            // also stays if it has such a VM.
             if row.is_name_only || has_vms && row.cluster.name.is_empty() {
                 return has_vms;
             }
@@ -180,11 +196,12 @@ impl RowMatcher<'_> {
         inventory.vms.retain(|row| {
             let name = row.cluster.normalized();
             let mut matches: BTreeSet<usize> =
-                self.hosts_of(row).iter().map(|host| host.0).collect();
+                self.hosts_of(row).iter().map(|&(cluster, _)| cluster).collect();
             if matches.is_empty()
                 && !runs_on(row, &other_hosts)
                 && !other_clusters.contains(&name.name)
             {
+                // No host decides, so use the cluster cell. An empty one means the only cluster.
                 matches.extend((0..self.clusters.len()).filter(
                     |&index| match name.name.as_str() {
                         "" => self.clusters.len() == 1,
@@ -203,11 +220,13 @@ impl RowMatcher<'_> {
         });
     }
 
+    /// The (cluster index, host index) of each collected host that matches the VM's current host.
     fn hosts_of(&self, row: &VmRecord) -> Vec<Position> {
         self.index
             .hosts(row.vm.current_host(0).unwrap_or_default(), &row.cluster)
     }
 
+    /// Records a row that matches different clusters. Snapshots of one cluster do not count.
     fn check_ambiguity(&mut self, matches: &[Position], table_number: usize, name: &str) {
         let cluster = |position: Position| &self.clusters[position.0].cluster;
         if !matches

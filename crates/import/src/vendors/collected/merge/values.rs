@@ -3,6 +3,10 @@
 //! If sizes conflict, the smallest is used for a host and the largest for a VM. If that is not the
 //! collected size, the inventory check is unconfirmed, because a scheduler can also do better with
 //! less capacity.
+//!
+//! *Collected* values come from the platform's own output. They take precedence for states, current
+//! hosts and rules, so rows that differ are only reported. Optional details, such as a fault
+//! domain, are taken from rows only if they are missing.
 
 use std::cmp::Ordering;
 use std::fmt::Display;
@@ -34,9 +38,9 @@ pub(super) fn apply(merged: &mut MergedCluster, rows: &ClusterRows, inventory: &
     for (&index, rows) in &rows.hosts {
         let host = &mut cluster.plan.hosts[index];
         let was_sized = host.memory > Memory::ZERO;
-        let has_cores = conflicts.merge_host(host, rows, cluster.has_only_threads);
-        merged.cores_assumed[index] = !has_cores && host.cores > 0;
-        let current = host_reserve(&cluster.plan, &cluster.plan.hosts[index]).value;
+        let has_physical_cores = conflicts.merge_host(host, rows, cluster.has_only_threads);
+        merged.cores_assumed[index] = !has_physical_cores && host.cores > 0;
+        let current_reserve = host_reserve(&cluster.plan, &cluster.plan.hosts[index]).value;
         let host = &mut cluster.plan.hosts[index];
         // A row's reserve is part of the row's memory, which may exceed the collected capacity.
         let reserve = |row: &HostRecord| {
@@ -46,8 +50,9 @@ pub(super) fn apply(merged: &mut MergedCluster, rows: &ClusterRows, inventory: &
             ))
         };
         let largest = rows.iter().filter_map(reserve).max();
+        // If the host's memory was collected, a row can only raise the reserve.
         host.reserve = largest
-            .filter(|&reserve| !was_sized || reserve > current)
+            .filter(|&reserve| !was_sized || reserve > current_reserve)
             .or(host.reserve);
     }
     for (&index, rows) in &rows.vms {
@@ -67,8 +72,10 @@ pub(super) fn apply(merged: &mut MergedCluster, rows: &ClusterRows, inventory: &
     conflicts.report(merged);
 }
 
+/// Merges values, and collects a description of each conflict for the warnings.
 struct Conflicts<'a> {
     inventory: &'a Inventory,
+    /// The source of the collected cluster, as shown in messages.
     file: String,
     /// Conflicts in which the collected value is used.
     overruled: Vec<String>,
@@ -93,16 +100,17 @@ impl Conflicts<'_> {
             .map(|row| (unrounded(row.host.memory, host.memory), row.table_number));
         host.memory = self.resolve_size(&host.name, "", host.memory, memory, Ordering::Less);
 
-        let with_cores = || {
+        let rows_with_physical_cores = || {
             rows.iter()
                 .filter(|row| row.host.cores > 0 && !row.cores_assumed)
         };
-        let has_cores = host.cores > 0 && !has_only_threads || with_cores().next().is_some();
-        let comparable = rows.iter().filter(|row| !(has_cores && row.cores_assumed));
+        let has_physical_cores = host.cores > 0 && !has_only_threads || rows_with_physical_cores().next().is_some();
+        // `cores_assumed` marks a thread count, which is ignored if physical cores are known.
+        let comparable = rows.iter().filter(|row| !(has_physical_cores && row.cores_assumed));
         let cores = comparable.map(|row| (row.host.cores, row.table_number));
         // A core count below the number of logical processors is not a conflict.
-        let is_replaced = has_only_threads && with_cores().any(|row| row.host.cores < host.cores);
-        if is_replaced {
+        let replaces_thread_count = has_only_threads && rows_with_physical_cores().any(|row| row.host.cores < host.cores);
+        if replaces_thread_count {
             host.threads = host.threads.or(Some(host.cores));
         } else if host.cores == 0 {
             host.threads = rows.iter().filter_map(|row| row.host.threads).min();
@@ -112,7 +120,8 @@ impl Conflicts<'_> {
                 .min()
                 .unwrap_or(host.clock);
         }
-        let collected = if is_replaced { 0 } else { host.cores };
+        // Zero means unknown, so that the rows alone decide.
+        let collected = if replaces_thread_count { 0 } else { host.cores };
         host.cores = self.resolve_size(&host.name, " cores", collected, cores, Ordering::Less);
 
         fill(
@@ -134,7 +143,7 @@ impl Conflicts<'_> {
                 self.file
             ));
         }
-        has_cores
+        has_physical_cores
     }
 
     fn merge_vm(&mut self, vm: &mut VmGroup, rows: &[VmRecord]) {
@@ -239,6 +248,7 @@ impl Conflicts<'_> {
         let mut sizes: Vec<(T, String)> = rows
             .map(|(size, table_number)| (size, self.inventory.table_location(table_number)))
             .collect();
+        // Sorting makes the message independent of the row order. The collected size wins ties.
         sizes.sort();
         sizes.insert(0, (collected, self.file.clone()));
         sizes.retain(|(size, _)| *size != T::default());

@@ -4,6 +4,11 @@
 //! enabled and not banned is one, regardless of where its resource runs.
 //!
 //! Sources: “Fencing” in Pacemaker Explained, and `daemons/fenced` in Pacemaker.
+//!
+//! A *level* of the fencing topology is a list of devices that must all succeed, so it has the
+//! worst coverage of its devices and only their common executors. Levels are alternatives, so a
+//! node has the best coverage of its levels and the executors of all that work. Without levels,
+//! each device is an alternative. Watchdog fencing is the fallback.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -42,8 +47,11 @@ const ASSUMED_DEVICE: Finding = Finding::informational(
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Coverage {
     No,
+    /// The configuration suggests that the node may not be a target, or could not be evaluated.
     Unknown,
+    /// The device lists no targets, and nothing suggests that it excludes the node.
     Assumed,
+    /// The configuration covers the node explicitly, or covers all nodes.
     Listed,
 }
 
@@ -153,6 +161,7 @@ impl<'a> Fencing<'a> {
                 .filter(|_| online_count == 2);
             stored.fencing_delay_milliseconds =
                 method.delay.saturating_add(priority_delay.unwrap_or(0));
+            // `fenced_by` stays empty if every other online node is an executor.
             if method.executors.len() + 1 < online_count {
                 stored.fenced_by = method.executors.into_iter().cloned().collect();
             }
@@ -208,6 +217,7 @@ impl<'a> Fencing<'a> {
             .iter()
             .any(|level| !matches!(level.get("target-pattern"), "" | ".*"))
         {
+            // Patterns other than `.*` are not evaluated, so such a level may apply to this node.
             coverage = coverage.min(Coverage::Unknown);
         }
         // A `fence_watchdog` device limits watchdog fencing to its own targets.
@@ -223,6 +233,7 @@ impl<'a> Fencing<'a> {
                     timeout
                 },
                 coverage: Coverage::Listed,
+                // The node resets itself, so it needs no particular executor.
                 executors: BTreeSet::new(),
             };
         }
@@ -277,7 +288,7 @@ impl<'a> Device<'a> {
         primitive: &'a Primitive<'a>,
         nodes: &'a [Node<'a>],
         graph: &ResourceGraph<'_>,
-        has_others: bool,
+        has_other_devices: bool,
     ) -> Self {
         // A ban on the first member of the device's group also applies to the device.
         let mut ids = vec![primitive.id];
@@ -310,7 +321,7 @@ impl<'a> Device<'a> {
         let named_in_id = unique_node(&|node| contains_name(primitive.id, node.name))
             .map(|node| (node, Coverage::No));
         let only_banned = unique_node(&is_banned)
-            .filter(|_| has_others)
+            .filter(|_| has_other_devices)
             .map(|node| (node, Coverage::Unknown));
         let usable = nodes
             .iter()
@@ -322,6 +333,7 @@ impl<'a> Device<'a> {
         }
     }
 
+    /// Whether the device can fence a node. Listed targets take precedence over the presumed one.
     fn coverage(&self, node: &str) -> Coverage {
         let parameters = &self.primitive.parameters;
         let listed = |name: &str| parameters.text(name).split([' ', '\t', ',', ';']);
@@ -333,10 +345,13 @@ impl<'a> Device<'a> {
         }
         targets.retain(|name| !name.is_empty());
         match (parameters.text("pcmk_host_check"), self.presumed_target) {
+            // Some parameters depend on rules or references, and were not read.
             _ if parameters.is_partial => Coverage::Unknown,
+            // Without a host check, the device is used for any node.
             ("none", _) => Coverage::Listed,
             _ if targets.iter().any(|name| name.eq_ignore_ascii_case(node)) => Coverage::Listed,
             ("static-list", _) => Coverage::No,
+            // By default, a list of targets is complete. Other checks may find more at run time.
             ("", _) if !targets.is_empty() => Coverage::No,
             _ if !targets.is_empty() => Coverage::Unknown,
             (_, Some((target, other_coverage))) if target != node => other_coverage,

@@ -1,6 +1,10 @@
 //! Calculates each resource's node scores from location constraints, node health and failures.
 //!
 //! Sources: “Resource Constraints” and “Rules” in Pacemaker Explained.
+//!
+//! A *score* is a resource's preference for a node. Scores add up, and `-INFINITY` is a ban.
+//! *Promotion scores* decide where an instance of a clone can take the promoted role. Both are
+//! keyed by `node.host`, the name in the plan, whereas constraints use `node.name`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -50,16 +54,16 @@ pub(super) fn apply_constraints(
             .flat_map(|id| graph.find(id))
             .flat_map(|resource| graph.members_or_self(*resource).into_iter().enumerate());
         // (position within its group, resource index)
-        let parts: Vec<(usize, usize)> = resources.take(MAX_APPLICATIONS - applications).collect();
-        applications += parts.len();
+        let targets: Vec<(usize, usize)> = resources.take(MAX_APPLICATIONS - applications).collect();
+        applications += targets.len();
         let Some(locations) =
             evaluate_constraint(constraint, nodes).filter(|_| applications < MAX_APPLICATIONS)
         else {
             cluster.flag(UNREAD_RULE, constraint.get("id"));
             continue;
         };
-        for (position, part) in parts {
-            let resource = &mut graph.resources[part];
+        for (position, resource_index) in targets {
+            let resource = &mut graph.resources[resource_index];
             for location in &locations {
                 if location.is_for_promotion {
                     add_score(
@@ -76,23 +80,24 @@ pub(super) fn apply_constraints(
                     if position == 0 { location.score } else { 0 },
                 );
                 if constraint.get("resource-discovery") == "exclusive" {
-                    exclusive.entry(part).or_default().insert(location.host);
+                    exclusive.entry(resource_index).or_default().insert(location.host);
                 }
             }
         }
     }
     let resources = graph.resources.iter_mut().enumerate();
-    for (position, resource) in
+    for (resource_index, resource) in
         resources.filter(|(_, resource)| resource.kind != ResourceKind::Group)
     {
         for node in nodes {
             let is_excluded = exclusive
-                .get(&position)
+                .get(&resource_index)
                 .is_some_and(|hosts| !hosts.contains(node.host.as_str()));
             if is_excluded || (is_opt_in && !resource.scores.contains_key(&node.host)) {
                 add_score(&mut resource.scores, &node.host, -INFINITY);
             }
         }
+        // Zeros are dropped only now, because they allow a node in an opt-in cluster.
         resource.scores.retain(|_, score| *score != 0);
     }
 }
@@ -125,6 +130,7 @@ pub(super) fn apply_status(
                 add_score(
                     &mut resource.promotion_scores,
                     &node.host,
+                    // Without the attribute, a negative score counts against promotion here.
                     promotion_score.unwrap_or(-1),
                 );
             }
@@ -132,6 +138,7 @@ pub(super) fn apply_status(
     }
 }
 
+/// Whether a resource has failed too often on a node. A threshold of 0 disables the limit.
 fn has_reached_threshold(primitive: &Primitive<'_>, node: &Node<'_>) -> bool {
     let threshold = primitive
         .meta
@@ -145,6 +152,8 @@ pub(super) fn fail_count(primitive: &Primitive<'_>, node: &Node<'_>) -> i32 {
 }
 
 /// The values of a node attribute, including those for single operations and clone instances.
+///
+/// Their keys have a suffix, as in `fail-count-db#monitor_10000` and `master-db:0`.
 fn attribute_scores<'a>(node: &'a Node<'a>, name: &'a str) -> impl Iterator<Item = i32> {
     let candidates = node.attributes.pairs.range::<&str, _>(name..);
     let suffixes = candidates.map_while(move |(key, value)| Some((key.strip_prefix(name)?, value)));
@@ -209,6 +218,7 @@ fn is_satisfied(condition: &Element, node: &Node<'_>) -> Option<bool> {
     if condition.name != "expression" || !matches!(condition.get("value-source"), "" | "literal") {
         return None;
     }
+    // Names with `#` are built in, except for the health attributes, which nodes store.
     let actual = match condition.get("attribute") {
         "#uname" => Some(node.name),
         "#id" => Some(node.id),

@@ -2,6 +2,13 @@
 //!
 //! Sizes come from utilization attributes. Sources: Pacemaker Explained, and the agents `VirtualDomain` and
 //! `NodeUtilization` in resource-agents.
+//!
+//! A *primitive* is a single resource, such as a VM or a fence device. *Utilization* is a node's
+//! capacity or a resource's demand, with memory in MiB. A missing size is stored as zero. The
+//! *envelope* is the output of the collector script, which a bare CIB lacks.
+//!
+//! Hosts are added first, because scores use their names in the plan. VMs follow, and then the
+//! constraints that refer to both.
 
 mod constraints;
 mod fencing;
@@ -198,6 +205,7 @@ fn flag_conditional_attributes(
     }
 }
 
+/// Reads the configured nodes. Without a status section, all count as online.
 fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>> {
     let read = |node: &'a Element| {
         let transient = status.and_then(|status| status.online.get(node.get("uname")));
@@ -242,6 +250,7 @@ fn read_configuration(
     let unhealthy = health::banned_hosts(cluster, options, nodes);
     locations::apply_status(&mut graph, primitives, nodes, status, &unhealthy);
     constraints::read(cluster, &graph, cib, &mut configuration);
+    // Owners and fencing read the scores, so they must follow the steps above.
     owners::apply(cluster, &mut graph, &mut configuration);
     Fencing::new(cib, options, nodes, primitives, &graph).apply(cluster, &mut configuration.nodes);
     configuration.resources = graph.resources;
@@ -310,6 +319,7 @@ fn clear_vm_overhead(cluster: &mut CollectedCluster) {
     }
 }
 
+/// Adds the VMs, and reports those that are down, unmanaged or active on several nodes.
 fn add_vms(
     cluster: &mut CollectedCluster,
     cib: &Element,
@@ -322,6 +332,7 @@ fn add_vms(
     let defaults = Attributes::new(cib.select("configuration/op_defaults/meta_attributes"));
     let timeout = milliseconds(defaults.text("timeout")).unwrap_or(DEFAULT_TIMEOUT_MILLISECONDS);
     let enforces_utilization = scheduler != Scheduler::PacemakerDefault;
+    // The node capacities that are too small for a VM that is down.
     let mut exhausted = BTreeSet::new();
     let nodes_in_maintenance: BTreeSet<&str> = nodes
         .iter()
@@ -344,6 +355,7 @@ fn add_vms(
         }
         let host = active.last().copied();
         let (is_managed, should_run) = (!primitive.is_unmanaged(), !primitive.is_disabled());
+        // Without a status section, no VM has a host, and only disabled ones count as stopped.
         if host.is_none() && (status.is_some() || !should_run) {
             vm.power = Power::Stopped;
             if should_run && is_managed {

@@ -6,6 +6,10 @@
 //!
 //! Invariant: a resource counts as banned from every host from which one of its dependencies is
 //! banned.
+//!
+//! *Owners* are the hosts on which a VM may or prefers to run. A *colocation* places a dependent
+//! resource with its primary. A negative score is a *ban*. Resources are identified by their index
+//! in `graph.resources`, and `graph.vms` maps that to an index in the plan's VMs.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -40,6 +44,7 @@ pub(super) fn apply(
     configuration: &mut Configuration,
 ) {
     let dependencies = dependencies(graph, configuration);
+    // All hosts, and the resources that are banned from each.
     let hosts = cluster.other_hosts(&[]);
     let banned: Vec<BTreeSet<usize>> = hosts
         .iter()
@@ -52,6 +57,7 @@ pub(super) fn apply(
             if !banned.contains(position) {
                 allowed.push(host.clone());
             } else if total_score(resource, host) >= 0 {
+                // The VM's own score allows this host, so the ban comes from a dependency.
                 resource.indirect_bans.push(host.clone());
             }
         }
@@ -61,6 +67,7 @@ pub(super) fn apply(
         cluster.restrict(*vm, &allowed);
         if resource.scores.values().any(|score| *score > 0) {
             allowed.retain(|host| total_score(resource, host) > 0);
+            // The highest score comes first, and the current host wins ties.
             allowed.sort_by_key(|host| {
                 (
                     Reverse(total_score(resource, host)),
@@ -125,7 +132,7 @@ fn dependencies(graph: &ResourceGraph<'_>, configuration: &Configuration) -> Vec
         needs_promotion: false,
         has_rule: false,
     });
-    let parts = |name: &str| {
+    let members_of = |name: &str| {
         graph
             .find(name)
             .first()
@@ -135,10 +142,12 @@ fn dependencies(graph: &ResourceGraph<'_>, configuration: &Configuration) -> Vec
         .colocations
         .iter()
         .filter(|colocation| colocation.score == INFINITY);
+    // Each group member depends on the previous one. Linking the dependent's first member to the
+    // primary's last therefore covers both groups in full.
     let explicit = mandatory.filter_map(|colocation| {
         Some(Dependency {
-            dependent: *parts(&colocation.dependent)?.first()?,
-            primary: *parts(&colocation.primary)?.last()?,
+            dependent: *members_of(&colocation.dependent)?.first()?,
+            primary: *members_of(&colocation.primary)?.last()?,
             needs_promotion: colocation.promoted,
             has_rule: colocation.rule.is_some(),
         })
@@ -179,7 +188,7 @@ fn restarted_by_moves(
     configuration: &Configuration,
     dependencies: &[Dependency],
 ) -> BTreeSet<usize> {
-    let parts = |name: &str| {
+    let members_of = |name: &str| {
         graph
             .find(name)
             .first()
@@ -187,7 +196,7 @@ fn restarted_by_moves(
     };
     let mandatory = configuration.orders.iter().filter(|order| !order.optional);
     let explicit = mandatory
-        .filter_map(|order| Some((*parts(&order.first)?.last()?, *parts(&order.then)?.first()?)));
+        .filter_map(|order| Some((*members_of(&order.first)?.last()?, *members_of(&order.then)?.first()?)));
     let in_groups = graph
         .members
         .values()
@@ -207,6 +216,7 @@ fn restarted_by_moves(
             followers.entry(first).or_default().push(then);
         }
     }
+    // A resource that is not a VM counts as unable to migrate live.
     let restarts = |resource: &usize| {
         graph
             .vms
@@ -224,6 +234,8 @@ fn colocated_sets<'a>(
 ) -> Vec<Vec<usize>> {
     let mut neighbors: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for dependency in dependencies {
+        // A clone runs on several nodes, so it keeps its dependents together only if they need its
+        // single promoted instance.
         let is_promoted_once =
             dependency.needs_promotion && graph.resources[dependency.primary].promoted_max == 1;
         if is_promoted_once || !graph.is_clone(dependency.primary) {
