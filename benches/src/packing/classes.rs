@@ -83,6 +83,8 @@ const fn bimodal(number: u8, large: f64, small: f64, deviation: f64) -> Class {
     }
 }
 
+/// The first argument of each constructor is the published class number. Except in classes 1 to 8,
+/// a bin has a capacity of 100, so sizes are percentages.
 const CLASSES: [Class; 17] = [
     uniform(1, 1000, 100, 400),
     uniform(2, 1000, 1, 1000),
@@ -206,6 +208,7 @@ fn correlated_sizes(
     })
 }
 
+/// An item of class 9, redrawn until it fits in a bin.
 fn balls(dimensions: usize, random: &mut Random) -> Sizes {
     loop {
         let mut ball_counts = [0; MAX_DIMENSIONS];
@@ -220,6 +223,7 @@ fn balls(dimensions: usize, random: &mut Random) -> Sizes {
     }
 }
 
+/// Three consecutive items for each bin, which add up to 100 in each dimension.
 fn triplets(kind: Triplets, dimensions: usize, bins: usize, random: &mut Random) -> Vec<Sizes> {
     let mut items = Vec::new();
     for _ in 0..bins {
@@ -237,6 +241,7 @@ fn triplets(kind: Triplets, dimensions: usize, bins: usize, random: &mut Random)
     items
 }
 
+/// The items of new class 1. Each dimension is the large one for an equal share of them.
 fn large_in_one(dimensions: usize, items: usize, random: &mut Random) -> Vec<Sizes> {
     let mut sizes = Vec::new();
     for large in 0..dimensions {
@@ -269,9 +274,9 @@ fn bounded_normal(mean: f64, deviation: f64, random: &mut Random) -> i64 {
     }
 }
 
-/// `means` contains the mean of the large sizes, then that of the small ones.
+/// The items of new classes 4 to 6. About a tenth of the sizes are large.
 fn bimodal_items(
-    means: (f64, f64),
+    (large_mean, small_mean): (f64, f64),
     deviation: f64,
     dimensions: usize,
     items: usize,
@@ -281,7 +286,7 @@ fn bimodal_items(
     let large: [Vec<bool>; MAX_DIMENSIONS] = std::array::from_fn(|_| about_a_tenth(items, random));
     let item = |number: usize| {
         sizes_from_fn(dimensions, |d| {
-            let mean = if large[d][number] { means.0 } else { means.1 };
+            let mean = if large[d][number] { large_mean } else { small_mean };
             bounded_normal(mean, deviation, random)
         })
     };

@@ -9,6 +9,7 @@ use test_support::valid_plans::valid_plan;
 
 use crate::support::{CliOutput, json, run, run_assess};
 
+/// Three hosts of 64 GiB and 16 cores, each with one VM. VMs are given as `(GiB, host index)`.
 fn healthy_plan() -> Plan {
     simple_plan(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)])
 }
@@ -29,6 +30,8 @@ fn assess(plan: &Plan, arguments: &[&str]) -> CliOutput {
 fn exit_codes_follow_the_states_of_the_checks() {
     let (mut ha_off, mut busy) = (healthy_plan(), healthy_plan());
     ha_off.policy.ha_enabled = Some(false);
+    // 360 vCPUs on the 32 cores that survive a failure exceed the usual 8 per core, so the CPU
+    // check is unconfirmed.
     busy.vms[0].count = 12;
     (busy.vms[0].vcpus, busy.vms[0].memory) =
         (30, headroom::model::VmMemory::Static(Memory::from_gib(1)));
@@ -64,6 +67,7 @@ fn exit_codes_follow_the_states_of_the_checks() {
         );
         assert_eq!(assess(&plan, &[]).status, 0);
     }
+    // `--strict` without `--require` is a usage error, which has exit code 2.
     assert_eq!(assess(&healthy_plan(), &["--strict"]).status, 2);
 }
 
@@ -103,6 +107,7 @@ fn all_outputs_state_the_same_status() {
             assert!(line.is_some(), "seed {seed}: {text}");
         }
         let metrics = assess(&plan, &["--format", "prometheus"]).stdout;
+        // The sample of the status or state that applies has the value 1.
         let active_samples: Vec<&str> = metrics
             .lines()
             .filter(|line| line.ends_with("} 1"))
@@ -117,6 +122,7 @@ fn all_outputs_state_the_same_status() {
             );
             cells.push(check["state"].as_str().unwrap());
         }
+        // The row ends with the status, the check states and "Verified headroom", which is cut off.
         let fleet = run("fleet", &["--format", "csv", "-"], &document::encode(&plan)).stdout;
         assert!(
             fleet
@@ -131,6 +137,7 @@ fn all_outputs_state_the_same_status() {
 
 #[test]
 fn one_option_switches_to_consumed_memory() {
+    // One 64 GiB host survives. The 120 GiB configured do not fit on it, but the 30 GiB in use do.
     let mut plan = simple_plan(&[64, 64], &[(40, 0), (40, 0), (40, 1)]);
     plan.platform = headroom::PlatformId::Vsphere8;
     for vm in &mut plan.vms {
@@ -151,7 +158,7 @@ fn one_option_switches_to_consumed_memory() {
         assert_eq!(summary["memory"], expected);
     }
     assert!(assess(&plan, &[]).stdout.contains("--memory consumed"));
-    // Hyper-V allocates all configured memory.
+    // Hyper-V allocates all configured memory. Warning E2015 reports that the option is ignored.
     plan.platform = headroom::PlatformId::HyperV2022;
     let output = assess(&plan, &["--memory", "consumed", "--require", "1"]);
     assert!(
@@ -163,6 +170,7 @@ fn one_option_switches_to_consumed_memory() {
 
 #[test]
 fn a_short_link_warns_if_it_changes_the_verdict() {
+    // Only the current placement is unsafe, with 70 GiB of VMs on the first host.
     let crowded = simple_plan(&[64, 64, 64], &[(40, 0), (30, 0), (8, 1)]);
     let share = |plan: &Plan, option| run("link", &[option, "-"], &document::encode(plan));
     assert!(share(&crowded, "--short").stderr.contains("--hide-names"));

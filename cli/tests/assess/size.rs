@@ -4,6 +4,7 @@ use headroom::format::link;
 
 use crate::support::{json, run, run_assess};
 
+/// 50 VMs with 40 × 16 + 10 × 64 = 1,280 GiB.
 const INVENTORY: &str = "Cluster,VM,Memory (GiB),vCPUs,Count\nA,web,16,4,40\nB,db,64,8,10\n";
 
 /// Runs `headroom size` on `INVENTORY`. The arguments are separated by `|`, because some contain
@@ -22,6 +23,7 @@ fn clusters_are_merged_unless_some_are_chosen() {
         (&report["vms"], &report["memoryMib"]),
         (&50.into(), &(1280 * 1024).into())
     );
+    // Two host models on each of two platforms.
     assert_eq!(report["results"].as_array().unwrap().len(), 4);
     // After one failure, three hosts of 512 GiB remain for 1,280 GiB of VMs.
     assert_eq!(
@@ -64,6 +66,8 @@ fn totals_need_no_file_and_options_are_ranked_by_cost() {
     let arguments = "--json --totals 60,480GiB,120,54TB --platform proxmox-ve-9.2 --core-price 10 --license-years 3 \
         --host 512GiB,32 --drives 6,3.84TB --host-price 20000 --host 512GiB,32 --drives 6,7.68TB --host-price 26000";
     let report = json(&run("size", &arguments.split(' ').collect::<Vec<_>>(), ""));
+    // Each host costs its price plus 32 cores × 10 × 3 years = 960 for licenses. The model with
+    // larger drives needs fewer hosts, and so ranks first.
     let hosts_and_cost = |index: usize| {
         ["hosts", "cost"].map(|field| report["results"][index][field].as_u64().unwrap())
     };
@@ -103,6 +107,7 @@ fn the_javascript_options_mean_the_same_as_the_flags() {
     );
 }
 
+/// The memory of the added row is not a number.
 #[test]
 fn an_incomplete_inventory_is_stated_above_the_result() {
     let output = run(
@@ -121,11 +126,13 @@ fn an_incomplete_inventory_is_stated_above_the_result() {
 
 #[test]
 fn errors_name_the_invalid_option_or_vm() {
+    // The arguments, and a part of the error message. Here E1095 means a value out of range.
     let cases = [
         ("--host|512,32", "--host"),
         ("--host|512GiB", "--host"),
         ("--host|-512GiB,32", "--host"),
         ("--host|512GiB,0", "--host"),
+        // The 64 GiB VMs do not fit on this host.
         ("--host|48GiB,32", "db"),
         ("--host|512GiB,32|--platform|abacus", "proxmox-ve"),
         ("--host|512GiB,32|--growth|10", "--years"),

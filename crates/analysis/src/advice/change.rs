@@ -1,4 +1,10 @@
 //! Builds modified plans with more hosts, more VMs or another placement.
+//!
+//! Hosts and VMs come in *groups* of `count` identical *members*. A VM group's `current_hosts` has
+//! one name per member, or one for all, and `""` means unknown. Its `copies_on` lists the hosts
+//! with replicas of its disks.
+//!
+//! Invariant: new hosts are appended to the plan, which is how `split_added` finds them.
 
 use std::collections::BTreeSet;
 
@@ -204,6 +210,7 @@ fn mean_disks(plan: &Plan) -> Vec<Disk> {
     let mut totals = vec![DiskSpace::default(); 1 + plan.pools.len()];
     let mut vm_count = 0;
     for vm in &plan.vms {
+        // Each disk is `(pool index, used space)`. One without a known usage counts in full.
         let single_disk = vm.disk_used.or(vm.disk).map(|size| (Some(0), size));
         let listed = vm.disks.iter();
         let listed =
@@ -351,6 +358,7 @@ pub(super) fn split_added(plan: &Plan, added: u64) -> (&[HostGroup], &[HostGroup
     plan.hosts.split_at(first)
 }
 
+/// How many of these hosts are in each site. Empty if the plan has fewer than two sites.
 fn count_by_site<'a>(
     plan: &Plan,
     hosts: impl Iterator<Item = &'a HostGroup>,
@@ -393,6 +401,7 @@ pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
         return;
     }
     let storage = &mut plan.storage;
+    // A specified raw capacity grows in proportion to the number of drives.
     if let (Some(raw), Some(drives)) = (storage.raw, storage.drives.filter(|drives| *drives > 0)) {
         storage.raw = Some(raw.mul_div((drives.saturating_add(added)).into(), drives.into()));
     }

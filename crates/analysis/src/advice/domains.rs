@@ -14,6 +14,8 @@
 //! if no number of hosts is enough in the existing ones.
 //!
 //! Invariant: a number is reported as too small only with a proof that covers every distribution.
+//!
+//! `Side::Above` means that a number of hosts is enough, and `Side::Below` that it is too small.
 
 use std::cmp::Reverse;
 use std::iter::successors;
@@ -75,6 +77,8 @@ impl Domains {
         let mut rules = plan.rules.iter();
         let has_affinity_rule =
             rules.any(|rule| rule.kind == RuleKind::Affinity && rule.by != FailureUnit::Host);
+        // Domains with identical hardware still differ if VMs are tied to hosts or locations, or if
+        // one of them has the witness.
         let hosts_are_interchangeable = !has_affinity_rule
             && !plan.vms.iter().any(|vm| {
                 vm.host_bound
@@ -143,6 +147,8 @@ impl Domains {
         let is_refuted =
             matches!(independent.answer, Answer::Impossible(_)) && !self.has_domain_affinity;
         if self.names.is_empty() || is_refuted {
+            // With domain affinity, the hosts might suffice in another location. The result then
+            // counts as a proof only if quorum or storage is lost.
             let side = match purchase_side(&independent) {
                 Side::Below
                     if self.has_domain_affinity
@@ -183,6 +189,7 @@ impl Domains {
             ..plan.clone()
         };
         let max_count = self.max_added_hosts(plan);
+        // Sample the powers of two and the maximum, instead of every count.
         let doubled = successors(Some(1), |count| Some(2 * count));
         let counts = doubled
             .take_while(|count| *count < max_count)
@@ -349,6 +356,7 @@ fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, 
     let mut classes: Vec<(HostGroup, u32)> = Vec::new();
     let in_domain = |group: &&HostGroup| group.fails_with(unit) == Some(name);
     for group in plan.hosts.iter().filter(in_domain) {
+        // `class_of` drops the price, but here hosts with different prices stay distinct.
         let class = HostGroup {
             price: group.price,
             ..class_of(group)

@@ -4,6 +4,9 @@
 //! failures cost quorum or storage, or if it exceeds a platform limit.
 //!
 //! Invariant: a month is reported as fitting only with a placement, and as full only with a proof.
+//!
+//! There are two stages. `forecast` finds the months in which some placement fits all VMs.
+//! `Growth::verify` then runs every check on those months, without moving existing VMs.
 
 use super::bracket::{Bracket, Side, bisect};
 use super::change::{tolerating, with_hosts};
@@ -44,13 +47,16 @@ pub struct Growth {
 }
 
 impl Growth {
-    /// Checks the months in which all VMs fit. A later month can pass after one that does not, so they are checked
-    /// in order, and in large clusters at intervals.
+    /// Sets `verified` and `limiting_check` by checking the months in which all VMs fit. A later
+    /// month can pass after one that does not, so they are checked in order, and in large clusters
+    /// at intervals. The return value only serves early exits, which leave `verified` unset. They
+    /// occur if no month fits, an assessment has errors, or the current plan already fails a check.
     fn verify(&mut self, plan: &Plan, effort: Effort) -> Option<()> {
         /// Limits the total number of VMs over all months that are checked in order.
         const MAX_CHECKED_VMS: u64 = 40_000;
         let last_month = self.months.below.as_ref()?.number;
         let baseline = assess_current(plan, effort).answers?.summary();
+        // The check that makes a month unsafe, or else one that is worse than now.
         let obstacle = |summary: &Summary| {
             let failed = summary
                 .concerns()
@@ -83,6 +89,8 @@ impl Growth {
                 None => passing = month,
             }
         }
+        // The search used the faster `checked`, which may report Tight as Safe. The month to report
+        // needs the full assessment, so its summary is tested again.
         let Recommendation { plan, summary, .. } =
             Recommendation::new(plan, grow(passing), effort).ok()?;
         self.verified = obstacle(&summary).is_none().then_some((
@@ -131,6 +139,7 @@ impl Growth {
 pub fn growth(plan: &Plan, effort: Effort) -> Option<Growth> {
     budget::shared(effort, || {
         let mut growth = forecast(plan, effort)?;
+        // The forecast is valid even if no month can be verified.
         growth.verify(plan, effort);
         Some(growth)
     })
@@ -153,6 +162,7 @@ pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
         let health = QuorumAndStorage::from_cluster(&trial.cluster)
             .after(failures)
             .overall();
+        // `Above` means that the cluster is full in this month, and `Below` that the VMs fit.
         let side = match trial.answer {
             _ if health == Health::Lost || trial.cluster.exceeded_limit().is_some() => Side::Above,
             Answer::Placed(_) if !trial.has_disk_space() => Side::Above,

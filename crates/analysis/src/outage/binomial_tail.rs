@@ -8,6 +8,8 @@
 //! Invariant: all terms are positive, so there is no cancellation. The factors of a term are
 //! multiplied in an order that keeps the product near 1, which avoids intermediate underflow and
 //! overflow. 1 − u is calculated as MTBF / (MTBF + MTTR), not by subtraction.
+//!
+//! MTBF is the mean time between failures, and MTTR the mean time to repair.
 
 use crate::assess::Answers;
 use crate::settings::Effort;
@@ -57,6 +59,8 @@ pub fn mean_excess_share(hosts: u32, tolerated: u32, mtbf: f64, mttr: f64) -> f6
 /// The probability that exactly `failed` of the hosts are down.
 fn binomial_term(hosts: u32, failed: u32, down: f64, up: f64) -> f64 {
     let (mut product, mut down_factors, mut up_factors_left) = (1.0, 0, hosts - failed);
+    // Multiply by `up` whenever the product reaches 1. Each `down` factor brings one factor of the
+    // binomial coefficient with it, which can make the product grow.
     while down_factors < failed || up_factors_left > 0 {
         if up_factors_left > 0 && (product >= 1.0 || down_factors == failed) {
             product *= up;
@@ -76,6 +80,7 @@ pub fn chance(chance: f64) -> String {
         c if c >= 0.001 => format!("{}%", crate::units::significant(100.0 * c)),
         c if c > 1e-15 => {
             let one_in = 1.0 / c;
+            // The place value of the second digit. For example, 48,630 has a step of 1,000.
             let rounding_step = libm::pow(10.0, (libm::floor(libm::log10(one_in)) - 1.0).max(0.0));
             let rounded = libm::floor(one_in / rounding_step + 0.5) * rounding_step;
             format!("1 in {}", crate::units::count(rounded as u64))

@@ -1,4 +1,9 @@
 //! Readiness checks for host hardware.
+//!
+//! The arguments of `check` are the code, severity, title, risk, remedy and source. Only the user
+//! can answer a check without `evaluated_by`. An evaluator returns `None` if its check does not
+//! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
+//! The place is the plan field to correct or fill in.
 
 use super::Severity::{Advice, Error, Warning};
 use super::{Check, Evaluation, check, decided, unanswered};
@@ -121,9 +126,11 @@ fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     });
     // The VM that takes the largest share of its host.
     let (largest, memory, host) = sizes.max_by(|(_, vm_a, host_a), (_, vm_b, host_b)| {
+        // Cross-multiply to compare the shares without rounding.
         let product = |a: &Memory, b: &Memory| u128::from(a.kib()) * u128::from(b.kib());
         product(vm_a, host_b).cmp(&product(vm_b, host_a))
     })?;
+    // Each socket counts as one NUMA node with an equal share of the host's memory.
     let sockets = EffectiveCosts::from_plan(plan).processors;
     let memory_per_socket = |socket_count: u64| Memory::from_kib(host.kib() / socket_count.max(1));
     let evidence = format!(
@@ -189,6 +196,7 @@ fn uneven_partitions(plan: &Plan) -> Option<String> {
 
 /// The failure after which a VM stays down for lack of a GPU partition.
 fn partition_shortage(answers: &Answers) -> Option<String> {
+    // Either the surviving hosts have too few partitions in total, or a single VM finds none.
     let is_short_of_partitions = |set: &FailingSet| {
         let is_total_short = matches!(&set.reason, Some(Reason::Sum { dimension, .. }) if *dimension == Dimension::GpuParts);
         let short_dimension = set.shortage.as_ref().map(|shortage| shortage.dimension);

@@ -1,4 +1,9 @@
 //! Readiness checks for cluster membership, quorum and live migration.
+//!
+//! The arguments of `check` are the code, severity, title, risk, remedy and source. Only the user
+//! can answer a check without `evaluated_by`. An evaluator returns `None` if its check does not
+//! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
+//! The place is the plan field to correct or fill in.
 
 use std::collections::BTreeMap;
 
@@ -177,6 +182,8 @@ fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
     }
 }
 
+/// Applies to majority quorums. A voting witness that is unsupported or runs on this cluster always
+/// fails the check. Otherwise the witness matters only if the hosts' votes can tie.
 fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let policy = EffectivePolicy::from_plan(plan);
     if matches!(
@@ -227,7 +234,8 @@ fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     )
 }
 
-/// Why a VM cannot be live migrated.
+/// Why a VM cannot be live migrated. The finding lists the reasons in this order, and points to the
+/// field of the first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Blocker {
     HostBound,
@@ -270,6 +278,7 @@ fn blocked_vms(plan: &Plan, answers: &Answers) -> BTreeMap<Blocker, Vec<VmIndex>
     let cluster = &answers.cluster;
     let without_capacity = vms_without_destination(cluster, &answers.placement);
     let quick_migrates_low_priority = plan.platform.failover().drains_low_by_quick.value;
+    // Reasons in the VM itself, which take precedence over the lack of a destination.
     let blocker = |vm: &Vm| match answers.migration.get(vm.group)?.live {
         None if plan.vms[vm.group].restarts_to_move => Some(Blocker::RestartsToMove),
         None => Some(Blocker::HostBound),
@@ -335,7 +344,7 @@ fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     }
 }
 
-/// Reports the host whose reserve is lowest relative to its default.
+/// Reports a host without a reserve, or else the one with the lowest relative to its default.
 fn check_host_reserve(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let compare_reserve = |host: &HostGroup| {
         let default_host = HostGroup {

@@ -1,4 +1,12 @@
 //! Readiness checks for network and storage paths.
+//!
+//! A *role* is a type of traffic. A group of ports without roles transmits all types. LBFO (Load
+//! Balancing and Failover) and SET (Switch Embedded Teaming) are the teaming modes of Windows.
+//!
+//! The arguments of `check` are the code, severity, title, risk, remedy and source. Only the user
+//! can answer a check without `evaluated_by`. An evaluator returns `None` if its check does not
+//! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
+//! The place is the plan field to correct or fill in.
 
 use std::collections::BTreeSet;
 
@@ -226,6 +234,7 @@ fn check_multipath(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     };
     let are_on_hosts = plan.storage_kinds().all(StorageKind::is_on_hosts);
     let applies = !are_on_hosts || plan.services.iter().any(is_external);
+    // No field describes storage paths, so there is no place or evidence to report.
     applies.then(|| unanswered(None::<Place>, ""))?
 }
 
@@ -301,7 +310,7 @@ fn check_storage_network(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     };
     let uses_migration_links = network.place != PORTS;
     match (deficiency, network.ports, network.has_rdma) {
-        // A confirmed check implies a dedicated storage network.
+        // If the user confirmed this check (P5), storage is assumed to have its own network.
         (Some(deficiency), ..)
             if uses_migration_links && plan.readiness.met.iter().any(|code| code == "P5") =>
         {
@@ -365,6 +374,7 @@ fn check_sr_iov_teaming(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 fn teaming_problem(plan: &Plan, ports: &Ports) -> Option<String> {
     const MAX_SET_PORTS: u32 = 8;
     let (platform, name) = (plan.platform, plan.platform_facts().name);
+    // Only Windows platforms get here, and their IDs are ordered by release.
     match ports.team? {
         Team::Lbfo if platform < PlatformId::HyperV2012 => {
             Some(format!("{name} has no LBFO teams"))

@@ -1,4 +1,12 @@
 //! Readiness checks for applications and guest clusters.
+//!
+//! A *service* is an application whose *nodes* are VMs of this cluster or run `elsewhere`. Its
+//! *takeover* is the mechanism that protects it, such as a guest cluster or a load balancer.
+//!
+//! The arguments of `check` are the code, severity, title, risk, remedy and source. Only the user
+//! can answer a check without `evaluated_by`. An evaluator returns `None` if its check does not
+//! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
+//! The place is the plan field to correct or fill in.
 
 use std::collections::BTreeSet;
 
@@ -224,6 +232,7 @@ fn nodes(plan: &Plan, service: &Service) -> impl Iterator<Item = (usize, u32)> {
     })
 }
 
+/// Reports only the first type of violation that any service has.
 fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let is_balanced = |service: &Service| takeover(service) == Takeover::LoadBalancer;
     let has_disk = |service: &Service| {
@@ -317,6 +326,8 @@ fn is_placed(plan: &Plan, service: &Service) -> bool {
     })
 }
 
+/// Fails if a service depends on one host, or if a rule is currently violated. Otherwise it passes
+/// if every redundant service has a rule. Without such services, any rule for several VMs suffices.
 fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let exposed = single_points_of_failure(plan, answers);
     if let Some((service, host)) = exposed.first() {

@@ -1,4 +1,9 @@
 //! Readiness checks for site failures.
+//!
+//! The arguments of `check` are the code, severity, title, risk, remedy and source. Only the user
+//! can answer a check without `evaluated_by`. An evaluator returns `None` if its check does not
+//! apply, `decided(place, passes, evidence)` if the plan settles it, and otherwise `unanswered`.
+//! The place is the plan field to correct or fill in.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -156,6 +161,7 @@ fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let evidence = counted(sites as u64, "site", "sites");
     let place = Place::Field("policy.failureUnit");
     match by_site.verdict_on(1) {
+        // `ground.data` is the storage model.
         Verdict::Survives if by_site.ground.data.is_none() => unanswered(
             Place::Field("storage.kind"),
             format!(
@@ -231,6 +237,7 @@ fn has_equal_halves(voters: &Voters) -> bool {
 
 /// The maximum round trip and the minimum bandwidth for stretched storage.
 fn link_requirements(plan: &Plan) -> (Duration, BitRate) {
+    // Each pair is `(milliseconds, Gbit/s)`, and 0 means no minimum. Check L6 names the sources.
     let requirements = plan.storage_kinds().map(|kind| match kind {
         StorageKind::StorageSpacesDirect => (1, 0),
         StorageKind::VsanOriginal | StorageKind::VsanExpress => (5, 10),
@@ -299,6 +306,7 @@ fn check_mirroring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
         return decided(Place::Field("storage.place"), false, evidence);
     }
     let evaluation = check_site_link(plan)?;
+    // `apart` is the level across which the storage separates its copies.
     if storage.apart == Some(FailureUnit::Site) || evaluation.state != State::Met {
         Some(evaluation)
     } else {

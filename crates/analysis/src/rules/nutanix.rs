@@ -4,14 +4,17 @@
 //! largest VM, and small VMs share segments. Only memory counts. Source: Nutanix, VM high
 //! availability guarantee.
 //!
-//! Invariant: neither answer is a proof. Only the failure of the largest hosts is tested, and free
+//! Invariant: both “yes” and “no” may be wrong. Only the largest hosts fail in the test, and free
 //! memory below a whole segment is ignored.
 
 use crate::cluster::Dimension;
 use crate::model::PlatformId;
-use crate::rules::rule_view::{RuleView, kib, largest_positions, slot_count, sum_without_largest};
+use crate::rules::rule_view::{RuleView, kib, largest_positions, slot_count, total};
 use crate::rules::vmm_2008::shared_slots;
 use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
+
+/// The failures that the highest redundancy factor, RF3, covers.
+const MAX_FAILURES: u32 = 2;
 
 /// Reserved segments.
 pub static RULE: Rule = Rule {
@@ -31,7 +34,7 @@ pub static RULE: Rule = Rule {
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
-    if view.failures > 2 {
+    if view.failures > MAX_FAILURES {
         return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The rule covers only one or two failures.",
         ));
@@ -65,10 +68,11 @@ fn answer(view: &RuleView) -> RuleAnswer {
             .iter()
             .map(|index| free_segments[*index])
             .sum();
-        sum_without_largest(&free_segments, 0) - on_failed_hosts
+        total(&free_segments) - on_failed_hosts
     };
-    let passes = |failures: u32| failures <= 2 && needed(failures) <= available(failures);
+    let passes = |failures: u32| failures <= MAX_FAILURES && needed(failures) <= available(failures);
     RuleAnswer {
+        // The failed hosts that the rule examined.
         loss: view.hosts_at(&failed_hosts(view.failures)),
         figures: vec![ValueTable {
             caption: "Segments",
@@ -87,6 +91,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
                 Value::Holds(passes(view.failures)),
             ]],
         }],
+        // The verdict for the target, and the predicate that finds the most failures accepted.
         ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }

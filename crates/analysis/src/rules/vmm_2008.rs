@@ -40,7 +40,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     };
     let hosts = 0..view.hosts.len();
     let sizes: Vec<Vec<i64>> = hosts.clone().map(protected_sizes).collect();
-    let slot = sizes.iter().flatten().copied().max().unwrap_or(0);
+    let slot_size = sizes.iter().flatten().copied().max().unwrap_or(0);
     let stopped_memory = |index: usize| {
         view.stopped[index]
             .iter()
@@ -53,29 +53,30 @@ fn answer(view: &RuleView) -> RuleAnswer {
         .zip(hosts)
         .map(|(free, index)| free - stopped_memory(index))
         .collect();
-    let free: Vec<i64> = free_memory
+    let free_slots: Vec<i64> = free_memory
         .iter()
-        .map(|free_memory| slot_count(*free_memory, slot))
+        .map(|free_memory| slot_count(*free_memory, slot_size))
         .collect();
-    let used: Vec<i64> = sizes
+    let used_slots: Vec<i64> = sizes
         .into_iter()
-        .map(|sizes| shared_slots(sizes, slot))
+        .map(|sizes| shared_slots(sizes, slot_size))
         .collect();
-    let total_slots: Vec<i64> = free
+    let slots_per_host: Vec<i64> = free_slots
         .iter()
-        .zip(&used)
+        .zip(&used_slots)
         .map(|(free, used)| free + used)
         .collect();
-    let needed = |failures| largest_sum(&total_slots, failures);
-    let passes = |failures: u32| failures == 0 || total(&free) > needed(failures);
+    let needed = |failures| largest_sum(&slots_per_host, failures);
+    let passes = |failures: u32| failures == 0 || total(&free_slots) > needed(failures);
     let count = |amount: i64| Value::Count(amount.max(0) as u64);
     RuleAnswer {
-        loss: view.hosts_at(&largest_positions(&total_slots, view.failures)),
+        // The failed hosts that the rule examined.
+        loss: view.hosts_at(&largest_positions(&slots_per_host, view.failures)),
         figures: vec![
             ValueTable {
                 caption: "Slots per host",
                 heads: &["Hosts", "Free", "Used"],
-                rows: view.host_rows(|index| vec![count(free[index]), count(used[index])]),
+                rows: view.host_rows(|index| vec![count(free_slots[index]), count(used_slots[index])]),
             },
             ValueTable {
                 caption: "Slots",
@@ -86,26 +87,27 @@ fn answer(view: &RuleView) -> RuleAnswer {
                     "Enough",
                 ],
                 rows: vec![vec![
-                    Value::Amount(Dimension::Memory, slot),
-                    count(total(&free)),
+                    Value::Amount(Dimension::Memory, slot_size),
+                    count(total(&free_slots)),
                     count(needed(view.failures)),
                     Value::Holds(passes(view.failures)),
                 ]],
             },
         ],
+        // The verdict for the target, and the predicate that finds the most failures accepted.
         ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }
 
 /// The number of slots that these VMs need under next-fit increasing. Once a VM does not fit in a
 /// slot, no later one does, because they are at least as large.
-pub(super) fn shared_slots(mut sizes: Vec<i64>, slot: i64) -> i64 {
+pub(super) fn shared_slots(mut sizes: Vec<i64>, slot_size: i64) -> i64 {
     sort_by(&mut sizes, Ord::cmp);
     let (mut slots, mut slot_free) = (0, 0);
     for size in sizes {
         if size > slot_free {
             slots += 1;
-            slot_free = slot;
+            slot_free = slot_size;
         }
         slot_free -= size;
     }

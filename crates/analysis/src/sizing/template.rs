@@ -1,4 +1,10 @@
 //! Combines the VMs, the request and the defaults into the plan of one option, with a single host.
+//!
+//! An *option* is one host model on one platform. For each setting, the request takes precedence
+//! over the source plan, and that over the default.
+//!
+//! The `set_*` methods each read the plan as the earlier ones left it. Storage comes first, because
+//! later defaults depend on its type. Their order is also that of the reported parameters.
 
 use std::fmt::Display;
 
@@ -89,6 +95,7 @@ impl Template {
         template.set_memory(request);
         template.set_cpu(request, details, workload);
         template.set_platform_needs(request);
+        // Called only for its errors, such as a VM that does not fit on this host.
         single_host(&template.plan)?;
         template.set_protection(request)?;
         template
@@ -134,6 +141,8 @@ impl Template {
         setting: Setting<T>,
         is_requested: bool,
     ) {
+        // An unverified default is labeled, unless its source already calls it an assumption.
+        // `Pinned` means that the value was specified.
         let source = match setting.origin {
             Origin::Default {
                 source,
@@ -164,6 +173,8 @@ impl Template {
         let (facts, current_kind) = (self.plan.platform_facts(), self.plan.storage_kind());
         let has_layout = details.drives.is_some() || request.protection.is_some();
         let wants_drives = request.is_hyperconverged || has_layout;
+        // The type to use if the request implies drives but names no type. It is the current one if
+        // the platform lists it, or else the first that the platform lists.
         let distributed = [current_kind]
             .into_iter()
             .chain(STORAGE_KINDS.iter().copied())
@@ -210,6 +221,7 @@ impl Template {
             (storage.drives, storage.drive_size, storage.raw) =
                 (details.drives, details.drive_size, None);
         }
+        // A drive size counts only together with a number of drives.
         storage.drive_size = storage.drives.and(storage.drive_size);
         storage.protection = request.protection.or(storage.protection);
         let drives = match (
@@ -234,6 +246,8 @@ impl Template {
         Ok(())
     }
 
+    /// Raises the data protection if the failure target needs it, and adds a note. Fails if a
+    /// requested protection is too weak.
     fn set_protection(&mut self, request: &Request) -> Result<(), Problem> {
         let from_plan = self.plan.storage.protection;
         if self.plan.storage_kind().is_on_hosts()
@@ -348,6 +362,7 @@ impl Template {
             defaults::VCPUS_PER_CORE,
         );
         self.plan.policy.vcpu_target = Some(ratio);
+        // Raise an existing hard limit, so that it does not contradict the target.
         self.plan.policy.vcpus_per_core = plan_policy.vcpus_per_core.map(|limit| limit.max(ratio));
         let default = defaults::reserved_cores(&self.plan, self.plan.hosts[0].cores);
         let reserved = self.choose(

@@ -1,4 +1,8 @@
 //! Extracts the VMs of existing clusters, without anything that refers to their hosts.
+//!
+//! A *source* is an input plan, or one built from the request's totals. All sources contribute VMs
+//! and rules, but only the first provides the settings. Growth applies last, to the merged VMs and
+//! CPU load.
 
 use std::collections::BTreeSet;
 
@@ -101,6 +105,7 @@ fn selected_vms(
         let platform = requested.or(plans.first().map(|plan| plan.platform));
         let platform = platform
             .ok_or_else(|| invalid("Totals do not specify a platform.", "Choose at least one."))?;
+        // If the last plan has no VMs, it receives the totals, so that its settings apply to them.
         let mut plan = sources
             .pop_if(|plan| plan.vms.is_empty())
             .unwrap_or_else(|| Plan::empty("", platform));
@@ -111,6 +116,7 @@ fn selected_vms(
     if sources.iter().map(Plan::vm_count).sum::<u64>() > MAX_VMS {
         return Err(too_many_vms());
     }
+    // Tie the measured CPU load to the present VMs before any are removed.
     sources.iter_mut().for_each(Plan::pin_cpu_load);
     assumptions.extend(exclude(&mut sources, &request.exclude)?);
     let is_replaced =
@@ -145,6 +151,7 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
             host.drive_size.or(storage.drive_size),
         )
     });
+    // Copy the layout of the host with the most drives. The drive size breaks ties.
     let (drives, drive_size) = drives.max().unwrap_or((storage.drives, storage.drive_size));
     plan.storage = SharedStorage {
         kind: storage.kind.filter(|kind| STORAGE_KINDS.contains(kind)),
@@ -195,7 +202,9 @@ fn merge_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
 
 /// The settings that specify how demand counts. Those that describe the present cluster are dropped.
 fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
+    // For example, a maximum utilization of 80% becomes a reserve of 20%.
     let kept_free = |share: Percent| Percent::from_hundredths(10_000 - share.hundredths());
+    // A target that counts sites or fault domains does not apply, because the new hosts have none.
     let counts_hosts = source
         .failure_unit
         .is_none_or(|unit| unit == FailureUnit::Host);
@@ -253,10 +262,12 @@ fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
         }
         (new.count, new.memory, new.memory_in_use) = (vm.count, vm.memory, vm.memory_in_use);
         (new.cpu_reservation, new.memory_reservation) = (vm.cpu_reservation, vm.memory_reservation);
+        // Priorities are ordered from `High` down, so this only turns `NoAutoStart` into `Low`.
         (new.power, new.priority) = (vm.power, vm.priority.min(Priority::Low));
         new.cpu_load = vm.cpu_load;
         (new.restarts_to_move, new.workload) = (vm.restarts_to_move, vm.workload);
         (new.disk, new.disk_used) = (vm.disk, vm.disk_used);
+        // The new cluster has one pool, so the listed disks are merged into one.
         if !vm.disks.is_empty() {
             new.disk = vm
                 .disks

@@ -4,6 +4,10 @@
 //! VMs move or are started, and new ones are created last.
 //!
 //! Invariant: searches only propose placements. The answer comes from assessing the resulting plan.
+//!
+//! A *departure* takes a host out of service by draining, retiring, failing or powering it off. The
+//! *exact plan* has only the requested changes, while a *proposal* adds the placement and moves
+//! that they need. *Baseline* refers to the cluster without any further failure.
 
 pub mod locations;
 mod relocate;
@@ -193,6 +197,7 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
     let mut start = edited.plan.clone();
     let failed = edited.departing_hosts(Departure::Fail);
     let restarted = simulate_restarts(&mut start, &failed, effort)?;
+    // The second call leaves the failed hosts offline, and puts the others in maintenance.
     set_state(&mut start, &failed, HostState::Offline);
     set_state(
         &mut start,
@@ -268,6 +273,8 @@ fn find_obstacle(
     effort: Effort,
 ) -> Option<Obstacle> {
     let baseline_verdict = after.verdict_on(0);
+    // Capacity blocks only with a proof or an exceeded limit. Quorum and storage block if the
+    // cluster cannot run. Otherwise a check blocks only if it did not fail before the changes.
     let blocks = |check: &Check| match check.kind {
         CheckKind::Capacity => {
             baseline_verdict == Verdict::Fails || after.cluster.exceeded_limit().is_some()
@@ -369,6 +376,7 @@ impl ChangeSearch {
             })
         };
         if !best.is_possible() {
+            // Quorum and storage (`ground`) are intact, so capacity is what is missing.
             let is_short_of_capacity = best.after.verdict_on(0) != Verdict::Survives
                 && best.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
             match search(0) {
@@ -399,6 +407,7 @@ impl ChangeSearch {
         Ok(best)
     }
 
+    /// Whether the changes add this VM. New groups follow those of the edited plan.
     fn is_new(&self, vm: VmIndex) -> bool {
         self.answers.cluster.vms[vm].group >= self.edited.plan.vms.len()
     }
@@ -511,6 +520,7 @@ impl ChangeSearch {
             .filter_map(|step| step.time.downtime)
             .max()
             .unwrap_or_default();
+        // `home` is set only for hosts in service, so no departure forces such a move.
         let moves_others = moves
             .steps
             .iter()

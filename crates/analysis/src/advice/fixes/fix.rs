@@ -1,4 +1,9 @@
 //! Direct fixes for checks that no change of capacity, quorum or redundancy can make pass.
+//!
+//! Each function edits the plan as if the administrator had made the fix, and returns a `Fix` that
+//! describes it. Later fixes see the earlier edits, but `current` is not assessed again. For
+//! example, `share_disks` follows `enable_ha`, because it changes only protected (highly available)
+//! VMs.
 
 use std::collections::BTreeSet;
 
@@ -66,6 +71,7 @@ impl Fix {
     /// The effort that the fix takes.
     pub fn cost(&self) -> Cost {
         match self {
+            // `Wish` is the cost of giving up a rule or target.
             Fix::AcceptCpuRatio(_) => Cost::Wish,
             Fix::AddMemory(_) => Cost::Purchase,
             Fix::ShareDisks(_) | Fix::ShareAccess(_) => Cost::Work,
@@ -96,6 +102,7 @@ pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> 
         fixes.extend(share_disks(plan));
     }
     let failed = resolve_notes(plan, &[NoteResult::Failed]).into_iter();
+    // Enabling HA already corrects the import's finding about HA.
     let is_fixed = |kind: &CheckKind| *kind == CheckKind::Ha && fixes.contains(&Fix::EnableHa);
     let failed: Vec<CheckKind> = failed.filter(|kind| !is_fixed(kind)).collect();
     fixes.extend(failed.into_iter().map(Fix::CorrectFinding));
@@ -113,6 +120,7 @@ pub(super) fn for_unconfirmed(
     let mut fixes = Vec::new();
     if is_unconfirmed(CheckKind::Storage) {
         fixes.extend(await_rebuild(plan, current));
+        // `ground.data` is the storage model, which is absent if no storage type is specified.
         if current.answers.ground.data.is_none()
             && current.answers.cluster.failure_unit == FailureUnit::Site
         {
@@ -148,6 +156,7 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
     let policy = &mut plan.policy;
     if let Some(max_vcpus) = max_by_load.filter(|max_vcpus| vcpus > *max_vcpus && cores > 0) {
         // This limit expresses the measured load, so that the search for more capacity can meet it.
+        // It is rounded down to hundredths, and is at least 0.01.
         let limit = CpuRatio::from_thousandths((max_vcpus * 100 / cores).max(1) * 10);
         if policy
             .vcpus_per_core
@@ -166,6 +175,7 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
     if accepts_ratio {
         // One more than the average leaves space for VMs that do not divide evenly.
         let ratio = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
+        // Replace the target only if the plan has one.
         policy.vcpu_target = policy.vcpu_target.and(Some(ratio));
         policy.vcpus_per_core = Some(ratio);
         return Some(Fix::AcceptCpuRatio(ratio));
@@ -199,6 +209,7 @@ fn share_access(plan: &mut Plan) -> Option<Fix> {
     Some(Fix::ShareAccess(names))
 }
 
+/// Enables HA for the cluster. Also protects the VMs, but only if no running VM is protected.
 fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
     let mut fixes = Vec::new();
     if plan.policy.ha_enabled == Some(false) {
@@ -235,6 +246,7 @@ fn share_disks(plan: &mut Plan) -> Option<Fix> {
             .iter()
             .any(|service| service.members(vm).len() == vm.count as usize);
         if wants_restart && !vm.restarts() && !is_node {
+            // Disks stay local only if they have replicas (`copies_on`).
             (vm.host_bound, vm.local_disks) = (false, vm.local_disks && !vm.copies_on.is_empty());
             names.extend((0..vm.count).map(|member| member_name(&vm.name, vm.count, member)));
         }
@@ -246,6 +258,8 @@ fn share_disks(plan: &mut Plan) -> Option<Fix> {
 fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
     let (mut groups, mut vms) = (BTreeSet::new(), Vec::new());
     for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        // A VM is not down if it takes part in the placement (`unit`), or still runs on a host in
+        // maintenance (`leaves`).
         if !vm.restarts || vm.is_stopped || vm.unit.is_some() || vm.leaves.is_some() {
             continue;
         }

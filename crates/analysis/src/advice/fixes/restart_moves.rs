@@ -3,6 +3,12 @@
 //!
 //! Invariant: a result passes the restart check and has capacity for the failures. Its number of
 //! moves is not proved minimal.
+//!
+//! The *restart check* simulates the platform's scheduler, which can leave VMs down even if there
+//! is capacity for them. A *unit* is a set of VMs that move together, and `before.obeyed` is the
+//! free capacity before any failure, with all anti-affinity rules applied.
+//!
+//! Draining runs first, on half of the budget. Its number of moves then limits the hill climbing.
 
 use std::cmp::Reverse;
 
@@ -37,6 +43,7 @@ pub(super) fn search(answers: &Answers, effort: Effort) -> Option<Placement> {
             .filter(|(to, from)| to != from)
             .count()
     };
+    // Skip each number of hosts below `MAX_CHOICES`, once with best fit and once with first fit.
     let drained = (0..2 * MAX_CHOICES)
         .filter_map(|choice| drain_hosts(answers, &cluster, choice / 2, choice % 2 == 1));
     let drained = budget::within(budget::remaining() / 2, || {
@@ -82,12 +89,12 @@ fn greedy(
 /// Drains one host per failure to tolerate, largest VM first, until the check passes.
 ///
 /// It drains the emptiest hosts after the first `skipped`. Destinations are chosen by best fit or,
-/// with `in_order`, by first fit from the emptiest host.
+/// with `first_fit`, by first fit from the emptiest host.
 fn drain_hosts(
     answers: &Answers,
     cluster: &Cluster,
     skipped: usize,
-    in_order: bool,
+    first_fit: bool,
 ) -> Option<Placement> {
     let mut placement = answers.placement.clone();
     let mut free = PlacementState::new(cluster, &answers.placement)
@@ -115,13 +122,15 @@ fn drain_hosts(
         let targets = hosts
             .iter()
             .filter(|host| !drained.contains(host) && free.accepts(claim, **host));
+        // For first fit, all keys are `None`, so the first host wins.
         let Some(target) =
-            targets.min_by_key(|host| (!in_order).then(|| free.on_host(**host)[Dimension::Memory]))
+            targets.min_by_key(|host| (!first_fit).then(|| free.on_host(**host)[Dimension::Memory]))
         else {
             continue;
         };
         free.put(claim, *target, 1);
         placement.0[unit] = Some(*target);
+        // Charge for the simulation, and give up if the budget is used up.
         budget::spend(4 * cluster.vms.len() as u64).then_some(())?;
         if answers.simulator.passes(&answers.cluster, &placement) {
             return Some(without_needless_moves(answers, placement));
@@ -151,7 +160,7 @@ struct ScoredPlacement {
     /// The number of single failures whose restarts do not succeed, and their total of stranded VMs
     /// and overcommitted hosts. Lower is better, and `None` means that the check passes.
     score: Option<(usize, usize)>,
-    /// The hosts that take part in the check's finding.
+    /// Up to two failed hosts and one overcommitted host from the check's finding.
     involved: Vec<HostIndex>,
 }
 
@@ -167,10 +176,10 @@ impl ScoredPlacement {
             let units = cluster.failure_units.iter();
             let predictions = units.map(|unit| simulator.predict(cluster, &placement, &unit.hosts));
             let unsuccessful = predictions.filter(|prediction| !prediction.succeeds());
-            unsuccessful.fold((0, 0), |sum, prediction| {
+            unsuccessful.fold((0, 0), |(failures, problems), prediction| {
                 (
-                    sum.0 + 1,
-                    sum.1 + prediction.stranded.len() + prediction.overcommitted.len(),
+                    failures + 1,
+                    problems + prediction.stranded.len() + prediction.overcommitted.len(),
                 )
             })
         });
@@ -207,6 +216,7 @@ fn candidates(cluster: &Cluster, state: &ScoredPlacement) -> Vec<(UnitIndex, Hos
                 && cluster.is_movable(cluster.unit(*unit).kind)
         };
         let mut units: Vec<UnitIndex> = cluster.unit_indices().filter(can_leave).collect();
+        // Smallest first on the emptiest host, and largest first on the involved ones.
         let sign = if Some(from) == emptiest_uninvolved {
             1
         } else {

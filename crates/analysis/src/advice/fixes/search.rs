@@ -3,6 +3,15 @@
 //!
 //! Invariant: every emitted action has been applied to the plan and assessed. The caller decides
 //! whether it is a complete fix.
+//!
+//! A *step* is one change, and an *action* is a list of steps with the evaluation of the resulting
+//! plan (`then`). An evaluation lists its deficiencies in `lacks`. `ground` models quorum (`votes`)
+//! and storage (`data`). `Step::Mend` changes a setting, `Step::Lift` drops a rule, and
+//! `Step::Settle` applies the remedy of a readiness check.
+//!
+//! The order in `actions` matters, because later stages look at what earlier ones recorded. Single
+//! steps and moves come first, and are combined only if none is a solution. Settings, readiness
+//! remedies and purchases follow. Dropping rules is the last resort.
 
 use super::super::change::{host_names_by_group, tolerating};
 use super::super::growth::{grown, growth};
@@ -70,6 +79,7 @@ pub(super) fn actions(
     search.try_service_rules();
     search.try_readiness_remedies();
     search.try_site_tolerance();
+    // A purchase for the plan's own target may fix a remaining deficiency.
     if aims_higher && !current.is_settled() {
         search.try_purchase_after(Vec::new(), target);
     }
@@ -200,6 +210,7 @@ impl StepSearch<'_> {
                 )
             })
         };
+        // If no placement survives the target, the attempt with 0 failures still fixes the rules.
         let for_anti_affinity = cluster
             .violates_anti_affinity()
             .then(|| first_solution(&[(&strict, target), (&strict, 0)]));
@@ -207,6 +218,7 @@ impl StepSearch<'_> {
             None
         } else {
             let attempts = [(&strict, self.failures), (self.plan, self.failures)];
+            // Fall back to the plan's own rules only if some of them are soft.
             first_solution(&attempts[..1 + usize::from(is_soft)])
         };
         let for_rules = if self.current.lacks.contains(&Deficiency::Rules) {
@@ -363,6 +375,7 @@ impl StepSearch<'_> {
         };
         let mut plan = self.plan.clone();
         plan.policy.failure_unit = Some(FailureUnit::Site);
+        // From here on, the target is the failure of one site.
         let mut steps = steps_before_purchase(&plan, &answers, 1, None);
         steps.iter().for_each(|step| step.apply(&mut plan));
         let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
@@ -445,6 +458,7 @@ impl StepSearch<'_> {
             return;
         };
         let grown = grown(self.plan, rate, month);
+        // The candidates are lazy, so this search runs only if more disk space is not enough.
         let by_capacity =
             std::iter::once_with(|| find_purchase_options(&grown, target, self.effort)).flatten();
         let purchases = by_capacity
@@ -505,6 +519,7 @@ impl StepSearch<'_> {
             ));
             steps.extend(move_step(&self.plan_after(&steps), failures, self.effort));
         }
+        // Without added steps, the evaluation above still applies.
         if steps.len() == action.steps.len() {
             self.record_if_better(action);
         } else {
@@ -595,6 +610,7 @@ fn cached_move_step(
         Some(shared) => shared.moves(&cluster, &planned, &times, effort),
         None => fewest_moves(&cluster, &planned, &times, effort),
     });
+    // Moves with `refuted` only make the placement legal, and do not survive the failures.
     let (placement, moves) = match (advice, planned) {
         (Advice::Moves(moves), _) if moves.refuted.is_none() => {
             (moves.leads_to(&cluster), Some(moves))
@@ -644,6 +660,7 @@ fn purchase_options(purchases: &Purchases) -> Vec<Vec<HostPurchase>> {
         return vec![per_class.collect()];
     }
     let to_option = |class: &ClassPurchase| {
+        // `above` is the smallest number of hosts that is proved to be enough.
         let end = class.hosts.above.as_ref().filter(|end| end.number > 0)?;
         Some(vec![HostPurchase {
             like: class.like.clone(),

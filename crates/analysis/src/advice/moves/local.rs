@@ -8,6 +8,10 @@
 //!
 //! Invariant: every move fits when it is made, and no unit returns to a host that it has left, so
 //! the search cannot cycle.
+//!
+//! A *unit* is a set of VMs that move together, and units of one *kind* are interchangeable. A
+//! *failure set* is a set of hosts that fail together. Its *severity* is the unplaced memory in
+//! KiB, and then the first unplaced unit's shortfall in millionths of its demand. Lower is better.
 
 use super::bounds::{EvictionTable, restart_shortfall};
 use super::destinations::{FitStrategy, destination, relative_size};
@@ -68,7 +72,7 @@ pub(super) fn search(
                 .map(|failure| failure.set)
                 .collect();
         }
-        let unplaced_memory = total_severity(&failing).0;
+        let (unplaced_memory, _) = total_severity(&failing);
         stalled = if unplaced_memory < min_unplaced {
             0
         } else {
@@ -168,6 +172,7 @@ fn overload_without(state: &MoveState, host: HostIndex, unit: UnitIndex) -> i64 
     Dimension::ALL.into_iter().map(overload).max().unwrap_or(0)
 }
 
+/// The hosts that the unit has left, and to which it must not return.
 fn hosts_visited(
     state: &MoveState,
     unit: UnitIndex,
@@ -243,6 +248,7 @@ fn candidates(
         let mut units = state.movers(*host);
         sort_by_key(&mut units, |unit| {
             let kind = cluster.unit(*unit).kind;
+            // Prefer the kinds that stay down (`lots` are their batches), and then the largest.
             let stays_down = failure.unplaced.lots.iter().any(|batch| batch.kind == kind);
             (!stays_down, -relative_size(state, *unit))
         });
@@ -268,10 +274,11 @@ fn candidates(
 /// The surviving hosts on which the first unplaced unit could restart after the fewest moves.
 fn hosts_to_clear(state: &MoveState, failed: &[HostIndex], failure: &FailingSet) -> Vec<HostIndex> {
     let cluster = state.cluster;
-    let outflow = EvictionTable::new(state, |unit| cluster.kind_of(unit).kept.demand);
+    // `kept` is the claim of the VMs that keep running when another host fails.
+    let evictions = EvictionTable::new(state, |unit| cluster.kind_of(unit).kept.demand);
     let cost = |host: HostIndex| {
         let missing = restart_shortfall(state, failure.unplaced.kind, host)?;
-        Some((outflow.min_units(host, &missing)?, missing, host))
+        Some((evictions.min_units(host, &missing)?, missing, host))
     };
     let mut hosts: Vec<_> = cluster
         .hosts_in_service()
@@ -290,6 +297,7 @@ fn units_to_evict(state: &MoveState, host: HostIndex, failure: &FailingSet) -> V
     let Some(missing) = restart_shortfall(state, failure.unplaced.kind, host) else {
         return Vec::new();
     };
+    // The largest shortfall that remains in any dimension, in millionths of the host's capacity.
     let shortfall_without = |unit: UnitIndex| {
         let demand = &cluster.kind_of(unit).kept.demand;
         let by_dimension = missing

@@ -12,6 +12,10 @@
 //!
 //! Invariant: the ordered steps pass the independent audit, and are called the fewest only if their
 //! number equals a proved lower bound.
+//!
+//! The search has layers. `fewest_moves` handles soft affinity and unreachable failure targets,
+//! `moves_to_survive` split affinity groups, and `moves_keeping_spread` the spread over fault
+//! domains. Each calls the next, possibly again with a modified cluster, down to `search_moves`.
 
 mod bounds;
 mod destinations;
@@ -295,6 +299,7 @@ fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: 
     let costs: Vec<u64> = unit_times.iter().map(MoveTime::cost).collect();
     let start = MoveState::new(cluster, &homes, &costs);
     let tests = test_budget(cluster, effort);
+    // The first verdict has no test limit. Each later attempt resets `tests_left` to `tests`.
     let mut goal = Goal::new(cluster, effort, u64::MAX);
     let verdict = goal.verdict(&start);
     if verdict == Verdict::Survives {
@@ -305,6 +310,7 @@ fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: 
     }
     let (mut at_least, mut proof) = match verdict {
         Verdict::Fails => bounds::lower_bound(&start, goal.failures),
+        // An undecided placement may already be safe, so no move is proved necessary.
         _ => (0, Proof::Nothing),
     };
     let mut heuristics = HeuristicSearch {
@@ -417,6 +423,7 @@ impl<'a> HeuristicSearch<'_, 'a> {
         }
         // Drain some hosts as spares, and continue greedily from there.
         let mut drain_sets = match self.proof {
+            // The bound names a unit that lacks capacity to restart, so free capacity for it first.
             Proof::Room { unit, .. } => {
                 bounds::cheapest_drain_sets(self.start, unit, goal.failures)
             }

@@ -5,6 +5,9 @@
 //!
 //! Invariant: only interchangeable hosts exchange their units. The matching is not necessarily
 //! optimal.
+//!
+//! A *unit* is a set of VMs that move together, and units of one *kind* are interchangeable. A
+//! *failure unit* is a host, fault domain or site that fails as a whole.
 
 use super::destinations::{FitStrategy, destination, relative_size};
 use super::state::MoveState;
@@ -27,6 +30,7 @@ pub(super) fn drain_candidates(state: &MoveState, failures: u32) -> Vec<Vec<Host
         hosts.iter().map(on_host).sum()
     };
     let mut candidates: Vec<Vec<HostIndex>> = Vec::new();
+    // Sorts the sets by load, and joins each window of `spare_count` sets into one candidate.
     let mut add = |mut host_sets: Vec<Vec<HostIndex>>| {
         sort_by_key(&mut host_sets, load);
         if spare_count > 0 && host_sets.len() >= spare_count {
@@ -36,6 +40,8 @@ pub(super) fn drain_candidates(state: &MoveState, failures: u32) -> Vec<Vec<Host
             }
         }
     };
+    // Spares that can replace any failure unit come first. Other failure units may be too small for
+    // that, but may take fewer moves to drain.
     add(spare_choices(cluster, spare_count));
     let failure_units = cluster.failure_units.iter().map(|unit| unit.hosts.clone());
     add(failure_units.collect());
@@ -68,10 +74,11 @@ pub(super) fn align_with_current(
 ) -> Placement {
     let planned_counts = kind_counts(cluster, planned);
     let current_counts = kind_counts(cluster, current);
+    // For each host of `planned`, the host that receives its units.
     let mut host_map: Vec<HostIndex> = cluster.host_indices().collect();
     for class in interchangeable_hosts(cluster) {
-        let staying_units = |planned: usize, actual: usize| {
-            let (planned_host, actual_host) = (class[planned].position(), class[actual].position());
+        let staying_units = |planned_index: usize, actual_index: usize| {
+            let (planned_host, actual_host) = (class[planned_index].position(), class[actual_index].position());
             let counts = planned_counts[planned_host]
                 .iter()
                 .zip(&current_counts[actual_host]);
@@ -79,11 +86,11 @@ pub(super) fn align_with_current(
                 .map(|(wanted, present)| i64::from(*wanted.min(present)))
                 .sum()
         };
-        for (planned, actual) in greedy_matching(class.len(), staying_units)
+        for (planned_index, actual_index) in greedy_matching(class.len(), staying_units)
             .into_iter()
             .enumerate()
         {
-            host_map[class[planned]] = class[actual];
+            host_map[class[planned_index]] = class[actual_index];
         }
     }
     let assignments = planned_counts
@@ -114,14 +121,16 @@ fn kind_counts(cluster: &Cluster, placement: &Placement) -> Vec<Vec<u32>> {
 /// Partitions the hosts in service into classes that can exchange all their units. Such hosts have
 /// the same capacity, permissions, failure behavior and anti-affinity domains.
 fn interchangeable_hosts(cluster: &Cluster) -> Vec<Vec<HostIndex>> {
+    // The key is the capacity, the membership in each set of permitted hosts, the failure unit
+    // (`usize::MAX` if the host fails alone), and the first host in the same anti-affinity domains.
     let mut classes: Interner<(crate::cluster::Size, Vec<bool>, usize, HostIndex)> =
         Interner::default();
     let mut members: Vec<Vec<HostIndex>> = Vec::new();
     for host in cluster.hosts_in_service() {
         let may_run = cluster.allowed_sets.iter().map(|set| set.contains(host));
-        let mut units = cluster.failure_units.iter();
+        let mut failure_units = cluster.failure_units.iter();
         // Hosts that fail alone are interchangeable, those of a fault domain only among themselves.
-        let domain = units.position(|unit| unit.hosts.len() > 1 && unit.hosts.contains(&host));
+        let domain = failure_units.position(|unit| unit.hosts.len() > 1 && unit.hosts.contains(&host));
         let mut hosts = cluster.hosts_in_service();
         let representative = hosts.find(|other| cluster.share_locations(*other, host));
         let representative = representative.unwrap_or(host);
@@ -151,6 +160,7 @@ fn greedy_matching(size: usize, gain: impl Fn(usize, usize) -> i64) -> Vec<usize
         .iter()
         .map(|(row, column)| gain(*row, *column))
         .collect();
+    // Highest gain first. Ties prefer the diagonal, where a host keeps its planned units.
     sort_by_key(&mut pairs, |(row, column)| {
         (-gains[row * size + column], row != column, *row, *column)
     });

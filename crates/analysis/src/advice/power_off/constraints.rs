@@ -7,6 +7,10 @@
 //!
 //! Invariant: the `reduced` cluster, in which some hosts are off, has the same hosts and VMs as the
 //! original, in the same order.
+//!
+//! The cluster calls anti-affinity groups `exclusion_groups`, and a host's CPU class `processor`.
+//! An unknown class (`None`) is compatible with all. Only a VM that migrates live or with saved
+//! state (`moves_running`) must stay on its class.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -88,6 +92,7 @@ impl<'a> Constraints<'a> {
         let groups = (0..).zip(current.iter().zip(&possible));
         let required = groups.map(|(group, (current, possible))| {
             let available = self.count_domains(group, cluster.hosts_in_service());
+            // A group with more members than domains must occupy all of them.
             if current.len() > available {
                 return available;
             }
@@ -163,6 +168,7 @@ impl<'a> Constraints<'a> {
             let hosts = remaining.iter().map(|host| cluster.host(*host));
             let compatible =
                 hosts.filter(|host| host.processor.is_none_or(|host_class| host_class == *class));
+            // Running VMs may grow into the memory that must be free at a start, so it counts too.
             let capacity =
                 compatible.map(|host| host.capacity[Dimension::Memory] + host.kept_free_at_start);
             if capacity.sum::<i64>() < *memory {
@@ -208,6 +214,8 @@ impl<'a> Constraints<'a> {
             Answer::Placed(planned) => Some(planned).filter(is_met),
             Answer::Impossible(_) | Answer::Undecided => None,
         };
+        // Restrict each unit to the CPU class of its original host. Try the current placement, then
+        // a search, and finally a search in which soft anti-affinity is hard.
         let homes = reduced.units.iter().map(|unit| {
             let mut vms = unit.vms.iter();
             let running = vms.find(|vm| reduced.vms[**vm].moves_running)?;

@@ -1,4 +1,10 @@
 //! Applies the changes that only edit a plan, and collects those that make VMs move.
+//!
+//! `EditedPlan::new` applies the changes in order, but only records moves, new VMs and departing
+//! hosts. `finish` applies those as given, whereas a what-if searches for the steps that they need.
+//!
+//! Hosts and VMs come in groups of identical members. To change one member, `names::isolate_*`
+//! splits it into a group of its own, and returns that group's position.
 
 use std::collections::BTreeMap;
 
@@ -54,6 +60,7 @@ fn check_count(count: u32, present: u64, limit: u64, kind: &str) -> Result<(), P
     Err(invalid(format!("{count} {kind} cannot be added."), &action))
 }
 
+/// Sets the memory and cores, and keeps the number of threads per core.
 fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
     host.threads = host
         .threads
@@ -89,6 +96,7 @@ impl EditedPlan {
             change,
             Change::AddVms { .. } | Change::RemoveVm { .. } | Change::ResizeVm { .. }
         ) {
+            // Tie the measured CPU load to the present VMs before they change.
             plan.pin_cpu_load();
         }
         match change {
@@ -160,6 +168,7 @@ impl EditedPlan {
             memory: Memory::from_mib(memory_mib.into()),
             vcpus,
         };
+        // `with_vms` gives the new group average disks. Only that group is kept.
         let added = with_vms(plan, size, count).vms.pop();
         self.new_vms.extend(added.map(|vm| VmGroup { name, ..vm }));
         Ok(())
@@ -170,6 +179,7 @@ impl EditedPlan {
     pub(crate) fn finish(self) -> Plan {
         let mut plan = self.plan;
         if !self.targets.is_empty() {
+            // There is one label per VM, in plan order, so each group consumes `count` of them.
             let mut labels = names::vm_labels(&plan).into_iter();
             for group in &mut plan.vms {
                 let targets: Vec<_> = labels
@@ -339,6 +349,7 @@ pub(crate) fn remove_host(plan: &mut Plan, name: &String) {
             .iter_mut()
             .filter(|host| *host == name)
             .for_each(String::clear);
+        // A VM that loses its last replica has its disks only on its own host.
         if vm.copies_on.contains(name) {
             vm.copies_on.retain(|host| host != name);
             vm.local_disks |= vm.copies_on.is_empty();

@@ -8,6 +8,9 @@
 //!
 //! Invariant: a time per event is that of the worst guest or host, while the yearly total covers
 //! all of them.
+//!
+//! A *node* is a VM of the service, and an *external* node runs outside this cluster.
+//! `Takeover::Nothing` is an unprotected service, whose VMs neither migrate nor restart elsewhere.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -236,7 +239,7 @@ impl<'a> DowntimeModel<'a> {
         takeover: Takeover,
         spare: u32,
     ) -> EventDowntime {
-        let planned_failover = self.failover_times(takeover).0;
+        let (planned_failover, _) = self.failover_times(takeover);
         if host.stops_for_patch && takeover != Takeover::Nothing {
             // The entire cluster stops, so all its nodes are down for the patch and a boot.
             let patch = patch_duration(self.operations.patch_minutes);
@@ -250,6 +253,7 @@ impl<'a> DowntimeModel<'a> {
             );
         }
         let (shutdowns, migrations) = self.node_patch_downtimes(&host.nodes, takeover);
+        // If any node is shut down, the downtime of those that migrate is ignored.
         if !shutdowns.is_empty() {
             return combine_node_downtimes(shutdowns, spare, planned_failover);
         }
@@ -345,10 +349,11 @@ impl<'a> DowntimeModel<'a> {
         takeover: Takeover,
         spare: u32,
     ) -> Result<EventDowntime, NeverStarts> {
-        let failover_time = self.failover_times(takeover).1;
+        let (_, failover_time) = self.failover_times(takeover);
         let is_unprotected = takeover == Takeover::Nothing;
         let restarted = match &host.failure.restarts {
             Ok(restarted) => restarted.as_slice(),
+            // An unprotected service does not depend on restarts, so its nodes wait for the repair.
             Err(_) if is_unprotected => &[],
             // The cluster stops, but enough external nodes remain.
             Err(_)
@@ -380,10 +385,10 @@ impl<'a> DowntimeModel<'a> {
         downtimes: &[EventDowntime],
         source_count: usize,
     ) -> Range {
-        let nodes = source_count.max(1) as f64;
+        let sources = source_count.max(1) as f64;
         let yearly = downtimes.iter().map(|downtime| {
             let share = if downtime.others_take_over {
-                1.0 / nodes
+                1.0 / sources
             } else {
                 1.0
             };
@@ -405,6 +410,7 @@ fn combine_node_downtimes(
     failover_time: Range,
 ) -> EventDowntime {
     sort_by_key(&mut node_downtimes, |time| time.likely);
+    // For example, with three nodes down and one spare, the second to recover ends the outage.
     let last_needed = node_downtimes.len().checked_sub(1);
     let last_needed = last_needed.and_then(|last| last.checked_sub(spare as usize));
     match last_needed.and_then(|last_needed| node_downtimes.get(last_needed)) {

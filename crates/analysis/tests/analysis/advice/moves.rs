@@ -37,7 +37,8 @@ fn moves(plan: &Plan) -> Moves {
     }
 }
 
-/// Builds a plan from (host memory, memory of each VM on the host), all in GiB.
+/// Builds a plan from (host memory, memory of each VM on the host), all in GiB. Only memory limits
+/// the placement. Host 1 is named `h1x`, and its first VM `v1-0x`.
 fn plan_with_hosts(hosts: &[(u64, &[u64])]) -> Plan {
     let mut plan = Plan::empty("moves", PlatformId::HyperV2022);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
@@ -255,6 +256,7 @@ fn finds_minimal_moves_for_2000_vms() {
         moves.steps.len(),
         moves.proof
     );
+    // `Mending` is the bound from the VMs that must leave the overloaded host.
     assert_eq!(moves.proof, Proof::Mending);
     assert!(moves.steps.iter().all(|step| step.from == HostIndex(0)));
 }
@@ -401,6 +403,8 @@ fn moves_match_exhaustive_search() {
         (0u64, 0u64, 0u64, 0u64);
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x00f0_5e70);
+        // Every VM has a current host. A third of the cases vary the domains, and a quarter add
+        // rules.
         let mut case = Case::random(&mut random, true);
         if seed % 3 == 0 {
             case.vary_domains(&mut random);
@@ -501,6 +505,7 @@ fn swaps_vms_via_a_third_host() {
         .iter()
         .map(|step| [step.unit.0, step.from.0, step.to.0])
         .collect();
+    // Each step is [VM, source host, destination host].
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
     let advice = Advice::Moves(moves);
     let text = report::moves::moves(&answers.cluster, &advice);
@@ -515,6 +520,7 @@ fn swaps_vms_via_a_third_host() {
 fn swaps_a_large_vm_with_two_small_ones() {
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (4, &[])]);
     let (answers, moves) = moves_to_hosts(&plan, &[1, 0, 0]);
+    // Each small VM moves twice, and the large one once.
     assert_eq!((moves.steps.len(), moves.stuck.len()), (5, 0), "{moves:?}");
     let steps = moves.steps.iter().map(|step| (step.unit, step.to));
     let vm_hosts = [0, 1, 1].map(HostIndex);

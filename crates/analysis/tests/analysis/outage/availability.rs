@@ -1,4 +1,7 @@
 //! Yearly downtime and availability.
+//!
+//! Planned downtime comes from patches, and unplanned downtime from failures. Both are in seconds
+//! per VM and year. `Year::beyond` is the probability that more hosts are down than tolerated.
 
 use std::time::Duration;
 
@@ -83,11 +86,14 @@ fn yearly_downtime_matches_worked_example() {
         assert_seconds(downtime.planned.likely, planned);
         assert_seconds(downtime.unplanned.likely, unplanned);
     };
+    // On a standalone host, a VM waits for each 30-minute patch and the 24-hour repair, and boots.
     check(Method::Alone, 12.0 * (1_800.0 + 60.0), 86_400.0 + 60.0);
     // A quick migration writes and reads 4 GiB at 1,000 MB/s, plus 60 ms. A restart takes 10 + 5 +
     // 60 s.
     let quick_migration_seconds = 2.0 * 4.294967296 + 0.06;
     check(Method::Quick, 24.0 * quick_migration_seconds, 75.0);
+    // Without dirty memory, a live migration pauses the VM only for the 1 s that it takes to
+    // resume.
     check(Method::Live, 24.0 * 1.0, 75.0);
     // Guest cluster nodes are also live-migrated, so a host patch causes no application failover.
     check(Method::Guests, 24.0 * 1.0, 20.0 + 30.0);
@@ -122,6 +128,7 @@ fn guest_cluster_shortens_guest_patch_and_crash_downtime() {
         assert_seconds(downtime.planned.likely, planned);
         assert_seconds(downtime.unplanned.likely, unplanned);
     };
+    // The first terms are the host events of the worked example. A crash adds one 60 s boot.
     check(Method::Live, 24.0 + 4.0 * 300.0, 75.0 + 60.0);
     check(Method::Guests, 24.0 + 4.0 * 30.0, 50.0 + 50.0);
     plan.platform = PlatformId::HyperV2008;
@@ -140,6 +147,7 @@ fn computes_probability_of_exceeding_tolerated_failures() {
     let unavailability: f64 = 24.0 / 8_760.0;
     let expected = 3.0 * unavailability.powi(2) * (1.0 - unavailability) + unavailability.powi(3);
     assert!((year.beyond.unwrap() - expected).abs() < 1e-12 * expected);
+    // No host has capacity for a second 5 GiB VM.
     let tight = simple_plan(&[8, 8, 8], &[(5, 0), (5, 1), (5, 2)]);
     let year = yearly_downtime(&tight);
     assert_eq!(year.tolerated, Some(0));

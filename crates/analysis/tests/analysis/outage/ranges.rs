@@ -67,9 +67,11 @@ fn boot_storm_range_matches_worked_example() {
     for vm in &mut plan.vms {
         vm.workload.boot_seconds = Some(60);
     }
+    // Enough for two boots, each of which reads 1 GiB in 30 s.
     plan.operations.storage_read = Some(ByteRate::from_bytes_per_second(71_582_788));
     plan.operations.boot_read = Some(Memory::from_gib(1));
     let last_recovery = failure_timelines(&plan)[0].classes()[0].last;
+    // `factor` scales the bytes and I/O time of a boot, and `rate_factor` the storage throughput.
     let storage_delay = |factor: f64, rate_factor: f64| {
         let read = 4.0 * factor_at_quintile(factor) * 1_073_741_824.0;
         read / (factor_at_quintile(rate_factor) * 71_582_788.0) - 30.0 * factor_at_quintile(factor)
@@ -98,6 +100,7 @@ fn detection_range_depends_on_the_platform() {
     assert_range(detection_range(PlatformId::XenServer8), [40.0, 60.0, 75.0]);
     assert_range(detection_range(PlatformId::NutanixAhv), [40.0, 50.0, 60.0]);
     let guests = GuestFailover::from_plan(&Plan::empty("test", PlatformId::HyperV2022));
+    // 20 s for detection, plus an application start of 30 s that may take half or twice as long.
     let application = [0.5, 1.0, 2.0].map(|factor| 20.0 + 30.0 * factor_at_decile(factor));
     assert_range(guests.total(), application);
 }
@@ -157,9 +160,11 @@ fn yearly_downtime_range_matches_worked_example() {
         assert_range(downtime.planned, planned);
         assert_range(downtime.unplanned, unplanned);
     };
+    // The arguments are factors on the entered MTBF and repair time. A year has 8,760 hours.
     let failures_per_year = |mtbf: f64, repair: f64| {
         8_760.0 / (8_736.0 * factor_at_quintile(mtbf) + 24.0 * factor_at_quintile(repair))
     };
+    // On a standalone host, a patch costs 1,800 s and a repair 86,400 s, each plus a 60 s boot.
     let factors = [0.8, 1.0, 1.25].map(factor_at_decile);
     check_method(
         Method::Alone,
@@ -199,6 +204,7 @@ fn yearly_downtime_range_matches_worked_example() {
         .find(|(method, _)| *method == Method::Guests);
     let planned = guests.unwrap().1.as_ref().unwrap().planned;
     assert_seconds(planned.likely, 24.0 * 30.0);
+    // The range of the probability that more hosts are down than tolerated.
     let (low, high) = year.beyond_between.unwrap();
     let unavailability = |mtbf: f64, repair: f64| {
         let (up, down) = (
@@ -291,6 +297,7 @@ proptest! {
         if slower_storage { worse.operations.storage_read = Some(ByteRate::from_megabytes(40)) } else { worse.operations.boot_read = Some(Memory::from_gib(2)) }
         let last_recoveries = |plan: &Plan| {
             let failures = failure_timelines(plan);
+            // Milestone 2 is the time until all restarted VMs are up.
             let recoveries = failures.iter().filter_map(|failure| Some(failure.recovery_milestones()?[2]));
             recoveries.collect::<Vec<Range>>()
         };

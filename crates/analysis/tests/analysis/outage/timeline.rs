@@ -3,6 +3,9 @@
 //! vSphere HA detects a failure after 18 s, and Headroom assumes 5 s from the restart request to
 //! power-on. Half of a 60 s boot waits for storage, so reading 1 GiB demands 1 GiB / 30 s =
 //! 35,791,394 bytes per second.
+//!
+//! A restart's `answers` is the time until the VM responds, and `left_over` lists the VMs that must
+//! restart but get no host. `simple_plan` takes host sizes in GiB, and VMs as `(GiB, host index)`.
 
 use headroom::cluster::Priority;
 use headroom::migration::Detection;
@@ -102,6 +105,7 @@ fn boots_share_the_cores() {
     for time in recovery_seconds(&plan) {
         assert!((time - (18.0 + 5.0 + 90.0)).abs() < 1e-3, "{time}");
     }
+    // A boot that only waits for storage is not slowed by the cores, so 18 + 5 + 60 s remain.
     plan.operations.boot_storage_share = Some(Percent::HUNDRED);
     for time in recovery_seconds(&plan) {
         assert!((time - 83.0).abs() < 1e-3, "{time}");
@@ -137,6 +141,7 @@ fn restarts_are_queued_by_priority() {
             (Priority::Low, 1)
         ]
     );
+    // The first pair responds after 18 + 5 + 60 = 83 s, and the second 5 + 60 s later.
     assert_seconds(classes[0].last.likely, 83.0);
     assert_seconds(classes[1].first.likely, 83.0);
     assert_seconds(classes[1].median.likely, 83.0);
@@ -152,6 +157,7 @@ fn unprotected_vms_wait_for_the_repair() {
     plan.vms[2].host_bound = true;
     let failures = failure_timelines(&plan);
     assert_eq!(failures[0].restarted().len(), 1);
+    // VM 1 was already stopped, so it does not wait for the repair.
     let waiting: Vec<u32> = failures[0].not_restarted.iter().map(|vm| vm.0).collect();
     assert_eq!(waiting, [0, 2]);
 }
@@ -190,6 +196,7 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
     let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
     let name = |failure: &Timeline| failure.failed_name(&answers.cluster);
     let names: Vec<String> = failures.iter().map(name).collect();
+    // The four host failures come first, followed by the two site failures.
     assert_eq!(names[4..], ["east", "west"]);
     let restarted: Vec<usize> = failures
         .iter()
@@ -211,6 +218,7 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
 /// Corosync waits for the token and then for consensus, 1.2 times as long. Fencing takes 10 s more.
 #[test]
 fn corosync_waits_longer_in_a_larger_cluster() {
+    // The token timeout is 3,000 ms, plus 650 ms for each host beyond two.
     let milliseconds = |platform, hosts| {
         let plan = test_support::sites::lightly_loaded(platform, hosts);
         Detection::from_plan(&plan).total().as_millis()
