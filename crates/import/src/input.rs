@@ -1,4 +1,16 @@
 //! Detects the type of each input file and decodes it into sheets or a complete plan.
+//!
+//! [`decode_str`] tries the text formats in this order, and the first match applies:
+//!
+//! 1. Collector output and Proxmox VE configuration files.
+//! 2. MediaWiki tables, which start with `{` and so must precede JSON.
+//! 3. JSON, as a plan file or as tables.
+//! 4. Links.
+//! 5. Ganeti cluster data.
+//! 6. Labeled lines, then tables with borders.
+//! 7. Delimited text, which is the fallback.
+//!
+//! Formats without a cell delimiter use `','` as their `separator`.
 
 use crate::base::problem::Problem;
 use crate::decode::sheet::{Row, Sheet};
@@ -62,7 +74,7 @@ pub struct Sources {
     pub(crate) sheets: Vec<Source>,
     /// A valid Ganeti cluster, as (file name, text).
     pub(crate) ganeti: Option<(String, String)>,
-    /// Clusters from collectors and CIBs, each with the name of its file.
+    /// Clusters from collectors and Pacemaker configurations (CIBs), each with its file name.
     pub(crate) collected: Vec<(String, CollectedCluster)>,
     pub(crate) problems: Vec<Problem>,
     /// The files that are one page of a longer API response.
@@ -81,6 +93,7 @@ pub fn decode_files_with_progress(
     progress: &mut Progress<'_>,
 ) -> Result<DecodedInput, Problem> {
     let total_bytes: u64 = files.iter().map(|file| file.content.size()).sum();
+    // Only a single file may be a complete plan, and its errors need no file name.
     if let [file] = files.as_slice()
         && let Content::Bytes(bytes) = &file.content
     {
@@ -209,6 +222,7 @@ pub(crate) fn decode_str(
 ) -> Result<DecodedInput, Problem> {
     let text = text::strip_code_fence(text.trim_start_matches('\u{feff}'));
     let trimmed = text.trim();
+    // An empty `rules.cfg` or `groups.cfg` is valid, so test this before rejecting empty input.
     if let Some(sheet) = proxmox_config::read_empty(name, text) {
         return Ok(from_sheets(name, vec![sheet], ',', Layout::Records));
     }
@@ -233,6 +247,7 @@ pub(crate) fn decode_str(
         let sheet = proxmox_config::read(text)?;
         return Ok(from_sheets(name, vec![sheet], ',', Layout::Records));
     }
+    // JSON with a leading comment would not be detected below.
     if trimmed.starts_with(['/', '#'])
         && let Some(problem) = json_comments::comment_error(text)
     {
@@ -264,6 +279,7 @@ pub(crate) fn decode_str(
         return decode_link(name, text, on_progress);
     }
     if ganeti::detect(text) {
+        // Only validate here. The text is kept, to be read with the other sources.
         return ganeti::open(text).map(|_| {
             DecodedInput::Sources(Sources {
                 ganeti: Some((name.to_owned(), text.to_owned())),
@@ -322,14 +338,14 @@ fn decode_json(name: &str, text: &str) -> Result<DecodedInput, Problem> {
         Err(problem) => return Err(problem),
     };
     let header = |sheet: &Sheet| sheet.rows().next().map(|row| HeaderRow::new(&row));
-    let is_known = |sheet: &Sheet| header(sheet).is_some_and(|header| is_known(&header));
+    let has_known_header = |sheet: &Sheet| header(sheet).is_some_and(|header| is_known(&header));
     // Keep arrays with unrecognized columns, because the user can map them in the preview.
     let has_columns =
         |sheet: &Sheet| header(sheet).is_some_and(|header| header.non_empty_count() > 1);
     let page = Page::detect(name, &tables);
     let mut sheets = tables.arrays;
     sheets.retain(has_columns);
-    sheets.extend(tables.objects.into_iter().filter(is_known));
+    sheets.extend(tables.objects.into_iter().filter(has_known_header));
     if !sheets.is_empty() {
         if let Some(key) = document::duplicate_keys::find_duplicate_key(text) {
             return Err(duplicate_key_error(&key));
@@ -388,6 +404,7 @@ fn decode_delimited(
     let Some(first_line) = first_line else {
         return Err(unknown_format());
     };
+    // Without a recognized header, a text needs at least two columns to count as a table.
     if header.is_none() && parse_header(first_line).is_none_or(|header| header.raw().count() < 2) {
         return Err(unknown_format());
     }
@@ -404,6 +421,7 @@ fn decode_delimited(
             }
             Ok(input)
         }
+        // A CSV error is useful only if the header shows that the text is a table.
         Err(problem) if header.is_some() => Err(problem),
         Err(_) => Err(unknown_format()),
     }

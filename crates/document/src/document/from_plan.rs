@@ -1,6 +1,11 @@
 //! Writes a plan as a plan file, in the order in which its settings are defined.
 //!
 //! Unspecified values, and those that equal the defaults of a new group, are omitted.
+//!
+//! The plan first becomes a flat list of entries with dotted paths, which `Object` then nests.
+//! Settings of the same JSON object must be adjacent in that list, or its key would be written
+//! twice. `since` is the file version that introduced a field or an option, and `plain()` is a
+//! value with nothing specified.
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
@@ -74,7 +79,8 @@ impl Serialize for Document<'_> {
     }
 }
 
-/// The path of the field that needs the newest file version, and that version. `None` if version 1 is enough.
+/// The path of the field that needs the newest file version, and that version. `None` if version 1
+/// is enough.
 pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
     /// The path and required version of each field in use that may need a version above 1.
     fn field_versions<T: HasSettings>(owners: &[T]) -> impl Iterator<Item = (&'static str, u32)> {
@@ -90,6 +96,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
                     .iter()
                     .filter_map(|owner| entry(field, owner, &defaults));
                 let versions = specified.map(|(_, entry)| match entry {
+                    // A choice is stored as an index, and its option may be newer than the field.
                     Entry::Value(kind, Value::Number(index)) => {
                         field.since.max(kind.option(index).since)
                     }
@@ -111,6 +118,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
         .chain(field_versions(&plan.import_notes))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
+    // Of equal versions, keep the first field. `max_by_key` would return the last.
     versions
         .reduce(|newest, other| if other.1 > newest.1 { other } else { newest })
         .filter(|(_, version)| *version > 1)
@@ -132,10 +140,13 @@ fn entry<'a, T>(field: &Field<T>, owner: &'a T, defaults: &T) -> Option<(&'stati
         return None;
     }
     Some(match (field.path, value) {
+        // `Value::None` is an explicit choice, not an unspecified value. For the overhead, it
+        // selects the formula, which has its own field in the file.
         ("policy.vmOverheadMib", Value::None) => ("policy.vmOverhead", Entry::Text("formula")),
         (path @ ("policy.witnessPlace" | "storage.place" | "pools[].place"), Value::Text(name)) => {
             (path, Entry::FaultDomain(name))
         }
+        // `none[0]` is the word that a form shows for this choice.
         (path, Value::None) => (path, Entry::Text(field.none[0])),
         (path, value) => (path, Entry::Value(field.kind, value)),
     })
@@ -196,6 +207,7 @@ fn ports(ports: &Ports) -> Group<'_> {
 fn groups<S: Serializer, T: HasSettings>(groups: &[T], serializer: S) -> Result<S::Ok, S::Error> {
     let defaults = T::plain();
     let groups = groups.iter().map(|group| setting_entries(group, &defaults));
+    // The prefix, such as `pools[].`, is not part of the keys within an element.
     serializer.collect_seq(groups.map(|entries| Group(entries, T::PREFIX.len())))
 }
 
@@ -208,6 +220,7 @@ impl Serialize for Object<'_> {
         for members in entries.chunk_by(|a, b| first_segment(a.0) == first_segment(b.0)) {
             let name = first_segment(members[0].0);
             match members {
+                // A path that ends here is a value. Otherwise, descend past the name and its dot.
                 [(path, entry)] if relative_path(path) == name => {
                     map.serialize_entry(name, entry)?
                 }

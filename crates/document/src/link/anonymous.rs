@@ -2,6 +2,11 @@
 //!
 //! Hosts and VMs keep their positions. Hosts are numbered in the byte order of their names,
 //! because schedulers break ties by that order.
+//! Numbers are padded with zeros, so that `host02` sorts before `host10`.
+//!
+//! Hosts and VMs are renamed first. Each other kind of name gets a `NameMap` from the original
+//! plan, and then all references are updated. A new field that contains a name must be added to
+//! [`anonymized`] or to `references`, because any other field is copied unchanged.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -52,6 +57,8 @@ pub fn anonymized(plan: &Plan) -> Plan {
         pools.rename([&mut pool.name].into_iter());
         hosts.rename(pool.hosts.iter_mut());
     }
+    // The location of a witness or storage names a fault domain or a host. The domain has
+    // precedence.
     for name in references::locations(&mut result) {
         let names = if domains.0.contains_key(name) {
             &domains
@@ -92,6 +99,7 @@ pub fn anonymized(plan: &Plan) -> Plan {
 /// Numbers the utilization attributes that administrators have named.
 fn rename_attributes(configuration: &mut Configuration) {
     let mut names = NameMap::new("attribute", configuration.attributes().into_iter());
+    // The standard attributes map to themselves, so that they keep their meaning.
     let standard = MEMORY_ATTRIBUTES.into_iter().chain([CPU_ATTRIBUTE]);
     names
         .0
@@ -201,6 +209,7 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
         let mut names = members(&group);
         name_map.rename(names.iter_mut());
         group.name = names.first().cloned().unwrap_or_default();
+        // The group remains if expanding its new name gives exactly the new member names.
         if !is_within_limit || members(&group) == names {
             plan.hosts.push(group);
         } else {
@@ -222,6 +231,7 @@ fn rename_vms(plan: &mut Plan) {
     let mut next = 1u64;
     for vm in &mut plan.vms {
         vm.name = format!("vm{next:0width$}");
+        // A group is named after its first member and uses one number per member.
         next += u64::from(vm.count.max(1));
     }
     let is_within_limit = plan.vm_count() <= MAX_VMS;

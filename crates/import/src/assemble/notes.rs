@@ -1,4 +1,10 @@
 //! Stores the findings of an import in the plan, so that they decide its checks.
+//!
+//! A *finding* is an issue of one host or VM. [`report_findings`] groups findings into *problems*,
+//! the warnings of the import. [`add`] then stores each problem that affects a check as a *note* in
+//! the plan. [`remove_outdated`] must run before it, or it would remove the new notes too.
+//!
+//! The hosts and the VMs are the two *halves* of a plan, which can be imported separately.
 
 use crate::assemble::selection::Selection;
 use crate::base::problem::{Place, Problem};
@@ -72,10 +78,13 @@ fn report_by_issue<'a>(
     half: PlanPart,
     problems: &mut Problems,
 ) {
+    // Each entry is `((issue, check_if_counted), subjects)`. A subject is a name with its values.
     let mut issues: Vec<(_, Vec<String>)> = Vec::new();
     for (name, findings, is_stopped) in records {
         for (index, finding) in findings.iter().enumerate() {
             let is_same_issue = |other: &&Finding| other.issue == finding.issue;
+            // List a record once per issue. Its first finding collects the values of the later
+            // ones.
             if findings
                 .iter()
                 .take(index)
@@ -96,7 +105,7 @@ fn report_by_issue<'a>(
             let issue = finding.issue;
             let check = issue
                 .note
-                .map(|note| note.0)
+                .map(|(check, _)| check)
                 .or(unconfirmed_check(issue.code));
             // Powered-off VMs are reported separately, because they affect a check only if the plan
             // counts them.
@@ -131,6 +140,7 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
             continue;
         };
         let half = reported.part.or(only_half);
+        // An inventory note can concern either half, so `remove_outdated` needs the prefix.
         let prefix = half
             .filter(|_| check == CheckKind::Inventory)
             .map(note_prefix);
@@ -150,7 +160,8 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
     plan.import_notes = deduplicate(&plan.import_notes);
 }
 
-/// Drops repeated notes, and `Read` where another note contradicts it.
+/// Drops repeated notes, texts beyond `MAX_SIMILAR_NOTES`, and a `Read` note without a code if the
+/// same check has a worse result.
 fn deduplicate(notes: &[ImportNote]) -> Vec<ImportNote> {
     let prefix_matches = |note: &ImportNote| {
         let text = note.text.as_deref().unwrap_or_default();

@@ -1,6 +1,18 @@
 //! Converts an inventory and the import options to a plan.
 //!
 //! This is the only step from records to a plan. Every omission and assumption is reported.
+//!
+//! [`assemble_with`] has these stages:
+//!
+//! 1. Select the records, and create a base plan with the platform and its settings.
+//! 2. Remove the notes and rules of the parts (hosts, VMs) that the import replaces.
+//! 3. Set the hosts and the VMs, then resolve the host names in the VM rows.
+//! 4. Apply the CPU load, the rules and the *facts*, which are edits to a cluster's settings.
+//! 5. Store the problems so far as import notes. Later problems get no note.
+//! 6. Merge the rows of the current plan, then group and anonymize.
+//!
+//! Until stage 6, imported VMs have the same index in `plan.vms` as in `selection.vms`. `assume_ha`
+//! and `resolve_host_names` rely on that.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,6 +86,7 @@ pub(crate) fn assemble_with(
         limit_vcpus(&mut plan, &mut problems);
     }
     plan.policy.witness = selection.witness(inventory).or(plan.policy.witness);
+    // Name the plan after its only cluster, unless it keeps the hosts of the current plan.
     if let (false, [cluster]) = (inventory.is_ganeti(), selection.named_clusters().as_slice())
         && (current.is_none() || !keep_hosts && merge_target.is_none())
     {
@@ -90,7 +103,7 @@ pub(crate) fn assemble_with(
     // The HA setting of this import takes precedence. An import of both hosts and VMs does not
     // inherit the previous one.
     let was_ha_enabled = plan.policy.ha_enabled.take().filter(|_| replaced.len() < 2);
-    let mark = problems.mark();
+    let hosts_mark = problems.mark();
     let host_names = if keep_hosts {
         HostNames::new(plan.hosts.iter().map(|host| (host, None)))
     } else {
@@ -100,10 +113,10 @@ pub(crate) fn assemble_with(
     if !keep_hosts && !inventory.is_ganeti() {
         row_states::report_offline_hosts(&plan.hosts, &mut problems);
     }
-    problems.attribute_to_part(mark, PlanPart::Hosts);
-    let mark = problems.mark();
+    problems.attribute_to_part(hosts_mark, PlanPart::Hosts);
+    let vms_mark = problems.mark();
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
-    problems.attribute_to_part(mark, PlanPart::Vms);
+    problems.attribute_to_part(vms_mark, PlanPart::Vms);
     notes::report_findings(&selection, &mut problems);
     // An unrecognized table may contain the missing VMs.
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
@@ -212,6 +225,7 @@ fn report_ha(
 ) {
     let mut vms = selection.vms.iter();
     let is_managed = vms.any(|(record, _)| record.ha_state == Some(true));
+    // On these platforms, HA restarts only the guests that were added to it.
     let is_opt_in = matches!(
         inventory.platform,
         Some(PlatformId::Proxmox | PlatformId::XcpNg)
@@ -298,6 +312,8 @@ fn set_vms(
     }
     warn_about_omissions(selection, problems);
     row_states::report_ft_secondaries(selection.skipped_secondaries as u64, problems);
+    // `ha_state` is whether HA manages a VM, and `is_protected` whether vSphere HA currently
+    // protects it. Each is used only if it is true for some VM.
     let is_ha_known = selection
         .vms
         .iter()
@@ -319,8 +335,9 @@ fn set_vms(
             vm.memory_in_use = None;
             vm.memory_reservation = vm.memory_reservation.min(used);
         }
-        // Platforms count a VM's overhead as consumed, so a correct export can exceed the VM's size. More than twice
-        // the size suggests a wrong unit or column, and is left for validation to report.
+        // Platforms count a VM's overhead as consumed, so a correct export can exceed the VM's
+        // size. More than twice the size suggests a wrong unit or column, and is left for
+        // validation to report.
         let size = vm.memory.assigned();
         if let Some(used) = vm.memory_in_use.filter(|used| *used <= size.times(2)) {
             vm.memory_in_use = Some(used.min(size));
@@ -451,6 +468,7 @@ fn resolve_host_names(
     let has_host_table = selection.hosts.iter().any(|(host, _)| !host.is_name_only);
     let mut hosts_with_running_vms = BTreeSet::new();
     for (index, vm) in plan.vms.iter_mut().enumerate() {
+        // A VM that is kept from the current plan has no record. Line 0 means unknown.
         let record = selection.vms.get(index);
         let line = record.map_or(0, |(record, _)| record.line);
         let cluster = record.map(|(_, cluster)| *cluster);
@@ -477,6 +495,7 @@ fn resolve_host_names(
     let all_host_names =
         LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
     let is_in_inventory = |host: &str| BTreeSet::contains(&all_host_names, &short_name(host));
+    // One warning per reason, with each host as (name, VM count, first line).
     let mut by_reason: BTreeMap<&str, Vec<(String, u32, usize)>> = BTreeMap::new();
     for (host, (count, line)) in unresolved {
         let reason = if host_names.is_ambiguous(&host) {
@@ -519,6 +538,7 @@ fn resolve_host_names(
             "These VMs have no current host in the plan. Add the hosts to the host table, or \
              include them in the preview.",
         );
+        // A running VM on an unresolved host shows that the host table is incomplete.
         let is_incomplete = names
             .iter()
             .any(|name| hosts_with_running_vms.contains(*name));

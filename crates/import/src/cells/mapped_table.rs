@@ -1,4 +1,14 @@
 //! Typed access to the cells of a table's rows, by column meaning and unit.
+//!
+//! Several columns can have the same meaning. The first non-empty cell in mapping order is read,
+//! and “n/a” counts as empty. The unit of a memory cell is, in order of precedence, that of the
+//! cell, the header, the row's unit column or the format. Otherwise it is inferred from the values.
+//!
+//! The accessor of [`Entry`] determines the effect of an invalid cell:
+//!
+//! - `read`, `amount`, `memory` and `megahertz` return a problem, so that the row is skipped.
+//! - `optional`, `optional_amount` and `disk` warn and treat the cell as empty.
+//! - `machine_count` refuses the whole table.
 
 use crate::base::problem::{Place, Problem};
 use crate::decode::sheet::Row;
@@ -29,6 +39,7 @@ pub(crate) struct MappedTable<'a> {
     /// The index of a separate column that contains the unit of each row's amounts.
     unit_column: Option<usize>,
     decimal: DecimalSeparator,
+    /// The delimiter between cells, which helps to interpret the separators within a number.
     separator: char,
 }
 
@@ -64,6 +75,7 @@ impl<'a> MappedTable<'a> {
         } = body;
         let mut table = MappedTable {
             kind,
+            // Assigned when the table is added to the inventory.
             number: 0,
             format,
             header,
@@ -182,6 +194,7 @@ impl<'a> MappedTable<'a> {
     }
 
     /// The unit of a column: from its header, else `default_unit`, else inferred from its values.
+    /// It is empty if the unit column applies.
     fn column_unit(
         &self,
         column: Column,

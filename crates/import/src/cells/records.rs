@@ -1,4 +1,8 @@
 //! Parses one table row into a host, VM or cluster record.
+//!
+//! The `parse_*` functions create a record from the table that lists the machines. The `add_to_*`
+//! functions merge a row of a supplementary table into it. Fields that depend on the whole table
+//! (`table_number`, `is_from_tool`) get placeholders here, which the `read` module updates.
 
 use crate::base::problem::Problem;
 use crate::cells::mapped_table::Entry;
@@ -37,6 +41,7 @@ pub(crate) fn parse_host(
         None if may_be_missing(&[Column::Memory]) => Memory::ZERO,
         memory => memory.ok_or_else(|| entry.missing("memory"))?,
     };
+    // CPU capacity as a percentage has 100% per logical processor, so 3200% is 32 threads.
     let percent = entry.read(Column::CpuPercent, values::parse_count_cell)?;
     let threads = entry.read(Column::Threads, values::parse_count_cell)?;
     let threads = threads.or(percent.map(|percent| percent / 100));
@@ -152,6 +157,7 @@ pub(crate) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
     ];
     let mut worst = None;
     // A “Maintenance” column may contain the end date of a support contract.
+    // Numbers of up to four characters are kept, because a state can be a numeric code.
     let is_date = |cell: &&str| cell.len() > 4 && cell.starts_with(|c: char| c.is_ascii_digit());
     for (column, parse) in COLUMNS {
         for cell in entry.texts(column).filter(|cell| !is_date(cell)) {
@@ -174,6 +180,7 @@ fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Pr
         return Ok(Some(cores));
     }
     let cpus = read(Column::Cpus)?;
+    // Together with cores per socket, “CPUs” means sockets. On its own, it means cores.
     let sockets = read(Column::Sockets)?.or(cpus);
     if let (Some(sockets), Some(cores_per_socket)) = (sockets, read(Column::CoresPerSocket)?) {
         return Ok(Some(sockets.saturating_mul(cores_per_socket)));
@@ -363,10 +370,10 @@ fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
     let minimum = entry.nonzero_memory(Column::Minimum)?;
     let maximum = entry.nonzero_memory(Column::Maximum)?;
     // Hyper-V reports a maximum of 1 TiB for VMs with static memory.
-    let limit = maximum.filter(|&max| max < Memory::from_gib(1024));
-    let has_limits = limit.is_some_and(|max| minimum.is_none_or(|min| min < max));
+    let explicit_maximum = maximum.filter(|&max| max < Memory::from_gib(1024));
+    let has_limits = explicit_maximum.is_some_and(|max| minimum.is_none_or(|min| min < max));
     // A VM that may grow, such as from 4 to 16 GiB, has its startup memory as the default minimum.
-    let minimum = match (minimum, startup, limit) {
+    let minimum = match (minimum, startup, explicit_maximum) {
         (None, Some(startup), Some(max)) if startup < max => Some(startup),
         _ => minimum,
     };
@@ -461,6 +468,7 @@ pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), 
     if let Some(owners) = entry.text(Column::PossibleOwners) {
         vm.possible_owners = values::split_names(owners);
     }
+    // In a supplementary table, any HA state counts as managed by HA.
     if entry.text(Column::HaState).is_some() {
         record.ha_state = Some(true);
     }
@@ -535,6 +543,7 @@ pub(crate) fn add_to_host(
 /// Parses a cluster row, with its witness and the admission control values that vCenter reports.
 pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
     let witness = witness::read_witness(entry);
+    // A row that describes a witness may omit the cluster name.
     let name = match witness {
         None => non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?,
         Some(_) => entry.text_or_empty(Column::Name),

@@ -11,6 +11,12 @@
 //!
 //! A row has an *identity* if it has a descriptive cell other than its name, such as a host or a
 //! state. A row has a *label* if its name suggests a total. Rows without a label are *data rows*.
+//! A label is *unambiguous* in the first case of the table. The label `UNNAMED` marks any other
+//! candidate for a sum, even one with a name.
+//!
+//! Labels are assigned from the names first. In a host table, `mark_group_headings` and then
+//! `check_last_row` add labels, which excludes those rows from later sums. Finally, the rows are
+//! classified from top to bottom, because a grand total changes the rules for the rows below it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,6 +38,7 @@ use headroom_document::code;
 struct RowValues {
     memory: Option<f64>,
     cpus: Option<f64>,
+    /// The number of identical machines in the row; 1 if it is not specified.
     count: f64,
 }
 
@@ -86,6 +93,7 @@ pub(crate) fn find_total_rows(
             _ if is_below_total && kind == RowKind::Hosts && !rows.has_identity(index) => {
                 String::new()
             }
+            // A VM without an identity below the grand total is left out only if its values match.
             None if is_below_total
                 && !rows.has_identity(index)
                 && rows.any_data_row_has_identity() =>
@@ -212,6 +220,7 @@ impl<'a> LabeledRows<'a> {
         /// A total may be rounded down.
         const MIN_SHARE_OF_SUM: f64 = 0.98;
         let name = name.to_lowercase();
+        // As in “Subtotal” and the German “Zwischensumme”.
         let is_subtotal = ["sub", "zwischen"]
             .iter()
             .any(|marker| name.contains(marker));
@@ -221,7 +230,7 @@ impl<'a> LabeledRows<'a> {
         let sum: f64 = data_rows.filter_map(|(index, _)| memory(index)).sum();
         let after = self.labels.iter().enumerate().skip(index + 1);
         let mut later_totals = after.filter(|(_, label)| label.is_some());
-        // A total may precede the rows that it sums.
+        // The sum is 0 if the total precedes its rows. A larger total below makes this a subtotal.
         let is_sum =
             sum > 0.0 && memory(index).is_some_and(|candidate| candidate >= sum * MIN_SHARE_OF_SUM);
         !is_subtotal && is_sum && !later_totals.any(|(later, _)| memory(later) > memory(index))
@@ -358,6 +367,7 @@ impl<'a> LabeledRows<'a> {
         totals: &BTreeMap<usize, String>,
         problems: &mut Problems,
     ) {
+        // A numbered name has letters and digits in its first word, such as “esx01”.
         let is_numbered = |entry: &Entry<'_>| {
             let name = entry.text(Column::Name).unwrap_or_default();
             let first = name.split(' ').next().unwrap_or_default();
@@ -480,6 +490,7 @@ fn matches_statistic(
     let weighted: f64 = filled().map(|(value, count)| value * count).sum();
     let weight: f64 = filled().map(|(_, count)| count).sum();
     let values = filled().map(|(value, _)| value);
+    // As `[unweighted, weighted]`.
     let expected = match statistic {
         Statistic::Sum | Statistic::Reserve => [sum, weighted],
         Statistic::Average => [sum / row_count, weighted / weight],

@@ -1,4 +1,11 @@
 //! Flags hosts and VMs by columns that affect the result although a plan cannot store their values.
+//!
+//! Each entry of `WARNINGS` is tested against the unread columns of each table. A matching cell is
+//! reported in the most specific way possible:
+//!
+//! 1. As a finding on the record of its host or VM.
+//! 2. As a warning about its row, if no record is found.
+//! 3. In one warning for the table, if the row is in no mapped table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +35,7 @@ struct ColumnWarning {
     issue: Issue,
 }
 
+/// Header keys for the vSphere DRS rules that a VM is in.
 const DRS_RULES: &str = "clusterrules clusterrulenames";
 
 /// Header keys for host devices, which cannot move with a VM.
@@ -43,6 +51,7 @@ const RULES: &str = "\
     getrennt trennen zusammen muss separ spread colocat exclu gescheiden onlyon licensedhost \
     locality";
 
+/// The message about physical servers, as (singular, plural).
 const PHYSICAL: (&str, &str) = (
     "row describes a physical server, which is counted as a VM",
     "rows describe physical servers, which are counted as VMs",
@@ -125,6 +134,7 @@ const WARNINGS: &[ColumnWarning] = &[
     },
     ColumnWarning {
         keys: "limit memorylimit memlimit cpulimit",
+        // Only a positive number is a limit, so 0 and -1 do not match.
         applies: |cell| {
             let is_number = cell.starts_with(|c: char| c.is_ascii_digit());
             is_number && cell.contains(|c| matches!(c, '1'..='9'))
@@ -192,6 +202,7 @@ const WARNINGS: &[ColumnWarning] = &[
     },
     ColumnWarning {
         keys: "replicationmode",
+        // 2, 3 and 4 are Hyper-V's numeric values for these three modes.
         applies: |cell| is_keyword(cell, "replica testreplica extendedreplica 2 3 4"),
         shows_values: false,
         issue: Issue {
@@ -250,6 +261,7 @@ pub(crate) fn flag(
         .map(|rule| rule.text_or_empty(Column::Name))
         .collect();
     let mut vm_index = None;
+    // A mapped table borrows the header of its source table, so the address identifies that table.
     let lists_devices = |table: &Table<'_>| {
         mapped_tables.iter().any(|mapped| {
             mapped.kind == RowKind::Devices && std::ptr::eq(mapped.header, &table.header)
@@ -270,6 +282,8 @@ pub(crate) fn flag(
             }
         });
         let is_rule = warning.issue.code == code::RULE_NOT_TAKEN;
+        // Without rule names, DRS cells cannot be compared with a rule table. If there is such a
+        // table, it is assumed to describe them.
         if indexes.is_empty()
             || is_rule && lists_hosts(table)
             || is_drs && !has_rule_names && !described_rules.is_empty()
@@ -282,6 +296,7 @@ pub(crate) fn flag(
                     .split(',')
                     .all(|name| described_rules.contains(name.trim()))
         };
+        // Rows are removed as they are handled. A value is empty if the warning does not show it.
         let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
         for row in &table.rows {
             let cells = indexes.iter().map(|&index| row.cell(index).trim());

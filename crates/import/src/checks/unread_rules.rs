@@ -1,7 +1,13 @@
-//! Detects unrecognized VM columns that name hosts or other VMs.
+//! Warns about placement rules that the input may contain, but that were not imported.
 //!
-//! Such a column may contain placement rules, whatever its header (“Runs only on”, “Never beside”). If
-//! no other column specifies the current host, it may be that column instead.
+//! Three independent checks look for them in:
+//!
+//! - Ignored columns that name hosts or other VMs, whatever the header (“Runs only on”).
+//! - Free-text notes about VMs.
+//! - Unread tables and sheets.
+//!
+//! A *generic* table matches no known export format. Keyword lists are separated by spaces, cover
+//! several languages, and are in lowercase without accents.
 
 use std::collections::BTreeSet;
 
@@ -36,6 +42,7 @@ impl Inventory {
         let (hosts, vms): (BTreeSet<String>, BTreeSet<String>) = (hosts.collect(), vms.collect());
         let names_other_machines = |row: &Row<'_>, index: usize| {
             values::split_names(row.cell(index)).iter().all(|name| {
+                // A name that occurs twice in the row is assumed to repeat the VM's own name.
                 let is_own_name = row.cells().filter(|cell| cell == name).count() > 1;
                 let short = short_name(name);
                 hosts.contains(&short) || vms.contains(&short) && !is_own_name
@@ -88,7 +95,8 @@ impl Inventory {
             let text = folded(cell);
             let words = text.split(|c: char| !(c.is_alphanumeric() || "-_".contains(c)));
             let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-            // A note has several words.
+            // A note is a phrase with a host and a pinning word (“only on hv2”), a VM with an
+            // affinity word (“never with db2”), or a mention of a local resource.
             cell.contains(' ')
                 && words.iter().any(|word| hosts.contains(*word))
                 && words.iter().any(|word| is_one_of(word, PINNING_WORDS))
@@ -196,6 +204,7 @@ fn mentions_local_resource(words: &[&str]) -> bool {
     const EXCLUSIONS: &str = "no not none without removed former ex kein keine keinen ohne entfernt sans aucun sin \
                         backup backups sicherung copy replicated";
     let contains_any = |keywords: &str| words.iter().any(|word| is_one_of(word, keywords));
+    // Both word orders occur, as in “local disk” and “disque local”.
     let on_local_storage = |pair: &[&str]| {
         let (first, second) = (pair[0], pair[1]);
         is_one_of(first, LOCAL) && is_one_of(second, STORAGE)
@@ -212,6 +221,7 @@ const SAMPLE_ROWS: usize = 20;
 fn candidate_columns(table: &Table<'_>) -> Vec<usize> {
     const UNRELATED: &str = "last previous former old alt backup replica source template parent origin dns \
                              guest hostname depend created auth database usesdb uses requires connect";
+    // Without a column for the current host, a column of host names may be that column.
     let may_have_rules = table.recognized() == Recognized::As(RowKind::Vms)
         && formats::matching_formats(&table.header).is_empty()
         && table.header.has_current_host();

@@ -3,7 +3,12 @@
 //! The output of Proxmox VE or of the failover clustering cmdlets describes one cluster. If several
 //! such files are imported, each is a cluster named after its file.
 //!
-//! Exports from different vCenters may each contain a cluster named “Prod”.
+//! Exports from different vCenters may each contain a cluster named “Prod”. They are separated by
+//! using the file name as the cluster's `source`, which otherwise names the vCenter.
+//!
+//! The module also fills the host and cluster cells that merged spreadsheet cells leave empty.
+//! `first_host` and `first_vm` are the inventory indexes from which records are affected. A table's
+//! *location* is its file and sheet.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -39,13 +44,13 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
         })
     };
     let mut originals: Vec<&Table<'_>> = Vec::new();
-    let mut names = BTreeMap::new();
+    let mut original_locations = BTreeMap::new();
     for table in cluster_tables(RowKind::Hosts) {
         let original = originals
             .iter()
             .copied()
             .find(|original| is_copy(original, table));
-        names.insert(
+        original_locations.insert(
             table.source.location(),
             original.unwrap_or(table).source.location(),
         );
@@ -54,8 +59,8 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
         }
     }
     FileClusters {
-        distinct_tables: names.values().collect::<BTreeSet<_>>().len(),
-        tables: names,
+        distinct_tables: original_locations.values().collect::<BTreeSet<_>>().len(),
+        tables: original_locations,
         files: cluster_tables(RowKind::HostFacts)
             .map(|table| table.source.file.clone())
             .collect(),
@@ -146,9 +151,13 @@ impl Inventory {
         };
         let self_contained = files.into_iter().filter(|file| is_self_contained(file));
         let self_contained: BTreeSet<&str> = self_contained.collect();
+        // A host that several files list is no evidence of separate clusters, and a cluster with a
+        // source is already distinct.
         let is_in_one_file = |host: &&HostRecord| {
-            let is_named = !host.cluster.name.is_empty() && host.cluster.source.is_empty();
-            is_named && host_files(&host.host.name).is_some_and(|files| files.len() == 1)
+            let is_named_without_source =
+                !host.cluster.name.is_empty() && host.cluster.source.is_empty();
+            is_named_without_source
+                && host_files(&host.host.name).is_some_and(|files| files.len() == 1)
         };
         let mut clusters: BTreeMap<ClusterName, ClusterFiles<'t>> = BTreeMap::new();
         for table in tables

@@ -14,6 +14,10 @@
 //!    where its hosts are standalone.
 //!
 //! Invariant: no host or VM is assigned to more than one cluster.
+//!
+//! [`Inventory::find_clusters`] registers the named clusters, assigns the hosts, and then assigns
+//! the VMs, which depend on their hosts. Finally, it drops unused clusters and sorts the others,
+//! which changes the indexes. The VMs of a dropped cluster get `NO_CLUSTER`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -232,6 +236,7 @@ impl ClusterFinder {
         let specificity = |name: &ClusterName| {
             usize::from(!name.datacenter.is_empty()) + usize::from(!name.source.is_empty())
         };
+        // “Prod” in datacenter “A” must exist before a plain “Prod” can resolve to it.
         for level in [2, 1, 0] {
             for (normalized, name) in names.iter().filter(|(name, _)| specificity(name) == level) {
                 finder.add(normalized, name);
@@ -305,8 +310,10 @@ impl ClusterFinder {
                 _ => None,
             };
         let is_standalone = |host: &HostRecord| {
-            let is_blank = host.has_cluster_column && host.host.count == 1;
-            is_blank && (host.is_from_tool || some_are_named)
+            // Called only for hosts without a cluster name. A row of several hosts is never
+            // standalone.
+            let is_single_with_blank_cell = host.has_cluster_column && host.host.count == 1;
+            is_single_with_blank_cell && (host.is_from_tool || some_are_named)
         };
         let mut indexes = Vec::new();
         for host in hosts {
@@ -462,6 +469,8 @@ impl ClusterFinder {
 
 /// Labels each cluster with its shortest unique qualified name.
 fn assign_labels(mut clusters: Vec<Cluster>) -> Vec<Cluster> {
+    // Depth 0 is the name, 1 adds the datacenter, and 2 the source. Depth 2 is used even if it is
+    // not unique.
     for depth in 0..3 {
         let mut counts: BTreeMap<String, u32> = BTreeMap::new();
         for cluster in &clusters {
@@ -517,6 +526,8 @@ impl HostClusterIndex {
 
 /// Lookup keys for each subset of the cluster's name, datacenter and source, from all three to
 /// none.
+///
+/// A key is `name\0datacenter\0source`, in which omitted parts are empty.
 pub(crate) fn scope_keys(name: &ClusterName) -> Vec<String> {
     let name = name.normalized();
     let mut scopes = Vec::new();

@@ -3,6 +3,9 @@
 //! A *section* is a run of host and VM tables in its own file or sheet, or below a caption with a
 //! cluster name. Each section may be a cluster. Hosts that are exported one at a time, each with
 //! its own VMs, still form one cluster.
+//!
+//! Sections are formed by caption first, and by table order if that gives no valid clusters. If
+//! both fail, the records remain unchanged and only warnings are added.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -119,8 +122,9 @@ impl Inventory {
     fn cluster_sections(&self, tables: &[TableSpan]) -> Option<Vec<Section>> {
         /// Without a caption, one host with its VMs may be a partial export of a larger cluster.
         const MIN_HOSTS_WITHOUT_CAPTION: u64 = 2;
+        const MIN_HOSTS_WITH_CAPTION: u64 = 1;
         if let Some(sections) = sections_by_caption(tables)
-            && self.are_clusters(&sections, 1)
+            && self.are_clusters(&sections, MIN_HOSTS_WITH_CAPTION)
         {
             return Some(sections);
         }
@@ -137,6 +141,8 @@ impl Inventory {
             return vec![table.clone()];
         }
         let hosts_before = |line: usize| hosts.iter().take_while(|host| host.line < line).count();
+        // `starts` and `ends` are relative to the table's first host. The first part keeps the
+        // table's caption, and each later part has its subheading.
         let starts = table
             .subheadings
             .iter()
@@ -215,11 +221,13 @@ impl Inventory {
         };
         let is_idle = |table: &&TableSpan| {
             hosts(table).all(|host| {
-                let is_single = host.host.count == 1 && host.host.state == HostState::InService;
-                is_single && !busy_hosts.contains(&short_name(&host.host.name))
+                let is_single_in_service =
+                    host.host.count == 1 && host.host.state == HostState::InService;
+                is_single_in_service && !busy_hosts.contains(&short_name(&host.host.name))
             })
         };
         let idle: Vec<String> = named_tables.filter(is_idle).map(name).collect();
+        // Idle tables are suspicious only if VMs name their hosts and another host table exists.
         if !idle.is_empty() && !busy_hosts.is_empty() && host_tables().count() > idle.len() {
             let table_names = list_names(&idle.iter().map(String::as_str).collect::<Vec<&str>>());
             self.problems.warn_input(
@@ -234,8 +242,9 @@ impl Inventory {
 
     /// Whether the sections can be separate clusters. No row may name a cluster, each section needs
     /// at least `min_hosts` hosts, and no host may be in two sections.
+    /// There must be at least two sections, and none may be named like a part of a cluster.
     fn are_clusters(&self, sections: &[Section], min_hosts: u64) -> bool {
-        let are_unnamed = sections.iter().all(|section| {
+        let are_large_enough_and_unnamed = sections.iter().all(|section| {
             let hosts = section
                 .hosts
                 .iter()
@@ -254,7 +263,7 @@ impl Inventory {
         let distinct: BTreeSet<&String> = names.iter().flatten().collect();
         sections.len() > 1
             && !sections.iter().any(Section::is_cluster_subdivision)
-            && are_unnamed
+            && are_large_enough_and_unnamed
             && distinct.len() == total
     }
 
@@ -274,6 +283,7 @@ impl Inventory {
         sections.any(|(section, section_hosts)| is_elsewhere(section, section_hosts))
     }
 
+    /// The short host names of each section.
     fn names_of_hosts(&self, sections: &[Section]) -> Vec<BTreeSet<String>> {
         let names = |section: &Section| {
             let hosts = section

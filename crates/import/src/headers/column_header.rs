@@ -35,7 +35,8 @@ const UNITS: [&str; 18] = [
     "ghz", "kb", "mb", "gb", "tb", "hz",
 ];
 
-/// Units that count only as separate words, because many words end in the same letters.
+/// French and Russian byte units. They count only as separate words, because many words end in the
+/// same letters.
 const STANDALONE_UNITS: &str = "ko mo go to кб мб гб тб";
 
 /// Keys of columns that number the rows.
@@ -119,7 +120,7 @@ impl ColumnHeader {
         self.has_part(PARTS)
     }
 
-    /// Whether the header is unrecognized.
+    /// Whether the header has letters, but neither a meaning nor a unit.
     pub(crate) fn is_unknown(&self) -> bool {
         !self.has_meaning() && self.unit.is_empty() && self.key.contains(char::is_alphabetic)
     }
@@ -188,6 +189,7 @@ fn key_and_unit(raw: &str) -> (String, String) {
     if let Some((header, unit)) = letter_unit(raw) {
         return (key_and_unit(header).0, unit.to_owned());
     }
+    // Keep the slash for units such as “MB/s”.
     let is_punctuation = |c: char| !(c.is_alphanumeric() || c == '/');
     let spaced = folded(raw).replace(is_punctuation, " ");
     let mut parts: Vec<&str> = spaced.split_whitespace().collect();
@@ -301,6 +303,8 @@ fn segment_words(key: &str) -> Vec<&'static str> {
     }
     // `word_at[i]` is the length and meaning of the first word of `key[i..]`, if that suffix can be
     // segmented. `ends` lists the offsets of such suffixes.
+    // The offsets descend, so the first match is the longest word. Length 0 marks the end of the
+    // key.
     let mut word_at: Vec<Option<(usize, &'static str)>> = vec![None; key.len() + 1];
     word_at[key.len()] = Some((0, ""));
     let mut ends = vec![key.len()];
@@ -314,6 +318,7 @@ fn segment_words(key: &str) -> Vec<&'static str> {
     let mut words: Vec<&'static str> = Vec::new();
     let mut start = 0;
     while let Some((length, meaning)) = word_at[start] {
+        // A meaning can have several words, or none for a filler word.
         for word in meaning.split(' ').filter(|word| !word.is_empty()) {
             if !words.contains(&word) {
                 words.push(word);
@@ -336,6 +341,7 @@ fn segment_words(key: &str) -> Vec<&'static str> {
 
 /// Maps each spelling in the vocabulary to its canonical words.
 static MEANINGS: LazyLock<Lookup<&'static str, &'static str>> = LazyLock::new(|| {
+    // `WORDS` has the form `meaning: spelling spelling; meaning: …`.
     let meanings = WORDS.split(';').filter_map(|entry| entry.split_once(':'));
     let mut index: Vec<_> = meanings
         .flat_map(|(meaning, words)| {
@@ -344,6 +350,7 @@ static MEANINGS: LazyLock<Lookup<&'static str, &'static str>> = LazyLock::new(||
                 .map(move |word| (word, meaning.trim()))
         })
         .collect();
+    // Sorting makes the result independent of the entry order if a spelling occurs twice.
     index.sort_unstable();
     index.into_iter().collect()
 });

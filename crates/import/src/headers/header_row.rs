@@ -2,6 +2,24 @@
 //!
 //! Columns are matched by header words, never by position. A unit in a header applies to its
 //! column. See [`column_header`](crate::headers::column_header) for *keys*, *words* and *phrases*.
+//!
+//! Reading a table has three stages: [`HeaderRow::new`] resolves ambiguous headers,
+//! [`HeaderRow::recognize`] determines the row kind, and [`HeaderRow::map_by_words`] assigns a
+//! [`Column`] to each header. Resolving changes only words and units, never keys.
+//!
+//! # List arguments
+//!
+//! - `has`, `matches`, `find_phrase` and `indexes_matching` take comma-separated phrases. Word
+//!   order is irrelevant, so `"id vm"` matches “VM ID”.
+//! - `has_key` takes comma-separated keys.
+//! - `is_one_of` takes space-separated keys.
+//!
+//! # Evidence of hosts
+//!
+//! `has(ONLY_HOSTS)` is weak evidence, because it includes “Cores”, which VM tables can have too.
+//! It is enough to block a guess that the rows are VMs, or to classify a plain “Name” column.
+//! `has_strong_host_evidence` excludes “Cores”. It is used where the name column is itself a guess,
+//! as with “Server” or an unknown header.
 
 use crate::decode::sheet::Row;
 use crate::fingerprint::fingerprint;
@@ -71,6 +89,9 @@ impl HeaderRow {
         let guest_tools_headers =
             headers.filter(|header| header.is_one_of("gueststate gueststatus"));
         guest_tools_headers.for_each(ColumnHeader::clear_meaning);
+        // Each pass sees the words that the earlier ones assigned. Nested fields come first, so
+        // that they count as evidence. `resolve_hostname` may supply the VM name that
+        // `resolve_side_by_side` needs. `resolve_server` assigns a VM name only if none exists yet.
         row.resolve_nested_fields();
         row.resolve_hostname();
         row.resolve_side_by_side();
@@ -101,6 +122,7 @@ impl HeaderRow {
 
     /// A copy in which the column at `index` has no meaning.
     pub(crate) fn ignoring_column(&self, index: usize) -> HeaderRow {
+        // Parse the raw headers again, because the column may have affected the others.
         let mut headers: Vec<ColumnHeader> = self.raw().map(ColumnHeader::new).collect();
         if let Some(header) = headers.get_mut(index) {
             header.clear_meaning();
@@ -174,8 +196,13 @@ impl HeaderRow {
         }
     }
 
-    /// Treats “server” as a VM if the table has a host column or VM-only columns, and as a host
-    /// otherwise. Also looks for the VM name in a table that names only hosts.
+    /// Resolves the remaining ambiguous name columns, in three steps:
+    ///
+    /// 1. Sets `may_be_vms` if only “Hostname” suggests hosts.
+    /// 2. Looks for the VM name in a table that names only hosts.
+    /// 3. Treats “server” as the VM if there is no other name for it, and a host column or VM-only
+    ///    columns exist. Otherwise, “server” is the host. If there is such a column, this step
+    ///    overwrites `may_be_vms`.
     fn resolve_server(&mut self) {
         // “Hostname” alone is ambiguous, because VMs have hostnames too.
         let decisive_headers = [VM_NAMES, ONLY_HOSTS, "name, host"];
@@ -197,10 +224,11 @@ impl HeaderRow {
         if !self.has(SERVER_NAMES) {
             return;
         }
+        // Test `VM_NAMES` again, because step 2 may have assigned that meaning.
         let is_vm = !self.has(VM_NAMES)
             && !self.has("name")
             && (self.has(HOST_NAMES) || self.has(ONLY_VMS) && !self.has(ONLY_HOSTS));
-        self.may_be_vms = !is_vm && !self.has_host_only_column();
+        self.may_be_vms = !is_vm && !self.has_strong_host_evidence();
         let servers = self
             .headers
             .iter_mut()
@@ -235,6 +263,8 @@ impl HeaderRow {
                 .filter(|header| header.matches(HOST_NAMES));
             host_headers.for_each(ColumnHeader::clear_meaning);
         }
+        // The arm for hosts tests `row`, so that the host columns cleared above do not count. For
+        // VMs, `row` still equals `self`.
         let (from, to) = match kind {
             RowKind::Vms if !self.has(VM_NAMES) && !self.has("name") => ("host", "vm"),
             RowKind::Hosts if !row.has(HOST_NAMES) => ("vm", "host"),
@@ -293,6 +323,7 @@ impl HeaderRow {
             return None;
         }
         // A count column determines the kind, as in “Group, Number of VMs, RAM per VM”.
+        // Next to cores, a VM count may be the number of VMs on a host.
         let has_cores = || self.has("core, thread, clock, socket");
         let kind_from_count = if self.has("host count") {
             Some((RowKind::Hosts, "host"))
@@ -310,7 +341,9 @@ impl HeaderRow {
             return Some((row, kind));
         }
         let index = self.guess_name_column()?;
-        let are_hosts = self.has_host_only_column() || self.has("model") && self.has(ONLY_HOSTS);
+        // “Cores” is enough only together with a model, as in “Model, Cores, RAM”.
+        let are_hosts =
+            self.has_strong_host_evidence() || self.has("model") && self.has(ONLY_HOSTS);
         let (kind, word) = match (are_hosts, self.has(ONLY_VMS)) {
             (true, false) => (RowKind::Hosts, "host"),
             (false, true) => (RowKind::Vms, "vm"),
@@ -411,6 +444,9 @@ impl HeaderRow {
 
     /// Maps the columns of a generic table. Returns the (meaning, index) pairs in order of
     /// preference, and the ignored headers.
+    ///
+    /// This is [`Self::map_columns`] with phrases, followed by three corrections: cluster ids,
+    /// maximum memory, and Proxmox VE's `mem`.
     pub(crate) fn map_by_words(&self, kind: RowKind) -> (Vec<(Column, usize)>, Vec<&str>) {
         let are_hosts = matches!(kind, RowKind::Hosts | RowKind::HostFacts);
         let synonyms = if are_hosts { HOST_COLUMNS } else { VM_COLUMNS };
@@ -418,19 +454,21 @@ impl HeaderRow {
         // A cluster id distinguishes clusters with the same name. If the table has both, the id is
         // read as the source or the datacenter, whichever has no column.
         let id_columns = self.indexes_matching("cluster id");
-        let has = |mapping: &[(Column, usize)], column| {
+        let has_non_id = |mapping: &[(Column, usize)], column| {
             let mut mapping = mapping.iter();
             mapping.any(|(mapped, index)| *mapped == column && !id_columns.contains(index))
         };
-        let unused = [Column::Source, Column::Datacenter];
-        let unused = unused.into_iter().find(|&column| !has(&mapping, column));
-        if has(&mapping, Column::Cluster)
-            && let Some(unused) = unused
+        let qualifiers = [Column::Source, Column::Datacenter];
+        let free_qualifier = qualifiers
+            .into_iter()
+            .find(|&column| !has_non_id(&mapping, column));
+        if has_non_id(&mapping, Column::Cluster)
+            && let Some(free_qualifier) = free_qualifier
         {
-            let id_columns = mapping
+            let id_mappings = mapping
                 .iter_mut()
                 .filter(|(_, index)| id_columns.contains(index));
-            id_columns.for_each(|(column, _)| *column = unused);
+            id_mappings.for_each(|(column, _)| *column = free_qualifier);
         }
         // The maximum memory is not used as a VM's size if its startup memory is known.
         if mapping.iter().any(|(column, _)| *column == Column::Startup) {
@@ -448,10 +486,11 @@ impl HeaderRow {
                 }
             }
             if are_hosts {
-                let is_used = |(column, _): &(Column, usize)| *column == Column::MemoryInUse;
-                let unread = mapping.iter().filter(|pair| is_used(pair));
+                let is_memory_in_use =
+                    |(column, _): &(Column, usize)| *column == Column::MemoryInUse;
+                let unread = mapping.iter().filter(|pair| is_memory_in_use(pair));
                 ignored.extend(unread.filter_map(|&(_, index)| self.raw().nth(index)));
-                mapping.retain(|pair| !is_used(pair));
+                mapping.retain(|pair| !is_memory_in_use(pair));
             }
         }
         (mapping, ignored)
@@ -470,6 +509,7 @@ impl HeaderRow {
             if indexes.is_empty() {
                 continue;
             }
+            // Order the matches by phrase, not by position, so that earlier phrases are preferred.
             for phrase in split_commas(phrases) {
                 let matching = indexes
                     .iter()
@@ -556,11 +596,12 @@ impl HeaderRow {
 
     /// Whether there is a column that only hosts have. Cores do not count, because VMs have them
     /// too.
-    fn has_host_only_column(&self) -> bool {
+    fn has_strong_host_evidence(&self) -> bool {
         split_commas(ONLY_HOSTS).any(|phrase| phrase != "core" && self.has(phrase))
     }
 }
 
+/// The columns that can supply a host's core count.
 const CORES: &[Column] = &[Column::Cores, Column::Cpus, Column::Threads];
 
 /// Header keys that mean the VM's name if the table also has a host column.

@@ -5,6 +5,10 @@
 //! PowerShell writes it. A map of similar objects is a table whose row names are the keys: `{"web":
 //! {…}, "db": {…}}`. Within a row, nested objects become columns named by their path
 //! (`summary.config.name`), and an array of strings becomes one cell.
+//!
+//! Two sinks receive the values. `MemberSink` handles everything outside arrays and builds a tree
+//! of `Object`s, which becomes tables after parsing. `RowSink` flattens one array element, which is
+//! added to its table immediately.
 
 use std::cell::Cell;
 
@@ -124,6 +128,8 @@ impl Object {
     /// Converts the object to tables. One with scalar fields is a single row, a map of similar
     /// objects has one row per entry, and any other is only a container.
     fn collect_tables(mut self, tables: &mut JsonTables) -> Result<(), ExceededLimit> {
+        // Split off maps of machines, as in `{"version": 1, "vms": {…}}`, which would otherwise be
+        // flattened into the single row.
         if !self.cells.is_empty() {
             let is_table = |object: &mut Object| object.is_machine_map();
             let maps: Vec<Object> = self.objects.extract_if(.., is_table).collect();
@@ -172,6 +178,7 @@ impl Object {
     /// Whether there are several child objects that share at least two thirds of their fields with
     /// the first, and so are rows keyed by name.
     fn has_uniform_children(&self) -> bool {
+        /// The minimum for both the number of children and the number of shared fields.
         const MIN_SIMILAR: usize = 2;
         let field_names = |object: &Object| -> Vec<String> {
             let cells = object.cells.iter().map(|(key, _)| key.clone());
@@ -264,6 +271,7 @@ impl<'de, T: ValueSink<'de>> Visitor<'de> for Seed<T> {
         self.0.text(&value.to_string())
     }
 
+    /// Skips a JSON `null`, except in fields where it explicitly means “none”.
     fn visit_unit<E: Error>(self) -> Result<(), E> {
         if json_cells::null_means_none(self.0.name()) {
             self.0.text(json_cells::NONE)
@@ -277,6 +285,7 @@ impl<'de, T: ValueSink<'de>> Visitor<'de> for Seed<T> {
 struct MemberSink<'a> {
     state: &'a mut ParseState,
     parent: &'a mut Object,
+    /// The field's key. It is empty for the root and for the value of a PowerShell wrapper.
     name: &'a str,
     depth: usize,
     abort: &'a AbortReason,
@@ -300,6 +309,7 @@ impl<'de> ValueSink<'de> for MemberSink<'_> {
             if table.row_count() >= limits::ROWS {
                 return Err(self.abort.error(ExceededLimit::Rows));
             }
+            // A scalar element yields a cell with an empty path.
             let is_object = cells
                 .iter()
                 .all(|(path, _): &(String, String)| !path.is_empty());
@@ -367,6 +377,7 @@ impl<'de> ValueSink<'de> for MemberSink<'_> {
 
 /// Flattens an array element into the cells of one row, as (dotted path, text).
 struct RowSink<'a> {
+    /// The dotted path within the row; empty for an array element itself.
     path: String,
     depth: usize,
     cells: &'a mut Vec<(String, String)>,
@@ -387,6 +398,7 @@ impl<'de> ValueSink<'de> for RowSink<'_> {
     fn array<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
         let mut joined = Vec::new();
         let mut texts: Vec<(String, String)> = Vec::new();
+        // If the elements are hosts or VMs, the header gets a marker that `extract_tables` detects.
         let mut suffix = "";
         while items
             .next_element_seed(Seed(RowSink {

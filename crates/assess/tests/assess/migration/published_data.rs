@@ -13,6 +13,7 @@ pub struct Measurement {
     pub workload: WorkloadProfile,
     pub platform: PlatformId,
     pub memory_mib: u64,
+    /// The link speed or bandwidth cap in Gbit/s. 0.268 is 32 MiB/s, and 1.074 is 128 MiB/s.
     pub gigabits: f64,
     /// The total time in seconds, or `None` if it was not published.
     pub total: Option<f64>,
@@ -87,6 +88,7 @@ const fn with_setup(setup_ms: u64, conditions: Conditions) -> Conditions {
     }
 }
 
+/// Sets the zero page scan of older QEMU versions, 1,000 ns instead of the default 200 ns.
 const fn with_slow_scan(conditions: Conditions) -> Conditions {
     Conditions {
         zero_page_ns: Some(1_000),
@@ -101,6 +103,8 @@ const fn capped(conditions: Conditions) -> Conditions {
     }
 }
 
+/// One table row. The pairs are (memory in MiB, Gbit/s) and (total time, downtime) in seconds. `8
+/// << 10` is 8 GiB.
 const fn point(
     label: &'static str,
     workload: WorkloadProfile,
@@ -134,6 +138,7 @@ const NOVA_SETUP_MS: u64 = 7_000;
 /// The number of entries at the start of [`FIRST_SET`] that are documented best.
 pub const WELL_DOCUMENTED: usize = 13;
 
+/// The first group. Its order matters for [`WELL_DOCUMENTED`]. See [`point`] for the columns.
 #[rustfmt::skip]
 pub static FIRST_SET: [Measurement; 33] = [
     point("QEMU documentation, qatzip: 8 channels, no compression", General, KvmPacemaker, (64 << 10, 10.0), (Some(46.06), Some(0.040)), Some(at_throughput(1_356, sent(54 << 10)))),
@@ -248,5 +253,5 @@ const fn with_dirty_rate(dirty_mb_s: u64) -> Conditions {
     }
 }
 
-/// All of the memory is in use.
+/// All of the memory is in use. The value is the most MiB whose bytes fit into a `u64`.
 const ALL_IN_USE: Conditions = sent(u64::MAX >> 20);

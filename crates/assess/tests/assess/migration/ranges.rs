@@ -1,4 +1,11 @@
 //! Time ranges, sensitivity, remedies, and the stop rules of other platforms.
+//!
+//! The API has some released names: `band` is the module for ranges, a `Change` is a remedy for a
+//! stalled migration, and `rounds` are pre-copy passes. `RangeSampler::downtime` returns the total
+//! time as well. `MigrationLoop::Windows` is QEMU's loop of time windows, not the operating system.
+//!
+//! `migration(memory, dirty rate in MB/s, rule)` sends at 100 MB/s. With a dirty rate of 10,000,
+//! the whole working set is dirty again after each pass. Tolerances of `assert_near` are relative.
 
 use std::time::Duration;
 
@@ -42,6 +49,7 @@ fn the_range_of_an_idle_vm_follows_from_memory_and_link_share() {
     let at_line_rate = Memory::from_gib(8).bytes() * 8.0 / 1e10;
     assert_near(live.total.low.as_secs_f64(), at_line_rate, 1e-6);
     let high = live.total.high.unwrap_or_default().as_secs_f64();
+    // The high end is about 108% of the memory over 96% of the link, a mid-range share.
     assert_near(high, likely * 1.08 / 0.96, 0.03);
 }
 
@@ -115,6 +123,7 @@ fn a_specified_zero_page_time_narrows_the_range() {
     let width = |range: band::Range| range.high.unwrap().as_secs_f64() / range.low.as_secs_f64();
     assert_eq!(dominant_input(&plan), Some(UncertainInput::ZeroPages));
     assert!(width(total(&plan)) > 3.0);
+    // At 1,000 ns per page, the scan covers 1,024 - 102 = 922 GiB of 262,144 pages each.
     plan.network.empty_page = Some(1_000);
     assert_near(
         total(&plan).likely.as_secs_f64(),
@@ -283,9 +292,11 @@ fn the_zero_page_scan_overlaps_the_transfer() {
             Environment::from_plan(plan).live(&VmInputs::from_group(&plan.vms[0], plan.platform));
         outcome(&live.unwrap()).times().unwrap().total.as_secs_f64()
     };
+    // 922 unused GiB of 262,144 pages each, at the default of 200 ns per page.
     assert_near(total(&plan), 922.0 * 262_144.0 * 2e-7, 0.02);
     // A slower transfer hides the scan time.
     plan.network.bandwidth_cap = Some(ByteRate::from_megabytes(100));
+    // 102 GiB, converted to MB, at 100 MB/s.
     assert_near(total(&plan), 102.0 * 1_073.741_824 / 100.0, 0.02);
 }
 
@@ -315,6 +326,7 @@ fn kubevirt_gives_up_after_150_s_for_each_gib() {
         known_rule("KubeVirt").evaluate(&slow),
         RuleOutcome::GivenUp(_)
     ));
+    // At 8 MB/s, it takes 134 s.
     let fast = slow.with_goodput(ByteRate::from_megabytes(8));
     assert!(matches!(
         known_rule("KubeVirt").evaluate(&fast),
@@ -404,6 +416,7 @@ fn handles_extreme_inputs() {
     assert!(matches!(no_share, Some(Outcome::DoesNotConverge(_))));
 }
 
+/// The plan's problem codes in the range for migration settings, E1030 to E1039.
 fn migration_problem_codes(plan: &Plan) -> Vec<u16> {
     let problems = headroom::validate::check(plan).problems;
     let codes = problems.iter().map(|problem| problem.code.0);
@@ -412,6 +425,10 @@ fn migration_problem_codes(plan: &Plan) -> Vec<u16> {
 
 #[test]
 fn reports_implausible_migration_settings() {
+    const ZERO_BANDWIDTH: u16 = 1030;
+    const ZERO_DOWNTIME_LIMIT: u16 = 1036;
+    const RATIO_BELOW_100_PERCENT: u16 = 1037;
+    const EXCEEDS_VM_MEMORY: u16 = 1038;
     let plan = || plan(PlatformId::KvmPacemaker, &[half_used_vm()]);
     let check = |change: fn(&mut Plan), expected: &[u16]| {
         let mut plan = plan();
@@ -419,34 +436,34 @@ fn reports_implausible_migration_settings() {
         assert_eq!(migration_problem_codes(&plan), expected);
     };
     check(|_| {}, &[]);
-    check(|plan| plan.network.streams = Some(0), &[1030]);
+    check(|plan| plan.network.streams = Some(0), &[ZERO_BANDWIDTH]);
     check(
         |plan| plan.network.stream_limit = Some(BitRate::default()),
-        &[1030],
+        &[ZERO_BANDWIDTH],
     );
     check(
         |plan| plan.network.bandwidth_cap = Some(ByteRate::default()),
-        &[1030],
+        &[ZERO_BANDWIDTH],
     );
     check(
         |plan| plan.network.downtime_limit = Some(Duration::ZERO),
-        &[1036],
+        &[ZERO_DOWNTIME_LIMIT],
     );
     check(
         |plan| plan.network.compression_ratio = Some(Percent::new(50)),
-        &[1037],
+        &[RATIO_BELOW_100_PERCENT],
     );
     check(
         |plan| plan.network.delta_ratio = Some(Percent::new(99)),
-        &[1037],
+        &[RATIO_BELOW_100_PERCENT],
     );
     check(
         |plan| plan.vms[0].memory_in_use = Some(Memory::from_gib(17)),
-        &[1038],
+        &[EXCEEDS_VM_MEMORY],
     );
     check(
         |plan| plan.vms[0].workload.working_set = Some(Memory::from_gib(17)),
-        &[1038],
+        &[EXCEEDS_VM_MEMORY],
     );
 }
 
@@ -457,6 +474,7 @@ fn random_migration(random: &mut Random) -> Migration {
         ..QEMU
     };
     let in_use = Memory::from_mib(500 + random.below(16_000));
+    // The dirty rate is roughly log-uniform from 1 to 16,383 MB/s.
     let base_rate = 1 << random.below(14);
     let mut generated = migration(in_use, base_rate + random.below(base_rate), rule);
     generated.passes = MigrationLoop::Windows;
@@ -477,6 +495,8 @@ fn a_reported_stall_never_reaches_the_stop_threshold() {
             continue;
         }
         stalled += 1;
+        // The memory that can be sent within the limit of 100 ms. The first 40 passes are compared
+        // with it, allowing 1 KiB for rounding.
         let threshold_kib = busy.goodput.bytes_per_second() / 10 / 1024;
         let passes = rounds(&busy, 1_000);
         let final_pass = passes
@@ -489,6 +509,7 @@ fn a_reported_stall_never_reaches_the_stop_threshold() {
         );
     }
     println!("{stalled} given up");
+    // More than a tenth of the cases must exercise the check.
     assert!(stalled > 400);
 }
 
@@ -507,6 +528,7 @@ fn finishes_at_the_first_sufficient_doubling_of_the_limit() {
             }),
             ..fixed_limit
         };
+        // The initial limit, and the model's `MAX_DOUBLINGS` of 25.
         let doubled = (0..26).map(|doublings| Duration::from_millis(100 << doublings));
         let first_converging = doubled
             .map(|limit| {

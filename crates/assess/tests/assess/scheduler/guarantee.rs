@@ -1,5 +1,8 @@
 //! Checks the guarantee that any restart order succeeds against a brute force over all orders and
 //! hosts.
+//!
+//! A VM is *stranded* if no host accepts it when its turn to restart comes. The check must never
+//! pass if some order strands a VM.
 
 use std::collections::BTreeSet;
 
@@ -12,6 +15,7 @@ use test_support::oracle::{Random, cases};
 
 use super::{Case, plan};
 
+/// The vCPU limit of a host if the plan allows one vCPU per core.
 const VCPUS_PER_HOST: u32 = 16;
 
 /// Keeps the initial placement valid on hosts of 64 GiB.
@@ -105,6 +109,7 @@ impl BruteForce<'_> {
 
     /// Whether some continuation strands a VM, with up to `failures` further failures.
     fn strands(&mut self, failures: u32) -> bool {
+        // The search stops at the first stranded VM, so a repeated state has none.
         if !self
             .visited
             .insert((self.vm_hosts.clone(), self.failed.clone()))
@@ -121,6 +126,7 @@ impl BruteForce<'_> {
             return (is_sequence || self.failed.is_empty())
                 && self.strands_after_failure(failures, is_sequence);
         }
+        // `Priority::High` sorts first.
         let top_priority = waiting.iter().map(|vm| self.plan.vms[*vm].priority).min();
         for vm in waiting {
             if Some(self.plan.vms[vm].priority) != top_priority {
@@ -138,6 +144,7 @@ impl BruteForce<'_> {
             if hosts.is_empty() {
                 return true;
             }
+            // The first preferred owner that accepts the VM is the only choice.
             for host in preferred.map_or(hosts, |host| vec![host]) {
                 self.vm_hosts[vm] = Some(host);
                 let strands = self.strands(failures);

@@ -107,6 +107,7 @@ fn version_2_examples() -> Vec<(&'static str, Value)> {
         fields.retain(|_, part| *part != json!({}));
         document
     };
+    // Each entry is (name in the schema, JSON pointer of the parent object, value).
     let fields = [
         ("Policy/targetPercent", "/policy", json!(80)),
         ("FailureUnit/site", "/policy", json!("site")),
@@ -223,6 +224,7 @@ fn version_2_examples() -> Vec<(&'static str, Value)> {
         ("Costs/megawattHour", "/costs", json!(250)),
     ];
     for (name, pointer, value) in &fields {
+        // A name is `Type/field`, except for enum values, whose field is given here.
         let field = match *name {
             "FailureUnit/site" => "failureUnit",
             "Transport/smb" | "Transport/tunnel" => "transport",
@@ -276,6 +278,7 @@ fn schema_names(schema: &Value) -> Vec<String> {
 
 #[test]
 fn version_2_fields_round_trip_and_are_rejected_in_version_1() {
+    // Until it is dropped, this guard collects the recorded messages for the wording snapshot.
     let _wording = wording::snapshot!();
 
     let v1_names = schema_names(&schema(1));
@@ -302,6 +305,7 @@ fn version_2_fields_round_trip_and_are_rejected_in_version_1() {
         document["version"] = 1.into();
         assert_ne!(schema_errors(&document), Vec::<String>::new(), "{name}");
         let problem = document::from_value(document).unwrap_err();
+        // E3001 is an invalid plan file.
         assert_eq!(problem.code.0, 3001, "{problem}");
         assert!(wording::mentions(&problem.cause, &["2"]), "{problem}");
         if name == "Host/site" {
@@ -352,6 +356,7 @@ fn replacement_values() -> Vec<Value> {
         json!(0),
         json!(7),
         json!(1.5),
+        // `u32::MAX` and the first value above it.
         json!(4_294_967_295_u64),
         json!(4_294_967_296_u64),
         json!(1e17),
@@ -415,6 +420,7 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
+    // Version 5 does not exist, and `witnessPlace` needs version 2.
     assert_rejected(|document| document["version"] = 5.into());
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
     assert_rejected(|document| document["platform"] = "abacus".into());
@@ -423,6 +429,7 @@ fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["vms"][0]["memoryMib"] = json!(-1));
     assert_rejected(|document| document["vms"][0]["memoryMib"] = json!(null));
     assert_rejected(|document| document["policy"] = json!({"tolerate": 4_294_967_296_u64}));
+    // `dynamicMemory` excludes `memoryMib`, and the two overhead fields exclude each other.
     assert_rejected(|document| {
         document["vms"][0]["dynamicMemory"] =
             json!({"startupMib": 1, "minimumMib": 1, "maximumMib": 2});
@@ -480,5 +487,6 @@ fn every_field_is_described() {
             field_count += 1;
         }
     }
+    // Guards against a schema layout in which the loop finds nothing.
     assert!(field_count > 60, "only {field_count} fields");
 }

@@ -1,5 +1,9 @@
 //! Replays schedules of small random clusters, and checks quorum and capacity by brute force
 //! without product code.
+//!
+//! A *wave* is a set of hosts that are patched together. A *lane* is the timeline of one host,
+//! which is down from `empty` until `patched`. A *step* moves or shuts down one VM. Its `way` is
+//! the kind of move, and `back` marks the return to the original host.
 
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{MoveKind, RollingUpdate};
@@ -25,9 +29,12 @@ struct Case {
     vms: Vec<(u64, usize, u32)>,
     rule: QuorumRule,
     witness: Witness,
+    /// The number of host failures that the plan must tolerate.
     tolerate: u32,
 }
 
+/// Three to six hosts, of which the first two are in service, and one to five VMs. Each VM starts
+/// on a possible owner that is in service. The mask `u32::MAX` allows every host.
 fn cases() -> impl Strategy<Value = Case> {
     let rule = select(vec![
         QuorumRule::NotNeeded,
@@ -73,7 +80,7 @@ fn cases() -> impl Strategy<Value = Case> {
 }
 
 fn plan_of(case: &Case) -> Plan {
-    let vms: Vec<(u64, usize)> = case.vms.iter().map(|vm| (vm.0, vm.1)).collect();
+    let vms: Vec<(u64, usize)> = case.vms.iter().map(|&(gib, host, _)| (gib, host)).collect();
     let mut plan = simple_plan(&case.host_gib, &vms);
     plan.platform = PlatformId::KvmPacemaker;
     plan.policy.quorum = Some(case.rule);
@@ -102,6 +109,7 @@ fn keeps_quorum(case: &Case, patching: usize, failed: usize) -> bool {
     let survivors = up as i64 - failed as i64;
     let witness_votes = match case.witness {
         Witness::None => 0,
+        // With an odd number of members, a quorum device has one vote fewer than all of them.
         Witness::QuorumDevice if members % 2 == 1 => members as i64 - 1,
         _ => 1,
     };
@@ -252,6 +260,7 @@ proptest! {
         let update = schedule_update(&plan, &answers);
         for (wave, patching, vm_hosts) in replay(&case, &update) {
             let wave = &update.waves[wave as usize];
+            // Skip waves that claim nothing or shut down VMs (`down`).
             let Some(tolerated) = wave.tolerates.filter(|_| wave.down.is_empty()) else {
                 continue;
             };
@@ -289,6 +298,7 @@ proptest! {
             plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
         }
         for (host, site) in plan.hosts.iter_mut().zip(&sites) {
+            // Site 2 represents a host without a fault domain.
             host.fault_domain = (*site < 2).then(|| format!("site{site}"));
         }
         plan.policy.witness_place = match witness_location {

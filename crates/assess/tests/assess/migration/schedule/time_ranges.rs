@@ -1,4 +1,9 @@
 //! Time ranges of drains and maintenance windows: worked examples and properties.
+//!
+//! The *good case* and the *bad case* of the inputs give the low and high end of a range. A `high`
+//! of `None` means that the bad case never ends. In `ScheduleRanges`, `emptying` has the drain time
+//! of each host, `fall_back` the VMs that stop migrating live in the bad case, and `live_at_best`
+//! those that migrate live only in the good case.
 
 use std::time::Duration;
 
@@ -238,6 +243,7 @@ fn a_migration_that_stalls_in_the_bad_case_uses_a_fallback() {
     // never ends.
     plan.storage.write = Some(ByteRate::from_bytes_per_second(0));
     let (estimates, _) = update_ranges(&plan);
+    // Only the high end is tested: 600 s of patching and 60 s to boot, in the bad case.
     assert_range(
         Range {
             low: Duration::ZERO,
@@ -274,7 +280,7 @@ fn contains_likely(range: &Range) -> bool {
     range.low <= range.likely && range.high.is_none_or(|high| high >= range.likely)
 }
 
-/// Whether `outer` contains `inner`, allowing for a microsecond of rounding per move.
+/// Whether `outer` contains `inner`. The slack of 1 ms covers a microsecond of rounding per move.
 fn is_within(inner: &Range, outer: &Range) -> bool {
     let slack = Duration::from_millis(1);
     let is_high_within = match (inner.high, outer.high) {
@@ -362,6 +368,7 @@ proptest! {
             2 => worse.operations.patch_minutes = Some(31),
             _ => worse.network.share = Some(Percent::new(70)),
         }
+        // Specify the varied input in the baseline too, because a default has a wider range.
         if input == 2 {
             plan.operations.patch_minutes = Some(30);
         }

@@ -3,6 +3,13 @@
 //! A 1 Gbit/s link with an MTU of 1500 has a goodput of 1448/1538 of 125 MB/s, or 117,685,305 bytes
 //! per second. A VM that dirties no memory is sent once. Hyper-V adds 1.4 s before the copy and 1 s
 //! after it.
+//!
+//! A *wave* is a set of hosts that are patched together. Its `doubt` is the obstacle to tolerating
+//! another failure, and `down` lists its shutdowns. A *lane* is the timeline of one host. A *step*
+//! is one move, where `way` is its kind, `back` marks a return, and `held` is its time in a
+//! migration slot. `at_once` is the number of concurrent migrations per host.
+//!
+//! The `true` passed to `find_flaws` requires every VM to end on its original host.
 
 use std::time::Duration;
 
@@ -152,6 +159,7 @@ fn prefers_live_migration_to_a_faster_save_and_restore() {
     let [serial, parallel, ..] = update.by_concurrency[..] else {
         panic!("{:?}", update.by_concurrency);
     };
+    // `saved` counts moves by save and restore. Two VMs leave and return, which makes four.
     assert_eq!((serial.saved, parallel.saved), (0, 4));
     assert!(parallel.total < serial.total);
     assert_eq!(update.schedule.at_once, 1);
@@ -202,6 +210,7 @@ fn a_stopped_vm_moves_instantly() {
     plan.policy.count_stopped = Some(true);
     let (_, update) = checked_update(&plan);
     assert_eq!(update.schedule.steps[0].way, MoveKind::Stopped);
+    // Only the patches take time: three hosts at 600 s each.
     assert_seconds(update.schedule.total, 1_800.0);
 }
 
@@ -212,6 +221,7 @@ fn an_immovable_vm_is_down_during_the_patch() {
     plan.vms[0].host_bound = true;
     let (assessed, update) = checked_update(&plan);
     let downtime = update.schedule.downtime_by_vm(&assessed.cluster);
+    // 600 s of patching and 60 s to boot. The other VM pauses for 1 s on each of two moves.
     assert_seconds(downtime[0], 660.0);
     assert_seconds(downtime[1], 2.0);
     assert_eq!(update.waves[0].down[0].1, ShutdownReason::Bound);
@@ -257,10 +267,10 @@ fn each_wave_is_as_safe_as_its_hosts_one_by_one() {
     assert_eq!(update.waves.len(), 4);
     for wave in &update.waves {
         let has_large = wave.hosts.iter().any(|host| host.0 < 2);
-        let expected = if has_large { (2, 0) } else { (1, 1) };
+        let (host_count, tolerated) = if has_large { (2, 0) } else { (1, 1) };
         assert_eq!(
             (wave.hosts.len(), wave.tolerates),
-            (expected.0, Some(expected.1))
+            (host_count, Some(tolerated))
         );
     }
 }
@@ -299,6 +309,7 @@ fn explains_an_infeasible_wave_that_also_shuts_down_a_vm() {
         update.waves[0].doubt,
         Some(WaveObstacle::Impossible(_))
     ));
+    // `"night"` is the released key of the advice on rolling updates.
     let text = headroom::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     assert!(format!("{:?}", text.blocks).contains("VMs"), "{text:?}");
 }
@@ -359,6 +370,7 @@ fn the_checker_detects_corrupted_schedules() {
         matches!(flaw, Flaw::Together(..))
     });
 
+    // With both VMs of h0 and its own, h1 would need 12 GiB but has only 8.
     let mut small = plan.clone();
     small.hosts[1].memory = Memory::from_gib(8);
     small.hosts[2].memory = Memory::from_gib(8);
@@ -430,6 +442,7 @@ fn a_maintenance_window_copies_local_disks_both_ways() {
         let seconds = |plan: &Plan| checked_update(plan).1.schedule.total.as_secs_f64();
         let shared_storage_seconds = seconds(&plan);
         plan.vms.iter_mut().for_each(|vm| vm.local_disks = true);
+        // The added time, relative to eight copies of 100 GB.
         let ratio = (seconds(&plan) - shared_storage_seconds) / (8.0 * 1e11 / GOODPUT);
         assert!((1.0..1.1).contains(&ratio), "{platform:?}: {ratio}");
     }
