@@ -3,6 +3,9 @@
 //!
 //! A *formula* states the placement problem as pseudo-Boolean inequalities in OPB format. A *proof*
 //! derives a contradiction from them. See `docs/proof.md`.
+//!
+//! In a formula, `+1 x1 +1 x2 >= 2 ;` demands two VMs of one kind, and `*` starts a comment. The
+//! minimum counts at the end of the random tests ensure that enough cases reach each assertion.
 
 #![cfg(not(target_family = "wasm"))] // The checker needs a native file system.
 
@@ -108,6 +111,7 @@ fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProo
 /// Relaxes the formula to demand a single VM, of a random kind that fits on some host. Returns
 /// `None` if there is no such kind.
 fn with_one_vm(formula: &str, random: &mut Random) -> Option<String> {
+    // The demand of a kind that fits on no host has no terms, so its line starts with `>=`.
     let demand_lines: Vec<usize> = (formula.lines().enumerate())
         .filter(|(_, line)| line.starts_with('+'))
         .map(|(index, _)| index)
@@ -147,6 +151,7 @@ fn with_other_divisors(proof: &str) -> Option<String> {
         let next = tokens
             .get(index + 1)
             .map(|next| next.trim_end_matches(";\n"));
+        // Proof steps are in postfix notation, so a divisor precedes its operator.
         let divides = next.is_some_and(|next| matches!(next.split(';').next(), Some("d" | "m")));
         match token.parse::<i128>() {
             Ok(divisor) if divides => (divisor * 3 + 1).to_string(),
@@ -186,6 +191,7 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
                 u32::from(dir.run_veripb(&verified.formula, &corrupted_proof).is_err());
         }
         // A VM that is too large for every host is infeasible even on its own.
+        // The proof labels the steps that exclude such a VM with `@u`.
         if verified.proof.contains("@u") {
             continue;
         }
@@ -217,6 +223,7 @@ fn inequalities(formula: &str) -> Vec<(Vec<(i128, usize)>, i128)> {
         let (sum, lower_bound) = line.trim_end_matches(" ;").split_once(">= ").unwrap();
         let tokens: Vec<&str> = sum.split_whitespace().collect();
         let terms = tokens.chunks(2).map(|term| {
+            // Variables are named `x1`, `x2` and so on.
             let variable: usize = term[1][1..].parse().unwrap();
             (term[0].parse().unwrap(), variable - 1)
         });
@@ -257,6 +264,7 @@ fn formula_of_a_feasible_plan_is_satisfiable() {
         }
         let cluster = answers.cluster.with_merged_affinity();
         let units = cluster.failure_units.iter().map(|unit| unit.hosts.clone());
+        // Each failure unit alone, and then no failure.
         let failures = units.filter(|_| cluster.failures > 0).chain([Vec::new()]);
         for failed in failures {
             let text = Formula::new(&cluster, &failed).text();
@@ -285,6 +293,7 @@ fn veripb_accepts_proofs_that_enumerate_host_packings() {
             reserve: Some(Memory::ZERO),
             ..HostGroup::new("h", Memory::from_gib(100), 64)
         };
+        // The VMs need exactly the memory that remains after one host fails.
         let mut remaining_gib = (hosts - 1) * 100;
         let mut vms = Vec::new();
         while remaining_gib > 0 {

@@ -42,6 +42,9 @@ fn assert_state(code: &str, plan: &Plan, change: impl Fn(&mut Plan), expected: O
 }
 
 /// Three hosts of 64 GiB with a VM of 8 GiB each.
+///
+/// `simple_plan` takes the GiB of each host, and (GiB, host index) for each VM. It sets the host
+/// reserve to zero, which fails N5.
 fn three_hosts() -> Plan {
     let mut plan = simple_plan(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)]);
     for host in &mut plan.hosts {
@@ -59,6 +62,7 @@ fn evaluates_hardware_and_host_checks() {
         "H4",
         &plan,
         |plan| {
+            // Two sockets give NUMA nodes of 6 GiB, too small for an 8 GiB VM.
             plan.hosts[0].memory = Memory::from_gib(12);
             plan.costs.processors = Some(2);
         },
@@ -247,6 +251,7 @@ fn evaluates_site_checks() {
         plan.storage.kind = None;
     };
     assert_state("L2", &plan, unspecified_storage, Some(State::NotTold));
+    // 36 VMs of 8 GiB need 288 GiB, and one site has 128 GiB.
     let overloaded = |plan: &mut Plan| {
         external_witness(plan);
         plan.vms.iter_mut().for_each(|vm| vm.count = 9);
@@ -285,6 +290,7 @@ fn evaluates_site_checks() {
     };
     assert_state("L3", &plan, witness_in_north, Some(State::Missing));
     // Three sites have a majority without a witness, unless one has as many votes as the two others.
+    // The hosts are split 2+1+1, 2+2+1 and 2+2+2.
     for (hosts, expected) in [(4, Some(State::Missing)), (5, None), (6, None)] {
         let plan = simple_plan(&vec![64; hosts], &[(8, 0)]);
         let in_three_sites = |plan: &mut Plan| {
@@ -317,7 +323,7 @@ fn evaluates_service_disk_monitoring_and_replica_checks() {
     let failed = Some(State::Missing);
     let unanswered = Some(State::NotTold);
     // S2: the shared disk type is supported.
-    let disk = |disk| with_service(|service| service.shared_disk = disk);
+    let with_disk = |disk| with_service(|service| service.shared_disk = disk);
     for (shared, on_2008, on_2022) in [
         (None, &unanswered, &unanswered),
         (Some(SharedDisk::Iscsi), &passed, &passed),
@@ -329,7 +335,7 @@ fn evaluates_service_disk_monitoring_and_replica_checks() {
             (PlatformId::HyperV2022, on_2022),
         ] {
             let set_platform = |plan: &mut Plan| plan.platform = platform;
-            assert_state("S2", &disk(shared), set_platform, expected.clone());
+            assert_state("S2", &with_disk(shared), set_platform, expected.clone());
         }
     }
     // S3: monitoring detects hung applications.

@@ -64,7 +64,7 @@ pub struct Calibration {
     pub setup: Option<Duration>,
     /// The time to resume a paused VM on the target.
     pub resume: Option<Duration>,
-    /// Memory in use of VMs, by name.
+    /// Memory in use of VMs, sorted by name.
     pub in_use: Vec<(String, Memory)>,
 }
 
@@ -95,6 +95,7 @@ pub fn learn(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     if measured.rate.is_some() {
         return measured;
     }
+    // No entry yields a rate, so fit a line to the total times.
     let sizes = memory_in_use_by_name(plan);
     let sized_entries = logged
         .iter()
@@ -147,6 +148,7 @@ pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigra
 
 /// Calibrates from the amounts and times that the logs contain directly, without fitting a line.
 fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
+    // Dirty pages are sent again, so the amount sent is limited to the size of the VM.
     let named_entries = logged.iter().filter(|entry| !entry.vm.is_empty());
     let in_use =
         named_entries.filter_map(|entry| Some((entry.vm.clone(), entry.sent?.min(entry.memory?))));
@@ -160,6 +162,7 @@ fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
 
 /// Sorts by VM name, and keeps only the last entry of each VM, which is the most current.
 fn latest_by_name(mut in_use: Vec<(String, Memory)>) -> Vec<(String, Memory)> {
+    // The sort is stable and `dedup_by` keeps the first entry, so put the latest first.
     in_use.reverse();
     sort_by(&mut in_use, |a, b| a.0.cmp(&b.0));
     in_use.dedup_by(|later, first| later.0 == first.0);
@@ -194,6 +197,7 @@ fn is_link_limited(plan: &Plan, rate: ByteRate) -> bool {
     let [default_threshold, link_threshold] = [default_network, unlimited_network]
         .map(|network| SATURATION_THRESHOLD * goodput::alone(&network).bytes_per_second() as f64);
     let rate = rate.bytes_per_second() as f64;
+    // One factor cancels in the second test, which means default goodput ≥ threshold × rate.
     rate >= link_threshold
         && default_threshold >= SATURATION_THRESHOLD * SATURATION_THRESHOLD * rate
 }
@@ -311,9 +315,9 @@ const MAX_POINTS: usize = 500;
 pub fn total(logged: &LoggedMigration) -> Option<Duration> {
     logged.total.or_else(|| {
         let copying = logged.copying?.as_secs_f64();
-        let overheads = [logged.downtime, logged.setup].map(Option::unwrap_or_default);
+        let [downtime, setup] = [logged.downtime, logged.setup].map(Option::unwrap_or_default);
         Some(seconds(
-            copying + overheads[0].as_secs_f64() + overheads[1].as_secs_f64(),
+            copying + downtime.as_secs_f64() + setup.as_secs_f64(),
         ))
     })
 }

@@ -2,6 +2,11 @@
 //!
 //! Each function takes the index of a VM group in the plan. It returns `None` if there is no such
 //! group, or if the platform lacks that kind of migration.
+//!
+//! Symbols in the formulas: S is the size of the saved state, V₀ the memory in use, D the dirty
+//! rate, W the working set, and u(T) the memory dirtied in time T. B is the goodput (payload rate)
+//! while the VM runs, and C that of the final copy. The formulas are only text, so update them when
+//! the model changes.
 
 use std::time::Duration;
 
@@ -89,6 +94,7 @@ pub fn live(plan: &Plan, group: usize) -> Option<Explanation> {
     })
 }
 
+/// The inputs of a local disk copy. `formula` derives `time`, which is `None` if it never finishes.
 fn disk_inputs(
     group: &VmGroup,
     copy: &DiskCopy,
@@ -140,6 +146,7 @@ fn formula(migration: &Migration) -> (&'static str, &'static str) {
              downtime = V_last / B + resume",
             "textbook pre-copy: Clark et al. (NSDI 2005), Akoush et al. (MASCOTS 2010)",
         ),
+        // `Windows` means the time windows of QEMU's loop, not the operating system.
         (_, MigrationLoop::Windows) => (
             "every 50 ms: if pending memory is below B × downtime limit, newly dirtied memory, \
              u(T), is added; if it is still below, the VM is paused; \
@@ -152,6 +159,8 @@ fn formula(migration: &Migration) -> (&'static str, &'static str) {
 /// The memory that is still dirty when the VM is paused. `None` if the migration never finishes.
 fn final_copy_input(migration: &Migration) -> Option<Input> {
     let final_copy = precopy::outcome(migration).times()?.rest;
+    // `Migration::rest` is an assumed size of the final copy, which replaces the calculated one.
+    // Its `of_slice` is set only if the plan specifies the dirty rate.
     let origin = match migration.rest {
         Some(estimate) => {
             let qualifier =
@@ -237,6 +246,7 @@ fn network_inputs(environment: &Environment) -> Vec<Input> {
 
 fn platform_inputs(environment: &Environment) -> Vec<Input> {
     let (platform, network) = (environment.platform, &environment.network);
+    // The stop rule counts as specified by the plan (`Pinned`) if either of these settings is.
     let origins = [network.downtime_limit.origin, network.slows_guest.origin];
     let origin = if origins.contains(&Origin::Pinned) {
         Origin::Pinned
@@ -246,7 +256,7 @@ fn platform_inputs(environment: &Environment) -> Vec<Input> {
     vec![
         Input::new(
             "stop rule",
-            rule(&network.stop_rule(platform.stop_rule.value)),
+            describe_stop_rule(&network.stop_rule(platform.stop_rule.value)),
             origin,
         ),
         network.setup.map(duration).input("setup"),
@@ -294,6 +304,7 @@ fn live_result(environment: &Environment, migration: &Migration) -> String {
     }
 }
 
+/// The remedy as the end of a sentence, or an empty string if there is none.
 fn advice_suffix(
     environment: &Environment,
     migration: &Migration,
@@ -371,7 +382,7 @@ fn describe_limit(limit: Limit) -> String {
 }
 
 /// Lists the conditions of a stop rule in words.
-fn rule(rule: &StopRule) -> String {
+fn describe_stop_rule(rule: &StopRule) -> String {
     let mut parts = Vec::new();
     parts.extend(
         rule.remaining_fits

@@ -8,6 +8,10 @@
 //!
 //! Invariant: the guarantee is reported as broken only with an order that strands a VM, and never
 //! holds merely because the budget ran out.
+//!
+//! To *strand* a VM is to leave it without a host. The *sum test* shows that the rivals together
+//! are too small to block every host, so it can prove the guarantee but never refute it. A *batch*
+//! is a VM, or VMs that restart together. `hard` is the free capacity under the hard rules.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,6 +40,8 @@ pub(super) enum Guarantee {
 }
 
 /// Whether the sum test proves the guarantee for all failures of up to `failures` units together.
+/// It tests one worst case, with the largest demand in each dimension as the victim and the VMs of
+/// the fullest failure units as its rivals.
 pub(super) fn holds_for_all(layout: &Layout, failures: usize) -> bool {
     let cluster = layout.cluster;
     let mut largest = Size::ZERO;
@@ -51,6 +57,7 @@ pub(super) fn holds_for_all(layout: &Layout, failures: usize) -> bool {
         let mut total = Size::ZERO;
         let batches = unit.hosts.iter().flat_map(|host| &layout.batches[*host]);
         for batch in batches.filter(|batch| batch.is_required) {
+            // This test assumes that the victim may use any host.
             if batch.claim.allowed.is_some() {
                 return false;
             }
@@ -130,13 +137,14 @@ pub(super) fn decide_from(
 ) -> Guarantee {
     let mut required = pending.clone();
     required.retain(|batch| batch.is_required);
-    let hosts = state.hard.cluster().hosts.len();
-    if budget.spend(hosts + required.len()).is_none() {
+    let host_count = state.hard.cluster().hosts.len();
+    if budget.spend(host_count + required.len()).is_none() {
         return Guarantee::Undecided;
     }
     if holds_for_each(&state.hard, &required) {
         return Guarantee::Holds;
     }
+    // A lower rank starts earlier. Without priorities, all ranks are `None` and so equal.
     let rank = |batch: &RestartBatch| by_priority.then_some(batch.priority);
     sort_by_key(&mut required, |batch| (rank(batch), -batch.memory()));
     let mut victims = required.clone();
@@ -146,7 +154,7 @@ pub(super) fn decide_from(
     for victim in victims {
         let mut rivals = required.clone();
         rivals.retain(|rival| rival.unit != victim.unit && rank(rival) <= rank(victim));
-        if budget.spend(hosts + 4 * required.len()).is_none() {
+        if budget.spend(host_count + 4 * required.len()).is_none() {
             return Guarantee::Undecided;
         }
         if is_safe(&state.hard, victim, &rivals) {
@@ -175,6 +183,7 @@ pub(super) fn decide_from(
         sort_by_key(&mut pending, |batch| {
             (rank(batch), batch.unit != victim.unit)
         });
+        // Try another order instead, with the smallest VMs of each rank first.
         if !is_possible {
             (state, pending) = snapshot;
             sort_by_key(&mut pending, |batch| (rank(batch), batch.memory()));
@@ -270,6 +279,7 @@ fn start_pinned<'a>(
     let mut state = Recovery::new(layout, failed);
     for batch in pending.iter() {
         let Some(host) = target(batch) else { continue };
+        // In the worst order, all VMs without a preferred host start on this host first.
         let mut worst_demand = unpinned;
         worst_demand += batch.claim.demand;
         let has_partner = batch
@@ -340,6 +350,7 @@ impl<'a> StrandingSearch<'a> {
     /// Returns the choices that strand the victim, `Some(None)` if there are none, or `None` if the
     /// budget runs out.
     fn run(mut self, budget: &mut Budget) -> Option<Option<Vec<Choice>>> {
+        // Two stacks with an entry per rival: its current choice, and its remaining alternatives.
         let mut chosen: Vec<Choice> = Vec::new();
         let mut untried: Vec<Vec<Choice>> = Vec::new();
         loop {
@@ -383,6 +394,8 @@ impl<'a> StrandingSearch<'a> {
             return Vec::new();
         }
         let must_start = depth < self.higher_priority_count;
+        // A rival that can wait matters only on the victim's usable hosts, unless anti-affinity
+        // lets it block them from another host.
         let mut hosts = if must_start || blocked_by(capacity.cluster(), victim, rival) > 0 {
             capacity.open_hosts().collect()
         } else {

@@ -6,6 +6,10 @@
 //!
 //! Invariant: this greedy simulation decides each service once, and counts it on its new node
 //! before the next. A guest that is sent to a node without its disks stays down.
+//!
+//! A *service* is a guest that HA manages. `hard` and `soft` track free capacity under the hard
+//! rules and under all rules. A guest without a `unit` is not part of the placement. It affects
+//! later choices, but is left out of the prediction.
 
 mod bound;
 mod rules;
@@ -46,6 +50,8 @@ pub(super) struct Manager {
 }
 
 impl Manager {
+    /// With `counts_unmanaged`, guests outside HA add to a node's load, as they do since
+    /// pve-ha-manager 5.1.2.
     pub(super) fn new(
         layout: &Layout,
         score: Score,
@@ -94,6 +100,8 @@ impl Manager {
                 excluded_counts[*rule as usize] += self.rules.group(layout, &index).len();
             }
         }
+        // The most nodes that other guests can exclude for a VM, hence the `- 1` for the VM itself.
+        // `None` if its nodes are restricted, or if a rule separates more than hosts.
         let blocked_hosts = |vm: VmIndex| {
             rules::may_use_any_node(layout, vm).then_some(())?;
             let rules = cluster.vms[vm]
@@ -133,13 +141,15 @@ impl Manager {
         for index in queue {
             let vm = &cluster.vms[index];
             let guest = simulator.guest(vm);
+            // Without rules, every online node is a candidate.
             if vm.claim.exclusions.is_empty() && rules::may_use_any_node(layout, index) {
                 let chosen = loads
                     .assign(guest, 0..online.len())
-                    .map(|index| online[index]);
+                    .map(|position| online[position]);
                 decisions.extend(vm.unit.map(|_| (index, chosen)));
                 continue;
             }
+            // The node of a service that has survived or is already recovered.
             let node_of = |other: VmIndex| {
                 let is_active =
                     |host: &HostIndex| layout.is_managed(other) && !failed.contains(host);
@@ -154,7 +164,7 @@ impl Manager {
             let positions = nodes
                 .iter()
                 .filter_map(|host| online.binary_search(host).ok());
-            let chosen = loads.assign(guest, positions).map(|index| online[index]);
+            let chosen = loads.assign(guest, positions).map(|position| online[position]);
             if let Some(host) = chosen {
                 // The manager then migrates guests to reunite the group, which is not simulated.
                 let partners = self.rules.group(layout, &index).iter();
@@ -214,6 +224,8 @@ impl Manager {
     ) -> Vec<HostIndex> {
         let mut permitted = online.to_vec();
         let mut preferred = Vec::new();
+        // Every member of the affinity group restricts the nodes. The first member that has
+        // preferences supplies them.
         for member in self.rules.group(layout, &vm) {
             let guest = &layout.cluster.vms[*member];
             if guest.claim.allowed.is_some() || layout.simulator.guest(guest).rule_hosts.is_some() {

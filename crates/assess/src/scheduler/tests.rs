@@ -1,4 +1,9 @@
 //! Compares the bounds and the shortcuts with the full simulation, on seeded clusters.
+//!
+//! A *bound* proves a recovery without simulating it, and is then described as *clearing* that
+//! failure. It is sound if the simulation of every cleared failure succeeds. *Shortcuts* speed up
+//! the Pacemaker simulation, and must not change its result. The counters ensure that each test
+//! reaches the cases of interest. `Random::chance` takes a percentage.
 
 use test_support::oracle::{Random, cases};
 
@@ -79,6 +84,7 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
     plan.policy.shed = random.chance(15).then_some(Shed::Low);
     let host_count = 3 + random.below(10);
     // Scramble the names, so that their order differs from the order of the hosts.
+    // They are unique, because 13 is prime and exceeds the number of hosts.
     let name = |host: u64| format!("h{}", host * 7 % 13);
     let [
         has_priorities,
@@ -118,6 +124,8 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
         } else if has_idle_vms && random.chance(15) {
             vm.priority = Priority::NoAutoStart;
         }
+        // Fill one anti-affinity group at a time. Rarely, two members share a host and break the
+        // rule.
         if random.chance(anti_affinity_percent)
             && (!group_hosts.contains(&home) || random.chance(3))
         {
@@ -127,23 +135,24 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
                 (group, group_hosts) = (group + 1, Vec::new());
             }
         }
-        let is_eligible = vm.anti_affinity.is_none() || random.chance(5);
-        if is_eligible && has_owners && random.chance(15) {
+        let may_add_rule = vm.anti_affinity.is_none() || random.chance(5);
+        if may_add_rule && has_owners && random.chance(15) {
             vm.possible_owners = (0..host_count)
                 .filter(|host| *host == home || random.chance(70))
                 .map(name)
                 .collect();
-        } else if is_eligible && has_preferences && random.chance(25) {
+        } else if may_add_rule && has_preferences && random.chance(25) {
             vm.preferred_owners = (0..host_count)
                 .filter(|_| random.chance(25))
                 .map(name)
                 .collect();
-        } else if is_eligible && has_preferences && random.chance(25) {
+        } else if may_add_rule && has_preferences && random.chance(25) {
+            // The form of a restart preference, which is the current host and one other.
             vm.preferred_owners = vec![
                 name(home),
                 name((home + 1 + random.below(host_count - 1)) % host_count),
             ];
-        } else if is_eligible && has_affinity && random.chance(40) {
+        } else if may_add_rule && has_affinity && random.chance(40) {
             vm.affinity = Some(format!("together{home}"));
         }
         plan.vms.push(vm);
@@ -233,6 +242,7 @@ fn test_bound(
             continue;
         };
         let mut uncleared: Vec<_> = (0..4).map(|_| case.random_failure(random)).collect();
+        // Each host has at least 1 GiB free. Start with less, and add memory in growing steps.
         case.add_memory(-GIB / 2);
         for round in 0..24 {
             let engine = Engine::new(case.layout());

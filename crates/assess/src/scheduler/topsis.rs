@@ -6,8 +6,14 @@
 //! best and the worst costs.
 //!
 //! Invariant: a candidate is skipped only if its score is more than [`TOLERANCE`] below the best.
+//!
+//! A *share* is used capacity divided by size. *Mean* stands for the root mean square, and *peak*
+//! for the maximum. In the closures, `resource` is 0 for CPU and 1 for memory, and `ideal` is 0 for
+//! the best costs and 1 for the worst.
 
+/// Memory counts five times as much as CPU.
 const MEAN_WEIGHTS: Pair = [1.0, 5.0];
+/// A peak counts twice as much as a mean.
 const PEAK_WEIGHTS: Pair = [2.0, 10.0];
 /// A score is computed in full only if it may come this close to the best one.
 const TOLERANCE: f64 = 1e-9;
@@ -92,6 +98,7 @@ pub(super) fn best(
     candidates: impl Iterator<Item = usize> + Clone,
 ) -> Option<usize> {
     let (means, peaks) = update_costs(nodes, vm);
+    // TOPSIS scales each cost by weight / √norm. Distances are squared here, so the scales are too.
     let mean_scale = pair_from_fn(|resource| {
         MEAN_WEIGHTS[resource] * MEAN_WEIGHTS[resource] / means.norm[resource]
     });
@@ -111,6 +118,7 @@ pub(super) fn best(
         let terms = [mean(0), peak(0), mean(1), peak(1)];
         pair_from_fn(|ideal| terms[0][ideal] + terms[1][ideal] + terms[2][ideal] + terms[3][ideal])
     };
+    // The first pass needs no square roots. The second scores only the candidates near the best.
     let mut min_ratio = f64::INFINITY;
     for index in candidates.clone() {
         let [to_best, to_worst] = squared_distances(&nodes[index]);
@@ -156,6 +164,7 @@ fn update_costs(nodes: &mut [Alternative], vm: Pair) -> (Criteria, Criteria) {
             node.share,
             pair_from_fn(|resource| (node.used[resource] + vm[resource]) / node.size[resource]),
         );
+        // Only this node's term in the sum of squares changes.
         let sum = pair_from_fn(|resource| {
             squares[resource]
                 + (after[resource] * after[resource] - before[resource] * before[resource])

@@ -1,4 +1,6 @@
 //! Each check has one plan that fails it, one that passes it, and one that leaves it unanswered.
+//!
+//! These states are `Missing`, `Met` and `NotTold`, in that order.
 
 use std::time::Duration;
 
@@ -18,19 +20,23 @@ use test_support::simple::simple_plan;
 type CheckCase = (&'static str, fn() -> Plan, fn() -> Plan, fn() -> Plan);
 
 const CASES: [CheckCase; 27] = [
+    // All CPUs have the same vendor, and the same generation or compatibility mode.
     (
         "H3",
         || with_processors(["Intel Ice Lake", "AMD Milan"]),
         || with_processors(["Intel Ice Lake", "intel ice lake"]),
         || with_processors(["Intel Ice Lake", "Intel Cascade Lake"]),
     ),
+    // Every VM fits into one NUMA node of the smallest host.
     (
         "H4",
         || with_larger_vm(Some(4)),
         || with_larger_vm(Some(1)),
         || with_larger_vm(None),
     ),
+    // All hosts have the same number of GPU partitions, with enough spare.
     ("H6", || with_gpus(1), || with_gpus(2), three_hosts),
+    // The cluster has at least two hosts, and no more than the platform supports.
     (
         "N1",
         || three_hosts_with(|plan| plan.hosts.truncate(1)),
@@ -42,24 +48,28 @@ const CASES: [CheckCase; 27] = [
             plan
         },
     ),
+    // The cluster survives the failures to tolerate.
     (
         "N2",
         || three_hosts_with(|plan| plan.policy.tolerate = Some(3)),
         three_hosts,
         || simple_plan(&[64; 301], &[(8, 0)]),
     ),
+    // A cluster with an even number of votes has a witness.
     (
         "N3",
         || two_hosts_with(|plan| plan.policy.witness = Some(Witness::None)),
         || two_hosts_with(|plan| plan.policy.witness = Some(Witness::Disk)),
         || two_hosts_with(|_| {}),
     ),
+    // Every VM can be live migrated.
     (
         "N4",
         || three_hosts_with(|plan| plan.vms[0].host_bound = true),
         three_hosts,
         || with_processors(["Intel Ice Lake", "Intel Cascade Lake"]),
     ),
+    // Hosts reserve memory for the hypervisor.
     (
         "N5",
         three_hosts,
@@ -71,60 +81,70 @@ const CASES: [CheckCase; 27] = [
             })
         },
     ),
+    // Quorum does not depend on a single disk.
     (
         "N8",
         || three_hosts_with(|plan| plan.policy.quorum = Some(QuorumRule::DiskOnly)),
         || three_hosts_with(|plan| plan.policy.quorum = Some(QuorumRule::Dynamic)),
         three_hosts,
     ),
+    // There are enough drive letters for all VMs.
     (
         "N9",
         || with_drive_letters(Some(true)),
         || with_drive_letters(Some(false)),
         || with_drive_letters(None),
     ),
+    // Every host network has two ports on two switches.
     (
         "P1",
         || with_ports("1"),
         || marked_as_passed("P1"),
         three_hosts,
     ),
+    // Management, heartbeat, migration, storage and VM traffic are separated.
     (
         "P2",
         || three_hosts_with(|plan| plan.readiness.missing.push("P2".to_owned())),
         || with_ports("management, heartbeat: 2; migration: 2; guests: 2"),
         three_hosts,
     ),
+    // SR-IOV VMs team two virtual NICs on different adapters.
     (
         "P9",
         || with_ports("guests: 1 sr-iov"),
         || marked_as_passed("P9"),
         three_hosts,
     ),
+    // The NIC teaming mode supports its traffic.
     (
         "P10",
         || with_ports("guests: 2 lbfo"),
         || with_ports("guests: 2 switch-embedded"),
         three_hosts,
     ),
+    // The migration network has at least 1 Gbit/s.
     (
         "P4",
         || three_hosts_with(|plan| plan.network.link_speed = Some(BitRate::from_megabits(100))),
         || three_hosts_with(|plan| plan.network.link_speed = Some(BitRate::from_gigabits(1))),
         three_hosts,
     ),
+    // The hyperconverged storage network is fast enough and redundant.
     (
         "P5",
         || with_hyperconverged_storage(Some(1)),
         || with_hyperconverged_storage(Some(10)),
         || with_hyperconverged_storage(None),
     ),
+    // VM ports provide at least 1 Gbit/s per four VMs.
     (
         "P6",
         || three_hosts_with(|plan| plan.network.vm_ports = Some(0)),
         || three_hosts_with(|plan| plan.network.vm_ports = Some(1)),
         three_hosts,
     ),
+    // Redundant VMs have an anti-affinity rule.
     (
         "S1",
         || {
@@ -144,18 +164,21 @@ const CASES: [CheckCase; 27] = [
         },
         three_hosts,
     ),
+    // Guest clusters use a supported type of shared disk.
     (
         "S2",
         || with_service(|service| service.shared_disk = Some(SharedDisk::PassThrough)),
         || with_service(|service| service.shared_disk = Some(SharedDisk::Iscsi)),
         || with_service(|_| {}),
     ),
+    // Monitoring detects hung applications.
     (
         "S3",
         || with_service(|service| service.is_monitored = Some(false)),
         || with_service(|service| service.is_monitored = Some(true)),
         || with_service(|_| {}),
     ),
+    // Stateless services have several instances behind a load balancer.
     (
         "S5",
         || {
@@ -167,28 +190,33 @@ const CASES: [CheckCase; 27] = [
         || with_service(|service| service.takeover = Some(Takeover::LoadBalancer)),
         three_hosts,
     ),
+    // No guest cluster depends on a physical server.
     (
         "S6",
         || with_physical_nodes(Some(1)),
         || with_physical_nodes(Some(0)),
         || with_physical_nodes(None),
     ),
+    // A guest cluster with an even number of nodes has a witness.
     (
         "S7",
         || with_guest_witness(Some(false)),
         || with_guest_witness(Some(true)),
         || with_guest_witness(None),
     ),
+    // Stretched storage is mirrored over a link with enough bandwidth and low latency.
     (
         "L6",
         || mirrored(20),
         || mirrored(2),
         || in_sites(2, |_| {}),
     ),
+    // The cluster survives the failure of any one site.
     (
         "L2",
         || {
             in_sites(2, |plan| {
+                // 27 VMs of 8 GiB need 216 GiB, and one site has 128 GiB.
                 plan.vms.iter_mut().for_each(|vm| vm.count = 9);
                 plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
             })
@@ -197,12 +225,14 @@ const CASES: [CheckCase; 27] = [
         // Too many sites to evaluate.
         || in_sites(301, |_| {}),
     ),
+    // The witness is at a third site.
     (
         "L3",
         || in_sites(2, |plan| plan.policy.witness = Some(Witness::None)),
         || in_sites(2, |_| {}),
         || in_sites(2, |plan| plan.policy.witness_place = None),
     ),
+    // The recovery point objective (RPO) is defined, and replication meets it.
     (
         "L4",
         || {
@@ -243,6 +273,7 @@ fn with_processors(processors: [&str; 2]) -> Plan {
 }
 
 /// A 24 GiB VM on 64 GiB hosts with the given number of CPU sockets.
+/// Four sockets give NUMA nodes of 16 GiB.
 fn with_larger_vm(processors: Option<u32>) -> Plan {
     let mut plan = three_hosts();
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(24));
@@ -268,6 +299,7 @@ fn with_guest_witness(has_witness: Option<bool>) -> Plan {
 fn with_drive_letters(letter_per_vm: Option<bool>) -> Plan {
     let mut plan = three_hosts();
     plan.platform = PlatformId::HyperV2008;
+    // With the two other VMs, that makes 22.
     plan.vms[0].count = 20;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(1));
     plan.vms[0].current_hosts.clear();

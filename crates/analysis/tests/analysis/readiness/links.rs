@@ -2,6 +2,10 @@
 //! manual answers.
 //!
 //! `docs/readiness.md` lists the checks by code.
+//!
+//! A check is passed (`Met`), failed (`Missing`) or unanswered (`NotTold`). Its state is `None` if
+//! it does not apply. `simple_plan` takes the GiB of each host, and (GiB, host index) for each VM.
+//! `wording::snapshot!` starts the snapshot that covers the texts passed to `wording::check`.
 
 use std::time::Duration;
 
@@ -87,6 +91,7 @@ fn mirror_needs_low_latency_and_enough_bandwidth() {
         plan.hosts[0].site = Some("north".to_owned());
         plan.hosts[1].site = Some("south".to_owned());
         plan.storage.kind = Some(kind);
+        // `apart` is the failure unit across which the copies are spread.
         plan.storage.apart = mirror_across;
         plan.storage.written = Some(ByteRate::from_megabytes(100));
         plan.network.site_round_trip = Some(Duration::from_millis(milliseconds));
@@ -120,9 +125,10 @@ fn mirror_needs_low_latency_and_enough_bandwidth() {
 /// Enough GPU partitions are free, but their number differs between hosts.
 #[test]
 fn reports_hosts_with_unequal_gpu_partitions() {
-    let _wording = wording::snapshot!();
+    let _snapshot_guard = wording::snapshot!();
     let mut plan = three_hosts();
     plan.vms[0].gpu_parts = 1;
+    // The state and text of H6, which requires equal numbers of GPU partitions.
     let gpu_finding = |plan: &Plan| {
         let findings = readiness(plan, &answers(plan)).into_iter();
         let mut matching = findings.filter(|finding| finding.check.code == "H6");
@@ -149,11 +155,12 @@ fn reports_hosts_with_unequal_gpu_partitions() {
 /// A Windows drain saves the state of low-priority VMs, although they could be live-migrated.
 #[test]
 fn reports_why_vms_are_not_live_migrated() {
-    let _wording = wording::snapshot!();
+    let _snapshot_guard = wording::snapshot!();
     let mut plan = three_hosts();
     plan.vms[1].priority = Priority::Low;
     plan.vms[2].host_bound = true;
     let findings = readiness(&plan, &answers(&plan));
+    // N4: every VM can be live migrated.
     let finding = findings
         .iter()
         .find(|finding| finding.check.code == "N4")
@@ -165,13 +172,14 @@ fn reports_why_vms_are_not_live_migrated() {
 /// capacity.
 #[test]
 fn cpu_mismatch_points_to_the_responsible_field() {
-    let _wording = wording::snapshot!();
+    let _snapshot_guard = wording::snapshot!();
     let mut plan = simple_plan(&[64, 64], &[(8, 0)]);
     let mut check = |second_cpu: &str, compatibility_mode, place: Place| {
         plan.hosts[0].processor = Some("Intel Ice Lake".to_owned());
         plan.hosts[1].processor = Some(second_cpu.to_owned());
         plan.policy.processor_compatibility = Some(compatibility_mode);
         let findings = readiness(&plan, &answers(&plan));
+        // H3: the CPUs are compatible. N4: every VM can be live migrated.
         for code in ["H3", "N4"] {
             let finding = findings
                 .iter()
@@ -199,6 +207,7 @@ fn offline_host_changes_the_dynamic_vote_count() {
         plan.policy.quorum = Some(rule);
         plan
     };
+    // N3: an even number of votes has a witness.
     for (hosts, rule, expected) in [
         (5, QuorumRule::Dynamic, State::Missing),
         (6, QuorumRule::Dynamic, State::Met),
@@ -208,11 +217,12 @@ fn offline_host_changes_the_dynamic_vote_count() {
         let plan = with_offline_host(hosts, rule);
         assert_eq!(state(&plan, "N3"), Some(expected), "{hosts} {rule:?}");
     }
-    // The memory reserve of an offline host is ignored.
+    // N5: hosts reserve memory. The zero reserve of an offline host is ignored.
     let mut plan = with_offline_host(5, QuorumRule::Dynamic);
     plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     plan.hosts[4].reserve = Some(Memory::ZERO);
     assert_eq!(state(&plan, "N5"), Some(State::Met));
+    // L3: the witness is at a third site. It applies while one site has half of the votes.
     // The three sites have two, one and one voting hosts.
     let mut plan = with_offline_host(5, QuorumRule::Dynamic);
     for (index, host) in plan.hosts.iter_mut().enumerate() {
@@ -239,6 +249,8 @@ fn replica_interval_must_be_supported() {
             changed_gigabytes: Some(0),
             ..Service::default()
         });
+        // L4: replication meets the recovery point objective. No data changes, so bandwidth is no
+        // limit.
         let passes = state(&plan, "L4") == Some(State::Met);
         assert_eq!(passes, is_offered, "{platform:?}, {seconds} s");
     }
@@ -253,6 +265,7 @@ fn accepting_a_risk_requires_a_reason() {
         let actual = state(&plan, "H2");
         assert_eq!(actual != Some(State::Missing), is_accepted, "{risk}");
         let problems = headroom::validate::check(&plan).problems;
+        // E1061: an accepted risk has no reason and is ignored.
         let missing_reason = problems.iter().find(|problem| problem.code.0 == 1061);
         assert_eq!(missing_reason.is_none(), is_accepted, "{risk}");
     }
@@ -261,6 +274,8 @@ fn accepting_a_risk_requires_a_reason() {
 /// Findings are sorted by severity, then by code in numeric order.
 #[test]
 fn most_severe_findings_come_first() {
+    // A single port (fails P1) with LBFO teaming (P10) and SR-IOV (P9). The host-bound VM fails N4,
+    // and the zero host reserve N5.
     let mut plan = super::ports::with_ports("1 lbfo sr-iov");
     (plan.vms[0].host_bound, plan.vms[0].highly_available) = (true, false);
     let text = advice(&plan, "readiness", Effort::INTERACTIVE).unwrap();
@@ -273,5 +288,6 @@ fn most_severe_findings_come_first() {
     assert_eq!(table.unwrap().heads[0], "Code");
     assert!(rows.iter().all(|row| row.input.is_some()));
     let codes: Vec<String> = rows.iter().map(|row| row.texts()[0].clone()).collect();
+    // P1 and P10 are errors, N4 and N5 are warnings, and P9 is advice.
     assert_eq!(codes, ["P1", "P10", "N4", "N5", "P9"]);
 }

@@ -1,4 +1,10 @@
 //! The `capacity` check: all protected VMs fit after the target failures, within the platform's limits.
+//!
+//! This module words results that are already computed. A *level* is the result for one number of
+//! failures. Its `worst` set has the failed hosts, the units that stay down (`left_over`), and the
+//! `shortage` on the closest-fitting host. A *unit* is a VM, or VMs that must share a host.
+//!
+//! `Check::and` appends a sentence. `Check::worst_of` combines two results, the worse one first.
 
 use super::words::{
     any_of, failed_clause, failures_clause, memory_rounded_up, order_suffix, shortfall, vm_names,
@@ -92,6 +98,7 @@ fn pass(answers: &Answers) -> Check {
 fn already_down(cluster: &Cluster) -> Option<Check> {
     let indexed = (0..).map(VmIndex).zip(&cluster.vms);
     let down = indexed.filter(|(_, vm)| {
+        // A VM with `leaves` is not down. It still runs on a host in maintenance.
         vm.restarts && !vm.is_stopped && vm.unit.is_none() && vm.leaves.is_none()
     });
     let down: Vec<VmIndex> = down.map(|(index, _)| index).collect();
@@ -122,6 +129,7 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
         (failed, _) => {
             let clause = failed_clause(cluster, failed);
             let failures = answers.tested_failures();
+            // The scheduler matters only if quorum and storage (`ground`) are not lost.
             let keeps_running = answers
                 .ground
                 .after(failures.units(failed).len() as u32)
@@ -186,12 +194,14 @@ fn scheduler_finding(
         ));
         return Some(check.with_effect(RestartEffect::Overcommitted));
     }
+    // The scheduler also leaves these VMs down, so its prediction adds nothing.
     if vms_of(cluster, &worst.left_over)
         .iter()
         .all(|vm| predicted.stranded.contains(vm))
     {
         return None;
     }
+    // The scheduler starts some of them. If it is certain to leave VMs down, name those instead.
     if !answers.simulator.may_move_running_vms() || !predicted.overcommitted.is_empty() {
         return (failures.is_certain(&predicted) && !predicted.stranded.is_empty()).then(|| {
             let check = fail(format!(
@@ -203,7 +213,9 @@ fn scheduler_finding(
                 .and("No arrangement fits all VMs.")
         });
     }
-    let shortage =
+    // Pacemaker may displace running VMs. Lead with a prediction that leaves a VM down, for this
+    // failure or else for the one that the restart check found.
+    let shortage_sentence =
         format!("If {clause}, there is no capacity for {names} unless other VMs make way.");
     let mut predictions = [&predicted].into_iter().chain(&answers.restart.finding);
     let check = match predictions.find(|prediction| !prediction.stranded.is_empty()) {
@@ -213,9 +225,9 @@ fn scheduler_finding(
                 "If {}, Pacemaker {effect}.",
                 failed_clause(cluster, &prediction.failed)
             ))
-            .and(shortage)
+            .and(shortage_sentence)
         }
-        None => fail(shortage),
+        None => fail(shortage_sentence),
     };
     Some(check.and(evidence(cluster, worst)))
 }
@@ -235,6 +247,7 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
             format!("No remaining host may run {name}.")
         };
     };
+    // A shortfall of the entire cluster (`hosts: None`) takes precedence over that of one host.
     if let Some(Reason::Sum {
         dimension,
         needed,

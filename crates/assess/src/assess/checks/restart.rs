@@ -1,4 +1,8 @@
 //! The `restart` check: the platform's scheduler finds a host for every protected VM.
+//!
+//! Capacity can suffice while the scheduler still *strands* a VM, which means that it leaves the VM
+//! down. `check` words the result of the simulation, and `reconcile` corrects it once the other
+//! checks are known. `Check::and` appends a sentence, and `""` stands for none.
 
 use super::words::{failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, RestartEffect};
@@ -71,13 +75,13 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
     let capacity = checks
         .iter()
         .find(|check| check.kind == CheckKind::Capacity);
-    let shortage = capacity
+    let capacity_effect = capacity
         .filter(|check| check.state == CheckState::Fail)
         .and_then(|check| check.effect);
     let is_ha_off = answers.findings.ha.blocker == Some(RestartBlocker::HaOff);
     let new_check = |state, finding| Check::new(CheckKind::Restart, state, finding);
     for check in checks {
-        match (check.kind, check.state, shortage) {
+        match (check.kind, check.state, capacity_effect) {
             (CheckKind::Ha, CheckState::Fail, _) if is_ha_off => {
                 check.effect = Some(RestartEffect::NoRestarts)
             }
@@ -88,12 +92,14 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                     "The scheduler does not run while HA is off.",
                 )
             }
+            // The VMs restart by overcommitting memory, so both checks report that effect.
             (CheckKind::Restart, state, Some(RestartEffect::Overcommitted))
                 if state == CheckState::Pass
                     || check.effect == Some(RestartEffect::HostOverloaded) =>
             {
-                check.effect = shortage
+                check.effect = capacity_effect
             }
+            // The VMs do not fit, so a scheduler that checks their full size cannot start them all.
             (CheckKind::Restart, CheckState::Unconfirmed, Some(RestartEffect::VmsDown))
                 if answers.simulator.checks_capacity()
                     && !answers.simulator.admits_by_reservation =>
@@ -107,6 +113,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
 }
 
 /// A warning about guests that reach a node with their disks only because of the present load.
+/// It is empty if there are none.
 fn missing_rules_warning(plan: &Plan, answers: &Answers) -> String {
     match restrictions::find(
         plan,
@@ -153,6 +160,7 @@ fn has_modes(default: Scheduler) -> bool {
 
 /// Builds the check for a prediction that leaves a VM down or overloads a host.
 fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Check {
+    // In a sequence of failures, `earlier` has the hosts that failed before the last one.
     let (cluster, earlier) = (&answers.cluster, &answers.restart.earlier);
     let mut last_failed: Vec<HostIndex> = prediction.failed.clone();
     last_failed.retain(|host| !earlier.contains(host));
@@ -167,6 +175,7 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         (_, Scheduler::Any) => "Pacemaker".to_owned(),
         _ => scheduler.word().phrase.to_owned(),
     };
+    // For example, "some restart orders leave", "Pacemaker leaves" or "Pacemaker may leave".
     let inflect = |stem: &str| match (prediction.kind, is_certain) {
         (PredictionKind::StrandingOrder, _) => stem.to_owned(),
         (_, true) if state == CheckState::Fail => verb(1, stem),
@@ -184,6 +193,7 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
     if answers.simulator.needs_manual_shutdowns(cluster) {
         check = check.and("This platform does not stop VMs of a lower priority, so someone must shut them down first.");
     }
+    // Explain what an uncertain result depends on.
     check.and(match scheduler {
         _ if is_certain || prediction.kind == PredictionKind::StrandingOrder => "",
         _ if answers.simulator.depends_on_version(
@@ -213,6 +223,7 @@ pub fn describe_effect(
             0 => String::new(),
             count => format!(" and {}", counted(count, "other VM", "other VMs")),
         };
+        // A displaced VM without a new host was running and is stopped.
         return if prediction.displaced.contains(&(*first, None)) {
             format!("{} the running VM {name}{others}", inflect("stop"))
         } else {

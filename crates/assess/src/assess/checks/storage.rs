@@ -1,4 +1,11 @@
 //! The `storage` check: all disks stay available after the target failures.
+//!
+//! Availability comes first, and a failure there ends the check. Otherwise, each pool that VMs
+//! depend on can worsen the result with a pending rebuild or too little space.
+//!
+//! `answers.ground.data` is the storage model, which is `None` without a storage type. A pool has
+//! two measures of usage. `written` is known to be in use, so exceeding the capacity always fails.
+//! `used` also counts disks of unknown usage at their full size, so it may be too high.
 
 use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
@@ -26,22 +33,23 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
             format!("{storage} is assumed, because the plan specifies no storage type."),
         );
     };
-    let availability = match availability(answers, answers.target()) {
+    let availability_check = match availability(answers, answers.target()) {
         Some(failed) if failed.state == CheckState::Fail => return failed,
         Some(unconfirmed) => unconfirmed,
-        None => available(plan, answers, model),
+        None => describe_available(plan, answers, model),
     };
     let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
-    let overfull = pools().filter_map(|pool| overfull(plan, pool));
-    rebuilds.chain(overfull).fold(availability, Check::worst_of)
+    let overfull = pools().filter_map(|pool| overfull_by_assumed_usage(plan, pool));
+    rebuilds.chain(overfull).fold(availability_check, Check::worst_of)
 }
 
-/// The result for a number of failures, unless the disks are certain to stay available.
+/// The failed or unconfirmed result for a number of failures. `None` if the disks are certain to
+/// stay available, or if there is no storage model.
 pub(super) fn availability(answers: &Answers, failures: u32) -> Option<Check> {
     let model = answers.ground.data.as_ref()?;
     match model.survives(&[], failures) {
-        Health::Lost => Some(unavailable(answers, model, failures)),
+        Health::Lost => Some(describe_unavailable(answers, model, failures)),
         Health::IfElsewhere => Some(location_unknown(answers, model, failures)),
         Health::Kept => None,
     }
@@ -96,7 +104,7 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
 
 /// The failed result for storage that is unsupported, too small, or unavailable after `target`
 /// failures.
-fn unavailable(answers: &Answers, model: &StorageModel, target: u32) -> Check {
+fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) -> Check {
     if let Some(pool) = model.unsupported_pool() {
         let kind = pool.storage.kind.word().label;
         return new_check(
@@ -151,7 +159,7 @@ fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Che
 
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
 /// any shortage of space.
-fn available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
+fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
     let is_replicated = |pool: &Pool| pool.storage.kind == StorageKind::Replicated;
     let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts());
     let is_witness_assumed = plan.policy.witness.is_none() && plan.policy.witness_place.is_none();
@@ -192,6 +200,8 @@ fn available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
 fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
     let absent = pool.rebuilt_hosts();
     let needed = answers.target().saturating_add(absent.len() as u32);
+    // Without a rebuild, absent hosts count as simultaneous failures. An unavailable pool tolerates
+    // `None`, which is less than any `Some`.
     let is_certain = pool.with_sequential_failures(false).tolerated_failures() >= Some(needed);
     (!absent.is_empty() && !is_certain && answers.target() > 0).then(|| {
         let names = host_names(&answers.cluster, &absent);
@@ -205,14 +215,15 @@ fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
 
 /// Reports disks of unknown usage that are larger than their pool. An imported cluster evidently
 /// runs with them, so they are probably thin provisioned and the result is only unconfirmed.
-fn overfull(plan: &Plan, pool: &Pool) -> Option<Check> {
+fn overfull_by_assumed_usage(plan: &Plan, pool: &Pool) -> Option<Check> {
     let capacity = pool
         .max_capacity()
         .filter(|capacity| pool.storage.used > *capacity)?;
-    let state = if plan.import_notes.is_empty() {
-        CheckState::Fail
-    } else {
+    let is_imported = !plan.import_notes.is_empty();
+    let state = if is_imported {
         CheckState::Unconfirmed
+    } else {
+        CheckState::Fail
     };
     let check = does_not_fit(state, pool, pool.storage.used, capacity);
     Some(check.and("If the disks are thin provisioned, enter the space that they use."))

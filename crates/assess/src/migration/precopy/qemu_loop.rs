@@ -68,6 +68,7 @@ const WINDOW_SECONDS: f64 = 0.1;
 /// How this migration ends.
 pub(super) fn outcome(migration: &Migration, observer: &mut PassObserver) -> Outcome {
     let mut simulation = LoopSimulation::new(migration);
+    // Skip the simulation only if the dirty rate explains the stall. `TooSlow` needs its passes.
     if simulation.cannot_converge()
         && let reason = dirty_rate_stall(migration)
         && let StallReason::ChangesFasterThanSent { changed, permitted } = reason
@@ -78,6 +79,7 @@ pub(super) fn outcome(migration: &Migration, observer: &mut PassObserver) -> Out
     match simulation.run(pass_limit(migration), observer) {
         StopReason::Converged if simulation.throttle.percent > 0 => Outcome::Slowed {
             times: simulation.times(),
+            // Round the fraction to hundredths of a percent.
             speed: Percent::from_hundredths((simulation.throttle.speed() * 10_000.0 + 0.5) as u64),
         },
         StopReason::Converged => Outcome::Converged(simulation.times()),
@@ -332,6 +334,7 @@ impl<'a> LoopSimulation<'a> {
     }
 
     /// Sends one pass, until a check finds pending < θ or nothing remains.
+    /// Unsent memory goes first, then zero pages, then pages that must be sent again.
     #[inline(always)]
     fn send(&mut self) {
         if self.unsent > 0.0 {
@@ -341,6 +344,7 @@ impl<'a> LoopSimulation<'a> {
             return;
         }
         if self.zero_pages > 0.0 {
+            // Scan whole slices, at least one, until pending < θ.
             let slice_pages = SLICE_SECONDS / self.zero_page_seconds;
             let excess = (self.pending() - self.threshold) / PAGE_BYTES;
             let slices = (excess / slice_pages).floor() + 1.0;
@@ -380,6 +384,7 @@ impl<'a> LoopSimulation<'a> {
 
     /// [`Self::send_pages`] under a bandwidth cap. `excess` is the pending memory above θ.
     fn send_capped(&mut self, queued: f64, excess: f64, ratio: f64) -> f64 {
+        // Both quotas are scaled to bytes before compression, like `queued` and `excess`.
         let quota = self.rate * WINDOW_SECONDS * ratio / WIRE_FACTOR;
         let seconds_per_byte = WIRE_FACTOR / ratio / self.uncapped_rate;
         let remaining_quota = self.remaining_quota * ratio;
@@ -390,15 +395,15 @@ impl<'a> LoopSimulation<'a> {
         // fits into one.
         let (queued_after, excess_after) = (queued - remaining_quota, excess - remaining_quota);
         self.wire_bytes += remaining_quota * WIRE_FACTOR / ratio;
-        let until_below = ((excess_after / quota).floor() + 1.0).max(0.0);
-        let until_empty = (queued_after / quota).ceil() - 1.0;
-        let windows = until_below.min(until_empty);
+        let windows_until_below = ((excess_after / quota).floor() + 1.0).max(0.0);
+        let windows_until_empty = (queued_after / quota).ceil() - 1.0;
+        let windows = windows_until_below.min(windows_until_empty);
         self.window_start += WINDOW_SECONDS * (windows + 1.0);
         self.now = self.now.max(self.window_start);
         self.remaining_quota = quota / ratio;
         self.wire_bytes += windows * quota * WIRE_FACTOR / ratio;
         let sent = remaining_quota + windows * quota;
-        if until_below <= until_empty {
+        if windows_until_below <= windows_until_empty {
             return sent;
         }
         sent + self.send_within_window(queued - sent, seconds_per_byte, ratio)
@@ -438,6 +443,7 @@ impl<'a> LoopSimulation<'a> {
         self.passes += 1;
         let mut newly_pending = 0.0;
         if working_set > 0.0 && dirtied > 0.0 {
+            // The module comment derives the overlap with pages that are still pending.
             let overlap = match writer.pattern {
                 Pattern::Sequential => {
                     fast_max(self.dirty_at_last_sync + dirtied - working_set, 0.0)
@@ -461,6 +467,7 @@ impl<'a> LoopSimulation<'a> {
             .update(self.migration, self.now, newly_pending, self.wire_bytes);
     }
 
+    /// Blames the dirty rate, unless the guest dirties less than the final copy allows.
     fn stall_reason(&self) -> StallReason {
         match dirty_rate_stall(self.migration) {
             StallReason::ChangesFasterThanSent { changed, permitted } if changed < permitted => {
@@ -480,6 +487,7 @@ impl<'a> LoopSimulation<'a> {
         let final_bytes = (self.unsent + self.dirty / self.current_delta_ratio()) * WIRE_FACTOR
             + self.zero_pages * ZERO_PAGE_BYTES;
         let wire_bytes = self.wire_bytes + final_bytes;
+        // The source finishes when the last byte is buffered, and the target when it has arrived.
         let (buffered_at, arrived_at) = if self.is_capped() {
             (
                 self.now + final_bytes / self.uncapped_rate,

@@ -22,6 +22,11 @@
 //!
 //! Search budgets are counted in proofs: at most [`MAX_PROOFS`] or [`MAX_MERGE_PROOFS`], and one
 //! per wave examined during bisection.
+//!
+//! A *wave* is a set of hosts that are patched together. A *unit* is a VM, or VMs that must share a
+//! host. `Wave::tolerates` is the number of further failures proved survivable during a wave, and
+//! its `None` is less than `Some(0)`. The *obstacle* (`Wave::doubt`) is the reason that it is not
+//! higher.
 
 use std::collections::BTreeMap;
 
@@ -254,6 +259,7 @@ impl<'a> Grouping<'a> {
     /// The grouping with the largest wave size that bisection proves safe, if any.
     fn bisect_wave_size(&mut self) -> Option<Vec<Wave>> {
         let mut best = None;
+        // All hosts cannot be down together, unless the cluster has only one.
         let (mut proved_size, mut rejected_size) = (0, self.hosts.len());
         if rejected_size == 1 {
             return self.prove_all(&self.partition(1));
@@ -275,6 +281,7 @@ impl<'a> Grouping<'a> {
 
     /// The wave of these hosts, if it is proved as safe as patching them one at a time. Results are
     /// cached.
+    /// `hosts` is the cache key, so it should be in ascending order.
     fn prove(&mut self, hosts: &[HostIndex]) -> Option<Wave> {
         if !self.may_share_wave(hosts, hosts) {
             return None;
@@ -349,6 +356,7 @@ impl<'a> Grouping<'a> {
     fn adds_no_cluster_outage(&self, wave: &Wave) -> bool {
         let applies = self.planner.cluster.failures > 0 && wave.tolerates == Some(0);
         let stops = |down_hosts: &[HostIndex], failed_host: HostIndex| {
+            // The cluster also stops if the failed host was the last one running.
             down_hosts.len() + 1 >= self.hosts.len()
                 || self.planner.stops_after_failure(down_hosts, failed_host)
         };
@@ -374,6 +382,7 @@ impl<'a> Grouping<'a> {
     /// Repeatedly distributes the smallest wave among the others, as long as the result is proved
     /// safe.
     fn merge_small_waves(&mut self, mut waves: Vec<Wave>) -> Vec<Wave> {
+        // Each new proof adds one cache entry, so the size of the cache measures the budget.
         let cache_limit = self.wave_cache.len() + MAX_MERGE_PROOFS;
         while waves.len() > 1 && self.wave_cache.len() < cache_limit {
             let smallest = (0..waves.len()).min_by_key(|index| (waves[*index].hosts.len(), *index));
@@ -440,6 +449,7 @@ impl<'a> Grouping<'a> {
             groupings.push(waves.clone());
             return Some(());
         };
+        // The index past the end starts a new wave.
         for index in 0..=waves.len() {
             if groupings.len() >= MAX_CANDIDATES || index >= wave_count {
                 break;

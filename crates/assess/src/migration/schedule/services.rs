@@ -7,6 +7,9 @@
 //!
 //! Invariant: a wave of one host is always allowed, because its nodes go down together in any
 //! grouping.
+//!
+//! A *node* is a VM of a service, not a host. A *wave* is a set of hosts that are patched together.
+//! A *unit* is a VM, or VMs that must share a host.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -69,6 +72,7 @@ impl ServiceNodes {
         });
         let nodes: Vec<Node> = nodes.collect();
         let settings = EffectiveService::from_service(service);
+        // With an unsupported shared disk, the nodes cannot take over from each other.
         let (takeover, needed) = if has_unsupported_disk(plan, service) {
             (Takeover::HostCluster, service.needed)
         } else {
@@ -77,10 +81,12 @@ impl ServiceNodes {
         let plus_external =
             |local_count: usize| settings.elsewhere.value.saturating_add(local_count as u32);
         let total_nodes = plus_external(members.iter().map(Vec::len).sum());
+        // Without a specified number, the service needs all its nodes.
         let (running, needed) = (
             plus_external(nodes.len()),
             needed.unwrap_or(total_nodes).max(1),
         );
+        // A witness is assumed unless the plan rules it out.
         let witness = service.has_witness != Some(false);
         ServiceNodes {
             nodes,
@@ -172,7 +178,9 @@ impl ServiceConstraints {
             planner.placement,
             &services,
         ));
+        // A single node is on one host, so it rules out no wave.
         services.retain(|members| members.nodes.len() > 1);
+        // VMs of one shape move in the same way. `None` means that they cannot move.
         let mut kind_cache = BTreeMap::new();
         let mut move_kind = |vm: VmIndex| {
             let shape = moves.shape(vm);
@@ -218,6 +226,8 @@ impl ServiceConstraints {
         self.allow_with(&wave.hosts, is_down)
     }
 
+    /// Whether every service allows the wave, if the units that match `is_down` are interrupted
+    /// too.
     fn allow_with(&self, hosts: &[HostIndex], is_down: impl Fn(UnitIndex) -> bool) -> bool {
         self.services.iter().all(|members| {
             let nodes = members.nodes.iter();
@@ -255,7 +265,7 @@ pub fn service_outages(
     let outages = services.filter_map(|(index, service)| {
         let members = ServiceNodes::from_plan(plan, cluster, placement, service);
         let spare = members.spare? as usize;
-        let node = |step: &Step| {
+        let node_of = |step: &Step| {
             let index = members.nodes.binary_search_by_key(&step.vm, |node| node.vm);
             index.ok().map(|index| &members.nodes[index])
         };
@@ -263,7 +273,7 @@ pub fn service_outages(
         let steps =
             steps.filter(|step| matches!(step.way, MoveKind::Quick(_) | MoveKind::ShutDown(_)));
         let down: Vec<(&Step, &Node)> =
-            steps.filter_map(|step| Some((step, node(step)?))).collect();
+            steps.filter_map(|step| Some((step, node_of(step)?))).collect();
         let (mut hosts, mut vms) = (BTreeSet::new(), BTreeSet::new());
         // The steps are sorted by their start.
         let mut overlapping: Vec<(&Step, &Node)> = Vec::new();

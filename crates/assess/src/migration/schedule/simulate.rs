@@ -15,6 +15,13 @@
 //!    are in setup and others resume.
 //! 3. A host is patched as soon as it is empty, and its VMs return immediately afterward. The next
 //!    wave starts when all have returned and storage has resynchronized.
+//!
+//! A *wave* is a set of hosts that are patched together, and a *lane* is the timeline of one of
+//! them. A *unit* is a VM, or VMs that must share a host. VMs of one *shape* move in the same way.
+//! *Slots* enforce the concurrency limit, and a job's *claim* is the kind of slot that it occupies.
+//!
+//! A job starts in `waiting`, and runs each stage in `events`. Where setup has slots of its own,
+//! the job waits in `prepared` between setup and copy. Each VM's finished move becomes a `Step`.
 
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -78,6 +85,7 @@ pub(super) fn simulate_waves(
     for (index, wave) in input.waves.iter().enumerate() {
         simulation.wave = index as u32;
         if index > 0 {
+            // Storage resynchronizes between waves.
             simulation.now += micros(input.limits.repair);
         }
         simulation.run_wave(wave);
@@ -260,6 +268,7 @@ impl UpdateSimulation<'_> {
             self.next_stage(active);
         }
         self.blocked_count = self.blocked_count.min(index);
+        // Then start new jobs, host by host.
         let (mut position, mut has_slot) = (0, self.has_free_slot(wave));
         while has_slot && let Some(&host) = self.senders.get(position) {
             while let Some(next) = self.next_startable(host) {
@@ -363,6 +372,7 @@ impl UpdateSimulation<'_> {
     /// Starts a job's next nonempty stage. After the last stage, records the step and continues
     /// with the unit's next VM.
     fn next_stage(&mut self, mut active: ActiveJob) {
+        // Setup has ended. `start_waiting` continues the job once a migration slot is free.
         if active.job.claim == MoveClaim::Preparation {
             self.prepared.push(active);
             self.may_start = true;
@@ -433,6 +443,7 @@ impl UpdateSimulation<'_> {
         let patch_time = self.input.patch_time;
         let Some(lane) = self.lane(host) else { return };
         lane.empty = to_duration(now);
+        // These times are final for a drain. Otherwise, the patch and each return advance them.
         (lane.patched, lane.refilled) = (lane.empty, lane.empty);
         let patch_end = now.saturating_add(patch_time.map_or(0, micros));
         if patch_time.is_some() {
@@ -510,6 +521,7 @@ impl UpdateSimulation<'_> {
                 }
                 if let Some(from) = moved_to {
                     self.pending_returns[home] += 1;
+                    // Jobs are taken from the end, so this one leaves last.
                     self.waiting[from].insert(
                         0,
                         Job {

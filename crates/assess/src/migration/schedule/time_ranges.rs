@@ -14,6 +14,11 @@
 //!
 //! Invariant: every range contains the likely time, even if favorable inputs happen to give a
 //! longer schedule.
+//!
+//! The *likely* schedule uses the plan's values. A `Case` sets every uncertain input, and
+//! `Case::draws` are the samples. A time of `None`, as in `Range::high`, means that it never
+//! finishes. `Schedule::at_once` is the concurrency, `Step::way` the kind of move, and `Step::back`
+//! marks a return to the patched host.
 
 use std::time::Duration;
 
@@ -181,6 +186,7 @@ pub fn most_influential_input(
     }
     let total = |case: &Case| simulate_update(plan, cluster, placement, update, case).total;
     let (input, spread) = max_sensitivity(&inputs, total)?;
+    // The spread is the ratio of the longer total time to the shorter.
     (spread > 1.0).then_some(input)
 }
 
@@ -194,6 +200,7 @@ pub fn drains(
     let limits = Limits::from_plan(plan);
     let moves = [Case::good(), Case::bad()].map(|case| MoveModel::from_plan(plan, cluster, &case));
     let is_sampled = |drain: &HostSchedule| drain.schedule.steps.len() <= MAX_SAMPLED_VMS;
+    // Build the models of the samples only if some drain uses them.
     let cases = Case::draws().filter(|_| drains.iter().any(is_sampled));
     let sampled_moves: Vec<MoveModel> = cases
         .map(|case| MoveModel::from_plan(plan, cluster, case))
@@ -250,7 +257,7 @@ fn ranges_from_cases(
     worst: &Schedule,
     is_drain: bool,
 ) -> ScheduleRanges {
-    let downtimes = [likely, best, worst].map(|schedule| schedule.downtime_by_vm(cluster));
+    let [likely_downtimes, best_downtimes, worst_downtimes] = [likely, best, worst].map(|schedule| schedule.downtime_by_vm(cluster));
     let stuck = if is_drain {
         stuck_vms(cluster, likely, worst)
     } else {
@@ -266,8 +273,8 @@ fn ranges_from_cases(
         Range::around(drain_time(likely, index), drain_time(best, index), worst)
     });
     let downtime = (0..cluster.vms.len()).map(|vm| {
-        let worst = (!stuck[vm]).then(|| downtimes[2][vm]);
-        Range::around(downtimes[0][vm], downtimes[1][vm], worst)
+        let worst = (!stuck[vm]).then(|| worst_downtimes[vm]);
+        Range::around(likely_downtimes[vm], best_downtimes[vm], worst)
     });
     ScheduleRanges {
         total: Range::around(likely.total, best.total, finishes.then_some(worst.total)),

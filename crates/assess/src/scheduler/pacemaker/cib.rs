@@ -5,6 +5,14 @@
 //! order of the plan. Possible owners are bans, preferred owners are location scores below the
 //! stickiness, and rules are colocations. Without an import, a VM's demand is its utilization, and
 //! a node's capacity is what other VMs leave of the host.
+//!
+//! A *primitive* is a single resource, such as a VM or a fence device. A *group* runs its members
+//! on one node, and a *clone* runs on several nodes. *Stickiness* is the score for staying on the
+//! current node (`home`). An *attribute* is a dimension of utilization, and a *transition* is one
+//! run of the scheduler.
+//!
+//! A resource is identified by its index in `Cib::resources`. With an import, the same index
+//! selects its profile and, if it was imported, its entry.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -41,6 +49,7 @@ pub(in crate::scheduler) struct Cib<'a> {
     pub(super) capacity: Vec<Vec<i64>>,
     /// The attributes by which nodes are compared.
     pub(super) compared_attributes: Vec<usize>,
+    /// The colocations that are derived from the plan's rules.
     pub(super) sets: Vec<ColocationSet>,
     /// Whether the plan has rules whose constraints cannot be derived from it.
     pub(in crate::scheduler) is_approximate: bool,
@@ -171,6 +180,8 @@ impl<'a> Cib<'a> {
     }
 
     /// Precomputes the [`Shortcuts`], and marks the simple sets.
+    /// A set is simple if it separates hosts, and its members are on distinct nodes, have no owners
+    /// and belong to no other set.
     fn add_shortcuts(&mut self) {
         let profiles = || {
             self.resources
@@ -232,6 +243,7 @@ impl<'a> Cib<'a> {
             .sole_resource
             .is_none()
             .then_some(())?;
+        // Give the VM a copy of the profile, so that the other VMs keep their preferences.
         if self.by_profile[shared_profile].len() > 1 {
             let demand = Size(self.demand(resource, false).try_into().ok()?);
             let by_profile = Rc::make_mut(&mut self.by_profile);
@@ -274,11 +286,14 @@ impl<'a> Cib<'a> {
         }
         let mut profiles: Interner<Profile> = Interner::default();
         // Most VMs have the profile of the previous one on their host, which saves hashing it.
+        // Each entry is a priority and the index of its profile.
         let mut previous: Vec<Option<(i32, usize)>> = vec![None; capacity.len()];
         cib.resources.reserve(managed.len());
         cib.demands.reserve(2 * Dimension::COUNT * managed.len());
         for (position, vm) in managed.into_iter().enumerate() {
             let profile = Profile {
+                // The plan's highest priority has the lowest number, which is the reverse of
+                // Pacemaker.
                 priority: -(cluster.vms[vm].priority as i32),
                 stickiness: STICKINESS,
                 sole_resource: is_colocated[position].then_some(position),
@@ -369,8 +384,8 @@ impl<'a> Cib<'a> {
         cib.is_approximate |= imported.is_approximate;
         cib.follow_moved_vms(imported);
         let has_left = |host: HostIndex| {
-            let had_vms = layout.vm_counts[host] == 0 && layout.original.0.contains(&Some(host));
-            had_vms || !layout.hard.is_open(host)
+            let was_emptied = layout.vm_counts[host] == 0 && layout.original.0.contains(&Some(host));
+            was_emptied || !layout.hard.is_open(host)
         };
         cib.relocated = (0..imported.entries.len())
             .filter(|resource| {
@@ -381,6 +396,7 @@ impl<'a> Cib<'a> {
         cib
     }
 
+    /// Adds an imported resource. `vm` is `None` if it is not a VM, or if the VM has no host.
     fn add_entry(&mut self, layout: &Layout<'a>, entry: &Entry, vm: Option<VmIndex>) {
         let stored = &entry.stored;
         let control = match vm {
@@ -412,6 +428,7 @@ impl<'a> Cib<'a> {
         self.add(vm, profile, control, &entry.demand);
     }
 
+    /// Adds a resource with its own profile, and with the same demand to run and to restart.
     fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
         let position = self.resources.len();
         self.profiles.push(Profile {
@@ -431,6 +448,7 @@ impl<'a> Cib<'a> {
         let has_moved = |cib: &Cib, resource: usize| {
             cib.home(resource) != imported.entries[resource].hosts.first().copied()
         };
+        // Repeat until nothing moves, because a follower can have followers of its own.
         let mut is_changed = true;
         while std::mem::take(&mut is_changed) {
             for colocation in imported
@@ -504,6 +522,8 @@ impl<'a> Cib<'a> {
         for resource in moved {
             next.profiles[resource].home = hosts[resource];
         }
+        // A clone that has left its home gets its first running node. Other resources have no
+        // instances, and keep their home.
         for (profile, instances) in next.profiles.iter_mut().zip(instances) {
             if !profile
                 .home

@@ -6,6 +6,11 @@
 //!
 //! Invariant: an optional colocation with a primary never takes away a resource's last available
 //! node. A mandatory one can.
+//!
+//! A colocation places a *dependent* resource relative to a *primary* one. A positive score
+//! attracts, a negative one repels, and ±`INFINITY` is mandatory. A node is *available* if it is up
+//! and its score is not negative. Methods return `None` if they exceed the step budget or
+//! `MAX_DEPTH`. `self.counts.len()` is the number of nodes.
 
 use super::constraint::{Colocation, MergeOptions};
 use super::settings::Strategy;
@@ -51,9 +56,11 @@ impl Transition<'_> {
             } = colocation;
             self.assign(primary, depth + 1)?;
             self.budget.spend(self.counts.len())?;
+            // In a cycle, the primary is still being assigned and has no node yet.
             if self.progress[primary] != AssignmentState::Assigned {
                 continue;
             }
+            // A mandatory colocation with a group needs its last member, and so the whole group.
             let hosts = match score {
                 _ if cib.is_clone(primary) => {
                     self.outcome.instances[primary].in_role(colocation.is_with_promoted)
@@ -68,9 +75,11 @@ impl Transition<'_> {
             let mut scores = self.scored[resource].scores.clone();
             for host in cluster.host_indices() {
                 let added = match (has_primary[cluster.location_of(scope, host)], score) {
+                    // A mandatory colocation bans the other nodes instead of raising this one.
                     (true, INFINITY) => 0,
                     (true, _) => score,
                     (false, INFINITY) => -INFINITY,
+                    // A preference for a primary that runs nowhere lowers every score.
                     (false, 1..) if hosts.is_empty() => -score,
                     (false, _) => 0,
                 };
@@ -105,6 +114,7 @@ impl Transition<'_> {
         Some(())
     }
 
+    /// Whether the dependent affects the primary's node. It always does if the primary is stopped.
     fn has_influence(&self, colocation: Colocation) -> bool {
         colocation.has_influence || self.cib.home(colocation.primary).is_none()
     }
@@ -129,6 +139,7 @@ impl Transition<'_> {
             self.cib.last_member(resource),
         );
         let mut merged = scores.clone();
+        // A group is merged through one of its members.
         if first != resource {
             let member = if scores.is_empty() { last } else { first };
             self.merge(member, &mut merged, options, depth + 1)?;
@@ -178,6 +189,7 @@ impl Transition<'_> {
         }
         for host in cluster.host_indices() {
             let score = best[cluster.location_of(options.scope, host)];
+            // Skip a negative score with a negative weight, whose product would attract.
             if options.factor > 0 || score >= 0 {
                 scores[host] = match add_scores(scores[host], options.weigh(score)) {
                     ..0 if options.keeps_all_nodes && scores[host] >= 0 => scores[host].min(1),
@@ -194,6 +206,7 @@ impl Transition<'_> {
         if self.settings.strategy == Strategy::Default {
             return Some(total);
         }
+        // Search breadth first along mandatory colocations and group members.
         let (mut colocated, mut next) = (vec![resource], 0);
         while let Some(&current) = colocated.get(next) {
             next += 1;

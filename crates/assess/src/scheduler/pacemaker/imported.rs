@@ -1,4 +1,11 @@
 //! Resolves the names in an imported configuration, and applies the plan's edits to it.
+//!
+//! `ImportedConfig::new` adds nodes, entries, groups and constraints, in that order. Groups need
+//! the entries, and constraints need the members of the groups. Unknown names are skipped.
+//!
+//! An *entry* is a Pacemaker resource, identified by its index in `entries`. A Pacemaker *group* of
+//! resources is unrelated to a *VM group*, which is an element of `Plan::vms`. An *attribute* is a
+//! dimension of utilization, such as memory in MiB.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,12 +48,17 @@ pub(in crate::scheduler) struct ImportedConfig {
 pub(super) struct Entry {
     pub(super) stored: stored::Resource,
     pub(super) priority: i32,
+    /// The entry of the Pacemaker group that contains it.
     pub(super) group: Option<usize>,
+    /// The entries of its members, if it is a group.
     pub(super) members: Vec<usize>,
+    /// Its utilization by attribute.
     pub(super) demand: Vec<i64>,
     pub(super) can_migrate: bool,
+    /// The hosts that ran it at the time of the import.
     pub(super) hosts: Vec<HostIndex>,
     pub(super) promoted_hosts: Vec<HostIndex>,
+    /// The hosts that are excluded only because a resource that it needs cannot run there.
     pub(super) indirect_bans: Vec<HostIndex>,
     pub(super) scores: Vec<(HostIndex, i32)>,
     pub(super) promotion_scores: Vec<(HostIndex, i32)>,
@@ -157,6 +169,7 @@ impl ImportedConfig {
             (amount @ 1.., Some((kib, _)))
                 if memory > 0 && MEMORY_ATTRIBUTES.contains(&name.as_str()) =>
             {
+                // Shift each memory attribute by the change in MiB since the import.
                 (amount + kib.div_ceil(1024) as i64 - memory).max(0)
             }
             (amount, _) => amount,
@@ -190,6 +203,7 @@ impl ImportedConfig {
                 .find(|(_, level)| **level == wanted_level)
                 .map(|(number, _)| *number)
         };
+        // A level that the import does not use is numbered by its distance from medium.
         let offset = Priority::Medium as i32 - priority as i32;
         number(priority).unwrap_or(number(Priority::Medium).unwrap_or(0).saturating_add(offset))
     }
@@ -243,6 +257,7 @@ impl ImportedConfig {
                         self.vms.insert(*key, position);
                         vm = Some(&plan.vms[key.0]);
                     }
+                    // A VM that was not running keeps its entry, even if the plan lacks it.
                     None if resource.hosts.is_empty() => {}
                     None => {
                         has_missing_vm = true;
@@ -258,6 +273,7 @@ impl ImportedConfig {
             let group = group.filter(|index| {
                 is_primitive && self.entries[*index].stored.kind == ResourceKind::Group
             });
+            // Keep the imported number unless the plan has changed the priority.
             let reprioritized =
                 vm.filter(|vm| self.priority_levels.get(&resource.priority) != Some(&vm.priority));
             let size = vm.map(|vm| (vm.memory.assigned().kib(), vm.vcpus));
@@ -277,6 +293,7 @@ impl ImportedConfig {
             });
             positions.insert(&resource.name, position);
         }
+        // A missing VM together with a new one suggests a rename.
         let mut cluster_vms = cluster.vms.iter();
         self.is_approximate |=
             has_missing_vm && cluster_vms.any(|vm| !self.vms.contains_key(&(vm.group, vm.member)));
@@ -314,11 +331,11 @@ impl ImportedConfig {
         positions: &BTreeMap<&str, usize>,
     ) {
         let find = |name: &String| positions.get(name.as_str()).copied();
-        let groups: BTreeMap<usize, usize> =
+        let vm_group_by_entry: BTreeMap<usize, usize> =
             self.vms.iter().map(|(vm, entry)| (*entry, vm.0)).collect();
-        let vms_in = |entry: usize| {
+        let vm_groups_in = |entry: usize| {
             let entries = self.entries[entry].members.iter().copied().chain([entry]);
-            entries.filter_map(|entry| groups.get(&entry).copied())
+            entries.filter_map(|entry| vm_group_by_entry.get(&entry).copied())
         };
         // The pairs of a VM group and one of its rules that an imported group or constraint
         // represents.
@@ -332,12 +349,12 @@ impl ImportedConfig {
             };
             let score = clamp_score(colocation.score);
             if let Some(name) = &colocation.rule {
-                let vms: Vec<usize> = vms_in(dependent).chain(vms_in(primary)).collect();
+                let vms: Vec<usize> = vm_groups_in(dependent).chain(vm_groups_in(primary)).collect();
                 let has_rule = |vm: usize| {
                     has_matching_rule(plan, &plan.vms[vm], name, rules.get(name).copied(), score)
                 };
                 let has_left_rule =
-                    |entry| vms_in(entry).next().is_some() && !vms_in(entry).any(has_rule);
+                    |entry| vm_groups_in(entry).next().is_some() && !vm_groups_in(entry).any(has_rule);
                 if has_left_rule(dependent) || has_left_rule(primary) {
                     continue;
                 }

@@ -5,6 +5,11 @@
 //!
 //! Invariant: the choice is then undetermined among the Smith set, which contains the winner of
 //! every order of comparisons.
+//!
+//! An *attribute* is a dimension of capacity, such as memory. A *primitive* is a single resource,
+//! and `home` is its current node. A host is *open* if it is up. `compare` defines the order of
+//! nodes, and the keys in `balanced_key` and `best_fitting_node` are faster forms that must agree
+//! with it.
 
 use std::cmp::Ordering;
 
@@ -53,6 +58,8 @@ impl Transition<'_> {
             -i64::MAX
         };
         let rank = self.layout.simulator.nodes[host].name_rank;
+        // The lowest key wins. Bits 0–15 are the rank, 16–63 the count, and the rest the negated
+        // free capacity.
         (i128::from(-free) << 64) + (i128::from(self.counts[host]) << 16) + i128::from(rank)
     }
 
@@ -65,6 +72,7 @@ impl Transition<'_> {
                 .collect();
             self.ranking = Some((Tournament::new(&keys), attribute));
         }
+        // The cast extracts the name's rank from the key.
         let rank = self.ranking.as_ref()?.0.lowest()? as u16;
         let host = *self.cib.nodes_by_name.get(usize::from(rank))?;
         self.host_state.is_open(host).then_some(host)
@@ -97,6 +105,7 @@ impl Transition<'_> {
         home: Option<HostIndex>,
     ) -> Option<HostIndex> {
         let highest = self.highest_score(scores)?;
+        // The current node wins a tie outright only with a positive score.
         if highest > 0
             && home.is_some_and(|home| self.host_state.is_open(home) && scores[home] == highest)
         {
@@ -117,6 +126,7 @@ impl Transition<'_> {
         home: Option<HostIndex>,
         avoided: &[HostIndex],
     ) -> Option<HostIndex> {
+        // Try the cached ranking first. It ignores `home`, so it applies only if that is not up.
         if let (Strategy::Balanced, [attribute]) =
             (self.settings.strategy, &self.cib.compared_attributes[..])
             && !home.is_some_and(|home| self.host_state.is_open(home))
@@ -128,6 +138,7 @@ impl Transition<'_> {
         }
         let is_usable = |host: &HostIndex| self.fits(demand, *host) && !avoided.contains(host);
         let (counts, free, stride) = (&self.counts[..], &self.free[..], self.cib.attribute_count);
+        // The fewest primitives win, and the lowest bit breaks ties in favor of `home`.
         let by_count =
             |host: HostIndex| 2 * counts[host.position()] + u64::from(Some(host) != home);
         match (self.settings.strategy, &self.cib.compared_attributes[..]) {
@@ -242,6 +253,7 @@ fn possible_winners(
     nodes: &[HostIndex],
     compare: impl Fn(HostIndex, HostIndex) -> Ordering,
 ) -> Vec<HostIndex> {
+    // Start with the winner of one order, and add each node that beats or ties a member.
     let mut winners = Vec::from_iter(nodes.iter().copied().min_by(|a, b| compare(*a, *b)));
     let mut next = 0;
     while let Some(&winner) = winners.get(next) {

@@ -4,6 +4,13 @@
 //!
 //! Invariant: each resource is assigned at most once, without backtracking. A run that exceeds the
 //! step budget or `MAX_DEPTH` gives no outcome, not a partial one.
+//!
+//! A run computes location scores, attaches colocations, assigns the resources, and finally applies
+//! order constraints.
+//!
+//! A *primitive* is a single resource, and `home` is its current node. A colocation places a
+//! *dependent* relative to a *primary*. Resources with equal node scores share a *profile*, and one
+//! that needs its own scores is its profile's `sole_resource`. A negative score excludes a node.
 
 use std::ops::{Index, IndexMut};
 
@@ -148,6 +155,7 @@ impl<'a> Transition<'a> {
         )
     }
 
+    /// Whether the profile's possible owners permit this host.
     pub(super) fn is_allowed(&self, profile: &Profile, host: HostIndex) -> bool {
         if profile.allowed.is_none() || self.cib.unrestricted.contains(&host) {
             return true;
@@ -161,6 +169,9 @@ impl<'a> Transition<'a> {
     }
 
     /// The scores from stickiness and location constraints. A failed node keeps its score.
+    ///
+    /// The order is imported scores, preferred owners, bans, and stickiness. A preferred owner gets
+    /// a score only if it has none yet.
     pub(super) fn location_scores(&self, profile: &Profile) -> Vec<i32> {
         let entry = profile
             .sole_resource
@@ -178,6 +189,7 @@ impl<'a> Transition<'a> {
         }
         // The current host at the start of the list gets no score. It only records that the VM stays.
         let other_preferred = profile.preferred.strip_prefix(profile.home.as_slice());
+        // An exported restart preference consists of the current host and one other.
         let is_exported = self.cib.imported.is_some()
             && other_preferred.is_some_and(|other_preferred| other_preferred.len() == 1);
         let highest = if is_exported {
@@ -200,6 +212,8 @@ impl<'a> Transition<'a> {
             .host_indices()
             .filter(|host| !self.is_allowed(profile, *host))
         {
+            // An indirect ban comes from a resource that this one needs, so it is no location
+            // score.
             if scores[host] >= 0 && !entry.is_some_and(|entry| entry.indirect_bans.contains(&host))
             {
                 scores[host] = -INFINITY;
@@ -288,6 +302,7 @@ impl<'a> Transition<'a> {
                 std::cmp::Reverse(cib.profile(other).priority),
                 cib.is_primitive(other),
                 !cib.is_clone(other),
+                // `false` sorts first, so promotable clones precede other clones.
                 stored.is_none_or(|stored| stored.promoted_max == 0),
                 stored.map_or(other, |stored| stored.rank as usize),
             )
@@ -354,6 +369,8 @@ impl<'a> Transition<'a> {
         if fits_with_colocated {
             self.ban_full_nodes(&mut scores, &colocated_demand);
         } else {
+            // No node fits all colocated resources, so only this one has to fit. Prefer the node
+            // with the most free capacity, if it also has the highest score.
             let available: Vec<HostIndex> = self.available(&scores).collect();
             self.ban_full_nodes(&mut scores, self.demand(resource));
             if let Some(highest) = self.highest_score(&scores) {

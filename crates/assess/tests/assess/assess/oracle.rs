@@ -3,6 +3,10 @@
 //! The oracle reads the plan itself, not the validated cluster. It tries every arrangement and
 //! shares no code with the engine. `HEADROOM_ORACLE_CASES` sets the number of clusters, and
 //! `HEADROOM_ORACLE_FIRST` the first seed.
+//!
+//! A *level* is the result for one number of failures, which is `k` in messages. `ground` and
+//! `standing` describe quorum (`votes`) and storage (`data`). An undecided verdict is never wrong,
+//! so the tests limit its share to 1% of levels and 10% of planned placements.
 
 use headroom::assess::{Answers, Assessment, Basis, assess};
 use headroom::audit;
@@ -34,6 +38,8 @@ fn current_placements_agree_with_the_oracle() {
         let assessment = assess(&plan, Effort::THOROUGH);
         assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
         let answers = assessment.answers.unwrap();
+        // `generated` is the raw input, and `current` adds its derived fields. `case` also has the
+        // hosts that the engine chose for VMs without one.
         let current = generated.effective().with_current_affinity();
         let case = current.with_placement(&answers.cluster, &answers.placement);
         if answers.basis != Basis::Given {
@@ -76,6 +82,7 @@ fn current_placements_agree_with_the_oracle() {
         undecided * 100 <= tested,
         "{undecided} of {tested} levels are undecided"
     );
+    // At least 5% of the cases must make the engine place VMs.
     assert!(completed * 20 >= total, "{completed}");
     println!("{total} clusters, {completed} completed, {tested} levels, {undecided} undecided");
 }
@@ -129,6 +136,7 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
             "seed {seed}, k {failures}: {level:?} of {plan:?}"
         );
     }
+    // Check the failure of each single host too, unless it is the only one.
     for host in answers
         .cluster
         .hosts_in_service()
@@ -209,6 +217,7 @@ fn check_completed(seed: u64, current: &Case, case: &Case, answers: &Answers) {
         answers.basis == Basis::Planned || Oracle::new(case).are_validly_placed(&arrivals),
         "seed {seed}: {case:?}"
     );
+    // The engine claims that the VMs without a host cannot all be placed.
     if answers.homeless_reason.is_some() {
         assert!(
             !Oracle::new(current).can_be_completed(),
@@ -248,6 +257,7 @@ fn check_blocking_rules(seed: u64, case: &Case, answers: &Answers) {
     };
     let failed: Vec<usize> = worst.hosts.iter().map(|host| host.position()).collect();
     let survives = |case: &Case| Oracle::new(case).survives(&failed);
+    // Either all rules must be removed together, or any one is enough.
     let relaxed_cases: Vec<Case> = if blame.together {
         vec![
             blame
@@ -361,6 +371,8 @@ fn planned_placements_agree_with_the_oracle() {
             }
             Answer::Undecided => undecided += 1,
         }
+        // The headroom is the number of additional probe VMs that fit, between `at_least` and
+        // `at_most`. The exhaustive oracle checks these bounds with up to three probe VMs.
         let headroom = &answers.headroom;
         if let Some(limit) = &headroom.limit {
             // If the existing VMs do not fit, the limit is their refutation, without any probe VMs.

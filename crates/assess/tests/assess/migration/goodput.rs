@@ -1,4 +1,9 @@
 //! Goodput of the migration links, which is their payload rate after protocol overhead.
+//!
+//! Expected values are in MB/s, and 1 Gbit/s is 125 MB/s. At an MTU of 1500, a frame has 1448 bytes
+//! of payload in 1538 bytes, so the default 10 Gbit/s link gives 1177 MB/s. `alone` is the goodput
+//! of a single migration, `shared` that of each of several, and `together` their sum. The last
+//! argument of `assert_near` is a relative tolerance.
 
 use headroom::migration::{Environment, goodput};
 use headroom::model::{Plan, PlatformId, Transport};
@@ -28,6 +33,7 @@ fn assert_goodput(gigabits: u64, mtu: u32, megabytes: f64) {
 }
 
 /// Frame arithmetic: (MTU − 52) / (MTU + 38).
+/// IP and TCP headers take 52 bytes, and Ethernet framing adds 38.
 #[test]
 fn headers_are_subtracted() {
     for (gigabits, megabytes) in [
@@ -84,6 +90,7 @@ fn defaults_follow_the_platform_until_pinned() {
     plan.network.links = Some(2);
     let network = EffectiveNetwork::from_plan(&plan);
     assert!(!network.share.is_default());
+    // Two links give 2 × 1177 MB/s, and each of four migrations gets a quarter.
     assert_near(goodput::alone(&network).megabytes(), 2354.0, 0.001);
     assert_near(goodput::shared(&network, 4).megabytes(), 588.5, 0.001);
 
@@ -100,6 +107,7 @@ fn a_connection_does_not_fill_ten_gigabits_by_itself() {
         let plan = super::plan(platform, &[]);
         goodput::alone(&EffectiveNetwork::from_plan(&plan)).megabytes()
     };
+    // A stream reaches 5.5 Gbit/s, or 687.5 MB/s. 2012 R2 also compresses by a factor of 1.4.
     assert_near(default_goodput(PlatformId::KvmPacemaker), 687.5, 1e-4);
     assert_near(default_goodput(PlatformId::HyperV2012), 687.5, 1e-4);
     assert_near(default_goodput(PlatformId::HyperV2012R2), 1.4 * 687.5, 1e-4);
@@ -182,6 +190,7 @@ fn compression_is_limited_by_processors() {
     plan.network.compression_ratio = Some(Percent::new(300));
     assert_near(goodput(&plan), 3.0 * 125.0 * 1448.0 / 1538.0, 1e-4);
     plan.network.link_speed = Some(BitRate::from_gigabits(10));
+    // Each stream compresses 500 MB/s by default.
     assert_near(goodput(&plan), 500.0, 1e-4);
     plan.network.streams = Some(4);
     assert_near(goodput(&plan), 2000.0, 1e-4);

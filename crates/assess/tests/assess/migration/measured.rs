@@ -56,6 +56,8 @@ const fn row(
     }
 }
 
+/// Columns: ID, (mode, write pattern), `[assigned, in use, working set]` in MiB, `[dirty rate,
+/// goodput]` in MB/s, downtime limit in ms, and `[total, downtime, blackout]` in ms.
 #[rustfmt::skip]
 const MEASURED: [Row; 28] = [
     row(1, (Bandwidth, Sequential), [48, 16, 16], [4.09, 10.0], 300, Some([2511.0, 2.0, 5.2])),
@@ -125,7 +127,9 @@ fn predict(row: &Row) -> Outcome {
         compression: Percent::HUNDRED,
         // One word of each page changes, so a delta is 4 bytes and their offset.
         delta_ratio: Percent::new(if row.mode == LinkDelta { 10_000 } else { 100 }),
+        // The period of the timer that drives the guest's writes.
         tick: Some(Duration::from_millis(5)),
+        // The downtime limit never rises, and the final copy (`rest`) is calculated, not assumed.
         rises: None,
         rest: None,
         zero_page: Duration::from_nanos(200),
@@ -146,6 +150,7 @@ fn predict_from_plan(row: &Row) -> Option<Times> {
     });
     let mut plan = super::plan(PlatformId::KvmPacemaker, &[vm]);
     let network = &mut plan.network;
+    // The link is so fast that the stream limit below sets the rate.
     network.link_speed = Some(BitRate::from_gigabits(400));
     network.downtime_limit = Some(Duration::from_millis(row.limit_ms));
     let link_rate = if row.mode == Bandwidth {
@@ -176,6 +181,10 @@ fn errors_of(row: &Row, times: Times) -> Option<(f64, f64)> {
     );
     Some((error.abs(), (predicted_blackout - blackout).abs()))
 }
+
+/// Indices into each pair of [`error_stats`].
+const MEDIAN: usize = 0;
+const MAXIMUM: usize = 1;
 
 /// The `[median, maximum]` of the errors, first for the total time and then for the blackout.
 fn error_stats(rows: impl Iterator<Item = (f64, f64)>) -> [[f64; 2]; 2] {
@@ -223,8 +232,8 @@ fn a_fully_specified_plan_is_equally_accurate() {
         let [total, blackout] =
             error_stats(rows.filter_map(|row| errors_of(row, predict_from_plan(row)?)));
         println!("total {total:.2?} %, blackout {blackout:.0?} ms");
-        assert!(total[0] <= max_errors[0] && total[1] <= max_errors[1]);
-        assert!(blackout[0] <= 12.0 && blackout[1] <= 75.0);
+        assert!(total[MEDIAN] <= max_errors[MEDIAN] && total[MAXIMUM] <= max_errors[MAXIMUM]);
+        assert!(blackout[MEDIAN] <= 12.0 && blackout[MAXIMUM] <= 75.0);
     }
 }
 
@@ -232,8 +241,8 @@ fn a_fully_specified_plan_is_equally_accurate() {
 fn link_limited_migrations() {
     let [total, blackout] = error_stats(undisturbed_link_rows().filter_map(errors));
     println!("total {total:.2?} %, blackout {blackout:.0?} ms");
-    assert!(total[0] <= 1.0 && total[1] <= 6.0);
-    assert!(blackout[0] <= 12.0 && blackout[1] <= 75.0);
+    assert!(total[MEDIAN] <= 1.0 && total[MAXIMUM] <= 6.0);
+    assert!(blackout[MEDIAN] <= 12.0 && blackout[MAXIMUM] <= 75.0);
 }
 
 /// The CPU limited this row, not the link. QEMU reports 373.1 Mbit/s (46.6 of the 50 MB/s that `tc`
@@ -257,8 +266,8 @@ fn the_disturbed_row_matches_at_its_actual_throughput() {
 fn bandwidth_limited_migrations() {
     let [total, blackout] = error_stats(rows_in_mode(Bandwidth).filter_map(errors));
     println!("total {total:.2?} %, blackout {blackout:.0?} ms");
-    assert!(total[0] <= 0.5 && total[1] <= 2.0);
-    assert!(blackout[0] <= 5.0 && blackout[1] <= 30.0);
+    assert!(total[MEDIAN] <= 0.5 && total[MAXIMUM] <= 2.0);
+    assert!(blackout[MEDIAN] <= 5.0 && blackout[MAXIMUM] <= 30.0);
 }
 
 #[test]
@@ -270,6 +279,6 @@ fn migrations_with_optional_qemu_features() {
         (LinkPostCopy, 3.0),
     ] {
         let [total, _] = error_stats(rows_in_mode(mode).filter_map(errors));
-        assert!(total[1] <= max_percent, "{mode:?}: {total:?}");
+        assert!(total[MAXIMUM] <= max_percent, "{mode:?}: {total:?}");
     }
 }

@@ -3,6 +3,10 @@
 //! Most users know only memory size, link speed, platform and workload. With these inputs, most
 //! measured times must be inside the range, and the range must be narrow enough to be useful. With
 //! the reported conditions too, the likely time must be near the measured one.
+//!
+//! A *point* is one published measurement, with times in seconds. The *likely* time is the central
+//! prediction, and its *range* runs from the 10th to the 90th percentile. *Coverage* is the share
+//! of points inside their range.
 
 use std::time::Duration;
 
@@ -49,6 +53,7 @@ fn detailed_plan(point: &Measurement, conditions: &Conditions) -> Plan {
     vm.workload.dirty_rate = conditions.dirty_mb_s.map(ByteRate::from_megabytes);
     vm.workload.working_set = conditions.working_set_mib.map(memory);
     // A published transfer size comes from QEMU, whose times exclude the management overhead.
+    // `u64::MAX >> 20` is not a size. It marks a guest that uses all its memory.
     let has_sent_size = conditions
         .in_use_mib
         .is_some_and(|mib| mib < u64::MAX >> 20);
@@ -71,6 +76,7 @@ fn detailed_plan(point: &Measurement, conditions: &Conditions) -> Plan {
     plan
 }
 
+/// The ranges of the first VM's live migration, which must converge.
 fn live_ranges(plan: &Plan) -> MigrationRanges {
     RangeSampler::from_plan(plan)
         .downtime(&plan.vms[0])
@@ -169,6 +175,8 @@ fn compare_set(set: &str) -> (Accuracy, Accuracy) {
     let (mut totals, mut downtimes) = (Accuracy::default(), Accuracy::default());
     let rows = include_str!("../../../../../tests/migration/published.csv").lines();
     for row in rows.filter(|row| row.starts_with(set)) {
+        // Columns: 0 set, 1 platform, 2 workload, 3 memory in MiB, 4 link in Gbit/s, 5 option, 6
+        // total time, 7 downtime. A time is empty if it was not published.
         let cells: Vec<&str> = row.split(',').collect();
         let mut vm = VmGroup::new("vm", Memory::from_mib(cells[3].parse().unwrap()), 2);
         vm.workload.profile = WorkloadProfile::of_key(cells[2]).unwrap();
@@ -325,6 +333,7 @@ fn downtimes_are_nearly_as_accurate_as_the_best_fitted_constant() {
             let error = |measured: &f64| (f64::from(ms) / 1e3 / measured - 1.0).abs();
             median(&measured.iter().map(error).collect::<Vec<_>>())
         };
+        // Try every constant downtime below one second, in milliseconds.
         let best_error = (1..1_000).map(error_of).fold(f64::MAX, f64::min);
         let model_error = median(&downtimes.errors);
         println!("{platform:?}: {model_error:.2} median error, with hindsight {best_error:.2}");
@@ -374,6 +383,8 @@ fn the_likely_times_grow_with_the_memory() {
         {
             let mut peaks = [0.0f64; 2];
             let mut max_drop = 0.0f64;
+            // From 1 GiB to 1 TiB, in four steps per doubling. No time may drop more than 2% below
+            // its peak so far.
             for step in 0..=40 {
                 let mib = (1024.0 * (f64::from(step) / 4.0).exp2()) as u64;
                 let mut vm = VmGroup::new("vm", Memory::from_mib(mib), 2);
