@@ -13,6 +13,11 @@
 //!
 //! Proxmox VE and OpenStack log VM ids. If the text also contains the output of `qm list` or
 //! `openstack server list`, the ids are replaced with names.
+//!
+//! Parsing has three stages. The first reads the lines. Proxmox VE, libvirt and OpenStack lines
+//! fill in one migration at a time, while Hyper-V and vCenter events are only collected. The second
+//! pairs those events, and the third replaces ids, so a VM table may appear anywhere in the text.
+//! Dates are ignored, and durations between lines come from the time of day.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -47,7 +52,7 @@ pub fn migrations(text: &str) -> Vec<LoggedMigration> {
         parser.read_event(line);
         parser.names.extend(parse_vm_name(line));
     }
-    parser.finish();
+    parser.finish_migration();
     parser.pair_events();
     let LogParser {
         mut completed,
@@ -130,7 +135,7 @@ struct MigrationEvent {
 
 impl LogParser {
     /// Ends the migration that is being read, and keeps it if it completed and has any values.
-    fn finish(&mut self) {
+    fn finish_migration(&mut self) {
         let mut migration = std::mem::take(&mut self.current);
         let bandwidth = self.bandwidth.take();
         if let Some(transfer) = bandwidth.and_then(|bandwidth| transfer_time(&migration, bandwidth))
@@ -152,11 +157,11 @@ impl LogParser {
 
     fn read_proxmox(&mut self, line: &str) {
         if let Some(rest) = text_after(line, "starting migration of VM ") {
-            self.finish();
+            self.finish_migration();
             self.current.vm = first_word(rest).to_owned();
         } else if PROXMOX_FAILURES.iter().any(|marker| line.contains(marker)) {
             self.is_complete = false;
-            self.finish();
+            self.finish_migration();
         } else if COPY_START_MARKERS
             .iter()
             .any(|marker| line.contains(marker))
@@ -184,6 +189,7 @@ impl LogParser {
             self.current.downtime = parse_duration(rest);
             self.is_complete = true;
         } else if let Some(rest) = text_after(line, "migration finished successfully (duration ") {
+            // `rest` has hours, minutes and seconds, as in “00:00:18)”.
             let parts = rest
                 .split([':', ')'])
                 .map_while(|part| part.parse::<u64>().ok());
@@ -192,7 +198,7 @@ impl LogParser {
             });
             self.current.total = Some(Duration::from_secs(total));
             self.is_complete = true;
-            self.finish();
+            self.finish_migration();
         }
     }
 
@@ -214,7 +220,7 @@ impl LogParser {
         let memory = || parse_memory(value.trim(), Memory::ZERO).ok();
         match name.trim() {
             "Job type" => {
-                self.finish();
+                self.finish_migration();
                 self.is_complete = value.trim() == "Completed";
             }
             // Saving, dumping and backing up a VM are jobs too.
@@ -229,13 +235,15 @@ impl LogParser {
             "Total downtime" => self.current.downtime = parse_duration(value),
             "Setup time" => {
                 self.current.setup = parse_duration(value);
-                let overheads =
+                // `virsh` prints this line after the total and the downtime. `finish_migration`
+                // replaces this estimate if the job has a plausible bandwidth.
+                let [setup, downtime] =
                     [self.current.setup, self.current.downtime].map(Option::unwrap_or_default);
                 let copying = self
                     .current
                     .total
-                    .and_then(|total| total.checked_sub(overheads[0]));
-                self.current.copying = copying.and_then(|time| time.checked_sub(overheads[1]));
+                    .and_then(|total| total.checked_sub(setup));
+                self.current.copying = copying.and_then(|time| time.checked_sub(downtime));
             }
             _ => {}
         }
@@ -244,7 +252,7 @@ impl LogParser {
     /// Continues this VM's migration, or starts a new one.
     fn switch_to_vm(&mut self, vm: &str) {
         if self.current.vm != vm {
-            self.finish();
+            self.finish_migration();
             self.current.vm = vm.to_owned();
         }
     }
@@ -268,14 +276,14 @@ impl LogParser {
         } else if line.contains("Migration operation has completed") && self.current.vm == instance
         {
             self.is_complete = true;
-            self.finish();
+            self.finish_migration();
         }
     }
 
     /// Reads a Hyper-V or vCenter event, or a vCenter task.
     fn read_event(&mut self, line: &str) {
         if let Some((vm, total)) = parse_completed_task(line) {
-            self.push(vm.to_owned(), Some(total), None);
+            self.push_completed(vm.to_owned(), Some(total), None);
             return;
         }
         self.last_time = times_of_day(line).next().or(self.last_time);
@@ -299,6 +307,7 @@ impl LogParser {
         for (index, event) in events.iter().enumerate() {
             by_vm.entry(&event.vm).or_default().push(index);
         }
+        // The duration of each paired migration, by the index of its end event.
         let mut totals = BTreeMap::new();
         for indices in by_vm.values() {
             // Events may be sorted in either direction. Choose the one that yields more pairs, or
@@ -315,12 +324,12 @@ impl LogParser {
         for (index, event) in events.iter().enumerate() {
             let total = totals.get(&index).copied().flatten();
             if total.is_some() || event.downtime.is_some() {
-                self.push(event.vm.clone(), total, event.downtime);
+                self.push_completed(event.vm.clone(), total, event.downtime);
             }
         }
     }
 
-    fn push(&mut self, vm: String, total: Option<Duration>, downtime: Option<Duration>) {
+    fn push_completed(&mut self, vm: String, total: Option<Duration>, downtime: Option<Duration>) {
         self.completed.push(LoggedMigration {
             vm,
             total,
@@ -439,6 +448,7 @@ fn parse_completed_task(line: &str) -> Option<(&str, Duration)> {
     // The status of a failed task is its error message.
     let mut cells = rest.split(['"', ',', ';', '\t']).map(str::trim);
     cells.find(|cell| ["Completed", "Success"].contains(&cell.trim_end_matches('.')))?;
+    // The last two times in the row are the start and the completion.
     let mut times: Vec<f64> = times_of_day(line).collect();
     let (end, begin) = (times.pop()?, times.pop()?);
     Some((vm, elapsed(begin, end)))
@@ -451,6 +461,7 @@ fn elapsed(begin: f64, end: f64) -> Duration {
 
 /// Every time in a line, such as “10:00:04” or “10:00:04 PM”, in seconds since midnight.
 fn times_of_day(line: &str) -> impl Iterator<Item = f64> {
+    // `T` and `Z` delimit an ISO 8601 time. U+202F is a narrow space that may precede AM or PM.
     let mut words = line
         .split([' ', ',', '"', 'T', 'Z', '\t', ';', '\u{202f}'])
         .peekable();
@@ -486,7 +497,8 @@ fn first_word(text: &str) -> &str {
     text.split_whitespace().next().unwrap_or_default()
 }
 
-/// Parses a leading duration such as “73 ms”, “0.6 seconds” or “30 secs”.
+/// Parses a leading duration such as “73 ms”, “0.6 seconds” or “30 secs”. Any unit that starts with
+/// “m” means milliseconds, and any other means seconds.
 fn parse_duration(text: &str) -> Option<Duration> {
     let text = text.trim_start();
     let end = text.find(|c: char| !c.is_ascii_digit() && !matches!(c, '.' | ','));

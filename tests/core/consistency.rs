@@ -4,6 +4,10 @@
 //! No result may promise a failure that quorum or storage does not tolerate. That covers outages, yearly downtime,
 //! rolling updates, services, advice, vendor rules, restart tables and the fleet row, from which the monitoring exports
 //! are made.
+//!
+//! `answers.tolerated()` is the reference. It is an `Option`, and the comparisons rely on `None`
+//! being less than `Some(0)`. A *fatal* host or failure unit is one whose failure stops the
+//! cluster, and a *wave* is a set of hosts that a rolling update takes down together.
 
 mod each_check;
 
@@ -78,6 +82,7 @@ fn incorrect_tolerances(text: &str, tolerated: Option<u32>) -> impl Iterator<Ite
 fn extracts_tolerances_from_current_wording() {
     // If the text is reworded, `stated_tolerances` must be updated, or it would find nothing to
     // check.
+    // Three 16 GiB hosts with a 6 GiB VM each tolerate one failure, which exceeds the target of 0.
     let mut plan = test_support::simple::simple_plan(&[16; 3], &[(6, 0), (6, 1), (6, 2)]);
     plan.policy.tolerate = Some(0);
     let answers = assess(&plan, EFFORT).answers.unwrap();
@@ -171,6 +176,7 @@ fn edge_case_plans(count: u64) -> impl Iterator<Item = (String, Plan)> {
 
 #[test]
 fn all_outputs_agree_on_tolerated_failures() {
+    // The first 40 random plans are checked with every export, and the other 260 with the report.
     let fully_checked = scenarios()
         .into_iter()
         .chain(edge_case_plans(40))
@@ -187,24 +193,29 @@ fn all_outputs_agree_on_tolerated_failures() {
 
 /// Clusters with ample capacity that lose quorum or storage in a failure.
 fn quorum_or_storage_failures() -> Vec<(String, Plan)> {
+    // In the first three clusters, one failure can leave no majority (1 of 2 votes, or 1 of 3).
     let two_hosts = lightly_loaded(PlatformId::Proxmox, 2);
     let mut without_witness = lightly_loaded(PlatformId::HyperV2022, 2);
     without_witness.policy.witness = Some(Witness::None);
     let mut witness_on_a_host = lightly_loaded(PlatformId::HyperV2022, 2);
     witness_on_a_host.policy.witness = Some(Witness::FileShare);
     witness_on_a_host.policy.witness_place = Some(WitnessPlace::FaultDomain("h0".to_owned()));
+    // One more failure leaves 2 of 5 votes.
     let mut two_offline = lightly_loaded(PlatformId::Proxmox, 5);
     for host in &mut two_offline.hosts[3..] {
         host.state = HostState::Offline;
     }
+    // Two failures leave half of the servers, and no witness breaks the tie.
     let mut pool = lightly_loaded(PlatformId::HyperV2022, 4);
     pool.storage.kind = Some(StorageKind::StorageSpacesDirect);
     pool.policy.tolerate = Some(2);
     pool.policy.witness = Some(Witness::None);
+    // Two failures can leave one of three copies, and Ceph needs two.
     let mut ceph = lightly_loaded(PlatformId::Proxmox, 5);
     ceph.storage.kind = Some(StorageKind::Ceph);
     ceph.storage.protection = Some(Protection::ThreeCopies);
     ceph.policy.tolerate = Some(2);
+    // In the last two clusters, the witness or the storage fails with the first site.
     let mut witness_in_a_site = sites(PlatformId::HyperV2022, &[2, 2]);
     witness_in_a_site.policy.witness = Some(Witness::FileShare);
     witness_in_a_site.policy.witness_place = in_site(0);
@@ -238,6 +249,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let has_fatal_host = cluster.hosts_in_service().any(|host| stops_cluster(&host));
     let stops_at_target = quorum_and_storage.after(cluster.failures).overall() == Health::Lost;
     let mut violations = Vec::new();
+    // `condition` must be true. `message` describes the violation if it is not.
     let mut check = |condition: bool, message: &str| {
         if !condition {
             violations.push(message.to_owned());

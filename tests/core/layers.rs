@@ -158,6 +158,7 @@ fn scan_imports(module: &[String], text: &str) -> FileImports {
     let code = production_code(text);
     let mut file = FileImports::default();
     let mut rest = code.as_str();
+    // The code without its re-exports, which is then searched for qualified paths.
     let mut body = String::new();
     while let Some(start) = rest.find("use ") {
         // A re-export follows `pub` or `pub(...)`.
@@ -165,7 +166,7 @@ fn scan_imports(module: &[String], text: &str) -> FileImports {
         let Some(length) = rest[start..].find(';') else {
             break;
         };
-        for path in expand_use_tree(&rest[start + 4..start + length]) {
+        for path in expand_use_tree(&rest[start + "use ".len()..start + length]) {
             let (path, name) = match path.split_once(" as ") {
                 Some((path, name)) => (path, Some(name.trim().to_owned())),
                 None => (path.as_str(), None),
@@ -185,6 +186,7 @@ fn scan_imports(module: &[String], text: &str) -> FileImports {
         rest = &rest[start + length..];
     }
     body += rest;
+    // Without this, `a::f::<T>` would end in a colon and be dropped below.
     let body = body.replace("::<", "<");
     let words = body.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':'));
     // The prefix of `a::{b, c}` is not a use of `a`.
@@ -224,6 +226,7 @@ fn scan_crate(sources: &str) -> BTreeMap<Module, FileImports> {
 fn defining_module(modules: &BTreeMap<Module, FileImports>, mut path: Module) -> Option<Module> {
     // Chains of re-exports are short, and the limit prevents an endless loop.
     for _ in 0..8 {
+        // The longest prefix of the path that is a module.
         let length = (1..=path.len())
             .rev()
             .find(|length| modules.contains_key(&path[..*length]))?;
@@ -290,6 +293,7 @@ fn components(graph: &Graph) -> BTreeSet<Vec<Module>> {
 fn cycles(mut graph: Graph) -> Vec<String> {
     loop {
         let components = components(&graph);
+        // Members are sorted, so an ancestor of all the others comes first.
         let is_nested =
             |members: &&Vec<Module>| members.iter().all(|member| member.starts_with(&members[0]));
         let nested: Vec<_> = components.iter().filter(is_nested).collect();
@@ -299,6 +303,7 @@ fn cycles(mut graph: Graph) -> Vec<String> {
             };
             return components.iter().map(names).collect();
         }
+        // Remove the ancestor's dependencies, and search again for cycles that bypass it.
         for members in nested {
             graph.insert(members[0].clone(), BTreeSet::new());
         }
@@ -360,6 +365,7 @@ fn files_form_no_cycles() {
 
 #[test]
 fn cycles_through_parents_and_children_are_found() {
+    // `texts` has the source of the modules `a`, `a::x`, `a::y` and `b`.
     let find_cycles = |texts: [&str; 4]| {
         let files = ["a", "a::x", "a::y", "b"]
             .map(module)

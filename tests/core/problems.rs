@@ -1,4 +1,8 @@
 //! Checks the problem catalog against the source, and generates `docs/problems.md` from it.
+//!
+//! The check is a text scan. A call such as `error(code::NO_HOST, ...)` becomes the tokens `error`,
+//! `code` and `NO_HOST`, of which the first gives the severity. A new function that creates
+//! problems must therefore be known to `constructor_severity`.
 
 #![cfg(not(target_family = "wasm"))] // Reads the repository.
 
@@ -111,6 +115,7 @@ fn severities_in_source() -> Severities {
             }
         }
     }
+    // For a code in both maps, the direct severities replace the inferred ones.
     indirect.extend(direct);
     indirect
 }
@@ -122,11 +127,15 @@ fn reclassified_problems() -> Vec<Problem> {
     const WITHOUT_FLAVORS: &str =
         r#"[{"ID":"1","Name":"a","Status":"ACTIVE","Flavor":"m1","Networks":"n"}]"#;
     let inventories: [&[&str]; 6] = [
+        // An additional JSON file that is not an inventory, as an object and as an array.
         &[HOSTS, VMS, r#"{"format":"other"}"#],
         &[HOSTS, VMS, "[1,2]"],
+        // A missing column, and a value that is not a number.
         &["Host,Memory (GiB)\nh1,64\n", VMS],
         &["Host,Memory (GiB),Cores\nh1,lots,8\n", VMS],
+        // Unknown headers.
         &[HOSTS, "Alpha,Beta\nx,4\ny,5\n"],
+        // OpenStack servers without the flavors that define their sizes.
         &[HOSTS, WITHOUT_FLAVORS],
     ];
     inventories.into_iter().flat_map(import_problems).collect()
@@ -203,6 +212,7 @@ fn a_code_is_found_with_or_without_its_prefix() {
     for text in ["E1017", "e1017", "1017", " E1017\n"] {
         assert_eq!(find(text).map(|entry| entry.code), Some(Code(1017)));
     }
+    // E1004 is well formed, but not in the catalog.
     for text in ["", "E", "E1004", "EE1017", "E99999", "W1017"] {
         assert_eq!(find(text), None, "{text}");
     }

@@ -1,4 +1,8 @@
 //! Lints that enforce the repository's conventions by scanning its files.
+//!
+//! The *core* is the library, and the *facade* is its root crate, which re-exports the others. The
+//! lints match substrings, and some scan this file too. Their patterns are split with `concat!` so
+//! that they do not match themselves.
 
 #![cfg(not(target_family = "wasm"))] // Reads the repository.
 
@@ -150,6 +154,7 @@ fn core_is_deterministic_and_does_no_io() {
         "SystemTime",
         "println!",
         "eprintln!",
+        // Their iteration order differs between runs.
         "HashMap",
         "HashSet",
     ];
@@ -208,6 +213,7 @@ fn renderers_run_no_searches() {
         "placement::plan(",
     ];
     let core = files(&CORE, &[".rs"]);
+    // Each search must still exist, or the lint would pass without checking anything.
     for call in searches {
         let path = call.split('(').next().unwrap();
         let definition = format!("pub fn {}(", path.rsplit("::").next().unwrap());
@@ -232,7 +238,6 @@ fn the_facade_names_each_item_that_it_exports() {
 
 #[test]
 fn nothing_is_left_unfinished() {
-    // The markers are split so that this file does not match them.
     let markers = [
         concat!("todo", "!("),
         concat!("unimplemented", "!("),
@@ -296,13 +301,13 @@ fn every_dependency_has_a_comment() {
     for (path, text) in files(&["."], &["Cargo.toml"]) {
         let mut in_dependencies = false;
         let mut explained = false;
-        let mut inside_value = false;
+        let mut in_multiline_array = false;
         for (index, line) in text.lines().enumerate() {
             if line.starts_with('[') {
                 // A comment above the table explains its first lines.
                 in_dependencies = line.contains("dependencies");
-            } else if inside_value {
-                inside_value = !line.starts_with(']');
+            } else if in_multiline_array {
+                in_multiline_array = !line.starts_with(']');
             } else if line.starts_with('#') {
                 explained = true;
             } else if line.is_empty() {
@@ -314,7 +319,7 @@ fn every_dependency_has_a_comment() {
                 if !explained && !is_exempt && !line.contains(" #") {
                     violations.push(format!("{path}:{}: {line}", index + 1));
                 }
-                inside_value = line.ends_with('[');
+                in_multiline_array = line.ends_with('[');
             }
         }
     }

@@ -3,6 +3,10 @@
 //! A sheet is recognized by one of its first rows, because captions may precede the headers. Only the used columns
 //! of a known table are kept. Rows after a blank row may start another table, so they are kept whole until their
 //! headers are known. Other sheets keep one row, so that the importer can report them as skipped.
+//!
+//! A workbook's unpacked size is measured first, so that a zip bomb is rejected before it is
+//! loaded. Cells then stream through a `RowBuffer` into a `SheetBuilder`. Their positions are
+//! zero-based `(row, column)` pairs, whereas a `Sheet` numbers its rows from 1.
 
 use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader, XlsxError};
 use headroom_document::limits;
@@ -51,6 +55,8 @@ pub fn read_with_progress(
     // The second pass runs only if the first recognizes no sheet.
     for skip_unrecognized in [true, false] {
         let mut sheets = Vec::new();
+        // The first closure runs on this thread and reports progress. The second may run on a
+        // helper thread with its own reader. If that fails to open, the first reads all sheets.
         let results = parallel::run(
             sizes,
             |queue| {
@@ -73,6 +79,7 @@ pub fn read_with_progress(
                 Err(_) => Vec::new(),
             },
         );
+        // Each thread counted only its own sheets, so check the limit again for their sum.
         for (_, sheet) in results {
             let sheet = sheet?;
             remaining_bytes = remaining_bytes
@@ -108,6 +115,7 @@ fn read_queued(
             SheetBuilder::new(name, skip_unrecognized, remaining_bytes),
             &mut *report_progress,
         );
+        // `None` if the sheet could not be read.
         let size = sheet
             .as_ref()
             .ok()
@@ -194,6 +202,7 @@ fn read_sheet(
         buffer.reset(next_cell.get_position().0);
         buffer.add_cell(&next_cell, &builder);
     }
+    // The last row is still in the buffer.
     let is_wanted =
         builder.add_row(&buffer)? && (builder.is_recognized || !builder.skip_unrecognized);
     Ok(Some(if is_wanted {
@@ -286,6 +295,7 @@ impl SheetBuilder {
         self.sheet.end_row(buffer.row_index as usize + 1);
         self.last_row = Some(buffer.row_index);
         self.limit_error = self.limit_error.or(buffer.limit_error);
+        // The sheet may still be skipped, so the limits do not apply yet.
         if self.skip_unrecognized && !self.is_recognized {
             return Ok(self.sheet.row_count() < MAX_HEADER_SEARCH_ROWS);
         }

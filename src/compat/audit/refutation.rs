@@ -7,6 +7,11 @@
 //!
 //! Invariant: [`Check::Holds`] is returned only for a proof that was rechecked. A proof that would
 //! take too long to repeat gives [`Check::TooLong`].
+//!
+//! A price proof groups equivalent hosts into *classes*. In a class, `room` is the capacity of one
+//! host, `most` is its point limit, and `ground` is the evidence for that limit. A *row* is a
+//! linear constraint that every packing of one host satisfies. The multipliers of rows are
+//! fractions with the common denominator `proof.unit`.
 
 use std::ops::Deref;
 
@@ -46,13 +51,15 @@ pub fn refutation(cluster: &Cluster, probe_vms: u32, refutation: &Refutation) ->
         } => checker.check_total_demand(*dimension, *hosts),
         Reason::Exclusion { group, .. } => checker.check_anti_affinity(*group),
         Reason::Prices(proof) => checker.check_prices(proof),
+        // Verifying these would mean repeating the solver's search.
         Reason::Exhausted { .. } | Reason::NoRestart { .. } | Reason::NoPlacement { .. } => {
             Check::TooLong
         }
     }
 }
 
-/// Checks proofs against one cluster and one set of failed hosts.
+/// Checks proofs against one cluster and one set of failed hosts. `hosts()` returns the surviving
+/// hosts, and `counts()` the number of units of each kind that must run.
 struct Checker<'a>(PackingInstance<'a>);
 
 impl<'a> Deref for Checker<'a> {
@@ -222,6 +229,8 @@ impl Checker<'_> {
                 };
                 sort_by_key(&mut search.items, |item| std::cmp::Reverse(item.points));
                 match search.exceeds(0, class.room, 0, &mut Vec::new()) {
+                    // This comes first, because a search that ran out of steps also returns
+                    // `false`.
                     _ if search.steps > MAX_STEPS => Check::TooLong,
                     true => invalid("a filling is worth more"),
                     false => Check::Holds,
@@ -253,6 +262,7 @@ impl Checker<'_> {
             .iter()
             .map(|(row, multiplier)| multiplier * self.row_limit(*row, class))
             .sum();
+        // Points are integers, so the bound may be rounded down.
         if bound / proof.unit > class.most {
             return invalid("the rows allow more points");
         }
@@ -272,6 +282,7 @@ impl Checker<'_> {
         match row {
             Row::Room(dimension) => i128::from(class.room[dimension]),
             Row::Count(dimension, q) => i128::from(class.room[dimension]) * i128::from(q),
+            // A host runs at most one member of an anti-affinity group.
             Row::Exclusion(_) => 1,
         }
     }
@@ -353,6 +364,7 @@ impl KnapsackSearch<'_> {
             .min()
             .unwrap_or(count)
             .min(count);
+        // Anti-affinity allows one member of each group on the host.
         if kind_groups.iter().any(|group| used_groups.contains(group)) {
             max_copies = 0;
         } else if !kind_groups.is_empty() {
@@ -403,6 +415,7 @@ impl KnapsackSearch<'_> {
                         (best_points, best_size) = (*points, size);
                     }
                 }
+                // Adding 1 covers the fraction that the division drops.
                 zero_size_points + i128::from(free.0[d]) * best_points / best_size + 1
             })
             .fold(total_points, i128::min)

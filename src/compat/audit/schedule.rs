@@ -10,6 +10,11 @@
 //!
 //! Invariant: each reported flaw violates a necessary condition. Source and target throughput are
 //! checked separately, so passing does not prove that both can be met together.
+//!
+//! In a [`Step`], `way` is the kind of move, `back` marks a return to the original host, and `held`
+//! is the period in which the step occupies a migration slot. A *wave* is a set of hosts that are
+//! down together. A *quick* migration saves the VM's memory to storage and restores it on the
+//! target.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -131,9 +136,11 @@ fn check_paths(
         let claim = &cluster.vms[step.vm].claim;
         let owners = claim.allowed.map(|set| &cluster.allowed_sets[set]);
         let is_allowed = owners.is_none_or(|set| set.iter().any(|host| host == step.to));
+        // A VM may return to its original host even if that is not a possible owner.
         let is_home = homes
             .get(&step.vm)
             .is_some_and(|(home, _)| *home == step.to);
+        // CPUs must match only if the VM keeps its running state and both are known.
         let processors = [step.from, step.to].map(|host| cluster.hosts[host].processor);
         let is_cpu_compatible = !cluster.vms[step.vm].moves_running
             || processors.contains(&None)
@@ -145,7 +152,7 @@ fn check_paths(
     }
     let displaced = locations
         .iter()
-        .filter(|(vm, location)| homes[vm].0 != location.0);
+        .filter(|(vm, (final_host, _))| homes[vm].0 != *final_host);
     if rules.all_return {
         flaws.extend(displaced.map(|(vm, _)| Flaw::NotBack(*vm)));
     }
@@ -273,6 +280,7 @@ fn check_capacity_and_anti_affinity(
         for vm in &cluster.units[event.unit].vms {
             for group in cluster.hard_exclusions(&cluster.vms[*vm].claim) {
                 let key = (cluster.group_location(*group, host), *group);
+                // A violation in the initial placement is accepted, but must not grow.
                 let max_members = initial_members.get(&key).copied().unwrap_or(0).max(1);
                 if members
                     .get(&key)
@@ -323,7 +331,9 @@ fn check_concurrency(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mu
             }
         }
     }
+    // At equal times, -1 sorts first, so a slot is released before it is taken again.
     sort_by(&mut events, Ord::cmp);
+    // The numbers of incoming and outgoing migrations.
     let mut active = [0i64; 2];
     for (_, delta, is_outgoing) in events {
         active[usize::from(is_outgoing)] += delta;

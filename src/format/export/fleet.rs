@@ -8,7 +8,7 @@ use crate::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
 use crate::report::summary::Section;
 
 /// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and the verified
-/// headroom.
+/// headroom. The checks must be in the order of `summary.checks`, which fills them by position.
 const SUMMARY_HEADERS: [&str; 10] = [
     "Status",
     "Capacity",
@@ -23,6 +23,13 @@ const SUMMARY_HEADERS: [&str; 10] = [
 ];
 
 const COLUMNS: usize = CSV_HEADERS.len() + SUMMARY_HEADERS.len();
+
+// The positions of "Cluster", "Verdict" and "More VMs" in `CSV_HEADERS`.
+const NAME_COLUMN: usize = 0;
+const VERDICT_COLUMN: usize = 1;
+const HEADROOM_COLUMN: usize = 3;
+/// The position of the optional "Changed" column, which [`COLUMNS`] does not count.
+const CHANGED_COLUMN: usize = CSV_HEADERS.len();
 
 /// Renders a CSV row for each cluster. If an earlier fleet is passed as `before`, a column lists
 /// the changes, and removed clusters get a row too.
@@ -46,9 +53,11 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
         let changed = changes.remove(&cluster.name).unwrap_or_default().join(" ");
         rows.push(padded_row(cells(cluster, Some(changed))));
     }
-    rows.extend(changes.into_iter().map(|(name, changed)| {
+    // The loop took the changes of every cluster that still exists.
+    let removed_clusters = changes.into_iter();
+    rows.extend(removed_clusters.map(|(name, changed)| {
         let mut row = [const { String::new() }; COLUMNS + 1];
-        (row[0], row[CSV_HEADERS.len()]) = (name, changed.join(" "));
+        (row[NAME_COLUMN], row[CHANGED_COLUMN]) = (name, changed.join(" "));
         row
     }));
     let headers = CSV_HEADERS
@@ -58,12 +67,14 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     csv(padded_row(headers), rows.into_iter())
 }
 
-/// The cells of a cluster's row. For compatibility, "Verdict" (index 1) keeps its four original
-/// values, and "Headroom" (index 3) remains the best case.
+/// The cells of a cluster's row. `changed` is `None` if the file has no "Changed" column.
+///
+/// For compatibility with released CSV files, two cells differ from the displayed table. "Verdict"
+/// is always Safe, Tight, Not safe or Undecided, and "More VMs" is the best-case headroom.
 fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item = String> {
     let mut texts = cluster.texts();
-    cluster.status.word().clone_into(&mut texts[1]);
-    texts[3].clone_from(&cluster.headroom);
+    cluster.status.word().clone_into(&mut texts[VERDICT_COLUMN]);
+    texts[HEADROOM_COLUMN].clone_from(&cluster.headroom);
     let summary = cluster.summary.iter().flat_map(|summary| {
         let states = summary.checks.iter().map(|check| check.state.key());
         std::iter::once(summary.status.key()).chain(states)

@@ -1,5 +1,10 @@
 //! Renders a chart as a standalone SVG file in light colors, without styles, scripts or embedded fonts. The web app
 //! converts it to PNG.
+//!
+//! From top to bottom, the file has a title, a caption, the rows and a legend. A row has a label on
+//! the left, *marks* (bars, lines, dots and text) in the plot area, and a value (`figure`) on the
+//! right. A mark's *tone* selects its color or hatching. Its `x` runs from 0 to `AXIS_LENGTH`, and
+//! its `y` is in pixels below the top of the row. The lengths defined here are in pixels.
 
 use super::writer::Writer;
 use crate::chart::drawing::{Drawing, MIN_WIDTH, Mark, ROW_GAP, Row, Shape, Tone, path};
@@ -15,6 +20,15 @@ const LINE_HEIGHT: f64 = 18.0;
 const NOTE_HEIGHT: f64 = 16.0;
 /// The assumed width of a character, for estimating the width of text.
 const CHAR_WIDTH: f64 = 6.5;
+/// The gap between the plot area and a row's label or value.
+const TEXT_GAP: f64 = 12.0;
+const MIN_LABEL_WIDTH: f64 = 72.0;
+const MAX_LABEL_WIDTH: f64 = 300.0;
+/// The title has a larger font than the caption, so fewer characters fit on a line.
+const MAX_TITLE_LINE_CHARS: usize = 106;
+/// The number of characters that fit in [`VALUE_WIDTH`] after the gap.
+const MAX_VALUE_CHARS: usize = 22;
+const MAX_NOTE_CHARS: usize = 100;
 const TEXT_COLOR: &str = "#1b1e24";
 const MUTED_COLOR: &str = "#555b66";
 
@@ -30,7 +44,7 @@ impl PlotArea {
     fn for_drawing(drawing: &Drawing) -> PlotArea {
         let label_lengths = drawing.rows.iter().map(|row| row.name.chars().count());
         let label_width = label_lengths.max().unwrap_or(0) as f64 * CHAR_WIDTH;
-        let left = MARGIN + label_width.clamp(72.0, 300.0) + 12.0;
+        let left = MARGIN + label_width.clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH) + TEXT_GAP;
         PlotArea {
             left,
             width: WIDTH - VALUE_WIDTH - left,
@@ -47,8 +61,7 @@ impl PlotArea {
 pub(crate) fn svg(drawing: &Drawing, subject: &str) -> String {
     let plot = PlotArea::for_drawing(drawing);
     let title = format!("{} – {subject}", drawing.title);
-    // The title has a larger font, so fewer characters fit on a line.
-    let title_lines = wrap(&title, 106);
+    let title_lines = wrap(&title, MAX_TITLE_LINE_CHARS);
     let caption = wrap(
         &drawing.caption,
         ((WIDTH - 2.0 * MARGIN) / CHAR_WIDTH) as usize,
@@ -156,13 +169,13 @@ fn row_height(row: &Row) -> f64 {
 /// Draws a row's label, value, note and marks, with its upper edge at `top`.
 fn draw_row(out: &mut Writer, row: &Row, plot: PlotArea, top: f64) {
     let (left, right) = (plot.left, plot.pixel_x(AXIS_LENGTH));
-    let name = truncate(&row.name, ((left - 12.0 - MARGIN) / CHAR_WIDTH) as usize);
+    let name = truncate(&row.name, ((left - TEXT_GAP - MARGIN) / CHAR_WIDTH) as usize);
     // Centered in a bar or cell, and at the top of taller shapes.
     let baseline = top + row.height.min(20.0) / 2.0 + 4.0;
-    draw_text(out, (left - 12.0, baseline), "end", TEXT_COLOR, &name);
-    let value = truncate(&row.figure, 22);
-    draw_text(out, (right + 12.0, baseline), "start", MUTED_COLOR, &value);
-    let note = truncate(&row.note, 100);
+    draw_text(out, (left - TEXT_GAP, baseline), "end", TEXT_COLOR, &name);
+    let value = truncate(&row.figure, MAX_VALUE_CHARS);
+    draw_text(out, (right + TEXT_GAP, baseline), "start", MUTED_COLOR, &value);
+    let note = truncate(&row.note, MAX_NOTE_CHARS);
     let note_baseline = top + row.height + NOTE_HEIGHT - 2.0;
     draw_text(out, (left, note_baseline), "start", MUTED_COLOR, &note);
     for row_mark in &row.marks {
@@ -227,6 +240,7 @@ impl Legend<'_> {
     fn new(legend: &[(Tone, String)], plot: PlotArea) -> Legend<'_> {
         let (mut x, mut line) = (plot.left, 0);
         let entries = legend.iter().map(|entry| {
+            // The swatch takes 20 pixels before the label, and a gap of 24 follows it.
             let width = 44.0 + CHAR_WIDTH * entry.1.chars().count() as f64;
             if x + width > WIDTH && x > plot.left {
                 (x, line) = (plot.left, line + 1);

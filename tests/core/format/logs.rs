@@ -1,4 +1,8 @@
 //! Tests the parsing of live migration logs, and the calibration of migration estimates from them.
+//!
+//! `migrations` parses a log, and `learn` derives a calibration from the result. `learned` returns
+//! a description (`.0`) and the calibrated plan (`.1`), which is `None` if nothing could be
+//! learned. A `_wording` guard compares the text that its test records with a snapshot.
 
 use std::time::Duration;
 
@@ -73,6 +77,7 @@ fn libvirt_time_outside_the_transfer_is_setup_time() {
              Memory bandwidth: 100.000 MiB/s\nTotal downtime: 50 ms\nSetup time: 5 ms\n"
         )
     };
+    // At 100 MiB/s the transfers take 2 s and 8 s. That leaves 2 s and 3 s, with a median of 2.5 s.
     let log = [(200, 4_000), (800, 11_000)].map(job).concat();
     let calibration = learn(
         &Plan::empty("", PlatformId::KvmPacemaker),
@@ -86,6 +91,7 @@ fn libvirt_time_outside_the_transfer_is_setup_time() {
 fn an_impossible_libvirt_bandwidth_is_ignored() {
     for bandwidth in ["0.000", "1.000", "many"] {
         let job = parse_single(&LIBVIRT.replace("421.000", bandwidth));
+        // 9,100 ms in total, minus 92 ms of downtime and 8 ms of setup.
         assert_eq!(job.copying, Some(Duration::from_millis(9_000)));
         assert_eq!(job.setup(), Some(Duration::from_millis(8)));
     }
@@ -102,7 +108,9 @@ fn parses_all_fields_of_proxmox_task() {
     assert_eq!(task.copying, Some(Duration::from_secs(10)));
     assert_eq!(task.total, Some(Duration::from_secs(19)));
     assert_eq!(task.downtime, Some(Duration::from_millis(61)));
+    // 19 s in total, minus 10 s of copying and 61 ms of downtime.
     assert_eq!(task.setup(), Some(Duration::from_millis(8_939)));
+    // 4.4 GiB in 10 s, converted to MB/s.
     let rate = task.rate().unwrap().megabytes();
     assert!((rate - 4.4 * 1073.741824 / 10.0).abs() < 0.1, "{rate}");
 }
@@ -110,6 +118,7 @@ fn parses_all_fields_of_proxmox_task() {
 #[test]
 fn parses_libvirt_nova_and_hyper_v_logs() {
     let job = parse_single(LIBVIRT);
+    // 3.7 GiB at 421 MiB/s take 8,999.5 ms of the total 9,100 ms.
     assert_eq!(job.copying.unwrap().as_millis(), 8_999);
     assert_eq!(job.setup().unwrap().as_millis(), 100);
     let nova = parse_single(NOVA);
@@ -192,6 +201,7 @@ fn the_start_of_a_failed_migration_is_not_paired_with_another_end() {
         event(end, "10:00:15"),
         event(start, "11:00:00"),
     ];
+    // Oldest first, then newest first. Only the starts at 9:00 and 10:00 have an end.
     for _ in 0..2 {
         assert_eq!(
             migrations(&events.join("\n")),
@@ -295,6 +305,7 @@ fn saturated_link_sets_no_stream_limit() {
         ..Plan::empty("test", PlatformId::Proxmox)
     };
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
+    // The copy starts 30 s earlier, so 4.4 GiB take 40 s, which is about 0.94 Gbit/s.
     let slow = PROXMOX.replace("23:59:54 start migrate", "23:59:24 start migrate");
     let calibrated = learned(&plan, &migrations(&slow)).1.unwrap();
     assert_eq!(calibrated.network.stream_limit, None);
@@ -385,6 +396,7 @@ fn outlier_does_not_affect_the_rate() {
         log_entry("b", 2000, 10),
         log_entry("a", 3000, 1),
     ];
+    // The rates are 100, 200 and 3,000 MiB/s.
     let calibration = learn(&Plan::empty("any", PlatformId::Proxmox), &logged);
     assert_eq!(
         calibration.rate,

@@ -2,6 +2,10 @@
 //!
 //! In the result of a submission, `is_refused` means that an input could not be parsed, and
 //! `is_about_others` that the form is the first one or its VM selection changed.
+//!
+//! An input is named after the JSON path of its field. The form's `chooser` selects the VM groups
+//! to which the `vms[]` inputs apply. A `_wording` guard compares the text that its test records
+//! with a snapshot.
 
 use std::collections::BTreeSet;
 
@@ -22,6 +26,18 @@ use serde_json::Value;
 use test_support::arbitrary;
 use test_support::tables::tables;
 use test_support::wording;
+
+// The released numbers of the problems that the form shows.
+const ZERO_BANDWIDTH: u16 = 1030;
+const INVALID_MTU: u16 = 1031;
+const MIGRATION_SHARE_TOO_LARGE: u16 = 1032;
+const ZERO_OPERATIONS_VALUE: u16 = 1033;
+const BOOT_SHARE_TOO_LARGE: u16 = 1034;
+const ZERO_DOWNTIME_LIMIT: u16 = 1036;
+const RATIO_TOO_SMALL: u16 = 1037;
+const USAGE_EXCEEDS_MEMORY: u16 = 1038;
+const UNREADABLE_INPUT: u16 = 3601;
+const SUSPICIOUS_INPUT: u16 = 3602;
 
 /// The submitted `(input name, value)` pairs of a form.
 type FormData = Vec<(String, String)>;
@@ -111,6 +127,8 @@ fn changed_fields(before: &Plan, after: &Plan) -> BTreeSet<String> {
     paths
 }
 
+/// Three VMs of 16 GiB. The selections "0" and "1" are the web servers, "general" is both of them,
+/// and "2" is the database, which migrates slowest.
 fn sample_plan() -> Plan {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
     for (name, profile) in [
@@ -179,7 +197,7 @@ proptest! {
             .collect();
         let next = submit_form(&plan, &data);
         let errors = inputs(&next.form).filter_map(|input| input.problem.as_ref());
-        let errors = errors.filter(|problem| problem.code.0 == 3601).count();
+        let errors = errors.filter(|problem| problem.code.0 == UNREADABLE_INPUT).count();
         prop_assert!(next.is_refused || errors == 0);
         effect(&plan, &next.plan, &next.groups);
     }
@@ -209,8 +227,8 @@ fn each_input_changes_its_own_field_and_no_other() {
                 .filter(|changes| !changes.is_empty())
                 .collect();
             assert!(!changes.is_empty(), "{}", field.name);
-            for changes in changes {
-                assert_eq!(changes, BTreeSet::from([field.name.to_owned()]));
+            for paths in changes {
+                assert_eq!(paths, BTreeSet::from([field.name.to_owned()]));
             }
         }
     }
@@ -240,7 +258,7 @@ fn unparsable_value_shows_an_error_on_its_input() {
         assert_eq!(next.plan, plan);
         let field = input(&next.form, field.name);
         let problem = field.problem.as_ref().unwrap();
-        assert_eq!((problem.code.0, problem.severity), (3601, Severity::Error));
+        assert_eq!((problem.code.0, problem.severity), (UNREADABLE_INPUT, Severity::Error));
         assert!(problem.to_string().starts_with("E3601: "), "{problem}");
         assert!(problem.cause.ends_with('.'), "{problem}");
         assert_eq!(field.value, "plenty");
@@ -261,31 +279,31 @@ fn assert_field_problem(vms: &str, name: &str, text: &str, code: u16) {
 #[test]
 fn unitless_amount_that_looks_like_mib_is_applied_with_a_warning() {
     for name in ["vms[].workload.workingSetMib", "vms[].memoryInUseMib"] {
-        assert_field_problem("0", name, "131072", 3602);
+        assert_field_problem("0", name, "131072", SUSPICIOUS_INPUT);
         let next = submit(&sample_plan(), "0", name, "131072 GiB");
         let problem = input(&next.form, name).problem.as_ref();
-        assert_ne!(problem.map(|problem| problem.code.0), Some(3602));
+        assert_ne!(problem.map(|problem| problem.code.0), Some(SUSPICIOUS_INPUT));
         assert_eq!(submit(&sample_plan(), "0", name, "131072").plan, next.plan);
     }
 }
 
 #[test]
 fn validation_problems_appear_on_their_inputs() {
-    assert_field_problem("0", "network.compressionRatioPercent", "50 %", 1037);
-    assert_field_problem("0", "network.deltaRatioPercent", "0", 1037);
-    assert_field_problem("0", "network.downtimeLimitMilliseconds", "0", 1036);
-    assert_field_problem("0", "network.linkGigabitsPerSecond", "0", 1030);
-    assert_field_problem("0", "network.streams", "0", 1030);
-    assert_field_problem("0", "network.streamLimitGigabitsPerSecond", "0", 1030);
-    assert_field_problem("0", "network.bandwidthCapMegabytesPerSecond", "0", 1030);
-    assert_field_problem("0", "network.compressionMegabytesPerSecond", "0", 1030);
-    assert_field_problem("0", "network.mtuBytes", "100", 1031);
-    assert_field_problem("0", "network.sharePercent", "101", 1032);
-    assert_field_problem("0", "operations.startsAtOnce", "0", 1033);
-    assert_field_problem("0", "operations.storageReadMegabytesPerSecond", "0", 1033);
-    assert_field_problem("0", "operations.bootStoragePercent", "101", 1034);
-    assert_field_problem("0", "vms[].workload.workingSetMib", "17 GiB", 1038);
-    assert_field_problem("all", "vms[].memoryInUseMib", "17 GiB", 1038);
+    assert_field_problem("0", "network.compressionRatioPercent", "50 %", RATIO_TOO_SMALL);
+    assert_field_problem("0", "network.deltaRatioPercent", "0", RATIO_TOO_SMALL);
+    assert_field_problem("0", "network.downtimeLimitMilliseconds", "0", ZERO_DOWNTIME_LIMIT);
+    assert_field_problem("0", "network.linkGigabitsPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.streams", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.streamLimitGigabitsPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.bandwidthCapMegabytesPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.compressionMegabytesPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.mtuBytes", "100", INVALID_MTU);
+    assert_field_problem("0", "network.sharePercent", "101", MIGRATION_SHARE_TOO_LARGE);
+    assert_field_problem("0", "operations.startsAtOnce", "0", ZERO_OPERATIONS_VALUE);
+    assert_field_problem("0", "operations.storageReadMegabytesPerSecond", "0", ZERO_OPERATIONS_VALUE);
+    assert_field_problem("0", "operations.bootStoragePercent", "101", BOOT_SHARE_TOO_LARGE);
+    assert_field_problem("0", "vms[].workload.workingSetMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
+    assert_field_problem("all", "vms[].memoryInUseMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
     // Problems of unselected VMs are not shown.
     let invalid_plan = submit(
         &sample_plan(),
@@ -402,6 +420,7 @@ fn long_group_list_is_truncated_and_searchable() {
         .iter()
         .map(|(_, label)| label.as_str())
         .collect();
+    // All VMs, the workload, the selected VM000, and the ten matches VM140 to VM149.
     assert_eq!(labels.len(), 13);
     assert_eq!(labels[1], "Workload “General”, 150 groups: 150 VMs");
     wording::check(&labels[2..4].join("\n"), &["VM000", "4 GiB", "VM140"]);
@@ -435,6 +454,7 @@ fn the_effect_compares_the_slowest_vm_before_and_after() {
             .map(|row| row.texts())
             .collect::<Vec<_>>()
     };
+    // The slowest VM has a row before and a row after the change. Another selected VM adds two.
     let unchanged = rows(&before, &before, &[2]);
     assert_eq!(
         (unchanged.len(), &unchanged[0][1..]),

@@ -1,6 +1,13 @@
 //! Differential test of verdicts, predicted hosts and fixes against `crm_simulate`. Each cluster
 //! starts as a CIB (Pacemaker's XML configuration), and goes through the collector, the importer
 //! and a share link. `HEADROOM_CIB_SEEDS=0..600` selects the clusters.
+//!
+//! A *false pass* is a verdict that promises recovery where Pacemaker does not recover. A single
+//! one fails the test, whereas wrong hosts and overly cautious verdicts only have to be rare. A
+//! *transition* is one run of Pacemaker's scheduler.
+//!
+//! `pacemaker.hosts` maps each running VM to its node, so its length is the number of running VMs.
+//! `vms` and `nodes` map names to memory in MiB. `action.then` is the assessment after a fix.
 
 mod generate;
 mod simulator;
@@ -67,11 +74,13 @@ fn recovers(
         let mut after = pacemaker.clone();
         after.transition(&["--node-fail", node]);
         inspect(node, &after);
+        // The cluster must be healthy both after the first transition and once it has settled.
         !(is_healthy(&after, vms, nodes) && {
             after.settle();
             is_healthy(&after, vms, nodes)
         })
     });
+    // Counting visits every node, so `inspect` sees them all.
     failures.count() == 0
 }
 
@@ -97,6 +106,7 @@ fn compare_hosts(
         predicted.remove(&cluster.vm_name(*vm));
         predicted.extend(host.map(|host| (cluster.vm_name(*vm), cluster.host_name(host))));
     }
+    // Score only the VMs that leave their host in the prediction or in Pacemaker.
     for (vm, original_host) in &before.hosts {
         if predicted.get(vm) != Some(original_host) || after.hosts.get(vm) != Some(original_host) {
             results.count("hosts", true);
@@ -144,10 +154,9 @@ fn apply_action(
                         cluster.host_name(host),
                         &action.plan.hosts[cluster.host(host).group],
                     );
-                    if nodes
-                        .insert(name.clone(), group.memory.kib() >> 10)
-                        .is_none()
-                    {
+                    let memory_mib = group.memory.kib() >> 10;
+                    let is_new_node = nodes.insert(name.clone(), memory_mib).is_none();
+                    if is_new_node {
                         let id = nodes.len();
                         let capacity = utilization(
                             &format!("n{id}"),
@@ -165,6 +174,8 @@ fn apply_action(
                 pacemaker.settle();
             }
             Step::Move(moved) => {
+                // A temporary constraint forces each move. Infinite stickiness is lowered for the
+                // moves only if the advice includes that step, so its absence is tested too.
                 let [infinite, lowered] =
                     ["INFINITY", "100000"].map(|value| format!(r#"stickiness" value="{value}""#));
                 if action_sentences(action)
@@ -332,6 +343,7 @@ fn verdicts_and_fixes_agree_with_crm_simulate() {
     assert!(results.errors.is_empty(), "{}", results.errors.join("\n"));
     let count = |name: &str| results.counts[name];
     assert!(count("fixes applied") > 0);
+    // At least 95% of the predicted hosts match, and at least 80% of the recovering clusters pass.
     assert!(count("hosts right") * 100 >= count("hosts") * 95);
     assert!(count("recovering and Safe or Tight") * 100 >= count("recovering") * 80);
 }

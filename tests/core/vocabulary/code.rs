@@ -3,6 +3,10 @@
 //! Public fields, variants and JSON types of a release cannot be renamed, so code may refer to them.
 //! It may not declare a variable, a function or a module with such a name. A comment puts the name
 //! in backticks.
+//!
+//! `NONSTANDARD` applies everywhere, and `VAGUE` only to identifiers and file names. String
+//! literals are not checked here. A term has one or two words, and each inflection needs its own
+//! entry.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
@@ -104,6 +108,7 @@ static RELEASED: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
         for window in tokens(&code).windows(3) {
             let [before, name, after] = [0, 1, 2].map(|index| window[index].text);
             let is_constant = name == name.to_uppercase();
+            // A field or variant follows `{` or `,`. A name before `<` is a generic type.
             if is_constant || (["{", ","].contains(&before) && after != "<") {
                 names.insert(words(name));
             }
@@ -170,16 +175,22 @@ fn violations(path: &str, code: &str) -> Vec<String> {
         violations.extend(hint(path, &FOR_NAMES).map(|hint| format!("{path}: {hint}")));
     }
     let mut checked = BTreeSet::new();
+    // `in_hidden_use` is set from `#[doc(hidden)]` to the next semicolon, where `as` declares an
+    // alias for a released name.
     let (mut previous, mut in_hidden_use) = ("", false);
     let tokens = tokens(code);
     for (index, token) in tokens.iter().enumerate() {
         let next = tokens.get(index + 1).map_or("", |next| next.text);
         let is_alias = has_aliases(path) || (in_hidden_use && previous == "as");
+        // Matches `let x`, `fn x`, `mod x`, `mut x =`, `for x in` and `|x|`, but not `let
+        // Some(..)`.
         let is_declaration = ["let", "fn", "mod"].contains(&previous)
             && token.text.starts_with(char::is_lowercase)
             || matches!((previous, next), ("mut", "=") | ("for", "in") | ("|", "|"));
         let hint = match token.kind {
             Kind::Comment => {
+                // Every second piece is quoted, and so exempt. A placeholder keeps the words around
+                // it from forming a pair.
                 let prose: Vec<&str> = token.text.split(['`', '"', '“', '”']).step_by(2).collect();
                 let prose = prose.join(" x ");
                 // Paths are code, as in a doc test.

@@ -1,5 +1,11 @@
 //! Generates random Pacemaker clusters and their CIBs (Pacemaker's XML configuration and status),
 //! and runs `crm_simulate` on them if it is installed.
+//!
+//! Pacemaker places each VM by score. `INFINITY` makes a constraint mandatory, `-INFINITY` forbids
+//! a placement, and *stickiness* is the score for staying on the current host.
+//!
+//! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
+//! Adding or reordering a draw changes the result for every seed.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -34,6 +40,7 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
         } else {
             192 + 64 * random.below(3)
         };
+        // Starting at 8 gives h8, h9 and h10, of which h10 sorts first as text.
         let mut host = HostGroup::new(&format!("h{}", 8 + index), Memory::from_gib(gib), 64);
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
@@ -42,7 +49,7 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     let failover_gib = free_gib.iter().sum::<u64>() - free_gib.iter().max().unwrap();
     let mut remaining_gib = failover_gib * (70 + random.below(31)) / 100;
     let mut vm_hosts: Vec<usize> = Vec::new();
-    // Place each VM on the emptier of two random hosts.
+    // Place each VM on the emptier of two random hosts, until less than the smallest size is left.
     while remaining_gib >= 4 {
         let gib = [4, 8, 8, 16, 16, 24, 32, 32, 48, 64, 96][random.below(11) as usize];
         let [first, second] = [0; 2].map(|_| random.below(host_count as u64) as usize);
@@ -93,6 +100,7 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
                 let index = random.below(vm_hosts.len() as u64) as usize;
                 let vm = &plan.vms[index];
                 let has_no_rule = vm.affinity.is_none() && vm.anti_affinity.is_none();
+                // Affinity needs members on the same host, and anti-affinity on different ones.
                 let is_compatible = |other: &usize| {
                     *other != index && (vm_hosts[*other] == vm_hosts[index]) == is_affinity
                 };
@@ -130,6 +138,7 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
     let nvpair = |id: &str, name: &str, value: &dyn std::fmt::Display| {
         format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
     };
+    // In thousandths of a vCPU per core. Without a ratio, the CIB limits only memory.
     let ratio = plan.policy.vcpus_per_core.map(|ratio| ratio.thousandths());
     let utilization = |id: &str, memory: Memory, thousandths: Option<u64>| {
         let cpu = thousandths.map(|cpus| nvpair(id, "cpu", &(cpus / 1000)));
@@ -155,6 +164,7 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
             .iter()
             .filter(|vm| vm.current_host(0) == Some(name))
         {
+            // A successful start in the node's operation history marks the VM as running there.
             let (vm, key) = (&vm.name, "1:1:0:00000000-0000-0000-0000-000000000000");
             write!(status, r#"<lrm_resource id="{vm}" {agent}><lrm_rsc_op id="{vm}_last_0" operation_key="{vm}_start_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" crm_feature_set="3.16.1" transition-key="{key}" transition-magic="0:0;{key}" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>"#).unwrap();
         }
@@ -184,6 +194,7 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
             if !vm.possible_owners.is_empty() && !vm.possible_owners.contains(host) {
                 add_location(host, "-INFINITY");
             } else if vm.preferred_owners.contains(host) && vm.current_host(0) != Some(host) {
+                // Less than the stickiness of 100, so the preference moves no running VM.
                 add_location(host, "50");
             }
         }

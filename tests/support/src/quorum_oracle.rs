@@ -1,5 +1,9 @@
 //! Quorum oracle that counts votes one by one. It reads only the plan and shares no code with the
 //! solver, not even for the witness location. It supports individually listed hosts.
+//!
+//! A *failure unit* is a set of hosts that fail together, given as indices into `plan.hosts`.
+//! *Drained* hosts are shut down before any failure, so dynamic quorum has already adjusted to
+//! their absence. Hosts in maintenance still vote. Offline hosts do not, but count as members.
 
 use headroom::model::{
     FailureOrder, FailureUnit, HostGroup, HostState, Plan, PlatformId, QuorumRule, Witness,
@@ -61,13 +65,13 @@ pub fn failure_units(plan: &Plan) -> Vec<Vec<usize>> {
         let domain = domain(plan, host);
         match units
             .iter_mut()
-            .find(|unit| domain.is_some() && unit.0 == domain)
+            .find(|(unit_domain, _)| domain.is_some() && *unit_domain == domain)
         {
-            Some(unit) => unit.1.push(index),
+            Some((_, hosts)) => hosts.push(index),
             None => units.push((domain, vec![index])),
         }
     }
-    units.into_iter().map(|unit| unit.1).collect()
+    units.into_iter().map(|(_, hosts)| hosts).collect()
 }
 
 /// Whether quorum survives if the `failed` units fail while the `drained` hosts are down. Checks
@@ -86,6 +90,7 @@ pub fn keeps_quorum_with_witness(
 ) -> bool {
     let mut votes = VoteCounter::new(plan, location);
     votes.remove_hosts(drained);
+    // An empty failure only counts the current votes.
     let has_quorum_before = votes.clone().apply_failure(&[]);
     has_quorum_before
         && match plan.policy.failure_order {
@@ -172,6 +177,7 @@ pub fn possible_locations(plan: &Plan, setting: Option<&WitnessPlace>) -> Vec<Re
                 Some(host_domain) => overlapping.contains(&host_domain),
                 None => false,
             });
+            // If no domain overlaps the location, its hosts fail singly and the device stays up.
             if overlapping.is_empty() {
                 vec![ResolvedLocation::External]
             } else if candidates.is_empty() {
@@ -184,6 +190,7 @@ pub fn possible_locations(plan: &Plan, setting: Option<&WitnessPlace>) -> Vec<Re
                 all.chain([ResolvedLocation::External]).collect()
             }
         }
+        // An unspecified location may be in any online domain, or outside all of them.
         _ => online_domains(&|_| true)
             .into_iter()
             .chain([ResolvedLocation::External])
@@ -266,6 +273,7 @@ impl VoteCounter<'_> {
         let members = self.plan.hosts.len() as u32;
         let witness_weight = match self.plan.policy.witness {
             None | Some(Witness::None) => 0,
+            // With an odd number of members, the device and any one host form a majority.
             Some(Witness::QuorumDevice) if members % 2 == 1 => members - 1,
             Some(_) => 1,
         };

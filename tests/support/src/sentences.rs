@@ -1,4 +1,10 @@
 //! Generates unusual random plans, and detects malformed sentences.
+//!
+//! The plans may have errors. Empty groups, unnamed VMs and counts of 0 and 1 exercise the wording
+//! that ordinary plans rarely reach.
+//!
+//! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
+//! Adding or reordering a draw changes the result for every seed.
 
 use headroom::model::{
     AfterFailure, Disk, FailureOrder, FailureUnit, HostGroup, HostState, Plan, PlatformId, Pool,
@@ -36,6 +42,7 @@ fn random_host(random: &mut Random, index: u64) -> HostGroup {
     host.count = match random.below(10) {
         0 => 0,
         1..=5 => 1,
+        // 2 to 5 hosts.
         draw => draw as u32 - 4,
     };
     if random.chance(50) {
@@ -70,6 +77,7 @@ fn random_vm(random: &mut Random, index: u64, hosts: &[String]) -> VmGroup {
     vm.count = match random.below(8) {
         0 => 0,
         1..=3 => 1,
+        // 2 to 5 VMs.
         draw => draw as u32 - 2,
     };
     if random.chance(10) {
@@ -81,6 +89,7 @@ fn random_vm(random: &mut Random, index: u64, hosts: &[String]) -> VmGroup {
         };
     }
     let pick_host = |random: &mut Random| match hosts.len() {
+        // The plan has no hosts, so refer to an unknown one.
         0 => "Hx".to_owned(),
         count => hosts[random.below(count as u64) as usize].clone(),
     };
@@ -208,6 +217,7 @@ fn find_cell_defect(cell: &str) -> Option<&'static str> {
     if has_lowercase_sentence(cell) {
         return Some("a sentence begins with a small letter");
     }
+    // Phrases that appear if a template lacks a special case for 0 or 1.
     for (phrase, defect) in [
         ("0 VMs (", "nothing is left over"),
         ("any 0 ", "any of nothing"),
@@ -238,6 +248,7 @@ fn has_lowercase_sentence(text: &str) -> bool {
     text.match_indices(". ").any(|(offset, _)| {
         let next = text[offset + 2..].chars().next();
         let last_word = text[..offset].rsplit(' ').next().unwrap_or_default();
+        // A period after a single character, such as an initial, does not count.
         let is_word = last_word.chars().count() > 1;
         let mut products = ["vSphere ", "vSAN "].into_iter();
         let is_product = products.any(|name| text[offset + 2..].starts_with(name));

@@ -8,6 +8,10 @@
 //! array, or the witness of a pool that spans two domains.
 //!
 //! Invariant: storage counts as available only if it is available under the worst distribution.
+//!
+//! Hosts are indices into `plan.hosts`, and a *failure unit* is a set of hosts that fail together.
+//! `plan.storage.apart` is the level that separates replicas. A host with `drives == Some(0)`
+//! stores no data, and one with `None` has the pool's default number of drives.
 
 use std::collections::BTreeSet;
 
@@ -65,7 +69,7 @@ fn spans_two_domains(plan: &Plan) -> bool {
 struct StorageState<'a> {
     plan: &'a Plan,
     /// The location of the external device.
-    site: ResolvedLocation,
+    device_location: ResolvedLocation,
     has_witness: bool,
     is_external_up: bool,
     /// The hosts that stored the data when it was last fully redundant.
@@ -93,8 +97,8 @@ pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> Health {
     } else {
         drained
     };
-    let survives_at = |site: ResolvedLocation| {
-        let mut state = StorageState::new(plan, site);
+    let survives_at = |device_location: ResolvedLocation| {
+        let mut state = StorageState::new(plan, device_location);
         state.drain(drained);
         let mut units = failure_units(plan);
         units
@@ -108,18 +112,18 @@ pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> Health {
             && !spans_two_domains(plan);
         !exceeds_limit && state.is_available() && state.survives(&units, failures)
     };
-    let location = match plan.storage.kind {
+    let setting = match plan.storage.kind {
         Some(StorageKind::External) => plan.storage.place.as_ref(),
         _ => plan.policy.witness_place.as_ref(),
     };
-    let sites = possible_locations(plan, location);
-    let assumed_site = match sites.as_slice() {
-        [site] => site.clone(),
+    let candidates = possible_locations(plan, setting);
+    let assumed_location = match candidates.as_slice() {
+        [only] => only.clone(),
         _ => ResolvedLocation::External,
     };
-    if sites.into_iter().all(survives_at) {
+    if candidates.into_iter().all(survives_at) {
         Health::Kept
-    } else if survives_at(assumed_site) {
+    } else if survives_at(assumed_location) {
         Health::IfElsewhere
     } else {
         Health::Lost
@@ -128,17 +132,17 @@ pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> Health {
 
 /// Whether storage stays available if `host` fails, but the rest of its fault domain does not.
 pub fn survives_host_failure(plan: &Plan, host: usize) -> bool {
-    let location = match plan.storage.kind {
+    let setting = match plan.storage.kind {
         Some(StorageKind::External) => plan.storage.place.as_ref(),
         _ => plan.policy.witness_place.as_ref(),
     };
-    let site = match possible_locations(plan, location).as_slice() {
-        [site] => site.clone(),
+    let device_location = match possible_locations(plan, setting).as_slice() {
+        [only] => only.clone(),
         _ => ResolvedLocation::External,
     };
-    let mut state = StorageState::new(plan, site.clone());
+    let mut state = StorageState::new(plan, device_location.clone());
     state.down.insert(host);
-    state.is_external_up &= site != ResolvedLocation::Host(host);
+    state.is_external_up &= device_location != ResolvedLocation::Host(host);
     !is_unusable(plan) && state.is_available()
 }
 
@@ -166,21 +170,22 @@ fn is_unusable(plan: &Plan) -> bool {
 }
 
 impl StorageState<'_> {
-    fn new(plan: &Plan, site: ResolvedLocation) -> StorageState<'_> {
-        let mut state = StorageState::before_rebuild(plan, site);
+    /// The initial state, with the data of unavailable hosts rebuilt where possible.
+    fn new(plan: &Plan, device_location: ResolvedLocation) -> StorageState<'_> {
+        let mut state = StorageState::before_rebuild(plan, device_location);
         state.rebuild();
         state
     }
 
     /// The initial state, before the data of unavailable hosts is rebuilt.
-    fn before_rebuild(plan: &Plan, site: ResolvedLocation) -> StorageState<'_> {
+    fn before_rebuild(plan: &Plan, device_location: ResolvedLocation) -> StorageState<'_> {
         let hosts = || plan.hosts.iter().enumerate();
         let has_drives = |index: &usize| plan.hosts[*index].drives != Some(0);
         let offline = hosts().filter(|(_, host)| host.state == HostState::Offline);
         let mut state = StorageState {
             plan,
-            is_external_up: is_initially_up(plan, &site),
-            site,
+            is_external_up: is_initially_up(plan, &device_location),
+            device_location,
             has_witness: false,
             data_hosts: (0..plan.hosts.len()).filter(has_drives).collect(),
             down: offline.map(|(index, _)| index).collect(),
@@ -306,6 +311,7 @@ impl StorageState<'_> {
             return self.is_external_up;
         }
         let hosts = self.plan.hosts.len();
+        // Every host counts as a Ceph monitor.
         let has_monitor_quorum = 2 * (hosts - self.down.len()) > hosts;
         let missing_witness = u32::from(self.has_witness && !self.is_external_up);
         let unavailable: BTreeSet<usize> =
@@ -381,13 +387,13 @@ impl StorageState<'_> {
         self.down.extend(drained);
         self.is_external_up &= !drained
             .iter()
-            .any(|host| self.site == ResolvedLocation::Host(*host));
+            .any(|host| self.device_location == ResolvedLocation::Host(*host));
         self.defers_rebuild = !drained.is_empty();
     }
 
     fn fail(&mut self, unit: &[usize]) {
         self.down.extend(unit);
-        self.is_external_up &= !fails_with_unit(self.plan, &self.site, unit);
+        self.is_external_up &= !fails_with_unit(self.plan, &self.device_location, unit);
     }
 
     /// Whether storage stays available under every choice of `failures` more failures among
@@ -405,6 +411,7 @@ impl StorageState<'_> {
                 } else {
                     units[next + 1..].to_vec()
                 };
+                // Too few units remain to complete this set of failures.
                 if rest.len() < failures as usize - 1 {
                     return true;
                 }

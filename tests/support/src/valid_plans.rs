@@ -1,6 +1,13 @@
-//! Seeded plans that are small, have no errors, and together use every field.
+//! Seeded plans that are small, have no errors, and together use nearly every field.
 //!
 //! The struct literals name all fields, so a new field does not compile until it is generated here.
+//!
+//! Plans are drawn until one passes validation. The first argument of `maybe`, `subset` and
+//! `chance` is a probability in percent, and repeating a value in a list makes it more likely.
+//! Fields that are set to a constant, such as `None`, are not varied.
+//!
+//! All draws come from one sequence, so adding a draw or reordering the fields of a literal changes
+//! the plan for every seed.
 
 use std::time::Duration;
 
@@ -20,7 +27,7 @@ use crate::oracle::Random;
 
 /// A plan without errors, with at most 7 hosts and 15 VMs.
 pub fn valid_plan(seed: u64) -> Plan {
-    let mut generator = Generator(Random::new(seed));
+    let mut generator = Generator { random: Random::new(seed) };
     let mut plans = (0..1_000).map(|_| generator.plan());
     let valid = plans.find(|plan| validate::check(plan).cluster.is_some());
     valid.expect("some plan is valid")
@@ -28,7 +35,9 @@ pub fn valid_plan(seed: u64) -> Plan {
 
 /// Generates random plans, which may have errors. In its methods, `has_domains` means that hosts
 /// have fault domains and sites.
-struct Generator(Random);
+struct Generator {
+    random: Random,
+}
 
 const SCOPES: [FailureUnit; 3] = [
     FailureUnit::Host,
@@ -50,12 +59,12 @@ fn percent(percent: u32) -> Percent {
 
 impl Generator {
     fn pick<T: Clone>(&mut self, values: &[T]) -> T {
-        values[self.0.below(values.len() as u64) as usize].clone()
+        values[self.random.below(values.len() as u64) as usize].clone()
     }
 
     /// One of `values` with a probability of `percent`, and otherwise `None`.
     fn maybe<T: Clone>(&mut self, percent: u64, values: &[T]) -> Option<T> {
-        self.0.chance(percent).then(|| self.pick(values))
+        self.random.chance(percent).then(|| self.pick(values))
     }
 
     fn maybe_number(&mut self, values: &[u32]) -> Option<u32> {
@@ -81,8 +90,8 @@ impl Generator {
     /// A random subset of about 60% of `names` with a probability of `percent`, and otherwise
     /// empty.
     fn subset(&mut self, percent: u64, names: &[String]) -> Vec<String> {
-        let is_used = self.0.chance(percent);
-        let names = names.iter().filter(|_| is_used && self.0.chance(60));
+        let is_used = self.random.chance(percent);
+        let names = names.iter().filter(|_| is_used && self.random.chance(60));
         names.cloned().collect()
     }
 
@@ -99,9 +108,10 @@ impl Generator {
     }
 
     fn plan(&mut self) -> Plan {
+        // These platforms have several schedulers, and are five times as likely as each other one.
         let favored = [PlatformId::Proxmox, PlatformId::KvmPacemaker];
         let platforms: Vec<PlatformId> = PlatformId::all().chain(favored.repeat(4)).collect();
-        let (platform, has_domains) = (self.pick(&platforms), self.0.chance(30));
+        let (platform, has_domains) = (self.pick(&platforms), self.random.chance(30));
         let hosts = (0..self.pick(&[2, 3, 3, 4, 4, 5])).map(|index| self.host(index, has_domains));
         let mut plan = Plan {
             name: "Generated".to_owned(),
@@ -117,6 +127,7 @@ impl Generator {
             probe: self.probe(),
             second_probe: self.probe(),
             growth_per_month: self.maybe(30, &[5, 20].map(percent)),
+            // The ids of readiness checks that are met, unmet, or accepted with a reason.
             readiness: Readiness {
                 met: self.subset(15, &["H1".to_owned()]),
                 missing: self.subset(15, &["P3".to_owned()]),
@@ -135,7 +146,7 @@ impl Generator {
         };
         let hosts = (0..plan.host_count() as u32).filter_map(|index| plan.host_name(index));
         let hosts: Vec<String> = hosts.collect();
-        if self.0.chance(12) {
+        if self.random.chance(12) {
             plan.pools.push(self.pool(&plan, &hosts, has_domains));
         }
         let placed_percent = self.pick(&[0, 70, 100, 100, 100, 100]);
@@ -143,11 +154,12 @@ impl Generator {
             let vm = self.vm(&plan, index, &hosts, placed_percent);
             plan.vms.push(vm);
         }
+        // Drop the rules that no VM joined.
         let rules = plan.rules.clone().into_iter();
         let is_used =
             |rule: &PlacementRule| plan.vms.iter().any(|vm| vm.rules.contains(&rule.name));
         plan.rules = rules.filter(is_used).collect();
-        if self.0.chance(25) {
+        if self.random.chance(25) {
             plan.services.push(self.service(&plan));
         }
         plan
@@ -167,6 +179,7 @@ impl Generator {
             threads: self.maybe_number(&[32, 64]),
             clock: Megahertz::new(self.pick(&[2_000, 2_500])),
             reserve: self.maybe_number(&[0, 8]).map(gib),
+            // Each rack lies within one site.
             fault_domain: has_domains.then(|| format!("rack{}", index % 4)),
             site: has_domains.then(|| format!("site{}", index % 2)),
             state: self.maybe(6, &states).unwrap_or_default(),
@@ -191,7 +204,7 @@ impl Generator {
             maximum: gib(size),
             assigned: self.maybe(50, &[gib(size * 3 / 4)]),
         };
-        let is_placed = self.0.chance(placed_percent);
+        let is_placed = self.random.chance(placed_percent);
         let rules: Vec<String> = plan.rules.iter().map(|rule| rule.name.clone()).collect();
         let disk = self.maybe(25, &[100, 400]);
         let pools = plan.pools.iter().map(|pool| Disk {
@@ -201,7 +214,7 @@ impl Generator {
         });
         let disks = pools.collect();
         let priorities = [Priority::High, Priority::Low, Priority::NoAutoStart];
-        let has_ids = self.0.chance(30);
+        let has_ids = self.random.chance(30);
         VmGroup {
             name: format!("vm-{}1", char::from(b'a' + index)),
             count,
@@ -212,7 +225,7 @@ impl Generator {
             vcpus: self.pick(&[1, 2, 2, 4, 8]),
             cpu_reservation: Megahertz::new(self.maybe(8, &[1_000]).unwrap_or(0)),
             memory_reservation: gib(self.maybe(8, &[2]).unwrap_or(0)),
-            highly_available: !self.0.chance(5),
+            highly_available: !self.random.chance(5),
             power: self.maybe(6, &[Power::Stopped]).unwrap_or_default(),
             priority: self.maybe(25, &priorities).unwrap_or_default(),
             current_hosts: (0..count)
@@ -225,8 +238,8 @@ impl Generator {
             anti_affinity_by: self.maybe_scope(has_domains).unwrap_or_default(),
             affinity: self.maybe(5, &["together".to_owned()]),
             affinity_by: self.maybe_scope(has_domains).unwrap_or_default(),
-            host_bound: is_placed && self.0.chance(4),
-            restarts_to_move: self.0.chance(8),
+            host_bound: is_placed && self.random.chance(4),
+            restarts_to_move: self.random.chance(8),
             migration_timeout_seconds: None,
             storage_hosts: Vec::new(),
             cpu_load: None,
@@ -241,7 +254,7 @@ impl Generator {
             disk_used: disk.and_then(|disk| self.maybe(50, &[gigabytes(disk / 2)])),
             disks,
             disk_write_rate: self.maybe_rate(),
-            local_disks: self.0.chance(4),
+            local_disks: self.random.chance(4),
             copies_on: match plan.storage.kind {
                 Some(StorageKind::Replicated) => self.subset(70, hosts),
                 _ => Vec::new(),
@@ -249,6 +262,7 @@ impl Generator {
             gpu_parts: self.maybe(2, &[1]).unwrap_or(0),
             contact: self.maybe(10, &["Operations".to_owned()]),
             rules: self.subset(50, &rules),
+            // The ids are unique, and descend while the names ascend.
             ids: (0..count)
                 .filter(|_| has_ids)
                 .map(|member| format!("vm:{}", 900 - 10 * u32::from(index) - member))
@@ -280,6 +294,7 @@ impl Generator {
                 CheckKind::Storage,
             ]),
             result: self.pick(&results),
+            // `RULE_NOT_TAKEN`.
             code: self.maybe(50, &[3418]),
             text: self.maybe(70, &["The export is incomplete.".to_owned()]),
         }
@@ -429,8 +444,8 @@ impl Generator {
             count: self.pick(&[2, 4]),
             speed: self.maybe_speed(),
             team: self.maybe(50, Team::ALL),
-            has_rdma: self.0.chance(30),
-            has_sr_iov: self.0.chance(30),
+            has_rdma: self.random.chance(30),
+            has_sr_iov: self.random.chance(30),
         });
         MigrationNetwork {
             ports: ports.collect(),

@@ -1,4 +1,13 @@
 //! Text for storage: the failures that each pool tolerates, its space, and the fixes.
+//!
+//! A *pool* is either external storage or a set of drives in hosts (its `holders`). Its
+//! *protection* is the number of copies or the parity scheme. `answers.ground.data` is the storage
+//! model, which is `None` if the plan specifies no storage type.
+//!
+//! A pool's `tolerated_failures()` is `None` if it is already unavailable. `usable(n)` is its
+//! usable space with a full rebuild after `n` failures, and `survives(&[], n)` is its health after
+//! `n` failures with no other host taken down. `Health::IfElsewhere` means that it survives only if
+//! the witness or external storage is in a third location.
 
 use super::FailureModel;
 use super::blocks::{Block, Table, TextSection};
@@ -64,6 +73,7 @@ pub fn storage(cluster: &Cluster) -> TextSection {
             ..text
         }
     });
+    // The first pool provides the headline. The headlines of the others become notes.
     let first = texts.next().unwrap_or_default();
     texts.fold(first, |mut section, text| {
         section.blocks.push(Block::Note(text.headline));
@@ -138,6 +148,7 @@ pub(super) fn unavailability_reason_after(
     let too_small = model.and_then(|model| Some((model, model.overfull_pool()?)));
     match (too_small, external) {
         (Some((model, (pool, usable))), _) => {
+            // `written` is known usage, whereas `used` counts disks of unknown usage in full.
             let [written, usable] = DiskSpace::compared([pool.storage.written, usable]);
             let storage = storage_phrase(model, pool);
             format!("the disks do not fit in the {storage} ({written} used, {usable} usable)")
@@ -196,11 +207,12 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
     } else {
         ""
     };
-    let survived = |consecutive| {
-        pool.with_sequential_failures(consecutive)
+    let tolerance = |is_sequential| {
+        pool.with_sequential_failures(is_sequential)
             .tolerated_failures()
     };
-    match (survived(false), survived(true)) {
+    // The numbers of tolerated simultaneous and consecutive failures.
+    match (tolerance(false), tolerance(true)) {
         _ if storage.is_foreign => format!(
             "{} would be on {}, which this platform does not support.",
             capitalized(&data_phrase(model, pool)),
@@ -348,6 +360,10 @@ fn space_table(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> Option<B
 }
 
 /// The fix that makes storage tolerate `failures` failures.
+///
+/// Only the first cause that applies gets a fix. The order is an unsupported type, too little
+/// space, the location of external storage, hosts in maintenance, the witness location, Ceph's
+/// monitors, the protection, and the layout.
 pub(super) fn remedy(cluster: &Cluster, model: &StorageModel, failures: u32) -> String {
     let Some(pool) = model.weakest(failures) else {
         return String::new();
@@ -395,6 +411,7 @@ pub(super) fn remedy(cluster: &Cluster, model: &StorageModel, failures: u32) -> 
             .to_owned();
     }
     if pool.lacks_monitors(&[], failures) {
+        // `places` lists the failure units that are fault domains or sites.
         let location = match pool.storage.places.len() {
             0 => String::new(),
             domain_count => format!(" in {}", independent_location(domain_count)),

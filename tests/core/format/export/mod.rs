@@ -26,7 +26,8 @@ use test_support::small_cluster::three_hosts;
 use test_support::wording;
 use test_support::{arbitrary, strategies};
 
-/// A plan with three hosts, of which the first is overloaded.
+/// Three hosts of 9 GiB. `h1` is overloaded by the VMs `a` to `d` (4, 3, 2 and 4 GiB), `h2` is
+/// empty, and `h3` runs `e` (5 GiB).
 fn plan(platform: PlatformId) -> Plan {
     three_hosts("Three | hosts", platform, "h1")
 }
@@ -69,6 +70,7 @@ fn read_csv(text: &str) -> Vec<Vec<String>> {
             _ => row.last_mut().unwrap().push(character),
         }
     }
+    // The final line break started an empty row.
     rows.pop();
     rows
 }
@@ -81,6 +83,7 @@ proptest! {
         prop_assert_eq!(rows.len(), 1);
         for (cell, parsed) in cells.iter().zip(&rows[0]) {
             prop_assert!(!parsed.starts_with(['=', '+', '-', '@', '\t', '\r']), "{}", parsed);
+            // A cell is unchanged, except for an apostrophe that disables a formula.
             prop_assert_eq!(parsed.strip_prefix('\'').filter(|rest| rest == cell).unwrap_or(parsed), cell);
         }
         prop_assert_eq!(rows[0].len(), cells.len());
@@ -155,6 +158,7 @@ fn the_placement_names_each_vm_with_its_hosts() {
     );
     let rows = read_csv(&file.text);
     assert_eq!(rows.len(), 6);
+    // The five VMs follow the header. Each restarts on a host other than its planned one.
     assert_eq!(rows[1][..2], ["a", "h1"]);
     assert!(
         rows[1..]
@@ -250,6 +254,7 @@ fn markdown_report_matches_golden_file() {
 #[test]
 fn report_of_invalid_plan_lists_its_errors() {
     let text = export(&Plan::empty("", PlatformId::Proxmox), "report").text;
+    // E1001 is `NO_HOST`.
     assert!(text.contains("| E1001 | error |"), "{text}");
     assert!(!text.contains("## Verdict"), "{text}");
 }
@@ -293,7 +298,8 @@ fn names_cannot_inject_markdown_or_html() {
     );
 }
 
-/// The export kinds that produce an SVG chart.
+/// The export kinds that produce an SVG chart, which is 960 pixels wide. `night` is the rolling
+/// update.
 const CHARTS: [&str; 11] = [
     "hosts",
     "levels",
@@ -333,8 +339,9 @@ fn every_chart_has_a_description_and_stays_in_bounds() {
         );
         assert!(element_text("desc").len() > 20, "{kind}: {text}");
         assert!(text.contains("font-family=\"system-ui, sans-serif\""));
-        let height = attribute_values(&text, "height");
-        let height = *height.first().unwrap();
+        let heights = attribute_values(&text, "height");
+        // The first height is that of the `svg` element.
+        let height = *heights.first().unwrap();
         for y in ["y", "y1", "y2", "cy"]
             .iter()
             .flat_map(|name| attribute_values(&text, name))
@@ -388,6 +395,7 @@ fn charts_are_self_contained_svg_with_escaped_names() {
     );
 }
 
+/// A plan for a platform without live migration, which therefore has no migration chart.
 fn hyper_v_2008_plan() -> Plan {
     plan(PlatformId::HyperV2008)
 }
@@ -437,6 +445,7 @@ fn report_includes_the_points_table_of_its_proof() {
     });
     let text = export(&plan, "report").text;
     wording::record(&text);
+    // Three VMs of 1 point each total 3 points, but the two surviving hosts fit only 2.
     assert!(text.contains("| 6 GiB | 1 vCPU | 3 | 1 | 3 |"), "{text}");
 }
 

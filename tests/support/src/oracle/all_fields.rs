@@ -1,4 +1,11 @@
 //! Generates small random clusters that vary every field that affects placement.
+//!
+//! Each `vary_*` pass changes one group of fields in some of the cases. Later passes override
+//! earlier ones. For example, `vary_processors` and `vary_reservations` replace the ratios from
+//! `vary_capacity_policy`. With `placed`, VMs start with a current host.
+//!
+//! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
+//! Adding or reordering a draw changes the result for every seed.
 
 use headroom::model::{
     AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, HostState, Priority,
@@ -31,6 +38,7 @@ impl Case {
         case.vary_quorum_and_storage(random);
         case.vary_processors(random);
         case.vary_reservations(random);
+        // Draws from the fork do not advance `random`, so they do not affect later cases.
         let mut forked = random.fork();
         if forked.chance(35) {
             case.add_rules(&mut forked);
@@ -45,6 +53,7 @@ impl Case {
         if !random.chance(15) {
             return;
         }
+        // 8 vCPUs per core, in thousandths.
         self.vcpu_ratio = 8_000;
         for host in &mut self.hosts {
             if random.chance(50) {
@@ -82,6 +91,7 @@ impl Case {
         }
         if random.chance(15) {
             for host in &mut self.hosts {
+                // Slow cores let CPU reservations of up to 2,500 MHz fill a host.
                 host.clock_mhz = 500 + 100 * random.below(6);
             }
             for vm in &mut self.vms {
@@ -124,6 +134,7 @@ impl Case {
     fn vary_capacity_policy(&mut self, random: &mut Random) {
         self.is_ganeti = random.chance(12);
         if random.chance(25) {
+            // 0.5 to 2 vCPUs per core.
             self.vcpu_ratio = 500 * (1 + random.below(4));
         }
         if random.chance(20) {

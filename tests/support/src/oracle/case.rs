@@ -1,4 +1,12 @@
 //! The oracle's model of a small cluster, and a random generator for it.
+//!
+//! A [`Case`] has two stages. A *raw* case comes from a generator and has the inputs as a user
+//! would enter them. [`Case::plan`] converts it for the solver. An *effective* case comes from
+//! [`Case::effective`], and is what the oracle searches. That conversion also rewrites some inputs,
+//! so create the plan from the raw case, and convert only once.
+//!
+//! `random.chance(n)` is true in `n` percent of the draws, and `random.below(n)` is in `0..n`.
+//! Adding or reordering a draw changes the result for every seed.
 
 use headroom::assess::blocking_rules::VmRule;
 use headroom::cluster::{Cluster, Placement};
@@ -9,6 +17,9 @@ use headroom::model::{
 
 use super::quorum_and_storage::QuorumAndStorageConfig;
 use super::random::Random;
+
+/// The GiB and vCPUs of the probe VM if the case has no VM to derive them from.
+const DEFAULT_PROBE: (u64, u64) = (8, 2);
 
 /// A host of a [`Case`].
 #[derive(Debug, Clone, PartialEq)]
@@ -51,6 +62,7 @@ pub struct OracleVm {
     pub reserved: u64,
     pub reserved_mhz: u64,
     pub gpus: u64,
+    /// `None` if the VM is unplaced. In an effective case, the host is always in service.
     pub current_host: Option<usize>,
     pub highly_available: bool,
     pub stopped: bool,
@@ -58,14 +70,17 @@ pub struct OracleVm {
     pub priority: Priority,
     /// The number of the VM's anti-affinity group, 0 or 1.
     pub anti_affinity: Option<u64>,
-    /// The number of the VM's affinity group.
+    /// `Some(0)` for a member of the only hard affinity group. In a raw case, members share a
+    /// location at the level [`Case::affinity_by`]. In an effective case, they always share a host,
+    /// and `affinity_domains` represents a shared fault domain or site.
     pub affinity: Option<u64>,
     /// Whether the VM must share a host with the other VMs that have this flag, within an affinity
     /// group that shares a fault domain or site.
     pub shares_host: bool,
     /// The indices of the VM's rules in [`Case::rules`].
     pub rules: Vec<usize>,
-    /// Whether the plan gives it an `affinity` in addition to its named affinity rules.
+    /// Whether the plan declares the VM's membership twice, in `VmGroup::affinity` and in a named
+    /// rule. This tests that the solver merges both into one group. The oracle's search ignores it.
     pub keeps_affinity_field: bool,
     /// The possible owners, or `None` if every host is allowed.
     pub allowed: Option<Vec<usize>>,
@@ -81,6 +96,7 @@ pub struct OracleVm {
     /// The host in maintenance on which the VM still runs. Set by [`Case::effective`].
     pub evacuating_from: Option<usize>,
     /// Whether the VM is bound to a known host, which overrides other restrictions on its hosts.
+    /// Set by [`Case::effective`].
     pub is_fixed: bool,
 }
 
@@ -141,12 +157,13 @@ pub struct Case {
     pub anti_affinity_by: [FailureUnit; 2],
     /// The level that the members of the affinity group must share.
     pub affinity_by: FailureUnit,
-    /// Whether anti-affinity is hard by default.
+    /// Whether anti-affinity is hard, for the two groups and for rules that do not specify it.
     pub hard: bool,
     pub rules: Vec<PlacementRule>,
     /// The target number of failures to tolerate.
     pub failures: u32,
     pub max_vms_per_host: Option<u64>,
+    /// The priorities of the VMs that are shut down after a failure to free capacity.
     pub shed: Shed,
     pub failure_unit: FailureUnit,
     pub order: FailureOrder,
@@ -156,9 +173,11 @@ pub struct Case {
     pub reserve_percent: u64,
     pub overcommit_percent: u64,
     pub overhead: Overhead,
+    /// Which size counts for a VM with dynamic memory.
     pub dynamic: DynamicMemoryCount,
     pub count_stopped: bool,
-    /// Whether the platform is Ganeti, which keeps 1 MiB free when it starts a VM.
+    /// Whether the platform is Ganeti, which keeps 1 MiB free when it starts a VM, instead of
+    /// Hyper-V. `counts_consumed` takes precedence, and selects KVM.
     pub is_ganeti: bool,
     /// Whether the plan uses KVM instead of Ganeti and counts consumed memory. Each VM's static
     /// memory then becomes the consumed memory of a larger VM.
@@ -249,7 +268,7 @@ impl Case {
         }
     }
 
-    /// A copy whose current hosts come from the solver's placement.
+    /// A copy of an effective case whose current hosts come from the solver's placement.
     pub fn with_placement(&self, cluster: &Cluster, placement: &Placement) -> Case {
         let mut case = self.clone();
         for (index, vm) in case.vms.iter_mut().enumerate() {
@@ -279,26 +298,31 @@ impl Case {
         let sizes: Vec<(u64, u64)> = self.vms.iter().filter(counted).map(size).collect();
         let frequency = |size: &(u64, u64)| sizes.iter().filter(|other| *other == size).count();
         let best = sizes.iter().max_by_key(|size| (frequency(size), **size));
-        best.copied().unwrap_or((8, 2))
+        best.copied().unwrap_or(DEFAULT_PROBE)
     }
 
-    /// A copy with the derived fields set. A VM is inactive if it is stopped and not counted, or if
-    /// all its allowed hosts are out of service. A VM on a host that is out of service becomes
-    /// unplaced.
+    /// Converts a raw case to an effective one.
+    ///
+    /// Sets `affinity_domains`, `is_active`, `evacuating_from` and `is_fixed`, and rewrites
+    /// `replica_hosts`, `affinity` and `current_host`. A VM is inactive if it is stopped and not
+    /// counted, or if it stays down because its hosts are out of service. A VM that is inactive or
+    /// on a host that is out of service becomes unplaced.
     pub fn effective(&self) -> Case {
         let mut case = self.clone();
         let domains = self.ranked_affinity_domains();
         let is_up = |host: &usize| self.hosts[*host].state == HostState::InService;
         for vm in &mut case.vms {
+            // The current host has the original disks.
             if let Some(replicas) = &mut vm.replica_hosts {
                 replicas.extend(vm.current_host);
             }
+            // Affinity to a fault domain or site becomes a restriction on the VM's hosts.
             if vm.affinity.is_some() && self.affinity_by != FailureUnit::Host {
                 vm.affinity = vm.shares_host.then_some(0);
                 vm.affinity_domains = domains.clone();
             }
-            let domain = vm.affinity_domains.first().cloned();
-            let restrictions = [&vm.allowed, &vm.replica_hosts, &domain];
+            let initial_domain = vm.affinity_domains.first().cloned();
+            let restrictions = [&vm.allowed, &vm.replica_hosts, &initial_domain];
             let may_run = |host: &usize| match vm.current_host.filter(|_| vm.host_bound) {
                 Some(current) => current == *host,
                 None => {
@@ -307,10 +331,14 @@ impl Case {
                         && restrictions.all(|set| set.as_ref().is_none_or(|set| set.contains(host)))
                 }
             };
-            let hosts: Vec<usize> = (0..self.hosts.len()).filter(may_run).collect();
-            let is_down =
-                !hosts.is_empty() && !hosts.iter().any(is_up) && !vm.current_host.iter().any(is_up);
-            vm.is_active = (!vm.stopped || self.count_stopped) && !is_down;
+            let eligible_hosts: Vec<usize> = (0..self.hosts.len()).filter(may_run).collect();
+            // Only an outage excuses a VM from placement. One without any eligible host remains
+            // active, and so does one that runs on a host in service against its rules.
+            let stays_down =
+                !eligible_hosts.is_empty() && !eligible_hosts.iter().any(is_up) && !vm.current_host.iter().any(is_up);
+            vm.is_active = (!vm.stopped || self.count_stopped) && !stays_down;
+            // The order matters. `evacuating_from` needs the raw current host, and `is_fixed` the
+            // effective one.
             let is_in_maintenance =
                 |current: &usize| self.hosts[*current].state == HostState::Maintenance;
             vm.evacuating_from = vm
@@ -387,6 +415,7 @@ fn random_vms(random: &mut Random, hosts: &[OracleHost], placed: bool) -> Vec<Or
         }
         let allowed = (has_rules && random.chance(20)).then(|| {
             let mut set: Vec<usize> = (0..host_count).filter(|_| random.chance(60)).collect();
+            // The set is never empty, and includes the current host of a placed VM.
             set.extend(current_host.or(Some(0)));
             set.sort_unstable();
             set.dedup();
@@ -421,29 +450,33 @@ fn random_vms(random: &mut Random, hosts: &[OracleHost], placed: bool) -> Vec<Or
 /// is set.
 fn add_affinity_group(random: &mut Random, vms: &mut [OracleVm], may_be_split: bool) {
     let first_host = vms[0].current_host;
-    let mut groups: Vec<u64> = Vec::new();
+    let mut anti_affinity_groups: Vec<u64> = Vec::new();
     let mut member_count = 0;
     for vm in vms
         .iter_mut()
         .filter(|vm| may_be_split || vm.current_host == first_host)
     {
+        // Two members of one anti-affinity group would contradict the affinity rule.
         let clashes = vm
             .anti_affinity
-            .is_some_and(|group| groups.contains(&group));
+            .is_some_and(|group| anti_affinity_groups.contains(&group));
         if member_count < 3 && !clashes && (member_count == 0 || random.chance(70)) {
             vm.affinity = Some(0);
-            groups.extend(vm.anti_affinity);
+            anti_affinity_groups.extend(vm.anti_affinity);
             member_count += 1;
         }
     }
 }
 
 impl Case {
-    /// A copy in which affinity groups reflect the current placement. An unplaced member joins its
-    /// group's host, and a group that is split across hosts is dissolved.
+    /// A copy of an effective case in which affinity groups reflect the current placement. An
+    /// unplaced member joins its group's host, and a group that is split across hosts is dissolved.
     pub fn with_current_affinity(&self) -> Case {
         let mut case = self.clone();
         for vm in &mut case.vms {
+            if vm.affinity.is_none() || !vm.is_active {
+                continue;
+            }
             let members = self.vms.iter();
             let members = members.filter(|other| other.is_active && other.affinity == vm.affinity);
             let mut member_hosts: Vec<Option<usize>> = members
@@ -459,7 +492,6 @@ impl Case {
                 member_hosts.truncate(1);
             }
             match member_hosts.as_slice() {
-                _ if vm.affinity.is_none() || !vm.is_active => {}
                 [] => {}
                 [common] => {
                     vm.current_host =
@@ -471,7 +503,8 @@ impl Case {
         case
     }
 
-    /// The same case without a rule.
+    /// A copy of an effective case without a rule, which is identified by its names in the plan. Of
+    /// the derived fields, only `affinity_domains` is recalculated.
     pub fn without_rule(&self, rule: &VmRule) -> Case {
         let mut case = self.clone();
         let names = self.host_names();
@@ -484,6 +517,7 @@ impl Case {
             };
             match rule {
                 VmRule::AntiAffinity(name) => {
+                    // The group's name must match the one in `to_plan.rs`.
                     vm.anti_affinity = vm
                         .anti_affinity
                         .filter(|group| format!("apart{group}") != *name);
@@ -508,6 +542,7 @@ impl Case {
     /// Recalculates the failover order of the affinity domains, because removing a rule may allow
     /// other domains.
     fn reorder_affinity_domains(&mut self) {
+        // The ranking needs the raw meaning of `affinity`, so restore that in a copy.
         let mut with_affinity = self.clone();
         for vm in &mut with_affinity.vms {
             vm.affinity = (!vm.affinity_domains.is_empty()).then_some(0);

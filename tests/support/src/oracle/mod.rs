@@ -5,6 +5,11 @@
 //! which some restart placement must survive every possible next failure.
 //!
 //! Invariant: the search has no budget or heuristic, so every result is exact.
+//!
+//! The search expects a case from [`Case::effective`], and identifies hosts and VMs by their
+//! indices in it. Each failure has two steps. `displace` removes the affected VMs, and
+//! `restart_all` searches for their new hosts. A *shed* VM is shut down to free capacity, and needs
+//! no host.
 
 mod affinity_domains;
 mod all_fields;
@@ -63,13 +68,13 @@ impl<'a> Oracle<'a> {
             let domain = host.domain_at(self.case.failure_unit);
             match units
                 .iter_mut()
-                .find(|unit| domain.is_some() && unit.0 == domain)
+                .find(|(unit_domain, _)| domain.is_some() && *unit_domain == domain)
             {
-                Some(unit) => unit.1.push(index),
+                Some((_, hosts)) => hosts.push(index),
                 None => units.push((domain, vec![index])),
             }
         }
-        units.into_iter().map(|unit| unit.1).collect()
+        units.into_iter().map(|(_, hosts)| hosts).collect()
     }
 
     /// Whether the cluster survives, with one result per set of `failures` units. For sequential
@@ -82,6 +87,7 @@ impl<'a> Oracle<'a> {
         }
     }
 
+    /// Whether each restart placement is final before the next failure is known.
     fn is_sequential(&self, failures: u32) -> bool {
         self.case.order == FailureOrder::OneAfterAnother
             && self.case.after_failure == AfterFailure::RestartOnly
@@ -402,10 +408,11 @@ fn satisfies_rules(
     let meets_affinity = vm.affinity.is_none()
         || (0..state.len()).all(|other| {
             case.vms[other].affinity != vm.affinity
-                || host_of(other).is_none_or(|other| other == host)
+                || host_of(other).is_none_or(|other_host| other_host == host)
         });
     let permits = |set: &Option<Vec<usize>>| set.as_ref().is_none_or(|set| set.contains(&host));
     let is_surviving = |host: &usize| is_in_service(case, *host) && !failed.contains(host);
+    // An affinity group runs in the first of its domains that has a surviving host.
     let mut domains = vm.affinity_domains.iter();
     let domain = domains.find(|hosts| hosts.iter().any(is_surviving));
     let is_in_domain = domain.is_none_or(|hosts| hosts.contains(&host));
@@ -463,6 +470,7 @@ fn fits_on_host(
         let vm = &case.vms[vm];
         case.memory_demand(vm, has_restarted) + case.reservation_cost(vm, has_restarted)
     };
+    // Memory is in KiB, and vCPUs are in thousandths.
     sum(&memory) <= case.memory_capacity(spec) + extra_kib
         && sum(&|vm| case.vms[vm].vcpus * 1_000) <= case.vcpu_capacity(spec)
         && sum(&|vm| case.vms[vm].reserved_mhz) <= spec.cores * spec.clock_mhz

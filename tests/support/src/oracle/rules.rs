@@ -2,12 +2,17 @@
 //!
 //! Hard affinity is defined by [`OracleVm::affinity`], and written to the plan as a chain of rules. The
 //! oracle therefore knows the merged group without merging anything.
+//!
+//! A rule's *scope* (`by`) is the level at which its VMs share or avoid a location. Scopes are
+//! ordered from host to fault domain to site. If a rule's `hard` is `None`, affinity is hard, and
+//! anti-affinity follows [`Case::hard`].
 
 use headroom::model::{FailureUnit, PlacementRule, RuleKind};
 
 use super::case::{Case, OracleVm};
 use super::random::Random;
 
+/// The scopes to draw from. Repetition makes three in five rules apply to hosts.
 const SCOPES: [FailureUnit; 5] = [
     FailureUnit::Host,
     FailureUnit::Host,
@@ -25,7 +30,8 @@ impl Case {
             let scope = SCOPES[random.below(5) as usize];
             let mut members = self.random_vms(random);
             if hard.unwrap_or(self.hard) {
-                // Two members of the hard affinity group could make the plan invalid.
+                // Two members of the hard affinity group could make the plan invalid, so keep only
+                // the first that conflicts.
                 let mut conflict_count = 0;
                 members.retain(|vm| {
                     let vm = &self.vms[*vm];
@@ -56,8 +62,10 @@ impl Case {
             let pair = members[members.len() - 2..].to_vec();
             pair.iter().for_each(|vm| self.vms[*vm].shares_host = true);
             self.add_rule(RuleKind::Affinity, None, FailureUnit::Host, &pair);
+            // The host rule already links the last member to the chain.
             members.pop();
         }
+        // A single remaining member still gets a rule, which gives the group its scope.
         for pair in members.windows(members.len().min(2)) {
             let hard = random.chance(50).then_some(true);
             self.add_rule(RuleKind::Affinity, hard, scope, pair);
@@ -131,9 +139,10 @@ impl Case {
 
     /// Whether two VMs, each given as `(vm, host)`, violate a hard anti-affinity rule.
     pub fn violates_anti_affinity(&self, first: (usize, usize), second: (usize, usize)) -> bool {
-        let mut rules = self.shared_anti_affinity(first.0, second.0);
-        first.0 != second.0
-            && rules.any(|(scope, is_hard)| is_hard && self.share_domain(scope, first.1, second.1))
+        let ((first_vm, first_host), (second_vm, second_host)) = (first, second);
+        let mut rules = self.shared_anti_affinity(first_vm, second_vm);
+        first_vm != second_vm
+            && rules.any(|(scope, is_hard)| is_hard && self.share_domain(scope, first_host, second_host))
     }
 
     /// Whether two hosts are the same, or in the same domain at this scope.

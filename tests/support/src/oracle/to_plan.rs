@@ -1,4 +1,11 @@
 //! Converts an oracle case to the equivalent plan.
+//!
+//! The case must be raw, which means that [`Case::effective`] has not rewritten it. Hosts and VMs
+//! keep their order, so the oracle and the solver use the same indices.
+//!
+//! Some plan fields have no counterpart in the oracle, such as `reserved_cores`, `storage_hosts`
+//! and `local_disks`. They are tested by using them, in some cases, to express an equivalent
+//! constraint.
 
 use headroom::model::{
     FailureUnit, HostGroup, MemoryBasis, Plan, PlatformId, Power, Priority, ProbeVm, VmGroup,
@@ -108,6 +115,7 @@ impl Case {
                 assigned: dynamic.assigned.map(Memory::from_gib),
             };
         } else if self.counts_consumed && vm.reserved <= vm.memory {
+            // Only consumed memory counts, so the extra 2 GiB must not change any result.
             group.memory = VmMemory::Static(Memory::from_gib(vm.memory + 2));
             group.memory_in_use = Some(memory);
         }
@@ -116,6 +124,7 @@ impl Case {
         let current_hosts = self.vms[first..first + count]
             .iter()
             .map(|vm| vm.current_host);
+        // An empty name marks an unplaced member.
         let current_hosts: Vec<String> = current_hosts
             .map(|host| host.map_or_else(String::new, |host| host_names[host].clone()))
             .collect();
@@ -134,20 +143,22 @@ impl Case {
         if current_hosts.iter().any(|host| !host.is_empty()) {
             group.current_hosts = current_hosts;
         }
+        // `Case::without_rule` matches this name.
         group.anti_affinity = vm.anti_affinity.map(|group| format!("apart{group}"));
         group.anti_affinity_by = vm.anti_affinity.map_or(FailureUnit::Host, |group| {
             self.anti_affinity_by[group as usize]
         });
         let rules = vm.rules.iter().map(|rule| self.rules[*rule].name.clone());
         group.rules = rules.collect();
-        let has_field = vm.keeps_affinity_field || !self.has_named_affinity(vm);
+        let uses_affinity_field = vm.keeps_affinity_field || !self.has_named_affinity(vm);
         group.affinity = vm
             .affinity
-            .filter(|_| has_field)
+            .filter(|_| uses_affinity_field)
             .map(|group| format!("together{group}"));
         group.affinity_by = self.affinity_by;
         group.possible_owners = vm.allowed.as_deref().map(to_names).unwrap_or_default();
-        // Storage limits a VM to some hosts just as a rule does.
+        // Storage limits a VM to some hosts just as a rule does. The priority only selects a
+        // sample of the VMs.
         if vm.priority == Priority::Low && group.possible_owners.len() > 1 {
             group.storage_hosts = std::mem::take(&mut group.possible_owners);
         }

@@ -8,6 +8,10 @@
 //! Invariant: every reported violation is real, but an empty result is not a proof. Capacity is not
 //! checked after sequential failures or with rearrangement, and at most `MAX_SETS` failure sets are
 //! checked per moment.
+//!
+//! A *failure unit* is a set of hosts that fail together. A `UnitIndex` refers to a different kind
+//! of unit, a set of VMs that must share a host. Likewise, a VM's `claim` (its demand and allowed
+//! hosts) is unrelated to a [`WaveClaim`].
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -81,6 +85,7 @@ pub fn false_claims(
     claims: &[WaveClaim],
 ) -> Vec<FalseClaim> {
     let mut violations = Vec::new();
+    // Each state is checked once, against the first claim in whose wave it occurs.
     let mut seen: BTreeSet<(Vec<HostIndex>, Vec<Option<HostIndex>>)> = BTreeSet::new();
     for claim in claims {
         for moment in moments(cluster, initial, schedule, claim.wave) {
@@ -124,6 +129,8 @@ pub fn moments(
         sort_by_key(&mut steps, |step| (step.end, step.back));
         for step in steps {
             let host = &mut vm_hosts[step.vm];
+            // A VM that is shut down is off during its step, and then runs on the same host. A
+            // migrating VM counts on its source until the step ends.
             match step.way {
                 MoveKind::ShutDown(_) if step.start <= instant && instant < step.end => {
                     *host = None
@@ -216,8 +223,10 @@ fn combinations(count: usize, size: usize) -> Vec<Vec<usize>> {
 /// Checks every possible witness location, and every order if failures are sequential.
 pub fn keeps_quorum(cluster: &Cluster, down: &[HostIndex], failed: &[Vec<HostIndex>]) -> bool {
     let voters = &cluster.voters;
+    // Only fault domains and sites have names.
     let named_units = voters.units.iter().enumerate();
     let named_units = named_units.filter(|(_, unit)| unit.name.is_some());
+    // The failure units that may contain the witness. `None` is outside all of them.
     let witness_locations: Vec<Option<usize>> = match voters.place {
         Location::Elsewhere | Location::Down => vec![None],
         Location::In(index) | Location::On(index, _) => vec![Some(index)],
@@ -386,6 +395,7 @@ fn restart_is_infeasible(cluster: &Cluster, moment: &Moment, failed: &[HostIndex
             }
         }
     }
+    // A unit was added once for each of its VMs. The search places the largest units first.
     pending.dedup();
     let memory_demand =
         |unit: &UnitIndex| restart_demand(cluster, *unit)[Dimension::Memory as usize];
@@ -415,6 +425,8 @@ fn add_signed(total: &mut [i128; Dimension::COUNT], amount: &[i64; Dimension::CO
     }
 }
 
+/// Whether `host` is allowed for all VMs that restart. Ignoring anti-affinity can hide a violation,
+/// but cannot report a false one.
 fn may_run(cluster: &Cluster, vms: &[VmIndex], host: HostIndex) -> bool {
     vms.iter().all(|vm| {
         let spec = &cluster.vms[*vm];

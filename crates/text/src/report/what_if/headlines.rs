@@ -1,4 +1,8 @@
 //! Answers in one line whether VMs can be added, or whether hosts can leave the cluster.
+//!
+//! A [`WhatIf`] has the assessments before and after a change, and the steps (moves and starts)
+//! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
+//! and takes precedence over the status after the change.
 
 use std::time::Duration;
 
@@ -65,6 +69,7 @@ pub fn rejection_headline(result: &WhatIf) -> Option<Headline> {
             "they do not fit",
             &after.check(check.kind).unwrap_or(check).reason(),
         ),
+        // `Obstacle::LostVms`.
         Some(_) => reject("another VM would stop", &after.headline),
         None if after.status != SummaryStatus::NotSafe => return None,
         None if before.status == SummaryStatus::NotSafe => reject(
@@ -113,12 +118,14 @@ pub fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> 
 /// The headline for a host failure, which states the VMs that are down and the next action.
 /// `down` has the names of those VMs, and `affected` also counts the VMs that restart.
 pub fn recovery_headline(result: &WhatIf, down: &[&str], affected: usize) -> Headline {
-    let (lead, pronoun) = match down[..] {
+    let (vm_outcome, pronoun) = match down[..] {
         [] if affected == 0 => ("No VM ran there.".to_owned(), ""),
         [] => ("HA restarts every VM.".to_owned(), ""),
         [vm] => (format!("{} is down.", excerpt(vm)), "it"),
         _ => (format!("{} are down.", vms(down.len() as u64)), "them"),
     };
+    // No full recovery was found. A quorum or storage failure takes precedence over the VMs'
+    // outcome, which leads the line only if some VM is down.
     if let Some(obstacle) = &result.obstacle {
         let (lead, rest) = match obstacle {
             Obstacle::Check(check) if check.kind == CheckKind::Quorum => {
@@ -132,12 +139,12 @@ pub fn recovery_headline(result: &WhatIf, down: &[&str], affected: usize) -> Hea
             }
             Obstacle::Check(check)
                 if check.kind == CheckKind::Capacity
-                    && missing_memory(&result.after.cluster).is_some() =>
+                    && memory_shortfall_sentence(&result.after.cluster).is_some() =>
             {
-                (lead.as_str(), "Stop other VMs or bring a host back.")
+                (vm_outcome.as_str(), "Stop other VMs or bring a host back.")
             }
             _ if down.is_empty() => ("The cluster may not recover.", ""),
-            _ => (lead.as_str(), "No way to run every VM was found."),
+            _ => (vm_outcome.as_str(), "No way to run every VM was found."),
         };
         return Headline::new(
             Status::Broken,
@@ -146,13 +153,15 @@ pub fn recovery_headline(result: &WhatIf, down: &[&str], affected: usize) -> Hea
             &obstacle_reason(result, obstacle),
         );
     }
+    // Every VM can run, so the rest of the line is the next action. The tone is `Broken` while a VM
+    // is down, and `Tight` if all run but steps remain.
     let move_count = leading_move_count(result);
     let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
     let (tone, rest) = match (down.is_empty(), move_count) {
         (true, 0) if result.steps.is_none() => {
             return Headline::new(
                 Status::Ok,
-                &lead,
+                &vm_outcome,
                 "No step is needed.",
                 "The remaining hosts have capacity for all VMs.",
             );
@@ -172,13 +181,13 @@ pub fn recovery_headline(result: &WhatIf, down: &[&str], affected: usize) -> Hea
             format!("{make_moves}, then start {pronoun}."),
         ),
     };
-    Headline::new(tone, &lead, &rest, &required_work(result))
+    Headline::new(tone, &vm_outcome, &rest, &required_work_sentences(result))
 }
 
 /// The headline for a drain or a retirement. `task` completes "you can …".
 pub fn evacuation_headline(result: &WhatIf, task: &str) -> Headline {
     let after = result.after.summary();
-    let work = required_work(result);
+    let work = required_work_sentences(result);
     match &result.obstacle {
         Some(obstacle @ Obstacle::OverBudget) => Headline::new(
             Status::Unknown,
@@ -204,7 +213,7 @@ pub fn evacuation_headline(result: &WhatIf, task: &str) -> Headline {
             &format!("you can {task}, but the status is then {}.", after.label),
             &work,
         ),
-        None if requirements(result).is_some() => Headline::new(
+        None if requirements_clause(result).is_some() => Headline::new(
             Status::Tight,
             "Yes,",
             &format!("you can {task}, with conditions."),
@@ -228,14 +237,15 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
     Some(format!("That takes about {}.", rounded_time(total)))
 }
 
-fn required_work(result: &WhatIf) -> String {
-    let required = requirements(result).map(|clauses| format!("You must {clauses}."));
+/// The conditions and the duration of the change. Empty if there is neither.
+fn required_work_sentences(result: &WhatIf) -> String {
+    let required = requirements_clause(result).map(|clauses| format!("You must {clauses}."));
     Vec::from_iter(required.into_iter().chain(duration_sentence(result))).join(" ")
 }
 
 /// Describes the combined memory shortfall of all remaining hosts, if any. The capacity check may
 /// report the shortfall of only one host.
-fn missing_memory(cluster: &Cluster) -> Option<String> {
+fn memory_shortfall_sentence(cluster: &Cluster) -> Option<String> {
     memory_shortfall(cluster).map(|missing| {
         format!(
             "The remaining hosts are {} short of memory for the protected VMs.",
@@ -247,16 +257,17 @@ fn missing_memory(cluster: &Cluster) -> Option<String> {
 fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
         Obstacle::Check(check) => {
-            let total_shortfall = (check.kind == CheckKind::Capacity).then(|| missing_memory(&result.after.cluster));
+            let total_shortfall = (check.kind == CheckKind::Capacity).then(|| memory_shortfall_sentence(&result.after.cluster));
             total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
         Obstacle::LostVms(lost) => format!("No remaining host can run {}.", name_list(lost)),
         Obstacle::NoMoves => "No order of moves was found that respects capacity and rules.".to_owned(),
+        // `Obstacle::OverBudget`.
         _ => "The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
     }
 }
 
 /// The conditions of the change, as a clause that follows "if you". `None` if there are none.
-fn requirements(result: &WhatIf) -> Option<String> {
+fn requirements_clause(result: &WhatIf) -> Option<String> {
     Some(list(conditions(result), usize::MAX)).filter(|clause| !clause.is_empty())
 }
