@@ -3,6 +3,14 @@
 //! `nodeSelector` and `nodeAffinity` select nodes, and `podAffinity` and `podAntiAffinity` select
 //! other VMs. `json_cells` writes each term as `app=db&tier=a|b`, followed by its topology key. A
 //! `?` marks an unsupported expression.
+//!
+//! A *term* matches if all its *requirements* (joined by `&`) do, and a requirement matches if the
+//! label has any of its values (joined by `|`). The *topology key* is the node label that defines a
+//! shared location. For example, the anti-affinity term `app=db:kubernetes.io/hostname` avoids
+//! nodes that run a VM labeled `app=db`.
+//!
+//! All tables are read before any rule is applied, because a selector may match objects in another
+//! table.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -106,6 +114,7 @@ impl KubernetesObjects {
             "spec.template.metadata.labels.",
         );
         let instance_columns = SelectorColumns::new(table, "spec.", "metadata.labels.");
+        // A key is a normalized header, such as `metadataname` for `metadata.name`.
         let cell = |row: &Row<'_>, key: &str| {
             let column = table.header.find_key(key);
             column
@@ -117,6 +126,7 @@ impl KubernetesObjects {
             let columns = match cell(row, "kind").as_str() {
                 "Node" => {
                     let mut labels = read_labels(row, &instance_columns.labels);
+                    // This lets a requirement on the node's name match like one on a label.
                     labels.insert("metadata.name".to_owned(), name.clone());
                     self.nodes.push(Node {
                         name,
@@ -192,6 +202,7 @@ impl KubernetesObjects {
             self.by_label()
         };
         for ((cluster, term), declaring) in guests_by_term {
+            // A term without a selector gets the marker for unsupported expressions.
             let (selector, topology_key) = term.rsplit_once(':').unwrap_or(("?", term));
             let selects_itself =
                 |guest: &&Guest| guest.labels.is_empty() || matches_term(selector, &guest.labels);
@@ -201,9 +212,12 @@ impl KubernetesObjects {
             if !is_supported {
                 unsupported.extend(&members);
             }
+            // A one-sided term gets no rule. A term with another topology key is flagged above, but
+            // still applies per host.
             if !declaring.iter().all(selects_itself) {
                 continue;
             }
+            // Every match meets the first requirement, so the label index yields all candidates.
             let first_requirement = selector.split('&').next().unwrap_or_default();
             let selected =
                 alternatives(first_requirement).filter_map(|label| guests_by_label.get(&label));

@@ -1,5 +1,12 @@
 //! Applies KubeVirt's run strategies, volumes and huge pages, and the limits of its nodes.
 //!
+//! A `VirtualMachine` defines a VM, and an *instance* (`VirtualMachineInstance`) is a running one.
+//! Instances have the format `INSTANCES_OF_VMS` if their file also has VMs, and otherwise
+//! `INSTANCES`. `read_node` runs for each node row, and `finish` once for the whole inventory.
+//!
+//! Field keys are lowercase JSON paths without dots, such as `specrunstrategy` for
+//! `spec.runStrategy`. Two keys separated by a comma are the paths in a VM and in an instance.
+//!
 //! Source: the KubeVirt user guide ("Run strategies", "Unresponsive nodes", "Hugepages support").
 
 mod requests;
@@ -104,6 +111,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
     let seen = super::rows(tables, VMS).chain(super::rows(tables, INSTANCES));
     let mut seen: BTreeSet<_> = seen.map(|entry| key(&entry)).collect();
     for entry in super::rows(tables, INSTANCES_OF_VMS).filter(|entry| seen.insert(key(entry))) {
+        // The problems added after this mark are attributed to this row below.
         let mark = inventory.problems.mark();
         match records::parse_vm(&entry, &mut inventory.problems) {
             Ok(mut record) => {
@@ -123,15 +131,16 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
     }
 }
 
+/// Applies the settings that depend on several tables, and warns that fencing is assumed.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_manager(inventory, tables, FORMATS, ClusterManager::KubeVirt);
-    let vms: BTreeSet<String> = super::rows(tables, VMS)
+    let vm_ids: BTreeSet<String> = super::rows(tables, VMS)
         .map(|entry| vm_id(&entry))
         .collect();
     inventory.edit_vms(instances(tables), |entry, record| {
         // Only an owner, such as a VirtualMachine or a replica set, starts an instance again.
-        let shows_owners = !vms.is_empty() || entry.table().header.has_key(OWNERS);
-        if shows_owners && !vms.contains(&record.id) && entry.field(OWNERS).is_none() {
+        let shows_owners = !vm_ids.is_empty() || entry.table().header.has_key(OWNERS);
+        if shows_owners && !vm_ids.contains(&record.id) && entry.field(OWNERS).is_none() {
             record.vm.highly_available = false;
         }
     });
@@ -166,6 +175,7 @@ fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
         vm.highly_available = false;
     }
     if parts("spectemplatespecvolumes, specvolumes").any(|volume| volume.starts_with("hostDisk:")) {
+        // This turns HA off. Only a VM that had it gets a warning.
         let should_restart = std::mem::take(&mut vm.highly_available);
         vm.host_bound = !vm.current_hosts.is_empty();
         if should_restart {
@@ -219,11 +229,13 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
                         .strip_prefix("hugepages-")
                         .is_some_and(|size| used_sizes.contains(size)),
                 });
+            // Other pods compete with the VMs only for ordinary memory.
             let pod_memory = requests::other_pods_memory(node)
                 .filter(|_| used_sizes.contains(""))
                 .unwrap_or_default();
             let usable = pools.filter_map(|(_, cell)| parse_quantity(cell));
             if node.field("statusallocatablememory").is_some() {
+                // Replace the reserve from `read_node` with all memory that the VMs cannot use.
                 record.host.reserve = Some(
                     usable
                         .fold(record.host.memory, units::Memory::minus)

@@ -1,4 +1,17 @@
 //! Cluster selection, and the resolution of host names in VM rows.
+//!
+//! Files are `(name, content)` pairs. A *form* has the options of the import dialog as a query
+//! string, and `""` sets none. `plan_lines` prints one line per host and then one per VM, with 2.5
+//! GHz as the default clock speed. `wording` compares messages with a snapshot.
+//!
+//! The tests expect these problems:
+//!
+//! - E3201: unsupported input.
+//! - E3205: a duplicate name, which gets a number.
+//! - E3308, E3313, E3314: local disks, several node groups and forthcoming instances in Ganeti.
+//! - E3410: several clusters. It is an error if none is chosen, and a warning if they are merged.
+//! - E3413: a VM's host cannot be identified.
+//! - E3416: logical processors count as cores.
 
 use headroom::format::import::{
     Choice, Kind, Options, Preview, detect_and_open_text, open, preview,
@@ -174,6 +187,8 @@ fn reads_rvtools_clusters_from_cluster_column() {
     assert_eq!(names, ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM"]);
 }
 
+/// Both clusters have a host `n1`. VM `d` (row 5) has no cluster, so its host is ambiguous. VM `e`
+/// has the wrong cluster, but there is only one `n2`.
 #[test]
 fn a_vm_runs_on_the_host_of_its_own_cluster() {
     let _wording = wording::snapshot!();
@@ -305,6 +320,7 @@ fn separates_same_name_clusters_by_datacenter() {
 #[test]
 fn resolves_partially_qualified_cluster_names() {
     let _wording = wording::snapshot!();
+    // Two datacenters have a cluster B. VM `w` is resolved by its host, but `u` has none.
     let hosts = "Host,Memory (GiB),Cores,Cluster,Datacenter\n\
          a1,64,8,A,x\nb1,64,8,B,x\nb2,64,8,B,y\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b2,B\nu,4,2,,B\n";
@@ -337,6 +353,7 @@ fn standalone_hosts_become_single_host_clusters() {
          lost,poweredOn,False,2,4096,,gone\n";
     let files = [("h", hosts), ("v", vms)];
     let clusters = offered_clusters(&files);
+    // Cluster C, the two standalone hosts, and an entry with 0 hosts for the VM `lost`.
     assert_eq!(clusters.len(), 4);
     for (label, values) in
         clusters
@@ -407,6 +424,7 @@ fn separates_clusters_in_every_export_format() {
         let names: Vec<&str> = plans.iter().map(|(name, _)| name.as_str()).collect();
         assert_eq!(names, ["A", "B"], "{hosts}");
         for (_, lines) in plans {
+            // One host and one VM.
             assert_eq!(lines.lines().count(), 2, "{hosts}: {lines}");
         }
     };

@@ -7,6 +7,25 @@
 //! disk|CPUs|role|group`. An instance line starts with
 //! `name|memory|disk|vCPUs|status|auto-balance|primary|secondary|disk template|tags`. Sizes are in
 //! MiB.
+//!
+//! The role is `Y` (offline), `N` (online) or `M` (master). The disk template is `ext` (shared),
+//! `drbd` (mirrored to the secondary node) or `plain` (local). A VM without `possible_owners` may
+//! run on any host.
+//!
+//! The tests expect these problems:
+//!
+//! - E3205: duplicate name.
+//! - E3301: missing or unreadable field.
+//! - E3302, E3304: unknown node, unknown node group.
+//! - E3303: the primary node is also the secondary.
+//! - E3305, E3306: a node reports too little or too much free memory.
+//! - E3307: offline node.
+//! - E3308, E3309: local disks, DRBD without a secondary node.
+//! - E3310: several exclusion tags, of which only one applies.
+//! - E3311: an instance without auto-balance still counts.
+//! - E3312: the vCPU ratio is not enforced.
+//! - E3313: several node groups.
+//! - E3314: a forthcoming (not yet created) instance is skipped.
 
 mod hcheck;
 
@@ -22,6 +41,7 @@ fn cluster_text(nodes: &[&str], instances: &[&str]) -> String {
 }
 
 fn cluster_text_with_tags(nodes: &[&str], instances: &[&str], tags: &str) -> String {
+    // The instance policy. `4.0` is the ratio of vCPUs to cores.
     let policy =
         "|128,1,1024,1,1,1|128,1,1024,1,1,1;32768,8,1048576,16,8,12|plain,drbd,ext|4.0|32.0";
     format!(
@@ -219,6 +239,7 @@ fn a_node_that_cannot_be_reached_is_offline() {
     assert_eq!(codes(&opened.problems), ["E3307", "E3307", "E3307"]);
 }
 
+/// The cluster tag `htools:iextags:service` makes each `service:*` tag an exclusion tag.
 #[test]
 fn exclusion_tags_are_anti_affinity() {
     let opened = open(&cluster_text_with_tags(
@@ -287,11 +308,13 @@ fn vcpu_ratio_never_blocks_a_restart() {
             "i2|1024|0|4|running|Y|b||ext||1",
         ],
     );
+    // After a failure, 8 vCPUs run on 4 cores, so the importer raises the ratio to 2.
     let tight = open(&text.replace("|4.0|", "|1.0|"));
     assert_eq!(tight.plan.policy.vcpus_per_core, Some(CpuRatio::new(2)));
     assert_eq!(codes(&tight.problems), ["E3312"]);
     let ample = open(&text);
     assert_eq!(ample.plan.policy.vcpus_per_core, Some(CpuRatio::new(4)));
+    // The policy line starts with `|128`.
     let without_policy = open(text.split("|128").next().unwrap());
     assert_eq!(without_policy.plan.policy.vcpus_per_core, None);
 }
@@ -331,6 +354,7 @@ fn assert_rejected(nodes: &[&str], instances: &[&str], code: &str, row: usize, v
     wording::check(&problem.cause, values);
 }
 
+/// Nodes start in row 3. With one node, instances start in row 5.
 #[test]
 fn each_inconsistency_has_a_specific_error() {
     let _wording = wording::snapshot!();

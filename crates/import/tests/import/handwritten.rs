@@ -1,11 +1,20 @@
 //! Layouts of manually maintained tables: units in their own column or row, several machines in one
 //! row, switches among servers, and wiki tables.
+//!
+//! `assert_import` takes the input and the expected plan, as one line per host or VM group. Hosts
+//! have the default clock speed of 2.5 GHz.
 
 use headroom::format::import::{Opened, detect_and_open_text};
 use headroom::model::PlatformId;
 use test_support::inventories::{codes, open_with_form, plan_lines};
 
 use crate::helpers::assert_import;
+
+// Problem codes.
+const SEVERAL_CLUSTERS: &str = "E3410";
+const ASSUMED_PLATFORM: &str = "E3412";
+const SUSPICIOUS_HOST: &str = "E3428";
+const UNEXPANDED_NAME_RANGE: &str = "E3430";
 
 const EXPECTED_HOSTS: &str = "k1 192 GiB 24 cores 2.5 GHz\nk2 192 GiB 24 cores 2.5 GHz\n";
 const HOSTS: &str = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n\n";
@@ -57,7 +66,7 @@ fn expands_name_ranges_and_multipliers() {
         "web08 8 GiB 2 vCPU\nweb09 8 GiB 2 vCPU\nweb10 8 GiB 2 vCPU\ndb1 32 GiB 4 vCPU\n\
          db2 32 GiB 4 vCPU\n5 × 5x Desktop 4 GiB 2 vCPU\nsql-01-02 1 GiB 1 vCPU\n",
     );
-    assert_eq!(codes(&open_with_form(&[("l", table)], "")), ["E3430"]);
+    assert_eq!(codes(&open_with_form(&[("l", table)], "")), [UNEXPANDED_NAME_RANGE]);
     // Names in a tool's export are never expanded.
     let tool_export = "Name,PowerState,NumCpu,MemoryGB,VMHost\ndb1-db2,PoweredOn,2,8,k1\n";
     assert_eq!(
@@ -92,6 +101,7 @@ fn detects_unavailable_hosts_from_any_column() {
             "Host,Cores,RAM (GB),Active\nk1,24,192,x\nk2,24,192,\n",
             " maintenance",
         ),
+        // Notes about the past or the future leave a host in service.
         (
             "Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,replaced broken disk in March\n",
             "",
@@ -107,6 +117,7 @@ fn detects_unavailable_hosts_from_any_column() {
     ] {
         let imported = detect_and_open_text(table, None).unwrap();
         let summary = plan_lines(&imported.plan);
+        // A host's line ends with its clock speed and its state, which is empty if in service.
         let last_host_state = summary.trim_end().rsplit("GHz").next().unwrap();
         assert_eq!(last_host_state, state, "{table}{:#?}", imported.problems);
     }
@@ -144,7 +155,7 @@ fn no_cluster_spans_two_vcenters_or_datacenters() {
         let table =
             format!("Host,Cores,RAM (GB),{header}\nk1,24,192,7\nk2,24,192,7\nk3,24,192,8\n");
         let problem = detect_and_open_text(&table, None).unwrap_err();
-        assert_eq!(problem.code.to_string(), "E3410", "{header}: {problem}");
+        assert_eq!(problem.code.to_string(), SEVERAL_CLUSTERS, "{header}: {problem}");
     }
 }
 
@@ -156,6 +167,7 @@ fn reads_wiki_markdown_json_and_key_value_layouts() {
     let wiki = "{| class=\"wikitable\"\n! Host !! Cores !! RAM\n|-\n| k1 || 24 || 192 GB\n|-\n| k2\n| 24\n\
                 | 192 GB\n|}\n\n{|\n! VM !! vCPU !! RAM !! Host\n|-\n| post || 4 || 16 GB || k1\n|}\n";
     let jira = "||Host||Cores||RAM||\n|k1|24|192 GB|\n|k2|24|192 GB|\n\n||VM||vCPU||RAM||Host||\n|post|4|16 GB|k1|\n";
+    // Code and link markup is removed, and the struck-out VM is skipped.
     let markdown = "| Host | Cores | RAM |\n|---|---|---|\n| `k1` | 24 | 192 GB |\n| [k2](k2.md) | 24 | 192 GB |\n\n\
                     | VM | vCPU | RAM | Host |\n|---|---|---|---|\n| post | 4 | 16 GB | k1 |\n| ~~old~~ | 4 | 16 GB | k2 |\n";
     let json_lines = "{\"name\":\"k1\",\"type\":\"host\",\"cores\":24,\"memory_gb\":192}\n\
@@ -166,6 +178,7 @@ fn reads_wiki_markdown_json_and_key_value_layouts() {
     let key_value = "Host: k1\nCores: 24\nRAM: 192 GB\n\nHost: k2\nCores: 24\nRAM: 192 GB\n\n\
                     VM: post\nvCPU: 4\nRAM: 16 GB\nHost: k1\n";
     let multiline_headers = "\"Host\nname\";\"CPU\ncores\";\"RAM\n(GB)\"\nk1;24;192\nk2;24;192\n\nVM;vCPU;RAM (GB);Host\npost;4;16;k1\n";
+    // Headers with line breaks also work in a VM table without a host table.
     let vms_only = "\"VM\nname\";vCPU;\"RAM\n(GB)\";Host\npost;4;16;k1\n";
     assert_eq!(open_with_form(&[("list", vms_only)], "").plan.vms.len(), 1);
     for text in [
@@ -213,7 +226,7 @@ fn detects_platform_from_caption_or_column() {
     ] {
         let imported = detect_and_open_text(table, None).unwrap();
         assert_eq!(imported.plan.platform, platform, "{table}");
-        assert!(!codes(&imported).contains(&"E3412".to_owned()), "{table}");
+        assert!(!codes(&imported).contains(&ASSUMED_PLATFORM.to_owned()), "{table}");
     }
 }
 
@@ -253,7 +266,7 @@ fn skips_localized_totals_without_second_warning() {
         let imported = open_with_form(&[("list", &table)], "");
         assert_eq!(imported.plan.host_count(), 2, "{total}");
         assert!(
-            !codes(&imported).contains(&"E3428".to_owned()),
+            !codes(&imported).contains(&SUSPICIOUS_HOST.to_owned()),
             "{total}: {:#?}",
             imported.problems
         );

@@ -1,6 +1,10 @@
 //! Keyboard and pointer navigation between the marks of a chart.
 //!
 //! Marks with a description are read row by row, from left to right.
+//!
+//! A *mark* is a shape in a row, such as a bar or a dot. Its *description* is its `title`, and
+//! navigation skips marks whose title is empty. Points are `(x, y)` within a row, with x from 0 to
+//! `AXIS_LENGTH`.
 
 use super::AXIS_LENGTH;
 use super::drawing::{Drawing, Mark, Row, Shape};
@@ -58,7 +62,7 @@ impl Drawing {
         let Some(index) = index else {
             return Some(if step == Direction::Last { last } else { first });
         };
-        let current = positions[index];
+        let (current_row, current_mark) = positions[index];
         let other_row = match step {
             Direction::First => return Some(first),
             Direction::Last => return Some(last),
@@ -66,25 +70,26 @@ impl Drawing {
             Direction::Previous => return Some(positions[index.saturating_sub(1)]),
             Direction::Down => positions[index..]
                 .iter()
-                .find(|position| position.0 > current.0),
+                .find(|(row, _)| *row > current_row),
             Direction::Up => positions[..index]
                 .iter()
                 .rev()
-                .find(|position| position.0 < current.0),
+                .find(|(row, _)| *row < current_row),
         };
-        let point = center(&self.rows[current.0].marks[current.1].shape);
+        let point = center(&self.rows[current_row].marks[current_mark].shape);
         match other_row {
             Some((row, _)) => self.nearest(*row, point),
-            None => Some(current),
+            None => Some((current_row, current_mark)),
         }
     }
 
     /// The described mark of a row that is nearest to a point. The topmost wins a tie.
     pub fn nearest(&self, row: usize, point: (f64, f64)) -> Option<MarkPosition> {
+        // Later marks are drawn on top, and `min_by` keeps the first minimum.
         let marks = self.rows.get(row)?.marks.iter().enumerate().rev();
         let described = marks.filter(|(_, mark)| !mark.title.is_empty());
         let distances = described.map(|(index, mark)| (index, distance(&mark.shape, point)));
-        let nearest = distances.min_by(|a, b| a.1.total_cmp(&b.1));
+        let nearest = distances.min_by(|(_, a), (_, b)| a.total_cmp(b));
         nearest.map(|(mark, _)| (row, mark))
     }
 
@@ -96,6 +101,7 @@ impl Drawing {
             described.map(move |(index, mark)| (center(&mark.shape), (row, index)))
         });
         let mut positions: Vec<((f64, f64), MarkPosition)> = positions.collect();
+        // By row, then by the x coordinate of the center.
         sort_by(&mut positions, |(point, position), (other_point, other)| {
             let rows = position.0.cmp(&other.0);
             rows.then(point.0.total_cmp(&other_point.0))
@@ -122,6 +128,7 @@ fn center(shape: &Shape) -> (f64, f64) {
 
 /// The squared distance from a point to a shape. One unit of width counts as a pixel.
 fn distance(shape: &Shape, (x, y): (f64, f64)) -> f64 {
+    // The distance from a coordinate to an interval, which is zero inside it.
     let gap = |start: f64, length: f64, coordinate: f64| {
         (start - coordinate)
             .max(coordinate - start - length)
@@ -187,6 +194,7 @@ mod tests {
             assert_eq!(tooltip.as_deref(), Some(expected), "step {number}");
         }
         assert_eq!(drawing.step(None, Direction::Last), Some((2, 0)));
+        // An invalid position leads to the first mark, "early".
         assert_eq!(drawing.step(Some((7, 7)), Direction::Up), Some((1, 2)));
         assert_eq!(Drawing::default().step(None, Direction::Next), None);
     }

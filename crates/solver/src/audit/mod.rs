@@ -3,6 +3,15 @@
 //! It shares no code with the solvers. It sums the demands of single VMs in wide integers and
 //! checks each rule separately. Each check visits every VM once, so its cost is small.
 //!
+//! A *unit* is one VM, or several that must share a host. A VM's *claim* is its demand, its allowed
+//! hosts and its anti-affinity groups (`exclusions`). A *location* is the host, fault domain or
+//! site that members of such a group must not share. A *shed* VM stays down or is shut down to free
+//! capacity.
+//!
+//! Placements and outcomes are checked in two stages. The first lists the running VMs, and finds
+//! missing or wrongly moved units. The second, `check_state`, checks rules and capacity. Migrations
+//! are checked after every step instead.
+//!
 //! Invariant: every placement from a solver is checked before it is shown. One that fails is
 //! withheld, and the result is undecided.
 
@@ -129,6 +138,7 @@ pub fn placement(cluster: &Cluster, placement: &Placement) -> Vec<Violation> {
 /// must be together, and spare hosts must be able to replace the others.
 pub fn planned(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Violation> {
     let mut violations = placement(cluster, &planned.placement);
+    // Only affinity groups that are currently split consist of several units.
     for group in &cluster.apart {
         let mut units = group.units.iter();
         let first_host = units
@@ -357,8 +367,8 @@ pub fn moves(
     }
     let mut violations = Vec::new();
     for (unit, to) in steps {
-        let from = std::mem::replace(&mut current_hosts[unit], to);
-        tally_unit(cluster, unit, from, -1, &mut used, &mut members);
+        let source = std::mem::replace(&mut current_hosts[unit], to);
+        tally_unit(cluster, unit, source, -1, &mut used, &mut members);
         tally_unit(cluster, unit, to, 1, &mut used, &mut members);
         let capacity = &cluster.hosts[to].capacity;
         for dimension in Dimension::ALL {
@@ -427,9 +437,9 @@ fn check_state(
     violations: &mut Vec<Violation>,
 ) {
     let mut used = vec![[0i128; Dimension::COUNT]; cluster.hosts.len()];
+    let mut has_arrival = vec![false; cluster.hosts.len()];
     // A host has a start if it runs any VM that was not originally on it. Only such hosts must keep
     // the platform's minimum of free memory.
-    let mut has_arrival = vec![false; cluster.hosts.len()];
     let mut has_start = vec![false; cluster.hosts.len()];
     let mut members: Vec<GroupMember> = Vec::new();
     for instance in running {
@@ -476,6 +486,7 @@ fn check_state(
             let d = dimension as usize;
             let mut capacity = i128::from(host.capacity.0[d]);
             if dimension == Dimension::Memory && !has_start[host_index] {
+                // `host.capacity` excludes this memory, but VMs that already run may use it.
                 capacity += i128::from(host.kept_free_at_start);
             }
             if sums[d] > capacity {
@@ -500,6 +511,7 @@ fn check_anti_affinity(
     scope: Scope,
     violations: &mut Vec<Violation>,
 ) {
+    // The field order of `GroupMember` makes members with the same location and group adjacent.
     members.sort_unstable();
     for colocated in members.chunk_by(|a, b| (a.location, a.group) == (b.location, b.group)) {
         let is_checked = scope == Scope::All || colocated.iter().any(|member| member.arrives);

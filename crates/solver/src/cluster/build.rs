@@ -1,4 +1,13 @@
 //! Builds a [`Cluster`] from a plan whose values are in range.
+//!
+//! The parent module defines units, kinds and claims. After the hosts are expanded, the passes run
+//! in this order:
+//!
+//! - Find the *anchors*, which are the locations of fault domain and site affinity rules.
+//! - Number the hard anti-affinity groups, before any VM can add a soft one.
+//! - Add the VMs with their units and kinds, and then the kind of the probe VM.
+//! - Add the empty kind, if the VMs include a split affinity group (`apart`).
+//! - Add the migration kinds last, because every other kind needs an entry.
 
 use std::collections::BTreeMap;
 
@@ -41,6 +50,7 @@ impl Cluster {
         let max_vcpus_everywhere = hosts.iter().map(|host| host.most_vcpus).min();
         let probe = probe_vm(plan, policy);
         let vm_count = plan.vm_count() as usize;
+        // The empty lists, `probe` and `nothing` are placeholders that the passes below fill in.
         let mut builder = Builder {
             host_affinity: rules.merged_affinity(FailureUnit::Host),
             location_affinity: rules.merged_location_affinity(),
@@ -71,7 +81,7 @@ impl Cluster {
                 nothing: KindIndex(0),
                 migration_kinds: Vec::new(),
                 limits: super::limits::LimitInputs::new(plan, policy, probe),
-                hidden_domain: plan.hidden_domain().to_owned(),
+                hidden_suffix: plan.hidden_domain().to_owned(),
                 host_groups: GroupNames::new(
                     plan.hosts
                         .iter()
@@ -125,8 +135,8 @@ impl Cluster {
     /// Updates the cluster for a plan in which only host states, the failure target and the hosts
     /// of VMs have changed.
     ///
-    /// `placement` must give each unit its host in the plan, which is in service. Kinds and units stay as they are, so
-    /// no VM may have moved whose allowed hosts depend on where it runs.
+    /// `placement` must give each unit its host in the plan, which is in service. Kinds and units
+    /// stay as they are, so no VM may have moved whose allowed hosts depend on where it runs.
     #[doc(hidden)]
     pub fn relocate(&mut self, plan: &Plan, placement: &Placement) {
         let policy = &EffectivePolicy::from_plan(plan);
@@ -280,6 +290,8 @@ impl Builder<'_> {
         let mut split_indices: Vec<Option<usize>> = vec![None; affinity_groups.rules.len()];
         for (group, vm) in self.plan.vms.iter().enumerate() {
             let is_counted_vm = is_counted(self.policy, vm);
+            // The members share this kind, unless they are bound to their hosts or have replicas.
+            // Their allowed hosts then depend on where each one runs.
             let base_kind = self.kind_of(vm, Some(group));
             let base_index = (is_counted_vm && !vm.host_bound).then(|| self.kind_index(&base_kind));
             let is_unrestricted = !vm.host_bound && vm.copies_on.is_empty();
@@ -290,6 +302,7 @@ impl Builder<'_> {
                 let restricted = (is_counted_vm && !is_unrestricted)
                     .then(|| self.restrict_to_hosts(&base_kind, vm, current_host));
                 let kind = restricted.as_ref().unwrap_or(&base_kind);
+                // `None` if the VM needs no host.
                 let kind_index = match &restricted {
                     _ if !is_counted_vm || self.stays_down(kind, home) => None,
                     Some(kind) => Some(self.kind_index(kind)),
@@ -384,6 +397,7 @@ impl Builder<'_> {
                 .migration_kinds
                 .push(migration_kind.unwrap_or(same_kind));
         }
+        // Each counterpart added above is its own migration kind.
         for added in self.cluster.migration_kinds.len()..self.kinds.len() {
             self.cluster.migration_kinds.push(KindIndex(added as u32));
         }
@@ -511,6 +525,7 @@ impl Builder<'_> {
     }
 
     /// Adds a VM to the unit of its affinity group, and merges the VM's kind into the unit's.
+    /// `off` is the VM's host if that is offline. It applies only if the unit has no host yet.
     fn add_to_unit(
         &mut self,
         unit: UnitIndex,

@@ -14,6 +14,9 @@
 //! - A [`FailureUnit`] is a set of hosts that fail together. It is unrelated to a [`Unit`] of VMs.
 //! - A *sheddable* VM may stay down after a failure, or be shut down to free capacity.
 //! - The *probe VM* is the VM size in which headroom is counted.
+//!
+//! The current host of a VM or a unit is in at most one of three fields, depending on the host's
+//! state: `home` (in service), `leaves` (in maintenance) or `off` (offline).
 
 use std::borrow::Cow;
 use std::hash::{Hash, Hasher};
@@ -90,6 +93,7 @@ pub struct Cluster {
     /// The sets of hosts that fail together. They contain only hosts in service.
     pub failure_units: Vec<FailureUnit>,
     /// Whether single hosts, fault domains or sites fail, according to the policy.
+    /// This enum of the model only shares its name with this module's [`FailureUnit`].
     pub failure_unit: crate::model::FailureUnit,
     /// The quorum configuration.
     pub voters: Voters,
@@ -111,8 +115,8 @@ pub struct Cluster {
     pub(crate) migration_kinds: Vec<KindIndex>,
     limits: limits::LimitInputs,
     host_groups: group_names::GroupNames,
-    /// The suffix that host labels omit.
-    hidden_domain: String,
+    /// The DNS suffix that host labels omit.
+    hidden_suffix: String,
     vm_groups: group_names::GroupNames,
 }
 
@@ -316,7 +320,7 @@ impl Cluster {
     /// The host's name for sentences, tables and charts. See [`crate::model::HostLabels`].
     pub fn host_label(&self, host: HostIndex) -> String {
         let name = self.host_name(host);
-        name.strip_suffix(&self.hidden_domain)
+        name.strip_suffix(&self.hidden_suffix)
             .unwrap_or(&name)
             .to_owned()
     }
@@ -381,9 +385,13 @@ impl Cluster {
     /// allowed host and none of its VMs restarts.
     pub fn bound_to(&self, kind: KindIndex) -> Option<HostIndex> {
         let kind = self.kind(kind);
-        let set = kind.running.allowed.filter(|_| !kind.restarts)?;
+        if kind.restarts {
+            return None;
+        }
+        let set = kind.running.allowed?;
         let mut hosts = self.allowed_sets[set].iter();
-        hosts.next().filter(|_| hosts.next().is_none())
+        let first = hosts.next()?;
+        hosts.next().is_none().then_some(first)
     }
 
     /// The cluster with each set of units that must share a host merged into its first unit. The
@@ -443,6 +451,8 @@ impl Cluster {
         let restricted = KindIndex(find_or_push(&mut self.kinds, kind) as u32);
         // A newly added kind needs its entry in `migration_kinds`.
         if restricted.position() == self.migration_kinds.len() {
+            // If the original is its own migration kind, so is the new kind. Otherwise they share
+            // the original's.
             let migration_kind =
                 Some(self.migration_kind(original)).filter(|kind| *kind != original);
             self.migration_kinds
@@ -465,6 +475,8 @@ impl Cluster {
     /// must be restartable.
     pub fn is_movable(&self, kind: KindIndex) -> bool {
         let kind = self.kind(kind);
+        // `kept` covers the VMs that keep running, and `least` the restartable ones. They differ if
+        // the unit has a VM that keeps running but cannot restart.
         kind.restarts && kind.kept == kind.least
     }
 

@@ -8,6 +8,10 @@
 //! It handles only units that may run on every host. A step budget and a fixed seed make it
 //! deterministic.
 //!
+//! A *unit* is one VM, or several that must share a host. A *batch* is a number of identical units,
+//! and `need` selects which of their demands applies. `Packing::puts` lists the assignments made so
+//! far, so truncating it backtracks.
+//!
 //! Invariant: a returned packing is complete and valid. Finding none proves nothing.
 
 use super::{Batch, Need, Packing, budget};
@@ -50,6 +54,7 @@ pub(crate) fn pack_by_bisection(
     let mut search = BisectionSearch {
         free,
         steps_left: steps,
+        // Xorshift works with any nonzero seed.
         rng_state: 0x9E37_79B9_7F4A_7C15,
         packing: Packing::default(),
     };
@@ -126,6 +131,7 @@ impl BisectionSearch<'_> {
         self.shuffle(&mut units);
         let other_hosts = hosts.split_off(hosts.len() / 2);
         let capacities = [self.total_free(&hosts), self.total_free(&other_hosts)];
+        // `units` keeps those whose splits are enumerated.
         let greedy_units = units.split_off(units.len().min(MAX_ENUMERATED_UNITS));
         let mut parts = [Vec::new(), Vec::new()];
         let mut loads = [Size::ZERO; 2];
@@ -143,7 +149,9 @@ impl BisectionSearch<'_> {
         let half = units.len() / 2;
         let mask = self.balance(&units[..half], &units[half..], loads, capacities)?;
         for (index, unit) in units.into_iter().enumerate() {
-            parts[usize::from(mask >> index & 1 == 0)].push(unit);
+            // A set bit selects side 0.
+            let side = usize::from(mask >> index & 1 == 0);
+            parts[side].push(unit);
         }
         let [first, second] = parts;
         Some([
@@ -177,6 +185,7 @@ impl BisectionSearch<'_> {
         total_demand += loads[1];
         let mut total_capacity = capacities[0];
         total_capacity += capacities[1];
+        // Sorted by this dimension, the sums that can complete a split form one contiguous range.
         let tightest = tightest_dimension(&total_demand, &total_capacity);
         let mut second_sums = subset_sums(second);
         // This is a hot path, so it uses the faster sort of the standard library.
@@ -185,6 +194,7 @@ impl BisectionSearch<'_> {
         self.steps_left = self
             .steps_left
             .saturating_sub((first_sums.len() + second_sums.len()) as u64);
+        // The slack and the mask of the best split. Slack is the smallest free share of a side.
         let mut best: Option<(f64, u32)> = None;
         let mut compared = 0;
         for (size, mask) in &first_sums {
@@ -196,16 +206,16 @@ impl BisectionSearch<'_> {
             let start = second_sums.partition_point(|(size, _)| size.0[tightest] < min_amount);
             for (size, second_mask) in &second_sums[start..] {
                 self.steps_left = self.steps_left.saturating_sub(1);
-                let mut load_a = load;
-                load_a += *size;
-                if load_a.0[tightest] > capacities[0].0[tightest] || self.steps_left == 0 {
+                let mut side_0_load = load;
+                side_0_load += *size;
+                if side_0_load.0[tightest] > capacities[0].0[tightest] || self.steps_left == 0 {
                     break;
                 }
-                let mut load_b = total_demand;
-                load_b -= load_a;
-                if load_a.fits(&capacities[0]) && load_b.fits(&capacities[1]) {
-                    let slack = min_free_share(&load_a, &capacities[0])
-                        .min(min_free_share(&load_b, &capacities[1]));
+                let mut side_1_load = total_demand;
+                side_1_load -= side_0_load;
+                if side_0_load.fits(&capacities[0]) && side_1_load.fits(&capacities[1]) {
+                    let slack = min_free_share(&side_0_load, &capacities[0])
+                        .min(min_free_share(&side_1_load, &capacities[1]));
                     if best.is_none_or(|(best_slack, _)| slack > best_slack) {
                         best = Some((slack, mask | second_mask << first.len()));
                     }

@@ -3,6 +3,11 @@
 //! To *refute* a packing problem is to prove that it has no solution. Each [`Reason`] is a
 //! certificate with the numbers that a person, or independent code, needs to check it.
 //!
+//! A *unit* is one VM, or several that must share a host. A *batch* is a number of identical units
+//! (one *kind*). `need` selects their *claim*, which is a demand with its allowed hosts and
+//! anti-affinity groups (`exclusions`). A host is *open* if it is available for packing, *legal*
+//! for a claim if the rules allow it there, and *accepts* the claim if it also has the capacity.
+//!
 //! Invariant: a returned reason is a proof. The absence of one does not imply that the units fit.
 
 use serde::{Deserialize, Serialize};
@@ -179,6 +184,7 @@ fn refute_by_size(summary: &DemandSummary) -> Option<Reason> {
         }) => summary.missing_share(shortage.dimension, shortage.missing),
         _ => 0.0,
     };
+    // The oversized unit wins a tie.
     match &sum {
         Some(Reason::Sum {
             dimension,
@@ -199,6 +205,7 @@ pub fn nearest_shortage(free: &FreeCapacity, claim: &Claim) -> Option<Shortage> 
         if !free.is_legal(claim, host) {
             continue;
         }
+        // A host is rated by the dimension with its largest relative shortfall.
         let (mut worst, mut worst_share) = (None, f64::NEG_INFINITY);
         for dimension in Dimension::ALL {
             let missing = demand[dimension] - free.on_host(host)[dimension];
@@ -230,7 +237,8 @@ fn refute_by_anti_affinity(free: &FreeCapacity, batches: &[Batch], need: Need) -
         return None;
     }
     let mut member_counts = vec![0u32; cluster.exclusion_groups.len()];
-    // For each group, a lower bound on its possible hosts. It rules out most groups without the full count below.
+    // For each group, a lower bound on its possible hosts. It rules out most groups without the
+    // full count below.
     let mut min_hosts = vec![0u32; member_counts.len()];
     for batch in batches {
         for group in free.exclusions(need.claim(cluster.kind(batch.kind))) {
@@ -249,6 +257,7 @@ fn refute_by_anti_affinity(free: &FreeCapacity, batches: &[Batch], need: Need) -
             }
         }
     }
+    // A group with one member cannot conflict with itself, hence the minimum of 1.
     let suspect_groups = (0u32..)
         .zip(member_counts)
         .filter(|(group, count)| *count > min_hosts[*group as usize].max(1));
@@ -317,6 +326,7 @@ fn refute_by_sum(free: &FreeCapacity, needed: &Size, hosts: Option<usize>) -> Op
     let cluster = free.cluster();
     let set: Option<&HostSet> = hosts.map(|index| &cluster.allowed_sets[index]);
     let mut capacity = Size::ZERO;
+    // An overloaded host has negative free capacity, which must not reduce that of the others.
     let add = |host: HostIndex| capacity += Size(free.on_host(host).0.map(|amount| amount.max(0)));
     match set {
         Some(set) => set.iter().filter(|host| free.is_open(*host)).for_each(add),

@@ -8,6 +8,9 @@
 //! fractional surrogate bound. If it reaches its step limit, dynamic programming over the items
 //! follows, which drops dominated states.
 //!
+//! An item has an *index* in the caller's list and a *position* in the search order. Returned
+//! counts are always by index.
+//!
 //! Invariant: both methods return a valid upper bound, calculated in integers. Reaching a limit
 //! only weakens it.
 
@@ -138,6 +141,7 @@ impl<'a> Knapsack<'a> {
     /// points per weight. Each such item appears in exactly one filling.
     pub(crate) fn disjoint_fillings(&self, used: &[u32]) -> Vec<Vec<u32>> {
         let unused = self.order.iter().copied().filter(|index| used[*index] == 0);
+        // The loop ends only if every item with a nonzero `max_count` fits on the empty host.
         let mut remaining: Vec<usize> = unused.collect();
         let mut fillings = Vec::new();
         while !remaining.is_empty() {
@@ -264,6 +268,7 @@ impl<'a> Knapsack<'a> {
                     }
                     let remaining_bound =
                         self.fractional_bound(position + 1, self.max_weight - extended.weight);
+                    // Skip a state that cannot beat the best filling. A larger count still might.
                     if extended.value.saturating_add(remaining_bound) <= best_value {
                         continue;
                     }
@@ -403,6 +408,8 @@ fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
     let mut maxima: Vec<Option<usize>> = vec![None; vcpus.len() + 1];
     let mut frontier: Vec<PartialFilling> = Vec::new();
     for state in states {
+        // Ranks start at 1. Query the states with at most as many vCPUs. The expression `node &
+        // node.wrapping_neg()` is the lowest set bit.
         let rank = vcpus.partition_point(|vcpus| *vcpus <= state.used[Dimension::Vcpus]);
         let mut node = rank;
         let mut dominated = false;
@@ -413,6 +420,7 @@ fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
         if dominated {
             continue;
         }
+        // Insert the state into every node that covers its rank.
         let mut node = rank;
         while node < maxima.len() {
             if maxima[node].is_none_or(|best| state.value > frontier[best].value) {
@@ -592,6 +600,7 @@ fn fractional_optimum(mut items: Vec<FractionalItem>) -> f64 {
 /// Approximates the argument between 0 and 1 that minimizes a unimodal `cost`.
 fn golden_section_minimum(cost: impl Fn(f64) -> f64) -> f64 {
     let (mut low, mut high) = (0.0, 1.0);
+    // Each step keeps 0.618 (the inverse golden ratio) of the interval, so 25 leave under 1e-5.
     for _ in 0..25 {
         let (first, second) = (low + (high - low) * 0.382, low + (high - low) * 0.618);
         if cost(first) <= cost(second) {
@@ -618,6 +627,7 @@ mod tests {
                 size[*dimension] = other;
                 size
             };
+            // The nine base-3 digits give each item two sizes and its points, each from 1 to 3.
             for case in 0..3_i64.pow(9) {
                 let digit = |position| 1 + case / 3_i64.pow(position) % 3;
                 let items = [0, 1, 2].map(|item| Item {
@@ -628,6 +638,7 @@ mod tests {
                 let points = [6, 7, 8].map(digit);
                 let knapsack = Knapsack::new(&items, size(5, 5), &points);
                 let optimum = knapsack.branch_and_bound(u64::MAX).value;
+                // With zero steps, the incumbent is the empty filling.
                 let filling = knapsack.dynamic_program(knapsack.branch_and_bound(0), &mut 1_000);
                 assert_eq!(filling.bound, optimum, "{items:?}, {points:?}");
             }

@@ -13,6 +13,10 @@
 //! If VMs remain unplaced, the dual values prove infeasibility. Otherwise x divides the kinds among
 //! the host classes.
 //!
+//! A *unit* is one VM, or several that must share a host. A *batch* is a number of identical units
+//! (one *kind*), and `need` selects their *claim* (demand and constraints). A *row* is a linear
+//! constraint that every host of a class must satisfy, such as its capacity (`Row::Room`).
+//!
 //! Invariant: infeasibility is verified in integers. A fractional solution does not prove that a
 //! packing exists.
 
@@ -51,7 +55,7 @@ const MAX_BUCKETS: usize = 100;
 const MAX_ROWS: usize = 220;
 /// A safety limit, sufficient for every observed program of that size.
 const MAX_PIVOTS: u32 = 4_000;
-/// Count rows are tried up to this q.
+/// The largest parameter q of [`Row::Count`]. Each q from 1 adds a row per class and dimension.
 const MAX_Q: i64 = 12;
 /// Multipliers are rounded to integers after scaling by this.
 const MULTIPLIER_SCALE: f64 = (1u64 << 60) as f64;
@@ -72,6 +76,7 @@ pub(crate) fn relax(
     if let Some(proof) = prove(free, &batches, need, &program.classes, &multipliers) {
         return RelaxationResult::Refuted(Box::new(proof));
     }
+    // More than a rounding error remains unplaced, but the integer proof failed.
     if program.simplex.objective() > 1e-6 {
         return RelaxationResult::Undecided;
     }
@@ -123,6 +128,7 @@ fn displacement_cost(maximized_size: &Size, claim: &Claim) -> f64 {
     let ratios = pairs
         .filter(|(base, _)| **base > 0)
         .map(|(base, size)| *size as f64 / *base as f64);
+    // The largest ratio estimates that number, and the factor of 10 is a margin above it.
     (1.0 + 10.0 * ratios.fold(0.0, f64::max)).min(1e6)
 }
 
@@ -251,6 +257,8 @@ impl RelaxedProgram {
         if buckets.len() + rows.len() * classes.len() > MAX_ROWS || batches.is_empty() {
             return None;
         }
+        // Each row starts with one variable of its own. For a bucket, it is the unplaced units u,
+        // at their penalty. For a class row, it is the unused capacity, at no cost.
         let mut right_sides: Vec<f64> = buckets
             .iter()
             .map(|bucket| f64::from(bucket.count))
@@ -301,6 +309,8 @@ impl RelaxedProgram {
         classes
             .map(|(class_index, class)| {
                 let factor = |(offset, row): (usize, &Row)| -> (Row, i128) {
+                    // An "at most" row has a nonpositive dual value, and a proof needs nonnegative
+                    // multipliers.
                     let dual = (-duals[class_index * self.rows.len() + offset]).max(0.0);
                     let bound = row.bound(&class.capacity).max(1) as f64;
                     (*row, (dual * MULTIPLIER_SCALE / bound) as i128)
@@ -318,6 +328,7 @@ impl RelaxedProgram {
         let share = |columns: &[Option<usize>]| {
             let mut share = vec![0.0; batches.len()];
             for (bucket, column) in buckets.iter().zip(columns) {
+                // A bucket's units are divided among its batches in proportion to their counts.
                 let units = column.map_or(0.0, |column| solution[column]);
                 for index in &bucket.batches {
                     share[*index] =

@@ -8,6 +8,12 @@
 //! and among the hosts to which some VMs are restricted, and the few hosts that can run a VM at
 //! all. Each set is checked with sum bounds, the linear relaxation or the pattern program.
 //!
+//! A *batch* is a number of identical VMs, or of identical sets of VMs that share a host.
+//! `Need::Running` selects their demand before a failure, and `Need::Least` the smallest demand
+//! after one. A *failure unit* is a set of hosts that fail together, and `failures` counts these.
+//! *Prices* are weights under which the VMs exceed the capacity. The *pattern program* is a linear
+//! program over the ways to fill one host.
+//!
 //! Invariant: a *refutation* proves that no placement survives. Finding none proves nothing.
 
 use serde::{Deserialize, Serialize};
@@ -77,11 +83,11 @@ pub(super) fn refute_by_prices(
         })
         .or_else(|| {
             // VMs that do not restart need capacity only before a failure, so check that state too.
-            let all_restart = batches.iter().all(|batch| {
+            let is_demand_unchanged = batches.iter().all(|batch| {
                 let kind = cluster.kind(batch.kind);
                 batch.count == 0 || kind.running.demand == kind.least.demand
             });
-            if all_restart && !critical.candidates.is_empty() {
+            if is_demand_unchanged && !critical.candidates.is_empty() {
                 return None;
             }
             let reason = STRENGTHS.into_iter().find_map(|strength| {
@@ -122,13 +128,13 @@ pub(super) fn refute_by_divisor(
 pub fn first_refuted(cluster: &Cluster, batches: &[Batch], from: u32) -> Option<(u32, Refutation)> {
     let max_failures = cluster.failure_units.len() as u32;
     // Sum bounds narrow the range for the slower relaxation.
-    let by_sums = bisect_refuted(from, max_failures, |failures| {
+    let (sum_failures, sum_proof) = bisect_refuted(from, max_failures, |failures| {
         refute_by_sums(cluster, batches, failures)
     })?;
-    let below = by_sums.0.checked_sub(1).filter(|below| *below >= from);
-    let by_points = |failures| refute_all_placements(cluster, batches, failures);
-    let tighter = below.and_then(|below| bisect_refuted(from, below, by_points));
-    Some(tighter.unwrap_or(by_sums))
+    let below = sum_failures.checked_sub(1).filter(|below| *below >= from);
+    let by_relaxation = |failures| refute_all_placements(cluster, batches, failures);
+    let tighter = below.and_then(|below| bisect_refuted(from, below, by_relaxation));
+    Some(tighter.unwrap_or((sum_failures, sum_proof)))
 }
 
 /// Finds the smallest refuted number of failures in `low..=high`. Bisection is valid because more
@@ -201,6 +207,7 @@ pub(super) struct CriticalFailures<'a> {
     /// The batches that cannot leave their host, each with that host.
     pinned: Vec<(HostIndex, Batch)>,
     /// The sets of failed hosts to examine.
+    /// Empty if there are no failures or no VM restarts.
     pub(super) candidates: Vec<Vec<HostIndex>>,
 }
 
@@ -285,6 +292,8 @@ const MAX_CANDIDATES: usize = 40;
 
 /// Chooses the sets of `failures` failure units that are most likely to be fatal, and returns the
 /// hosts of each.
+/// `hosts_are_empty` means that no pinned VMs were deducted from `free`. Earlier candidates take
+/// precedence once there are `MAX_CANDIDATES`.
 fn candidate_failures(
     free: &FreeCapacity,
     hosts_are_empty: bool,
@@ -313,6 +322,7 @@ fn candidate_failures(
     let mut allowed_sets: Vec<&HostSet> = cluster.allowed_sets.iter().collect();
     sort_by_key(&mut allowed_sets, |set| set.len());
     allowed_sets.truncate(MAX_ALLOWED_SETS);
+    // `None` selects all hosts.
     for set in std::iter::once(None).chain(allowed_sets.into_iter().map(Some)) {
         for dimension in &cluster.dimensions {
             add(largest_units(free, *dimension, set, failures));
@@ -325,7 +335,8 @@ fn candidate_failures(
     let mut seen: Interner<_> = Interner::default();
     for batch in batches {
         let kind = cluster.kind(batch.kind);
-        // On empty hosts, anti-affinity excludes nothing.
+        // On empty hosts, anti-affinity excludes nothing, so kinds with the same demand and allowed
+        // hosts give the same candidate.
         if hosts_are_empty && !seen.insert((kind.least.demand, kind.least.allowed)) {
             continue;
         }

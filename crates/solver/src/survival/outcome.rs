@@ -1,5 +1,14 @@
 //! The outcome of one simultaneous failure: where each VM restarts, and which VMs stay down.
 //!
+//! A *unit* is one VM, or several that must share a host. Identical units have the same *kind*. A
+//! *sheddable* VM may stay down or be shut down to free capacity. The stages are:
+//!
+//! - Solve the required restarts. The solver's assignments (`puts`) are counts per kind and host,
+//!   which are then mapped to individual units.
+//! - Give the remaining capacity to sheddable VMs.
+//! - Run the independent checker, which may discard the plan.
+//! - Derive each VM's outcome (`fates`) from the plan that remains.
+//!
 //! Invariant: a restart plan is reported only if it passes the independent checker.
 
 use crate::base::sorting::{sort_by, sort_by_key};
@@ -96,6 +105,8 @@ impl FailureOutcome {
                 if restarts.rearranged {
                     outcome.assign_rearranged(cluster, placement, &restarts)
                 } else {
+                    // Prefer restarts in priority order. If they leave a unit down, use the
+                    // solver's complete plan.
                     let prioritized = restart_by_priority(state, placement, failed);
                     if prioritized.left_over.is_empty() {
                         outcome.restarts = prioritized.restarts
@@ -172,7 +183,8 @@ impl FailureOutcome {
     /// plan is incomplete too.
     fn apply_priorities(&mut self, state: &PlacementState, placement: &Placement) {
         let fits_nowhere = matches!(self.reason, Some(Reason::FitsNowhere { .. }));
-        if fits_nowhere || state.fixed.is_some() {
+        let may_rearrange = state.fixed.is_some();
+        if fits_nowhere || may_rearrange {
             return;
         }
         let prioritized = restart_by_priority(state, placement, &self.failed);
@@ -223,6 +235,7 @@ impl FailureOutcome {
             })
             .collect();
         let home = |unit| placement.host_of(unit);
+        // This must match the kind under which the solver packed the unit.
         let kind = |unit: UnitIndex| {
             let kind = cluster.unit(unit).kind;
             if self.is_on_failed_host(placement, unit) || restarts.moved_as_restarted {
@@ -248,6 +261,7 @@ impl FailureOutcome {
     ///
     /// VMs are taken by priority, and running VMs first within a priority. A VM is therefore shut
     /// down only for a more important one.
+    /// `ignore_exclusions` is set if the required restarts already break soft anti-affinity.
     fn place_sheddable(
         &mut self,
         cluster: &Cluster,
@@ -260,6 +274,7 @@ impl FailureOutcome {
         let mut hosts = self.hosts_afterward(cluster, placement);
         let mut free =
             FreeCapacity::empty(cluster, !ignore_exclusions).after_failure_of(&self.failed);
+        // Deduct the VMs that must run. Neither `restart` nor `kept` includes sheddable VMs.
         for unit in cluster.unit_indices() {
             let kind = cluster.kind_of(unit);
             match hosts[unit] {
@@ -389,6 +404,7 @@ impl FailureOutcome {
                 continue;
             }
             for index in &cluster.unit(unit).vms {
+                // `place_sheddable` has sorted the list.
                 let is_shed = self.shed.binary_search(index).is_ok();
                 let outcome = if self.stops() {
                     Some(VmOutcome::Stops)

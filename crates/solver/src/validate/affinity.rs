@@ -1,4 +1,13 @@
-//! Validates affinity and anti-affinity rules: their names, their consistency and the current placement.
+//! Validates affinity and anti-affinity rules: their names, their consistency and the current
+//! placement.
+//!
+//! A rule is either `declared` in the plan's `rules[]`, or implied by the `affinity` or
+//! `antiAffinity` field of its VMs. Its *scope* (`by`) is a host, a fault domain or a site, in
+//! ascending order. Its `groups` are indices into `plan.vms`. Hard affinity rules that share VMs
+//! are *merged*, and `merged_affinity` gives each VM group the first rule of its merged set.
+//!
+//! Each check is named after its code in `docs/problems.md`. `Repeats` combines all affected items
+//! into one warning, and reports nothing if there are none.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -156,7 +165,9 @@ pub(super) fn check_e1018_affinity_spread(
 struct Conflict<'a> {
     affinity: &'a Rule<'a>,
     anti_affinity: &'a Rule<'a>,
+    /// The first VM group that is in both rules.
     first_group: usize,
+    /// The number of VMs that are in both rules.
     vms: u64,
 }
 
@@ -196,6 +207,8 @@ fn conflicts<'a>(plan: &Plan, rules: &'a PlanRules<'a>) -> Vec<Conflict<'a>> {
     pairs.into_values().collect()
 }
 
+/// A conflict is an error if both rules are hard or both come from VM fields, and otherwise a
+/// warning.
 pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &mut Vec<Problem>) {
     let mut soft = Repeats::default();
     for conflict in conflicts(plan, rules) {
@@ -307,6 +320,7 @@ pub(super) fn check_e1042_anti_affinity_broken(
     let mut broken = Repeats::default();
     for clash in cluster.clashes(|vm| vm.home) {
         let group = &cluster.exclusion_groups[clash.group as usize];
+        // A clash has at least two VMs. The warning points to the second.
         let index = cluster.vms[clash.vms[1]].group;
         let mut vm_rules = rules.for_vm_group(index);
         let rule =

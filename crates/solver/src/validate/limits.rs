@@ -1,4 +1,8 @@
 //! Checks a plan against the limits of its platform, its network and its maintenance time.
+//!
+//! Each check is named after its code in `docs/problems.md`, and only warns. A `Fact` is a vendor's
+//! value with its source, and a value of `None` means that no limit is known. `other_kinds` has the
+//! host limits for SAN and two-zone clusters, on platforms where they differ.
 
 use super::repeats::Repeats;
 use crate::base::code;
@@ -83,6 +87,7 @@ pub(super) fn check_e2001_platform_limits(
     let counted_groups = plan.vms.iter().filter(|group| is_counted(policy, group));
     let vm_count: u64 = counted_groups.map(|group| u64::from(group.count)).sum();
     let hosts = (plan.host_count(), host_limit(plan, policy));
+    // Each entry is (problem code, plan field, noun for the message, (count, limit)).
     let limits = [
         (code::CLUSTER_HOST_LIMIT, "hosts", "hosts", hosts),
         (
@@ -101,7 +106,7 @@ pub(super) fn check_e2001_platform_limits(
             .other_kinds
             .filter(|_| code == code::CLUSTER_HOST_LIMIT);
         let is_storage_limit = code == code::CLUSTER_HOST_LIMIT && limiting_storage(plan).is_some();
-        let (limit, action) = match cluster_types {
+        let (limit_text, action) = match cluster_types {
             Some(cluster_types) => (
                 format!(
                     "{} with Storage Spaces Direct, {} across two zones, or {} with a SAN",
@@ -126,7 +131,7 @@ pub(super) fn check_e2001_platform_limits(
             code,
             Place::Field(field),
             format!(
-                "The plan has {} {noun}, but {name} supports at most {limit}.",
+                "The plan has {} {noun}, but {name} supports at most {limit_text}.",
                 count(actual),
             ),
             action,
@@ -147,8 +152,8 @@ pub fn supported_hosts(plan: &Plan) -> Fact<Option<u32>> {
     host_limit(plan, &EffectivePolicy::from_plan(plan))
 }
 
-/// The host limit for the plan's type of cluster. A quorum rule without a storage pool implies a SAN, and two fault
-/// domains that fail as a whole count as two zones.
+/// The host limit for the plan's type of cluster. A quorum rule without a storage pool implies a
+/// SAN, and two fault domains that fail as a whole count as two zones.
 fn host_limit(plan: &Plan, policy: &EffectivePolicy) -> Fact<Option<u32>> {
     let platform_limit = plan.platform_facts().hosts_per_cluster;
     let storage_limits = plan.storage_kinds().filter_map(storage_host_limit);
@@ -243,6 +248,7 @@ pub(super) fn check_e2003_vms_after_failures(
 
 /// The fewest hosts that remain after the tolerated failures.
 pub(super) fn min_remaining_hosts(cluster: &Cluster) -> u64 {
+    // The sizes are in descending order, so the largest failure units fail.
     let sizes = unit_sizes(&cluster.failure_units);
     let remaining = sizes.iter().skip(cluster.failures as usize);
     remaining.map(|hosts| u64::from(*hosts)).sum()
@@ -266,8 +272,8 @@ pub(super) fn check_e1028_witness_location(plan: &Plan, problems: &mut Vec<Probl
     }
 }
 
-/// A witness type that the platform lacks, or a disk witness with Storage Spaces Direct, which is not supported. A
-/// disk witness that is only the default is not reported.
+/// A witness type that the platform lacks, or a disk witness with Storage Spaces Direct, which is
+/// not supported. A disk witness that is only the default is not reported.
 pub(super) fn check_e2004_witness(
     plan: &Plan,
     policy: &EffectivePolicy,
@@ -275,14 +281,14 @@ pub(super) fn check_e2004_witness(
 ) {
     let facts = plan.platform_facts();
     let witness = policy.witness.value;
-    let is_unknown = witness != Witness::None && !facts.witnesses.contains(&witness);
+    let is_unsupported = witness != Witness::None && !facts.witnesses.contains(&witness);
     let has_pool = policy.quorum.value == QuorumRule::DynamicWithPool;
     let cause = match plan.policy.witness {
         Some(Witness::Disk) if has_pool => {
             "The disk witness has no vote, because Storage Spaces Direct does not support one."
                 .to_owned()
         }
-        _ if is_unknown => format!(
+        _ if is_unsupported => format!(
             "{} does not support this witness type. Its vote is still counted.",
             facts.name
         ),
@@ -329,7 +335,8 @@ pub(super) fn check_e2005_drive_letters(
     }
 }
 
-/// More than four VMs for each Gbit/s of a host's network ports, now or after the failures to tolerate.
+/// More than four VMs for each Gbit/s of a host's network ports, now or after the tolerated
+/// failures.
 pub(super) fn check_e2006_network_ports(
     plan: &Plan,
     cluster: &Cluster,
@@ -353,6 +360,7 @@ pub(super) fn check_e2006_network_ports(
     };
     let ports = counted(guest_ports.ports.into(), "network port", "network ports");
     let mut running = vec![0u64; cluster.hosts.len()];
+    // Count the VMs that need capacity (they have a `unit`) on a host in service (`home`).
     for home in cluster.vms.iter().filter_map(|vm| vm.unit.and(vm.home)) {
         running[home] += 1;
     }

@@ -1,4 +1,11 @@
 //! Checks that names are unique and that references to hosts resolve.
+//!
+//! Each check is named after its code in `docs/problems.md`. `Repeats` combines all affected items
+//! into one warning, and reports nothing if there are none.
+//!
+//! A plan lists *groups* of identical hosts or VMs, and a `Cluster` lists their members. There, a
+//! VM has no `unit` if it is not counted or stays down. Its current host is in `home` (in service),
+//! `leaves` (in maintenance) or `off` (offline). Empty `possible_owners` allow every host.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -47,6 +54,7 @@ pub(super) fn check_e1007_duplicate_vm(plan: &Plan, problems: &mut Vec<Problem>)
     seen.reserve(plan.vms.len());
     for (group_index, group) in plan.vms.iter().enumerate() {
         for member in 0..group.count {
+            // Borrowing the name of a single VM avoids an allocation.
             let name = match group.count {
                 1 => Cow::from(&group.name),
                 count => Cow::from(member_name(&group.name, count, member)),
@@ -113,6 +121,7 @@ pub(super) fn check_e1013_unknown_host(
         if !is_counted(policy, group) {
             continue;
         }
+        // An empty name means that the member's host is not specified.
         let unknown = group
             .current_hosts
             .iter()
@@ -228,7 +237,7 @@ pub(super) fn check_e1023_host_not_allowed(
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
-    let place_rules = rules.merged_location_affinity();
+    let location_rules = rules.merged_location_affinity();
     let mut misplaced = Repeats::default();
     for (vm, index) in cluster.vms.iter().zip(0..) {
         let current_host = vm.unit.and_then(|unit| cluster.unit(unit).home);
@@ -241,7 +250,9 @@ pub(super) fn check_e1023_host_not_allowed(
         let host = cluster.host_name(current_host);
         let is_owner = group.possible_owners.is_empty() || group.possible_owners.contains(&host);
         let processors = cluster.host(current_host).most_vcpus;
-        let (field, reason) = match place_rules[vm.group].map(|rule| &rules.all[rule]) {
+        // The allowed hosts do not record why a host is excluded. The possible owners take
+        // precedence as the reason, then the vCPU count, then fault domain or site affinity.
+        let (field, reason) = match location_rules[vm.group].map(|rule| &rules.all[rule]) {
             _ if is_owner && group.vcpus > processors => (
                 "vms[].vcpus",
                 format!(
@@ -288,6 +299,8 @@ pub(super) fn check_e1041_stays_down(
             continue;
         }
         let bound_to = vm.current_host().filter(|_| group.host_bound);
+        // Point to the field that restricts the VM. Without a host binding, possible owners or
+        // replicas, the vCPU count is assumed to be the cause.
         let field = match (bound_to, &*group.possible_owners, &*group.copies_on) {
             (Some(_), ..) => "vms[].hostBound",
             (None, [], []) => "vms[].vcpus",

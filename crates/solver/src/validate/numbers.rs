@@ -1,4 +1,8 @@
 //! Checks that the sizes of hosts and VMs are within the supported ranges.
+//!
+//! These are Headroom's own ranges. The `sizes` module checks the platform's limits. Each check is
+//! named after its code in `docs/problems.md`. A *group* is a plan entry for `count` identical
+//! hosts or VMs. `Repeats` combines all affected groups into one warning.
 
 use super::repeats::Repeats;
 use crate::base::code;
@@ -12,6 +16,7 @@ use crate::units::{Memory, count, excerpt};
 const MHZ_PER_GHZ: u64 = 1_000;
 const MAX_CLOCK_GHZ: u64 = 1_000;
 const MAX_CPU_RESERVATION_GHZ: u64 = 1_000_000;
+// The memory limits in the units of the messages. A PiB is 2^40 KiB, and a TiB is 2^30 KiB.
 const MAX_HOST_PIB: u64 = MAX_HOST_MEMORY.kib() >> 40;
 const MAX_VM_TIB: u64 = MAX_VM_MEMORY.kib() >> 30;
 
@@ -73,6 +78,7 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
             .flatten()
             .chain([group.memory_reservation])
             .find(|amount| *amount > MAX_VM_MEMORY);
+        // E1012 covers dynamic memory with a maximum of zero.
         let is_zero = matches!(group.memory, VmMemory::Static(Memory::ZERO));
         if let Some(amount) = too_large.or(is_zero.then_some(Memory::ZERO)) {
             problems.push(Problem::error(
@@ -160,6 +166,7 @@ pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem
     }
 }
 
+/// Hosts whose reserve leaves no memory for VMs. E1008 covers hosts without any memory.
 pub(super) fn check_e1020_reserve(
     plan: &Plan,
     policy: &EffectivePolicy,
@@ -192,6 +199,7 @@ pub(super) fn check_e1020_reserve(
     });
 }
 
+/// Checks the probe VMs, which are the VM sizes in which headroom is counted.
 pub(super) fn check_e1024_probe(plan: &Plan, problems: &mut Vec<Problem>) {
     let sizes = [
         ("probe.memoryMib", plan.probe),

@@ -1,7 +1,11 @@
 //! Checks the size of each host and VM against the platform's limits.
 //!
-//! A plan counts cores, and a platform counts logical processors, of which a core has one or two. Only sizes that
-//! exceed the limit in both cases are reported.
+//! A plan counts cores, and a platform counts logical processors, of which a core has one or two.
+//! Only sizes that exceed the limit in both cases are reported.
+//!
+//! Each check is named after its code in `docs/problems.md`. A `Fact` is a vendor's limit with its
+//! source, and its value is `None` if no limit is known. `Repeats` combines all affected items into
+//! one warning, and reports nothing if there are none.
 
 use super::limits::min_remaining_hosts;
 use super::repeats::Repeats;
@@ -22,7 +26,7 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
     let hosts = || plan.hosts.iter().enumerate();
     let cores =
         hosts().map(|(index, host)| (Place::Host(index, "hosts[].cores"), &host.name, host.cores));
-    let (exceeding, limit) = find_over_limit(
+    let (exceeding, limit_sentence) = find_over_limit(
         plan,
         cores,
         sizes.logical_processors,
@@ -30,7 +34,7 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
         "logical processors per host",
     );
     exceeding.report(problems, |place, hosts| {
-        let cause = format!("{limit} This is exceeded by {hosts}.");
+        let cause = format!("{limit_sentence} This is exceeded by {hosts}.");
         Problem::warning(code::HOST_CORE_LIMIT, place, cause, ACTION)
     });
     let memory = hosts().map(|(index, host)| {
@@ -40,7 +44,7 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
             host.memory,
         )
     });
-    let (exceeding, limit) = find_over_limit(
+    let (exceeding, limit_sentence) = find_over_limit(
         plan,
         memory,
         sizes.host_memory,
@@ -48,7 +52,7 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
         "of memory per host",
     );
     exceeding.report(problems, |place, hosts| {
-        let cause = format!("{limit} This is exceeded by {hosts}.");
+        let cause = format!("{limit_sentence} This is exceeded by {hosts}.");
         Problem::warning(code::HOST_MEMORY_LIMIT, place, cause, ACTION)
     });
 }
@@ -60,17 +64,17 @@ pub(super) fn check_e2009_vms(plan: &Plan, problems: &mut Vec<Problem>) {
     let sizes = plan.platform.sizes();
     let vms = || plan.vms.iter().enumerate();
     let vcpus = vms().map(|(index, vm)| (Place::Vm(index, "vms[].vcpus"), &vm.name, vm.vcpus));
-    let (exceeding, limit) =
+    let (exceeding, limit_sentence) =
         find_over_limit(plan, vcpus, sizes.vcpus_per_vm, count_text, "vCPUs per VM");
     exceeding.report(problems, |place, vms| {
-        let cause = format!("{limit} This is exceeded by {vms}.");
+        let cause = format!("{limit_sentence} This is exceeded by {vms}.");
         Problem::warning(code::VM_VCPU_LIMIT, place, cause, ACTION)
     });
     let memory = vms().map(|(index, vm)| {
         let (VmMemory::Static(maximum) | VmMemory::Dynamic { maximum, .. }) = vm.memory;
         (Place::Vm(index, "vms[].memoryMib"), &vm.name, maximum)
     });
-    let (exceeding, limit) = find_over_limit(
+    let (exceeding, limit_sentence) = find_over_limit(
         plan,
         memory,
         sizes.memory_per_vm,
@@ -78,7 +82,7 @@ pub(super) fn check_e2009_vms(plan: &Plan, problems: &mut Vec<Problem>) {
         "of memory per VM",
     );
     exceeding.report(problems, |place, vms| {
-        let cause = format!("{limit} This is exceeded by {vms}.");
+        let cause = format!("{limit_sentence} This is exceeded by {vms}.");
         Problem::warning(code::VM_MEMORY_LIMIT, place, cause, ACTION)
     });
 }
@@ -92,9 +96,8 @@ pub(super) fn check_e2013_processors(
     problems: &mut Vec<Problem>,
 ) {
     let needs_processor_per_vcpu = plan.platform_facts().vcpus_need_processors.value;
-    let processors = plan.hosts.iter();
-    let processors = processors.map(|host| host.threads.unwrap_or(host.cores));
-    let min_processors = processors.min().unwrap_or(0);
+    let processor_counts = plan.hosts.iter().map(|host| host.threads.unwrap_or(host.cores));
+    let min_processors = processor_counts.min().unwrap_or(0);
     let vms = plan.vms.iter().enumerate();
     let mut oversized = Repeats::default();
     for (index, vm) in vms.filter(|(_, vm)| vm.vcpus > min_processors) {
@@ -104,9 +107,12 @@ pub(super) fn check_e2013_processors(
         };
         let in_service = |host: &&HostGroup| host.count > 0 && host.state == HostState::InService;
         let hosts = plan.hosts.iter().filter(in_service).filter(is_owner);
+        // Only hosts on which the VM can start matter.
         let hosts = hosts.filter(|host| vm.vcpus <= max_vcpus_per_vm(plan, host));
         let processors = |host: &&HostGroup| host.threads.unwrap_or(host.cores);
         let smallest = hosts.min_by_key(processors);
+        // If threads are not specified, assume two per core where only speed is at risk, and one
+        // where the VM might not start.
         let vcpu_threshold = |host: &HostGroup| match (host.threads, needs_processor_per_vcpu) {
             (None, false) => host.cores.saturating_mul(2),
             (threads, _) => threads.unwrap_or(host.cores),
@@ -141,8 +147,8 @@ pub(super) fn check_e2013_processors(
     });
 }
 
-/// More vCPUs on a host than the platform supports, now or after the tolerated failures (E2011). If the plan
-/// specifies no threads, each core is assumed to have two.
+/// More vCPUs on a host than the platform supports, now or after the tolerated failures (E2011).
+/// If the plan specifies no threads, each core is assumed to have two.
 pub(super) fn check_e2011_running_vcpus(
     plan: &Plan,
     cluster: &Cluster,
@@ -166,6 +172,7 @@ pub(super) fn check_e2011_running_vcpus(
     let mut overloaded = Repeats::default();
     let mut running = vec![0u64; cluster.hosts.len()];
     let mut total_vcpus = 0u64;
+    // A VM without a unit is not counted or stays down.
     for vm in cluster.vms.iter().filter(|vm| vm.unit.is_some()) {
         let vcpus = u64::from(plan.vms[vm.group].vcpus);
         total_vcpus = total_vcpus.saturating_add(vcpus);
@@ -220,7 +227,7 @@ fn find_over_limit<'a, T: PartialOrd + Copy>(
     let Some(limit) = fact.value else {
         return (exceeding, String::new());
     };
-    for (place, name, value) in items.filter(|item| item.2 > limit) {
+    for (place, name, value) in items.filter(|(_, _, value)| *value > limit) {
         exceeding.add(place, || {
             format!("“{}” ({})", excerpt(name), format_value(value))
         });

@@ -1,5 +1,10 @@
 //! Finds the Proxmox VE nodes that can reach each guest's disks and devices.
 //!
+//! A *guest* is a VM or a container. If the collector's output (the *envelope*) has a `devices`
+//! section, each guest's disks are read from it. Otherwise access is estimated from the storage
+//! list. Calls to `require_access` narrow a guest's nodes, and an empty list leaves only its
+//! current node.
+//!
 //! Sources: qm.conf(5), pct.conf(5), and `extract_storage_stats` in pve-manager's `PVE/API2Tools.pm`.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +25,9 @@ struct Storage<'a> {
     /// The nodes on which it is enabled and active.
     nodes: Vec<String>,
     is_shared: bool,
+    /// The storage type, such as `nfs`, `zfspool` or `rbd` (Ceph).
     plugin: &'a str,
+    /// The content types, such as `images,rootdir`. Empty if unknown, which allows any guest.
     content: &'a str,
 }
 
@@ -65,6 +72,7 @@ pub(super) fn read(
     // The (key, value) configuration lines of each guest, by VM index.
     let mut configs: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
     for line in devices.lines() {
+        // For example, `vm:100 scsi0: san:100/vm-100-disk-0.qcow2,size=32G`.
         let (id, device) = line.split_once(' ').unwrap_or((line, ""));
         if let Some(index) = cluster.vm_index(id) {
             configs
@@ -75,6 +83,7 @@ pub(super) fn read(
     }
     let mut replicas: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for job in envelope.records("replication")? {
+        // A job ID such as `100-0` has the guest's number, but not whether it is a container.
         let guest = job.text("id").split('-').next().unwrap_or_default();
         let index = ["vm", "ct"]
             .iter()
@@ -88,16 +97,17 @@ pub(super) fn read(
                 .extend(cluster.host_names([job.text("target")]));
         }
     }
-    let mut plugins = BTreeSet::new();
+    let mut shared_plugins = BTreeSet::new();
     for index in 0..cluster.plan.vms.len() {
         match configs.get(&index) {
             Some(config) => {
                 let replicas = replicas.get(&index).map_or(&[][..], Vec::as_slice);
-                plugins.extend(apply_config(cluster, index, config, &storages, replicas));
+                shared_plugins.extend(apply_config(cluster, index, config, &storages, replicas));
             }
             None => cluster.flag_vm(UNKNOWN_DISKS, index),
         }
     }
+    // Only nodes with a ZFS pool that some guest uses get a reserve for the ZFS cache.
     let volumes = configs
         .values()
         .flatten()
@@ -109,21 +119,22 @@ pub(super) fn read(
         .filter_map(|name| storages.get(name))
         .filter(|storage| storage.plugin == "zfspool");
     let zfs_nodes = pools.flat_map(|pool| &pool.nodes).collect();
+    // This must follow `apply_config`, whose storage findings rule out external storage.
     if envelope.optional("ceph-pools").is_some()
-        && (plugins.contains("rbd") || plugins.contains("cephfs"))
+        && (shared_plugins.contains("rbd") || shared_plugins.contains("cephfs"))
     {
         set_ceph(
             cluster,
             &envelope.records("ceph-pools")?,
             &envelope.records("ceph-monitors")?,
         );
-    } else if plugins.contains("drbd") || plugins.contains("glusterfs") {
+    } else if shared_plugins.contains("drbd") || shared_plugins.contains("glusterfs") {
         cluster.note(
             CheckKind::Storage,
             NoteResult::NotExported,
             "The inventory does not show which nodes store the DRBD or GlusterFS replicas.",
         );
-    } else if !plugins.is_empty() && replicas.is_empty() && !cluster.has_finding(CheckKind::Storage)
+    } else if !shared_plugins.is_empty() && replicas.is_empty() && !cluster.has_finding(CheckKind::Storage)
     {
         cluster.plan.storage.kind = Some(StorageKind::External);
     }
@@ -161,6 +172,7 @@ fn apply_config<'a>(
         let parts = || value.trim().split(',');
         let option =
             |name: &str| parts().find_map(|part| part.strip_prefix(name)?.strip_prefix('='));
+        // The volume is either unnamed, as in `san:disk-0,size=32G`, or the value of an option.
         let positional = parts().find(|part| !part.contains('='));
         let volume = positional
             .or(option("file"))
@@ -170,6 +182,7 @@ fn apply_config<'a>(
         let is_device = ["hostpci", "usb", "dev", "virtiofs"]
             .iter()
             .any(|kind| key.starts_with(kind));
+        // An empty drive, a SPICE USB port and a volume marked as shared need no particular node.
         if matches!(volume, "none" | "spice") || option("shared") == Some("1") {
             continue;
         }
@@ -205,6 +218,7 @@ fn apply_config<'a>(
             || storage.plugin != "zfspool"
             || option("replicate") == Some("0")
         {
+            // A local disk exists on other nodes only if ZFS replicates it.
             cluster.require_access(index, &[]);
         } else {
             cluster.plan.vms[index].copies_on = replicas.to_vec();
@@ -235,6 +249,7 @@ fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value])
         "These Ceph pools are erasure-coded, or stop writing when one copy is missing: {}. Check their redundancy.",
     );
     cluster.plan.storage.kind = Some(StorageKind::Ceph);
+    // Ceph's internal pools, such as `.mgr`, store no guest disks.
     let pools = pools
         .iter()
         .filter(|pool| !pool.text("pool_name").starts_with('.'));
@@ -290,6 +305,8 @@ pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
             |storage: &&Storage<'_>| in_service.iter().all(|host| storage.nodes.contains(host));
         let have_same_nodes = shared.windows(2).all(|pair| pair[0].nodes == pair[1].nodes);
         if !shared.is_empty() && local.is_empty() {
+            // The disks must be on some of these storages. Their combined nodes are exact only if
+            // all storages have the same ones.
             let nodes: Vec<String> = shared
                 .iter()
                 .flat_map(|storage| storage.nodes.iter().cloned())

@@ -1,4 +1,9 @@
-//! Reads the inventory that `vsphere-powercli.ps1` writes, and that [`super::govc`] converts its input to.
+//! Reads the inventory that `vsphere-powercli.ps1` writes.
+//! [`super::govc`] converts its input to the same format.
+//!
+//! Records are first grouped by cluster. Each cluster then reads its hosts, its VMs and its rules,
+//! in that order, because each refers to the IDs of the earlier ones. A missing text field reads as
+//! `""`.
 //!
 //! Source: the vSphere Web Services API reference (`ClusterConfigInfoEx`, `ComputeResourceSummary`,
 //! `HostListSummary`, `VirtualMachineSummary`).
@@ -23,6 +28,7 @@ use crate::values::names::is_agent_name;
 /// A cluster or a standalone host, with the records that belong to it.
 #[derive(Default)]
 struct ComputeResource<'a> {
+    /// The cluster's record, or `None` for a standalone host.
     config: Option<&'a Value>,
     hosts: Vec<&'a Value>,
     vms: Vec<&'a Value>,
@@ -76,6 +82,7 @@ pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> 
     Ok(clusters)
 }
 
+/// A VM with an unknown power state counts as running.
 fn is_running(vm: &Value) -> bool {
     !["poweredoff", "suspended"].contains(&vm.text("power").to_ascii_lowercase().as_str())
 }
@@ -86,10 +93,12 @@ fn read_cluster(
 ) -> Result<CollectedCluster, Problem> {
     let config = resource.config.unwrap_or(&Value::Null);
     let platform = detect_platform(&resource.hosts);
+    // Only a standalone host has an empty cluster name.
     let name = resource.config.map(|config| config.text("name"));
     let name = name.map_or("", |name| if name.is_empty() { "Cluster" } else { name });
     let mut cluster = CollectedCluster::new(name, platform.unwrap_or(PlatformId::Vsphere8));
     cluster.is_version_known = platform.is_some();
+    // With Enhanced vMotion Compatibility (EVC), VMs see the same CPU generation on every host.
     cluster.hides_processor = Some(
         resource
             .hosts
@@ -105,6 +114,7 @@ fn read_cluster(
             .clone_into(&mut cluster.name.datacenter);
         record.text("vCenter").clone_into(&mut cluster.name.source);
         let host = read_host(record);
+        // The agent is assumed to be ready if its state was not exported.
         let has_agent = ["", "master", "connectedToMaster"].contains(&record.text("haState"));
         if is_ha_enabled && host.state == HostState::InService && !has_agent {
             const NO_AGENT: &str = "The HA agent is not ready on these hosts: {}.";
@@ -155,11 +165,13 @@ fn read_cluster(
         .reduce(u64::saturating_add)
         .filter(|&load| load > 0)
     {
-        cluster.plan.set_cpu_load(Megahertz::new(load), false);
+        let is_peak = false;
+        cluster.plan.set_cpu_load(Megahertz::new(load), is_peak);
     }
     Ok(cluster)
 }
 
+/// The vSphere version of the oldest host, or `None` if no host has a readable version.
 fn detect_platform(hosts: &[&Value]) -> Option<PlatformId> {
     let major = |host: &&Value| host.text("version").split('.').next()?.parse::<u32>().ok();
     Some(match hosts.iter().filter_map(major).min()? {
@@ -184,6 +196,7 @@ fn read_host(record: &Value) -> HostGroup {
         .or_else(from_total)
         .filter(|&mhz| mhz > 0)
         .map_or(host.clock, Megahertz::new);
+    // The newest supported EVC mode takes precedence over the CPU model.
     let names = [record.text("maxEvc"), record.text("processor")];
     host.processor = names
         .into_iter()
@@ -219,6 +232,7 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
     vm.memory_in_use =
         Some(memory("consumedMB").min(memory("memoryMB"))).filter(|&used| used > Memory::ZERO);
     vm.disk = disk("disk");
+    // Capped at the disk size, and `None` if either value is unknown.
     vm.disk_used = disk("diskUsed").min(vm.disk);
     if !is_running(record) {
         vm.power = Power::Stopped;
@@ -244,6 +258,7 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
 }
 
 /// Limits a VM to the hosts that mount its datastores, and returns whether one of them is vSAN.
+/// Also handles its passthrough devices and flags Fault Tolerance.
 fn apply_storage(
     cluster: &mut CollectedCluster,
     index: usize,
@@ -280,6 +295,8 @@ fn apply_storage(
         .any(|datastore| datastore.text("type").eq_ignore_ascii_case("vsan"))
 }
 
+/// Applies a DRS rule. VM-to-VM rules become placement rules, and VM-to-host rules become possible
+/// or preferred owners.
 fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
     let members: Vec<usize> = rule
         .texts("vms")
@@ -323,6 +340,7 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
                 preferred.retain(|host| {
                     vm.possible_owners.is_empty() || vm.possible_owners.contains(host)
                 });
+                // The current host comes first.
                 preferred.sort_by_key(|host| !vm.current_hosts.contains(host));
                 vm.preferred_owners = preferred;
             }

@@ -1,7 +1,11 @@
 //! Reads the output of `xcp-ng.sh`.
 //!
-//! Sources in xen-api: `ocaml/xapi-cli-server/records.ml` for the fields, and `ocaml/xapi/agility.ml` for the
-//! conditions under which a VM can restart on another host.
+//! The output (the *envelope*) has one section per `xe` list command. Hosts are read first, then
+//! VMs, then the groups, disks and vGPUs that refer to VMs by UUID. A *pool* is a cluster. A
+//! *control domain* (dom0) is a host's management VM, which counts as host reserve.
+//!
+//! Sources in xen-api: `ocaml/xapi-cli-server/records.ml` for the fields, and
+//! `ocaml/xapi/agility.ml` for the conditions under which a VM can restart on another host.
 
 use std::collections::BTreeMap;
 
@@ -43,6 +47,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
             map_value(host.text("software-version"), "product_version")?,
         )
     };
+    // The oldest version, or `None` if any host has no known version.
     cluster.plan.platform_version = hosts.iter().map(version).min().flatten();
     cluster.plan.policy.ha_enabled = Some(pool.is_true("ha-enabled"));
     if pool.is_true("ha-enabled") && pool.is_true("ha-overcommitted") {
@@ -126,6 +131,7 @@ fn memory(record: &Value, key: &str) -> Memory {
 
 fn read_host(record: &Value, control_domains: &[&Value]) -> HostGroup {
     let cpu = record.text("cpu_info");
+    // `cpu_count` is the number of logical processors. It also serves as the core count.
     let threads: Option<u32> = map_value(cpu, "cpu_count").and_then(|count| count.parse().ok());
     let mut host = HostGroup::new(
         record.text("name-label"),
@@ -148,6 +154,7 @@ fn read_host(record: &Value, control_domains: &[&Value]) -> HostGroup {
         let size = memory(domain, "memory-actual").max(memory(domain, "memory-static-max"));
         size.plus(memory(domain, "memory-overhead"))
     });
+    // The reserve is dom0 plus the host's own overhead. It stays unspecified if no dom0 is listed.
     host.reserve = sizes
         .reduce(Memory::plus)
         .map(|dom0| dom0.plus(memory(record, "memory-overhead")));
@@ -162,9 +169,11 @@ fn add_vm(cluster: &mut CollectedCluster, record: &Value) {
         size,
         record.count("VCPUs-max").unwrap_or(1),
     );
+    // A paused VM keeps its memory.
     if !matches!(record.text("power-state"), "running" | "paused") {
         vm.power = Power::Stopped;
     }
+    // The priority is `restart`, `best-effort`, or empty for an unprotected VM.
     vm.highly_available = !record.text("ha-restart-priority").is_empty();
     if record.text("ha-restart-priority") == "best-effort" {
         vm.priority = Priority::Low;
@@ -184,9 +193,9 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
         .iter()
         .map(|sr| (sr.text("uuid"), sr.text("type")))
         .collect();
-    let mut attached: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    let mut hosts_by_sr: BTreeMap<&str, Vec<String>> = BTreeMap::new();
     for pbd in pbds.iter().filter(|pbd| pbd.is_true("currently-attached")) {
-        attached
+        hosts_by_sr
             .entry(pbd.text("sr-uuid"))
             .or_default()
             .extend(cluster.host_names([pbd.text("host-uuid")]));
@@ -200,10 +209,11 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
             cluster.flag_vm(UNKNOWN_DISKS, index);
             continue;
         };
+        // The guest tools CD does not restrict where a VM restarts.
         if vdi.is_true("is-tools-iso") {
             continue;
         }
-        let hosts = attached
+        let hosts = hosts_by_sr
             .get(vdi.text("sr-uuid"))
             .map_or(&[][..], Vec::as_slice);
         has_shared |= hosts.len() > 1;

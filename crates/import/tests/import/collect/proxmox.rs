@@ -1,4 +1,12 @@
 //! `proxmox-ve.sh`, its one-liner, and files from `pvesh` and `/etc/pve/ha`.
+//!
+//! The fixture has three nodes of 64 GiB. `db` (vm:100) runs on pve1, and its 61 GiB fit only on
+//! the empty pve3 after a failure. `erp` (vm:101) and `dns` (ct:102) run on pve2. The storage `san`
+//! is shared, and `tank` is local ZFS.
+//!
+//! A line `@@ path` starts a file or an API response in the fixture. An *edit* is a pair `(old
+//! text, new text)`. It discards text by moving it under `@@ unused`. Edits of `65498251264` shrink
+//! `db` to 4 GiB (`4294967296`) or 32 GiB (`34359738368`).
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Quorum, Rules, Storage};
@@ -33,6 +41,7 @@ fn resources() -> &'static str {
         .unwrap()
 }
 
+/// Each case is `(old text, new text, affected check, expected state)`.
 #[test]
 fn unsafe_clusters_are_never_safe() {
     let anti_affinity =
@@ -58,7 +67,9 @@ fn unsafe_clusters_are_never_safe() {
                 Ha,
                 Unconfirmed,
             ),
+            // Enables the rule that pins `db` to pve1.
             (r#","disable":1"#, "", Capacity, Fail),
+            // Three guests need separate nodes.
             (DISABLED_PIN_RULE, anti_affinity, Rules, Fail),
             (
                 r#""disable":1"#,
@@ -67,6 +78,7 @@ fn unsafe_clusters_are_never_safe() {
                 Unconfirmed,
             ),
             ("pve3 (idle,", "pve3 (maintenance mode,", Capacity, Fail),
+            // pve1 has 3 of 5 votes.
             (
                 "nodeid: 1\n    quorum_votes: 1",
                 "nodeid: 1\n    quorum_votes: 3",
@@ -99,6 +111,7 @@ fn unsafe_clusters_are_never_safe() {
                 Storage,
                 Unconfirmed,
             ),
+            // `san` is not active on pve3.
             (
                 r#""node":"pve3","status":"available""#,
                 r#""node":"pve3","status":"unknown""#,
@@ -113,6 +126,7 @@ fn unsafe_clusters_are_never_safe() {
         (vm(&plan, "db").id(0), vm(&plan, "dns").id(0)),
         (Some("vm:100"), Some("ct:102"))
     );
+    // 32 GiB + 1 TiB. The disk that exists only in a snapshot does not count.
     assert_eq!(vm(&plan, "db").disk, Some(DiskSpace::from_gib(1056)));
 }
 
@@ -135,6 +149,7 @@ fn a_cluster_without_managed_guests_is_not_safe() {
 #[test]
 fn two_nodes_need_a_quorum_device() {
     let (cluster, script) = (mock_pvesh("pve-two"), script("proxmox-ve.sh"));
+    // Remove pve3 from the resources and from Corosync, and shrink `db` to fit on pve2.
     let mut edits = vec![
         (r#""node/pve3","type":"node""#, r#""sdn/pve3","type":"sdn""#),
         (
@@ -168,6 +183,7 @@ fn two_nodes_need_a_quorum_device() {
 #[test]
 fn groups_priorities_replication_and_ceph_are_read() {
     let (cluster, script) = (mock_pvesh("pve-more"), script("proxmox-ve.sh"));
+    // Proxmox VE 8 has HA groups instead of rules. In `node:priority`, higher is preferred.
     let version_8 = [
         ("@@ cluster/ha/rules", "@@ unused"),
         (
@@ -194,6 +210,7 @@ fn groups_priorities_replication_and_ceph_are_read() {
     );
     assert_eq!(vm(&plan, "db").preferred_owners, ["pve1", "pve3"]);
     assert_eq!(vm(&plan, "db").copies_on, ["pve3"]);
+    // The default reserve of 2 GiB, plus 10% of 64 GiB.
     assert_eq!(
         plan.hosts[0].reserve,
         Some(headroom::Memory::from_mib(2048 + 6553)),
@@ -215,6 +232,7 @@ fn groups_priorities_replication_and_ceph_are_read() {
         (plan.storage.kind, plan.storage.protection),
         (Some(StorageKind::Ceph), Some(Protection::TwoCopies))
     );
+    // With `min_size` equal to `size`, the pool stops writing when one copy is missing.
     assert!(!super::summary(&plan).state(Storage).is_acceptable());
 }
 
@@ -336,6 +354,7 @@ fn overlapping_rules_all_apply() {
     let small = replace_text(resources(), "65498251264", "4294967296");
     let spread = replace_text(&small, r#""dns","node":"pve2""#, r#""dns","node":"pve3""#);
     let chain = rule("a", "vm:100,vm:101") + &rule("b", "vm:101,ct:102");
+    // The three pairs together need three nodes, but a failure leaves two.
     let triangle = chain + &rule("c", "vm:100,ct:102");
     let plan =
         |rules: &str| open_with_form(&[("resources.json", &spread), ("rules.cfg", rules)], "").plan;
@@ -366,6 +385,7 @@ fn secrets_stay_out_of_the_link() {
 #[test]
 fn the_version_is_known_if_all_nodes_agree() {
     let (cluster, script) = (mock_pvesh("pve-version"), script("proxmox-ve.sh"));
+    // The installed version (`OldVersion`) of pve-ha-manager on each node.
     for (releases, key) in [
         (["4.0.7"; 3], "proxmox-ve-8"),
         (["5.0.8", "5.1.1", "5.1.0"], "proxmox-ve-9.0"),
@@ -403,6 +423,7 @@ fn the_cpu_load_is_a_snapshot_of_all_nodes() {
         .plan,
         mock_pvesh("pve-load").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
+        // 3 nodes × 32 CPUs × 2,500 MHz (the default) × 0.75.
         assert_eq!(plan.policy.cpu_load.unwrap().mhz(), 180_000);
         assert_unsafe(&plan, headroom::model::CheckKind::Cpu, Unconfirmed, "busy");
     }

@@ -1,4 +1,9 @@
 //! `xcp-ng.sh`, its one-liner, and Xen Orchestra's objects.
+//!
+//! The fixture has two hosts of 64 GiB, and the VMs `db` (v1) and `erp` (v2) of 16 GiB each. Each
+//! host reserves 5 GiB, which is 4 GiB for its control domain and 1 GiB of overhead. A line `@@
+//! command` starts the output of that `xe` command. Tests vary the fixture with `(old text, new
+//! text)` pairs.
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
@@ -9,10 +14,13 @@ use super::{MockTool, assert_unconfirmed, assert_unsafe, one_liner, open, script
 const FIXTURE: &str = include_str!("xapi.txt");
 
 /// A mock of `xe`. It supports only list commands, and prints only the fields in `params`.
+/// The empty `for` loop leaves the last argument, `params=a,b`, in `last`. The awk filter keeps
+/// blank lines and those that start with a requested field.
 const XE: &str = r#"[ -f "files/$1" ] || { echo "Unknown command: $1" >&2; exit 1; }
 for last; do :; done
 exec awk -v params=",${last#params=}," '!NF || params == ",all," || index(params, "," $1 ",")' "files/$1""#;
 
+/// Each case is `(old text, new text, affected check, expected state)`.
 #[test]
 fn unsafe_pools_are_never_safe() {
     let (pool, script) = (
@@ -22,38 +30,46 @@ fn unsafe_pools_are_never_safe() {
     let plan = pool.check_cases(
         &script,
         &[
+            // HA is off for the pool.
             (
                 "ha-enabled ( RO): true",
                 "ha-enabled ( RO): false",
                 Ha,
                 Fail,
             ),
+            // No VM is protected.
             ("( RW): restart", "( RW): ", Ha, Fail),
+            // The second host is in maintenance.
             (
                 "xcp2\n              enabled ( RO): true",
                 "xcp2\n enabled ( RO): false",
                 Capacity,
                 Fail,
             ),
+            // Control domains of 32 GiB leave 31 GiB per host for 32 GiB of VMs.
             ("4294967296", "34359738368", Capacity, Fail),
+            // Disks are on local storage.
             (
                 "nfs\n    is-tools-iso",
                 "local\n is-tools-iso",
                 Storage,
                 Fail,
             ),
+            // The shared storage is detached.
             (
                 "nfs\n    currently-attached ( RO): true",
                 "nfs\n currently-attached ( RO): false",
                 Storage,
                 Fail,
             ),
+            // LINSTOR stores replicas on unknown hosts.
             (
                 "type ( RO): nfs",
                 "type ( RO): linstor",
                 Storage,
                 Unconfirmed,
             ),
+            // `db` needs a vGPU.
             (
                 "@@ vgpu-list",
                 "@@ vgpu-list\nuuid ( RO): g1\n vm-uuid ( RO): v1",
@@ -67,13 +83,17 @@ fn unsafe_pools_are_never_safe() {
         ("lab", 2, Some("v1"))
     );
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(5)));
-    assert!(!super::readers::decode_link(&pool.run(&script, FIXTURE, "").1).contains("secret"));
+    let no_failing_call = "";
+    let (_, output) = pool.run(&script, FIXTURE, no_failing_call);
+    assert!(!super::readers::decode_link(&output).contains("secret"));
 
     let group = "@@ vm-group-list\nuuid ( RO): g\n name-label ( RW): spread\n placement ( RO): anti-affinity\n \
                  vm-uuids ( RO): v1; v2\n@@ vgpu-list";
     let plan = pool.collect_plan(&script, &[("@@ vgpu-list", group)]);
+    // A plan can express anti-affinity as a VM field or as a named rule.
     assert!(vm(&plan, "erp").anti_affinity.is_some() || vm(&plan, "erp").rules == ["spread"]);
     assert!(summary(&plan).status.recovers(), "the rule is soft");
+    // The script prints no link if any of these commands fails.
     pool.check_failures(
         &script,
         &[

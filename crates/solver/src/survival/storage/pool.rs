@@ -8,6 +8,10 @@
 //! stores pieces. A *unit* is a set of hosts that fail together. The pool's *dependency* is the
 //! external array, or the witness if the hosts store the data.
 //!
+//! Hosts in `down` are temporarily unavailable before the failure, for example for patching. Hosts
+//! in `failed` are the failure itself. A protection *scheme* stores `pieces` pieces, needs `places`
+//! locations (hosts or fault domains), and `tolerates` some missing pieces.
+//!
 //! Invariant: if the dependency's location is not specified, survival is reported as certain only
 //! if it applies to every location.
 
@@ -118,6 +122,8 @@ impl Pool {
     /// specify it, tries a third location and every fault domain.
     fn health_across_locations(&self, survives_at: impl Fn(Location) -> bool) -> Health {
         let location = self.dependency_location();
+        // `NotTold` is an unspecified location. `IfElsewhere` means that the pool survives only if
+        // the dependency is outside the failed fault domains.
         let mut fault_domains = self.storage.places.iter();
         match location {
             _ if !self.is_viable() => Health::Lost,
@@ -193,6 +199,7 @@ impl Pool {
         };
         self.health_across_locations(|location| {
             if self.is_external() {
+                // An array inside a failure unit is lost with that unit.
                 !location.is_unavailable(down) && (failures == 0 || location.unit().is_none())
             } else {
                 self.hyperconverged_survives(down, failures, location)
@@ -297,8 +304,7 @@ impl Pool {
         let mut pool = self.clone();
         pool.storage.protection = protection;
         pool.unsupported_protection = None;
-        let is_possible =
-            pool.has_too_few_locations().is_some_and(|too_few| !too_few) && pool.data_fits(0);
+        let is_possible = pool.has_too_few_locations() == Some(false) && pool.data_fits(0);
         pool.exceeded_capacity = None;
         is_possible.then_some(pool)
     }
@@ -323,6 +329,7 @@ impl Pool {
         candidates.find(|protection| {
             storage.protection = *protection;
             let hosts = storage.holders.len() as u32;
+            // At least three hosts, which rules out the two-node schemes.
             let scheme = scheme_of(&storage, hosts.max(3));
             scheme.is_some_and(|scheme| self.tolerated_missing_pieces(scheme) >= failures)
         })
@@ -404,6 +411,7 @@ impl Pool {
         for _ in 0..failures {
             let candidates = units.iter().enumerate();
             let damage = |unit: usize| self.damage(&state, unit, witness, metric);
+            // The first unit wins a tie.
             let next =
                 candidates.max_by_key(|(index, unit)| (damage(**unit), std::cmp::Reverse(*index)));
             let Some((index, _)) = next.filter(|_| is_available) else {
@@ -492,10 +500,10 @@ impl Pool {
             return lost_pieces + 2 * u32::from(!has_witness);
         }
         // With fewer locations or hosts than the scheme requires, each stores several pieces.
-        let witness = u32::from(self.storage.witness.is_some());
+        let witness_count = u32::from(self.storage.witness.is_some());
         let pieces_per = |locations: u32| {
             let pieces = scheme.places.max(scheme.pieces);
-            pieces.div_ceil((locations + witness).max(1))
+            pieces.div_ceil((locations + witness_count).max(1))
         };
         let (per_location, per_host) = (
             pieces_per(self.location_count()),
@@ -506,6 +514,7 @@ impl Pool {
             let on_hosts = (hosts.len() as u32).saturating_mul(per_host);
             on_hosts.min(per_location)
         });
+        // A lost witness counts as one piece.
         lost_pieces.sum::<u32>() + u32::from(!state.has_witness)
     }
 

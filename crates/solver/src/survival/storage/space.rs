@@ -11,6 +11,11 @@
 //! A *holder* is a host that stores pieces. `holders` parameters are indices into the pool's
 //! holders.
 //!
+//! A *piece* is a copy or an erasure-coded fragment, a *location* is a host or a fault domain, and
+//! a *unit* is a set of hosts that fail together. A protection *scheme* needs `places` locations,
+//! and uses `taken` bytes of raw space for `written` bytes of data. `fill` is the share of the
+//! space that may be used, and `outside` is the capacity of external storage.
+//!
 //! Invariant: an unknown capacity is `None`, and never counts as too small.
 
 use super::pool::PoolState;
@@ -84,6 +89,7 @@ impl Pool {
         let survivors =
             holders.filter(|(_, holder)| has_space(holder) && !failed.contains(&&holder.host));
         let survivors: Vec<usize> = survivors.map(|(index, _)| index).collect();
+        // After a failure, only a witness at an independent location is certain to be up.
         let has_witness = match failures {
             0 => !self.witness_location().is_unavailable(&[]),
             _ => self.witness_location() == Location::Elsewhere,
@@ -126,6 +132,7 @@ impl Pool {
         }
         let mut full = self.clone();
         full.storage.fill = Percent::HUNDRED;
+        // A drive size of zero removes the reserve for failed drives.
         full.storage.drive = DiskSpace::default();
         let all_holders: Vec<usize> = (0..self.storage.holders.len()).collect();
         let standalone = full.standalone_capacity(&all_holders)?;
@@ -147,8 +154,8 @@ impl Pool {
     /// The capacity that leaves space to rebuild a failed drive within its host, if no other host
     /// can take the data. `None` if one can, or if the capacity is unknown.
     pub fn usable_with_a_lost_drive(&self) -> Option<DiskSpace> {
-        // The fraction to which Ceph fills a drive during a rebuild.
-        const BACKFILL_RATIO: (u64, u64) = (90, 100);
+        // The percentage to which Ceph fills a drive during a rebuild.
+        const BACKFILL_PERCENT: u64 = 90;
         let holders = &self.storage.holders;
         let all_holders: Vec<usize> = (0..holders.len()).collect();
         let scheme = self.scheme_of(&all_holders, &[])?;
@@ -156,14 +163,16 @@ impl Pool {
         let must_rebuild_in_host = self.storage.kind == StorageKind::Ceph
             && holders.len() as u32 == scheme.pieces
             && drives > 0;
+        // Each host stores one piece of all data, so the smallest host is the limit. Its piece must
+        // fit on all its drives but one.
         let min_space = holders.iter().map(|holder| holder.space).min()?;
         let when_full = min_space.mul_div(
             u64::from(scheme.pieces) * scheme.written,
             scheme.taken.max(1),
         );
         let capacity = when_full.mul_div(
-            BACKFILL_RATIO.0 * drives.saturating_sub(1),
-            BACKFILL_RATIO.1 * drives,
+            BACKFILL_PERCENT * drives.saturating_sub(1),
+            100 * drives,
         );
         must_rebuild_in_host.then(|| self.minus_sibling_shares(capacity, &all_holders, true))
     }
@@ -235,6 +244,8 @@ impl Pool {
                 sibling.degraded_capacity(holders)
             };
             let capacity = capacity.unwrap_or_default();
+            // The share is standalone × used / capacity. Calculating it from the unused part caps
+            // it at `standalone`.
             let unused = capacity.minus(sibling.storage.used);
             standalone.minus(standalone.mul_div(unused.bytes(), capacity.bytes().max(1)))
         });
