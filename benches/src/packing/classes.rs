@@ -286,7 +286,11 @@ fn bimodal_items(
     let large: [Vec<bool>; MAX_DIMENSIONS] = std::array::from_fn(|_| about_a_tenth(items, random));
     let item = |number: usize| {
         sizes_from_fn(dimensions, |d| {
-            let mean = if large[d][number] { large_mean } else { small_mean };
+            let mean = if large[d][number] {
+                large_mean
+            } else {
+                small_mean
+            };
             bounded_normal(mean, deviation, random)
         })
     };

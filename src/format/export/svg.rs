@@ -169,12 +169,21 @@ fn row_height(row: &Row) -> f64 {
 /// Draws a row's label, value, note and marks, with its upper edge at `top`.
 fn draw_row(out: &mut Writer, row: &Row, plot: PlotArea, top: f64) {
     let (left, right) = (plot.left, plot.pixel_x(AXIS_LENGTH));
-    let name = truncate(&row.name, ((left - TEXT_GAP - MARGIN) / CHAR_WIDTH) as usize);
+    let name = truncate(
+        &row.name,
+        ((left - TEXT_GAP - MARGIN) / CHAR_WIDTH) as usize,
+    );
     // Centered in a bar or cell, and at the top of taller shapes.
     let baseline = top + row.height.min(20.0) / 2.0 + 4.0;
     draw_text(out, (left - TEXT_GAP, baseline), "end", TEXT_COLOR, &name);
     let value = truncate(&row.figure, MAX_VALUE_CHARS);
-    draw_text(out, (right + TEXT_GAP, baseline), "start", MUTED_COLOR, &value);
+    draw_text(
+        out,
+        (right + TEXT_GAP, baseline),
+        "start",
+        MUTED_COLOR,
+        &value,
+    );
     let note = truncate(&row.note, MAX_NOTE_CHARS);
     let note_baseline = top + row.height + NOTE_HEIGHT - 2.0;
     draw_text(out, (left, note_baseline), "start", MUTED_COLOR, &note);

@@ -258,7 +258,10 @@ fn unparsable_value_shows_an_error_on_its_input() {
         assert_eq!(next.plan, plan);
         let field = input(&next.form, field.name);
         let problem = field.problem.as_ref().unwrap();
-        assert_eq!((problem.code.0, problem.severity), (UNREADABLE_INPUT, Severity::Error));
+        assert_eq!(
+            (problem.code.0, problem.severity),
+            (UNREADABLE_INPUT, Severity::Error)
+        );
         assert!(problem.to_string().starts_with("E3601: "), "{problem}");
         assert!(problem.cause.ends_with('.'), "{problem}");
         assert_eq!(field.value, "plenty");
@@ -282,28 +285,81 @@ fn unitless_amount_that_looks_like_mib_is_applied_with_a_warning() {
         assert_field_problem("0", name, "131072", SUSPICIOUS_INPUT);
         let next = submit(&sample_plan(), "0", name, "131072 GiB");
         let problem = input(&next.form, name).problem.as_ref();
-        assert_ne!(problem.map(|problem| problem.code.0), Some(SUSPICIOUS_INPUT));
+        assert_ne!(
+            problem.map(|problem| problem.code.0),
+            Some(SUSPICIOUS_INPUT)
+        );
         assert_eq!(submit(&sample_plan(), "0", name, "131072").plan, next.plan);
     }
 }
 
 #[test]
 fn validation_problems_appear_on_their_inputs() {
-    assert_field_problem("0", "network.compressionRatioPercent", "50 %", RATIO_TOO_SMALL);
+    assert_field_problem(
+        "0",
+        "network.compressionRatioPercent",
+        "50 %",
+        RATIO_TOO_SMALL,
+    );
     assert_field_problem("0", "network.deltaRatioPercent", "0", RATIO_TOO_SMALL);
-    assert_field_problem("0", "network.downtimeLimitMilliseconds", "0", ZERO_DOWNTIME_LIMIT);
+    assert_field_problem(
+        "0",
+        "network.downtimeLimitMilliseconds",
+        "0",
+        ZERO_DOWNTIME_LIMIT,
+    );
     assert_field_problem("0", "network.linkGigabitsPerSecond", "0", ZERO_BANDWIDTH);
     assert_field_problem("0", "network.streams", "0", ZERO_BANDWIDTH);
-    assert_field_problem("0", "network.streamLimitGigabitsPerSecond", "0", ZERO_BANDWIDTH);
-    assert_field_problem("0", "network.bandwidthCapMegabytesPerSecond", "0", ZERO_BANDWIDTH);
-    assert_field_problem("0", "network.compressionMegabytesPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem(
+        "0",
+        "network.streamLimitGigabitsPerSecond",
+        "0",
+        ZERO_BANDWIDTH,
+    );
+    assert_field_problem(
+        "0",
+        "network.bandwidthCapMegabytesPerSecond",
+        "0",
+        ZERO_BANDWIDTH,
+    );
+    assert_field_problem(
+        "0",
+        "network.compressionMegabytesPerSecond",
+        "0",
+        ZERO_BANDWIDTH,
+    );
     assert_field_problem("0", "network.mtuBytes", "100", INVALID_MTU);
-    assert_field_problem("0", "network.sharePercent", "101", MIGRATION_SHARE_TOO_LARGE);
+    assert_field_problem(
+        "0",
+        "network.sharePercent",
+        "101",
+        MIGRATION_SHARE_TOO_LARGE,
+    );
     assert_field_problem("0", "operations.startsAtOnce", "0", ZERO_OPERATIONS_VALUE);
-    assert_field_problem("0", "operations.storageReadMegabytesPerSecond", "0", ZERO_OPERATIONS_VALUE);
-    assert_field_problem("0", "operations.bootStoragePercent", "101", BOOT_SHARE_TOO_LARGE);
-    assert_field_problem("0", "vms[].workload.workingSetMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
-    assert_field_problem("all", "vms[].memoryInUseMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
+    assert_field_problem(
+        "0",
+        "operations.storageReadMegabytesPerSecond",
+        "0",
+        ZERO_OPERATIONS_VALUE,
+    );
+    assert_field_problem(
+        "0",
+        "operations.bootStoragePercent",
+        "101",
+        BOOT_SHARE_TOO_LARGE,
+    );
+    assert_field_problem(
+        "0",
+        "vms[].workload.workingSetMib",
+        "17 GiB",
+        USAGE_EXCEEDS_MEMORY,
+    );
+    assert_field_problem(
+        "all",
+        "vms[].memoryInUseMib",
+        "17 GiB",
+        USAGE_EXCEEDS_MEMORY,
+    );
     // Problems of unselected VMs are not shown.
     let invalid_plan = submit(
         &sample_plan(),

@@ -27,7 +27,9 @@ use crate::oracle::Random;
 
 /// A plan without errors, with at most 7 hosts and 15 VMs.
 pub fn valid_plan(seed: u64) -> Plan {
-    let mut generator = Generator { random: Random::new(seed) };
+    let mut generator = Generator {
+        random: Random::new(seed),
+    };
     let mut plans = (0..1_000).map(|_| generator.plan());
     let valid = plans.find(|plan| validate::check(plan).cluster.is_some());
     valid.expect("some plan is valid")

@@ -70,7 +70,8 @@ fn answer(view: &RuleView) -> RuleAnswer {
             .sum();
         total(&free_segments) - on_failed_hosts
     };
-    let passes = |failures: u32| failures <= MAX_FAILURES && needed(failures) <= available(failures);
+    let passes =
+        |failures: u32| failures <= MAX_FAILURES && needed(failures) <= available(failures);
     RuleAnswer {
         // The failed hosts that the rule examined.
         loss: view.hosts_at(&failed_hosts(view.failures)),

@@ -76,7 +76,8 @@ fn answer(view: &RuleView) -> RuleAnswer {
             ValueTable {
                 caption: "Slots per host",
                 heads: &["Hosts", "Free", "Used"],
-                rows: view.host_rows(|index| vec![count(free_slots[index]), count(used_slots[index])]),
+                rows: view
+                    .host_rows(|index| vec![count(free_slots[index]), count(used_slots[index])]),
             },
             ValueTable {
                 caption: "Slots",

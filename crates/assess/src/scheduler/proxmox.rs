@@ -164,7 +164,9 @@ impl Manager {
             let positions = nodes
                 .iter()
                 .filter_map(|host| online.binary_search(host).ok());
-            let chosen = loads.assign(guest, positions).map(|position| online[position]);
+            let chosen = loads
+                .assign(guest, positions)
+                .map(|position| online[position]);
             if let Some(host) = chosen {
                 // The manager then migrates guests to reunite the group, which is not simulated.
                 let partners = self.rules.group(layout, &index).iter();

@@ -83,7 +83,8 @@ impl Inventory {
         }
         let peaks: BTreeMap<String, PeakUsage> =
             server_tables(tables).flat_map(read_peaks).collect();
-        let measured_peak = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
+        let measured_peak =
+            |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
         // “Max. memory” may be the installed maximum, because real usage is not 100% everywhere.
         let is_partly_used = |server: &HostRecord| {
             measured_peak(server).is_some_and(|peak| peak.is_below_capacity(&server.host))

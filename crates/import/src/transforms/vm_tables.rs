@@ -218,7 +218,10 @@ impl Inventory {
             }
             let demand_differs = merge_sizes(existing, &row);
             merge_details(existing, row, is_ha_disputed);
-            for (table, memory) in sources.into_iter().filter(|_| is_disputed || demand_differs) {
+            for (table, memory) in sources
+                .into_iter()
+                .filter(|_| is_disputed || demand_differs)
+            {
                 let mut source = self.table_location(table);
                 if sources[0].1 != sources[1].1 {
                     source = format!("{memory} in {source}");

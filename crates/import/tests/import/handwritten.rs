@@ -66,7 +66,10 @@ fn expands_name_ranges_and_multipliers() {
         "web08 8 GiB 2 vCPU\nweb09 8 GiB 2 vCPU\nweb10 8 GiB 2 vCPU\ndb1 32 GiB 4 vCPU\n\
          db2 32 GiB 4 vCPU\n5 × 5x Desktop 4 GiB 2 vCPU\nsql-01-02 1 GiB 1 vCPU\n",
     );
-    assert_eq!(codes(&open_with_form(&[("l", table)], "")), [UNEXPANDED_NAME_RANGE]);
+    assert_eq!(
+        codes(&open_with_form(&[("l", table)], "")),
+        [UNEXPANDED_NAME_RANGE]
+    );
     // Names in a tool's export are never expanded.
     let tool_export = "Name,PowerState,NumCpu,MemoryGB,VMHost\ndb1-db2,PoweredOn,2,8,k1\n";
     assert_eq!(
@@ -155,7 +158,11 @@ fn no_cluster_spans_two_vcenters_or_datacenters() {
         let table =
             format!("Host,Cores,RAM (GB),{header}\nk1,24,192,7\nk2,24,192,7\nk3,24,192,8\n");
         let problem = detect_and_open_text(&table, None).unwrap_err();
-        assert_eq!(problem.code.to_string(), SEVERAL_CLUSTERS, "{header}: {problem}");
+        assert_eq!(
+            problem.code.to_string(),
+            SEVERAL_CLUSTERS,
+            "{header}: {problem}"
+        );
     }
 }
 
@@ -226,7 +233,10 @@ fn detects_platform_from_caption_or_column() {
     ] {
         let imported = detect_and_open_text(table, None).unwrap();
         assert_eq!(imported.plan.platform, platform, "{table}");
-        assert!(!codes(&imported).contains(&ASSUMED_PLATFORM.to_owned()), "{table}");
+        assert!(
+            !codes(&imported).contains(&ASSUMED_PLATFORM.to_owned()),
+            "{table}"
+        );
     }
 }
 

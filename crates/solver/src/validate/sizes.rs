@@ -96,7 +96,10 @@ pub(super) fn check_e2013_processors(
     problems: &mut Vec<Problem>,
 ) {
     let needs_processor_per_vcpu = plan.platform_facts().vcpus_need_processors.value;
-    let processor_counts = plan.hosts.iter().map(|host| host.threads.unwrap_or(host.cores));
+    let processor_counts = plan
+        .hosts
+        .iter()
+        .map(|host| host.threads.unwrap_or(host.cores));
     let min_processors = processor_counts.min().unwrap_or(0);
     let vms = plan.vms.iter().enumerate();
     let mut oversized = Repeats::default();

@@ -254,7 +254,13 @@ pub(super) fn compare_protections(
         .iter()
         .enumerate()
         .map(|(index, option)| row(option, Some(index) == cheapest, has_host_costs));
-    let [guest_patched, guest_crashes, host_patched, host_fails, site_fails] = EVENTS;
+    let [
+        guest_patched,
+        guest_crashes,
+        host_patched,
+        host_fails,
+        site_fails,
+    ] = EVENTS;
     let headers = [
         "Protection",
         guest_patched,

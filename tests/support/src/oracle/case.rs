@@ -334,8 +334,9 @@ impl Case {
             let eligible_hosts: Vec<usize> = (0..self.hosts.len()).filter(may_run).collect();
             // Only an outage excuses a VM from placement. One without any eligible host remains
             // active, and so does one that runs on a host in service against its rules.
-            let stays_down =
-                !eligible_hosts.is_empty() && !eligible_hosts.iter().any(is_up) && !vm.current_host.iter().any(is_up);
+            let stays_down = !eligible_hosts.is_empty()
+                && !eligible_hosts.iter().any(is_up)
+                && !vm.current_host.iter().any(is_up);
             vm.is_active = (!vm.stopped || self.count_stopped) && !stays_down;
             // The order matters. `evacuating_from` needs the raw current host, and `is_fixed` the
             // effective one.

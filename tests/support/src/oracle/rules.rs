@@ -142,7 +142,9 @@ impl Case {
         let ((first_vm, first_host), (second_vm, second_host)) = (first, second);
         let mut rules = self.shared_anti_affinity(first_vm, second_vm);
         first_vm != second_vm
-            && rules.any(|(scope, is_hard)| is_hard && self.share_domain(scope, first_host, second_host))
+            && rules.any(|(scope, is_hard)| {
+                is_hard && self.share_domain(scope, first_host, second_host)
+            })
     }
 
     /// Whether two hosts are the same, or in the same domain at this scope.

@@ -123,8 +123,8 @@ fn drain_hosts(
             .iter()
             .filter(|host| !drained.contains(host) && free.accepts(claim, **host));
         // For first fit, all keys are `None`, so the first host wins.
-        let Some(target) =
-            targets.min_by_key(|host| (!first_fit).then(|| free.on_host(**host)[Dimension::Memory]))
+        let Some(target) = targets
+            .min_by_key(|host| (!first_fit).then(|| free.on_host(**host)[Dimension::Memory]))
         else {
             continue;
         };

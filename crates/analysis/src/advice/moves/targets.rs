@@ -78,7 +78,10 @@ pub(super) fn align_with_current(
     let mut host_map: Vec<HostIndex> = cluster.host_indices().collect();
     for class in interchangeable_hosts(cluster) {
         let staying_units = |planned_index: usize, actual_index: usize| {
-            let (planned_host, actual_host) = (class[planned_index].position(), class[actual_index].position());
+            let (planned_host, actual_host) = (
+                class[planned_index].position(),
+                class[actual_index].position(),
+            );
             let counts = planned_counts[planned_host]
                 .iter()
                 .zip(&current_counts[actual_host]);
@@ -130,7 +133,8 @@ fn interchangeable_hosts(cluster: &Cluster) -> Vec<Vec<HostIndex>> {
         let may_run = cluster.allowed_sets.iter().map(|set| set.contains(host));
         let mut failure_units = cluster.failure_units.iter();
         // Hosts that fail alone are interchangeable, those of a fault domain only among themselves.
-        let domain = failure_units.position(|unit| unit.hosts.len() > 1 && unit.hosts.contains(&host));
+        let domain =
+            failure_units.position(|unit| unit.hosts.len() > 1 && unit.hosts.contains(&host));
         let mut hosts = cluster.hosts_in_service();
         let representative = hosts.find(|other| cluster.share_locations(*other, host));
         let representative = representative.unwrap_or(host);

@@ -41,7 +41,9 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
     let overfull = pools().filter_map(|pool| overfull_by_assumed_usage(plan, pool));
-    rebuilds.chain(overfull).fold(availability_check, Check::worst_of)
+    rebuilds
+        .chain(overfull)
+        .fold(availability_check, Check::worst_of)
 }
 
 /// The failed or unconfirmed result for a number of failures. `None` if the disks are certain to

@@ -272,8 +272,9 @@ pub fn service_outages(
         let steps = schedule.steps.iter();
         let steps =
             steps.filter(|step| matches!(step.way, MoveKind::Quick(_) | MoveKind::ShutDown(_)));
-        let down: Vec<(&Step, &Node)> =
-            steps.filter_map(|step| Some((step, node_of(step)?))).collect();
+        let down: Vec<(&Step, &Node)> = steps
+            .filter_map(|step| Some((step, node_of(step)?)))
+            .collect();
         let (mut hosts, mut vms) = (BTreeSet::new(), BTreeSet::new());
         // The steps are sorted by their start.
         let mut overlapping: Vec<(&Step, &Node)> = Vec::new();

@@ -257,7 +257,8 @@ fn ranges_from_cases(
     worst: &Schedule,
     is_drain: bool,
 ) -> ScheduleRanges {
-    let [likely_downtimes, best_downtimes, worst_downtimes] = [likely, best, worst].map(|schedule| schedule.downtime_by_vm(cluster));
+    let [likely_downtimes, best_downtimes, worst_downtimes] =
+        [likely, best, worst].map(|schedule| schedule.downtime_by_vm(cluster));
     let stuck = if is_drain {
         stuck_vms(cluster, likely, worst)
     } else {

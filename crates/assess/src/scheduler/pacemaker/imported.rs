@@ -349,12 +349,15 @@ impl ImportedConfig {
             };
             let score = clamp_score(colocation.score);
             if let Some(name) = &colocation.rule {
-                let vms: Vec<usize> = vm_groups_in(dependent).chain(vm_groups_in(primary)).collect();
+                let vms: Vec<usize> = vm_groups_in(dependent)
+                    .chain(vm_groups_in(primary))
+                    .collect();
                 let has_rule = |vm: usize| {
                     has_matching_rule(plan, &plan.vms[vm], name, rules.get(name).copied(), score)
                 };
-                let has_left_rule =
-                    |entry| vm_groups_in(entry).next().is_some() && !vm_groups_in(entry).any(has_rule);
+                let has_left_rule = |entry| {
+                    vm_groups_in(entry).next().is_some() && !vm_groups_in(entry).any(has_rule)
+                };
                 if has_left_rule(dependent) || has_left_rule(primary) {
                     continue;
                 }

@@ -134,7 +134,9 @@ pub(super) fn read(
             NoteResult::NotExported,
             "The inventory does not show which nodes store the DRBD or GlusterFS replicas.",
         );
-    } else if !shared_plugins.is_empty() && replicas.is_empty() && !cluster.has_finding(CheckKind::Storage)
+    } else if !shared_plugins.is_empty()
+        && replicas.is_empty()
+        && !cluster.has_finding(CheckKind::Storage)
     {
         cluster.plan.storage.kind = Some(StorageKind::External);
     }

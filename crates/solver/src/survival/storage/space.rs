@@ -170,10 +170,7 @@ impl Pool {
             u64::from(scheme.pieces) * scheme.written,
             scheme.taken.max(1),
         );
-        let capacity = when_full.mul_div(
-            BACKFILL_PERCENT * drives.saturating_sub(1),
-            100 * drives,
-        );
+        let capacity = when_full.mul_div(BACKFILL_PERCENT * drives.saturating_sub(1), 100 * drives);
         must_rebuild_in_host.then(|| self.minus_sibling_shares(capacity, &all_holders, true))
     }
 

@@ -257,8 +257,10 @@ impl PlatformResult {
             let has_unsupported_disk =
                 |result: &PlatformResult| has_unsupported_disk(&result.plan, service);
             let disk_type = service.shared_disk.unwrap_or_default().word().phrase;
-            let disk_note = (has_unsupported_disk(self) && !has_unsupported_disk(current))
-                .then(|| format!("Service {name} cannot fail over with {disk_type} on this platform."));
+            let disk_note =
+                (has_unsupported_disk(self) && !has_unsupported_disk(current)).then(|| {
+                    format!("Service {name} cannot fail over with {disk_type} on this platform.")
+                });
             let has_replica = replica(&current.plan, service).is_ok();
             let replica_error = replica(&self.plan, service).err();
             let replica_error = replica_error.filter(|_| has_replica);

@@ -132,7 +132,10 @@ impl RowMatcher<'_> {
         }
         // A table needs no memory column if all of its VMs match collected ones.
         let rows_without_memory = std::mem::take(&mut inventory.vcpu_rows);
-        let matched = rows_without_memory.iter().filter(|row| self.take_vm(row)).count();
+        let matched = rows_without_memory
+            .iter()
+            .filter(|row| self.take_vm(row))
+            .count();
         if matched == inventory.vms_without_memory.len() {
             inventory
                 .problems
@@ -195,8 +198,11 @@ impl RowMatcher<'_> {
         let other_hosts = names_and_ids(inventory.hosts.iter());
         inventory.vms.retain(|row| {
             let name = row.cluster.normalized();
-            let mut matches: BTreeSet<usize> =
-                self.hosts_of(row).iter().map(|&(cluster, _)| cluster).collect();
+            let mut matches: BTreeSet<usize> = self
+                .hosts_of(row)
+                .iter()
+                .map(|&(cluster, _)| cluster)
+                .collect();
             if matches.is_empty()
                 && !runs_on(row, &other_hosts)
                 && !other_clusters.contains(&name.name)

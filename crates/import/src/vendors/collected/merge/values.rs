@@ -104,12 +104,16 @@ impl Conflicts<'_> {
             rows.iter()
                 .filter(|row| row.host.cores > 0 && !row.cores_assumed)
         };
-        let has_physical_cores = host.cores > 0 && !has_only_threads || rows_with_physical_cores().next().is_some();
+        let has_physical_cores =
+            host.cores > 0 && !has_only_threads || rows_with_physical_cores().next().is_some();
         // `cores_assumed` marks a thread count, which is ignored if physical cores are known.
-        let comparable = rows.iter().filter(|row| !(has_physical_cores && row.cores_assumed));
+        let comparable = rows
+            .iter()
+            .filter(|row| !(has_physical_cores && row.cores_assumed));
         let cores = comparable.map(|row| (row.host.cores, row.table_number));
         // A core count below the number of logical processors is not a conflict.
-        let replaces_thread_count = has_only_threads && rows_with_physical_cores().any(|row| row.host.cores < host.cores);
+        let replaces_thread_count =
+            has_only_threads && rows_with_physical_cores().any(|row| row.host.cores < host.cores);
         if replaces_thread_count {
             host.threads = host.threads.or(Some(host.cores));
         } else if host.cores == 0 {

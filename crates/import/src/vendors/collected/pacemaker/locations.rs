@@ -54,7 +54,8 @@ pub(super) fn apply_constraints(
             .flat_map(|id| graph.find(id))
             .flat_map(|resource| graph.members_or_self(*resource).into_iter().enumerate());
         // (position within its group, resource index)
-        let targets: Vec<(usize, usize)> = resources.take(MAX_APPLICATIONS - applications).collect();
+        let targets: Vec<(usize, usize)> =
+            resources.take(MAX_APPLICATIONS - applications).collect();
         applications += targets.len();
         let Some(locations) =
             evaluate_constraint(constraint, nodes).filter(|_| applications < MAX_APPLICATIONS)
@@ -80,7 +81,10 @@ pub(super) fn apply_constraints(
                     if position == 0 { location.score } else { 0 },
                 );
                 if constraint.get("resource-discovery") == "exclusive" {
-                    exclusive.entry(resource_index).or_default().insert(location.host);
+                    exclusive
+                        .entry(resource_index)
+                        .or_default()
+                        .insert(location.host);
                 }
             }
         }

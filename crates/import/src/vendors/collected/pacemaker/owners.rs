@@ -195,8 +195,12 @@ fn restarted_by_moves(
             .map(|resource| graph.members_or_self(*resource))
     };
     let mandatory = configuration.orders.iter().filter(|order| !order.optional);
-    let explicit = mandatory
-        .filter_map(|order| Some((*members_of(&order.first)?.last()?, *members_of(&order.then)?.first()?)));
+    let explicit = mandatory.filter_map(|order| {
+        Some((
+            *members_of(&order.first)?.last()?,
+            *members_of(&order.then)?.first()?,
+        ))
+    });
     let in_groups = graph
         .members
         .values()
