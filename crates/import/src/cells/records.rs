@@ -468,7 +468,7 @@ pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), 
     if let Some(owners) = entry.text(Column::PossibleOwners) {
         vm.possible_owners = values::split_names(owners);
     }
-    // In a supplementary table, any HA state counts as managed by HA.
+    // Hyper-V's table of cluster groups maps its name column here, because each listed VM is clustered.
     if entry.text(Column::HaState).is_some() {
         record.ha_state = Some(true);
     }

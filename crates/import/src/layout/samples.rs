@@ -110,7 +110,11 @@ fn summary_sheet(
             .iter()
             .for_each(|cell| sheet.push(cell));
         for series in &mut server.series {
-            let unit = series.unit;
+            let unit = if series.is_free && series.samples.is_empty() {
+                ""
+            } else {
+                series.unit
+            };
             let statistics = series.p95_and_peak().map(|cell| format!("{cell}{unit}"));
             statistics.iter().for_each(|cell| sheet.push(cell));
         }
@@ -208,8 +212,14 @@ fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
             servers.len() - 1
         });
         if counter.series_index == FREE_MEMORY_SERIES {
-            servers[server_index].series[FREE_MEMORY_SERIES].column_header =
-                format!("memory free ({})", counter.unit);
+            let series = &mut servers[server_index].series[FREE_MEMORY_SERIES];
+            // A log of all memory counters has the same amount in several units.
+            if !series.unit.is_empty() {
+                continue;
+            }
+            // Servers can differ in the unit, so each value states its own.
+            series.unit = counter.unit;
+            series.column_header = format!("memory free ({})", counter.unit);
         }
         counter_columns.push((index, server_index, counter.series_index));
     }

@@ -226,3 +226,20 @@ fn joins_performance_log_of_idle_servers_with_size_table() {
         "{imported:?}"
     );
 }
+
+/// Both servers have 8 of 16 GiB free.
+#[test]
+fn reads_each_free_memory_counter_in_its_own_unit() {
+    let log = [
+        r"(PDH-CSV 4.0) (UTC)(0),\\A\Processor(_Total)\% Processor Time,",
+        r"\\A\Memory\Available MBytes,\\A\Memory\Available KBytes,",
+        r"\\B\Processor(_Total)\% Processor Time,\\B\Memory\Available Bytes",
+        &"\n12/01/2026,1,8192,8388608,1,8589934592".repeat(2),
+    ];
+    let sizes = "Server,Cores,RAM (GB)\na,16,16\nb,16,16\n";
+    let text = plan_lines(&import_log_and_table(&log.concat(), sizes).plan);
+    assert!(
+        text.ends_with("a 10 GiB 1 vCPU\nb 10 GiB 1 vCPU\n"),
+        "{text}"
+    );
+}
