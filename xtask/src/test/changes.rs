@@ -73,31 +73,16 @@ impl Changes {
         )
     }
 
-    /// The newest release in `tests/released` that Git knows. A module is named after a commit
-    /// (`ve9c5a737`) or a tag (`v0_2_0`).
+    /// The newest of the commits that the modules of `tests/released` are named after.
     fn last_release(&self) -> Option<String> {
         let entries = std::fs::read_dir(self.repository.join("tests/released")).ok()?;
         let names: Vec<_> = entries.flatten().map(|entry| entry.file_name()).collect();
-        let revisions: Vec<String> = names
+        let commits = names
             .iter()
-            .filter_map(|name| name.to_str()?.strip_prefix('v'))
-            .map(|name| {
-                if name.contains('_') {
-                    format!("v{}", name.replace('_', "."))
-                } else {
-                    name.to_owned()
-                }
-            })
-            .collect();
-        let mut arguments = vec![
-            "rev-list",
-            "--ignore-missing",
-            "--topo-order",
-            "--max-count=1",
-        ];
-        arguments.extend(revisions.iter().map(String::as_str));
+            .filter_map(|name| name.to_str()?.strip_prefix('v'));
+        let mut arguments = vec!["rev-list", "--topo-order", "--max-count=1"];
+        arguments.extend(commits);
         self.git(&arguments, &[])
-            .filter(|commit| !commit.is_empty())
     }
 
     /// Whether any of these paths has changed since the base, or Git cannot determine it.
