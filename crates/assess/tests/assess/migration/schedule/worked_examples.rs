@@ -309,7 +309,7 @@ fn explains_an_infeasible_wave_that_also_shuts_down_a_vm() {
         update.waves[0].doubt,
         Some(WaveObstacle::Impossible(_))
     ));
-    // `"night"` is the released key of the advice on rolling updates.
+    // `night` is the released key of the advice on rolling updates.
     let text = headroom::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     assert!(format!("{:?}", text.blocks).contains("VMs"), "{text:?}");
 }
