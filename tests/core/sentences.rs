@@ -41,7 +41,8 @@ fn check_text(errors: &mut Vec<String>, seed: u64, text: &str) {
 #[test]
 fn all_sentences_are_well_formed() {
     let mut errors = Vec::new();
-    for seed in sample(plan_count()) {
+    // The last plan has an unnamed VM that cannot be live migrated.
+    for seed in sample(plan_count()).into_iter().chain([3_271_285_461]) {
         let plan = edge_case_plan(seed);
         let assessment = assess(&plan, EFFORT);
         for problem in &assessment.problems {

@@ -12,6 +12,7 @@ use super::hardware::cpu_mismatch_field;
 use super::{Check, Evaluation, check, decided, unanswered};
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
+use crate::assess::checks::words::vm_name;
 use crate::base::problem::Place;
 use crate::base::words::{counted, list};
 use crate::cluster::{Location, Vm, VmIndex};
@@ -314,7 +315,7 @@ fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     }
     let (cluster, blocked) = (&answers.cluster, blocked_vms(plan, answers));
     let evidence = blocked.iter().map(|(reason, vms)| {
-        let names = vms.iter().map(|vm| cluster.vm_name(*vm));
+        let names = vms.iter().map(|vm| vm_name(cluster, *vm));
         format!("{}: {}", list(names, 3), reason.description())
     });
     let evidence: Vec<String> = evidence.collect();
