@@ -38,8 +38,8 @@ fn powercli_vm_state(cell: &str) -> Result<PowerStatus, String> {
     }
 }
 
-/// Decodes SCVMM's VM state: 0 running, 1 off, 3 saved, 6 paused, 102 in the library. Transitional and
-/// failed states are unknown.
+/// Decodes SCVMM's VM state: 0 running, 1 off, 3 saved, 6 paused, 102 in the library. The other listed
+/// codes count as running or stopped. Any further number is an unknown state, and counts as running.
 fn scvmm_vm_state(cell: &str) -> Result<PowerStatus, String> {
     match cell {
         "0" | "2" | "4" | "5" | "11" | "81" | "200" => Ok((Power::Running, None)),
@@ -63,6 +63,7 @@ pub(crate) fn communication_state(cell: &str) -> Result<HostState, String> {
 }
 
 /// Decodes a failover cluster's node state: 0 up, 1 down, 2 paused, 3 joining.
+/// [`host_state`] reads 2 and 3 as maintenance.
 pub(crate) fn node_state(cell: &str) -> Result<HostState, String> {
     match cell {
         "1" | "-1" => Ok(HostState::Offline),

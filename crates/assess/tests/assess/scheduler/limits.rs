@@ -1,4 +1,8 @@
 //! Clusters with many failures or rules, and the step budget of the restart check.
+//!
+//! Every check gets a base number of steps, which `SearchBudget::Long` multiplies. It can take more
+//! from the budget of the enclosing search (the *request*), up to a fixed multiple. The work grows with
+//! the number of failure sets, so the host counts below depend on the limits in `scheduler/budget.rs`.
 
 use headroom::model::{Scheduler, SearchBudget};
 use headroom::packing::budget;
@@ -7,10 +11,18 @@ use headroom::{Plan, PlatformId};
 
 use super::{Case, plan};
 
-/// Proxmox VE hosts with one VM each, so full that no bound applies to three failures.
+/// The simulation of this many hosts fits in the base budget.
+const HOSTS_WITHIN_BASE: usize = 12;
+/// This many need an extension or a long search budget.
+const HOSTS_WITHIN_EXTENSION: usize = 84;
+/// This many exceed the extended budget.
+const HOSTS_BEYOND_EXTENSION: usize = 300;
+
+/// Proxmox VE hosts of 64 GiB, so full that no bound applies to three failures. Three are empty, one
+/// runs a VM of 40 GiB, and each of the others one of 30 GiB.
 fn needing_simulation(hosts: usize) -> Plan {
     let mut sizes = vec![&[30][..]; hosts];
-    // A bound must assume that this VM goes anywhere, but it starts first, on an empty host.
+    // A bound must assume that the large VM goes anywhere, but it starts first, on an empty host.
     sizes[..4].copy_from_slice(&[&[], &[], &[], &[40]]);
     let mut plan = plan(PlatformId::Proxmox, None, &sizes);
     plan.policy.tolerate = Some(3);
@@ -18,7 +30,7 @@ fn needing_simulation(hosts: usize) -> Plan {
 }
 
 /// The evidence of a check inside a search that has this many steps left, and the steps that it takes.
-fn trial(plan: &Plan, steps: u64) -> (Evidence, u64) {
+fn check_with_budget(plan: &Plan, steps: u64) -> (Evidence, u64) {
     let case = Case::new(plan);
     let (check, usage) = budget::separate(steps, || {
         case.simulator
@@ -29,23 +41,26 @@ fn trial(plan: &Plan, steps: u64) -> (Evidence, u64) {
 
 #[test]
 fn too_many_failures_to_simulate_are_never_a_pass() {
-    let check = Case::new(&needing_simulation(300)).check();
+    let check = Case::new(&needing_simulation(HOSTS_BEYOND_EXTENSION)).check();
     assert_eq!(check.evidence, Evidence::OverBudget);
     assert_eq!(check.state, RestartState::Unconfirmed);
 }
 
 #[test]
 fn the_request_or_a_long_search_budget_extends_the_limit() {
-    let mut plan = needing_simulation(84);
-    assert_eq!(trial(&plan, 1000), (Evidence::OverBudget, 1000));
-    assert_eq!(trial(&plan, u64::MAX).0, Evidence::Simulation);
+    let mut plan = needing_simulation(HOSTS_WITHIN_EXTENSION);
+    assert_eq!(check_with_budget(&plan, 1000), (Evidence::OverBudget, 1000));
+    assert_eq!(check_with_budget(&plan, u64::MAX).0, Evidence::Simulation);
     plan.policy.search_budget = Some(SearchBudget::Long);
-    assert_eq!(trial(&plan, 1000).0, Evidence::Simulation);
+    assert_eq!(check_with_budget(&plan, 1000).0, Evidence::Simulation);
 }
 
 #[test]
 fn a_spent_request_budget_leaves_ordinary_checks_decided() {
-    assert_eq!(trial(&needing_simulation(12), 0).0, Evidence::Simulation);
+    assert_eq!(
+        check_with_budget(&needing_simulation(HOSTS_WITHIN_BASE), 0).0,
+        Evidence::Simulation
+    );
 }
 
 /// Makes anti-affinity groups of the first VMs of neighboring hosts.
@@ -57,6 +72,8 @@ fn add_groups(plan: &mut Plan, size: usize) {
     }
 }
 
+/// `Evidence::Simulation` includes a bound that proves what the simulation would find. The zero steps
+/// show that none ran.
 #[test]
 fn bounds_decide_half_full_clusters_with_rules_without_a_simulation() {
     for (platform, scheduler) in [
@@ -74,7 +91,11 @@ fn bounds_decide_half_full_clusters_with_rules_without_a_simulation() {
         } else {
             Evidence::Simulation
         };
-        assert_eq!(trial(&plan, u64::MAX), (expected, 0), "{scheduler:?}");
+        assert_eq!(
+            check_with_budget(&plan, u64::MAX),
+            (expected, 0),
+            "{scheduler:?}"
+        );
     }
 }
 
