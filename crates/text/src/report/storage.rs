@@ -207,6 +207,13 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
     } else {
         ""
     };
+    let exception = match pool.absent_replica_hosts().as_slice() {
+        [] => String::new(),
+        absent => format!(
+            ", but not for VMs that need a replica on {} (offline)",
+            host_names(cluster, absent)
+        ),
+    };
     let tolerance = |is_sequential| {
         pool.with_sequential_failures(is_sequential)
             .tolerated_failures()
@@ -232,7 +239,7 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
             failure_model.noun(1)
         ),
         (Some(simultaneous), Some(consecutive)) => format!(
-            "{layout} It tolerates {}.{replication_caveat}{}",
+            "{layout} It tolerates {}{exception}.{replication_caveat}{}",
             tolerance_by_order(failure_model, simultaneous, consecutive),
             pool_quorum_caveat(cluster, pool, consecutive),
         ),

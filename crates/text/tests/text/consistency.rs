@@ -263,6 +263,23 @@ fn hosts_of_different_replica_pairs_share_a_wave() {
 }
 
 #[test]
+fn replication_tolerance_excludes_replicas_on_offline_hosts() {
+    let mut plan = simple_plan(&[64; 5], &[(8, 0)]);
+    plan.platform = PlatformId::Proxmox;
+    plan.storage.kind = Some(StorageKind::Replicated);
+    plan.vms[0].copies_on = vec!["h4".to_owned()];
+    for state in [HostState::InService, HostState::Offline] {
+        plan.hosts[4].state = state;
+        let results = answers(&plan);
+        let checks = format!("{:?}", results.summary());
+        for text in [storage::sentence(&results).unwrap(), checks] {
+            let has_exception = text.contains("not for VMs that need a replica on h4 (offline)");
+            assert_eq!(has_exception, state == HostState::Offline, "{text}");
+        }
+    }
+}
+
+#[test]
 fn storage_remedy_matches_the_cause() {
     // All copies may be in the same rack.
     let racks = with_host_storage(

@@ -85,7 +85,12 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
         ),
     };
     let absent = pool.hosts_in_maintenance();
+    let absent_replicas = pool.absent_replica_hosts();
     let condition = match absent.len() as u64 {
+        _ if !absent_replicas.is_empty() && pool.tolerated_failures() > Some(0) => format!(
+            ", but not for VMs that need a replica on {} (offline)",
+            host_names(cluster, &absent_replicas)
+        ),
         0 => String::new(),
         number => format!(
             " while {} {} in maintenance",

@@ -46,6 +46,15 @@ impl Pool {
         absent.map(|holder| holder.host).collect()
     }
 
+    /// The absent hosts of a replicated pool. Nothing rebuilds their replicas, and the pool's fault
+    /// tolerance applies only to VMs that have none there.
+    #[doc(hidden)]
+    pub fn absent_replica_hosts(&self) -> Vec<HostIndex> {
+        let holders = self.storage.holders.iter();
+        let absent = holders.filter(|holder| !holder.is_up && !self.is_self_healing());
+        absent.map(|holder| holder.host).collect()
+    }
+
     /// This pool after all hosts have left maintenance.
     #[doc(hidden)]
     pub fn after_maintenance(&self) -> Pool {
