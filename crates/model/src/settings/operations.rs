@@ -145,7 +145,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         .report_label("Host patch time")
         .unit("min"),
     setting!(operations.hosts_at_once: "operations.hostsAtOnce", "Hosts patched per wave")
-        .null_meaning("as many as are proved safe")
+        .null_meaning("does not occur, because the default is 1")
         .min(1, code::ZERO_OPERATIONS_VALUE),
     setting!(operations.host_mtbf_hours: "operations.hostMtbfHours",
         "Host MTBF in hours")
