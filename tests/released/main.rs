@@ -1,8 +1,8 @@
 //! Programs written against earlier releases still compile and work.
 //!
-//! There is one module per release, named after its version. The first three share a version, and are
-//! named after their commits. Add a module for each new release, and do not adapt an existing one to a
-//! change in the API. A compile error here means that a released name needs an alias.
+//! There is one module per release, named after its commit. The test runner reads these names to find
+//! the latest release. Add a module for each new release, and do not adapt an existing one to a change
+//! in the API. A compile error here means that a released name needs an alias.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 #![allow(deprecated)]
@@ -10,7 +10,7 @@
 #[macro_use]
 mod macros;
 
-mod v0_2_0;
+mod v343ecd58;
 mod v6b20559e;
 mod vc3877343;
 mod ve9c5a737;
