@@ -53,6 +53,9 @@ impl Overrides {
                 |text| Message::error(format!("--set cannot change {}. {text}", assignment.path));
             let mut matches = 0;
             for opened in &mut plans {
+                if let Some(warning) = assignment.group_warning(&opened.plan) {
+                    opened.problems.push(warning);
+                }
                 matches += assignment.apply(&mut opened.plan).map_err(error)?;
                 let is_ha_on = assignment.path == "policy.haEnabled"
                     && opened.plan.policy.ha_enabled == Some(true);

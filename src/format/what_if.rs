@@ -64,6 +64,8 @@ pub struct WhatIfResult<Plan> {
     pub steps: Vec<WhatIfStep>,
     pub added: Vec<PlacedVm>,
     pub shut_down: Vec<String>,
+    /// Further changes at no cost, after which the restart check passes. `after` and `plan` do not include them.
+    pub remedy: Option<Vec<ClusterChange>>,
     pub script: Option<String>,
     pub plan: Plan,
 }
@@ -118,8 +120,10 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
             .map(|(vm, host)| PlacedVm { vm, host })
             .collect()
     };
+    let [before, after] = result.tolerances();
     WhatIfResult {
         format: FORMAT,
+        remedy: result.remedy().map(|fix| ClusterChange::list(&fix.changes)),
         version: 1,
         possible: result.is_possible(),
         answer: match result.obstacle {
@@ -129,8 +133,8 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
             None => "yes-if",
         },
         headline: headline(result),
-        before: Summary::new(&result.before),
-        after: Summary::new(&result.after),
+        before: Summary::with_tolerance(&result.before, &before),
+        after: Summary::with_tolerance(&result.after, &after),
         status_during_reboot: result
             .during_reboot
             .as_ref()

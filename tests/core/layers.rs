@@ -18,6 +18,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "units",
             "model",
             "base",
+            "edit",
             "settings",
             "presentation",
             "compat",

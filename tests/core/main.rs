@@ -3,12 +3,15 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod consistency;
+mod followed_exports;
 mod format;
 mod layers;
 #[cfg(unix)]
 mod pacemaker;
+mod placement_search;
 mod problems;
 mod recommendations;
+mod row_order;
 mod scenarios;
 mod sentences;
 mod tidy;

@@ -14,5 +14,5 @@ pub mod sizing;
 pub mod what_if;
 
 use headroom_assess::{assess, migration, scheduler};
-use headroom_model::{base, model, settings, units};
+use headroom_model::{base, edit, model, settings, units};
 use headroom_solver::{audit, cluster, packing, placement, survival, validate};

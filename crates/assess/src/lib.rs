@@ -7,5 +7,5 @@ mod compat;
 pub mod migration;
 pub mod scheduler;
 
-use headroom_model::{base, model, settings, units};
+use headroom_model::{base, edit, model, settings, units};
 use headroom_solver::{audit, cluster, packing, placement, survival, validate};

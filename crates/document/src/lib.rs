@@ -9,4 +9,4 @@ mod link_codec;
 pub mod plans;
 
 pub use headroom_model::base::code;
-use headroom_model::{base, model, settings, units};
+use headroom_model::{base, edit, model, settings, units};

@@ -61,7 +61,7 @@ mod transforms;
 mod values;
 mod vendors;
 
-use headroom_model::{base, model, settings, units};
+use headroom_model::{base, edit, model, settings, units};
 
 pub use assemble::current_plan::without_example_data;
 pub use assemble::per_cluster::{ClusterOpened, ImportedClusters};

@@ -4,6 +4,7 @@
 
 pub mod base;
 mod compat;
+pub mod edit;
 pub mod model;
 pub mod presentation;
 pub mod settings;

@@ -2,12 +2,16 @@
 //!
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
-use headroom_analysis::advice::transition::plan_moves;
+use super::placement;
+use headroom_analysis::advice::recommendation::Checked;
+use headroom_analysis::advice::transition::{check_fix, check_proposal};
+use headroom_model::edit::names::members;
+use headroom_text::report::advice::action_sentences;
 
 use super::{Exported, commands, file_name, from_analysis, steps};
 use crate::advice::fixes::Action;
 use crate::analysis::Analysis;
-use crate::model::{Plan, VmGroup};
+use crate::model::Plan;
 use crate::settings::Effort;
 use crate::what_if::WhatIf;
 
@@ -18,7 +22,7 @@ pub fn what_if_script(result: &WhatIf) -> Option<String> {
         .steps
         .as_ref()
         .filter(|_| result.is_placement_known())?;
-    let mut script = steps::for_proposed_change(&steps.plan, &steps.answers, &steps.moves);
+    let mut script = steps::for_request(result.checked());
     if steps.follow_other_changes {
         let prerequisite = "First add or enlarge the hosts, and remove or shrink the VMs. Enlarge VMs and shrink hosts only after the moves.";
         script
@@ -31,16 +35,21 @@ pub fn what_if_script(result: &WhatIf) -> Option<String> {
 /// An export for a fix of `plan`. Scripts carry out the fix, and other kinds describe the cluster after it.
 pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<Exported> {
     match kind {
-        "moves" | "fewest-moves" => moves_between(plan, &fix.plan),
+        "moves" | "fewest-moves" => {
+            let change = check_fix(plan, fix, effort)?;
+            let mut purpose = vec![
+                "These are the moves of a fix. The status after it needs all its steps:".to_owned(),
+            ];
+            purpose.extend(action_sentences(fix));
+            move_script(plan, &change, steps::for_advice(&change, purpose))
+        }
         "restart-preferences" => preferences_between(plan, &fix.plan, effort),
         "placement" => {
-            let answers = &fix.then.answers;
-            let rows =
-                crate::report::placement::table(answers, &answers.placement, Effort::INTERACTIVE);
+            let change = check_fix(plan, fix, effort)?;
             Some(Exported {
                 name: file_name(&plan.name, "-placement.csv"),
                 media_type: "text/csv;charset=utf-8",
-                text: super::placement_csv(&rows),
+                text: placement::for_advice(plan, &change),
             })
         }
         _ => from_analysis(&Analysis::new(&fix.plan, effort), kind),
@@ -70,12 +79,17 @@ pub fn for_fix(plan: &Plan, fix: &Action, kind: &str, effort: Effort) -> Option<
 /// # Ok::<(), &str>(())
 /// ```
 pub fn moves_between(current: &Plan, proposed: &Plan) -> Option<Exported> {
-    let (start, answers, moves) = plan_moves(current, proposed)?;
-    if moves.steps.is_empty() && moves.stuck.is_empty() {
-        return None;
-    }
-    let mut script = steps::for_proposed_change(&start, &answers, &moves);
-    if start.host_count() > current.host_count() {
+    let change = check_proposal(current, proposed)?;
+    move_script(current, &change, steps::for_request(&change))
+}
+
+/// The file for a script, or `None` if no VM moves.
+fn move_script(
+    current: &Plan,
+    change: &Checked,
+    mut script: commands::Runbook,
+) -> Option<Exported> {
+    if change.route()?.plan.host_count() > current.host_count() {
         let prerequisite = "Add the new hosts first, and put their real names in the steps below.";
         script.notes.push(prerequisite.to_owned());
     }
@@ -115,10 +129,4 @@ pub fn preferences_between(current: &Plan, proposed: &Plan, effort: Effort) -> O
         to_skip = group.count as usize - 1;
     }
     from_analysis(&Analysis::new(&start, effort), "restart-preferences")
-}
-
-/// Every VM as its group and its position in that group.
-fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
-    let groups = plan.vms.iter();
-    groups.flat_map(|group| (0..group.count).map(move |member| (group, member)))
 }

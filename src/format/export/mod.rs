@@ -9,6 +9,7 @@ mod csv;
 mod fleet;
 mod markdown;
 mod move_builder;
+mod placement;
 mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
@@ -31,13 +32,12 @@ use crate::chart::curves::curves;
 use crate::chart::{Drawing, hosts::hosts};
 use crate::model::Plan;
 use crate::packing::bounds::Reason;
-use crate::placement::Answer;
 use crate::proof::{self, Formula};
 use crate::report::advice::describe;
 use crate::report::blocks::{Block, TextSection};
-use crate::report::placement::{self, PlacementRow};
 use crate::report::{levels, migration, operations, pairs, restarts, summary, title};
 use crate::settings::Effort;
+use headroom_analysis::analysis::PlacementGoal;
 use headroom_assess::migration::timeout;
 
 /// A file to be saved.
@@ -163,11 +163,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
     Some(match kind {
-        "placement" => file(
-            "-placement.csv",
-            CSV,
-            placement_csv(&placement_rows(answers)?),
-        ),
+        "placement" => file("-placement.csv", CSV, placement::proposed(&analysis)?),
         "restarts" => {
             // Uses the current placement, as far as it is known.
             let rows = restarts::table(answers, answers.assumed_placement(), Effort::INTERACTIVE);
@@ -186,13 +182,12 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         }
         "schedule" => file("-schedule.csv", CSV, update_schedule_csv(&analysis)?),
         "moves" | "fewest-moves" => {
-            let script = match kind {
-                "moves" => steps::for_planned_placement(plan, answers),
-                _ => match analysis.moves_for_checks() {
-                    Some((_, moves)) => steps::for_proposed_change(plan, answers, moves),
-                    None => steps::for_move_advice(plan, answers, analysis.moves()?),
-                },
+            let goal = if kind == "moves" {
+                PlacementGoal::Rebalance
+            } else {
+                PlacementGoal::Fewest
             };
+            let script = steps::for_placement(&analysis, goal)?;
             let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, script.text_for(plan))
         }
@@ -258,18 +253,6 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
 /// kinds that show them.
 fn refined_analysis<'a>(analysis: &'a Analysis, kind: &str) -> Analysis<'a> {
     analysis.settled(matches!(kind, "report" | "levels"))
-}
-
-/// The rows of the proposed placement, or `None` if no placement was found.
-fn placement_rows(answers: &Answers) -> Option<Vec<PlacementRow>> {
-    match &answers.planned {
-        Answer::Placed(planned) => Some(placement::table(
-            answers,
-            &planned.placement,
-            Effort::INTERACTIVE,
-        )),
-        _ => None,
-    }
 }
 
 /// Renders every move of the rolling update as CSV, and marks migrations that may time out.

@@ -1,72 +1,83 @@
-//! Turns the moves of an analysis into the steps of a script, each with its method and time.
+//! Turns a checked change into the steps of a script, each with its method and time.
 
 use super::commands::{Runbook, ScriptedMove, Task};
 use super::move_builder::MoveBuilder;
-use crate::advice::moves::{
-    Advice, Move, MoveMethod, MoveTime, Moves, move_times, moves_towards, time_between_hosts,
-};
+use crate::advice::moves::{Advice, Move, MoveMethod, MoveTime, Moves};
 use crate::assess::Answers;
 use crate::model::Plan;
-use crate::placement::Answer;
 use crate::report;
+use headroom_analysis::advice::recommendation::{Advised, Checked, Route};
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
 use headroom_assess::migration::{Environment, timeout};
+use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, status_lines};
 
-/// The moves from where the VMs run now to the proposed placement.
-pub(super) fn for_planned_placement(plan: &Plan, answers: &Answers) -> Runbook {
-    let text = report::placement::placement(answers);
-    let mut runbook = empty_runbook(plan, [text.sentence].into_iter().chain(text.spares));
-    let Answer::Placed(planned) = &answers.planned else {
-        return runbook;
+/// The moves to the proposed placement. Without any, the header gives the reason.
+pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {
+    let (answers, purpose) = (
+        analysis.answers()?,
+        ProposalText::new(analysis, goal)?.text(),
+    );
+    let Ok(change) = analysis.placement_change(goal)? else {
+        let summary = answers.summary();
+        return Some(empty_runbook(
+            analysis.plan(),
+            [purpose]
+                .into_iter()
+                .chain(status_lines(&summary, &summary)),
+        ));
     };
-    match moves_towards(&answers.cluster, &planned.placement, &answers.migration) {
-        Some(moves) => {
-            runbook.notes.extend(text.moves);
-            runbook.tasks = ordered_tasks(plan, answers, &moves);
-            let detour_note = report::moves::detour_note(&answers.cluster, &moves);
-            runbook.notes.extend(detour_note);
-            if !moves.steps.is_empty() {
-                let order_note = "In this order, each target has capacity for its VM.";
-                runbook.notes.push(order_note.to_owned());
-            }
-        }
-        None => {
-            let warning = "The plan does not specify the current host of every VM. Those VMs are \
-                             left out, and the moves are in no particular order.";
-            runbook.notes.push(warning.to_owned());
-            runbook.tasks = unordered_tasks(plan, answers);
-            if !runbook.tasks.is_empty() {
-                let instruction = "Check that each target has capacity for its VM, because the current \
-                             placement is incomplete.";
-                runbook
-                    .tasks
-                    .insert(0, Task::Manual(instruction.to_owned()));
-            }
+    let mut runbook = for_advice(change, vec![purpose]);
+    if !answers.is_placement_known() {
+        runbook.notes.push(UNKNOWN_HOSTS.to_owned());
+        if !runbook.tasks.is_empty() {
+            let instruction = "Check that each target has capacity for its VM, because the current placement is incomplete.";
+            runbook
+                .tasks
+                .insert(0, Task::Manual(instruction.to_owned()));
         }
     }
-    runbook
+    Some(runbook)
 }
 
-/// The fewest moves that make the cluster safe.
-pub(super) fn for_move_advice(plan: &Plan, answers: &Answers, advice: &Advice) -> Runbook {
-    let text = report::moves::moves(&answers.cluster, advice);
-    let sentences = [text.headline]
-        .into_iter()
-        .chain(text.times)
-        .chain(text.notes);
-    let mut runbook = empty_runbook(plan, sentences);
-    if let Advice::Moves(moves) = advice {
+/// The moves of a change that Headroom recommends.
+pub(super) fn for_advice(change: &Advised, purpose: Vec<String>) -> Runbook {
+    runbook(change, purpose)
+}
+
+/// The moves of a change that the user asked for, which may lower the status.
+pub(super) fn for_request(change: &Checked) -> Runbook {
+    let mut purpose = vec![
+        "These are the moves of a proposed change. The status after it includes all its parts."
+            .to_owned(),
+    ];
+    purpose.extend(
+        change
+            .rejection()
+            .map(|reason| format!("Warning: {}", rejection(&reason))),
+    );
+    runbook(change, purpose)
+}
+
+fn runbook(change: &Checked, purpose: Vec<String>) -> Runbook {
+    let mut runbook = empty_runbook(
+        change.plan(),
+        purpose
+            .into_iter()
+            .chain(status_lines(change.before(), change.after())),
+    );
+    if let Some(Route {
+        plan,
+        answers,
+        moves,
+        ..
+    }) = change.route()
+    {
+        let text = report::moves::moves(&answers.cluster, &Advice::Moves(moves.clone()));
+        runbook
+            .notes
+            .extend(text.times.into_iter().chain(text.notes));
         runbook.tasks = ordered_tasks(plan, answers, moves);
     }
-    runbook
-}
-
-/// The moves of a proposed change.
-pub(super) fn for_proposed_change(plan: &Plan, answers: &Answers, moves: &Moves) -> Runbook {
-    let purpose = "These are the moves of a proposed change.".to_owned();
-    let mut runbook = empty_runbook(plan, [purpose].into_iter());
-    let detour_note = report::moves::detour_note(&answers.cluster, moves);
-    runbook.notes.extend(detour_note);
-    runbook.tasks = ordered_tasks(plan, answers, moves);
     runbook
 }
 
@@ -114,26 +125,6 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, moves: &Moves) -> Vec<Task> {
         add(step, |vm_move| Task::stuck(&vm_move.step));
     }
     tasks
-}
-
-/// The moves of the VMs whose host is known, in the order of the plan.
-fn unordered_tasks(plan: &Plan, answers: &Answers) -> Vec<Task> {
-    let times = move_times(&answers.cluster, &answers.migration);
-    let moves = report::placement::moves(answers).into_iter();
-    let mut builder = MoveBuilder::new(plan, answers);
-    let to_task = |step: report::placement::Move| {
-        let unit = answers.cluster.vms.get(step.vm.position())?.unit?;
-        let time = times.get(unit.position()).copied();
-        let time = time.filter(|time| !is_start(*time))?;
-        let moved = (unit, step.from, step.to);
-        let time = time_between_hosts(&answers.cluster, moved, time, &answers.migration);
-        Some(Task::Move(builder.build(
-            step.vm,
-            [step.from, step.to],
-            time,
-        )))
-    };
-    moves.filter_map(to_task).collect()
 }
 
 /// Whether a unit must be started on its target instead of migrated, because its current host is

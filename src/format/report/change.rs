@@ -24,7 +24,7 @@ macro_rules! cluster_changes {
                 }
             }
 
-            pub(super) fn list(changes: &[Change]) -> Vec<ClusterChange> {
+            pub(crate) fn list(changes: &[Change]) -> Vec<ClusterChange> {
                 let converted = changes.iter().cloned().filter_map(|change| match change {
                     $(Change::$variant { $($field),* } => Some(ClusterChange::$variant { $($field),* }),)*
                     _ => None,

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::change::ClusterChange;
 use super::number::Number;
+use crate::advice::headroom::VerifiedHeadroom;
 use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::{self, CheckState};
@@ -11,7 +12,8 @@ use crate::model::MemoryBasis;
 use crate::report::probe;
 use crate::settings::choices::Choice;
 use crate::survival::Verdict;
-use headroom_text::report::fleet::failures_tolerated;
+use headroom_assess::assess::addition::HeadroomLimit;
+use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
 
 /// The verdict for the plan's target.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -26,8 +28,10 @@ pub struct Summary {
     pub checks: Vec<SummaryCheck>,
     /// `None` unless the plan specifies consumed memory and the platform overcommits.
     pub memory: Option<MemoryResults>,
-    /// The failures that capacity, quorum and storage tolerate, reduced if another check fails.
+    /// The most failures with which every check passes.
     pub failures_tolerated: Option<u32>,
+    /// The verdict for each number of failures, up to the first that is not safe.
+    pub by_failures: Vec<FailuresVerdict>,
     /// Only in a full report.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub headroom: Option<SummaryHeadroom>,
@@ -46,6 +50,29 @@ pub struct SummaryHeadroom {
     /// Whether the search ran out of steps, so that more VMs may fit.
     pub over_budget: bool,
     pub changes: Vec<ClusterChange>,
+    /// What one more VM would exceed: a check, `memory-target` or `disk-space`.
+    pub limited_by: Option<&'static str>,
+    /// The share of memory in use after the target failures, with these VMs added.
+    pub memory_full_percent: Option<Number>,
+    /// A free change after which more VMs can be added.
+    pub raised: Option<RaisedHeadroom>,
+}
+
+/// The headroom after a free change.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct RaisedHeadroom {
+    pub vms: u32,
+    pub changes: Vec<ClusterChange>,
+}
+
+fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
+    match headroom.cause()? {
+        HeadroomLimit::MemoryTarget(_) => Some("memory-target"),
+        HeadroomLimit::DiskSpace => Some("disk-space"),
+        _ => headroom.limit.as_ref().map(checks::Check::key),
+    }
 }
 
 impl SummaryHeadroom {
@@ -58,6 +85,14 @@ impl SummaryHeadroom {
             vms: headroom.map_or(0, |headroom| headroom.vms),
             memory_mib: Number::mib(size.memory),
             vcpus: size.vcpus,
+            limited_by: headroom.and_then(limit_key),
+            memory_full_percent: headroom
+                .and_then(|headroom| headroom.memory_percent)
+                .map(Number::count),
+            raised: analysis.headroom_gain().map(|gain| RaisedHeadroom {
+                vms: gain.vms,
+                changes: ClusterChange::list(&gain.action.changes),
+            }),
             over_budget: headroom.is_some_and(|headroom| headroom.is_over_budget),
             changes: headroom
                 .map(|headroom| ClusterChange::list(&headroom.changes()))
@@ -97,7 +132,39 @@ fn keys<T: Choice>() -> Vec<&'static str> {
     T::ALL.iter().map(|option| option.word().key).collect()
 }
 
+/// The verdict for the numbers of failures from `from` to `to`.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct FailuresVerdict {
+    pub from: u32,
+    pub to: u32,
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = checks::SummaryStatus::ALL.map(checks::SummaryStatus::key))))]
+    pub status: &'static str,
+    pub headline: String,
+}
+
+impl FailuresVerdict {
+    fn new(row: &ToleranceRow) -> FailuresVerdict {
+        FailuresVerdict {
+            from: row.from,
+            to: row.to,
+            status: row.summary.status.key(),
+            headline: row.summary.headline.clone(),
+        }
+    }
+}
+
 impl Summary {
+    pub(in crate::format) fn with_tolerance(answers: &Answers, tolerance: &Tolerance) -> Summary {
+        Summary {
+            failures_tolerated: tolerance.count(),
+            by_failures: tolerance.rows().iter().map(FailuresVerdict::new).collect(),
+            ..Summary::new(answers)
+        }
+    }
+
+    /// The verdict alone. Counting failures needs the plan, so only the target counts here.
     pub fn new(answers: &Answers) -> Summary {
         let summary = answers.summary();
         let check = |check: &checks::Check| SummaryCheck {
@@ -108,7 +175,8 @@ impl Summary {
         Summary {
             status: summary.status.key(),
             checks: summary.checks.iter().map(check).collect(),
-            failures_tolerated: failures_tolerated(answers, &summary),
+            failures_tolerated: summary.status.recovers().then(|| answers.target()),
+            by_failures: Vec::new(),
             headroom: None,
             headline: summary.headline,
             memory: MemoryResults::new(answers),

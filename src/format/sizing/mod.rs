@@ -65,6 +65,8 @@ pub struct SizingResult<Document> {
     /// Why one host fewer does not pass.
     pub one_fewer: Option<String>,
     pub memory_utilization_percent: Option<Number>,
+    /// The same as a share of the capacity for VMs, as text and assessments show it.
+    pub memory_full_percent: Option<Number>,
     pub vcpus_per_core: Option<Number>,
     pub licensed_cores: Option<Number>,
     /// The scheduler mode that the result requires.
@@ -126,6 +128,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             clusters: design.map(|design| design.clusters.len() as u32),
             limited_by: design.map(|design| design.limit.resource.key()),
             one_fewer: design.map(one_fewer),
+            memory_full_percent: design.map(|design| Number::count(design.memory_percent)),
             memory_utilization_percent: design.map(|design| Number::percent(design.utilization)),
             vcpus_per_core: design.map(|design| Number::ratio(design.vcpus_per_core)),
             licensed_cores: design.map(|design| Number::count(design.licensed_cores)),

@@ -5,12 +5,14 @@ use super::outline::Outline;
 use super::overview;
 use crate::analysis::Analysis;
 use crate::assess::Answers;
-use crate::placement::Answer;
 use crate::report::blocks::Table;
 use crate::report::migration::times::times_with_ranges;
 use crate::report::{
     self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
 };
+use headroom_analysis::analysis::PlacementGoal;
+use headroom_text::report::proposal::ProposalText;
+use headroom_text::report::{best_case_sentence, headroom_answer};
 
 /// Adds the sections on failover capacity, headroom, placement and migration.
 pub(super) fn answers(
@@ -20,15 +22,26 @@ pub(super) fn answers(
     verdict: &VerdictText,
 ) {
     let plan = analysis.plan();
+    outline.heading("Failover capacity");
+    overview::tolerance(outline, analysis, 1);
     failover_capacity(outline, answers, verdict);
 
     outline.heading("Headroom");
-    let (sentences, limit) = overview::headroom(analysis, answers);
-    outline.paragraphs(1, sentences.into_iter().chain(limit));
+    let (text, probe) = (
+        headroom_answer(analysis),
+        report::probe(plan, &analysis.assessment().policy),
+    );
+    let sentences = [
+        Some(text.sentence),
+        text.limit,
+        best_case_sentence(answers, probe, analysis.headroom()),
+        report::headroom(answers, probe).limit,
+    ];
+    outline.paragraphs(1, sentences.into_iter().flatten());
     outline.blocks(1, &summary::proof_of_limit(answers));
     outline.paragraphs(1, report::hosts::reserve_sentences(plan));
 
-    proposed_placement(outline, answers);
+    proposed_placement(outline, analysis, answers);
 
     outline.heading("Migration");
     outline.paragraphs(1, [migration::takeaway(plan, &answers.migration)]);
@@ -38,10 +51,11 @@ pub(super) fn answers(
 /// Adds the result for each number of failures, with its worst case and proof.
 fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &VerdictText) {
     let cluster = &answers.cluster;
-    outline.heading("Failover capacity");
+
     outline.paragraphs(1, verdict.next.iter().chain(&verdict.besides));
     outline.paragraphs(1, &verdict.why);
     outline.paragraphs(1, [placement::basis(cluster, answers.basis)]);
+    outline.paragraphs(1, ["By capacity, quorum and storage alone:"]);
     // Omit the trivial level at which every host fails, unless the target includes it.
     let is_trivial = |failures: u32| {
         failures > answers.target() && failures as usize >= cluster.failure_units.len()
@@ -64,17 +78,22 @@ fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &Verdict
     }
 }
 
-fn proposed_placement(outline: &mut Outline, answers: &Answers) {
-    let cluster = &answers.cluster;
-    let text = placement::placement(answers);
+fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     outline.heading("Placement");
-    outline.paragraphs(1, [text.sentence]);
-    outline.paragraphs(1, text.spares.into_iter().chain(text.moves));
+    outline.paragraphs(
+        1,
+        ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()),
+    );
     outline.blocks(1, &summary::proof_of_no_placement(answers));
-    if let Answer::Placed(planned) = &answers.planned {
+    if let Some(Ok(change)) = analysis.placement_change(PlacementGoal::Fewest) {
+        let Answers {
+            cluster, placement, ..
+        } = change.answers();
         let rows = cluster.unit_indices().filter_map(|unit| {
-            let host = planned.placement.host_of(unit)?;
-            Some(vec![cluster.unit_name(unit), cluster.host_name(host)])
+            Some(vec![
+                cluster.unit_name(unit),
+                cluster.host_name(placement.host_of(unit)?),
+            ])
         });
         outline.table(1, &Table::new("Proposed placement", ["VM", "Host"], rows));
     }

@@ -67,7 +67,7 @@ pub fn outline(
         overview::host_load(&mut outline, analysis, answers);
     }
     if selected.items().is_empty() {
-        next_step::add(&mut outline, answers, &verdict.summary);
+        next_step::add(&mut outline, analysis, answers, &verdict.summary);
     } else {
         outline.append(selected);
         outline.mention_details();

@@ -4,17 +4,25 @@ use super::outline::Outline;
 use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use crate::assess::{Answers, Basis};
 use crate::model::{CheckKind, MemoryBasis};
-use crate::placement::Answer;
 use crate::survival::Verdict;
+use headroom_analysis::analysis::{Analysis, PlacementGoal};
 
 /// Adds the recommended action for the most serious check, and the CLI option that shows more.
-pub(super) fn add(outline: &mut Outline, answers: &Answers, summary: &Summary) {
+pub(super) fn add(
+    outline: &mut Outline,
+    analysis: &Analysis,
+    answers: &Answers,
+    summary: &Summary,
+) {
     let step = match (summary.status, summary.concerns().next()) {
         _ if answers.cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
         }
         (SummaryStatus::NotApplicable, _) => {
             "Add a host so that VMs can fail over. Run with --advice to see which hosts to buy."
+        }
+        (_, Some(_)) if is_fixed_by_moves(analysis) => {
+            "Rebalance the VMs. Run with --moves to list the migrations."
         }
         (_, Some(check)) => remedy(answers, check),
         (SummaryStatus::Tight, None) => {
@@ -38,15 +46,12 @@ pub(super) fn add(outline: &mut Outline, answers: &Answers, summary: &Summary) {
 fn remedy(answers: &Answers, check: &Check) -> &'static str {
     let fails = check.state == CheckState::Fail;
     let capacity = answers.capacity_in(&answers.levels).0;
-    let can_rebalance =
-        matches!(answers.planned, Answer::Placed(_)) && answers.basis != Basis::Planned;
+
     match check.kind {
         _ if answers.spread_concern() == Some(check) => {
             "Enter the current host of each VM, or run with --advice for possible fixes."
         }
-        CheckKind::Capacity if capacity != Verdict::Survives && can_rebalance => {
-            "Rebalance the VMs. Run with --moves to list the migrations."
-        }
+
         CheckKind::Capacity if capacity == Verdict::Fails => {
             "Run with --advice to see which hosts to add, or what else would make the VMs fit."
         }
@@ -84,4 +89,11 @@ fn fits_only_by_consumed_memory(answers: &Answers) -> bool {
             && comparison.other == Verdict::Survives
             && answers.capacity_in(&answers.levels).0 != Verdict::Survives
     })
+}
+
+fn is_fixed_by_moves(analysis: &Analysis) -> bool {
+    let change = analysis
+        .placement_change(PlacementGoal::Fewest)
+        .and_then(Result::ok);
+    change.is_some_and(|change| change.route().is_some() && change.answers().placement_passes())
 }

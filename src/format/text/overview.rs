@@ -10,7 +10,10 @@ use crate::chart::hosts::{BarState, HostBar, hosts};
 use crate::report::blocks::Cell;
 use crate::survival::Verdict;
 use crate::units::{count, significant};
-use headroom_text::report::{self, levels, migration, placement};
+use headroom_analysis::analysis::PlacementGoal;
+use headroom_text::report::proposal::ProposalText;
+use headroom_text::report::tolerance::ToleranceText;
+use headroom_text::report::{self, migration};
 
 /// The maximum number of hosts in the chart, unless details are requested.
 const MAX_BARS: usize = 3;
@@ -57,14 +60,19 @@ pub(super) fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary
 /// Adds the main sentence of each answer.
 pub(super) fn answers(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let plan = analysis.plan();
-    let failover = match answers.levels.as_slice() {
-        [level] => levels::sentence(answers, level),
-        levels => levels::takeaway(answers, levels),
-    };
+    outline.blank();
+    tolerance(outline, analysis, 0);
+    let headroom = report::headroom_answer(analysis);
+    let placement = ProposalText::new(analysis, PlacementGoal::Fewest);
     let rows = [
-        ("Failover capacity", failover),
-        ("Headroom", headroom(analysis, answers).0.join(" ")),
-        ("Placement", placement::placement(answers).sentence),
+        (
+            "Headroom",
+            Vec::from_iter([headroom.sentence].into_iter().chain(headroom.limit)).join(" "),
+        ),
+        (
+            "Placement",
+            placement.map(|text| text.text()).unwrap_or_default(),
+        ),
         ("Migration", migration::takeaway(plan, &answers.migration)),
     ];
     outline.blank();
@@ -72,18 +80,16 @@ pub(super) fn answers(outline: &mut Outline, analysis: &Analysis, answers: &Answ
     outline.columns(0, &[], &rows);
 }
 
-/// Returns the sentences on how many more VMs fit, and those on the limiting factor.
-pub(super) fn headroom(analysis: &Analysis, answers: &Answers) -> (Vec<String>, Vec<String>) {
-    let probe = report::probe(analysis.plan(), &analysis.assessment().policy);
-    let verified = analysis.headroom();
-    let limits = report::verified_headroom(verified)
-        .limit
-        .into_iter()
-        .chain(report::headroom(answers, probe).limit);
-    (
-        report::headroom_sentences(answers, probe, verified),
-        limits.collect(),
-    )
+/// Adds the count of tolerated failures, and the verdict for each number unless the status line has the only one.
+pub(super) fn tolerance(outline: &mut Outline, analysis: &Analysis, depth: usize) {
+    let Some(text) = ToleranceText::new(analysis) else {
+        return;
+    };
+    outline.paragraphs(depth, [text.sentence]);
+    if text.table.rows.len() > 1 || text.next.is_some() {
+        let rows: Vec<Vec<Cell>> = text.table.rows.into_iter().map(|row| row.cells).collect();
+        outline.columns(depth + 1, &[], &rows);
+    }
 }
 
 /// Adds a bar for each of the fullest hosts after the worst failure, unless the cluster stops.

@@ -45,7 +45,7 @@ pub struct FixOption {
     pub duration: Option<String>,
     /// The status after the change.
     pub status: SummaryStatus,
-    /// That status and the main gain, such as `Safe, with capacity for 2 failures`.
+    /// That status and the main gain, such as `Safe, and tolerates 2 failures`.
     pub result: String,
     /// The proposed plan, or `None` if the result depends on a new import.
     pub plan: Option<Shared<Plan>>,
@@ -75,13 +75,8 @@ impl Fixes {
 
 impl FixOption {
     pub(super) fn new(plan: &Plan, current: &PlanEvaluation, action: &Action) -> FixOption {
-        let needs_import = action.fixes.iter().any(|fix| {
-            matches!(
-                fix,
-                Fix::SupplyInput(_) | Fix::CorrectFinding(_) | Fix::ShareAccess(_)
-            )
-        });
-        let mut result = result_label(current, &action.then);
+        let needs_import = action.needs_import();
+        let mut result = result_label(action);
         if needs_import {
             result = format!(
                 "{}, if the new import adds no constraint",

@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use headroom::Memory;
-use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
-use headroom::base::words::{counted, verb, vms};
+use headroom::base::words::{counted, vms};
 use headroom::migration::VmTimes;
 use headroom::model::Plan;
 use headroom::placement::Answer;
@@ -13,6 +12,8 @@ use headroom::report::FailureModel;
 use headroom::report::migration::rounded_time;
 use headroom::report::utilization::Utilization;
 use headroom::units::count;
+use headroom_analysis::analysis::{Analysis, PlacementGoal, Unchanged};
+use headroom_text::report::proposal::ProposalText;
 use serde::{Deserialize, Serialize};
 
 /// The text of one card: a prominent value, the words that follow it, and a caption.
@@ -141,42 +142,26 @@ fn assumed_placement_card(answers: &Answers) -> KeyFigure {
 }
 
 /// Builds the placement card from the search for the fewest moves.
-pub fn moves_card(answers: &Answers, advice: &Advice) -> KeyFigure {
-    let cluster = &answers.cluster;
-    match advice {
-        Advice::Safe => KeyFigure::new(
-            "0 moves",
-            "needed for capacity",
-            "The VMs fit where they run now.",
-        ),
-        Advice::Moves(moves) => {
-            let mut units: Vec<_> = moves
-                .steps
-                .iter()
-                .chain(&moves.stuck)
-                .map(|step| step.unit)
-                .collect();
-            let move_count = units.len() as u64;
-            headroom::base::sorting::sort_by(&mut units, Ord::cmp);
-            units.dedup();
-            let moved: usize = units.iter().map(|unit| cluster.unit(*unit).vms.len()).sum();
-            let unmoved = cluster.vms.len().saturating_sub(moved) as u64;
-            let caption = format!(
-                "{} {} in place.",
-                counted(unmoved, "other VM", "other VMs"),
-                verb(unmoved, "stay")
-            );
-            KeyFigure::new(
-                counted(move_count, "move", "moves"),
-                "until all VMs can fail over",
-                caption,
-            )
+pub fn moves_card(analysis: &Analysis) -> Option<KeyFigure> {
+    let caption = ProposalText::new(analysis, PlacementGoal::Fewest)?.explanation;
+    Some(match analysis.placement_change(PlacementGoal::Fewest)? {
+        Ok(change) => {
+            let moves = change.route().map_or(0, |route| route.moves.steps.len());
+            let unit = if change.answers().placement_passes() {
+                "until all VMs can fail over"
+            } else {
+                "and another fix"
+            };
+            KeyFigure::new(counted(moves as u64, "move", "moves"), unit, caption)
         }
-        Advice::Impossible(_) => no_placement_card(),
-        Advice::NotKnown { .. } | Advice::NotFound { .. } => KeyFigure::new(
+        Err(Unchanged::NotNeeded) => {
+            KeyFigure::new("0 moves", "needed", "The VMs can stay where they run now.")
+        }
+        Err(Unchanged::Impossible) => no_placement_card(),
+        Err(_) => KeyFigure::new(
             "Not found",
             "",
             "The search found no moves that meet the target.",
         ),
-    }
+    })
 }

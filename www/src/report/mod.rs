@@ -37,7 +37,7 @@ use headroom::model::{MemoryBasis, Plan, ProbeVm};
 use headroom::placement::Answer;
 use headroom::report::blocks::{Block, Table};
 use headroom::report::levels::{down, drawing, sentence, share, worst_set};
-use headroom::report::placement::{PlacementText, basis, moves, placement};
+use headroom::report::placement::basis;
 use headroom::report::{
     FailureModel, HeadroomText, VerdictText, checks_table, headroom, probe, reason,
     refutation_proof, restart_proof, verdict,
@@ -45,7 +45,7 @@ use headroom::report::{
 use headroom::settings::choices::Choice;
 use headroom::survival::{FailingSet, Level};
 use headroom::units::count;
-use headroom_analysis::analysis::plan_results::{PlanResults, tolerated_failures};
+use headroom_analysis::analysis::plan_results::PlanResults;
 use serde::{Deserialize, Serialize};
 
 use crate::shared::Shared;
@@ -114,8 +114,6 @@ pub struct ReportAnswers {
     pub worst_failures: Vec<Vec<u32>>,
     /// The number of failures to tolerate, and the number of failure units in the cluster.
     pub target_and_max_failures: (u32, u32),
-    /// The number of tolerated failures, and whether the true number may be higher.
-    pub tolerated: (u32, bool),
     /// The name of the failure unit, such as `host` or `fault domain`.
     pub failure_unit_noun: String,
     /// The share of scenarios survived for each number of failures.
@@ -128,8 +126,6 @@ pub struct ReportAnswers {
     pub headroom_proof: Vec<Block>,
     /// The size of VM that headroom is counted in.
     pub probe_vm: ProbeVm,
-    /// The planned placement.
-    pub placement: PlacementText,
     /// The proof that no safe placement exists. Empty unless it can be checked by hand.
     pub refutation: Vec<Block>,
     /// Where the tested placement comes from.
@@ -180,7 +176,7 @@ impl ReportAnswers {
         };
         let failure_model = FailureModel::from_cluster(cluster);
         let verdict = verdict(answers, levels);
-        let tolerated = tolerated_failures(answers, levels, &verdict.summary);
+
         let other_basis = answers
             .memory_comparison()
             .map(|comparison| match comparison.basis {
@@ -198,7 +194,6 @@ impl ReportAnswers {
             }),
             worst_failures: levels.iter().map(worst_host_numbers).collect(),
             target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
-            tolerated,
             failure_unit_noun: failure_model.noun(1).to_owned(),
             survival_chart: Shared::new(survival_chart(answers, levels)),
             survival_table: Shared::new(survival_table(answers, levels)),
@@ -207,7 +202,6 @@ impl ReportAnswers {
                 refutation_proof(cluster, limit, usize::MAX)
             }),
             probe_vm,
-            placement: placement(answers),
             refutation,
             basis: basis(cluster, answers.basis),
             is_spread_assumed: answers.basis == Basis::Planned,
@@ -224,7 +218,7 @@ impl ReportAnswers {
 fn placement_offer(answers: &Answers) -> PlacementOffer {
     match &answers.planned {
         Answer::Placed(_) if answers.basis == Basis::Planned => PlacementOffer::Adopt,
-        Answer::Placed(_) if !moves(answers).is_empty() => PlacementOffer::Compare,
+        Answer::Placed(_) if !answers.placement_passes() => PlacementOffer::Compare,
         _ => PlacementOffer::Nothing,
     }
 }

@@ -1,35 +1,30 @@
 //! View data that compares the current placement with a proposed one, and lists the fewest moves.
 //!
-//! There are three sources of a proposal. A *fix* (`MoveOnlyFix`) is a recommended action that
-//! needs only moves and restart preferences, and its `then` is the result afterward. It takes
-//! precedence over `Analysis::moves`, the fewest moves that capacity needs. Both count as
-//! `FewestMoves`. A `Rebalance` is `Answers::planned`, which places all VMs from scratch.
+//! The proposal is `Analysis::placement_change`, as in the CLI and the exports.
 //!
 //! `Answers::placement` is the placement that the verdict assessed. It is the current one, except
 //! with `Basis::Planned`, which means that the plan has none.
 
-use headroom::advice::change::placed;
-use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::vms;
 use headroom::cluster::{Placement, VmIndex};
 use headroom::migration::band::{MigrationRanges, RangeSampler};
 use headroom::model::Plan;
-use headroom::placement::Answer;
-use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
+use headroom::report::blocks::{Cell, Row, Table};
 use headroom::report::migration::time_cell;
-use headroom::report::moves::moves as describe_moves;
 use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
 use headroom::{Analysis, Summary};
 use headroom_analysis::advice::moves::time_ranges;
+use headroom_analysis::advice::recommendation::{Advised, Route};
 use headroom_analysis::advice::transition::count_moved_vms;
-use headroom_analysis::analysis::move_only_fix::{MoveOnlyFix, move_only_fix};
+use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_analysis::capacity::load::Loads;
-use headroom_text::report::advice::{action_notes, moves_with_status};
+use headroom_text::report::advice::moves_with_status;
 use headroom_text::report::change::ChangeSummary;
+use headroom_text::report::proposal::ProposalText;
 use serde::{Deserialize, Serialize};
 
 use super::LoadChart;
@@ -73,23 +68,14 @@ pub struct PlacementReport {
     pub vms: Shared<Table>,
 }
 
-/// How a proposed placement was found.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PlacementMethod {
-    /// As few VMs as possible leave their current hosts.
-    FewestMoves,
-    /// All VMs are placed from scratch.
-    Rebalance,
-}
-
 /// A proposed placement.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ProposedPlacement {
-    pub method: PlacementMethod,
+    pub method: PlacementGoal,
     /// How many VMs move, and which hosts stay empty.
     pub description: String,
-    /// The verdict with this placement. `None` if the plan's verdict already uses this placement.
-    pub summary: Option<Summary>,
+    /// The verdict with this placement.
+    pub summary: Summary,
     pub load: Shared<LoadChart>,
     /// The plan with this placement, if any VM moves.
     pub moved_plan: Option<Shared<Plan>>,
@@ -107,118 +93,61 @@ pub struct MoveList {
 }
 
 impl Recommendation {
-    fn new(analysis: &Analysis, fix: Option<MoveOnlyFix<'_>>) -> Option<Recommendation> {
-        let (plan, answers) = (analysis.plan(), analysis.answers()?);
-        let recovers = answers.summary().status.recovers();
-        let without_moves = |title: &str, explanation: &str| Recommendation {
-            title: title.to_owned(),
-            explanation: explanation.to_owned(),
-            moved_plan: None,
-            change: ChangeSummary::default(),
-            needs_other_fix: answers.summary().concerns().next().is_some(),
-        };
-        let planned_sentence = placement::placement(answers).sentence;
-        if answers.basis == Basis::Planned {
-            let title = match answers.planned {
-                Answer::Placed(_) => "Every VM has a proposed host",
-                Answer::Impossible(_) => "No safe placement",
-                Answer::Undecided => "No placement was found",
-            };
-            return Some(without_moves(title, &planned_sentence));
-        }
-        if let Some((action, _)) = fix {
-            let change = ChangeSummary::between(plan, &action.plan);
-            let mut sentences = action_notes(action);
-            sentences.push(format!(
-                "After this change: {}",
-                action.then.summary.headline
-            ));
-            return Some(Recommendation {
-                title: change.title.clone(),
-                change,
-                explanation: sentences.join(" "),
-                moved_plan: Some(Shared::new(action.plan.clone())),
-                needs_other_fix: !action.then.summary.status.recovers(),
-            });
-        }
-        let text = moves_with_status(analysis)?;
-        let title = match analysis.moves()? {
-            Advice::Safe if recovers => "No VM needs to move",
-            Advice::Safe => "Capacity needs no moves",
-            Advice::NotKnown { .. } => "Some VMs have no current host",
-            Advice::NotFound { .. } => "No moves were found",
-            Advice::Impossible(_) => {
-                return Some(without_moves("Moving VMs does not help", &planned_sentence));
-            }
-            Advice::Moves(fewest_moves) => {
-                let after = fewest_moves.leads_to(&answers.cluster);
-                // `refuted` proves that no placement meets the target. `stuck` has the moves for
-                // which no feasible order was found.
-                let title = match text.rows.as_slice() {
-                    _ if fewest_moves.refuted.is_some() => "Moving VMs is not enough".to_owned(),
-                    [row] if fewest_moves.stuck.is_empty() => {
-                        format!("Move {} to {}", row.vm, row.to)
-                    }
-                    _ => format!("Move {}", vms(count_moved_vms(answers, &after))),
-                };
-                let moved_plan = placed(plan, &answers.cluster, &after);
-                let summary_after = analysis.summary_after_moves();
-                return Some(Recommendation {
-                    title,
-                    explanation: text.headline.clone(),
-                    change: ChangeSummary::between(plan, &moved_plan),
-                    moved_plan: Some(Shared::new(moved_plan)),
-                    needs_other_fix: !summary_after
-                        .is_some_and(|summary| summary.status.recovers()),
-                });
-            }
-        };
-        Some(without_moves(title, &text.headline))
+    fn new(analysis: &Analysis) -> Option<Recommendation> {
+        let text = ProposalText::new(analysis, PlacementGoal::Fewest)?;
+        let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
+        let after = change
+            .map_or(analysis.answers()?, |change| change.answers())
+            .summary();
+        Some(Recommendation {
+            title: text.title,
+            explanation: text.explanation,
+            moved_plan: change.map(|change| Shared::new(change.plan().clone())),
+            change: change
+                .map(|change| ChangeSummary::between(analysis.plan(), change.plan()))
+                .unwrap_or_default(),
+            needs_other_fix: after.concerns().next().is_some(),
+        })
     }
 }
 
 impl PlacementReport {
-    /// Compares the current placement with the result of the `preferred` method, falling back to
-    /// the other method.
-    pub fn new(analysis: &Analysis, preferred: PlacementMethod) -> Option<PlacementReport> {
-        // The settled analysis matches what the web app shows when its workers are done. `false`
-        // skips counting the failure sets of all levels.
-        let (fix, analysis) = (move_only_fix(analysis), &analysis.settled(false));
+    /// Compares the current placement with the one that is proposed for `goal`.
+    pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<PlacementReport> {
+        // The exports use the settled analysis too. `false` skips counting the failure sets of all levels.
+        let analysis = &analysis.settled(false);
         let answers = analysis.answers()?;
         let has_current = answers.basis != Basis::Planned;
-        let fewest_for_capacity = match has_current.then(|| analysis.moves()).flatten() {
-            Some(Advice::Moves(fewest_moves)) => Some(fewest_moves.leads_to(&answers.cluster)),
-            Some(Advice::Safe) => Some(answers.placement.clone()),
-            _ => None,
+        let fewest = analysis.placement_change(PlacementGoal::Fewest)?;
+        let needs_no_move = matches!(fewest, Err(Unchanged::NotNeeded));
+        let has_choice =
+            needs_no_move && analysis.placement_change(PlacementGoal::Rebalance)?.is_ok();
+        let method = if has_choice {
+            goal
+        } else {
+            PlacementGoal::Fewest
         };
-        let fewest = fix
-            .map(|(_, fewest_moves)| fewest_moves.leads_to(&answers.cluster))
-            .or(fewest_for_capacity);
-        let rebalanced = match &answers.planned {
-            Answer::Placed(planned) => Some(&planned.placement),
-            _ => None,
-        };
-        let chosen = match (fewest.as_ref(), rebalanced, preferred) {
-            (Some(fewest), _, PlacementMethod::FewestMoves) | (Some(fewest), None, _) => {
-                Some((PlacementMethod::FewestMoves, fewest))
-            }
-            (_, rebalanced, _) => {
-                rebalanced.map(|placement| (PlacementMethod::Rebalance, placement))
-            }
-        };
-        let shown = chosen.map_or(&answers.placement, |(_, placement)| placement);
-        let rows = placement::table(answers, shown, Effort::INTERACTIVE);
-        let table = vm_table(rows, has_current, chosen.is_some());
-        let (before, after) = load_charts(answers, shown);
-        let recommendation = Recommendation::new(analysis, fix)?;
-        let moves = recommendation
-            .moved_plan
-            .as_ref()
-            .and_then(|_| MoveList::new(analysis, fix));
+        let change = analysis.placement_change(method)?.ok();
+        let shown = change.map_or_else(
+            || answers.placement.clone(),
+            |change| change.placement_in(&answers.cluster),
+        );
+        let (before, after) = load_charts(answers, &shown);
+        let main_hosts = main_hosts(&before, &after);
+        let proposal = (change.is_some() || needs_no_move).then(|| ProposedPlacement {
+            method,
+            description: describe(answers, &shown),
+            summary: change.map_or(answers, |change| change.answers()).summary(),
+            load: Shared::new(after),
+            moved_plan: change.map(|change| Shared::new(change.plan().clone())),
+        });
+        let rows = placement::table(answers, &shown, Effort::INTERACTIVE);
         Some(PlacementReport {
-            recommendation,
-            moves,
-            main_hosts: main_hosts(&before, &after),
+            recommendation: Recommendation::new(analysis)?,
+            moves: fewest
+                .ok()
+                .and_then(|change| MoveList::new(analysis, change)),
+            main_hosts,
             current: has_current.then(|| Shared::new(before)),
             basis: match answers.basis {
                 Basis::Given if !answers.cluster.breaks_rules() => {
@@ -226,11 +155,26 @@ impl PlacementReport {
                 }
                 basis => placement::basis(&answers.cluster, basis),
             },
-            proposal: chosen
-                .map(|chosen| ProposedPlacement::new(analysis, answers, chosen, fix, after)),
-            has_choice: fewest.is_some() && rebalanced.is_some(),
-            vms: Shared::new(table),
+            vms: Shared::new(vm_table(rows, has_current, proposal.is_some())),
+            proposal,
+            has_choice,
         })
+    }
+}
+
+/// How a placement differs from the current or the assumed one.
+fn describe(answers: &Answers, placement: &Placement) -> String {
+    match (answers.basis, count_moved_vms(answers, placement)) {
+        (Basis::Planned, _) if answers.spread_concern().is_some() => {
+            "An even spread does not meet the target.".to_owned()
+        }
+        (Basis::Planned, _) => "The VMs are assumed to be spread evenly.".to_owned(),
+        (_, 0) => "Keeps every VM where it runs.".to_owned(),
+        (_, moved) => format!(
+            "Moves {} of {}.",
+            count(moved),
+            vms(answers.cluster.vms.len() as u64)
+        ),
     }
 }
 
@@ -288,62 +232,6 @@ fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
         .collect()
 }
 
-impl ProposedPlacement {
-    fn new(
-        analysis: &Analysis,
-        answers: &Answers,
-        (method, placement): (PlacementMethod, &Placement),
-        fix: Option<MoveOnlyFix<'_>>,
-        load: LoadChart,
-    ) -> ProposedPlacement {
-        let (plan, cluster) = (analysis.plan(), &answers.cluster);
-        let moved_count = count_moved_vms(answers, placement);
-        let is_unchanged = moved_count == 0 && *placement == answers.placement;
-        let fix_action = fix
-            .map(|(action, _)| action)
-            .filter(|_| method == PlacementMethod::FewestMoves);
-        let moved_plan = fix_action
-            .map(|action| action.plan.clone())
-            .or_else(|| (!is_unchanged).then(|| placed(plan, cluster, placement)));
-        let summary = match (method, fix_action) {
-            (_, Some(action)) => Some(action.then.summary.clone()),
-            (PlacementMethod::FewestMoves, _) => analysis.summary_after_moves().cloned(),
-            _ => moved_plan.as_ref().and_then(|moved_plan| {
-                let after = Analysis::new(moved_plan, analysis.effort());
-                after.settled(false).answers().map(Answers::summary)
-            }),
-        };
-        let total_vms = vms(cluster.vms.len() as u64);
-        let description = match (method, answers.basis) {
-            (_, Basis::Planned) if answers.spread_concern().is_some() => {
-                "An even spread does not meet the target.".to_owned()
-            }
-            (_, Basis::Planned) => "The VMs are assumed to be spread evenly.".to_owned(),
-            _ if is_unchanged => "Keeps every VM where it runs.".to_owned(),
-            (PlacementMethod::FewestMoves, _) => {
-                format!("Moves {} of {total_vms}.", count(moved_count))
-            }
-            (PlacementMethod::Rebalance, _) => {
-                let moves = format!(
-                    "Places all VMs from scratch, which moves {} of {total_vms}.",
-                    count(moved_count)
-                );
-                let sentences = [moves]
-                    .into_iter()
-                    .chain(placement::placement(answers).spares);
-                sentences.collect::<Vec<_>>().join(" ")
-            }
-        };
-        ProposedPlacement {
-            method,
-            description,
-            summary,
-            load: Shared::new(load),
-            moved_plan: moved_plan.map(Shared::new),
-        }
-    }
-}
-
 /// Lists the VMs, with a column for each placement that exists. An empty host name means no host.
 fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> Table {
     let is_moved = |row: &PlacementRow| {
@@ -388,21 +276,14 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 }
 
 impl MoveList {
-    /// The moves of the fix, or else the fewest that capacity needs.
-    fn new(analysis: &Analysis, fix: Option<MoveOnlyFix<'_>>) -> Option<MoveList> {
-        let (plan, answers) = (analysis.plan(), analysis.answers()?);
-        let text = match fix {
-            Some((_, fewest_moves)) => {
-                describe_moves(&answers.cluster, &Advice::Moves(fewest_moves.clone()))
-            }
-            None => moves_with_status(analysis)?,
-        };
-        let steps = match (fix, analysis.moves()?) {
-            (Some((_, fewest_moves)), _) | (_, Advice::Moves(fewest_moves)) => {
-                fewest_moves.steps.as_slice()
-            }
-            _ => &[],
-        };
+    fn new(analysis: &Analysis, change: &Advised) -> Option<MoveList> {
+        let Route {
+            plan,
+            answers,
+            moves,
+            ..
+        } = change.route()?;
+        let (text, steps) = (moves_with_status(analysis)?, &moves.steps);
         let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()
@@ -421,15 +302,9 @@ impl MoveList {
             });
         let headers = ["Step", "VM", "From", "To", "Time", "Downtime"];
         let table = Table::new("Moves, in order", headers, rows);
-        let notes = text
-            .notes
-            .into_iter()
-            .chain(text.why.filter(|_| fix.is_none()));
+        let notes = text.notes.into_iter().chain(text.why);
         Some(MoveList {
-            summary: fix
-                .map(|(fix, _)| &fix.then.summary)
-                .or(analysis.summary_after_moves())
-                .cloned(),
+            summary: Some(change.after().clone()),
             times: time_ranges::in_sequence(estimates.into_iter().flatten())
                 .as_ref()
                 .map(time_cells),
@@ -443,22 +318,14 @@ fn time_cells(ranges: &MigrationRanges) -> [Cell; 2] {
     [time_cell(&ranges.total), time_cell(&ranges.downtime)]
 }
 
-/// The table of alternative placements.
-pub fn alternatives(analysis: &Analysis) -> Option<TextSection> {
-    let table = headroom_text::report::advice::alternative_placements(analysis)?;
-    Some(TextSection {
-        headline: String::new(),
-        blocks: vec![Block::Table(table)],
-    })
-}
-
 #[cfg(test)]
 mod tests {
+    use super::PlacementGoal;
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
     use headroom::units::Memory;
     use headroom::{SummaryStatus, analyze};
 
-    use super::{PlacementMethod, PlacementReport};
+    use super::PlacementReport;
 
     /// The large VM can restart only if both small ones share a host.
     fn fragmented() -> Plan {
@@ -492,13 +359,13 @@ mod tests {
         for ha_enabled in [true, false] {
             let mut plan = fragmented();
             plan.policy.ha_enabled = Some(ha_enabled);
-            for method in [PlacementMethod::FewestMoves, PlacementMethod::Rebalance] {
+            for method in [PlacementGoal::Fewest, PlacementGoal::Rebalance] {
                 let comparison = PlacementReport::new(&analyze(&plan), method).unwrap();
                 let proposal = comparison.proposal.unwrap();
                 let moved_plan = proposal.moved_plan.unwrap();
                 let expected = analyze(&moved_plan).answers().unwrap().summary().status;
-                assert_eq!(proposal.method, method);
-                assert_eq!(proposal.summary.unwrap().status, expected);
+                assert!(!comparison.has_choice);
+                assert_eq!(proposal.summary.status, expected);
                 assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);
                 assert!(comparison.recommendation.title.starts_with("Move "));
             }

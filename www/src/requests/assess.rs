@@ -1,10 +1,7 @@
 //! Worker requests for the verdict, simulated failures and the proposed placement.
 
 use headroom::advice::change::host_names_by_group;
-use headroom::assess::{Answers, Failures};
-use headroom::cluster::Placement;
-use headroom::placement::Answer;
-use headroom::report::placement::moves;
+use headroom::assess::Failures;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
@@ -36,19 +33,12 @@ impl WorkerRequest for Simulate {
     type Response = Option<SimulatedFailure>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let proposal = cache.proposal(self.is_planned);
         let (plan, results) = cache.results();
         let answers = results.assessment.answers.as_ref()?;
-        let placement = select_placement(answers, self.is_planned);
+        let placement = proposal.as_ref().unwrap_or(answers.assumed_placement());
         let failures = Failures::new(answers, &results.levels, placement);
         Some(SimulatedFailure::new(plan, &failures, &self.failed))
-    }
-}
-
-/// The proposed placement if it is requested and differs, or else the tested one.
-pub(super) fn select_placement(answers: &Answers, is_planned: bool) -> &Placement {
-    match &answers.planned {
-        Answer::Placed(planned) if is_planned && !moves(answers).is_empty() => &planned.placement,
-        _ => answers.assumed_placement(),
     }
 }
 
@@ -61,15 +51,11 @@ impl WorkerRequest for PlannedHosts {
     type Response = Option<Vec<Vec<String>>>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let (plan, results) = cache.results();
-        let answers = results.assessment.answers.as_ref()?;
-        let Answer::Placed(planned) = &answers.planned else {
-            return None;
-        };
+        let (placement, analysis) = (cache.proposal(true)?, cache.analysis());
         Some(host_names_by_group(
-            plan,
-            &answers.cluster,
-            &planned.placement,
+            analysis.plan(),
+            &analysis.answers()?.cluster,
+            &placement,
         ))
     }
 }

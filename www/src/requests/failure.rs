@@ -3,7 +3,6 @@
 use headroom::assess::Failures;
 use serde::{Deserialize, Serialize};
 
-use super::assess::select_placement;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::{FailureScenarios, OutageReport, WorstFailure};
 
@@ -42,9 +41,10 @@ impl WorkerRequest for ListFailures {
     type Response = Option<FailureScenarios>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let proposal = cache.proposal(self.is_planned);
         let (_, results) = cache.results();
         let answers = results.assessment.answers.as_ref()?;
-        let placement = select_placement(answers, self.is_planned);
+        let placement = proposal.as_ref().unwrap_or(answers.assumed_placement());
         Some(FailureScenarios::new(&Failures::new(
             answers,
             &results.levels,

@@ -1,7 +1,8 @@
 //! The worker request for the VMs that can be added with no other change.
 
 use headroom::format::report::fleet::needs_longer_search;
-use headroom_text::report::{HeadroomText, verified_headroom};
+use headroom_text::report::HeadroomText;
+use headroom_text::report::headroom_answer;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
@@ -17,13 +18,12 @@ impl WorkerRequest for CheckedHeadroom {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let full = cache.analysis();
         let quick = full.settled(false);
-        let headroom = match quick.headroom() {
-            None if quick.answers().is_some_and(needs_longer_search) => full.headroom(),
-            headroom => headroom,
-        };
+        let is_undecided =
+            quick.headroom().is_none() && quick.answers().is_some_and(needs_longer_search);
+        let analysis = if is_undecided { full } else { &quick };
         (
-            headroom.map_or(0, |headroom| headroom.vms),
-            verified_headroom(headroom),
+            analysis.headroom().map_or(0, |headroom| headroom.vms),
+            headroom_answer(analysis),
         )
     }
 }

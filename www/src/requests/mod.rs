@@ -45,6 +45,8 @@ pub mod growth;
 pub mod inventory;
 pub mod migration;
 pub mod move_vm;
+#[cfg(test)]
+mod one_answer;
 pub mod open;
 pub mod pairs;
 pub mod placement;
@@ -198,6 +200,7 @@ request_set! {
     proposal_link::WriteProposal,
     plan_io::OpenPlan,
     topics::FewestMoves,
+    topics::CountFailures,
 }
 
 request_set! {

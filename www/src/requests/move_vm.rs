@@ -13,7 +13,6 @@ use headroom_analysis::analysis::plan_results::PlanResults;
 use headroom_analysis::capacity::load::Loads;
 use serde::{Deserialize, Serialize};
 
-use super::assess::select_placement;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::load::{scale_end, units_by_host};
 
@@ -80,6 +79,7 @@ impl WorkerRequest for ListHostVms {
     type Response = Vec<BarSegment>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let proposal = cache.proposal(self.is_planned);
         let (_, results) = cache.results();
         let Some(answers) = &results.assessment.answers else {
             return Vec::new();
@@ -87,7 +87,7 @@ impl WorkerRequest for ListHostVms {
         let Some(host) = host_by_number(answers, self.host) else {
             return Vec::new();
         };
-        let placement = select_placement(answers, self.is_planned);
+        let placement = proposal.as_ref().unwrap_or(answers.assumed_placement());
         let scale = scale_end(&Loads::without_failure(&answers.cluster, placement));
         let mut end = 0;
         let units = units_on(answers, placement, host).into_iter();
@@ -113,12 +113,13 @@ impl WorkerRequest for MoveVm {
     type Response = Option<MovePreview>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let proposal = cache.proposal(self.is_planned);
         let (plan, results) = cache.results();
         let answers = results.assessment.answers.as_ref()?;
         let cluster = &answers.cluster;
         let [from, to] = [self.from, self.to].map(|number| host_by_number(answers, number));
         let (from, to) = (from?, to?);
-        let placement = select_placement(answers, self.is_planned);
+        let placement = proposal.as_ref().unwrap_or(answers.assumed_placement());
         let units = units_on(answers, placement, from);
         let index = match self.vm {
             VmSelector::Index(index) => index.min(units.len().checked_sub(1)?),

@@ -3,11 +3,12 @@
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
-use crate::report::placement::{PlacementMethod, PlacementReport};
+use crate::report::placement::PlacementReport;
+use headroom_analysis::analysis::PlacementGoal;
 
 /// Compares the current placement with one proposed by this method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ComparePlacements(pub PlacementMethod);
+pub struct ComparePlacements(pub PlacementGoal);
 
 impl WorkerRequest for ComparePlacements {
     type Response = Option<PlacementReport>;

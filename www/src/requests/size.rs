@@ -292,7 +292,7 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCo
         details: [
             design.storage.kind.word().label.to_owned(),
             space,
-            format!("{}%", design.utilization.hundredths().div_ceil(100)),
+            format!("{}%", design.memory_percent),
             format!("{}.{}", tenths / 10, tenths % 10),
             count(design.licensed_cores),
         ],

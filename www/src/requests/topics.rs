@@ -8,13 +8,13 @@ use headroom::report::blocks::TextSection;
 use headroom::report::compare::compare;
 use headroom::report::explain::for_key;
 use headroom::settings::Effort;
-use headroom_analysis::analysis::move_only_fix::move_only_fix;
 use headroom_analysis::analysis::plan_results::final_levels;
+use headroom_text::report::tolerance::ToleranceText;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
 use crate::report::key_figures::{self, KeyFigure};
-use crate::report::{placement, topic};
+use crate::report::topic;
 
 /// Requests the result of a topic by its key. The response is `None` if there is nothing to report.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,7 +27,6 @@ impl WorkerRequest for Topic {
         let analysis = cache.analysis();
         let plan = analysis.plan();
         match self.0.as_str() {
-            "alternatives" => placement::alternatives(analysis),
             key => topic::describe_web_topic(plan, key).or_else(|| describe(analysis, key)),
         }
     }
@@ -41,15 +40,7 @@ impl WorkerRequest for FewestMoves {
     type Response = Option<KeyFigure>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let analysis = cache.analysis();
-        let moves_for_checks = analysis
-            .moves_for_checks()
-            .and_then(|_| move_only_fix(analysis))
-            .map(|(_, moves)| headroom::advice::moves::Advice::Moves(moves.clone()));
-        Some(key_figures::moves_card(
-            analysis.answers()?,
-            moves_for_checks.as_ref().or(analysis.moves())?,
-        ))
+        key_figures::moves_card(cache.analysis())
     }
 }
 
@@ -99,5 +90,17 @@ impl WorkerRequest for MigrationEffect {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
         effect(&cache.plan(), &self.after, &self.groups)
+    }
+}
+
+/// Requests the failures that the cluster tolerates by all checks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CountFailures;
+
+impl WorkerRequest for CountFailures {
+    type Response = Option<ToleranceText>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        ToleranceText::new(cache.analysis())
     }
 }

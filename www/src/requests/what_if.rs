@@ -5,8 +5,9 @@ use headroom::cluster::{HostIndex, VmIndex};
 use headroom::model::Plan;
 use headroom::settings::Effort;
 use headroom::what_if::{Change, what_if};
-use headroom_analysis::analysis::addition::{add_named_vms, search_fixes};
+use headroom_analysis::analysis::addition::search_fixes;
 use headroom_analysis::what_if::locations::{Location, recover_from};
+use headroom_analysis::what_if::with_named_vms;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
@@ -50,7 +51,7 @@ impl WorkerRequest for AddVms {
         };
         let changes: Vec<Change> = self.0.iter().map(change).collect();
         let names: Vec<&str> = self.0.iter().map(|row| row.name.as_str()).collect();
-        let result = add_named_vms(&current, &changes, &names, effort).map_err(message)?;
+        let result = with_named_vms(&current, &changes, &names, effort).map_err(message)?;
         let fixes = search_fixes(&result, effort, &mut |so_far| {
             emit(Ok(Addition::new(&current, &result, Some(so_far))))
         });

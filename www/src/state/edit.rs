@@ -139,7 +139,7 @@ impl Edit {
             Edit::Insert(table, index, other) => table.insert(plan, *index, other),
             Edit::SetPlacement(hosts) => {
                 for (group, hosts) in plan.vms.iter_mut().zip(hosts) {
-                    group.current_hosts.clone_from(hosts);
+                    headroom_model::edit::move_to(group, hosts);
                 }
             }
             Edit::Replace(changed) => plan.clone_from(changed),

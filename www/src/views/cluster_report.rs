@@ -2,6 +2,7 @@
 
 mod details;
 
+use crate::views::tolerance::ToleranceSentence;
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use headroom::report::levels::Survived;
@@ -164,6 +165,9 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
     html! {
         <ul class="report-list risks">
             { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ finding.to_owned() }</li> }) }
+            if verdict.summary.status.recovers() {
+                <li><ToleranceSentence /></li>
+            }
             if omitted > 0 {
                 <li>{ "The report with details has " }{ counted(omitted, "more finding", "more findings") }{ "." }</li>
             }

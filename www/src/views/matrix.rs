@@ -137,7 +137,7 @@ fn worst_cases(matrix: &Matrix, props: &MatrixProps) -> Html {
     html! {
         <div>
             if all_pass {
-                <p>{ "All VMs can restart after any one or two hosts fail." }</p>
+                <p>{ "Capacity, quorum and storage suffice in every cell. The matrix omits the other checks." }</p>
             } else if !worst.is_empty() {
                 <h3>{ "Worst cases" }</h3>
                 <ol class="matrix-worst">{ for worst.into_iter().filter_map(item) }</ol>

@@ -24,6 +24,7 @@ pub mod readiness;
 mod report_layout;
 mod sizing;
 mod start;
+mod tolerance;
 mod topic;
 pub mod verdict;
 mod vm_move;

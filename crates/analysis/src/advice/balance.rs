@@ -9,9 +9,10 @@
 
 use std::cmp::Reverse;
 
-use super::change::placed;
-use super::judge::{assess_current, assess_proposed, worsened};
 use super::moves::{Moves, moves_towards};
+use super::recommendation::assess_current;
+use super::recommendation::record::moves_to;
+use super::recommendation::{Baseline, Checked};
 use crate::assess::checks::Summary;
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
@@ -205,27 +206,21 @@ fn balance_to(
     if still_above == unchanged.above {
         return unchanged;
     }
-    let changed = placed(plan, cluster, &target);
-    let Some(after) = assess_proposed(&changed, effort) else {
+    let checked = Baseline::new(plan, answers, effort).check(moves_to(plan, cluster, &target));
+    let Ok(Ok(change)) = checked.map(Checked::advise) else {
         return unchanged;
     };
-    let (survives, summary) = (after.tolerated(), after.summary());
-    let up_to_target =
-        |survived: Option<u32>| survived.map(|failures| failures.min(cluster.failures));
-    let is_as_safe = up_to_target(survives) >= up_to_target(answers.tolerated())
-        && worsened(&unchanged.summary, &summary).is_none();
     let moves = moves_towards(cluster, &target, &answers.migration);
-    let moves =
-        moves.filter(|moves| is_as_safe && moves.stuck.is_empty() && !moves.steps.is_empty());
+    let moves = moves.filter(|moves| moves.stuck.is_empty() && !moves.steps.is_empty());
     let Some(moves) = moves else {
         return unchanged;
     };
     Level {
         left: still_above,
         moves: Some(moves),
-        survives,
-        plan: Some(changed),
-        summary,
+        survives: change.answers().tolerated(),
+        plan: Some(change.plan().clone()),
+        summary: change.after().clone(),
         ..unchanged
     }
 }

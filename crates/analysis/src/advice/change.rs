@@ -6,21 +6,17 @@
 //!
 //! Invariant: new hosts are appended to the plan, which is how `split_added` finds them.
 
-use std::collections::BTreeSet;
-
+use crate::assess::Answers;
+use crate::cluster::HostIndex;
 use crate::cluster::{Cluster, Placement};
+use crate::edit::{mean_disks, move_to};
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, PlacementRule, Plan, ProbeVm, RuleKind, VmGroup,
-    member_name,
 };
 use crate::settings::EffectivePolicy;
-use crate::units::DiskSpace;
 
 /// The start of the name of every added host.
 const NEW_HOST_PREFIX: &str = "new-host";
-
-/// The pool name that selects the first pool, `plan.storage`.
-const FIRST_POOL: &str = "";
 
 /// The plan with `count` more hosts like `template`. They are not added to the possible owners of
 /// any VM.
@@ -205,40 +201,6 @@ pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     plan
 }
 
-/// One disk per pool, with the average used space of the VMs that specify disks.
-fn mean_disks(plan: &Plan) -> Vec<Disk> {
-    let mut totals = vec![DiskSpace::default(); 1 + plan.pools.len()];
-    let mut vm_count = 0;
-    for vm in &plan.vms {
-        // Each disk is `(pool index, used space)`. One without a known usage counts in full.
-        let single_disk = vm.disk_used.or(vm.disk).map(|size| (Some(0), size));
-        let listed = vm.disks.iter();
-        let listed =
-            listed.map(|disk| (plan.pool_index(&disk.pool), disk.used.unwrap_or(disk.size)));
-        let disks: Vec<_> = single_disk.into_iter().chain(listed).collect();
-        if !disks.is_empty() {
-            vm_count += u64::from(vm.count);
-        }
-        for (pool, size) in disks {
-            if let Some(sum) = pool.and_then(|pool| totals.get_mut(pool)) {
-                *sum = sum.plus(size.times(vm.count.into()));
-            }
-        }
-    }
-    let other_pools = plan.pools.iter().map(|pool| pool.name.clone());
-    let names = std::iter::once(FIRST_POOL.to_owned()).chain(other_pools);
-    let mean = names.zip(totals).map(|(pool, sum)| {
-        let size = sum.mul_div(1, vm_count.max(1));
-        Disk {
-            pool,
-            size,
-            used: Some(size),
-        }
-    });
-    mean.filter(|disk| disk.size > DiskSpace::default())
-        .collect()
-}
-
 /// The plan with this number of failures to tolerate.
 pub fn tolerating(plan: &Plan, failures: u32) -> Plan {
     let mut plan = plan.clone();
@@ -277,45 +239,6 @@ pub fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
         move_to(group, &hosts);
     }
     moved
-}
-
-/// Sets the current hosts of a VM group. A VM that moves to a replica host leaves a replica on its
-/// old host. The group's replica list stays unchanged if one list cannot express the result for all
-/// members.
-pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
-    let before = group.clone();
-    group.current_hosts = hosts.to_vec();
-    if let Some(replicas) = replicas_after_move(&before, group) {
-        group.copies_on = replicas;
-    }
-}
-
-/// The replica list with which each VM of `moved` has its disks on the same hosts as `before`.
-/// `None` if the group has no replicas, or if there is no such list.
-fn replicas_after_move(before: &VmGroup, moved: &VmGroup) -> Option<Vec<String>> {
-    if before.copies_on.is_empty() {
-        return None;
-    }
-    let old_disk_hosts = |member| disk_hosts(&before.copies_on, before.current_host(member));
-    let mut replicas = BTreeSet::new();
-    for member in 0..moved.count {
-        let hosts = old_disk_hosts(member).into_iter();
-        replicas.extend(hosts.filter(|host| Some(*host) != moved.current_host(member)));
-    }
-    let replicas: Vec<String> = replicas.into_iter().map(str::to_owned).collect();
-    let keeps_disk_hosts = (0..moved.count)
-        .all(|member| disk_hosts(&replicas, moved.current_host(member)) == old_disk_hosts(member));
-    // An empty list would mean that every host reaches the disks.
-    (keeps_disk_hosts && !replicas.is_empty()).then_some(replicas)
-}
-
-/// The hosts that have the disks of a replicated VM.
-fn disk_hosts<'a>(replicas: &'a [String], current_host: Option<&'a str>) -> BTreeSet<&'a str> {
-    replicas
-        .iter()
-        .map(String::as_str)
-        .chain(current_host)
-        .collect()
 }
 
 /// Shortens a `current_hosts` list to one name if all are equal, or to none if all are empty.
@@ -426,18 +349,12 @@ pub(super) fn class_of(group: &HostGroup) -> HostGroup {
     }
 }
 
-/// Splits a group into one group for each of its VMs.
-pub(super) fn single_vms(group: &VmGroup) -> impl Iterator<Item = VmGroup> {
-    let template = VmGroup {
-        count: 1,
-        current_hosts: Vec::new(),
-        ids: Vec::new(),
-        ..group.clone()
-    };
-    (0..group.count).map(move |member| VmGroup {
-        name: member_name(&group.name, group.count, member),
-        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
-        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
-        ..template.clone()
-    })
+/// The hosts in service that run VMs before a change, and none after it.
+pub fn emptied_hosts(before: &Answers, after: &Answers) -> Vec<HostIndex> {
+    let is_used = |answers: &Answers, host| answers.assumed_placement().0.contains(&Some(host));
+    after
+        .cluster
+        .hosts_in_service()
+        .filter(|host| is_used(before, *host) && !is_used(after, *host))
+        .collect()
 }

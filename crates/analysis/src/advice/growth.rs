@@ -11,9 +11,10 @@
 use super::bracket::{Bracket, Side, bisect};
 use super::change::{tolerating, with_hosts};
 use super::hosts::host_classes;
-use super::judge::{Outcome, assess_current, worsened};
+use super::judge::Outcome;
 pub use super::projection::{MAX_MONTHS, added_vms, grown};
-use super::recommendation::{Change, Recommendation};
+use super::recommendation::{Assessed, Change};
+use super::recommendation::{assess_current, worsened};
 use super::{Trial, quick_effort};
 use crate::assess::checks::{Check, Summary, SummaryStatus};
 use crate::model::bounds::MAX_VMS;
@@ -80,19 +81,15 @@ impl Growth {
             } else {
                 passing.midpoint(failing)
             };
-            match obstacle(
-                &Recommendation::checked(plan, grow(month), effort)
-                    .ok()?
-                    .summary,
-            ) {
+            match obstacle(Assessed::quick(plan, grow(month), effort).ok()?.summary()) {
                 Some(check) => (failing, self.limiting_check) = (month, Some(check)),
                 None => passing = month,
             }
         }
-        // The search used the faster `checked`, which may report Tight as Safe. The month to report
+        // The search used the faster `quick`, which may report Tight as Safe. The month to report
         // needs the full assessment, so its summary is tested again.
-        let Recommendation { plan, summary, .. } =
-            Recommendation::new(plan, grow(passing), effort).ok()?;
+        let result = Assessed::new(plan, grow(passing), effort).ok()?;
+        let (plan, summary) = (result.plan().clone(), result.summary().clone());
         self.verified = obstacle(&summary).is_none().then_some((
             passing,
             Outcome {

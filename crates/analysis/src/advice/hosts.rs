@@ -11,8 +11,9 @@
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
 use super::change::{class_of, is_in_service, tolerating, with_hosts, with_hosts_in};
 use super::domains::{Domains, MAX_NEW_DOMAINS};
-use super::judge::{Outcome, assess_current};
+use super::judge::Outcome;
 use super::mix::{Mix, cheapest_mix};
+use super::recommendation::assess_current;
 use super::smallest::{SmallestHost, smallest_host};
 use super::{Trial, purchase_side, quick_effort};
 use crate::assess::checks::{Check, CheckState};

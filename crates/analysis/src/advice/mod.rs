@@ -11,7 +11,7 @@
 //! | [`smallest`] | The least memory of a single additional host |
 //! | [`frontier()`] | The combinations of two VM sizes that fit |
 //! | [`growth()`] | The month in which the cluster is full |
-//! | [`moves`] | The fewest moves that make the cluster safe |
+//! | [`moves`] | The fewest moves by capacity, with a lower bound |
 //! | [`start`] | The best host for a new VM |
 //! | [`balance`](mod@balance) | Moves that balance the load |
 //! | [`power_off`](mod@power_off) | The hosts that can be powered off overnight |
@@ -20,6 +20,7 @@
 //! | `domains` | The fault domains of new hosts |
 //! | [`headroom`] | The VMs that can be added with no other change |
 //! | [`recommendation`] | Changes, and the verdict after them |
+//! | `relocation` | The moves after which every check passes |
 //! | [`judge`] | The verdict for a proposed plan |
 //! | [`change`] | Modified plans |
 //! | [`manual_move`] | The plan after moving or pinning one VM |
@@ -46,6 +47,7 @@ pub mod moves;
 pub mod power_off;
 mod projection;
 pub mod recommendation;
+pub(crate) mod relocation;
 pub(crate) mod shared;
 pub mod smallest;
 pub mod spare_value;

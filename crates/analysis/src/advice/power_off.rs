@@ -13,10 +13,11 @@ mod order;
 mod services;
 
 use super::bracket::{Side, bisect};
-use super::judge::assess_current;
 use super::moves::{Moves, moves_towards};
-use super::recommendation::difference::moves_to;
-use super::recommendation::{Change, Recommendation};
+use super::recommendation::assess_current;
+use super::recommendation::record::moves_to;
+use super::recommendation::{Advised, Baseline};
+use super::recommendation::{Assessed, Change};
 use super::{Bracket, BracketEnd, Trial, quick_effort, surviving_current_placement};
 use crate::assess::checks::Check;
 use crate::assess::{Answers, Basis};
@@ -120,7 +121,7 @@ pub(crate) fn search(
 
 /// A power-off after which no check is failed or unconfirmed.
 struct Verified {
-    result: Recommendation,
+    result: Advised,
     /// The moves that empty the hosts. `None` if there is no current placement.
     moves: Option<Moves>,
 }
@@ -268,9 +269,9 @@ impl PowerOffSearch<'_> {
             then: None,
         };
         if let Some(Verified { result, moves }) = verified {
-            advice.changes = result.changes;
+            advice.changes = result.changes().to_vec();
             advice.moves = moves.map(|moves| (self.current.cluster.clone(), moves));
-            advice.then = Some((result.plan, result.answers));
+            advice.then = Some((result.plan().clone(), result.answers().clone()));
         }
         advice
     }
@@ -314,9 +315,10 @@ fn assess_power_off(
     let mut before = current.summary();
     if before.status.recovers() && current.basis == Basis::Planned {
         // No moves can be listed, so an even spread must pass too.
-        before = Recommendation::checked(plan, shutdowns.clone(), effort)
+        before = Assessed::quick(plan, shutdowns.clone(), effort)
             .ok()?
-            .summary;
+            .summary()
+            .clone();
     }
     if let Some(check) = before.concerns().next() {
         return Some(Err(check.clone()));
@@ -334,14 +336,15 @@ fn assess_power_off(
     if moves.as_ref().is_some_and(|moves| !moves.stuck.is_empty()) {
         return None;
     }
-    let result = Recommendation::new(
-        plan,
-        [moves_to(plan, reduced, placement), shutdowns].concat(),
-        effort,
-    )
-    .ok()?;
-    let concern = result.summary.concerns().next().cloned();
-    Some(concern.map_or(Ok(Verified { result, moves }), Err))
+    let changes = [moves_to(plan, reduced, placement), shutdowns].concat();
+    let result = Baseline::new(plan, current, effort).check(changes).ok()?;
+    if let Some(concern) = result.after().concerns().next() {
+        return Some(Err(concern.clone()));
+    }
+    Some(Ok(Verified {
+        result: result.advise().ok()?,
+        moves,
+    }))
 }
 
 /// The plan with these `(group, member)` hosts offline. A group is split into runs of members with

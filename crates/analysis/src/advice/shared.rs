@@ -8,43 +8,30 @@ use std::sync::Mutex;
 
 use super::growth::{Growth, growth};
 use super::hosts::{ClassSearch, search_classes};
-use super::moves::{Advice, fewest_moves};
-use crate::cluster::Cluster;
-use crate::migration::VmTimes;
+use super::relocation::{NoRelocation, Relocation, relocate};
 use crate::model::Plan;
 use crate::packing::budget;
-use crate::placement::Answer;
 use crate::settings::Effort;
 
 /// The results so far. All calls must be for the same plan.
 #[derive(Default)]
 pub(crate) struct SharedSearches {
-    moves: Memo<(Cluster, Answer, Vec<VmTimes>, Effort), Advice>,
+    relocation: Memo<(u32, Effort), Result<Relocation, NoRelocation>>,
     purchases: Memo<(u32, Effort), Option<ClassSearch>>,
     growth: Memo<Effort, Option<Growth>>,
 }
 
 impl SharedSearches {
-    /// Runs [`fewest_moves`] with half of the step limit, which leaves the rest for assessing its
-    /// result.
-    pub(crate) fn moves(
+    /// Runs [`relocate`] with half of the step limit, which leaves the rest for checking its result.
+    pub(crate) fn relocation(
         &self,
-        cluster: &Cluster,
-        planned: &Answer,
-        times: &[VmTimes],
+        plan: &Plan,
+        failures: u32,
         effort: Effort,
-    ) -> Advice {
-        // The callers' times differ only for restarts.
-        let restarts = cluster.units.iter().any(|unit| unit.home.is_none());
-        let key = (
-            cluster.clone(),
-            planned.clone(),
-            if restarts { times.to_vec() } else { Vec::new() },
-            effort,
-        );
-        self.moves
-            .get_or_compute(key, budget::limit(effort) / 2, || {
-                fewest_moves(cluster, planned, times, effort)
+    ) -> Result<Relocation, NoRelocation> {
+        self.relocation
+            .get_or_compute((failures, effort), budget::limit(effort) / 2, || {
+                relocate(plan, None, failures, effort)
             })
     }
 

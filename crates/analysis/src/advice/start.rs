@@ -8,12 +8,14 @@
 
 use std::cmp::Reverse;
 
-use super::change::with_vms;
-use super::judge::{assess_current, assess_proposed, has_disk_space, worsened};
+use super::recommendation::Baseline;
+use super::recommendation::assess_current;
+use crate::assess::addition::with_probes;
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
-use crate::model::{Plan, ProbeVm, fresh_name};
+use crate::edit::move_to;
+use crate::model::{Plan, ProbeVm};
 use crate::packing::budget;
 use crate::settings::{EffectivePolicy, Effort};
 use crate::units::Memory;
@@ -86,7 +88,7 @@ pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
 
 /// Like [`rate_hosts`], for a plan that is already assessed.
 pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<HostRatings> {
-    let summary = current.summary();
+    let baseline = Baseline::new(plan, current, effort);
     if current.basis == Basis::Planned {
         return None;
     }
@@ -114,14 +116,12 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
     let mut hosts: Vec<(usize, HostRating)> = Vec::new();
     for index in from_both_ends(candidates.len()).take(MAX_TRIALS) {
         let host = candidates[index];
-        let plan = with_vm_on(plan, size, &cluster.host_name(host));
-        let Some(after) = assess_proposed(&plan, effort) else {
+        let Ok(checked) = baseline.check_plan(&with_vm_on(plan, cluster.host_name(host))) else {
             continue;
         };
         let host_share = free_share(host);
-        let is_as_safe = safety(&after) >= safety(current)
-            && has_disk_space(&after)
-            && worsened(&summary, &after.summary()).is_none();
+        let is_as_safe = checked.rejection().is_none();
+        let (_, plan, after, _) = checked.into_parts();
         let to_stars = |share, scale| if is_as_safe { stars(share, scale) } else { 0 };
         let rating = HostRating {
             host: cluster.host_name(host),
@@ -145,18 +145,6 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
     Some(HostRatings { size, hosts, full })
 }
 
-/// A key that is higher for a safer cluster. It compares the tolerated failures and, if those miss
-/// the target, the failing scenarios at the next level.
-fn safety(answers: &Answers) -> impl Ord + use<> {
-    let target = answers.cluster.failures;
-    let survived = answers.tolerated().map(|tolerated| tolerated.min(target));
-    let next_count = survived.map_or(0, |survived| survived + 1);
-    let mut levels = answers.levels.iter();
-    let next_level = levels.find(|level| level.failures == next_count && next_count <= target);
-    let failing_scenarios = next_level.map_or(0, |level| level.failed);
-    (survived, Reverse(failing_scenarios))
-}
-
 /// Converts `share / scale` to a rating of at least one star.
 fn stars(share: i64, scale: i64) -> u32 {
     let stars = share.saturating_mul(MAX_STARS.into()) / scale.max(1);
@@ -172,13 +160,10 @@ fn from_both_ends(len: usize) -> impl Iterator<Item = usize> {
 }
 
 /// The plan with one more VM, which runs on this host.
-fn with_vm_on(plan: &Plan, size: ProbeVm, host: &str) -> Plan {
-    let used_names = plan.vms.iter().map(|vm| (vm.name.as_str(), vm.count));
-    let name = fresh_name(used_names, "new", 1);
-    let mut plan = with_vms(plan, size, 1);
+fn with_vm_on(plan: &Plan, host: String) -> Plan {
+    let mut plan = with_probes(plan, 1);
     if let Some(vm) = plan.vms.last_mut() {
-        vm.name = name;
-        vm.current_hosts = vec![host.to_owned()];
+        move_to(vm, &[host]);
     }
     plan
 }

@@ -4,18 +4,61 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::recommendation::names::members;
-use crate::advice::moves::{Moves, moves_towards};
+use super::fixes::{Action, Step};
+use super::recommendation::edit::EditedPlan;
+use super::recommendation::{Advised, Baseline, Change, Checked, Route, assess_current};
+use crate::advice::moves::moves_towards;
 use crate::assess::{Answers, assess};
 use crate::cluster::{HostIndex, Placement};
+use crate::edit::names::members;
 use crate::model::{HostState, Plan};
 use crate::settings::Effort;
 use crate::units::Memory;
 
-/// Orders the moves from `current` to `proposed`. Returns the starting plan, its assessment and the
-/// moves.
-pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<(Plan, Answers, Moves)> {
-    let start = before_moves(current, proposed);
+/// Checks the change from `current` to `proposed`, and orders its moves. Returns `None` if a plan has errors.
+pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {
+    let effort = Effort::thorough(current);
+    let answers = assess_current(current, effort).answers?;
+    let checked = Baseline::new(current, &answers, effort)
+        .check_plan(proposed)
+        .ok()?;
+    Some(checked.with_route(plan_moves(current, proposed)))
+}
+
+/// Orders the moves from `current` to `proposed`.
+pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
+    route(before_moves(current, proposed), proposed)
+}
+
+/// Checks a fix of `plan`, and orders its moves. They follow the changes that precede them in the fix.
+pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
+    let answers = assess_current(plan, effort).answers?;
+    let checked = Baseline::new(plan, &answers, effort)
+        .check(fix.changes.clone())
+        .ok()?;
+    let mut earlier = fix.changes.clone();
+    earlier.truncate(earlier.iter().rposition(is_move).unwrap_or(0));
+    earlier.retain(|change| !is_move(change));
+    let mut route = route(
+        EditedPlan::new(plan.clone(), &earlier).ok()?.finish(),
+        &fix.plan,
+    );
+    // The fix's own order may have detours that ordering the moves again does not find.
+    if let (Some(route), Some(Step::Move(moved))) = (&mut route, fix.steps.last())
+        && let Some(moves) = &moved.moves
+        && Placement::given(&moved.cluster) == Placement::given(&route.answers.cluster)
+    {
+        route.moves.clone_from(moves);
+    }
+    checked.with_route(route).advise().ok()
+}
+
+fn is_move(change: &Change) -> bool {
+    matches!(change, Change::MoveVm { .. })
+}
+
+/// Orders the moves from `start` to the hosts of `proposed`. Returns `None` if a host is unknown.
+pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
     let answers = assess(&start, Effort::INTERACTIVE).answers?;
     let cluster = &answers.cluster;
     let mut target = Placement::given(cluster);
@@ -26,7 +69,11 @@ pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<(Plan, Answers, Mov
         }
     }
     let moves = moves_towards(cluster, &target, &answers.migration)?;
-    Some((start, answers, moves))
+    Some(Route {
+        plan: start,
+        answers,
+        moves,
+    })
 }
 
 /// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.

@@ -9,10 +9,10 @@
 pub mod addition;
 pub mod chosen_failure;
 mod maintenance;
-pub mod move_only_fix;
+mod placement_change;
 mod placements;
 pub mod plan_results;
-mod wave_verdicts;
+
 mod waves;
 mod worst_failure;
 
@@ -20,25 +20,27 @@ use std::borrow::Cow;
 use std::sync::{Mutex, OnceLock};
 
 pub use maintenance::{FullestDrain, Maintenance, other_failure_tolerance};
+pub use placement_change::{PlacementGoal, Unchanged};
 pub use placements::{PlacementChoice, PlacementChoices};
 pub use waves::WindowFit;
 
 use crate::advice::balance::{self, Balance};
-use crate::advice::fixes::{Action, Step};
+use crate::advice::fixes::{HeadroomGain, more_vms};
 use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::VerifiedHeadroom;
-use crate::advice::judge::{assess_current, worsened};
 use crate::advice::moves;
 use crate::advice::power_off::{self, Obstacle, PowerOffAdvice};
-use crate::advice::recommendation::Recommendation;
-use crate::advice::recommendation::difference::moves_to;
+use crate::advice::recommendation::assess_current;
+use crate::advice::recommendation::record::moves_to;
+use crate::advice::recommendation::{Advised, Baseline};
 use crate::advice::shared::SharedSearches;
 use crate::advice::start::{self, HostRatings};
 use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, RecommendedActions};
-use crate::assess::checks::{CheckState, Summary};
+use crate::assess::checks::Summary;
+use crate::assess::tolerance::Tolerance;
 use crate::assess::{Answers, Assessment, RestartHeadroom, assess};
 use crate::migration::schedule::{self, RollingUpdate, StuckDrain};
-use crate::model::{CheckKind, Plan, PlatformId};
+use crate::model::{Plan, PlatformId};
 use crate::outage::availability::{self, Year};
 use crate::outage::service::{self, ServiceAnswer};
 use crate::outage::{self, Timeline};
@@ -106,6 +108,10 @@ struct Results {
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,
+    headroom_gain: OnceLock<Option<HeadroomGain>>,
+    tolerance: OnceLock<Tolerance>,
+    fewest_moves: OnceLock<Result<Advised, Unchanged>>,
+    rebalance: OnceLock<Result<Advised, Unchanged>>,
     placement_choices: OnceLock<PlacementChoices>,
     worst_failure: OnceLock<crate::assess::FailureResult>,
     shared: SharedSearches,
@@ -325,23 +331,18 @@ impl<'a> Analysis<'a> {
         let (answers, effort) = (self.answers()?, self.effort);
         let cluster = &answers.cluster;
         let compute = || {
-            let advice =
-                self.results
-                    .shared
-                    .moves(cluster, &answers.planned, &answers.migration, effort);
+            let advice = budget::within(budget::remaining() / 2, || {
+                moves::fewest_moves(cluster, &answers.planned, &answers.migration, effort)
+            });
             let moves::Advice::Moves(proposed) = &advice else {
                 return (advice, None);
             };
             let changes = moves_to(&self.plan, cluster, &proposed.leads_to(cluster));
-            let summary = Recommendation::new(&self.plan, changes, effort)
-                .ok()
-                .map(|recommendation| recommendation.summary);
-            let before = answers.summary();
-            let breaks_passing_check = |after: &Summary| {
-                worsened(&before, after)
-                    .is_some_and(|check| before.state(check.kind) == CheckState::Pass)
-            };
-            if summary.as_ref().is_some_and(breaks_passing_check) {
+            let checked = Baseline::new(&self.plan, answers, effort)
+                .check(changes)
+                .ok();
+            let summary = checked.as_ref().map(|checked| checked.after().clone());
+            if checked.is_some_and(|checked| checked.rejection().is_some()) {
                 let (at_least, proof) = (proposed.at_least, proposed.proof);
                 return (moves::Advice::NotFound { at_least, proof }, None);
             }
@@ -377,27 +378,26 @@ impl<'a> Analysis<'a> {
             .as_ref()
     }
 
-    /// The fix that consists only of moves, with those moves, if [`Analysis::moves`] satisfies the
-    /// capacity check but not the restart check.
+    /// A free change that raises [`Analysis::headroom`], if one is found.
     #[doc(hidden)]
-    pub fn moves_for_checks(&self) -> Option<(&Action, &moves::Moves)> {
-        let after = match self.verified_moves()? {
-            (moves::Advice::Safe, _) => self.answers()?.summary(),
-            (_, after) => after.clone()?,
-        };
-        let is_needed = after.state(CheckKind::Capacity).is_acceptable()
-            && !after.state(CheckKind::Restart).is_acceptable();
-        let next = is_needed.then(|| self.next_actions(&mut |_| {}))??;
-        let mut fixes = next
-            .actions
-            .iter()
-            .filter(|action| !action.is_optional(&next.now));
-        fixes.find_map(|action| match action.steps.as_slice() {
-            [Step::Move(moved)] if action.fixes.is_empty() => {
-                Some((&**action, moved.moves.as_ref()?))
-            }
-            _ => None,
-        })
+    pub fn headroom_gain(&self) -> Option<&HeadroomGain> {
+        let baseline = Baseline::new(&self.plan, self.answers()?, Effort::thorough(&self.plan));
+        let vms = self.headroom()?.vms;
+        self.results
+            .headroom_gain
+            .get_or_init(|| more_vms::find(baseline, vms))
+            .as_ref()
+    }
+
+    /// The failures that the cluster tolerates by all checks.
+    #[doc(hidden)]
+    pub fn tolerance(&self) -> Option<&Tolerance> {
+        let answers = self.answers()?;
+        Some(
+            self.results
+                .tolerance
+                .get_or_init(|| Tolerance::new(&self.plan, answers)),
+        )
     }
 
     /// The schedule that patches all hosts, in waves. A wave counts as tolerating a failure only if

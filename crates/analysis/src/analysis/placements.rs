@@ -2,7 +2,9 @@
 
 use super::Analysis;
 use crate::advice::moves::Advice;
+use crate::advice::recommendation::{Baseline, Checked, record};
 use crate::assess::Answers;
+use crate::assess::Basis;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, Placement, Planned};
 use crate::model::Scheduler;
@@ -80,6 +82,22 @@ impl Analysis<'_> {
         }
         let assumed = vec![effective(self.plan()).scheduler];
         Some((self.preferences_for(&assumed)?, assumed))
+    }
+
+    /// Checks the installation of restart preferences, in the placement that they were made for.
+    #[doc(hidden)]
+    pub fn check_preferences(&self, preferences: &Preferences) -> Option<Checked> {
+        let (plan, answers) = (self.plan(), self.answers()?);
+        let mut changes = record::preferences(plan, &answers.cluster, preferences);
+        if !changes.is_empty() && answers.basis == Basis::Planned {
+            changes.splice(
+                ..0,
+                record::moves_to(plan, &answers.cluster, &answers.placement),
+            );
+        }
+        Baseline::new(plan, answers, self.effort())
+            .check(changes)
+            .ok()
     }
 
     /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed

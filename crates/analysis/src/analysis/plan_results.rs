@@ -1,6 +1,5 @@
 //! An assessment that starts with little effort and is refined step by step.
 
-use crate::assess::checks::Summary;
 use crate::assess::{Answers, Assessment, Refined, assess};
 use crate::model::Plan;
 use crate::settings::Effort;
@@ -89,17 +88,4 @@ pub fn final_levels(answers: &Answers, thorough: Effort) -> Vec<Level> {
         &mut |_, _| {},
     );
     levels
-}
-
-/// Returns the number of tolerated failures, and whether the true number may be higher.
-pub fn tolerated_failures(answers: &Answers, levels: &[Level], summary: &Summary) -> (u32, bool) {
-    let tolerated = answers.failures_tolerated(levels, summary).unwrap_or(0);
-    let mut verdicts = levels.iter().map(|level| answers.verdict(level));
-    let first_unproven = verdicts.find(|verdict| *verdict != Verdict::Survives);
-    let is_maximum = Some(tolerated) < answers.tolerated_in(levels)
-        || tolerated as usize >= answers.cluster.failure_units.len();
-    (
-        tolerated,
-        first_unproven != Some(Verdict::Fails) && !is_maximum,
-    )
 }

@@ -8,8 +8,9 @@
 use std::time::Duration;
 
 use super::Analysis;
-use super::wave_verdicts::WaveVerdicts;
-use crate::advice::moves::{Advice, MoveMethod, Moves};
+use super::PlacementGoal;
+use crate::advice::moves::{MoveMethod, Moves};
+use crate::advice::recommendation::wave_verdicts::WaveVerdicts;
 use crate::assess::Answers;
 use crate::cluster::{HostIndex, Placement};
 use crate::migration::schedule::{RollingUpdate, ShutdownReason, WaveConcern, rolling_update};
@@ -115,12 +116,14 @@ pub(super) fn preparation(analysis: &Analysis, update: &RollingUpdate) -> Option
             .flat_map(|wave| &wave.down)
             .any(|(_, reason)| *reason == ShutdownReason::NoRoom)
     };
-    let Advice::Moves(moves) = lacks_capacity(update).then(|| analysis.moves())?? else {
+    if !lacks_capacity(update) || !analysis.answers()?.is_placement_known() {
         return None;
-    };
-    let moves = analysis
-        .moves_for_checks()
-        .map_or(moves, |(_, moves)| moves);
+    }
+    let moves = &analysis
+        .placement_change(PlacementGoal::Fewest)?
+        .ok()?
+        .route()?
+        .moves;
     let cluster = &analysis.answers()?.cluster;
     let is_live = moves.stuck.is_empty()
         && moves

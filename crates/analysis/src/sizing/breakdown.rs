@@ -7,11 +7,11 @@ use std::collections::BTreeMap;
 
 use super::exclude::RESOURCE_BRIDGE;
 use super::limit::demand;
-use super::needs::memory_within_target;
 use super::storage::specified_raw;
 use super::totals::counted_space;
-use crate::advice::recommendation::Recommendation;
+use crate::advice::recommendation::Assessed;
 use crate::assess::checks::cpu::{allowed_load, load_and_capacity};
+use crate::assess::memory_target::memory_within_target;
 use crate::cluster::Dimension;
 use crate::cluster::sizing::{is_counted, running_memory};
 use crate::model::{HostGroup, VmGroup};
@@ -95,7 +95,7 @@ type Column = Vec<(Item, u64)>;
 
 /// Sums each item over all clusters. Items with no amount are omitted, except for the free
 /// capacity.
-pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
+pub(super) fn breakdown(clusters: &[Assessed]) -> Vec<Line> {
     let mut sums: BTreeMap<Item, [u64; 4]> = BTreeMap::new();
     for cluster in clusters.iter().filter_map(SizedCluster::new) {
         let columns = [
@@ -131,7 +131,7 @@ pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
 
 /// One cluster of a design, with its host model and its numbers of spare and surviving hosts.
 struct SizedCluster<'a> {
-    assessed: &'a Recommendation,
+    assessed: &'a Assessed,
     host: &'a HostGroup,
     spares: u64,
     survivors: u64,
@@ -139,15 +139,15 @@ struct SizedCluster<'a> {
 }
 
 impl SizedCluster<'_> {
-    fn new(assessed: &Recommendation) -> Option<SizedCluster<'_>> {
-        let spares = u64::from(assessed.answers.target());
+    fn new(assessed: &Assessed) -> Option<SizedCluster<'_>> {
+        let spares = u64::from(assessed.answers().target());
         Some(SizedCluster {
             assessed,
-            host: assessed.plan.hosts.first()?,
+            host: assessed.plan().hosts.first()?,
             spares,
-            survivors: assessed.plan.host_count() - spares,
+            survivors: assessed.plan().host_count() - spares,
             bridge: assessed
-                .plan
+                .plan()
                 .vms
                 .iter()
                 .find(|vm| vm.name == RESOURCE_BRIDGE),
@@ -155,7 +155,7 @@ impl SizedCluster<'_> {
     }
 
     fn memory(&self) -> Column {
-        let plan = &self.assessed.plan;
+        let plan = &self.assessed.plan();
         let (policy, per_host) = (
             EffectivePolicy::from_plan(plan),
             memory_within_target(plan, self.host),
@@ -196,7 +196,7 @@ impl SizedCluster<'_> {
             ),
             (
                 Item::VmOverhead,
-                demand(&self.assessed.answers.cluster, Dimension::Memory).saturating_sub(vms),
+                demand(&self.assessed.answers().cluster, Dimension::Memory).saturating_sub(vms),
             ),
             (Item::PlatformVms, bridge),
             (Item::Vms, vms - bridge),
@@ -205,7 +205,7 @@ impl SizedCluster<'_> {
 
     /// The lines of a CPU column. `capacity_of` converts a number of cores to the column's unit.
     fn cpu(&self, capacity_of: impl Fn(u64) -> u64, vms: u64, bridge: u64) -> Column {
-        let plan = &self.assessed.plan;
+        let plan = &self.assessed.plan();
         let [installed, usable] =
             [self.host.cores, plan.cores_for_vms(self.host)].map(|cores| capacity_of(cores.into()));
         let reserved = if plan.storage_kind().is_on_hosts() {
@@ -223,8 +223,8 @@ impl SizedCluster<'_> {
     }
 
     fn vcpus(&self) -> Option<Column> {
-        let ratio = self.assessed.plan.policy.vcpu_target?.thousandths();
-        let vcpus = demand(&self.assessed.answers.cluster, Dimension::Vcpus) / 1000;
+        let ratio = self.assessed.plan().policy.vcpu_target?.thousandths();
+        let vcpus = demand(&self.assessed.answers().cluster, Dimension::Vcpus) / 1000;
         Some(self.cpu(
             |cores| cores * ratio / 1000,
             vcpus,
@@ -233,8 +233,8 @@ impl SizedCluster<'_> {
     }
 
     fn cpu_load(&self) -> Option<Column> {
-        let plan = &self.assessed.plan;
-        let (load, capacity) = load_and_capacity(plan, &self.assessed.answers.cluster)?;
+        let plan = &self.assessed.plan();
+        let (load, capacity) = load_and_capacity(plan, &self.assessed.answers().cluster)?;
         let mut column = self.cpu(
             |cores| self.host.clock.times(cores).mhz(),
             load.mhz(),
@@ -248,7 +248,7 @@ impl SizedCluster<'_> {
     }
 
     fn storage(&self) -> Option<Column> {
-        let (plan, answers) = (&self.assessed.plan, &self.assessed.answers);
+        let (plan, answers) = (&self.assessed.plan(), &self.assessed.answers());
         let (raw, pool) = (
             specified_raw(plan)?,
             answers.ground.data.as_ref()?.pools.first()?,

@@ -15,12 +15,13 @@ use super::totals::counted_space;
 use super::trial::TrialOutcome;
 use super::verify::verify;
 use super::workload::Workload;
-use crate::advice::recommendation::Recommendation;
+use crate::advice::recommendation::Assessed;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
+use crate::capacity::utilization::Utilization;
 use crate::cluster::Dimension;
 use crate::model::{CheckKind, Plan, PlatformId, Protection, Scheduler, StorageKind};
 use crate::settings::host::host_reserve;
@@ -49,6 +50,8 @@ pub struct Design {
     pub breakdown: Vec<Line>,
     /// The highest share of installed memory that a cluster uses after the failures.
     pub utilization: Percent,
+    /// The same as a share of the capacity for VMs, as an assessment of the cluster's plan shows it.
+    pub memory_percent: u64,
     /// The highest vCPU-to-core ratio of a cluster after the failures.
     pub vcpus_per_core: CpuRatio,
     /// The highest share of CPU capacity that the measured load uses after the failures.
@@ -120,11 +123,11 @@ impl Design {
         let verdicts = results
             .iter_mut()
             .map(|result| verify(result, &template, &workload.gaps, effort));
-        let verdicts: Vec<Recommendation> = verdicts.collect::<Result<_, _>>()?;
+        let verdicts: Vec<Assessed> = verdicts.collect::<Result<_, _>>()?;
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts
             .iter()
-            .map(|cluster| cluster.plan.host_count())
+            .map(|cluster| cluster.plan().host_count())
             .sum();
         let is_undecided = confirmed_hosts(&results).is_none();
         let bare_minimum = confirmed_hosts(&results).and_then(|_| {
@@ -133,17 +136,17 @@ impl Design {
         });
         let all_clusters = || verdicts.iter();
         let worst = all_clusters()
-            .min_by_key(|cluster| cluster.summary.status)
+            .min_by_key(|cluster| cluster.summary().status)
             .ok_or_else(no_vms)?;
         let loads = all_clusters()
-            .filter_map(|cluster| load_and_capacity(&cluster.plan, &cluster.answers.cluster));
+            .filter_map(|cluster| load_and_capacity(cluster.plan(), &cluster.answers().cluster));
         let (needs, limit) = (
             merged_needs(&results),
             results.first().ok_or_else(no_vms)?.limit.clone(),
         );
         let licensed_cores = licensed_cores(&template.plan, hosts);
         Ok(Design {
-            summary: worst.summary.clone(),
+            summary: worst.summary().clone(),
             is_undecided,
             bare_minimum,
             minimums: minimums(&needs, &limit, hosts),
@@ -151,6 +154,10 @@ impl Design {
             needs,
             breakdown: breakdown(&verdicts),
             utilization: all_clusters().map(utilization).max().unwrap_or_default(),
+            memory_percent: all_clusters()
+                .filter_map(|cluster| Utilization::new(&cluster.answers().cluster).percent())
+                .max()
+                .unwrap_or(0),
             vcpus_per_core: all_clusters()
                 .map(vcpu_ratio)
                 .fold(vcpu_ratio(worst), Ord::max),
@@ -160,11 +167,14 @@ impl Design {
             storage: storage(&template.plan, &verdicts),
             licensed_cores,
             cost: cost(&template.plan, request, hosts, licensed_cores),
-            scheduler: all_clusters().find_map(|cluster| cluster.plan.policy.scheduler),
+            scheduler: all_clusters().find_map(|cluster| cluster.plan().policy.scheduler),
             needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
             notes: template.notes,
-            clusters: verdicts.into_iter().map(|cluster| cluster.plan).collect(),
+            clusters: verdicts
+                .iter()
+                .map(|cluster| cluster.plan().clone())
+                .collect(),
         })
     }
 }
@@ -212,16 +222,16 @@ fn minimums(needs: &[Need], limit: &Limit, total: u64) -> Vec<Minimum> {
     Resource::ALL.into_iter().filter_map(minimum).collect()
 }
 
-fn storage(template: &Plan, clusters: &[Recommendation]) -> StorageDesign {
+fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
     let is_on_hosts = template.storage_kind().is_on_hosts();
     let pools = clusters
         .iter()
         .filter(|_| is_on_hosts)
-        .flat_map(|cluster| &cluster.answers.ground.data)
+        .flat_map(|cluster| &cluster.answers().ground.data)
         .flat_map(|data| &data.pools);
     let spaces = clusters
         .iter()
-        .filter_map(|cluster| counted_space(&cluster.plan, &cluster.plan.vms));
+        .filter_map(|cluster| counted_space(cluster.plan(), &cluster.plan().vms));
     let divide_by = |space: DiskSpace, share: Option<Percent>| {
         space.mul_div(
             Percent::HUNDRED.hundredths(),
@@ -231,7 +241,7 @@ fn storage(template: &Plan, clusters: &[Recommendation]) -> StorageDesign {
     let external = spaces.reduce(DiskSpace::plus).filter(|_| !is_on_hosts);
     let raw = clusters
         .iter()
-        .filter_map(|cluster| cluster.plan.storage.raw)
+        .filter_map(|cluster| cluster.plan().storage.raw)
         .max();
     StorageDesign {
         kind: if is_on_hosts {
@@ -294,20 +304,20 @@ fn cost(plan: &Plan, request: &Request, hosts: u64, cores: u64) -> Option<u64> {
     )))
 }
 
-fn needs_witness(verdict: &Recommendation) -> bool {
-    let mut pools = verdict.answers.cluster.storage.iter();
+fn needs_witness(verdict: &Assessed) -> bool {
+    let mut pools = verdict.answers().cluster.storage.iter();
     pools.any(|pool| pool.witness.is_some())
-        || verdict.summary.state(CheckKind::Quorum) == CheckState::Assumed
+        || verdict.summary().state(CheckKind::Quorum) == CheckState::Assumed
 }
 
-fn vcpu_ratio(verdict: &Recommendation) -> CpuRatio {
-    let (vcpus, cores) = vcpus_and_cores(&verdict.plan, &verdict.answers.cluster);
+fn vcpu_ratio(verdict: &Assessed) -> CpuRatio {
+    let (vcpus, cores) = vcpus_and_cores(verdict.plan(), &verdict.answers().cluster);
     CpuRatio::from_thousandths((vcpus * 1000).div_ceil(cores.max(1)))
 }
 
 /// The share of the surviving hosts' memory that they and the VMs use.
-fn utilization(verdict: &Recommendation) -> Percent {
-    let (plan, cluster) = (&verdict.plan, &verdict.answers.cluster);
+fn utilization(verdict: &Assessed) -> Percent {
+    let (plan, cluster) = (verdict.plan(), &verdict.answers().cluster);
     let survivors = plan
         .host_count()
         .saturating_sub(cluster.failures.into())

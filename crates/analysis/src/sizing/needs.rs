@@ -12,12 +12,12 @@ use super::storage::{Skeleton, specified_raw};
 use super::template::Goal;
 use crate::assess::checks::cpu::{allowed_load, average_ratio_limit, load_and_capacity};
 use crate::assess::checks::words::memory_rounded_up;
+use crate::assess::memory_target::memory_within_target;
 use crate::base::problem::Problem;
 use crate::base::words::counted;
-use crate::cluster::sizing::{MemoryBreakdown, memory_breakdown};
 use crate::cluster::{Cluster, Dimension};
+use crate::model::Plan;
 use crate::model::bounds::MAX_HOSTS;
-use crate::model::{HostGroup, Plan};
 use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, Memory, Percent, count};
@@ -121,19 +121,6 @@ impl Need {
 /// The first of the largest needs.
 pub(super) fn largest(needs: &[Need]) -> Option<&Need> {
     needs.iter().rev().max_by_key(|need| need.hosts)
-}
-
-/// The memory of a host that stays within the plan's memory target.
-pub(super) fn memory_within_target(plan: &Plan, host: &HostGroup) -> MemoryBreakdown {
-    let mut policy = EffectivePolicy::from_plan(plan);
-    let target = plan.policy.target.unwrap_or(Percent::HUNDRED);
-    let margin = Percent::from_hundredths(
-        Percent::HUNDRED
-            .hundredths()
-            .saturating_sub(target.hundredths()),
-    );
-    policy.memory_reserve.value = policy.memory_reserve.value.max(margin);
-    memory_breakdown(plan, &policy, host)
 }
 
 /// The needs of a plan with one host, whose cluster is `cluster`.

@@ -30,7 +30,7 @@ pub(super) struct ClusterSize {
 
 impl ClusterSize {
     pub fn hosts(&self) -> u32 {
-        self.trial.checked.plan.host_count() as u32
+        self.trial.checked.plan().host_count() as u32
     }
 
     /// Records why the count exceeds every need that was calculated in advance.

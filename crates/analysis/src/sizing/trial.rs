@@ -1,7 +1,7 @@
 //! Runs all checks on one host count, with the VMs spread evenly.
 //!
-//! If the sizing has no margin and the even spread lacks capacity, the solver searches for another
-//! placement.
+//! If the sizing has no margin and the even spread does not pass, the placement search looks for
+//! another.
 //!
 //! Invariant: a trial passes only if no check fails or is unconfirmed, and the data protection is
 //! complete. A scheduler that the plan specifies is never changed.
@@ -10,13 +10,14 @@ use super::limit::{Limit, Resource};
 use super::storage::is_complete;
 use super::template::Goal;
 use crate::advice::change::placed;
-use crate::advice::recommendation::Recommendation;
+use crate::advice::recommendation::Assessed;
 use crate::assess::checks::{Check, CheckState};
 use crate::base::problem::Problem;
 use crate::model::{CheckKind, Plan, Scheduler};
 use crate::packing::budget;
 use crate::placement::{self, Answer};
 use crate::scheduler::Evidence;
+use crate::scheduler::search::Search;
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::Verdict;
@@ -39,7 +40,7 @@ pub(super) enum TrialOutcome {
 
 /// One assessed host count.
 pub(super) struct Trial {
-    pub checked: Recommendation,
+    pub checked: Assessed,
     pub outcome: TrialOutcome,
     /// A storage deficiency that fails the trial even if the storage check passes.
     storage_fault: Option<String>,
@@ -51,16 +52,26 @@ impl Trial {
         let mut plan = plan.clone();
         plan.hosts.iter_mut().for_each(|group| group.count = hosts);
         let even = Trial::with_best_scheduler(plan.clone(), goal, effort)?;
-        let (summary, cluster) = (&even.checked.summary, &even.checked.answers.cluster);
-        if goal.has_margin || summary.state(CheckKind::Capacity).is_acceptable() {
+        let answers = even.checked.answers();
+        if goal.has_margin || answers.placement_passes() || even.has_too_many_scenarios() {
             return Ok(even);
         }
-        match budget::trial(|| placement::plan(cluster, cluster.failures, effort)) {
-            Answer::Placed(planned) => {
-                Trial::with_best_scheduler(placed(&plan, cluster, &planned.placement), goal, effort)
-            }
-            _ => Ok(even),
-        }
+        let cluster = &answers.cluster;
+        let Answer::Placed(planned) =
+            budget::trial(|| placement::plan(cluster, cluster.failures, effort))
+        else {
+            return Ok(even);
+        };
+        let found = Search::new(&answers.simulator, cluster, effort.to_decide(&plan))
+            .place(Some(&planned.placement), None);
+        let placement = found.map_or(planned.placement, |found| found.placement);
+        let searched =
+            Trial::with_best_scheduler(placed(&plan, cluster, &placement), goal, effort)?;
+        Ok(if searched.outcome <= even.outcome {
+            searched
+        } else {
+            even
+        })
     }
 
     /// Assesses the plan. If only the restart check does not pass, also tries the size-aware
@@ -69,7 +80,7 @@ impl Trial {
         let mut best = Trial::assess(&plan, goal, effort)?;
         let is_restart_only = best
             .checked
-            .summary
+            .summary()
             .concerns()
             .all(|check| check.kind == CheckKind::Restart);
         if !is_restart_only || best.storage_fault.is_some() || plan.policy.scheduler.is_some() {
@@ -96,8 +107,8 @@ impl Trial {
     }
 
     fn assess(plan: &Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
-        let checked = Recommendation::checked(plan, Vec::new(), effort)?;
-        let answers = &checked.answers;
+        let checked = Assessed::quick(plan, Vec::new(), effort)?;
+        let answers = checked.answers();
         let is_undecided = |check: &Check| {
             check.state == CheckState::Unconfirmed
                 && match check.kind {
@@ -131,9 +142,10 @@ impl Trial {
                 (goal.has_margin && !pool.data_fits(answers.target()))
                     .then(|| format!("The drives would be too full to rebuild {protection}."))
             });
-        let outcome = if storage_fault.is_some() || !checked.summary.concerns().all(is_undecided) {
+        let outcome = if storage_fault.is_some() || !checked.summary().concerns().all(is_undecided)
+        {
             TrialOutcome::Fails
-        } else if checked.summary.concerns().next().is_some() {
+        } else if checked.summary().concerns().next().is_some() {
             TrialOutcome::Undecided
         } else {
             TrialOutcome::Passes
@@ -147,13 +159,13 @@ impl Trial {
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.
     pub fn has_too_many_scenarios(&self) -> bool {
-        self.checked.answers.restart.evidence == Evidence::OverBudget
-            && self.checked.plan.schedulers() != [Scheduler::Any]
+        self.checked.answers().restart.evidence == Evidence::OverBudget
+            && self.checked.plan().schedulers() != [Scheduler::Any]
     }
 
     /// Why the trial does not pass.
     pub fn limit(&self) -> Limit {
-        let mut limit = Limit::new(&self.checked.plan, &self.checked.answers);
+        let mut limit = Limit::new(self.checked.plan(), self.checked.answers());
         if let Some(fault) = &self.storage_fault {
             (limit.resource, limit.reason, limit.is_proved) =
                 (Resource::Storage, fault.clone(), true);

@@ -8,7 +8,7 @@ use super::search::{ClusterSize, max_hosts};
 use super::storage::{needed_raw, specified_raw};
 use super::template::Template;
 use super::trial::{Trial, TrialOutcome};
-use crate::advice::recommendation::Recommendation;
+use crate::advice::recommendation::Assessed;
 use crate::assess::Answers;
 use crate::base::problem::Problem;
 use crate::cluster::Dimension;
@@ -24,19 +24,20 @@ pub(super) fn verify(
     template: &Template,
     gaps: &[ImportNote],
     effort: Effort,
-) -> Result<Recommendation, Problem> {
+) -> Result<Assessed, Problem> {
     let assess_fully = |trial: &Trial| trial.checked.completed(&final_plan(trial, gaps), effort);
     let (initial, hosts) = (assess_fully(&size.trial)?, size.hosts());
-    let can_grow =
-        size.trial.outcome == TrialOutcome::Passes && hosts > 1 && hosts < max_hosts(&initial.plan);
-    let Some(resource) = exhausted_resource(&initial.answers).filter(|_| can_grow) else {
+    let can_grow = size.trial.outcome == TrialOutcome::Passes
+        && hosts > 1
+        && hosts < max_hosts(initial.plan());
+    let Some(resource) = exhausted_resource(initial.answers()).filter(|_| can_grow) else {
         return Ok(initial);
     };
-    let mut plan = size.trial.checked.plan.clone();
+    let mut plan = size.trial.checked.plan().clone();
     plan.policy.scheduler = template.plan.policy.scheduler;
     let larger = Trial::new(&plan, hosts + 1, &template.goal, effort)?;
     let enlarged = assess_fully(&larger)?;
-    if larger.outcome != TrialOutcome::Passes || exhausted_resource(&enlarged.answers).is_some() {
+    if larger.outcome != TrialOutcome::Passes || exhausted_resource(enlarged.answers()).is_some() {
         return Ok(initial);
     }
     size.trial = larger;
@@ -73,7 +74,7 @@ fn exhausted_resource(answers: &Answers) -> Option<Resource> {
 
 /// The plan of a trial with its placement, the raw capacity that it relies on, and the inventory's gaps.
 fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
-    let (mut plan, answers) = (trial.checked.plan.clone(), &trial.checked.answers);
+    let (mut plan, answers) = (trial.checked.plan().clone(), trial.checked.answers());
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     for vm in &answers.cluster.vms {
         let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));

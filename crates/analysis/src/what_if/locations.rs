@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::advice::recommendation::Recommendation;
-use crate::advice::recommendation::names::vm_labels;
+use crate::advice::recommendation::edit::EditedPlan;
 use crate::base::problem::Problem;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
+use crate::edit::names::vm_labels;
 use crate::model::Plan;
 use crate::settings::Effort;
 use crate::what_if::{Change, WhatIf, what_if};
@@ -82,7 +82,10 @@ pub fn recover_from(
         host: cluster.host_name(*host),
     };
     let failures: Vec<Change> = failed.iter().map(fail).collect();
-    let changes = moves.chain(failures.clone()).collect();
-    let actual = Recommendation::new(plan, changes, Effort::BRIEF)?;
-    what_if(&actual.plan, &failures, effort)
+    let changes: Vec<Change> = moves.chain(failures.clone()).collect();
+    what_if(
+        &EditedPlan::new(plan.clone(), &changes)?.finish(),
+        &failures,
+        effort,
+    )
 }

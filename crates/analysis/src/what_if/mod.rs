@@ -11,24 +11,38 @@
 
 pub mod locations;
 mod relocate;
+mod request;
+mod search;
 pub mod step_times;
 
-use crate::advice::change::{is_in_service, move_to, placed};
-use crate::advice::judge::assess_current;
-use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
+use std::cell::LazyCell;
+
+use crate::advice::change::is_in_service;
+use crate::advice::fixes::Action;
+use crate::advice::fixes::restart::Method;
+use crate::advice::moves::Moves;
 use crate::advice::recommendation::answers_or_error;
-use crate::advice::recommendation::edit::{Departure, EditedPlan, remove_host, set_state};
+use crate::advice::recommendation::assess_current;
+use crate::advice::recommendation::edit::{Departure, EditedPlan};
 pub use crate::advice::recommendation::{Assignment, Change};
+use crate::advice::recommendation::{Baseline, Checked, Route};
+use crate::assess::FailureResult;
 use crate::assess::checks::{Check, CheckState, Summary};
+use crate::assess::tolerance::Tolerance;
 use crate::assess::{Answers, Basis, assess_failures};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
+use crate::edit::move_to;
+use crate::edit::set_state;
+use crate::model::VmGroup;
 use crate::model::{CheckKind, HostState, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::survival::Verdict;
-use relocate::{Proposal, ProposalError};
+use crate::survival::VmOutcome;
+pub use request::Request;
+use search::ChangeSearch;
 
 /// The result of some changes.
 #[derive(Debug, Clone)]
@@ -56,6 +70,12 @@ pub struct WhatIf {
     pub left_behind: Vec<String>,
     /// The moves and starts that the administrator must perform, if any.
     pub steps: Option<Steps>,
+    checked: Checked,
+    original: Plan,
+    down: Vec<String>,
+    request: Request,
+    failure: Option<Box<FailureResult>>,
+    remedy: Option<Box<Action>>,
 }
 
 /// Why changes cannot be made.
@@ -96,7 +116,70 @@ impl WhatIf {
 
     /// Whether the plan specifies the host of every VM. Otherwise the steps start from an assumed placement.
     pub fn is_placement_known(&self) -> bool {
-        is_placement_known(&self.before)
+        self.before.is_placement_known()
+    }
+
+    /// The checked change that this result describes.
+    #[doc(hidden)]
+    pub fn checked(&self) -> &Checked {
+        &self.checked
+    }
+
+    /// Counts the tolerated failures before and after the changes.
+    #[doc(hidden)]
+    pub fn tolerances(&self) -> [Tolerance; 2] {
+        [
+            Tolerance::new(&self.original, &self.before),
+            Tolerance::new(&self.plan, &self.after),
+        ]
+    }
+
+    /// The question that was asked.
+    #[doc(hidden)]
+    pub fn request(&self) -> &Request {
+        &self.request
+    }
+
+    /// The result of the requested host failures, before any step of the administrator.
+    #[doc(hidden)]
+    pub fn failure(&self) -> Option<&FailureResult> {
+        self.failure.as_deref()
+    }
+
+    /// The running VMs that are down after the failures, until the steps start them.
+    #[doc(hidden)]
+    pub fn down(&self) -> &[String] {
+        &self.down
+    }
+
+    /// A free fix of the changed plan, if the changes would otherwise cost the cluster its status.
+    #[doc(hidden)]
+    pub fn remedy(&self) -> Option<&Action> {
+        self.remedy.as_deref()
+    }
+
+    /// Whether the changes are possible, but the VMs' hosts keep the cluster from being safe.
+    fn needs_remedy(&self) -> bool {
+        let is_expected = self.request.new_vms > 0 || self.checked.before().status.recovers();
+        self.is_possible()
+            && is_expected
+            && self.request.failed.is_empty()
+            && (!self.after.placement_passes() || self.after.spread_concern().is_some())
+    }
+
+    /// Searches for a remedy. Moves from a known placement are part of the steps instead.
+    fn with_remedy(mut self, effort: Effort) -> WhatIf {
+        if self.needs_remedy() && self.request.drained.is_empty() {
+            let baseline = Baseline::new(&self.plan, &self.after, effort);
+            let mut methods = Method::ALL
+                .into_iter()
+                .filter(|method| *method != Method::Moves || !self.after.is_placement_known());
+            self.remedy = budget::shared(effort, || {
+                methods.find_map(|method| method.fix(baseline, None))
+            })
+            .map(Box::new);
+        }
+        self
     }
 
     /// Assesses the changed plan with the drained hosts off, and records the result.
@@ -114,24 +197,25 @@ impl WhatIf {
     }
 
     /// The result of changes that leave no host in service.
-    fn all_vms_lost(before: Answers, plan: &Plan) -> WhatIf {
-        let vms = before.cluster.units.iter().flat_map(|unit| &unit.vms);
-        let obstacle = Obstacle::LostVms(vms.map(|vm| before.cluster.vm_name(*vm)).collect());
-        WhatIf::without_steps(before.clone(), plan.clone(), before, Some(obstacle))
+    fn all_vms_lost(baseline: Baseline, request: &Request) -> Result<WhatIf, Problem> {
+        let cluster = &baseline.answers.cluster;
+        let vms = cluster.units.iter().flat_map(|unit| &unit.vms);
+        Ok(WhatIf {
+            obstacle: Some(Obstacle::LostVms(
+                vms.map(|vm| cluster.vm_name(*vm)).collect(),
+            )),
+            ..WhatIf::new(baseline, request, baseline.plan)?
+        })
     }
 
-    /// A result in which no VM moves.
-    fn without_steps(
-        before: Answers,
-        plan: Plan,
-        after: Answers,
-        obstacle: Option<Obstacle>,
-    ) -> WhatIf {
-        WhatIf {
-            obstacle,
-            before,
-            plan,
-            after,
+    /// Checks a changed plan. The result has no steps yet.
+    fn new(baseline: Baseline, request: &Request, plan: &Plan) -> Result<WhatIf, Problem> {
+        let checked = baseline.check_plan(plan)?;
+        Ok(WhatIf {
+            obstacle: find_obstacle(baseline, &checked, request),
+            before: baseline.answers.clone(),
+            plan: plan.clone(),
+            after: checked.answers().clone(),
             during_reboot: None,
             reboot_obstacle: None,
             restarted: Vec::new(),
@@ -139,17 +223,34 @@ impl WhatIf {
             shut_down: Vec::new(),
             left_behind: Vec::new(),
             steps: None,
+            checked,
+            request: request.clone(),
+            failure: None,
+            original: baseline.plan.clone(),
+            down: Vec::new(),
+            remedy: None,
+        })
+    }
+
+    fn with_steps(self, steps: Option<Steps>) -> WhatIf {
+        let route = steps.clone().map(
+            |Steps {
+                 plan,
+                 answers,
+                 moves,
+                 ..
+             }| Route {
+                plan,
+                answers,
+                moves,
+            },
+        );
+        WhatIf {
+            steps,
+            checked: self.checked.with_route(route),
+            ..self
         }
     }
-}
-
-fn is_placement_known(answers: &Answers) -> bool {
-    answers.basis != Basis::Planned
-        && answers
-            .cluster
-            .units
-            .iter()
-            .all(|unit| unit.current_host().is_some())
 }
 
 /// Applies changes to a copy of a plan, and runs all checks on the result.
@@ -169,34 +270,50 @@ fn is_placement_known(answers: &Answers) -> bool {
 ///
 /// Fails if a change names an unknown host or VM, or if the plan has errors before or after the changes.
 pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf, Problem> {
+    with_named_vms(plan, changes, &[], effort)
+}
+
+/// Like [`what_if`], with a name for each group of new VMs. An empty name is generated.
+///
+/// # Errors
+///
+/// Also fails if a name is in use.
+pub fn with_named_vms(
+    plan: &Plan,
+    changes: &[Change],
+    names: &[&str],
+    effort: Effort,
+) -> Result<WhatIf, Problem> {
     let before = answers_or_error(assess_current(plan, effort))?;
-    let already_failing = baseline_failed_checks(plan, &before, effort);
-    let requested = EditedPlan::new(plan.clone(), changes)?;
-    let exact_plan = exact_plan(&requested);
+    let baseline = Baseline::new(plan, &before, effort);
+    let requested = EditedPlan::new(plan.clone(), changes)?.with_names(names)?;
+    let (request, exact_plan) = (
+        Request::new(plan, changes, &requested),
+        exact_plan(&requested),
+    );
+
     // Steps need a known start. Without one, the changed plan keeps the assumption of an even spread.
-    if let Some(changed) = exact_plan.as_ref().filter(|changed| {
-        !is_placement_known(&before)
-            || changed.vm_count() > plan.vm_count() && requested.new_vms.is_empty()
-    }) {
-        let after = answers_or_error(assess_current(changed, effort))?;
-        let obstacle = find_obstacle(changed, &after, &already_failing, effort);
-        if obstacle.is_none() || before.basis == Basis::Planned {
-            let added = match obstacle {
-                None => new_vm_hosts(&after, requested.plan.vms.len()),
-                Some(_) => Vec::new(),
-            };
-            return Ok(WhatIf {
-                added,
-                ..WhatIf::without_steps(before, changed.clone(), after, obstacle)
-            });
+    if let Some(changed) = &exact_plan
+        && (!before.is_placement_known()
+            || changed.vm_count() > plan.vm_count() && requested.new_vms.is_empty())
+    {
+        let mut result = WhatIf::new(baseline, &request, changed)?;
+        if result.is_possible() {
+            result.added = new_vm_hosts(&result.after, requested.plan.vms.len());
+        }
+        if result.is_possible() || before.basis == Basis::Planned {
+            return Ok(result.with_remedy(effort));
         }
     }
-    // Build the state from which moves start, with restarts done and departing hosts out of
-    // service.
-    let edited = EditedPlan::new(relocate::with_provisional_hosts(plan, &before), changes)?;
+
+    // Build the state from which moves start, with restarts done and departing hosts out of service.
+    let edited = EditedPlan::new(relocate::with_provisional_hosts(plan, &before), changes)?
+        .with_names(names)?;
     let mut start = edited.plan.clone();
     let failed = edited.departing_hosts(Departure::Fail);
-    let restarted = simulate_restarts(&mut start, &failed, effort)?;
+    let restarts = (!failed.is_empty())
+        .then(|| simulate_restarts(&mut start, &failed, effort))
+        .transpose()?;
     // The second call leaves the failed hosts offline, and puts the others in maintenance.
     set_state(&mut start, &failed, HostState::Offline);
     set_state(
@@ -205,26 +322,20 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
         HostState::Maintenance,
     );
     if !start.hosts.iter().any(is_in_service) {
-        return Ok(WhatIf::all_vms_lost(before, plan));
+        return WhatIf::all_vms_lost(baseline, &request);
     }
-    start.vms.extend(edited.new_vms.iter().cloned());
-    let unplaced = start.clone();
-    if start.vm_count() > plan.vm_count() || !edited.new_vms.is_empty() {
+    if start.vm_count() > plan.vm_count() {
         start = relocate::with_provisional_hosts(&start, &assess_briefly(&start, effort)?);
     }
-    let search = ChangeSearch {
-        answers: assess_briefly(&start, effort)?,
-        already_failing,
-        exact_plan: exact_plan.filter(|_| edited.new_vms.is_empty()),
-        unplaced,
-        start,
-        before,
-        edited,
-        effort,
-    };
-    let mut result = search.best_result()?;
-    result.restarted = restarted;
-    let drained = search.edited.departing_hosts(Departure::Drain);
+
+    let exact_plan = exact_plan.filter(|_| edited.new_vms.is_empty());
+    let search = ChangeSearch::new(baseline, &request, &edited, start)?;
+    let mut result = search.best_result(exact_plan.as_ref())?;
+    result.down = search.down_vms();
+    if let Some(Restarts { failure, hosts }) = restarts {
+        (result.failure, result.restarted) = (Some(Box::new(failure)), hosts);
+    }
+    let drained = edited.departing_hosts(Departure::Drain);
     if result.is_possible() && !drained.is_empty() {
         result.check_reboot(&drained, effort)?;
     }
@@ -264,14 +375,22 @@ fn baseline_failed_checks(plan: &Plan, answers: &Answers, effort: Effort) -> Vec
     checks
 }
 
-/// The obstacle that prevents the placed VMs from running, if any. `already_failing` lists the
-/// checks that failed before the changes.
-fn find_obstacle(
-    plan: &Plan,
-    after: &Answers,
-    already_failing: &[Check],
-    effort: Effort,
-) -> Option<Obstacle> {
+/// The obstacle that prevents the placed VMs from running, if any.
+fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Option<Obstacle> {
+    let (plan, after, effort) = (change.plan(), change.answers(), baseline.effort);
+    let already_failing =
+        LazyCell::new(|| baseline_failed_checks(baseline.plan, baseline.answers, effort));
+    let is_new = |check: &Check| {
+        already_failing
+            .iter()
+            .all(|earlier| earlier.kind != check.kind)
+    };
+    if request.only_relieves {
+        return baseline_failed_checks(plan, after, effort)
+            .into_iter()
+            .find(is_new)
+            .map(Obstacle::Check);
+    }
     let baseline_verdict = after.verdict_on(0);
     // Capacity blocks only with a proof or an exceeded limit. Quorum and storage block if the
     // cluster cannot run. Otherwise a check blocks only if it did not fail before the changes.
@@ -280,7 +399,7 @@ fn find_obstacle(
             baseline_verdict == Verdict::Fails || after.cluster.exceeded_limit().is_some()
         }
         CheckKind::Quorum | CheckKind::Storage if baseline_verdict == Verdict::Fails => true,
-        kind => already_failing.iter().all(|earlier| earlier.kind != kind),
+        _ => is_new(check),
     };
     let mut checks = baseline_failed_checks(plan, after, effort);
     // Without quorum, nothing else matters.
@@ -299,238 +418,65 @@ fn find_obstacle(
     (baseline_verdict != Verdict::Survives).then_some(Obstacle::OverBudget)
 }
 
-/// Places the VMs as the platform does after these hosts fail, and returns those that it starts or moves.
+/// A failure, and the VMs that the platform then starts or moves, each with its host.
+struct Restarts {
+    failure: FailureResult,
+    hosts: Vec<(String, String)>,
+}
+
+/// Places the VMs as the failure evaluation expects them after these hosts fail.
 fn simulate_restarts(
     plan: &mut Plan,
     failed: &[&String],
     effort: Effort,
-) -> Result<Vec<(String, String)>, Problem> {
-    if failed.is_empty() {
-        return Ok(Vec::new());
-    }
+) -> Result<Restarts, Problem> {
     let answers = assess_briefly(plan, effort)?;
-    let hosts: Vec<HostIndex> = failed
+    let indices: Vec<HostIndex> = failed
         .iter()
         .filter_map(|name| plan.host_index(name).map(HostIndex))
         .collect();
-    let (cluster, mut restarted) = (&answers.cluster, Vec::new());
-    let current_hosts = |vm: &crate::model::VmGroup| {
+    let (cluster, failure) = (&answers.cluster, answers.failure(&indices, effort));
+    let mut hosts = Vec::new();
+    let current_hosts = |vm: &VmGroup| {
         (0..vm.count)
             .map(|member| vm.current_host(member).unwrap_or_default().to_owned())
             .collect()
     };
     let mut hosts_by_group: Vec<Vec<String>> = plan.vms.iter().map(current_hosts).collect();
-    let prediction = answers.failure(&hosts, effort).predicted;
-    for (index, host) in prediction
-        .iter()
-        .flat_map(|prediction| prediction.restarts.iter().chain(&prediction.displaced))
-    {
+    for (index, host) in platform_decisions(&failure) {
         let (vm, host) = (
-            &cluster.vms[*index],
+            &cluster.vms[index],
             host.map(|host| cluster.host_name(host)),
         );
-        // Assign a VM that the platform leaves down or stops to a failed host, so that it gets a
-        // start step.
+        // Assign a VM that the platform leaves down or stops to a failed host, so that it gets a start step.
         hosts_by_group[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
-        restarted.extend(host.map(|host| (cluster.vm_name(*index), host)));
+        hosts.extend(host.map(|host| (cluster.vm_name(index), host)));
     }
     for (group, hosts) in plan.vms.iter_mut().zip(hosts_by_group) {
         move_to(group, &hosts);
     }
-    Ok(restarted)
+    Ok(Restarts { failure, hosts })
 }
 
-/// The cluster after the edits and restarts, from which placements are tried.
-struct ChangeSearch {
-    before: Answers,
-    /// The checks that failed before the changes even without a failure.
-    already_failing: Vec<Check>,
-    edited: EditedPlan,
-    /// The plan with only the requested changes, if they leave no VM to be placed.
-    exact_plan: Option<Plan>,
-    /// The plan in which new VMs have no host.
-    unplaced: Plan,
-    /// The plan in which new VMs have a provisional host.
-    start: Plan,
-    /// The assessment of `start`.
-    answers: Answers,
-    effort: Effort,
-}
-
-impl ChangeSearch {
-    /// Moves other VMs only if that makes the changes possible, or keeps a cluster safe that would not be otherwise.
-    fn best_result(&self) -> Result<WhatIf, Problem> {
-        let direct = relocate::propose_direct(&self.start, &self.answers, &self.edited.targets);
-        // A requested move may take other VMs along.
-        let exact_plan = self
-            .exact_plan
-            .as_ref()
-            .filter(|_| direct.is_none() || self.edited.targets.is_empty());
-        let mut best = self.evaluate(direct, exact_plan)?;
-        if !self.edited.targets.is_empty() {
-            return Ok(best);
-        }
-        let search = |failures| {
-            budget::shared(self.effort, || {
-                relocate::propose_fewest_moves(&self.answers, failures, self.effort)
-            })
-        };
-        if !best.is_possible() {
-            // Quorum and storage (`ground`) are intact, so capacity is what is missing.
-            let is_short_of_capacity = best.after.verdict_on(0) != Verdict::Survives
-                && best.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
-            match search(0) {
-                Ok(proposal) => best = self.evaluate(Some(proposal), None)?,
-                Err(ProposalError::OverBudget) if is_short_of_capacity => {
-                    best.obstacle = Some(Obstacle::OverBudget)
-                }
-                // The provisional hosts of new VMs would distort the reason.
-                Err(_) if is_short_of_capacity && !self.edited.new_vms.is_empty() => {
-                    best = self.evaluate(None, None)?
-                }
-                Err(_) => {}
-            }
-        }
-        let recovers = |answers: &Answers| answers.summary().status.recovers();
-        let may_stay_safe =
-            recovers(&self.before) && self.edited.departing_hosts(Departure::Fail).is_empty();
-        if best.is_possible()
-            && may_stay_safe
-            && !recovers(&best.after)
-            && let Ok(proposal) = search(self.answers.cluster.failures)
-        {
-            let safer = self.evaluate(Some(proposal), None)?;
-            if safer.is_possible() && recovers(&safer.after) {
-                return Ok(safer);
-            }
-        }
-        Ok(best)
+/// The new host of each VM that the platform restarts, moves or stops by itself.
+fn platform_decisions(failure: &FailureResult) -> Vec<(VmIndex, Option<HostIndex>)> {
+    let Some(prediction) = &failure.predicted else {
+        return Vec::new();
+    };
+    let expected = &failure.expected;
+    // The policy may permit moves and shutdowns that only an administrator makes.
+    let needs_help =
+        !expected.moves.is_empty() || expected.vms(VmOutcome::ShutDown).next().is_some();
+    if needs_help {
+        return [&prediction.restarts[..], &prediction.displaced].concat();
     }
-
-    /// Whether the changes add this VM. New groups follow those of the edited plan.
-    fn is_new(&self, vm: VmIndex) -> bool {
-        self.answers.cluster.vms[vm].group >= self.edited.plan.vms.len()
-    }
-
-    /// The names of the stopped or running VMs that are not part of the placement, and whose host
-    /// has this departure.
-    fn stranded_vms(&self, departure: Departure, is_stopped: bool) -> Vec<String> {
-        let cluster = &self.answers.cluster;
-        let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
-            let host = self.start.vms[vm.group]
-                .current_host(vm.member)
-                .unwrap_or_default();
-            vm.unit.is_none()
-                && vm.is_stopped == is_stopped
-                && self.edited.departures.get(host) == Some(&departure)
+    let decisions = expected
+        .fates
+        .iter()
+        .filter_map(|(vm, outcome)| match outcome {
+            VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) => Some((*vm, Some(*host))),
+            VmOutcome::FindsNoRoom => Some((*vm, None)),
+            _ => None,
         });
-        remaining.map(|(index, _)| cluster.vm_name(index)).collect()
-    }
-
-    /// Assesses the plan that a proposal leads to. Without one, the assessment explains what is missing.
-    fn evaluate(
-        &self,
-        proposal: Option<Proposal>,
-        exact_plan: Option<&Plan>,
-    ) -> Result<WhatIf, Problem> {
-        let cluster = &self.answers.cluster;
-        let lost_vms = [Departure::Retire, Departure::Fail]
-            .map(|departure| self.stranded_vms(departure, false))
-            .concat();
-        let mut plan = match (exact_plan, &proposal) {
-            (Some(exact_plan), _) => exact_plan.clone(),
-            (_, Some(proposal)) => placed(&self.start, cluster, &proposal.placement),
-            (_, None) => self.unplaced.clone(),
-        };
-        set_state(
-            &mut plan,
-            &self.edited.departing_hosts(Departure::PowerOff),
-            HostState::Offline,
-        );
-        if proposal.is_some() && lost_vms.is_empty() {
-            for host in self.edited.departing_hosts(Departure::Retire) {
-                remove_host(&mut plan, host);
-            }
-        }
-        let after = answers_or_error(assess_current(&plan, self.effort))?;
-        let blocker = find_obstacle(&plan, &after, &self.already_failing, self.effort);
-        // The other VMs of a failed host can still be started.
-        let has_steps = blocker.is_none() && self.stranded_vms(Departure::Retire, false).is_empty();
-        let obstacle = blocker.or((!lost_vms.is_empty()).then_some(Obstacle::LostVms(lost_vms)));
-        let new_vms = (0..cluster.vms.len() as u32)
-            .map(VmIndex)
-            .filter(|vm| has_steps && self.is_new(*vm));
-        let added = new_vms.filter_map(|vm| {
-            let host = proposal
-                .as_ref()?
-                .placement
-                .host_of(cluster.vms[vm].unit?)?;
-            Some((cluster.vm_name(vm), cluster.host_name(host)))
-        });
-        let obstacle = obstacle.or(proposal.is_none().then_some(Obstacle::NoMoves));
-        Ok(WhatIf {
-            added: added.collect(),
-            shut_down: [Departure::Drain, Departure::PowerOff]
-                .map(|departure| self.stranded_vms(departure, false))
-                .concat(),
-            left_behind: self.stranded_vms(Departure::Retire, true),
-            steps: proposal
-                // No VM moves in the exact plan, even if its host was already out of service.
-                .filter(|_| has_steps && exact_plan.is_none())
-                .and_then(|proposal| self.steps(proposal)),
-            ..WhatIf::without_steps(self.before.clone(), plan, after, obstacle)
-        })
-    }
-
-    /// The steps of a proposal, or `None` if there are none. New VMs are created on their final
-    /// hosts, so their moves are omitted.
-    fn steps(&self, proposal: Proposal) -> Option<Steps> {
-        let Proposal {
-            placement,
-            mut moves,
-        } = proposal;
-        let cluster = &self.answers.cluster;
-        moves
-            .steps
-            .retain(|step| !self.is_new(cluster.unit(step.unit).vms[0]));
-        // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
-        for (unit, from) in cluster.vms.iter().filter_map(|vm| vm.unit.zip(vm.off)) {
-            let time = MoveTime {
-                way: MoveMethod::Start,
-                total: None,
-                downtime: None,
-            };
-            if !moves
-                .steps
-                .iter()
-                .any(|step| step.unit == unit && step.time.way == time.way)
-            {
-                moves.steps.extend(placement.host_of(unit).map(|to| Move {
-                    unit,
-                    from,
-                    to,
-                    time,
-                }));
-            }
-        }
-        moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
-        moves.longest_downtime = moves
-            .steps
-            .iter()
-            .filter_map(|step| step.time.downtime)
-            .max()
-            .unwrap_or_default();
-        // `home` is set only for hosts in service, so no departure forces such a move.
-        let moves_others = moves
-            .steps
-            .iter()
-            .any(|step| cluster.unit(step.unit).home == Some(step.from));
-        (!moves.steps.is_empty()).then(|| Steps {
-            plan: self.start.clone(),
-            answers: self.answers.clone(),
-            follow_other_changes: self.edited.changes_capacity,
-            moves_others: moves_others && self.edited.targets.is_empty(),
-            moves,
-        })
-    }
+    decisions.collect()
 }

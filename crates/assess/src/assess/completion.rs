@@ -1,4 +1,4 @@
-//! Completes a partial placement by greedy bin packing, and then by a bounded exhaustive search.
+//! Completes a partial placement by an even spread, or else by greedy bin packing and a bounded exhaustive search.
 //!
 //! Invariant: units that have a host keep it. A reason is returned only if the others are proved
 //! not to fit.
@@ -10,6 +10,7 @@ use crate::packing::{
     Assignment, Batch, Fit, Need, Order, Ranks, Weights, into_batches, pack, queues_by_kind,
     take_units,
 };
+use crate::scheduler::complete_evenly;
 use crate::survival::PlacementState;
 
 /// Places the units that have no host, without moving any other. Units join the rest of their
@@ -56,6 +57,9 @@ fn join_affinity_groups(cluster: &Cluster, given: &Placement) -> Option<Placemen
 ///
 /// Returns the placement and, if some units are proved not to fit, the reason.
 fn place_remaining(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
+    if let Some(placement) = complete_evenly(cluster, given) {
+        return (placement, None);
+    }
     let state = PlacementState::new(cluster, given);
     let kinds = state.homeless.iter().map(|unit| cluster.unit(*unit).kind);
     let batches = into_batches(kinds.collect());

@@ -11,15 +11,19 @@
 //!
 //! Invariant: a computed placement that fails the independent audit is withheld and never tested.
 
+pub mod addition;
 pub mod blocking_rules;
 mod by_site;
 pub mod checks;
 mod completion;
 mod failure;
+pub mod memory_target;
+mod proposal;
 mod refinement;
 mod restart_headroom;
 mod restarts;
 mod soft_affinity;
+pub mod tolerance;
 pub mod variants;
 
 use crate::assess::blocking_rules::BlockingRules;
@@ -214,7 +218,7 @@ fn compute_answers(
     let planned = soft_affinity::improve_placement(plan, &cluster, planned, effort);
     let simulator = Simulator::new(plan, &cluster);
     let (mut planned, passed_restart) =
-        scheduler::prefer_passing(&simulator, &cluster, planned, effort);
+        proposal::prefer_passing(&simulator, &cluster, planned, effort);
     problems.extend(violation.map(|violation| audit::withheld("A placement", &violation)));
     let mut tested = tested_placement(&cluster, &planned);
     let violation = tested.audit_violation.take();
@@ -396,6 +400,34 @@ impl Answers {
         self.run_checks(plan, effort);
     }
 
+    /// Whether the plan specifies the host of every VM.
+    #[doc(hidden)]
+    pub fn is_placement_known(&self) -> bool {
+        self.basis != Basis::Planned
+            && self
+                .cluster
+                .units
+                .iter()
+                .all(|unit| unit.current_host().is_some())
+    }
+
+    /// Whether the tested placement has the capacity, restarts every VM and obeys the hard rules.
+    #[doc(hidden)]
+    pub fn placement_passes(&self) -> bool {
+        self.capacity_in(&self.levels).0 == Verdict::Survives
+            && self.restart.state == scheduler::RestartState::Pass
+            && !self.cluster.breaks_rules()
+    }
+
+    /// Whether the disks of all VMs fit, including the copies rebuilt after the failures to tolerate.
+    #[doc(hidden)]
+    pub fn has_disk_space(&self) -> bool {
+        self.ground
+            .data
+            .as_ref()
+            .is_none_or(|storage| storage.data_fits(self.cluster.failures))
+    }
+
     /// The tested placement, prepared for testing failures.
     pub fn placement_state(&self) -> PlacementState<'_> {
         let mut state = PlacementState::new(&self.cluster, &self.placement);
@@ -410,6 +442,7 @@ impl Answers {
         self.blame_for_placement = blocking_rules::for_placement(plan, &self.planned, effort);
         self.variants = variants::variants(plan, self, effort);
         self.evaluate_checks_with(plan, restart, effort);
+        self.check_one_more(plan, effort);
         self.migration = restarts::downtimes(plan, self);
     }
 

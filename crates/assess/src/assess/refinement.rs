@@ -8,11 +8,11 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::assess::proposal::prefer_passing;
 use crate::assess::{Answers, soft_affinity, tested_placement};
 use crate::cluster::Placement;
 use crate::model::Plan;
 use crate::placement::{self, Answer, Headroom};
-use crate::scheduler::prefer_passing;
 use crate::settings::Effort;
 use crate::survival::{self, Level, Verdict};
 

@@ -12,9 +12,9 @@ const MAX_EXTENSION: u64 = 5;
 /// The steps that one check may spend searching for an order that strands a VM.
 const MAX_SEARCH_STEPS: u64 = 300_000;
 /// A `long` search budget multiplies all limits by this, as it does the request's budget.
-const LONG_FACTOR: u64 = 4;
+pub(super) const LONG_FACTOR: u64 = 4;
 /// This many steps count as one of the request's budget.
-const STEPS_PER_REQUEST_STEP: u64 = 32;
+pub(super) const STEPS_PER_REQUEST_STEP: u64 = 32;
 
 /// The steps used so far, and their limits.
 #[derive(Debug)]
@@ -41,6 +41,14 @@ impl Budget {
             factor,
             limit: factor * BASE_STEPS,
             extended_limit: factor * BASE_STEPS * MAX_EXTENSION,
+        }
+    }
+
+    /// A budget that allows only this many steps of searching for an order that strands a VM.
+    pub(super) fn with_search_steps(steps: u64) -> Budget {
+        Budget {
+            search_steps: MAX_SEARCH_STEPS.saturating_sub(steps),
+            ..Budget::default()
         }
     }
 

@@ -78,9 +78,6 @@ impl RestartCheck {
     };
 }
 
-/// A check ran out of steps before it found a fault. Other placements have just as many failures to check.
-pub(super) struct OutOfSteps;
-
 impl Simulator {
     /// Where the platform puts each VM when these hosts fail simultaneously. If the simulation
     /// exceeds its budget, the result is an example outcome.
@@ -157,19 +154,26 @@ impl Simulator {
         })
     }
 
-    /// The result of [`Simulator::check`] if it passes.
+    /// [`Simulator::check`] on a given budget, up to the first unsuccessful recovery.
     pub(super) fn try_placement(
         &self,
         cluster: &Cluster,
         placement: &Placement,
-    ) -> Result<Option<RestartCheck>, OutOfSteps> {
-        Budget::for_trial(self.has_long_budget, |budget| {
-            let check = self.check_within(cluster, placement, cluster.failures, 0, budget);
-            if budget.is_spent() && check.evidence == Evidence::OverBudget {
-                return Err(OutOfSteps);
-            }
-            Ok((check.state == RestartState::Pass).then_some(check))
-        })
+        budget: &mut Budget,
+    ) -> RestartCheck {
+        self.check_within(cluster, placement, cluster.failures, 0, budget)
+    }
+
+    /// The largest number of failures, up to `max_failures`, that one run of the check confirms.
+    pub(crate) fn confirmed_failures(
+        &self,
+        cluster: &Cluster,
+        placement: &Placement,
+        max_failures: u32,
+    ) -> u32 {
+        let mut budget = Budget::new(self.has_long_budget);
+        let engine = Engine::new(Layout::new(self, cluster, placement, placement));
+        CheckRun::new(&mut budget, 0).check_all_failures(&engine, max_failures as usize) as u32
     }
 
     /// Whether [`Simulator::check`] passes. This is faster if it does not.
@@ -179,7 +183,7 @@ impl Simulator {
 
     /// Whether the policy lets VMs be shut down, but the platform does not do that by itself.
     pub(crate) fn needs_manual_shutdowns(&self, cluster: &Cluster) -> bool {
-        !self.preempts
+        !self.preempts()
             && cluster
                 .vms
                 .iter()
@@ -197,13 +201,7 @@ impl Simulator {
         budget: &mut Budget,
     ) -> RestartCheck {
         let failures = cluster.failure_units.len().min(failures as usize);
-        let mut run = CheckRun {
-            budget,
-            steps_for_worst,
-            evidence: Evidence::NothingToRestart,
-            finding: None,
-            earlier: Vec::new(),
-        };
+        let mut run = CheckRun::new(budget, steps_for_worst);
         if failures > 0 && cluster.must_restart_any() {
             let engine = Engine::new(Layout::new(self, cluster, placement, placement));
             run.check_all_failures(&engine, failures);
@@ -239,13 +237,25 @@ struct CheckRun<'a> {
 }
 
 impl CheckRun<'_> {
+    fn new(budget: &mut Budget, steps_for_worst: u64) -> CheckRun<'_> {
+        CheckRun {
+            budget,
+            steps_for_worst,
+            evidence: Evidence::NothingToRestart,
+            finding: None,
+            earlier: Vec::new(),
+        }
+    }
+
     /// A scheduler that survives a failure may fail on a smaller one, so every size is simulated.
-    fn check_all_failures(&mut self, engine: &Engine, failures: usize) {
+    /// Returns the size up to which all recoveries succeed.
+    fn check_all_failures(&mut self, engine: &Engine, failures: usize) -> usize {
         let cluster = engine.layout.cluster;
         self.evidence = Evidence::Guarantee;
         if engine.is_covered_by_guarantee() && guarantee::holds_for_all(&engine.layout, failures) {
-            return;
+            return failures;
         }
+        let mut confirmed = 0;
         let is_unknown_scheduler = engine.is_unknown_scheduler();
         if !is_unknown_scheduler {
             self.evidence = Evidence::Simulation;
@@ -258,9 +268,11 @@ impl CheckRun<'_> {
                 self.check_sets(engine, size, is_sequence && size > 1, size == failures);
             }
             if self.finding.is_some() || self.budget.is_spent() {
-                return;
+                break;
             }
+            confirmed += usize::from(self.evidence <= Evidence::Simulation);
         }
+        confirmed
     }
 
     /// Judges every failure of `size` failure units. If `is_last`, no larger failures follow, so

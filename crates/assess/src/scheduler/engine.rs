@@ -6,9 +6,11 @@
 //!
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
 
+use std::cell::OnceCell;
+
 use super::bound::Bound;
 use super::budget::Budget;
-use super::fewest_groups::{self, Order};
+use super::fewest_groups;
 use super::guarantee::{self, Guarantee};
 use super::layout::Layout;
 use super::pacemaker::{self, Cib, Settings, Strategy};
@@ -39,7 +41,7 @@ enum SchedulerModel {
     SettledPacemaker(Settings),
     Proxmox(Manager),
     Xapi,
-    FewestGroups(Order),
+    FewestGroups,
     /// An unknown scheduler, which may use any order and any host.
     Any,
 }
@@ -72,6 +74,8 @@ pub(super) struct Engine<'a> {
     cib: Option<Cib<'a>>,
     /// The same after the moves that are due without a failure, if there are any.
     settled: Option<Cib<'a>>,
+    /// `cib` in each further start order, built on first use.
+    reordered: Vec<OnceCell<Cib<'a>>>,
     models: Vec<SchedulerModel>,
 }
 
@@ -81,6 +85,7 @@ impl<'a> Engine<'a> {
             layout,
             cib: None,
             settled: None,
+            reordered: Vec::new(),
             models: Vec::new(),
         };
         engine.build_models();
@@ -92,10 +97,10 @@ impl<'a> Engine<'a> {
         let mut is_stale = self.cib.is_some() && self.is_unknown_scheduler();
         for (vm, hosts) in pins {
             self.layout.pin(vm, hosts);
-            is_stale |= self
-                .cib
-                .as_mut()
-                .is_some_and(|cib| cib.set_preferred(vm, hosts).is_none());
+            let reordered = self.reordered.iter_mut().filter_map(OnceCell::get_mut);
+            for cib in self.cib.iter_mut().chain(reordered) {
+                is_stale |= cib.set_preferred(vm, hosts).is_none();
+            }
         }
         if is_stale {
             self.build_models();
@@ -104,7 +109,8 @@ impl<'a> Engine<'a> {
 
     fn build_models(&mut self) {
         let layout = &self.layout;
-        let cib = layout.simulator.is_pacemaker.then(|| Cib::new(layout));
+        let cib = layout.simulator.is_pacemaker.then(|| Cib::new(layout, 0));
+        self.reordered = vec![OnceCell::new(); layout.simulator.orders.len() - 1];
         let pacemaker =
             |strategies: &[Strategy]| pacemaker_models(layout, cib.as_ref(), strategies);
         let proxmox = |scores: &[Score]| proxmox_models(layout, scores);
@@ -118,7 +124,7 @@ impl<'a> Engine<'a> {
             Scheduler::ProxmoxDynamic => proxmox(&[Score::Measured, Score::Configured]),
             Scheduler::Xapi => vec![SchedulerModel::Xapi],
             Scheduler::FewestGroups if !layout.omits_preferences => {
-                Vec::from([Order::Plan, Order::SmallestFirst].map(SchedulerModel::FewestGroups))
+                vec![SchedulerModel::FewestGroups]
             }
             // The guarantee assumes that running VMs stay, which Pacemaker does not promise.
             _ if cib.as_ref().is_some_and(Cib::may_displace) => {
@@ -190,13 +196,14 @@ impl<'a> Engine<'a> {
         {
             return Some(*order);
         }
-        self.run(model, failed, budget)
+        self.run(model, 0, failed, budget)
     }
 
     /// The outcome in one model. `None` if the budget runs out.
     fn run(
         &self,
         model: &SchedulerModel,
+        order: usize,
         failed: &[HostIndex],
         budget: &mut Budget,
     ) -> Option<Prediction> {
@@ -205,7 +212,11 @@ impl<'a> Engine<'a> {
         budget.spend((restart_count + 1) * layout.cluster.hosts.len())?;
         let prediction = match model {
             SchedulerModel::Pacemaker(settings) => {
-                return pacemaker::simulate(layout, self.cib.as_ref()?, failed, *settings, budget);
+                let cib = match order {
+                    0 => self.cib.as_ref()?,
+                    _ => self.reordered[order - 1].get_or_init(|| Cib::new(layout, order)),
+                };
+                return pacemaker::simulate(layout, cib, failed, *settings, budget);
             }
             SchedulerModel::SettledPacemaker(settings) => {
                 return pacemaker::simulate(
@@ -216,9 +227,9 @@ impl<'a> Engine<'a> {
                     budget,
                 );
             }
-            SchedulerModel::Proxmox(manager) => manager.simulate(layout, failed),
+            SchedulerModel::Proxmox(manager) => manager.simulate(layout, failed, order),
             SchedulerModel::Xapi => xapi::simulate(layout, failed),
-            SchedulerModel::FewestGroups(order) => fewest_groups::simulate(layout, failed, *order),
+            SchedulerModel::FewestGroups => fewest_groups::simulate(layout, failed, order),
             SchedulerModel::Any => guarantee::example(layout, failed),
         };
         Some(prediction)
@@ -234,7 +245,7 @@ impl<'a> Engine<'a> {
     ) -> Judgment {
         if matches!(
             self.models.first(),
-            Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups(_))
+            Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups)
         ) && guarantee::holds_by_sums(&self.layout, failed)
         {
             let restart_count: usize = failed
@@ -263,6 +274,21 @@ impl<'a> Engine<'a> {
         }
     }
 
+    /// The number of start orders in which a model runs. Pacemaker's other rule directions run in the first only.
+    fn order_count(&self, model: &SchedulerModel) -> usize {
+        match model {
+            SchedulerModel::Pacemaker(Settings { reversed: 0, .. })
+            | SchedulerModel::Proxmox(_)
+            | SchedulerModel::FewestGroups => self.layout.simulator.orders.len(),
+            _ => 1,
+        }
+    }
+
+    /// Whether the plan has rules that keep every simulation from being exact.
+    pub(super) fn is_approximate(&self) -> bool {
+        self.cib.as_ref().is_some_and(|cib| cib.is_approximate)
+    }
+
     /// Runs these models, and combines their results.
     fn judge_by(
         &self,
@@ -273,7 +299,10 @@ impl<'a> Engine<'a> {
     ) -> Judgment {
         let mut failure: Option<Box<Prediction>> = None;
         let (mut some_succeed, mut is_exact) = (false, true);
-        for model in models {
+        let runs = models
+            .iter()
+            .flat_map(|model| (0..self.order_count(model)).map(move |order| (model, order)));
+        for (model, order) in runs {
             let guarantee = match model {
                 SchedulerModel::Any => {
                     Some(guarantee::decide(&self.layout, failed, is_sequence, budget))
@@ -290,7 +319,7 @@ impl<'a> Engine<'a> {
                 }
                 continue;
             }
-            let Some(prediction) = self.run(model, failed, budget) else {
+            let Some(prediction) = self.run(model, order, failed, budget) else {
                 return failure.map_or(Judgment::OverBudget, Judgment::MayFail);
             };
             is_exact &= prediction.is_exact || prediction.holds_for_all_ties;

@@ -2,7 +2,7 @@
 //! fewest cluster groups. If it does not fit there, the next node is tried.
 //!
 //! Invariant: this greedy simulation never overcommits a node. Its result applies only to the
-//! simulated order, which is by priority and then by `Order`.
+//! simulated order, which is by priority and then in a start order.
 //!
 //! Source: Microsoft, "Understanding Hyper-V Virtual Machine (VM) Failover Policies". The order of
 //! the VMs is not documented.
@@ -13,19 +13,8 @@ use super::prediction::Prediction;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::HostIndex;
 
-/// The order in which VMs of one priority start.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Order {
-    Plan,
-    /// The order that most often strands a VM.
-    SmallestFirst,
-}
-
-pub(super) fn simulate(layout: &Layout, failed: &[HostIndex], order: Order) -> Prediction {
-    let mut queue = layout.restart_batches(failed);
-    sort_by_key(&mut queue, |batch| {
-        let size = (order == Order::SmallestFirst).then(|| batch.memory());
-        (batch.priority, size)
-    });
+pub(super) fn simulate(layout: &Layout, failed: &[HostIndex], order: usize) -> Prediction {
+    let mut queue = layout.batches_in_order(failed, order);
+    sort_by_key(&mut queue, |batch| batch.priority);
     Recovery::new(layout, failed).finish(&queue, HostRule::FewestVms)
 }

@@ -10,7 +10,7 @@ use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, VmHost};
 use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 
-/// How a scheduler chooses among the hosts with enough capacity. Ties go to the first host.
+/// How a scheduler chooses among the hosts with enough capacity. Ties go to the first host name.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum HostRule {
     MostFreeMemory,
@@ -88,15 +88,19 @@ impl<'a> Recovery<'a> {
                     HostRule::MostFreeMemory => -self.hard.on_host(*host)[Dimension::Memory],
                     HostRule::FewestVms => i64::from(self.vm_counts[*host]),
                 };
-                (self.breaks_soft_rule(batch, *host), cost)
+                (
+                    self.breaks_soft_rule(batch, *host),
+                    cost,
+                    self.layout.simulator.nodes[*host].name_rank,
+                )
             })
         });
         self.start(batch, host);
     }
 
-    /// Starts these batches in order. Those that may stay down come last, and displace nothing.
+    /// Starts these batches in order. Those that the platform defers come last, and displace nothing.
     pub(super) fn finish(mut self, queue: &[&RestartBatch], rule: HostRule) -> Prediction {
-        for batch in queue.iter().filter(|batch| batch.is_required) {
+        for batch in queue.iter().filter(|batch| batch.competes) {
             self.start_by(batch, rule);
         }
         for host in self.layout.cluster.host_indices() {
@@ -106,7 +110,7 @@ impl<'a> Recovery<'a> {
             };
             self.hard.put(&sheddable, host, 1);
         }
-        for batch in queue.iter().filter(|batch| !batch.is_required) {
+        for batch in queue.iter().filter(|batch| !batch.competes) {
             self.start_by(batch, rule);
         }
         Prediction::new(self.layout, self.failed, self.decisions)

@@ -56,7 +56,7 @@ pub(super) fn holds_for_all(layout: &Layout, failures: usize) -> bool {
     for unit in &cluster.failure_units {
         let mut total = Size::ZERO;
         let batches = unit.hosts.iter().flat_map(|host| &layout.batches[*host]);
-        for batch in batches.filter(|batch| batch.is_required) {
+        for batch in batches.filter(|batch| batch.competes) {
             // This test assumes that the victim may use any host.
             if batch.claim.allowed.is_some() {
                 return false;
@@ -135,26 +135,27 @@ pub(super) fn decide_from(
     by_priority: bool,
     budget: &mut Budget,
 ) -> Guarantee {
-    let mut required = pending.clone();
-    required.retain(|batch| batch.is_required);
+    let mut competing = pending.clone();
+    competing.retain(|batch| batch.competes);
     let host_count = state.hard.cluster().hosts.len();
-    if budget.spend(host_count + required.len()).is_none() {
+    if budget.spend(host_count + competing.len()).is_none() {
         return Guarantee::Undecided;
     }
-    if holds_for_each(&state.hard, &required) {
+    if holds_for_each(&state.hard, &competing) {
         return Guarantee::Holds;
     }
     // A lower rank starts earlier. Without priorities, all ranks are `None` and so equal.
     let rank = |batch: &RestartBatch| by_priority.then_some(batch.priority);
-    sort_by_key(&mut required, |batch| (rank(batch), -batch.memory()));
-    let mut victims = required.clone();
+    sort_by_key(&mut competing, |batch| (rank(batch), -batch.memory()));
+    let mut victims = competing.clone();
+    victims.retain(|batch| batch.is_required);
     sort_by_key(&mut victims, |batch| (-batch.memory(), rank(batch)));
     victims.dedup_by(|a, b| a.claim == b.claim && rank(a) == rank(b));
     let mut result = Guarantee::Holds;
     for victim in victims {
-        let mut rivals = required.clone();
+        let mut rivals = competing.clone();
         rivals.retain(|rival| rival.unit != victim.unit && rank(rival) <= rank(victim));
-        if budget.spend(host_count + 4 * required.len()).is_none() {
+        if budget.spend(host_count + 4 * competing.len()).is_none() {
             return Guarantee::Undecided;
         }
         if is_safe(&state.hard, victim, &rivals) {
@@ -210,8 +211,8 @@ pub(super) fn example(layout: &Layout, failed: &[HostIndex]) -> Prediction {
 /// Whether the sum test alone proves the guarantee for one failure.
 pub(super) fn holds_by_sums(layout: &Layout, failed: &[HostIndex]) -> bool {
     let pending = failed.iter().flat_map(|host| &layout.batches[*host]);
-    let required: Vec<&RestartBatch> = pending.filter(|batch| batch.is_required).collect();
-    holds_for_each(&layout.hard.after_failure_of(failed), &required)
+    let competing: Vec<&RestartBatch> = pending.filter(|batch| batch.competes).collect();
+    holds_for_each(&layout.hard.after_failure_of(failed), &competing)
 }
 
 /// The sum test for each VM with a rule, and for one that is as large as any of the others.
@@ -266,12 +267,12 @@ fn start_pinned<'a>(
     let target = |batch: &RestartBatch| {
         initial_state
             .preferred_host(batch)
-            .filter(|_| batch.is_required)
+            .filter(|_| batch.competes)
     };
     let (mut unpinned, mut groups) = (Size::ZERO, BTreeSet::new());
     for batch in pending
         .iter()
-        .filter(|batch| batch.is_required && target(batch).is_none())
+        .filter(|batch| batch.competes && target(batch).is_none())
     {
         unpinned += batch.claim.demand;
         groups.extend(batch.claim.exclusions.iter().copied());

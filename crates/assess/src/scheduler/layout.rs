@@ -15,6 +15,8 @@ pub(super) struct RestartBatch<'a> {
     pub(super) priority: Priority,
     /// Whether they must restart. Otherwise the policy lets them stay down.
     pub(super) is_required: bool,
+    /// Whether they can take capacity that a required VM needs.
+    pub(super) competes: bool,
     pub(super) preferred: &'a [HostIndex],
 }
 
@@ -108,12 +110,12 @@ impl<'a> Layout<'a> {
             let vm = &cluster.vms[*index];
             self.vm_counts[host] += 1;
             let running = self.running_demand(*index);
-            if vm.sheddable && self.simulator.preempts {
+            if vm.sheddable && self.simulator.preempts() {
                 self.sheddable[host] += running;
             } else {
                 retained_demand += running;
             }
-            if is_in_batch(vm, kind.restarts) {
+            if is_in_batch(vm, kind.restarts && self.simulator.defers_optional_vms()) {
                 restart_demand += self.restart_demand(*index);
                 priority = Some(priority.map_or(vm.priority, |other| other.min(vm.priority)));
             }
@@ -133,6 +135,7 @@ impl<'a> Layout<'a> {
                 ),
                 priority,
                 is_required: kind.restarts,
+                competes: kind.restarts || !self.simulator.defers_optional_vms(),
                 preferred,
             });
         }
@@ -219,6 +222,19 @@ impl<'a> Layout<'a> {
         if failed.len() > 1 {
             crate::base::sorting::sort_by_key(&mut batches, |batch| batch.unit);
         }
+        batches
+    }
+
+    /// The same batches in one of the simulator's start orders.
+    pub(super) fn batches_in_order(
+        &self,
+        failed: &[HostIndex],
+        order: usize,
+    ) -> Vec<&RestartBatch<'a>> {
+        let (mut batches, order) = (self.restart_batches(failed), &self.simulator.orders[order]);
+        crate::base::sorting::sort_by_key(&mut batches, |batch| {
+            order.unit_rank(self.cluster, batch.unit)
+        });
         batches
     }
 

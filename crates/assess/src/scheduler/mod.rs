@@ -17,14 +17,16 @@ mod even_spread;
 mod fewest_groups;
 mod greedy;
 mod guarantee;
-mod improve;
+
 mod layout;
+mod order;
 mod pacemaker;
 mod prediction;
 mod preferences;
-mod proposal;
+
 mod proxmox;
 pub(crate) mod restrictions;
+pub mod search;
 mod simulator;
 mod sum_test;
 mod symmetry;
@@ -35,9 +37,9 @@ mod xapi;
 
 pub use crate::model::schedulers_of;
 pub use check::{Evidence, RestartCheck, RestartState};
+pub(crate) use even_spread::complete_evenly;
 pub use even_spread::even_spread;
 pub use prediction::{Overcommit, Prediction, PredictionKind, Stranded};
 pub use preferences::{Preference, Preferences, restart_preferences, with_preferences};
-pub(crate) use proposal::prefer_passing;
 pub use restrictions::Restriction;
 pub use simulator::{Effective, Simulator, effective, supports_preferences};

@@ -183,20 +183,21 @@ impl<'a> Decisions<'a> {
         }
     }
 
-    /// The entries of the VMs that must run.
-    fn required(&self) -> impl Iterator<Item = VmHost> {
+    /// The entries of the VMs that must run, and of those that the platform starts regardless.
+    fn competing(&self) -> impl Iterator<Item = VmHost> {
         let vms = &self.layout.cluster.vms;
+        let defers = self.layout.simulator.defers_optional_vms();
         self.entries
             .iter()
             .copied()
-            .filter(|(vm, _)| vms[*vm].restarts)
+            .filter(move |(vm, _)| vms[*vm].restarts || !defers)
     }
 
     /// The free capacity of each host once the displaced VMs have left it.
     fn free_before_starts(&self) -> Vec<Size> {
         let hosts = self.layout.cluster.host_indices();
         let mut free: Vec<Size> = hosts.map(|host| *self.layout.hard.on_host(host)).collect();
-        for (vm, _) in self.required().filter(|(vm, _)| self.is_displaced(*vm)) {
+        for (vm, _) in self.competing().filter(|(vm, _)| self.is_displaced(*vm)) {
             if let Some(home) = self.layout.host_of(vm) {
                 free[home] += self.demand(vm);
             }
@@ -207,7 +208,7 @@ impl<'a> Decisions<'a> {
     /// Subtracts the started VMs from `free`, and returns the overcommitted hosts, the worst first.
     fn start_vms(&self, free: &mut [Size]) -> Vec<Overcommit> {
         let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
-        for (vm, host) in self.required() {
+        for (vm, host) in self.competing() {
             let Some(host) = host else { continue };
             free[host] -= self.demand(vm);
             if free[host][Dimension::Memory] < 0 {
@@ -241,7 +242,7 @@ impl<'a> Decisions<'a> {
         let cluster = self.layout.cluster;
         let mut final_state = self.layout.hard.after_failure_of(self.failed);
         let mut needed = Size::ZERO;
-        for (other, host) in self.required() {
+        for (other, host) in self.competing() {
             match host {
                 Some(host) => final_state.put(&cluster.vms[other].claim, host, 1),
                 None if cluster.vms[other].unit == cluster.vms[vm].unit => {

@@ -17,7 +17,8 @@ use super::restrictions::{self, Restriction};
 use super::simulator::Simulator;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
-use crate::model::{Plan, PlatformId, VmGroup, member_name};
+use crate::edit::names::split_vm_group;
+use crate::model::{Plan, PlatformId};
 use crate::settings::Effort;
 use crate::survival::{ClusterHealth, FailureOutcome};
 
@@ -284,39 +285,17 @@ fn with_owners(
         owners.entry(key(rule.vm)).or_default().possible = Some(names(&rule.hosts));
     }
     let mut changed = plan.clone();
-    changed.vms.clear();
-    for (group_index, group) in plan.vms.iter().enumerate() {
-        if owners
-            .range((group_index, 0)..(group_index + 1, 0))
-            .next()
-            .is_none()
-        {
-            changed.vms.push(group.clone());
-            continue;
+    // Go in descending order, because splitting a group shifts the indices after it.
+    for ((group, member), new_owners) in owners.into_iter().rev() {
+        if changed.vms[group].count > 1 {
+            split_vm_group(&mut changed, group);
         }
-        let name = |member: u32| member_name(&group.name, group.count, member);
-        changed.vms.extend((0..group.count).map(|member| {
-            let to_list = |text: Option<&str>| text.map(str::to_owned).into_iter().collect();
-            let new_owners = owners.remove(&(group_index, member)).unwrap_or_default();
-            VmGroup {
-                name: name(member),
-                count: 1,
-                current_hosts: to_list(group.current_host(member)),
-                ids: to_list(group.id(member)),
-                preferred_owners: new_owners
-                    .preferred
-                    .unwrap_or_else(|| group.preferred_owners.clone()),
-                possible_owners: new_owners
-                    .possible
-                    .unwrap_or_else(|| group.possible_owners.clone()),
-                ..group.clone()
-            }
-        }));
-        for service in &mut changed.services {
-            if let Some(position) = service.vms.iter().position(|vm| *vm == group.name) {
-                let members = (0..group.count).map(name);
-                service.vms.splice(position..=position, members);
-            }
+        let vm = &mut changed.vms[group + member as usize];
+        if let Some(preferred) = new_owners.preferred {
+            vm.preferred_owners = preferred;
+        }
+        if let Some(possible) = new_owners.possible {
+            vm.possible_owners = possible;
         }
     }
     changed

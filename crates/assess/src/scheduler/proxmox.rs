@@ -125,9 +125,14 @@ impl Manager {
     }
 
     /// Recovers the services of the failed nodes, one at a time.
-    pub(super) fn simulate(&self, layout: &Layout, failed: &[HostIndex]) -> Prediction {
+    pub(super) fn simulate(
+        &self,
+        layout: &Layout,
+        failed: &[HostIndex],
+        order: usize,
+    ) -> Prediction {
         let (cluster, simulator) = (layout.cluster, layout.simulator);
-        let queue = self.recovery_order(layout, failed);
+        let queue = self.recovery_order(layout, failed, order);
         let mut hard = layout.hard.after_failure_of(failed);
         let mut soft = layout
             .soft
@@ -201,14 +206,15 @@ impl Manager {
         &self,
         layout: &Layout,
         failed: &[HostIndex],
+        order: usize,
     ) -> impl ExactSizeIterator<Item = VmIndex> {
         let simulator = layout.simulator;
         // Each entry has a service's rank in its high 32 bits, and its VM index in the low bits.
         let mut queue: Vec<i64> = Vec::new();
         for host in failed {
             queue.extend(self.services[*host].iter().map(|vm| {
-                let rank = simulator.id_ranks.get(vm.position()).unwrap_or(&vm.0);
-                (i64::from(*rank) << 32) | i64::from(vm.0)
+                let rank = simulator.orders[order].ranks[*vm];
+                (i64::from(rank) << 32) | i64::from(vm.0)
             }));
         }
         queue.sort_unstable();

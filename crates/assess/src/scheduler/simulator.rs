@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::order::{StartOrder, start_orders};
 use super::pacemaker::imported::ImportedConfig;
-use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
 use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};
 use crate::model::platform::MoveTool;
@@ -57,7 +57,9 @@ pub struct Simulator {
     /// Whether an unknown scheduler is known to start higher priorities first.
     pub(super) orders_by_priority: bool,
     /// Whether the platform stops running VMs of a lower priority to free capacity.
-    pub(super) preempts: bool,
+    preempts: bool,
+    /// Whether the platform's known schedulers start lower priorities last.
+    has_start_order: bool,
     pub(super) honors_preferences: bool,
     /// Whether a VM may go to the preferred owner after its host instead of the first (Microsoft KB 299631).
     pub(super) may_rotate_preferences: bool,
@@ -77,8 +79,8 @@ pub struct Simulator {
     first_members: Option<Vec<usize>>,
     /// One entry for each host.
     pub(super) nodes: Vec<Node>,
-    /// Each VM's position in Proxmox VE's order of service ids. Empty if plan order applies.
-    pub(super) id_ranks: Vec<u32>,
+    /// The start orders to simulate. There is at least one.
+    pub(super) orders: Vec<StartOrder>,
 }
 
 /// The scheduler inputs for the VMs of one group. Memory is in KiB.
@@ -167,8 +169,16 @@ impl Simulator {
                 affinity_group: affinity.get(group).copied().flatten(),
             }
         };
+        let pacemaker = ImportedConfig::new(plan, cluster, &names).map(Arc::new);
+        let orders = start_orders(plan, cluster, |vm| {
+            pacemaker
+                .as_ref()
+                .is_some_and(|imported| imported.contains(&cluster.vms[vm]))
+        });
         Simulator {
             effective: effective(plan),
+            has_start_order: plan.platform != PlatformId::Proxmox
+                && plan.schedulers() != [Scheduler::Any],
             admits_by_reservation,
             orders_by_priority: matches!(tool, MoveTool::PowerShell | MoveTool::PowerCli),
             preempts: is_pacemaker || tool == MoveTool::PowerShell,
@@ -178,12 +188,12 @@ impl Simulator {
             has_long_budget: policy.search_budget.value == SearchBudget::Long,
             may_rotate_preferences: plan.platform.is_windows(),
             counts_unmanaged: counts_unmanaged(plan),
-            pacemaker: ImportedConfig::new(plan, cluster, &names).map(Arc::new),
+            pacemaker,
             has_site_affinity: is_pacemaker && has_site_affinity(plan),
             guests: plan.vms.iter().enumerate().map(guest).collect(),
             first_members: None,
             nodes,
-            id_ranks: id_ranks(plan, cluster),
+            orders,
         }
     }
 
@@ -214,23 +224,25 @@ impl Simulator {
         )
     }
 
+    /// Whether the order in which the scheduler takes the VMs is unknown, so that several are simulated.
+    pub(crate) fn assumes_start_order(&self) -> bool {
+        self.orders.len() > 1
+            && !matches!(self.effective.scheduler, Scheduler::Any | Scheduler::Xapi)
+    }
+
+    /// Whether the scheduler stops running VMs of a lower priority when capacity is short.
+    pub(super) fn preempts(&self) -> bool {
+        self.preempts && self.checks_capacity()
+    }
+
+    /// Whether VMs that may stay down get only the capacity that the others leave.
+    pub(super) fn defers_optional_vms(&self) -> bool {
+        (self.orders_by_priority || self.has_start_order) && self.checks_capacity()
+    }
+
     /// Whether the plan specifies a scheduler that also reassigns the VMs of surviving hosts.
     pub(crate) fn may_move_running_vms(&self) -> bool {
         self.is_pacemaker && self.effective.is_stated && self.effective.scheduler != Scheduler::Any
-    }
-
-    /// Adds a VM group for new VMs of one size, and returns its position.
-    pub(crate) fn add_group(&mut self, memory: Memory, vcpus: u32, overhead: Memory) -> usize {
-        self.guests.push(Guest {
-            vcpus,
-            configured: kib(memory),
-            in_use: kib(memory),
-            reserved: kib(overhead),
-            preferred: Vec::new(),
-            rule_hosts: None,
-            affinity_group: None,
-        });
-        self.guests.len() - 1
     }
 
     pub(super) fn guest(&self, vm: &Vm) -> &Guest {
@@ -280,25 +292,4 @@ fn has_site_affinity(plan: &Plan) -> bool {
     let has_site_group =
         |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
     plan.rules.iter().any(is_site_rule) || plan.vms.iter().any(has_site_group)
-}
-
-/// Proxmox VE sorts service ids as text: `ct:` before `vm:`, and `vm:1000` before `vm:101`. VMs
-/// without an id follow in the order of the plan.
-fn id_ranks(plan: &Plan, cluster: &Cluster) -> Vec<u32> {
-    if plan.platform != PlatformId::Proxmox || plan.vms.iter().all(|vm| vm.ids.is_empty()) {
-        return Vec::new();
-    }
-    let key = |vm: &Vm| {
-        let id = plan.vms[vm.group].id(vm.member);
-        let parts = id.map(|id| id.split_once(':').unwrap_or(("vm", id)));
-        (id.is_none(), parts)
-    };
-    let keys: Vec<_> = cluster.vms.iter().map(key).collect();
-    let mut order: Vec<usize> = (0..keys.len()).collect();
-    sort_by_key(&mut order, |vm| keys[*vm]);
-    let mut ranks = vec![0; order.len()];
-    for (vm, rank) in order.into_iter().zip(0..) {
-        ranks[vm] = rank;
-    }
-    ranks
 }

@@ -281,7 +281,7 @@ fn capacity_bound_is_sound_for_pacemaker() {
         PlatformId::KvmPacemaker,
         &[Scheduler::PacemakerBalanced],
         |engine, failed, random| {
-            let cib = Cib::without_shortcuts(&engine.layout);
+            let cib = Cib::without_shortcuts(&engine.layout, 0);
             [Strategy::Balanced, Strategy::Utilization, Strategy::Minimal]
                 .into_iter()
                 .all(|strategy| {
@@ -337,7 +337,7 @@ fn shortcuts_change_no_pacemaker_prediction() {
         };
         imported += u32::from(case.simulator.pacemaker.is_some());
         let layout = case.layout();
-        let (fast, full) = (Cib::new(&layout), Cib::without_shortcuts(&layout));
+        let (fast, full) = (Cib::new(&layout, 0), Cib::without_shortcuts(&layout, 0));
         for strategy in [
             Strategy::Default,
             Strategy::Balanced,

@@ -26,7 +26,7 @@ fn start_protected<'a>(
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
 ) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
-    let mut queue = layout.restart_batches(failed);
+    let mut queue = layout.batches_in_order(failed, 0);
     sort_by_key(&mut queue, |batch| -batch.memory());
     let (mut protected, others): (Vec<_>, Vec<_>) = queue
         .into_iter()

@@ -10,8 +10,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::references;
 use crate::base::sorting::sort_by;
+use crate::edit::references;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
 use crate::model::{HostGroup, Plan, PlatformId, member_name, parse_accepted_risk};

@@ -19,7 +19,7 @@ mod anonymous;
 mod framing;
 pub mod inventory;
 mod pasted;
-mod references;
+
 mod short;
 mod v1;
 mod v2;

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use super::anonymous::remove_free_text;
-use super::references;
+use crate::edit::references;
 use crate::model::{CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, member_name};
 use crate::settings::host::hosts_for_renaming;
 

@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::base::Interner;
+use crate::edit::references;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, VmGroup, VmMemory};
 use crate::units::{DiskSpace, Megahertz, Memory};
@@ -194,14 +195,7 @@ pub(crate) fn anonymize(plan: &mut Plan) {
         if !vm.ids.iter().all(|id| id.is_empty() || is_proxmox_id(id)) {
             vm.ids.clear();
         }
-        let host_lists = [
-            &mut vm.current_hosts,
-            &mut vm.possible_owners,
-            &mut vm.preferred_owners,
-            &mut vm.copies_on,
-            &mut vm.storage_hosts,
-        ];
-        for host in host_lists.into_iter().flatten() {
+        for host in references::hosts(vm) {
             if !host.is_empty() {
                 *host = hosts.alias(host);
             }

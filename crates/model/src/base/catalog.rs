@@ -319,6 +319,9 @@ problems! {
         INVALID_CHANGE = 1097, [Error],
             "A change in a what-if cannot be read, names no single host or VM, or contradicts another change.",
             "Correct the change that the message names.";
+        GROUP_CHANGED = 1098, [Warning],
+            "A setting names a group, so it changes all members.",
+            "To change only one, name another member.";
     }
 
     "Platform limits" {

@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::advice::moves::Advice;
+use crate::advice::recommendation::Route;
 use crate::advice::transition::plan_moves;
 use crate::base::words::{capitalized, counted, list, vms};
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
@@ -160,7 +161,7 @@ pub fn restart_hosts_table(current: &Plan, proposed: &Plan) -> Table {
 /// The moves from `current` to `proposed`, in order. Returns `None` unless every VM can reach its
 /// target host.
 pub fn ordered_moves(current: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
-    let (_, answers, moves) = plan_moves(current, proposed)?;
+    let Route { answers, moves, .. } = plan_moves(current, proposed)?;
     let is_complete = moves.stuck.is_empty();
     is_complete.then(|| describe_moves(&answers.cluster, &Advice::Moves(moves)).rows)
 }

@@ -7,14 +7,16 @@ use std::collections::BTreeMap;
 
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::fleet::{FleetCluster, verdict_change};
+use super::headroom_answer;
 use super::moves::{MovesText, moves};
 use super::words::exact_memory;
 use crate::analysis::Analysis;
 use crate::assess::Assessment;
+use crate::assess::tolerance::Tolerance;
 use crate::base::Status;
 use crate::cluster::sizing::running_memory;
 use crate::model::{HostGroup, ImportNote, Plan, VmGroup};
-use crate::report::{headroom_sentences, probe, settings, verdict};
+use crate::report::{settings, verdict};
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::{Effort, HasSettings};
@@ -166,20 +168,16 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
             Value::Count(side.analysis.assessment().policy.tolerate.value.into())
         }),
         ("Failures tolerated", |side| {
-            let answers = side.analysis.assessment().answers.as_ref();
-            match answers
-                .and_then(|answers| answers.failures_tolerated(&answers.levels, &answers.summary()))
-            {
+            match side.analysis.tolerance().and_then(Tolerance::count) {
                 Some(tolerated) => Value::Count(tolerated.into()),
                 None => Value::Text("none".into()),
             }
         }),
         ("Headroom", |side| {
-            let answers = side.analysis.assessment().answers.as_ref();
-            let probe = probe(side.plan, &side.analysis.assessment().policy);
-            let sentence = answers.map(|answers| {
-                headroom_sentences(answers, probe, side.analysis.headroom()).join(" ")
-            });
+            let sentence = side
+                .analysis
+                .answers()
+                .map(|_| headroom_answer(&side.analysis).sentence);
             Value::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
         ("Hosts", |side| Value::Count(side.plan.host_count())),

@@ -119,7 +119,7 @@ pub fn failover_capacity(
         )
     }));
     Explanation {
-        title: "Failover capacity".to_owned(),
+        title: "Failover by capacity, quorum and storage".to_owned(),
         result: match answers.tolerated_in(levels) {
             Some(tolerated) => FailureModel::from_cluster(&answers.cluster).counted(tolerated.into()),
             None => "none, because a VM has no host".to_owned(),

@@ -12,8 +12,9 @@ use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::verdict::concerns;
 use super::{headroom, probe};
 use crate::advice::headroom::VerifiedHeadroom;
+use crate::assess::Assessment;
 use crate::assess::checks::{Summary, SummaryStatus};
-use crate::assess::{Answers, Assessment};
+use crate::assess::tolerance::Tolerance;
 use crate::base::Status;
 use crate::base::problem::Severity;
 use crate::base::sorting::sort_by_key;
@@ -44,7 +45,7 @@ pub struct FleetCluster {
     pub summary: Option<Summary>,
     /// The verdict in a sentence, or why there is none.
     pub verdict: String,
-    /// The result of [`failures_tolerated`]. `None` if the cluster could not be assessed, cannot
+    /// The failures tolerated by all checks. `None` if the cluster could not be assessed, cannot
     /// run or has no VMs.
     pub survives: Option<u32>,
     /// The best-case headroom at the target, such as `41` or `438–440`. Empty if the cluster could
@@ -103,7 +104,7 @@ impl FleetCluster {
         if summary.status != SummaryStatus::NotApplicable {
             row.reason = concerns(&summary);
         }
-        row.survives = failures_tolerated(answers, &summary);
+        row.survives = Tolerance::new(plan, answers).count();
         row.summary = Some(summary);
         row.headroom = headroom(answers, probe(plan, &assessment.policy)).number;
         row.verified_headroom =
@@ -224,13 +225,6 @@ pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
     "VMs",
     "Reason",
 ];
-
-/// The failures that capacity, quorum and storage allow, reduced if another check fails.
-pub fn failures_tolerated(answers: &Answers, summary: &Summary) -> Option<u32> {
-    answers
-        .failures_tolerated(&answers.levels, summary)
-        .filter(|_| !answers.cluster.vms.is_empty())
-}
 
 fn unassessed_reason(assessment: &Assessment) -> String {
     let mut problems = assessment.problems.iter();

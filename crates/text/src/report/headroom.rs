@@ -6,6 +6,7 @@ use super::FailureModel;
 use super::caveats::{health_at_target, with_caveat};
 use super::reason::{refutation, refutation_reason as certificate};
 use crate::advice::headroom::VerifiedHeadroom;
+use crate::assess::addition::HeadroomLimit;
 use crate::assess::checks::SummaryStatus;
 use crate::assess::{Answers, Basis};
 use crate::base::words::{counted, verb};
@@ -13,6 +14,7 @@ use crate::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
 use crate::model::{Plan, ProbeVm};
 use crate::placement::{Answer, Headroom};
 use crate::settings::EffectivePolicy;
+use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::units::count;
 
@@ -80,10 +82,7 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
             (_, true) => format!("At least {vms} of {size} can be added with no other change."),
             (_, false) => format!("{vms} of {size} can be added with no other change."),
         },
-        limit: verified
-            .limit
-            .as_ref()
-            .map(|check| format!("With one more VM: {}", check.finding)),
+        limit: limit_sentences(verified),
     }
 }
 
@@ -99,10 +98,10 @@ pub fn headroom_sentences(
     {
         return vec![best_case];
     }
-    let differs = verified.map_or(0, |verified| verified.vms) < answers.headroom.at_least;
+
     [verified_headroom(verified).sentence]
         .into_iter()
-        .chain(differs.then(|| format!("Best case, by capacity alone: {best_case}")))
+        .chain(best_case_sentence(answers, probe, verified))
         .collect()
 }
 
@@ -234,4 +233,50 @@ fn range_text(
             None => bounds,
         }),
     }
+}
+
+/// States how full the headroom leaves the cluster, and what limits it.
+fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
+    let when = if verified.vms > 0 {
+        "With them, memory"
+    } else {
+        "Memory"
+    };
+    let fullness = verified
+        .memory_percent
+        .map(|percent| format!("{when} is {percent}% full after the target failures."));
+    let limit = match (verified.cause(), &verified.limit) {
+        (_, Some(check)) => Some(format!(
+            "One more would not pass the {} check. {}",
+            check.kind.word().phrase,
+            check.finding
+        )),
+        (Some(HeadroomLimit::MemoryTarget(target)), _) => Some(format!(
+            "One more would exceed the plan's memory target of {target}."
+        )),
+        (Some(HeadroomLimit::DiskSpace), _) => {
+            Some("The storage has no space for the disks of one more.".to_owned())
+        }
+        _ => None,
+    };
+    fullness
+        .into_iter()
+        .chain(limit)
+        .reduce(|first, second| format!("{first} {second}"))
+}
+
+/// The best case, if it differs from the verified headroom.
+pub fn best_case_sentence(
+    answers: &Answers,
+    probe: ProbeVm,
+    verified: Option<&VerifiedHeadroom>,
+) -> Option<String> {
+    let differs = verified.is_none_or(|verified| verified.vms < answers.headroom.at_least)
+        && answers.summary().status != SummaryStatus::NotApplicable;
+    differs.then(|| {
+        format!(
+            "Best case, by capacity alone: {}",
+            headroom(answers, probe).sentence
+        )
+    })
 }

@@ -18,7 +18,7 @@ use super::reason::{no_placement, refutation_reason};
 use super::storage::unavailability_reason;
 use crate::assess::Answers;
 use crate::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
-use crate::base::words::{capitalized, counted, verb, vms};
+use crate::base::words::{capitalized, verb, vms};
 use crate::chart::drawing::{Row, Tone, legend};
 use crate::chart::levels::Survived;
 use crate::chart::{self, AXIS_LENGTH, Drawing};
@@ -389,26 +389,8 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
     }
 }
 
-/// Summarizes how many failures are tolerated, and the result for one more.
-pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
-    let best_case = best_case_takeaway(answers, levels);
-    match answers.failures_tolerated(levels, &answers.summary_in(levels)) {
-        // Another check allows fewer failures than capacity, quorum and storage do.
-        Some(max_failures) if Some(max_failures) < answers.tolerated_in(levels) => {
-            let failures = counted(max_failures.into(), "failure", "failures");
-            let cause = if answers.failures().ha_blocker().is_some() {
-                "HA is not in effect"
-            } else {
-                "a check fails"
-            };
-            format!("The cluster tolerates {failures}, because {cause}. {best_case}")
-        }
-        _ => best_case,
-    }
-}
-
 /// The summary for capacity, quorum and storage, ignoring the other checks.
-fn best_case_takeaway(answers: &Answers, levels: &[Level]) -> String {
+pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     let tolerated = answers.tolerated_in(levels);
     let first_not_survived = levels
@@ -437,7 +419,7 @@ fn tolerance_sentence(failure_model: FailureModel, max_failures: u32) -> String 
     match max_failures {
         0 => "All VMs fit if no host fails.".to_owned(),
         failures => format!(
-            "Capacity, quorum and storage tolerate {}.",
+            "Capacity, quorum and storage alone suffice for {}.",
             failure_model.events(failures)
         ),
     }

@@ -34,6 +34,7 @@ pub mod failure;
 mod failure_model;
 pub mod fleet;
 mod headroom;
+mod headroom_answer;
 pub mod hosts;
 pub mod levels;
 pub mod migration;
@@ -45,6 +46,7 @@ pub mod placement;
 pub mod platform;
 mod points;
 pub mod predicted;
+pub mod proposal;
 mod protection;
 pub mod quorum;
 pub mod readiness;
@@ -57,13 +59,17 @@ pub mod sizing;
 pub mod storage;
 mod stranded;
 pub mod summary;
+pub mod tolerance;
 mod truncation;
 mod verdict;
 pub mod what_if;
 pub mod words;
 
 pub use failure_model::FailureModel;
-pub use headroom::{HeadroomText, headroom, headroom_sentences, probe, verified_headroom};
+pub use headroom::{
+    HeadroomText, best_case_sentence, headroom, headroom_sentences, probe, verified_headroom,
+};
+pub use headroom_answer::headroom_answer;
 pub use headroom_model::presentation::{blocks, input};
 pub use points::{MAX_PROOF_ROWS, PointTable, point_table, refutation_proof, restart_proof};
 pub use reason::{reason, refutation};

@@ -65,7 +65,7 @@ pub(super) fn goal(cluster: &Cluster, failures: u32) -> String {
     }
 }
 
-/// Describes the proposed placement.
+/// Describes the solver's placement, by capacity alone. See [`super::proposal`] for the checked one.
 pub fn placement(answers: &Answers) -> PlacementText {
     let cluster = &answers.cluster;
     let target = cluster.failures;
@@ -278,7 +278,8 @@ pub fn basis(cluster: &Cluster, basis: Basis) -> String {
             format!("Based on the current placement. Headroom placed {placed}.")
         }
         Basis::Planned => {
-            "The plan has no current placement. The status is for an even spread, and so are simulated failures if it does not pass. Other details are for the proposed placement.".to_owned()
+            "The plan has no current placement. The status assumes that the VMs are spread evenly."
+                .to_owned()
         }
     }
 }

@@ -1,11 +1,13 @@
 //! Arranges the text of the other [`crate::report`] modules into the sections of the full report.
 
 use super::blocks::{Block, Cell, Row, Table};
+use super::proposal::moves_with_status;
+use super::tolerance::ToleranceText;
+use super::{best_case_sentence, headroom_answer};
 use crate::analysis::Analysis;
 use crate::assess::{Answers, Assessment};
 use crate::base::Status;
 use crate::base::problem::Severity;
-use crate::base::words::list;
 use crate::chart;
 use crate::chart::hosts::BarState;
 use crate::chart::levels::Survived;
@@ -14,7 +16,7 @@ use crate::placement::Answer;
 use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
 use crate::report::truncation::truncation_note;
-use crate::report::words::{exact_memory, vm_name};
+use crate::report::words::exact_memory;
 use crate::report::{
     MAX_PROOF_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
     readiness, refutation_proof, restart_proof, settings, storage, verdict,
@@ -46,16 +48,13 @@ pub fn sections(analysis: &Analysis) -> Vec<Section> {
     let mut sections = Vec::new();
     if let Some(answers) = &assessment.answers {
         sections.push(section("Verdict", verdict_blocks(answers)));
-        sections.push(section("Failures", failure_blocks(answers)));
-        sections.push(section(
-            "Headroom",
-            headroom_blocks(plan, assessment, answers),
-        ));
+        sections.push(section("Failures", failure_blocks(analysis, answers)));
+        sections.push(section("Headroom", headroom_blocks(analysis, answers)));
         sections.push(section(
             "Hosts",
             host_table(plan, assessment, answers, effort),
         ));
-        sections.push(section("Placement", placement_blocks(answers)));
+        sections.push(section("Placement", placement_blocks(analysis, answers)));
         sections.push(section("Migration", migration_blocks(analysis, answers)));
         sections.push(section("Validate", readiness::risks(analysis)));
     }
@@ -100,7 +99,7 @@ fn verdict_blocks(answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn failure_blocks(answers: &Answers) -> Vec<Block> {
+fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let row = |level: &crate::survival::Level| {
         let survived = Survived::from_level(answers, level);
         let tone = match survived {
@@ -119,11 +118,15 @@ fn failure_blocks(answers: &Answers) -> Vec<Block> {
         ])
     };
     let table = Table::new(
-        "Results by number of failures",
+        "Scenarios by capacity, quorum and storage alone",
         ["Failures", "Scenarios", "Result", "Worst case"],
         answers.levels.iter().map(row),
     );
-    let mut blocks = notes([levels::takeaway(answers, &answers.levels)]);
+    let mut blocks = Vec::new();
+    if let Some(tolerance) = ToleranceText::new(analysis) {
+        blocks.push(Block::Note(tolerance.sentence));
+        blocks.extend((!tolerance.table.rows.is_empty()).then_some(Block::Table(tolerance.table)));
+    }
     blocks.push(Block::Table(table));
     blocks.extend(notes(
         [quorum::sentence(answers)]
@@ -133,17 +136,19 @@ fn failure_blocks(answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn headroom_blocks(plan: &Plan, assessment: &Assessment, answers: &Answers) -> Vec<Block> {
-    let probe_size = probe(plan, &assessment.policy);
-    let sentences = super::headroom::headroom_sentences(
-        answers,
-        probe_size,
-        Analysis::from_answers(plan, answers, Effort::INTERACTIVE).headroom(),
-    );
+fn headroom_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+    let (plan, text) = (analysis.plan(), headroom_answer(analysis));
+    let probe_size = probe(plan, &analysis.assessment().policy);
+    let sentences = [
+        Some(text.sentence),
+        text.limit,
+        best_case_sentence(answers, probe_size, analysis.headroom()),
+    ];
     let reserve_note = super::hosts::reserve_sentences(plan);
     let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);
     let sentences = sentences
         .into_iter()
+        .flatten()
         .chain(headroom(answers, probe_size).limit);
     let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
     blocks.extend(proof_of_limit(answers));
@@ -230,14 +235,16 @@ fn host_table(
     blocks
 }
 
-fn placement_blocks(answers: &Answers) -> Vec<Block> {
-    let text = placement::placement(answers);
-    let moves = placement::moves(answers);
-    let name = |step: &placement::Move| vm_name(&answers.cluster, step.vm);
-    let names: Vec<String> = moves.iter().map(name).collect();
-    let move_list = (!names.is_empty()).then(|| format!("VMs to move: {}.", list(&names, 20)));
-    let sentences = [text.sentence].into_iter().chain(text.spares);
-    let mut blocks = notes(sentences.chain(text.moves).chain(move_list));
+fn placement_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+    // The search gets the plan's own budget, so that the report agrees with the scripts.
+    let analysis =
+        Analysis::from_answers(analysis.plan(), answers, Effort::thorough(analysis.plan()));
+    let Some(text) = moves_with_status(&analysis) else {
+        return Vec::new();
+    };
+    let mut blocks = notes([text.headline.clone()]);
+    blocks.extend(text.table());
+    blocks.extend(notes(text.notes));
     blocks.extend(proof_of_no_placement(answers));
     blocks
 }

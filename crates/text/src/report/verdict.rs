@@ -9,7 +9,7 @@ use super::failure::dynamic_memory_caveat;
 use super::levels::{Chip, chip, down};
 use super::quorum;
 use super::reason::{blame, reason, refutation};
-use crate::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED, words};
+use crate::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED};
 use crate::assess::variants::{MemoryAccounting, Variant};
 use crate::assess::{Answers, Basis};
 use crate::base::Status;
@@ -36,7 +36,7 @@ pub struct VerdictText {
     pub label: String,
     /// The suggested next step, or the reason why no placement helps.
     pub next: Option<String>,
-    /// Secondary results: failures beyond the target, and other ways to count demand.
+    /// Secondary results: other ways to count demand, and the failure of a witness.
     pub besides: Vec<String>,
     /// A status badge for each number of failures.
     pub chips: Vec<Chip>,
@@ -62,9 +62,7 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
             .and_then(|level| failure_explanation(answers, level)),
         label: FailureModel::from_cluster(&answers.cluster).label(),
         next: next_step(answers, capacity).filter(|_| is_applicable),
-        besides: (beyond_target(answers, levels).into_iter())
-            .filter(|_| is_applicable && summary.status != SummaryStatus::NotSafe)
-            .chain(variants)
+        besides: variants
             .chain(quorum::lost_witness(&answers.cluster))
             .collect(),
         chips: levels.iter().map(|level| chip(answers, level)).collect(),
@@ -106,29 +104,6 @@ fn detail(summary: &Summary) -> String {
         Some(capacity) if summary.concerns().next().is_none() => capacity.finding.clone(),
         _ => concerns(summary),
     }
-}
-
-/// How many failures beyond the target are survived, and what prevents one more.
-fn beyond_target(answers: &Answers, levels: &[Level]) -> Option<String> {
-    let (cluster, target) = (&answers.cluster, answers.target());
-    let is_complete = levels.first().is_some_and(|level| level.failures == 0);
-    let tolerated = answers
-        .tolerated_in(levels)
-        .filter(|tolerated| *tolerated >= target && is_complete)?;
-    let survived = (tolerated > target && cluster.must_restart_any()).then(|| {
-        let (any, order) = (
-            words::any_of(cluster, tolerated),
-            words::order_suffix(cluster, tolerated),
-        );
-        format!("Capacity, quorum and storage allow {any} to fail{order}.")
-    });
-    let next_level = levels.iter().find(|level| level.failures == tolerated + 1);
-    let obstacle = next_level.and_then(|level| answers.obstacle_at(level));
-    let sentences: Vec<String> = survived
-        .into_iter()
-        .chain(obstacle.map(|obstacle| obstacle.finding))
-        .collect();
-    (!sentences.is_empty()).then(|| format!("Beyond the target: {}", sentences.join(" ")))
 }
 
 /// The result under another assumption: "Within 80% of each host's memory, any 1 of 12 hosts can fail."
@@ -224,7 +199,7 @@ fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
     match &answers.planned {
         Answer::Placed(_) if answers.basis == Basis::Planned => None,
         Answer::Placed(_) => {
-            let suggestion = format!("A different placement {goal}. See Placement.");
+            let suggestion = format!("By capacity, a different placement {goal}. See Placement.");
             Some(with_caveat(suggestion, cluster, target))
         }
         Answer::Impossible(proof) => {

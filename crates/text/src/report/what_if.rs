@@ -7,10 +7,11 @@ use super::blocks::{Block, Table, TextSection};
 use super::words::unit_name;
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::checks::Summary;
+use crate::assess::memory_target::exceeded_target;
 use crate::base::words::{counted, list};
 use crate::migration::timeout;
 use crate::units::{duration, excerpt};
-use crate::what_if::{Obstacle, Steps, WhatIf};
+use crate::what_if::{Steps, WhatIf};
 
 /// Maximum number of VMs that a sentence names.
 const MAX_NAMES: usize = 4;
@@ -19,26 +20,9 @@ fn names(vms: &[String]) -> String {
     list(vms.iter().map(|name| excerpt(name)), MAX_NAMES)
 }
 
-/// The answer, which starts with "Yes", "Yes, if", "No" or "Unconfirmed".
+/// The answer to the question that the changes ask, and its reason.
 pub fn headline(result: &WhatIf) -> String {
-    match &result.obstacle {
-        Some(Obstacle::Check(check)) => return format!("No. {}", check.reason()),
-        Some(Obstacle::LostVms(vms)) => return format!("No. No remaining host can run {}.", names(vms)),
-        Some(Obstacle::NoMoves) => return "No. No order of moves was found that respects capacity and rules.".to_owned(),
-        Some(_) => return "Unconfirmed. The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
-        None => {}
-    }
-    let answer = match list(conditions(result), usize::MAX).as_str() {
-        "" => "Yes.".to_owned(),
-        clauses => format!("Yes, if you {clauses}."),
-    };
-    let (before, after) = (result.before.summary(), result.after.summary());
-    let verb = if before.status == after.status {
-        "stays"
-    } else {
-        "is then"
-    };
-    format!("{answer} The status {verb} {}.", after.label)
+    headlines::answer(result).text()
 }
 
 /// The prerequisites of the changes, each as a clause that follows "if you".
@@ -82,6 +66,14 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
     }
     add("shut down", &result.shut_down);
     add("relocate the powered-off", &result.left_behind);
+    let exceeded = exceeded_target(&result.plan, &result.after.cluster).filter(|_| {
+        !result.request().only_relieves
+            && result.request().failed.is_empty()
+            && result.request().drained.is_empty()
+    });
+    clauses.extend(
+        exceeded.map(|target| format!("accept memory use above the plan's target of {target}")),
+    );
     clauses.extend(
         result
             .reboot_obstacle
@@ -126,11 +118,22 @@ pub fn what_if(result: &WhatIf) -> TextSection {
             .iter()
             .map(|summary| verdict_row("During a reboot", summary)),
     );
+    rows.extend(
+        result
+            .remedy()
+            .map(|fix| verdict_row("With that change", &fix.then.summary)),
+    );
     blocks.push(Block::Table(Table::new(
         "What the cluster tolerates",
         ["When", "Status", "Result"],
         rows,
     )));
+    for (vm, added) in &result.request().enlarged {
+        blocks.push(Block::Note(format!(
+            "All {added} that {} gains count as in use.",
+            excerpt(vm)
+        )));
+    }
     if !result.is_placement_known() {
         blocks.push(Block::Note(
             "The plan does not specify the host of every VM, so this assumes an even spread."

@@ -12,6 +12,7 @@ use crate::model::{Plan, Scheduler};
 use crate::report;
 use crate::scheduler::{Preferences, supports_preferences};
 use crate::settings::choices::Choice;
+use headroom_text::report::proposal::{rejection, status_lines};
 
 /// Explains why the plan's platform cannot have restart preferences, or returns `None` if it can.
 pub(in crate::format::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str> {
@@ -25,7 +26,22 @@ pub(in crate::format::export) fn unsupported_reason(plan: &Plan) -> Option<&'sta
 /// The script, or `None` if the platform's tool cannot express preferences.
 pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.answers()?);
-    let (preferences, schedulers) = analysis.preferences_with_schedulers()?;
+    let (mut preferences, schedulers) = analysis.preferences_with_schedulers()?;
+    let outcome = match analysis.check_preferences(&preferences)?.advise() {
+        Ok(change) => status_lines(change.before(), change.after()).to_vec(),
+        Err(reason) => {
+            let summary = answers.summary();
+            let mut lines = status_lines(&summary, &summary).to_vec();
+            if preferences.vm_count() > 0 {
+                lines.push(format!(
+                    "The preferences that were found are left out. {}",
+                    rejection(&reason)
+                ));
+            }
+            (preferences.list, preferences.restrictions) = (Vec::new(), Vec::new());
+            lines
+        }
+    };
     let (cluster, dialect) = (&answers.cluster, Dialect(plan.platform_facts().move_tool));
     let templates = dialect.preference_templates()?;
     let vm_id = |vm: VmIndex| {
@@ -36,6 +52,7 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
         String::new(),
         header_notes(analysis, answers, &preferences, &schedulers),
     );
+    notes.extend(outcome);
     let mut preference_by_vm: BTreeMap<VmIndex, _> = preferences
         .list
         .iter()
@@ -134,7 +151,7 @@ fn header_notes(
     }
     notes.push(match preferences.list.len() {
         0 if !preferences.restrictions.is_empty() => "Sets no restart hosts.".to_owned(),
-        0 if preferences.unresolved.is_empty() => {
+        0 if preferences.unresolved.is_empty() && answers.restart.finding.is_none() => {
             "No new restart preferences are needed.".to_owned()
         }
         0 => "Headroom found no restart preferences that help.".to_owned(),

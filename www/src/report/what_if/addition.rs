@@ -4,20 +4,18 @@ use headroom::Summary;
 use headroom::advice::RecommendedActions;
 use headroom::advice::fixes::{Action, Fix};
 use headroom::assess::Answers;
-use headroom::base::words::{capitalized, counted, vms};
+use headroom::assess::checks::SummaryStatus;
+use headroom::base::words::{counted, vms};
 use headroom::cluster::VmIndex;
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::what_if::WhatIf;
-use headroom_analysis::analysis::addition::{choose_fix, moves_of_existing_vms};
 use headroom_text::report::advice::{action_notes, fix_sentence};
 use headroom_text::report::change::{ChangeSummary, restart_hosts_table};
-use headroom_text::report::what_if::conditions;
-use headroom_text::report::what_if::headlines::{
-    Headline, approval_headline, memory_use_sentence, rejection_headline,
-};
+use headroom_text::report::proposal::empty_hosts_note;
+use headroom_text::report::what_if::headlines::{Headline, answer};
 use headroom_text::report::what_if::instructions::{
-    Instruction, assumed_placement_note, create_vms_instruction, emptied_hosts, move_instructions,
+    Instruction, assumed_placement_note, create_vms_instruction, move_instructions,
 };
 use serde::{Deserialize, Serialize};
 
@@ -60,83 +58,66 @@ impl Addition {
     /// Describes a what-if that adds VMs to `current`. `advice` contains the fixes for the changed
     /// plan.
     pub fn new(current: &Plan, result: &WhatIf, advice: Option<&RecommendedActions>) -> Addition {
-        let (fix, fixes) = choose_fix(result, advice);
-        let alternatives = fixes.into_iter().take(MAX_ALTERNATIVES);
-        let alternatives = alternatives
-            .filter_map(|action| Some(FixOption::new(&result.plan, &advice?.now, action)));
-        let (headline, procedure) = match rejection_headline(result).filter(|_| fix.is_none()) {
-            Some(headline) => (headline, None),
-            None => {
-                let (headline, procedure) = build_procedure(current, result, fix);
-                (headline, Some(procedure))
-            }
-        };
+        let fix = result.remedy();
+        let mut alternatives = Vec::new();
+        if let Some(advice) = advice {
+            let required = advice.actions.iter().filter(|action| {
+                !action.is_optional(&advice.now) && fix.is_none_or(|fix| fix.plan != action.plan)
+            });
+            alternatives.extend(
+                required
+                    .take(MAX_ALTERNATIVES)
+                    .map(|action| FixOption::new(&result.plan, &advice.now, action)),
+            );
+        }
+        let is_advisable = result.is_possible()
+            && (fix.is_some() || result.checked().after().status != SummaryStatus::NotSafe);
         Addition {
-            headline,
-            procedure,
-            alternatives: alternatives.collect(),
+            headline: answer(result),
+            procedure: is_advisable.then(|| build_procedure(current, result, fix)),
+            alternatives,
         }
     }
 }
 
-/// Builds the headline and the steps for adding the VMs, including the steps of `fix`.
-fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> (Headline, Procedure) {
+/// Builds the steps for adding the VMs, including the steps of `fix`.
+fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Procedure {
     let (plan, answers): (&Plan, &Answers) = match fix {
         Some(fix) => (&fix.plan, &fix.then.answers),
         None => (&result.plan, &result.after),
     };
     let first_new_vm = result.before.cluster.vms.len() as u32;
     let new_vms = (first_new_vm..answers.cluster.vms.len() as u32).map(VmIndex);
-    let (mut steps, mut requirements) = (move_instructions(result), conditions(result));
-    let extra_moves = fix.map_or_else(Vec::new, |fix| moves_of_existing_vms(fix, first_new_vm));
-    if !extra_moves.is_empty() {
-        requirements.push(format!(
-            "make {}",
-            counted(extra_moves.len() as u64, "move", "moves")
-        ));
-    }
-    steps.extend(
-        extra_moves
-            .into_iter()
-            .map(|(cluster, step)| Instruction::from_move(cluster, step)),
-    );
-    let moves_nothing = steps.is_empty();
+    let mut steps = move_instructions(result);
     steps.push(create_vms_instruction(answers, new_vms.clone()));
     let mut preferences = None;
     for restart_fix in fix.iter().flat_map(|fix| &fix.fixes) {
-        let (clause, note) = match restart_fix {
-            Fix::RaisePriority(names) => (
-                format!("raise the restart priority of {}", vms(names.len() as u64)),
-                fix_sentence(restart_fix),
-            ),
-            _ => {
+        steps.push(match restart_fix {
+            Fix::InstallPreferences(count) => {
                 preferences = Some(Shared::new(restart_hosts_table(&result.plan, plan)));
-                let number = preferences
-                    .as_ref()
-                    .map_or(0, |table| table.rows.len() as u64);
-                (
+                Instruction::new(
                     format!(
-                        "set {}",
-                        counted(number, "restart preference", "restart preferences")
+                        "Set {}",
+                        counted(*count as u64, "restart preference", "restart preferences")
                     ),
-                    "Without this step, the scheduler may choose the wrong hosts after a failure."
-                        .to_owned(),
+                    "Without this step, the scheduler may choose the wrong hosts after a failure.",
                 )
             }
-        };
-        steps.push(Instruction::new(capitalized(&clause), &note));
-        requirements.push(clause);
+            Fix::RaisePriority(names) => Instruction::new(
+                format!("Raise the restart priority of {}", vms(names.len() as u64)),
+                &fix_sentence(restart_fix),
+            ),
+            _ => Instruction::new(
+                "Change the HA settings".to_owned(),
+                &fix_sentence(restart_fix),
+            ),
+        });
     }
-    if let Some(hosts) = emptied_hosts(&result.before, answers).filter(|_| !moves_nothing) {
-        steps.push(Instruction::new(
-            format!("Keep {hosts} empty"),
-            "The status counts on this free capacity.",
-        ));
-    }
-    let procedure = Procedure {
+    Procedure {
         cautions: assumed_placement_note(result)
             .into_iter()
             .chain(fix.into_iter().flat_map(action_notes))
+            .chain(empty_hosts_note(&result.before, answers))
             .collect(),
         steps,
         preferences,
@@ -145,15 +126,5 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> (He
         before: result.before.summary(),
         after: answers.summary(),
         chart: memory_chart(answers, new_vms, Arrival::Added),
-    };
-    let reason = [
-        Some(procedure.after.headline.clone()),
-        moves_nothing.then(|| "No running VM has to move.".to_owned()),
-        memory_use_sentence(&result.before, answers),
-    ];
-    let reason = Vec::from_iter(reason.into_iter().flatten()).join(" ");
-    (
-        approval_headline(procedure.after.status, requirements, &reason),
-        procedure,
-    )
+    }
 }

@@ -9,9 +9,7 @@ use headroom::settings::Effort;
 use headroom::what_if::WhatIf;
 use headroom_analysis::what_if::step_times::leading_move_count;
 use headroom_text::report::change::ChangeLine;
-use headroom_text::report::what_if::headlines::{
-    Headline, evacuation_headline, name_list, recovery_headline,
-};
+use headroom_text::report::what_if::headlines::{Headline, answer, name_list};
 use headroom_text::report::what_if::instructions::{
     Instruction, assumed_placement_note, departure_instructions,
 };
@@ -75,15 +73,7 @@ impl Departure {
             .map(|check| format!("Do not reboot or power off {hosts}. {}", check.finding));
         Departure {
             event,
-            headline: match event {
-                DepartureKind::Fail => {
-                    let down = locations.iter().filter(|vm| vm.host.is_none());
-                    let down: Vec<&str> = down.map(|vm| vm.name.as_str()).collect();
-                    recovery_headline(result, &down, locations.len())
-                }
-                DepartureKind::Drain => evacuation_headline(result, &format!("drain {hosts}")),
-                DepartureKind::Retire => evacuation_headline(result, &format!("retire {hosts}")),
-            },
+            headline: answer(result),
             cautions: assumed_placement_note(result)
                 .into_iter()
                 .chain(reboot_warnings)

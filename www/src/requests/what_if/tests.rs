@@ -4,7 +4,6 @@ use headroom::SummaryStatus;
 use headroom::base::Status;
 use headroom::model::{HostGroup, HostState, PlatformId, VmGroup, VmOverhead, Witness};
 use headroom::units::Memory;
-use headroom_analysis::advice::recommendation::Recommendation;
 
 use super::*;
 use crate::requests::run_sync;
@@ -70,14 +69,15 @@ fn addition_procedure_matches_the_status_and_hosts_of_its_plan() {
                 rejected += 1;
                 continue;
             };
-            let checked = Recommendation::new(&procedure.plan, Vec::new(), Effort::THOROUGH)
+            let checked = headroom::assess::assess(&procedure.plan, Effort::THOROUGH)
+                .answers
                 .expect("a valid plan");
-            assert_eq!(checked.summary.status, procedure.after.status);
+            assert_eq!(checked.summary().status, procedure.after.status);
             assert_eq!(
-                answer.headline.tone == Status::Ok,
-                checked.summary.status.recovers()
+                matches!(answer.headline.tone, Status::Ok | Status::Tight),
+                checked.summary().status.recovers()
             );
-            let cluster = &checked.answers.cluster;
+            let cluster = &checked.cluster;
             for vm in (4..4 + count).map(VmIndex) {
                 let host = cluster.host_name(cluster.vms[vm].home.expect("a host"));
                 let mut lines = procedure.steps.iter().flat_map(|step| &step.lines);

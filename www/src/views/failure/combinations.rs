@@ -1,12 +1,12 @@
 //! The results for each number of failures, and the matrix of host pairs.
 
+use crate::views::tolerance::ToleranceTable;
 use headroom::base::words::counted;
 use headroom::chart::Drawing;
 use headroom::chart::drawing::{Row, Tone};
-use headroom::model::CheckKind;
 use yew::prelude::*;
 
-use super::notes::{caveat, failure_link, simulated_note};
+use super::notes::{failure_link, simulated_note};
 use crate::kit::Card;
 use crate::kit::chart::{Chart, legend};
 use crate::kit::table::DataTable;
@@ -28,20 +28,6 @@ pub fn combinations(page: Page<'_>, answers: &ReportAnswers) -> Html {
         .first()
         .is_some_and(|row| row.marks.iter().any(|mark| mark.tone == Tone::Good));
     let first = usize::from(target > 0 && fits_without_failure).min(first_beyond_target);
-    let (max_failures, may_be_more) = answers.tolerated;
-    let tolerated = counted(
-        max_failures.into(),
-        &answers.failure_unit_noun,
-        &format!("{}s", answers.failure_unit_noun),
-    );
-    let is_conditional =
-        max_failures > 0 && !answers.verdict.summary.status.recovers() && max_failures >= target;
-    let unit = match (may_be_more, is_conditional) {
-        (true, true) => "or more, if the other checks pass",
-        (true, false) => "or more can fail",
-        (false, true) => "if the other checks pass",
-        (false, false) => "can fail",
-    };
     let mut legend_entries = answers.survival_chart.legend.clone();
     let marks = || {
         answers
@@ -52,22 +38,23 @@ pub fn combinations(page: Page<'_>, answers: &ReportAnswers) -> Html {
             .flat_map(|row| &row.marks)
     };
     legend_entries.retain(|(tone, _)| marks().any(|mark| mark.tone == *tone));
-    let lead = "The bars cover only capacity, quorum and storage.";
+
     html! {
         <>
-            { caveat(page, answers, &[CheckKind::Ha, CheckKind::Restart], lead) }
             <div class="failure-combinations">
-                <Card id="survived" class="levels" title="Failures survived" subtitle="The bars are for capacity, quorum and storage.">
-                    <p key={tolerated.clone()} class="hero">{ tolerated }{ " " }<span>{ unit }</span></p>
-                    { level_chart(page, answers, "Combinations within the target", first..first_beyond_target) }
-                    <div class="levels-beyond">{ level_chart(page, answers, "Combinations beyond the target", first_beyond_target..row_count) }</div>
-                    { legend(&legend_entries) }
+                <Card id="survived" title="Failures tolerated" subtitle="By all checks.">
+                    <ToleranceTable />
                 </Card>
                 <PairMatrix dispatch={page.dispatch.clone()} failed={page.model.view_state.failed.clone()}
                     are_pairs_beyond_target={target < 2 && answers.failure_unit_noun == "host"} note={simulated_note(page)} />
             </div>
             <details class="card failure-details">
-                <summary>{ "Worst case for each number of failures" }</summary>
+                <summary>{ "Scenarios by capacity, quorum and storage alone" }</summary>
+                <div class="levels">
+                    { level_chart(page, answers, "Combinations within the target", first..first_beyond_target) }
+                    <div class="levels-beyond">{ level_chart(page, answers, "Combinations beyond the target", first_beyond_target..row_count) }</div>
+                    { legend(&legend_entries) }
+                </div>
                 <DataTable table={answers.survival_table.clone()} />
             </details>
         </>

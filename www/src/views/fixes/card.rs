@@ -6,6 +6,7 @@
 
 use std::rc::Rc;
 
+use crate::views::tolerance::ToleranceSentence;
 use headroom::CheckState;
 use headroom::assess::checks::SummaryStatus;
 use headroom::base::words::counted;
@@ -35,14 +36,9 @@ pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let links: Html = links
         .map(|(text, target)| page.link_to(target, text))
         .collect();
-    let beyond_target = answers
-        .verdict
-        .besides
-        .first()
-        .filter(|_| summary.status.recovers());
-    let beyond_target = beyond_target.map(|text| text.to_owned());
+
     html! {
-        <FixCard plan={ShownPlan(plan.clone())} status={summary.status} {links} {beyond_target} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
+        <FixCard plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
             { what_if(page) }
         </FixCard>
     }
@@ -67,8 +63,7 @@ struct FixCardProps {
     status: SummaryStatus,
     /// Links to the inputs that resolve unconfirmed checks.
     links: Html,
-    /// A sentence on failures beyond the target, if the cluster meets its target.
-    beyond_target: Option<String>,
+
     /// The note about offline hosts, shown above the fixes.
     recovery: Html,
     dispatch: Callback<Action>,
@@ -92,7 +87,9 @@ fn FixCard(props: &FixCardProps) -> Html {
                 // A new result would collapse the controls, so they appear only after the search
                 // ends.
                 if search.is_done {
-                    { for props.beyond_target.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
+                    if is_empty && props.status.recovers() {
+                        <div class="fix-note"><ToleranceSentence /></div>
+                    }
                     <details class="what-if-details no-print" open={is_empty}>
                         <summary>{ "What if I add hosts or VMs?" }</summary>
                         { props.children.clone() }

@@ -1,9 +1,10 @@
 //! The view “Current and proposed”: both placements with their status and host load, and every VM.
 //!
-//! A worker calculates the proposal, either with the fewest moves or as a full rebalance. A plan
+//! A worker calculates the proposal, either with the fewest moves or with an even load. A plan
 //! without a current placement can *adopt* the proposal, which sets the current host of each VM.
 
 use headroom::Summary;
+use headroom_analysis::analysis::PlacementGoal;
 use yew::prelude::*;
 
 use super::{Links, moves, on_preview, recommendation, result_line};
@@ -13,8 +14,8 @@ use crate::kit::answer::blocks;
 use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, CollapsibleCard, Segment, segmented, status_pill, use_request};
 use crate::page::Page;
-use crate::report::placement::{PlacementMethod, PlacementReport, ProposedPlacement};
-use crate::report::{LoadChart, PlacementOffer, ReportAnswers};
+use crate::report::placement::{PlacementReport, ProposedPlacement};
+use crate::report::{LoadChart, PlacementOffer};
 use crate::requests::assess::PlannedHosts;
 use crate::requests::open::OpenError;
 use crate::requests::placement::ComparePlacements;
@@ -39,20 +40,13 @@ pub fn placement(page: Page<'_>) -> Html {
         .iter()
         .any(|vm| !vm.current_hosts.is_empty());
     let advice = html! {
-        <>
-            <Topic topic="alternatives" title="Other placements" on_demand=true
-                subtitle="These ignore the restart check, so they may take fewer moves and still leave a VM down." />
-            <Topic topic="balance" title="Load balancing" on_demand=true
-                subtitle="Moves that even out the hosts, each with the status after it." />
-        </>
+        <Topic topic="balance" title="Load balancing" on_demand=true
+            subtitle="Moves that even out the hosts, each with the status after it." />
     };
     html! {
         <>
-            if can_adopt {
-                { adoption_card(page, answers) }
-            }
             <PlacementComparison links={Links::new(page)} summary={answers.verdict.summary.clone()}
-                with_recommendation={!can_adopt} />
+                adoption={can_adopt.then(|| adoption_button(page))} />
             if has_current {
                 { with_preview_buttons(page, advice) }
             }
@@ -65,12 +59,10 @@ pub fn placement(page: Page<'_>) -> Html {
     }
 }
 
-/// The result for a plan without a current placement, with a button that writes the proposal into the plan.
-fn adoption_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
+/// A button that writes the proposal into a plan without a current placement.
+fn adoption_button(page: Page<'_>) -> Html {
     let (plan, dispatch) = (page.model.assessed_plan().clone(), page.dispatch.clone());
-    let text = &answers.placement;
-    let sentences = [&text.sentence].into_iter().chain(&text.spares);
-    let explanation = sentences.cloned().collect::<Vec<_>>().join(" ");
+
     let onclick = Callback::from(move |_: MouseEvent| {
         let dispatch = dispatch.clone();
         worker::send(PlannedHosts, Some(&plan), move |hosts| {
@@ -81,8 +73,7 @@ fn adoption_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
             });
         });
     });
-    let adopt = html! { <button type="button" class="primary" {onclick}>{ "Adopt this placement" }</button> };
-    html! { <section class="card">{ result_line("Every VM has a proposed host", &explanation, adopt) }</section> }
+    html! { <button type="button" class="primary" {onclick}>{ "Adopt this placement" }</button> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -90,12 +81,13 @@ struct PlacementComparisonProps {
     links: Links,
     /// The verdict for the unchanged plan.
     summary: Summary,
-    with_recommendation: bool,
+    /// The button that adopts the proposal, if the plan has no current placement.
+    adoption: Option<Html>,
 }
 
 #[component]
 fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
-    let method = use_state(|| PlacementMethod::FewestMoves);
+    let method = use_state(|| PlacementGoal::Fewest);
     let shows_all = use_state(|| false);
     let is_report = use_context::<PrintMode>().is_some();
     let request = use_request(ComparePlacements(*method));
@@ -114,7 +106,7 @@ fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         let shows_all = shows_all.clone();
         Callback::from(move |_: MouseEvent| shows_all.set(!*shows_all))
     };
-    let segment = |(option, label): (PlacementMethod, &'static str)| {
+    let segment = |(option, label): (PlacementGoal, &'static str)| {
         let method = method.clone();
         Segment {
             label: html! { label },
@@ -123,8 +115,8 @@ fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         }
     };
     let options = [
-        (PlacementMethod::FewestMoves, "Fewest moves"),
-        (PlacementMethod::Rebalance, "Full rebalance"),
+        (PlacementGoal::Fewest, "Fewest moves"),
+        (PlacementGoal::Rebalance, "Even load"),
     ];
     let has_both = comparison.current.is_some() && comparison.proposal.is_some();
     let restart_hint = if comparison.proposal.is_some() {
@@ -137,7 +129,9 @@ fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         .then(|| segmented("Proposal", options.map(segment)));
     html! {
         <div key="result" class={classes!("stack", "with-progress", request.classes())}>
-            if props.with_recommendation {
+            if let Some(button) = props.adoption.clone().filter(|_| comparison.proposal.is_some()) {
+                <section class="card">{ result_line(&comparison.recommendation.title, &comparison.recommendation.explanation, button) }</section>
+            } else {
                 <section class="card">
                     { recommendation(&comparison.recommendation, plan, links) }
                     { for comparison.moves.iter().map(|list| moves::steps(list, PAGE_SIZE)) }
@@ -199,37 +193,33 @@ fn proposed_card(
     choice: Option<Html>,
 ) -> Html {
     let (dispatch, plan) = (&props.links.dispatch, charts.plan);
-    let (label, summary) = match (&proposal.summary, &proposal.moved_plan) {
-        (Some(summary), _) => ("After this change", Some(summary)),
-        // No VM moves, so the plan's own verdict applies.
-        (None, None) => ("With this placement", Some(&props.summary)),
-        // VMs move, but the result has no verdict, so only the chart is shown.
-        (None, Some(_)) => ("", None),
+    let has_moves = proposal.moved_plan.is_some() && props.adoption.is_none();
+    let label = if has_moves {
+        "After this change"
+    } else {
+        "With this placement"
     };
-    let is_optional = proposal.moved_plan.is_some() && props.summary.status.recovers();
-    let title = if is_optional && proposal.method == PlacementMethod::Rebalance {
+    let is_optional = proposal.method == PlacementGoal::Rebalance;
+    let title = if is_optional {
         "Proposed placement (optional)"
     } else {
         "Proposed placement"
     };
     let actions = html! { <div class="no-print">{ for choice }</div> };
-    let is_unchanged =
-        proposal.method == PlacementMethod::FewestMoves && proposal.moved_plan.is_none();
+    let is_unchanged = proposal.method == PlacementGoal::Fewest && proposal.moved_plan.is_none();
     let class = classes!(is_unchanged.then_some("placement-unchanged"));
     html! {
         <Card {title} subtitle={proposal.description.clone()} {actions} {class}>
-            { summary.map_or_else(|| charts.load(&proposal.load), |summary| {
-                charts.with_status(label, summary, &proposal.load)
-            }) }
-            if proposal.method == PlacementMethod::Rebalance {
-                <div class="row-buttons no-print">
-                    if let Some(moved) = &proposal.moved_plan {
-                        <button type="button" onclick={on_preview(dispatch, plan, moved)}>{ "Preview the rebalance" }</button>
-                        <button type="button" onclick={save(&plan.0, "moves", dispatch)}>{ "Save its script" }</button>
-                    }
+            { charts.with_status(label, &proposal.summary, &proposal.load) }
+            <div class="row-buttons no-print">
+                if let Some(moved) = proposal.moved_plan.as_ref().filter(|_| is_optional) {
+                    <button type="button" onclick={on_preview(dispatch, plan, moved)}>{ "Preview the rebalance" }</button>
+                    <button type="button" onclick={save(&plan.0, "moves", dispatch)}>{ "Save its script" }</button>
+                }
+                if !is_unchanged {
                     <button type="button" onclick={save(&plan.0, "placement", dispatch)}>{ "Download as CSV" }</button>
-                </div>
-            }
+                }
+            </div>
         </Card>
     }
 }

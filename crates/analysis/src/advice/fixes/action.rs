@@ -2,14 +2,18 @@
 
 use std::mem::discriminant;
 
+use super::super::change::emptied_hosts;
 use super::super::change::split_added;
-use super::super::judge::worsened;
 use super::super::moves::moves_towards;
-use super::super::recommendation::{Change, Recommendation, difference};
+use super::super::recommendation::{Baseline, Rejection};
+use super::super::recommendation::{Change, record};
 use super::evaluation::{Deficiency, PlanEvaluation};
-use super::fix::Fix;
+use super::purpose::Fix;
 use super::step::{Cost, HostPurchase, Step};
+use crate::assess::Answers;
+use crate::assess::checks::Summary;
 use crate::assess::checks::SummaryStatus;
+use crate::cluster::HostIndex;
 use crate::model::Plan;
 use crate::settings::Effort;
 use crate::survival::Verdict;
@@ -28,6 +32,8 @@ pub struct Action {
     pub plan: Plan,
     /// The assessment of that plan.
     pub then: PlanEvaluation,
+    /// The verdict for one failure more than the target, if the action adds the capacity for it.
+    pub(super) beyond_target: Option<Summary>,
 }
 
 impl Action {
@@ -39,45 +45,77 @@ impl Action {
             changes: Vec::new(),
             plan: plan.clone(),
             then: current.clone(),
+            beyond_target: None,
         }
     }
 
-    /// Applies and assesses the changes from `plan` to `proposed`. Returns `None` if the result has
-    /// errors.
-    fn assessed(plan: &Plan, proposed: &Plan, effort: Effort) -> Option<Action> {
-        let result = Recommendation::new(plan, difference::between(plan, proposed), effort).ok()?;
-        let problems = result.problems().to_vec();
-        Some(Action {
-            steps: Vec::new(),
-            fixes: Vec::new(),
-            then: PlanEvaluation::new(&result.plan, result.answers, problems),
-            changes: result.changes,
-            plan: result.plan,
-        })
-    }
-
-    pub(super) fn from_steps(plan: &Plan, steps: Vec<Step>, effort: Effort) -> Option<Action> {
-        let mut proposed = plan.clone();
-        steps.iter().for_each(|step| step.apply(&mut proposed));
+    /// Checks some changes, whose purpose `steps` and `fixes` give. Returns `None` if the result has errors.
+    pub(super) fn new(
+        baseline: Baseline,
+        steps: Vec<Step>,
+        fixes: Vec<Fix>,
+        changes: Vec<Change>,
+    ) -> Option<Action> {
+        let (changes, plan, answers, problems) = baseline.check(changes).ok()?.into_parts();
         Some(Action {
             steps,
-            ..Action::assessed(plan, &proposed, effort)?
+            fixes,
+            then: PlanEvaluation::new(&plan, answers, problems),
+            changes,
+            plan,
+            beyond_target: None,
         })
     }
 
-    /// The action whose fixes lead to `proposed`. Returns `None` if `fixes` is empty or the result
-    /// has errors.
-    pub(super) fn from_fixes(
-        plan: &Plan,
-        fixes: Vec<Fix>,
-        proposed: &Plan,
-        effort: Effort,
-    ) -> Option<Action> {
+    pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Option<Action> {
+        let (mut plan, mut changes) = (baseline.plan.clone(), Vec::new());
+        for step in &steps {
+            changes.extend(step.apply_and_record(&mut plan));
+        }
+        Action::new(baseline, steps, Vec::new(), changes)
+    }
+
+    /// The action whose fixes set the fields in which `edited` differs. Returns `None` if `fixes` is empty or the result has errors.
+    pub(super) fn from_fixes(baseline: Baseline, fixes: Vec<Fix>, edited: &Plan) -> Option<Action> {
         fixes.first()?;
-        Some(Action {
+        Action::new(
+            baseline,
+            Vec::new(),
             fixes,
-            ..Action::assessed(plan, proposed, effort)?
-        })
+            record::settings(baseline.plan, edited),
+        )
+    }
+
+    /// The changed plan, as the start of further changes.
+    pub(super) fn baseline(&self, effort: Effort) -> Baseline<'_> {
+        Baseline::new(&self.plan, &self.then.answers, effort)
+    }
+
+    /// Why the action may not be recommended for the plan from which it starts.
+    pub(super) fn rejection(&self, baseline: Baseline) -> Option<Rejection> {
+        baseline.rejection(&self.changes, &self.plan, &self.then.answers)
+    }
+
+    /// The verdict for one failure more than the target, if the action adds the capacity for it.
+    #[doc(hidden)]
+    pub fn beyond_target(&self) -> Option<&Summary> {
+        self.beyond_target.as_ref()
+    }
+
+    /// Whether the action takes effect only after the inventory is imported again.
+    #[doc(hidden)]
+    pub fn needs_import(&self) -> bool {
+        self.fixes.iter().any(|fix| fix.traits().needs_import)
+    }
+
+    /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
+    #[doc(hidden)]
+    pub fn emptied_hosts(&self, before: &Answers) -> Vec<HostIndex> {
+        if self.steps.iter().any(|step| matches!(step, Step::Move(_))) {
+            emptied_hosts(before, &self.then.answers)
+        } else {
+            Vec::new()
+        }
     }
 
     /// This action, followed by one that starts from its plan.
@@ -119,15 +157,19 @@ impl Action {
 
     /// A sort key from the cheapest action: a setting or priority, moves, preferences, more memory,
     /// hosts. The flag marks the more expensive option within one [`Cost`].
-    pub(super) fn rank(&self) -> Option<(Cost, bool)> {
+    pub(super) fn rank(&self, current: &PlanEvaluation) -> Option<(Cost, bool)> {
         let fixes = self.fixes.iter().map(|fix| match fix {
             Fix::InstallPreferences(_) => (Cost::Moves, true),
             other => (other.cost(), false),
         });
+        // A load balancer fills an empty host again, so keeping one empty takes continued work.
+        let spare =
+            (!self.emptied_hosts(&current.answers).is_empty()).then_some((Cost::Work, false));
         self.steps
             .iter()
             .map(|step| (step.cost(), matches!(step, Step::Buy(_))))
             .chain(fixes)
+            .chain(spare)
             .max()
     }
 
@@ -136,14 +178,12 @@ impl Action {
     }
 
     /// Whether the action may be listed: no check fails afterwards, none gets worse, and it does no harm.
-    pub(super) fn is_fix_for(&self, current: &PlanEvaluation) -> bool {
-        let is_undecided = |evaluation: &PlanEvaluation| {
-            evaluation.answers.capacity_in(&evaluation.answers.levels).0 == Verdict::Undecided
-        };
+    pub(super) fn is_fix_for(&self, baseline: Baseline) -> bool {
+        let is_undecided =
+            |answers: &Answers| answers.capacity_in(&answers.levels).0 == Verdict::Undecided;
         self.then.summary.status != SummaryStatus::NotSafe
-            && worsened(&current.summary, &self.then.summary).is_none()
-            && (is_undecided(current) || !is_undecided(&self.then))
-            && !self.is_harmful()
+            && (is_undecided(baseline.answers) || !is_undecided(&self.then.answers))
+            && self.rejection(baseline).is_none()
     }
 
     /// The cost of its most expensive part.

@@ -1,6 +1,5 @@
 //! The assessment of a candidate plan, and the comparison of two.
 
-use crate::advice::judge::has_disk_space;
 use crate::assess::Answers;
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::code;
@@ -58,7 +57,7 @@ impl PlanEvaluation {
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
         let deficiencies = [
             breaks_rules.then_some(Deficiency::Rules),
-            (!has_disk_space(&answers)).then_some(Deficiency::DiskSpace),
+            (!answers.has_disk_space()).then_some(Deficiency::DiskSpace),
             patches_too_many(plan, &answers).then_some(Deficiency::Night),
         ];
         PlanEvaluation {

@@ -8,88 +8,15 @@
 use std::collections::BTreeSet;
 
 use super::PlanEvaluation;
-use super::step::Cost;
+use super::purpose::Fix;
 use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_load};
 use crate::assess::checks::{CheckState, impossible_overcommit};
 use crate::cluster::{Cluster, VmIndex};
 use crate::model::{
-    CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority, Scheduler,
-    StorageKind, WitnessPlace, member_name,
+    CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority, StorageKind,
+    WitnessPlace, member_name,
 };
-use crate::units::{CpuRatio, Memory};
-
-/// A part of an action that addresses one check of the verdict.
-#[derive(Debug, Clone, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Fix {
-    /// Enable HA for the cluster.
-    EnableHa,
-    /// Enable HA for the VMs, none of which is protected.
-    ProtectVms,
-    /// Return hosts to service, because protected VMs are down without them.
-    RestoreHosts {
-        /// The names of the hosts.
-        hosts: Vec<String>,
-        /// The names of the VMs.
-        vms: Vec<String>,
-    },
-    /// Wait until the copies on the hosts with these names have been rebuilt.
-    AwaitRebuild(Vec<String>),
-    /// Correct the failure that the import found for this check.
-    CorrectFinding(CheckKind),
-    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
-    SupplyInput(CheckKind),
-    /// Limit the vCPUs per core to the usual maximum.
-    LimitCpu(CpuRatio),
-    /// Accept the present vCPUs per core, by setting this limit.
-    AcceptCpuRatio(CpuRatio),
-    /// Switch the platform's scheduler to this mode.
-    SetScheduler(Scheduler),
-    /// Install restart preferences for this number of VMs.
-    InstallPreferences(usize),
-    /// Add rules that limit this number of VMs to the hosts that have their disks.
-    RestrictToDisks(usize),
-    /// Limit the vCPUs per core to what the measured load permits.
-    LimitCpuByLoad(CpuRatio),
-    /// Give the VMs with these names a high restart priority.
-    RaisePriority(Vec<String>),
-    /// Add this much memory to each host in service.
-    AddMemory(Memory),
-    /// Give the highly available VMs with these names disks and devices that every host has.
-    ShareDisks(Vec<String>),
-    /// Remove the memory overcommitment from the plan, because the platform has none.
-    RemoveOvercommit,
-    /// Specify that the disks are on storage that survives the failure of any site.
-    ConfirmSiteStorage,
-    /// Replace Corosync's `two_node` option with a quorum device.
-    ReplaceTwoNode,
-    /// Give the other hosts the storage, networks and devices of the VMs with these names.
-    ShareAccess(Vec<String>),
-}
-
-impl Fix {
-    /// The effort that the fix takes.
-    pub fn cost(&self) -> Cost {
-        match self {
-            // `Wish` is the cost of giving up a rule or target.
-            Fix::AcceptCpuRatio(_) => Cost::Wish,
-            Fix::AddMemory(_) => Cost::Purchase,
-            Fix::ShareDisks(_) | Fix::ShareAccess(_) => Cost::Work,
-            _ => Cost::Setting,
-        }
-    }
-
-    /// Whether it follows the steps of its action. Other fixes precede them.
-    pub fn comes_last(&self) -> bool {
-        matches!(
-            self,
-            Fix::SetScheduler(_)
-                | Fix::InstallPreferences(_)
-                | Fix::RestrictToDisks(_)
-                | Fix::RaisePriority(_)
-        )
-    }
-}
+use crate::units::CpuRatio;
 
 /// Changes the plan for each failed check that has a direct fix.
 pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> {

@@ -6,10 +6,11 @@
 
 use super::super::change::is_in_service;
 use super::super::hosts::most_common_host;
-use super::super::recommendation::{Recommendation, difference};
+use super::super::recommendation::Baseline;
+use super::super::recommendation::{Assessed, record};
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
-use super::fix::Fix;
+use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
 use crate::model::{CheckKind, FailureUnit, HostState, Plan};
@@ -39,11 +40,11 @@ fn is_needed(current: &PlanEvaluation) -> bool {
 }
 
 fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
-    Recommendation::checked(plan, difference::between(plan, proposed), effort).is_ok_and(|result| {
-        result.summary.status != SummaryStatus::NotSafe
+    Assessed::quick(plan, record::settings(plan, proposed), effort).is_ok_and(|result| {
+        result.summary().status != SummaryStatus::NotSafe
             && CHECKS
                 .iter()
-                .all(|check| result.summary.state(*check).is_acceptable())
+                .all(|check| result.summary().state(*check).is_acceptable())
     })
 }
 
@@ -65,7 +66,11 @@ pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) 
     amounts.retain(|added| *added <= installed && added.times(8) >= installed);
     let added =
         *amounts.get(amounts.partition_point(|added| !passes(plan, &upgraded(*added), effort)))?;
-    Action::from_fixes(plan, vec![Fix::AddMemory(added)], &upgraded(added), effort)
+    Action::from_fixes(
+        Baseline::new(plan, &current.answers, effort),
+        vec![Fix::AddMemory(added)],
+        &upgraded(added),
+    )
 }
 
 /// The smallest sufficient purchase of hosts of the most common class.
@@ -78,7 +83,7 @@ pub(super) fn add_hosts(plan: &Plan, current: &PlanEvaluation, effort: Effort) -
             step.apply(&mut proposed);
             passes(plan, &proposed, effort)
         })?;
-    Action::from_steps(plan, vec![step], effort)
+    Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
 }
 
 /// Candidate purchases of the most common host class, the smallest first. If sites or fault domains

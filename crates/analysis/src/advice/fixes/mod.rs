@@ -9,16 +9,17 @@
 //! worse, so it contains every step that this takes.
 //!
 //! [`Step`] and [`Fix`] record the purpose of each part of an action, from which its cost and its
-//! wording follow. [`Action::changes`] is the only record of its effect. It is derived from the plan
-//! that the steps and fixes propose, and it is what gets assessed and what a what-if accepts.
+//! wording follow. [`Action::changes`] is the only record of its effect. Each search records
+//! these changes with their purpose. They are what gets checked, and what a what-if accepts.
 //!
 //! | File | Contents |
 //! |---|---|
 //! | [`evaluation`] | The assessment of a plan, and the comparison of two |
 //! | [`step`], [`setting_change`] | Changes to hosts, VMs, quorum, storage and settings |
-//! | `fix` | Direct fixes for single checks, such as enabling HA |
+//! | `more_vms` | A free change that raises the headroom |
+//! | `purpose`, `fix` | Direct fixes for single checks, such as enabling HA |
 //! | `search`, `disks`, `witness` | The search for steps |
-//! | `restart`, `restart_moves` | The search for fixes of the restart check |
+//! | `restart` | The search for fixes of the restart check |
 //! | `hardware` | More memory or more hosts, with no other change |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `action`, `planner` | The combination of all these into actions |
@@ -29,9 +30,11 @@ mod effect;
 pub mod evaluation;
 mod fix;
 mod hardware;
+pub(crate) mod more_vms;
 mod planner;
-mod restart;
-mod restart_moves;
+mod purpose;
+pub(crate) mod restart;
+
 mod search;
 pub mod setting_change;
 pub mod step;
@@ -40,7 +43,7 @@ mod witness;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use super::judge::assess_current;
+use super::recommendation::assess_current;
 use super::shared::SharedSearches;
 use crate::assess::Assessment;
 use crate::base::sorting::sort_by_key;
@@ -49,8 +52,9 @@ use crate::packing::budget;
 use crate::settings::Effort;
 pub use action::Action;
 pub use evaluation::{Deficiency, PlanEvaluation};
-pub use fix::Fix;
+pub use more_vms::HeadroomGain;
 use planner::ActionCandidates;
+pub use purpose::Fix;
 pub use setting_change::SettingChange;
 pub use step::{HostPurchase, PlacementChange, Step};
 
@@ -161,7 +165,7 @@ impl RecommendedActions {
                 Reverse(action.then.survival_rank(target)),
                 !action.then.improves_on(current),
                 Reverse(recovers.then_some(action.then.summary.status)),
-                action.rank(),
+                action.rank(current),
                 action.purchase_size(),
                 deficiencies,
             )

@@ -8,15 +8,18 @@
 
 use std::rc::Rc;
 
-use super::super::judge::worsened;
+use super::super::recommendation::{Baseline, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
-use super::fix::{Fix, for_failed, for_unconfirmed};
+use super::fix::{for_failed, for_unconfirmed};
+use super::more_vms;
+use super::purpose::Fix;
 use super::{Step, hardware, restart, search};
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::model::{CheckKind, Plan};
 use crate::settings::Effort;
+use crate::survival::Verdict;
 
 /// How often the search continues from the best action that leaves the cluster unsafe.
 const MAX_CONTINUATIONS: u32 = 2;
@@ -38,7 +41,9 @@ pub(super) fn actions(
     effort: Effort,
     progress: &mut dyn FnMut(&ActionCandidates),
 ) -> ActionCandidates {
+    let baseline = Baseline::new(plan, &current.answers, effort);
     let mut planner = ActionPlanner {
+        baseline,
         current,
         shared,
         effort,
@@ -47,10 +52,16 @@ pub(super) fn actions(
     };
     let mut fixed = plan.clone();
     let fixes = for_failed(&mut fixed, current);
-    let start = Action::from_fixes(plan, fixes, &fixed, effort);
+    let start = Action::from_fixes(baseline, fixes, &fixed);
     let start = start.unwrap_or_else(|| Action::unchanged(plan, current));
     if start.then.summary.status == SummaryStatus::Unconfirmed {
         planner.confirm(&start);
+    }
+    if current.summary.status == SummaryStatus::Tight
+        && current.answers.is_full()
+        && let Some(gain) = more_vms::find(baseline, 0)
+    {
+        planner.record(gain.action);
     }
     planner.continue_from(&start);
     let mut last = Rc::new(start);
@@ -67,6 +78,7 @@ pub(super) fn actions(
 }
 
 struct ActionPlanner<'a> {
+    baseline: Baseline<'a>,
     current: &'a PlanEvaluation,
     shared: &'a SharedSearches,
     effort: Effort,
@@ -78,17 +90,17 @@ impl ActionPlanner<'_> {
     /// Offers an action by itself, and with whatever else its plan needs.
     fn continue_from(&mut self, start: &Action) {
         let effort = self.effort;
+        let shared = start.is_empty().then_some(self.shared);
         if !start.is_empty() {
             self.record(start.clone());
         }
         if needs_restart_fix(&start.then) {
-            for fix in restart::fixes(&start.plan, &start.then, effort) {
+            for fix in restart::fixes(start.baseline(effort), shared) {
                 self.record(start.followed_by(fix));
             }
         }
         // Optional improvements are searched only for the plan as it is.
         if start.is_empty() || fails_non_restart_check(&start.then) {
-            let shared = start.is_empty().then_some(self.shared);
             search::actions(&start.plan, &start.then, shared, effort, &mut |action| {
                 // An optional improvement is not combined with a fix that works without it.
                 if action.is_optional(&start.then)
@@ -127,7 +139,7 @@ impl ActionPlanner<'_> {
             {
                 return;
             }
-            match Action::from_fixes(&start.plan, fixes, &plan, self.effort) {
+            match Action::from_fixes(start.baseline(self.effort), fixes, &plan) {
                 Some(action) if fails_non_restart_check(&action.then) => {
                     self.continue_from(&start.followed_by(action));
                 }
@@ -141,7 +153,7 @@ impl ActionPlanner<'_> {
     fn finish(&mut self, action: Action) {
         let (plan, after, effort) = (&action.plan, &action.then, self.effort);
         let cheapest = || {
-            let without_purchase = restart::fixes(plan, after, effort).next();
+            let without_purchase = restart::fixes(action.baseline(effort), None).next();
             without_purchase.or_else(|| hardware::add_hosts(plan, after, effort))
         };
         let fix = needs_restart_fix(after).then(cheapest).flatten();
@@ -153,16 +165,26 @@ impl ActionPlanner<'_> {
 
     /// Records an action as a fix if it is complete, or as the partial action if it is the best so
     /// far.
-    fn record(&mut self, action: Action) {
+    fn record(&mut self, mut action: Action) {
         if action.ignores_dependency() {
             return;
         }
         let candidates = &mut self.candidates;
-        if action.is_fix_for(self.current) {
+        if action.is_fix_for(self.baseline) {
             let is_same = |existing: &Rc<Action>| {
                 existing.cost() == action.cost() && existing.plan == action.plan
             };
             if !candidates.fixes.iter().any(is_same) {
+                let next = self.current.answers.cluster.failures.saturating_add(1);
+                if action.then.survives(next)
+                    && self.current.answers.verdict_on(next) == Verdict::Fails
+                {
+                    action.beyond_target = Some(action.then.answers.summary_for(
+                        &action.plan,
+                        next,
+                        self.effort,
+                    ));
+                }
                 candidates.fixes.push(Rc::new(action));
                 (self.progress)(candidates);
             }
@@ -179,12 +201,12 @@ impl ActionPlanner<'_> {
             .partial
             .as_ref()
             .map_or(self.current, |existing| &existing.then);
-        let is_harmless = worsened(&self.current.summary, &action.then.summary).is_none();
+        let rejection = action.rejection(self.baseline);
         // A direct fix can uncover a failure that it does not cause, so it is always worth continuing from.
         let is_first = candidates.partial.is_none() && !action.fixes.is_empty();
         let is_unsafe = self.current.summary.status == SummaryStatus::NotSafe;
-        let is_better = is_first || is_harmless && score(&action.then) > score(best);
-        if is_unsafe && is_better && !action.is_harmful() {
+        let is_better = is_first || rejection.is_none() && score(&action.then) > score(best);
+        if is_unsafe && is_better && rejection != Some(Rejection::DisturbsVms) {
             candidates.partial = Some(Rc::new(action));
         }
     }

@@ -6,23 +6,21 @@
 
 use std::collections::BTreeSet;
 
-use super::super::change::{host_names_by_group, placed};
-use super::super::judge::assess_proposed;
-use super::super::moves::moves_towards;
-use super::super::recommendation::names::vm_labels;
-use super::super::recommendation::{Change, Recommendation};
+use super::super::recommendation::{Assessed, Change};
+use super::super::recommendation::{Baseline, record};
+use super::super::relocation::{Relocation, relocate};
+use super::super::shared::SharedSearches;
 use super::action::Action;
-use super::evaluation::PlanEvaluation;
-use super::fix::Fix;
-use super::restart_moves;
-use super::step::{PlacementChange, Step};
+use super::purpose::Fix;
+use crate::edit::names::vm_labels;
+
+use super::step::Step;
 use crate::assess::{Answers, Basis};
 use crate::cluster::{Dimension, VmIndex};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
 use crate::model::{CheckKind, Plan, Priority, Scheduler};
 use crate::packing::budget;
 use crate::scheduler::{RestartState, restart_preferences, supports_preferences};
-use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::units::CpuRatio;
 
@@ -30,32 +28,58 @@ use crate::units::CpuRatio;
 /// that are at least as large.
 const SINGLE_VM_ROUNDS: usize = 6;
 
-type FixSearch = fn(&Plan, &Answers, Effort) -> Option<Action>;
+/// The ways to fix the restart check, from the least effort.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Method {
+    Mode,
+    Priorities,
+    Moves,
+    Preferences,
+    ModeWithPlacement,
+}
+
+impl Method {
+    pub(crate) const ALL: [Method; 5] = [
+        Method::Mode,
+        Method::Priorities,
+        Method::Moves,
+        Method::Preferences,
+        Method::ModeWithPlacement,
+    ];
+
+    /// The action after which the restart check passes, if this method finds one.
+    pub(crate) fn fix(self, baseline: Baseline, shared: Option<&SharedSearches>) -> Option<Action> {
+        let restart = &baseline.answers.restart;
+        // An import note can leave the check open although the simulation succeeds.
+        let is_needed =
+            restart.state != RestartState::Pass || baseline.answers.spread_concern().is_some();
+        // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
+        let needs_rule = restart
+            .finding
+            .as_ref()
+            .is_some_and(|finding| !finding.misplaced.is_empty());
+        if !is_needed || needs_rule && self != Method::Preferences {
+            return None;
+        }
+        let action = budget::trial(|| match self {
+            Method::Mode => switch_mode(baseline),
+            Method::Priorities => raise_priorities(baseline),
+            Method::Moves => move_vms(baseline, shared),
+            Method::Preferences => install_preferences(baseline),
+            Method::ModeWithPlacement => mode_with_placement(baseline),
+        });
+        action.filter(|action| passes(action) && action.is_fix_for(baseline))
+    }
+}
 
 /// The actions after which the restart check passes. Each is searched when the iterator reaches it.
 pub(super) fn fixes<'a>(
-    plan: &'a Plan,
-    current: &'a PlanEvaluation,
-    effort: Effort,
+    baseline: Baseline<'a>,
+    shared: Option<&'a SharedSearches>,
 ) -> impl Iterator<Item = Action> + 'a {
-    // An import note can leave the check open although the simulation succeeds.
-    let is_needed = current.answers.restart.state != RestartState::Pass
-        || current.answers.spread_concern().is_some();
-    // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
-    let searches: &[FixSearch] = match &current.answers.restart.finding {
-        Some(finding) if !finding.misplaced.is_empty() => &[install_preferences],
-        _ => &[
-            switch_mode,
-            raise_priorities,
-            move_vms,
-            install_preferences,
-            mode_with_placement,
-        ],
-    };
-    let searches = searches.iter().filter(move |_| is_needed);
-    let actions =
-        searches.filter_map(move |search| budget::trial(|| search(plan, &current.answers, effort)));
-    actions.filter(move |action| passes(action) && action.is_fix_for(current))
+    Method::ALL
+        .into_iter()
+        .filter_map(move |method| method.fix(baseline, shared))
 }
 
 fn passes(action: &Action) -> bool {
@@ -68,20 +92,26 @@ fn passes(action: &Action) -> bool {
 }
 
 /// For a plan without current hosts, another scheduler mode together with the placement that is proposed for it.
-fn mode_with_placement(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
+fn mode_with_placement(baseline: Baseline) -> Option<Action> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
     if answers.basis != Basis::Planned || answers.restart.state == RestartState::Pass {
         return None;
     }
     offered_modes(plan).into_iter().find_map(|mode| {
         let mut changed = plan.clone();
         changed.policy.scheduler = Some(mode);
-        let passing = assess_proposed(&changed, effort)
-            .filter(|assessed| assessed.restart.state == RestartState::Pass)?;
-        let moved = move_vms(plan, &passing, effort)?;
+        let passing = Assessed::new(&changed, Vec::new(), effort)
+            .ok()
+            .filter(|result| result.answers().restart.state == RestartState::Pass)?;
+        let moved = Action::from_steps(baseline, vec![adoption(plan, passing.answers())])?;
         if passes(&moved) {
             return Some(moved);
         }
-        Some(moved.followed_by(switch_mode(&moved.plan, &moved.then.answers, effort)?))
+        Some(moved.followed_by(switch_mode(moved.baseline(effort))?))
     })
 }
 
@@ -93,7 +123,8 @@ fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
 }
 
 /// Switches to the first scheduler mode that passes the restart check and is harmless to apply.
-fn switch_mode(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
+fn switch_mode(baseline: Baseline) -> Option<Action> {
+    let Baseline { plan, answers, .. } = baseline;
     let succeeds = |mode: &Scheduler| {
         let simulator = answers.simulator.with_scheduler(*mode);
         simulator.passes(&answers.cluster, answers.assumed_placement())
@@ -113,13 +144,18 @@ fn switch_mode(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action>
         {
             proposed.policy.vcpus_per_core = Some(CpuRatio::new(1));
         }
-        Action::from_fixes(plan, vec![Fix::SetScheduler(mode)], &proposed, effort)
+        Action::from_fixes(baseline, vec![Fix::SetScheduler(mode)], &proposed)
     });
-    actions.find(|action| !action.is_harmful())
+    actions.find(|action| action.rejection(baseline).is_none())
 }
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
-fn install_preferences(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
+fn install_preferences(baseline: Baseline) -> Option<Action> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
     if !supports_preferences(plan.platform) {
         return None;
     }
@@ -133,24 +169,26 @@ fn install_preferences(plan: &Plan, answers: &Answers, effort: Effort) -> Option
         (pinned > 0).then_some(Fix::InstallPreferences(pinned)),
     ];
     let (cluster, fixes) = (&answers.cluster, fixes.into_iter().flatten().collect());
+    let preferences = record::preferences(plan, cluster, &suggested);
     if answers.basis != Basis::Planned {
-        return Action::from_fixes(plan, fixes, &suggested.applied_to(plan, cluster), effort);
+        return Action::new(baseline, Vec::new(), fixes, preferences);
     }
     // Preferences work only in the placement that they were made for.
-    let proposed = suggested.applied_to(&placed(plan, cluster, &answers.placement), cluster);
-    let moved = PlacementChange {
-        cluster: cluster.clone(),
-        moves: None,
-        places: host_names_by_group(plan, cluster, &answers.placement),
-    };
-    Some(Action {
-        steps: vec![Step::Move(Box::new(moved))],
-        ..Action::from_fixes(plan, fixes, &proposed, effort)?
-    })
+    let changes = [
+        record::moves_to(plan, cluster, &answers.placement),
+        preferences,
+    ]
+    .concat();
+    Action::new(baseline, vec![adoption(plan, answers)], fixes, changes)
 }
 
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
-fn raise_priorities(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
+fn raise_priorities(baseline: Baseline) -> Option<Action> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
     if !answers.simulator.orders_by_priority() {
         return None;
     }
@@ -187,32 +225,46 @@ fn raise_priorities(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Ac
             vm: vm.clone(),
             priority: Priority::High.word().key.to_owned(),
         };
-        let result =
-            Recommendation::checked(plan, names.iter().map(raise).collect(), effort).ok()?;
-        if result.answers.restart.state == RestartState::Pass {
-            return Action::from_fixes(plan, vec![Fix::RaisePriority(names)], &result.plan, effort);
+        let changes: Vec<Change> = names.iter().map(raise).collect();
+        let result = Assessed::quick(plan, changes.clone(), effort).ok()?;
+        if result.answers().restart.state == RestartState::Pass {
+            return Action::new(
+                baseline,
+                Vec::new(),
+                vec![Fix::RaisePriority(names)],
+                changes,
+            );
         }
-        finding = result.answers.restart.finding;
+        finding = result.answers().restart.finding.clone();
     }
     None
 }
 
 /// Moves VMs to a placement that passes the restart check. A plan without a current placement
 /// adopts the proposed one.
-fn move_vms(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Action> {
-    let cluster = &answers.cluster;
-    let placement = match answers.restart.state {
-        RestartState::Pass => answers.placement.clone(),
-        _ => restart_moves::search(answers, effort)?,
+fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Option<Action> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
+    let failures = answers.cluster.failures;
+    let step = match shared {
+        _ if answers.basis == Basis::Planned => adoption(plan, answers),
+        Some(shared) => Step::moving(plan, shared.relocation(plan, failures, effort).ok()?),
+        None => Step::moving(plan, relocate(plan, None, failures, effort).ok()?),
     };
-    let moves = moves_towards(cluster, &placement, &answers.migration);
-    if moves.as_ref().is_some_and(|moves| !moves.stuck.is_empty()) {
-        return None;
-    }
-    let moved = PlacementChange {
-        cluster: cluster.clone(),
-        moves,
-        places: host_names_by_group(plan, cluster, &placement),
-    };
-    Action::from_steps(plan, vec![Step::Move(Box::new(moved))], effort)
+    Action::from_steps(baseline, vec![step])
+}
+
+/// The step that adopts the proposed placement of a plan without a current one.
+fn adoption(plan: &Plan, answers: &Answers) -> Step {
+    Step::moving(
+        plan,
+        Relocation {
+            cluster: answers.cluster.clone(),
+            placement: answers.placement.clone(),
+            moves: None,
+        },
+    )
 }

@@ -13,12 +13,13 @@
 //! steps and moves come first, and are combined only if none is a solution. Settings, readiness
 //! remedies and purchases follow. Dropping rules is the last resort.
 
-use super::super::change::{host_names_by_group, tolerating};
 use super::super::growth::{grown, growth};
 use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
-use super::super::judge::worsened;
-use super::super::moves::{Advice, fewest_moves, moves_towards};
-use super::super::recommendation::{Change, Recommendation};
+use super::super::moves::moves_towards;
+use super::super::recommendation::Baseline;
+use super::super::recommendation::worsened;
+use super::super::recommendation::{Assessed, Change};
+use super::super::relocation::{LARGE_CLUSTER_UNITS, Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::disks::{disk_space_steps, storage_survival_steps};
@@ -26,21 +27,18 @@ use super::hardware;
 use super::witness::{
     can_tie, witness_for_more_hosts, witness_for_quorum, witness_for_sites, witness_for_tie,
 };
-use super::{Deficiency, HostPurchase, PlacementChange, PlanEvaluation, SettingChange, Step};
-use crate::assess::{Answers, Basis, downtimes_ignoring_capacity};
+use super::{Deficiency, HostPurchase, PlanEvaluation, SettingChange, Step};
+use crate::assess::{Answers, Basis};
 use crate::model::{FailureUnit, HostState, Plan, RuleKind};
 use crate::outage::service::{has_anti_affinity, spread_nodes};
 use crate::packing::budget;
-use crate::placement::{self, Answer};
 use crate::settings::Effort;
 use crate::survival::{Health, Verdict};
 use crate::units::Memory;
-use crate::validate;
 
 /// Growth beyond this month is ignored, because hosts are not ordered two years ahead.
 const MAX_LEAD_MONTHS: u32 = 24;
-/// Clusters with more units get a reduced search, because each step takes longer.
-const LARGE_CLUSTER_UNITS: u64 = 1_000;
+
 /// The readiness check that the redundant VMs of a service run on separate hosts.
 const SEPARATION_CHECK: &str = "S1";
 /// The readiness check that any site may fail.
@@ -152,7 +150,7 @@ impl StepSearch<'_> {
         {
             return None;
         }
-        Action::from_steps(self.plan, steps, self.effort)
+        Action::from_steps(self.baseline(), steps)
     }
 
     fn record_if_better(&mut self, action: Action) {
@@ -183,59 +181,43 @@ impl StepSearch<'_> {
         }
     }
 
-    /// Tries moves that separate service nodes, fix rule violations or survive the failures. Soft
-    /// anti-affinity rules are treated as hard where possible.
+    /// Tries moves that separate service nodes, fix rule violations or survive the failures.
     fn try_moves(&mut self) {
-        let cluster = &self.current.answers.cluster;
-        let is_soft = !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
-        let mut strict = self.plan.clone();
-        strict.policy.anti_affinity_is_hard = Some(true);
-        for rule in strict
-            .rules
-            .iter_mut()
-            .filter(|rule| rule.kind == RuleKind::AntiAffinity)
-        {
-            rule.hard = Some(true);
+        let (cluster, effort) = (&self.current.answers.cluster, self.effort);
+        let mut steps = Vec::from_iter(separate_service_nodes(self.plan, &self.current.answers));
+        if !self.current.survives(self.failures) {
+            steps.extend(self.moves_for(self.failures));
         }
-        let target = cluster.failures;
-        // Each attempt is a plan and a number of failures to survive.
-        let first_solution = |attempts: &[(&Plan, u32)]| {
-            let mut attempts = attempts.iter();
-            attempts.find_map(|(plan, failures)| {
-                cached_move_step(
-                    plan,
-                    *failures,
-                    self.shared.filter(|_| *failures == target),
-                    self.effort,
-                )
-            })
-        };
         // If no placement survives the target, the attempt with 0 failures still fixes the rules.
-        let for_anti_affinity = cluster
-            .violates_anti_affinity()
-            .then(|| first_solution(&[(&strict, target), (&strict, 0)]));
-        let for_survival = if self.current.survives(self.failures) {
-            None
-        } else {
-            let attempts = [(&strict, self.failures), (self.plan, self.failures)];
-            // Fall back to the plan's own rules only if some of them are soft.
-            first_solution(&attempts[..1 + usize::from(is_soft)])
-        };
-        let for_rules = if self.current.lacks.contains(&Deficiency::Rules) {
-            first_solution(&[(self.plan, target), (self.plan, 0)])
-        } else {
-            None
-        };
-        let for_services = separate_service_nodes(self.plan, &self.current.answers);
-        let steps = [
-            for_services,
-            for_anti_affinity.flatten(),
-            for_survival,
-            for_rules,
-        ];
-        for step in steps.into_iter().flatten() {
+        if cluster.breaks_rules() {
+            steps.extend(
+                self.moves_for(cluster.failures)
+                    .or_else(|| self.moves_for(0)),
+            );
+        }
+        if cluster.violates_anti_affinity() && !cluster.exclusion_is_hard {
+            let strict = with_hard_anti_affinity(self.plan);
+            steps.extend(
+                move_step(&strict, cluster.failures, effort)
+                    .or_else(|| move_step(&strict, 0, effort)),
+            );
+        }
+        for step in steps {
             self.offer(vec![step]);
         }
+    }
+
+    fn moves_for(&self, failures: u32) -> Option<Step> {
+        let Some(shared) = self.shared else {
+            return move_step(self.plan, failures, self.effort);
+        };
+        let relocation =
+            budget::trial(|| shared.relocation(self.plan, failures, self.effort)).ok()?;
+        Some(Step::moving(self.plan, relocation))
+    }
+
+    fn baseline(&self) -> Baseline<'_> {
+        Baseline::new(self.plan, &self.current.answers, self.effort)
     }
 
     /// Tries steps in combination, because quorum, storage and capacity may all need a fix.
@@ -468,18 +450,18 @@ impl StepSearch<'_> {
             .into_iter()
             .chain(purchases);
         let covers_growth = |action: &Action| {
-            let after_growth = Recommendation::checked(
+            let after_growth = Assessed::quick(
                 &action.plan,
                 vec![Change::Grow { months: month }],
                 self.effort,
             );
             after_growth.is_ok_and(|after_growth| {
-                worsened(&self.current.summary, &after_growth.summary).is_none()
+                worsened(&self.current.summary, after_growth.summary()).is_none()
             })
         };
         let sufficient = candidates
             .filter(|steps| !steps.is_empty())
-            .filter_map(|steps| Action::from_steps(self.plan, steps, self.effort))
+            .filter_map(|steps| Action::from_steps(self.baseline(), steps))
             .find(covers_growth);
         if let Some(action) = sufficient {
             self.record(action);
@@ -581,64 +563,24 @@ fn return_to_service(plan: &Plan) -> Option<Step> {
     (!groups.is_empty()).then_some(Step::Return(groups))
 }
 
-/// The fewest moves after which these failures are survived, considering capacity only.
+/// The moves after which these failures are survived.
 fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
-    cached_move_step(plan, failures, None, effort)
-}
-
-/// Like [`move_step`], but uses the cache in `shared` if there is one.
-fn cached_move_step(
-    plan: &Plan,
-    failures: u32,
-    shared: Option<&SharedSearches>,
-    effort: Effort,
-) -> Option<Step> {
-    let cluster = validate::cluster(&tolerating(plan, failures))?;
-    // Scale the effort down, because with thousands of VMs this search takes longer than all
-    // others.
-    let effort = Effort {
-        joint_steps: effort.joint_steps / (cluster.units.len() as u64 / LARGE_CLUSTER_UNITS).max(1),
-        ..effort
-    };
-    let planned = budget::trial(|| placement::plan(&cluster, failures, effort));
-    // `apart` lists the affinity groups whose members currently run on different hosts.
-    if matches!(planned, Answer::Impossible(_)) && cluster.apart.is_empty() {
-        return None;
-    }
-    let times = downtimes_ignoring_capacity(plan, &cluster);
-    let advice = budget::trial(|| match shared {
-        Some(shared) => shared.moves(&cluster, &planned, &times, effort),
-        None => fewest_moves(&cluster, &planned, &times, effort),
-    });
-    // Moves with `refuted` only make the placement legal, and do not survive the failures.
-    let (placement, moves) = match (advice, planned) {
-        (Advice::Moves(moves), _) if moves.refuted.is_none() => {
-            (moves.leads_to(&cluster), Some(moves))
-        }
-        // A split affinity group must still be reunited, even if the failures require no move.
-        (Advice::Safe, _) if cluster.apart.is_empty() => return None,
-        (Advice::Impossible(_) | Advice::Moves(_), _) => return None,
-        (_, Answer::Placed(planned)) => {
-            let moves = moves_towards(&cluster, &planned.placement, &times);
-            (planned.placement, moves)
-        }
-        _ => return None,
-    };
-    Some(Step::Move(Box::new(PlacementChange {
-        places: host_names_by_group(plan, &cluster, &placement),
-        cluster,
-        moves,
-    })))
+    let relocation = budget::trial(|| relocate(plan, None, failures, effort)).ok()?;
+    Some(Step::moving(plan, relocation))
 }
 
 /// The moves after which each service keeps enough nodes, whichever host fails.
 fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Step> {
-    let (cluster, placement) = (answers.cluster.clone(), spread_nodes(plan, answers)?);
-    Some(Step::Move(Box::new(PlacementChange {
-        places: host_names_by_group(plan, &cluster, &placement),
-        moves: moves_towards(&cluster, &placement, &answers.migration),
-        cluster,
-    })))
+    let placement = spread_nodes(plan, answers)?;
+    let moves = moves_towards(&answers.cluster, &placement, &answers.migration);
+    Some(Step::moving(
+        plan,
+        Relocation {
+            cluster: answers.cluster.clone(),
+            placement,
+            moves,
+        },
+    ))
 }
 
 /// Searches for the [`purchase_options`] that survive these failures.
@@ -672,4 +614,15 @@ fn purchase_options(purchases: &Purchases) -> Vec<Vec<HostPurchase>> {
     let advised = purchases.advised().map(|(class, _)| class);
     let classes = advised.into_iter().chain(&purchases.in_new_places);
     classes.filter_map(to_option).collect()
+}
+
+fn with_hard_anti_affinity(plan: &Plan) -> Plan {
+    let mut strict = plan.clone();
+    strict.policy.anti_affinity_is_hard = Some(true);
+    for rule in &mut strict.rules {
+        if rule.kind == RuleKind::AntiAffinity {
+            rule.hard = Some(true);
+        }
+    }
+    strict
 }

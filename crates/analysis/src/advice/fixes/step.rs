@@ -1,11 +1,18 @@
 //! The steps that an action can contain, and their relative cost.
 
-use super::super::change::{add_drives, move_to, with_hosts, with_hosts_in};
+use std::collections::BTreeMap;
+
+use super::super::change::host_names_by_group;
+use super::super::change::{add_drives, with_hosts, with_hosts_in};
 use super::super::moves::Moves;
+use super::super::recommendation::{Change, record};
+use super::super::relocation::Relocation;
 use super::setting_change::SettingChange;
 use crate::assess::blocking_rules::VmRule;
 use crate::cluster::Cluster;
+use crate::edit::move_to;
 use crate::model::{FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace};
+use crate::scheduler::even_spread;
 use crate::units::DiskSpace;
 
 /// One change to a cluster, which can be applied to its plan.
@@ -79,6 +86,32 @@ pub struct PlacementChange {
     pub places: Vec<Vec<String>>,
 }
 
+impl PlacementChange {
+    /// How many moves lead to the new placement from an even spread, if the plan has no current one.
+    #[doc(hidden)]
+    pub fn moves_from_even_spread(&self) -> Option<u64> {
+        let cluster = &self.cluster;
+        if cluster
+            .units
+            .iter()
+            .any(|unit| unit.current_host().is_some())
+        {
+            return None;
+        }
+        let mut surplus = BTreeMap::new();
+        for (unit, host) in cluster.units.iter().zip(even_spread(cluster)?.0) {
+            let vm = &cluster.vms[*unit.vms.first()?];
+            let hosts = self.places.get(vm.group)?;
+            let new_host = hosts.get(vm.member as usize).or(hosts.first())?;
+            *surplus
+                .entry((unit.kind, cluster.host_name(host?)))
+                .or_insert(0_i64) += 1;
+            *surplus.entry((unit.kind, new_host.clone())).or_insert(0) -= 1;
+        }
+        Some(surplus.into_values().map(|count| count.max(0) as u64).sum())
+    }
+}
+
 /// A purchase of identical hosts.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HostPurchase {
@@ -129,6 +162,30 @@ impl Step {
             Step::BuyLater { .. } | Step::Enlarge { .. } | Step::AddDrives { .. } => Cost::Later,
             Step::Buy(_) => Cost::Purchase,
             Step::Lift(_) => Cost::Wish,
+        }
+    }
+
+    /// The step that leads to a new placement.
+    pub(super) fn moving(plan: &Plan, relocation: Relocation) -> Step {
+        let Relocation {
+            cluster,
+            placement,
+            moves,
+        } = relocation;
+        Step::Move(Box::new(PlacementChange {
+            places: host_names_by_group(plan, &cluster, &placement),
+            cluster,
+            moves,
+        }))
+    }
+
+    /// Applies the step to a plan, and returns it as changes.
+    pub(super) fn apply_and_record(&self, plan: &mut Plan) -> Vec<Change> {
+        let before = plan.clone();
+        self.apply(plan);
+        match self {
+            Step::Move(moved) => record::moves_to_hosts(&before, &moved.places),
+            _ => record::settings(&before, plan),
         }
     }
 

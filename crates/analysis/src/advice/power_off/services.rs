@@ -1,7 +1,7 @@
 //! Expresses redundant services as soft anti-affinity rules, so that their nodes stay on separate
 //! hosts when hosts are powered off.
 
-use crate::advice::change::single_vms;
+use crate::edit::names::single_vms;
 use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind};
 use crate::settings::service::has_node_failover;
 

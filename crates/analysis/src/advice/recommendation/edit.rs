@@ -9,15 +9,19 @@
 use std::collections::BTreeMap;
 
 use super::change::Change;
-use super::names;
 use super::setting::Assignment;
-use crate::advice::change::{move_to, with_hosts, with_vms};
+use crate::advice::change::with_hosts;
+use crate::edit::{
+    move_to, names, new_vms, remove_host, remove_vm, resize_host, resize_vm, set_state,
+};
+use crate::model::{member_index, member_name};
+
 use crate::advice::hosts::most_common_host;
 use crate::advice::projection::{MAX_MONTHS, grown};
 use crate::base::problem::{Place, Problem};
 use crate::base::{Interner, code};
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory, fresh_name};
+use crate::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, fresh_name};
 use crate::units::{Memory, excerpt};
 
 /// How a host leaves the cluster.
@@ -58,14 +62,6 @@ fn check_count(count: u32, present: u64, limit: u64, kind: &str) -> Result<(), P
         limit.saturating_sub(present)
     );
     Err(invalid(format!("{count} {kind} cannot be added."), &action))
-}
-
-/// Sets the memory and cores, and keeps the number of threads per core.
-fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
-    host.threads = host
-        .threads
-        .map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
-    (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
 }
 
 impl EditedPlan {
@@ -158,20 +154,45 @@ impl EditedPlan {
     fn add_vms(&mut self, count: u32, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
         let plan = &self.plan;
         check_count(count, plan.vm_count(), MAX_VMS, "VMs")?;
-        let used_names = plan
-            .vms
-            .iter()
-            .chain(&self.new_vms)
-            .map(|vm| (vm.name.as_str(), vm.count));
-        let name = fresh_name(used_names, "new-vm1", count);
         let size = ProbeVm {
             memory: Memory::from_mib(memory_mib.into()),
             vcpus,
         };
-        // `with_vms` gives the new group average disks. Only that group is kept.
-        let added = with_vms(plan, size, count).vms.pop();
-        self.new_vms.extend(added.map(|vm| VmGroup { name, ..vm }));
+        self.new_vms.push(new_vms(plan, &self.new_vms, size, count));
         Ok(())
+    }
+
+    /// Renames the groups of new VMs. An empty name is generated.
+    pub(crate) fn with_names(mut self, names: &[&str]) -> Result<EditedPlan, Problem> {
+        for (position, name) in names.iter().enumerate().take(self.new_vms.len()) {
+            let count = self.new_vms[position].count;
+            let existing = self
+                .plan
+                .vms
+                .iter()
+                .chain(&self.new_vms[..position])
+                .map(|vm| (vm.name.as_str(), vm.count));
+            let name = match *name {
+                "" => fresh_name(existing.clone(), "new-vm1", count),
+                name => name.to_owned(),
+            };
+            let is_taken = |member: &String| {
+                existing
+                    .clone()
+                    .any(|(other, count)| member_index(other, count, member).is_some())
+            };
+            if let Some(taken) = (0..count)
+                .map(|member| member_name(&name, count, member))
+                .find(is_taken)
+            {
+                return Err(invalid(
+                    format!("Another VM is named “{}”.", excerpt(&taken)),
+                    "Enter a different name.",
+                ));
+            }
+            self.new_vms[position].name = name;
+        }
+        Ok(self)
     }
 
     /// Applies the collected moves, new VMs and departures. The assessment places any VM that is
@@ -236,31 +257,6 @@ impl EditedPlan {
     }
 }
 
-fn remove_vm(plan: &mut Plan, vm: &str) -> Result<(), Problem> {
-    let position = names::isolate_vm(plan, vm)?;
-    plan.vms.remove(position);
-    for service in &mut plan.services {
-        service.vms.retain(|name| name != vm);
-    }
-    if let Some(configuration) = &mut plan.pacemaker {
-        configuration
-            .resources
-            .retain(|resource| resource.name != *vm);
-    }
-    Ok(())
-}
-
-fn resize_vm(plan: &mut Plan, vm: &str, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
-    let position = names::isolate_vm(plan, vm)?;
-    let memory = Memory::from_mib(memory_mib.into());
-    let vm = &mut plan.vms[position];
-    vm.memory = VmMemory::Static(memory);
-    vm.vcpus = vcpus;
-    vm.memory_in_use = None;
-    vm.memory_reservation = vm.memory_reservation.min(memory);
-    Ok(())
-}
-
 fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result<(), Problem> {
     check_count(count, plan.host_count(), MAX_HOSTS, "hosts")?;
     let mut template =
@@ -318,44 +314,4 @@ fn movable_in_group(plan: &Plan) -> Interner<String> {
         (group.count == 1 || group.copies_on.is_empty()).then_some(label)
     })
     .collect()
-}
-
-/// Takes hosts out of service. One that is already off stays off.
-pub(crate) fn set_state(plan: &mut Plan, hosts: &[&String], state: HostState) {
-    for host in &mut plan.hosts {
-        if hosts.contains(&&host.name) && host.state != HostState::Offline {
-            host.state = state;
-        }
-    }
-}
-
-/// Removes an emptied host and all references to it.
-pub(crate) fn remove_host(plan: &mut Plan, name: &String) {
-    plan.hosts.retain(|host| host.name != *name);
-    // An empty list would mean all hosts.
-    let remove_unless_last = |hosts: &mut Vec<String>| {
-        if hosts.iter().any(|host| host != name) {
-            hosts.retain(|host| host != name);
-        }
-    };
-    for pool in &mut plan.pools {
-        remove_unless_last(&mut pool.hosts);
-    }
-    for vm in &mut plan.vms {
-        remove_unless_last(&mut vm.storage_hosts);
-        remove_unless_last(&mut vm.possible_owners);
-        vm.preferred_owners.retain(|host| host != name);
-        vm.current_hosts
-            .iter_mut()
-            .filter(|host| *host == name)
-            .for_each(String::clear);
-        // A VM that loses its last replica has its disks only on its own host.
-        if vm.copies_on.contains(name) {
-            vm.copies_on.retain(|host| host != name);
-            vm.local_disks |= vm.copies_on.is_empty();
-        }
-    }
-    if let Some(configuration) = &mut plan.pacemaker {
-        configuration.nodes.retain(|node| node.name != *name);
-    }
 }

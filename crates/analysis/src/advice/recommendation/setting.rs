@@ -1,11 +1,14 @@
 //! Sets a field of a plan by its key in the plan file.
 
-use super::names::unique_labels;
-use crate::model::{HostGroup, ImportNote, Plan, Pool, Service, VmGroup};
+use crate::base::code;
+use crate::base::problem::{Place, Problem};
+use crate::edit::names::{isolate_host, isolate_vm, unique_labels};
+use crate::model::{HostGroup, ImportNote, Plan, Pool, Service, VmGroup, member_name};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::value::Kind;
+use crate::units::excerpt;
 
 /// A part of a plan that a key selects by name.
 pub(super) trait Entry: HasSettings + PartialEq {
@@ -55,7 +58,7 @@ impl Assignment {
         Assignment::new(key, value)
     }
 
-    pub(super) fn new(key: &str, value: &str) -> Result<Assignment, String> {
+    pub(crate) fn new(key: &str, value: &str) -> Result<Assignment, String> {
         let key = key.trim();
         let selected = key.split_once('[').and_then(|(list, rest)| {
             let (name, field) = rest.rsplit_once(']')?;
@@ -94,12 +97,68 @@ impl Assignment {
 
     /// Sets the field, and returns the number of entries that were changed.
     pub fn apply(&self, plan: &mut Plan) -> Result<usize, String> {
+        self.isolate_member(plan);
         Ok(self.apply_to(&mut plan.hosts)?
             + self.apply_to(&mut plan.vms)?
             + self.apply_to(&mut plan.pools)?
             + self.apply_to(&mut plan.services)?
             + self.apply_to(&mut plan.import_notes)?
             + self.apply_to(std::slice::from_mut(plan))?)
+    }
+
+    /// Gives the named host or VM a group of its own, unless the name is that of a whole group.
+    fn isolate_member(&self, plan: &mut Plan) {
+        if self.name.is_empty() || self.name.contains('#') || self.group_size(plan).is_some() {
+            return;
+        }
+        // An unknown name selects nothing, which `require_match` reports.
+        if self.path.starts_with("hosts[]") {
+            isolate_host(plan, &self.name).ok();
+        } else if self.path.starts_with("vms[]") {
+            isolate_vm(plan, &self.name).ok();
+        }
+    }
+
+    /// The number of members of the host or VM group that has the key's name, and their noun.
+    fn group_size(&self, plan: &Plan) -> Option<(u32, &'static str)> {
+        match self.path.split_once("[]")?.0 {
+            "hosts" => Some((
+                plan.hosts
+                    .iter()
+                    .find(|group| group.name == self.name)?
+                    .count,
+                "hosts",
+            )),
+            "vms" => Some((
+                plan.vms.iter().find(|group| group.name == self.name)?.count,
+                "VMs",
+            )),
+            _ => None,
+        }
+    }
+
+    /// A warning if the key names a group, all of whose members then change.
+    #[doc(hidden)]
+    pub fn group_warning(&self, plan: &Plan) -> Option<Problem> {
+        let (members, noun) = self.group_size(plan)?;
+        if members < 2 || self.name.is_empty() || self.path.ends_with(".count") {
+            return None;
+        }
+        let cause = format!(
+            "“{}” is a group, so {} changes for all its {members} {noun}.",
+            excerpt(&self.name),
+            self.path
+        );
+        let action = format!(
+            "To change only one, name a member such as “{}”.",
+            excerpt(&member_name(&self.name, members, 1))
+        );
+        Some(Problem::warning(
+            code::GROUP_CHANGED,
+            Place::Text,
+            cause,
+            &action,
+        ))
     }
 
     /// Fails if the key names an entry, but none was changed.

@@ -114,6 +114,11 @@ fn already_down(cluster: &Cluster) -> Option<Check> {
 /// failure.
 pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
     let cluster = &answers.cluster;
+    let further = if cluster.hosts.iter().all(|host| host.in_service) {
+        ""
+    } else {
+        "further "
+    };
     let first_unplaced = worst.left_over.first();
     let is_placed = first_unplaced.is_some_and(|unit| answers.placement.host_of(*unit).is_some());
     let names = vm_names(cluster, &vms_of(cluster, &worst.left_over));
@@ -121,11 +126,13 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
         ([], Some(shortage)) if is_placed => {
             let host = cluster.host_label(shortage.host);
             let excess = shortfall(shortage.dimension, shortage.missing);
-            return fail(format!("{host} is over capacity before any host fails."))
-                .and(format!("It is {excess} short."));
+            return fail(format!(
+                "{host} is over capacity before any {further}host fails."
+            ))
+            .and(format!("It is {excess} short."));
         }
         (_, _) if first_unplaced.is_none() => return refuted(answers),
-        ([], _) => format!("{names} cannot be placed even if no host fails."),
+        ([], _) => format!("{names} cannot be placed even if no {further}host fails."),
         (failed, _) => {
             let clause = failed_clause(cluster, failed);
             let failures = answers.tested_failures();

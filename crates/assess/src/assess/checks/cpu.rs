@@ -33,7 +33,11 @@ pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
 }
 
 /// Sums `amount` over the hosts that remain if the target failures hit the largest failure units.
-fn min_remaining(plan: &Plan, cluster: &Cluster, amount: impl Fn(&HostGroup) -> u64) -> u64 {
+pub(in crate::assess) fn min_remaining(
+    plan: &Plan,
+    cluster: &Cluster,
+    amount: impl Fn(&HostGroup) -> u64,
+) -> u64 {
     let unit_total = |unit: &FailureUnit| {
         let hosts = unit
             .hosts

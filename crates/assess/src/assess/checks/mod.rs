@@ -24,16 +24,18 @@ pub use memory_basis::MemoryComparison;
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 pub use summary::{Summary, SummaryStatus, WITH_PROPOSED};
 
+use super::memory_target::exceeded_target;
 use super::{Answers, Basis};
 use crate::base::code;
 use crate::base::problem::Problem;
 use crate::base::words::capitalized;
 use crate::cluster::{Cluster, Placement};
 use crate::model::{CheckKind, ImportNote, Plan};
+use crate::scheduler::Evidence;
 use crate::scheduler::RestartCheck;
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
-use crate::survival::{self, Level, Verdict};
+use crate::survival::{Level, Verdict};
 use crate::validate;
 use summary::{Assumptions, Exemption};
 
@@ -59,6 +61,10 @@ pub struct Findings {
     spread: Option<spread::FailedSpread>,
     /// If restarts may break a soft rule of a plan with soft affinity, the rules known to be affected.
     soft_affinity: Option<Vec<String>>,
+    /// Whether no further VM can be added without another change.
+    pub(super) is_full: bool,
+    /// Whether the VMs exceed the plan's memory target.
+    exceeds_target: bool,
 }
 
 impl Findings {
@@ -139,36 +145,21 @@ impl Answers {
         checks.find(|check| !check.state.is_acceptable())
     }
 
-    /// The summary of the same placement for another number of failures.
-    ///
-    /// Headroom is not recalculated, so the result does not distinguish Safe from Tight.
-    pub fn summary_for(&self, plan: &Plan, failures: u32, effort: Effort) -> Summary {
-        if failures == self.cluster.failures {
-            return self.summary();
-        }
-        let mut plan = plan.clone();
-        plan.policy.tolerate = Some(failures);
-        let mut retargeted = self.clone();
-        retargeted.cluster.failures = failures;
-        retargeted.planned = crate::placement::Answer::Undecided;
-        retargeted.findings = Findings::new(&plan, &validate::check(&plan).problems);
-        let target = retargeted.target();
-        if retargeted
-            .levels
-            .iter()
-            .all(|level| level.failures != target)
-        {
-            retargeted.levels = vec![survival::level(
-                &retargeted.placement_state(),
-                target,
-                effort,
-            )];
-        }
-        retargeted.evaluate_checks(&plan, effort);
-        retargeted.summary()
+    /// Whether no check fails, but one ran out of steps.
+    #[doc(hidden)]
+    pub fn is_over_budget(&self) -> bool {
+        let (levels, restart) = self
+            .spread_results()
+            .map_or((&self.levels, &self.restart), |(levels, restart)| {
+                (levels, restart)
+            });
+        (restart.evidence == Evidence::OverBudget
+            || self.capacity_in(levels).0 == Verdict::Undecided)
+            && self.summary().status == SummaryStatus::Unconfirmed
     }
 
     /// The failures that capacity, quorum and storage tolerate in these levels, reduced if a check fails.
+    /// Use [`Answers::summary_for`] to run all checks for a number of failures.
     pub fn failures_tolerated(&self, levels: &[Level], summary: &Summary) -> Option<u32> {
         let tolerated = self.tolerated_in(levels)?;
         Some(match summary.status {
@@ -202,6 +193,7 @@ impl Answers {
         effort: Effort,
     ) {
         self.findings.ha = ha::HaGaps::result(plan, &self.cluster, &self.findings.notes);
+        self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
         self.findings.memory = memory_basis::compare(plan, self, effort);
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
         self.restart =
@@ -322,18 +314,13 @@ impl Answers {
 
     /// Why a cluster that meets its target is only tight, as a clause.
     fn tight_reason(&self, levels: &[Level]) -> Option<&'static str> {
-        let headroom = &self.headroom;
-        let storage = self.ground.data.as_ref();
-        let survives_more = |level: &Level| {
-            level.failures > self.cluster.failures && level.verdict == Verdict::Survives
-        };
-        let is_full = headroom.base_fits && headroom.at_most == 0;
-        let is_limited_otherwise = headroom.limit.is_none();
         if rules::breaks_soft_rule(self, levels) {
             Some("a soft rule is broken")
-        } else if storage.is_some_and(|storage| !storage.data_fits(self.cluster.failures)) {
+        } else if !self.has_disk_space() {
             Some("the storage is too full")
-        } else if is_full && (is_limited_otherwise || !levels.iter().any(survives_more)) {
+        } else if self.findings.exceeds_target {
+            Some("memory use is above the plan's target")
+        } else if self.findings.is_full || self.headroom.base_fits && self.headroom.at_most == 0 {
             Some("no further VM fits")
         } else {
             None

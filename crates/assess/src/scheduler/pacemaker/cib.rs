@@ -1,8 +1,8 @@
 //! The Pacemaker CIB (cluster information base), or configuration and status, for a plan and a
 //! placement.
 //!
-//! The imported resources come first. Each other HA VM is one primitive with stickiness, in the
-//! order of the plan. Possible owners are bans, preferred owners are location scores below the
+//! The imported resources come first. Each other HA VM is one primitive with stickiness, in a
+//! start order. Possible owners are bans, preferred owners are location scores below the
 //! stickiness, and rules are colocations. Without an import, a VM's demand is its utilization, and
 //! a node's capacity is what other VMs leave of the host.
 //!
@@ -111,8 +111,8 @@ impl Instances {
 }
 
 impl<'a> Cib<'a> {
-    pub(in crate::scheduler) fn new(layout: &Layout<'a>) -> Cib<'a> {
-        let mut cib = Cib::without_shortcuts(layout);
+    pub(in crate::scheduler) fn new(layout: &Layout<'a>, order: usize) -> Cib<'a> {
+        let mut cib = Cib::without_shortcuts(layout, order);
         match cib.imported {
             Some(imported) => cib.drop_unneeded_scores(imported),
             None => cib.add_shortcuts(),
@@ -121,10 +121,10 @@ impl<'a> Cib<'a> {
     }
 
     /// A configuration that gives the same predictions, by scoring every resource as Pacemaker does.
-    pub(in crate::scheduler) fn without_shortcuts(layout: &Layout<'a>) -> Cib<'a> {
+    pub(in crate::scheduler) fn without_shortcuts(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let mut cib = match layout.simulator.pacemaker.as_deref() {
-            Some(imported) => Cib::from_import(layout, imported),
-            None => Cib::from_plan(layout),
+            Some(imported) => Cib::from_import(layout, order, imported),
+            None => Cib::from_plan(layout, order),
         };
         cib.is_approximate |= layout.simulator.has_site_affinity;
         let mut top_level: Vec<usize> = (0..cib.resources.len()).collect();
@@ -236,8 +236,8 @@ impl<'a> Cib<'a> {
         self.imported.is_none().then_some(())?;
         let resource = self
             .resources
-            .binary_search_by_key(&Some(vm), |resource| resource.vm)
-            .ok()?;
+            .iter()
+            .position(|resource| resource.vm == Some(vm))?;
         let shared_profile = self.resources[resource].profile;
         self.profiles[shared_profile]
             .sole_resource
@@ -260,7 +260,7 @@ impl<'a> Cib<'a> {
     }
 
     /// Derives a configuration with one primitive for each HA VM.
-    fn from_plan(layout: &Layout<'a>) -> Cib<'a> {
+    fn from_plan(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
             attribute_count: Dimension::ALL.len(),
@@ -269,7 +269,7 @@ impl<'a> Cib<'a> {
         let mut capacity: Vec<Size> = cluster.hosts.iter().map(|host| host.capacity).collect();
         let mut managed: Vec<VmIndex> = Vec::new();
         let mut positions = vec![None; cluster.vms.len()];
-        for vm in (0..cluster.vms.len() as u32).map(VmIndex) {
+        for &vm in &layout.simulator.orders[order].vms {
             match layout.host_of(vm) {
                 Some(_) if layout.is_managed(vm) => {
                     positions[vm] = Some(managed.len());
@@ -333,7 +333,7 @@ impl<'a> Cib<'a> {
 
     /// Combines an imported configuration with the placement, and with the VMs and rules added
     /// since the import.
-    fn from_import(layout: &Layout<'a>, imported: &'a ImportedConfig) -> Cib<'a> {
+    fn from_import(layout: &Layout<'a>, order: usize, imported: &'a ImportedConfig) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
             imported: Some(imported),
@@ -355,6 +355,7 @@ impl<'a> Cib<'a> {
         for (entry, vm) in imported.entries.iter().zip(vms) {
             cib.add_entry(layout, entry, vm);
         }
+        sort_by_key(&mut added, |vm| layout.simulator.orders[order].ranks[*vm]);
         for vm in added {
             let guest = layout.simulator.guest(&cluster.vms[vm]);
             let demand: Vec<i64> = imported

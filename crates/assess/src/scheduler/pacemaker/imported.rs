@@ -10,6 +10,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::constraint::Colocation;
+use crate::cluster::Vm;
 use crate::cluster::{Cluster, HostIndex};
 use crate::model::pacemaker::{
     self as stored, CPU_ATTRIBUTE, Configuration, INFINITY, MEMORY_ATTRIBUTES, ResourceKind,
@@ -119,6 +120,11 @@ fn clamp_score(score: i32) -> i32 {
 }
 
 impl ImportedConfig {
+    /// Whether a VM is one of the imported resources.
+    pub(in crate::scheduler) fn contains(&self, vm: &Vm) -> bool {
+        self.vms.contains_key(&(vm.group, vm.member))
+    }
+
     /// Returns `None` if the plan has no imported configuration.
     pub(in crate::scheduler) fn new(
         plan: &Plan,

@@ -86,7 +86,8 @@ pub(super) fn colocation_sets(
         .filter(|rule| rule.0.len() > 1)
     {
         let selected = vms.iter().filter(|vm| is_selected(**vm));
-        let members: Vec<usize> = selected.clone().filter_map(|vm| positions[*vm]).collect();
+        let mut members: Vec<usize> = selected.clone().filter_map(|vm| positions[*vm]).collect();
+        members.sort_unstable();
         is_approximate |= !members.is_empty() && members.len() < selected.count();
         if members.len() > 1 {
             is_approximate |= score == SOFT_SCORE;
@@ -98,5 +99,8 @@ pub(super) fn colocation_sets(
             });
         }
     }
+    crate::base::sorting::sort_by(&mut sets, |a, b| {
+        (a.score > 0, &a.members).cmp(&(b.score > 0, &b.members))
+    });
     (sets, is_approximate)
 }

@@ -3,9 +3,11 @@
 use std::time::Duration;
 
 use crate::advice::RecommendedActions;
-use crate::advice::fixes::{Action, Deficiency, PlanEvaluation, Step};
+use crate::advice::fixes::{Action, Deficiency, Step};
 use crate::advice::transition::AddedHardware;
+use crate::assess::checks::CheckState;
 use crate::base::words::{counted, list};
+use crate::model::{CheckKind, PlatformId};
 use crate::report::advice::action_sentences;
 use crate::report::migration::rounded_time;
 use crate::report::verdict;
@@ -14,7 +16,8 @@ use crate::units::Memory;
 
 /// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
 /// failures.
-pub fn result_label(current: &PlanEvaluation, after: &PlanEvaluation) -> String {
+pub fn result_label(action: &Action) -> String {
+    let after = &action.then;
     let (label, answers) = (&after.summary.label, &after.answers);
     let concerns = after
         .summary
@@ -24,13 +27,17 @@ pub fn result_label(current: &PlanEvaluation, after: &PlanEvaluation) -> String 
     if !concerns.is_empty() {
         return format!("{label} ({concerns})");
     }
-    let is_improvement = |tolerated: &u32| {
-        *tolerated > answers.cluster.failures && Some(*tolerated) > current.answers.tolerated()
-    };
-    match answers.tolerated().filter(is_improvement) {
-        Some(tolerated) => format!(
-            "{label}, with capacity for {}",
-            counted(tolerated.into(), "failure", "failures")
+    match action
+        .beyond_target()
+        .filter(|summary| summary.status.recovers())
+    {
+        Some(_) => format!(
+            "{label}, and tolerates {}",
+            counted(
+                u64::from(answers.cluster.failures) + 1,
+                "failure",
+                "failures"
+            )
         ),
         None => label.clone(),
     }
@@ -54,6 +61,7 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
     let mut notes: Vec<String> = limits
         .map(|problem| format!("{} {}", problem.cause, problem.action))
         .collect();
+    notes.extend(reservation_note(advice));
     if advice
         .actions
         .iter()
@@ -97,4 +105,24 @@ pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
             counted(hosts, "host", "hosts")
         ),
     }
+}
+
+/// Names the platform's own setting that keeps capacity free, if the fixes rely on where it is free.
+pub(super) fn reservation_note(advice: &RecommendedActions) -> Option<String> {
+    let current = &advice.now;
+    let needs_spare = advice
+        .actions
+        .iter()
+        .any(|action| !action.emptied_hosts(&current.answers).is_empty());
+    let platform = current.answers.cluster.platform();
+    let note = if platform == PlatformId::NutanixAhv
+        && (needs_spare || current.summary.state(CheckKind::Restart) == CheckState::Unconfirmed)
+    {
+        "The usual step on Nutanix AHV is to enable HA reservation (Guarantee mode), which keeps memory free for restarts. Headroom does not simulate it."
+    } else if needs_spare && current.answers.simulator.admits_by_reservation {
+        "To keep a host empty on vSphere, make it a dedicated failover host in HA admission control."
+    } else {
+        return None;
+    };
+    Some(note.to_owned())
 }

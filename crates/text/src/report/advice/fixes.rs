@@ -6,6 +6,7 @@
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
+use super::fix_summary::reservation_note;
 use super::outcome::{status_cell, verdict_line};
 use super::steps::{action_move_details, fix, sentences};
 use crate::advice::RecommendedActions;
@@ -34,7 +35,8 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         // Lead with the action if it is required, or improves a cluster that already recovers.
         Some(best)
             if !best.is_optional(current)
-                || current.summary.status.recovers() && best.then.improves_on(current) =>
+                || current.summary.status.recovers()
+                    && (best.then.improves_on(current) || is_free_gain(best, current)) =>
         {
             with_status(best)
         }
@@ -43,7 +45,10 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             let prefix = match best.cost() {
                 // The action's own sentence names the month in which it is due.
                 Some(Cost::Later) => "",
-                _ if best.then.answers.tolerated() > current.answers.tolerated() => {
+                _ if best
+                    .beyond_target()
+                    .is_some_and(|summary| summary.status.recovers()) =>
+                {
                     "To survive one more failure: "
                 }
                 _ => "Optional: ",
@@ -77,11 +82,11 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         let rows = actions.map(|(number, action)| Row {
             details: action_move_details(action).filter(|_| is_final),
             // Only a new import may clear the findings of an import.
-            changed: (is_final && !needs_import(action)).then(|| Box::new(action.plan.clone())),
+            changed: (is_final && !action.needs_import()).then(|| Box::new(action.plan.clone())),
             ..row(
                 format!("{number}. {}", sentences(action).join(" ")),
                 &action.then,
-                describe_result(action, current),
+                describe_result(action),
             )
         });
         let rows: Vec<Row> = rows.collect();
@@ -135,6 +140,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
             notes.extend(verdict(&current.answers, &current.answers.levels).next);
         }
     }
+    notes.extend(reservation_note(recommendations));
     let is_listed = |confirmation: &&Fix| {
         recommendations
             .actions
@@ -206,45 +212,34 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
 }
 
 /// Describes an action and its result, such as `Add a disk as witness. The status is then Safe.`
-pub(super) fn with_status(action: &Action) -> String {
+pub(in crate::report) fn with_status(action: &Action) -> String {
     let (steps, label) = (sentences(action).join(" "), &action.then.summary.label);
-    if needs_import(action) {
+    if action.needs_import() {
         format!("{steps} The status is then {label}, if the new import adds no constraint.")
     } else {
         format!("{steps} The status is then {label}.")
     }
 }
 
-/// The verdict after an action. It adds the number of tolerated failures if that exceeds both the
-/// target and the current number.
-fn describe_result(action: &Action, current: &PlanEvaluation) -> String {
+/// The verdict after an action. If it adds the capacity for another failure, that status follows.
+fn describe_result(action: &Action) -> String {
     let after = &action.then;
     let mut parts = vec![after.summary.headline.clone()];
-    let is_improvement = |tolerated: &u32| {
-        *tolerated > current.answers.cluster.failures
-            && Some(*tolerated) > current.answers.tolerated()
-    };
-    if let Some(tolerated) = after.answers.tolerated().filter(is_improvement) {
+    if let Some(summary) = action.beyond_target() {
         parts.push(format!(
-            "Capacity, quorum and storage suffice for {}.",
-            counted(tolerated.into(), "failure", "failures")
+            "For {}, the status is {}.",
+            counted(
+                u64::from(after.answers.cluster.failures) + 1,
+                "failure",
+                "failures"
+            ),
+            summary.label
         ));
     }
-    if needs_import(action) {
+    if action.needs_import() {
         parts.push("This assumes that the new import adds no constraint.".to_owned());
     }
     parts.join(" ")
-}
-
-/// Whether the action takes effect only after the inventory is imported again.
-fn needs_import(action: &Action) -> bool {
-    let mut fixes = action.fixes.iter();
-    fixes.any(|fix| {
-        matches!(
-            fix,
-            Fix::SupplyInput(_) | Fix::CorrectFinding(_) | Fix::ShareAccess(_)
-        )
-    })
 }
 
 fn row(name: String, evaluation: &PlanEvaluation, result: String) -> Row {
@@ -283,4 +278,9 @@ fn open_issues(evaluation: &PlanEvaluation) -> String {
         [] => "none".to_owned(),
         issues => issues.join("; "),
     }
+}
+
+/// Whether an action raises the status by settings or moves alone.
+fn is_free_gain(action: &Action, current: &PlanEvaluation) -> bool {
+    action.cost() <= Some(Cost::Moves) && action.then.summary.status > current.summary.status
 }

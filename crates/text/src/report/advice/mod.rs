@@ -10,32 +10,31 @@ mod growth;
 mod hosts;
 mod migrations;
 mod outcome;
-mod placements;
+
 mod platforms;
 mod power_off;
 mod side_effects;
 mod start;
 mod steps;
-#[doc(hidden)]
-pub use placements::compare_placements as alternative_placements;
+
 mod spare_value;
 
 use super::FailureModel;
 use super::blocks::{Block, Cell, Details, Row, TextSection};
 use super::caveats::with_caveat;
-use super::moves::{MovesText, moves as describe_moves};
 use super::operations;
 use super::rules::rules as describe_rules;
 use super::{readiness, storage};
 use crate::advice::RecommendedActions;
-use crate::advice::moves::Advice;
 use crate::analysis::{Analysis, Scope};
 use crate::model::Plan;
 use crate::settings::Effort;
 use crate::validate::check;
 
+pub use super::proposal::moves_with_status;
 pub use effect::effect;
 pub use fixes::recommendations;
+pub(super) use fixes::with_status as action_with_status;
 pub use frontier::frontier;
 pub use growth::growth;
 #[doc(hidden)]
@@ -215,42 +214,14 @@ fn add_capacity_caveat(
     })
 }
 
-/// Describes [`Analysis::moves`] with the status that they lead to.
-pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
-    let (answers, advice) = (analysis.answers()?, analysis.moves()?);
-    let mut text = describe_moves(&answers.cluster, advice);
-    let before = answers.summary();
-    if let Some(after) = analysis
-        .summary_after_moves()
-        .filter(|_| analysis.moves_for_checks().is_none())
-    {
-        text.status = after.status.tone();
-        text.headline = format!("{} {}", text.headline, outcome::status_after_change(after));
-    } else if let Some((action, moves)) = analysis.moves_for_checks() {
-        text = describe_moves(&answers.cluster, &Advice::Moves(moves.clone()));
-        (text.status, text.why) = (action.then.summary.status.tone(), None);
-        text.headline = fixes::with_status(action);
-    } else if matches!(advice, Advice::Safe) {
-        text.status = before.status.tone();
-        if let Some(check) = before.concerns().next() {
-            text.headline = format!(
-                "{} The status is still {}. {}",
-                text.headline, before.label, check.finding
-            );
-        }
-    }
-    Some(text)
-}
-
-/// Describes the fewest moves, followed by the alternative placements.
+/// Describes the fewest moves.
 fn moves_section(analysis: &Analysis) -> Option<TextSection> {
     let text = moves_with_status(analysis)?;
     let table = text.table();
     let notes = text.why.into_iter().chain(text.times).chain(text.notes);
     let mut section = TextSection::new(text.headline, notes);
     section.blocks.splice(0..0, table);
-    let alternatives = placements::compare_placements(analysis);
-    section.blocks.extend(alternatives.map(Block::Table));
+
     Some(section)
 }
 

@@ -18,9 +18,9 @@ use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
 use crate::base::sorting::sort_by;
 use crate::base::words::{counted, list, vms};
 use crate::cluster::{Cluster, UnitIndex};
-use crate::model::{CheckKind, Plan, Scheduler, member_name};
+use crate::model::{Plan, member_name};
 use crate::settings::choices::Choice;
-use crate::units::{CpuRatio, DiskSpace, excerpt, significant};
+use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
 
 /// Up to this many moves are named in the sentence itself.
@@ -92,79 +92,7 @@ fn join_sentences(instruction: Option<String>, effect: Option<String>) -> Option
 
 /// The instruction for a fix.
 pub fn fix(fix: &Fix) -> String {
-    let names = |names: &[String]| list(names.iter().map(|name| excerpt(name)), 3);
-    let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
-    match fix {
-        Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
-        Fix::ProtectVms => "Enable HA for the VMs.".to_owned(),
-        Fix::RestoreHosts { hosts, vms } => {
-            format!(
-                "Return {} to service and start {}.",
-                names(hosts),
-                names(vms)
-            )
-        }
-        Fix::AwaitRebuild(hosts) => format!(
-            "Wait until the copies on {} have been rebuilt, then set the drives of each absent host to 0 in the plan.",
-            names(hosts)
-        ),
-        Fix::ShareAccess(vms) => format!(
-            "Make the storage, networks and devices of {} available on the other hosts. For a datastore, mount it there or move the files to shared storage.",
-            names(vms)
-        ),
-        Fix::CorrectFinding(kind) => format!(
-            "Correct what the import found for the {} check, and import the cluster again.",
-            kind.word().phrase
-        ),
-        Fix::SupplyInput(CheckKind::Rules) => {
-            "Import the cluster again with its placement rules.".to_owned()
-        }
-        Fix::SupplyInput(CheckKind::Inventory) => {
-            "Import a complete export of the cluster.".to_owned()
-        }
-        Fix::SupplyInput(kind) => format!(
-            "Import the cluster again with the information that the {} check lacks.",
-            kind.word().phrase
-        ),
-        Fix::LimitCpu(limit) => format!("Limit the vCPU-to-core ratio to {}:1.", ratio(limit)),
-        Fix::AcceptCpuRatio(limit) => format!(
-            "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a limit of {}:1.",
-            ratio(limit)
-        ),
-        Fix::SetScheduler(mode) => scheduler_instruction(*mode),
-        Fix::RestrictToDisks(count) => format!(
-            "Restrict {} to the nodes that have the disks, with strict HA rules (headroom export restart-preferences).",
-            vms(*count as u64)
-        ),
-        Fix::LimitCpuByLoad(limit) => {
-            format!("Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load fits.")
-        }
-        Fix::InstallPreferences(count) => format!(
-            "Install restart preferences for {} (headroom export restart-preferences).",
-            vms(*count as u64)
-        ),
-        Fix::RaisePriority(vms) => format!("Give {} a high restart priority.", list(vms.iter().map(|name| excerpt(name)), 8)),
-        Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
-        Fix::ShareDisks(vms) => format!("Give {} shared storage and no host devices.", names(vms)),
-        Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
-        Fix::ConfirmSiteStorage => "Enter the storage type and its location. This result is for external storage that survives the loss of any site.".to_owned(),
-        Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
-        _ => String::new(),
-    }
-}
-
-fn scheduler_instruction(mode: Scheduler) -> String {
-    // The key starts with the product, and the rest is that product's own name for the mode.
-    let key = mode.word().key;
-    match key.split_once('-') {
-        Some(("pacemaker", strategy)) => {
-            format!("Set Pacemaker's placement-strategy to {strategy}.")
-        }
-        Some(("proxmox", mode)) => {
-            format!("Set the HA scheduler mode to {mode} (crs: ha={mode} in datacenter.cfg).")
-        }
-        _ => format!("Set the scheduler to {key}."),
-    }
+    fix.instruction()
 }
 
 /// The instruction for a step.
@@ -332,7 +260,13 @@ fn move_instruction(relocation: &PlacementChange) -> String {
             .hosts_in_service()
             .filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
         return match list(empty.map(|host| cluster.host_label(host)), 3).as_str() {
-            "" => "Move the VMs to the proposed placement.".to_owned(),
+            "" => match relocation.moves_from_even_spread() {
+                Some(moves @ 1..) => format!(
+                    "Move the VMs to the proposed placement, which is {} from an even spread.",
+                    counted(moves, "move", "moves")
+                ),
+                _ => "Move the VMs to the proposed placement.".to_owned(),
+            },
             hosts => format!("Move the VMs to the proposed placement, and keep {hosts} empty."),
         };
     };

@@ -221,7 +221,7 @@ fn utilization(design: &Design) -> String {
         "With all hosts running"
     };
     let parts = [
-        Some(format!("memory is {}% full", percent(design.utilization))),
+        Some(format!("memory is {}% full", design.memory_percent)),
         design
             .cpu_load
             .map(|load| format!("the CPU load is {}%", percent(load))),
@@ -273,5 +273,58 @@ pub fn one_fewer(design: &Design) -> String {
         _ if lacks_only_margin => "has too little margin",
         _ => "is not enough",
     };
-    format!("A cluster of {hosts} {result}. {}", limit.reason)
+    let sentences = [
+        format!("A cluster of {hosts} {result}."),
+        limit.reason.clone(),
+    ];
+    Vec::from_iter(sentences.into_iter().chain(margin_sentence(design))).join(" ")
+}
+
+/// Names the margins that raise the host count above the bare minimum.
+fn margin_sentence(design: &Design) -> Option<String> {
+    let minimum = design
+        .bare_minimum
+        .filter(|minimum| *minimum < design.hosts())?;
+    let policy = &design.clusters.first()?.policy;
+    let reserved = match policy.reserved_cores {
+        Some(cores @ 1..) => format!(
+            " with {}",
+            counted(cores.into(), "reserved core", "reserved cores")
+        ),
+        _ => String::new(),
+    };
+    let margins = design
+        .needs
+        .iter()
+        .filter(|need| need.hosts > minimum)
+        .filter_map(|need| {
+            Some(match need.constraint {
+                Constraint::Memory => format!("the memory target of {}", policy.target?),
+                Constraint::CpuRatio => format!(
+                    "the vCPU-to-core target of {}{reserved}",
+                    policy.vcpu_target?
+                ),
+                Constraint::CpuLoad => {
+                    format!("the CPU target of {}{reserved}", policy.cpu_target?)
+                }
+                Constraint::CpuReservations => "the reserved cores".to_owned(),
+                Constraint::LargestVm => {
+                    "the capacity to restart the largest VM in any placement".to_owned()
+                }
+                Constraint::Rules => "keeping soft rules after a failure".to_owned(),
+                Constraint::DiskSpace => "the space to rebuild lost copies".to_owned(),
+                Constraint::MinHosts => "the minimum cluster size".to_owned(),
+                Constraint::Placement => {
+                    "passing with an even spread and capacity for one more VM".to_owned()
+                }
+                _ => return None,
+            })
+        });
+    let margins = list(margins, usize::MAX);
+    (!margins.is_empty()).then(|| {
+        format!(
+            "Every check passes with {}. The margin comes from {margins}.",
+            counted(minimum, "host", "hosts")
+        )
+    })
 }

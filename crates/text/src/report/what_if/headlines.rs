@@ -1,4 +1,4 @@
-//! Answers in one line whether VMs can be added, or whether hosts can leave the cluster.
+//! Answers in one line the question that a what-if asks, for the CLI and the web app alike.
 //!
 //! A [`WhatIf`] has the assessments before and after a change, and the steps (moves and starts)
 //! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
@@ -16,9 +16,13 @@ use crate::base::words::{counted, list, vms};
 use crate::capacity::utilization::{Utilization, memory_shortfall};
 use crate::cluster::Cluster;
 use crate::model::CheckKind;
+use crate::report::FailureModel;
+use crate::report::advice::action_with_status;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
+use crate::survival::Verdict;
 use crate::units::excerpt;
+use crate::what_if::Request;
 use crate::what_if::step_times::{leading_move_count, timed_moves};
 use crate::what_if::{Obstacle, WhatIf};
 
@@ -40,6 +44,13 @@ pub struct Headline {
 }
 
 impl Headline {
+    /// The line and its reason as one paragraph.
+    pub fn text(&self) -> String {
+        let mut parts = vec![&*self.lead, &self.rest, &self.reason];
+        parts.retain(|part| !part.is_empty());
+        parts.join(" ")
+    }
+
     fn new(tone: Status, lead: &str, rest: &str, reason: &str) -> Headline {
         Headline {
             tone,
@@ -50,182 +61,239 @@ impl Headline {
     }
 }
 
-/// Explains why the VMs should not be added without a fix. Returns `None` if they can be added.
-pub fn rejection_headline(result: &WhatIf) -> Option<Headline> {
-    let (before, after) = (result.before.summary(), result.after.summary());
-    let reject = |rest: &str, reason: &str| Headline::new(Status::Broken, "No,", rest, reason);
-    Some(match &result.obstacle {
-        Some(Obstacle::OverBudget) => Headline::new(
-            Status::Unknown,
-            "Unconfirmed.",
-            "The search found no host for some VMs",
-            "A longer search budget may decide it.",
-        ),
-        Some(Obstacle::NoMoves) => reject(
-            "they do not fit",
-            "No order of moves was found that frees the capacity.",
-        ),
-        Some(Obstacle::Check(check)) => reject(
-            "they do not fit",
-            &after.check(check.kind).unwrap_or(check).reason(),
-        ),
-        // `Obstacle::LostVms`.
-        Some(_) => reject("another VM would stop", &after.headline),
-        None if after.status != SummaryStatus::NotSafe => return None,
-        None if before.status == SummaryStatus::NotSafe => reject(
-            "the cluster is not safe even without them",
-            &before.headline,
-        ),
-        None => reject(
-            "not without another change",
-            &format!(
-                "They would run, but the cluster would not be safe. {}",
-                after.headline
-            ),
-        ),
-    })
-}
-
-/// The headline for VMs that can be added. Each requirement completes "if you …".
-pub fn approval_headline(
-    status: SummaryStatus,
-    requirements: Vec<String>,
-    reason: &str,
-) -> Headline {
-    let condition = match list(requirements, usize::MAX).as_str() {
-        "" => "on these hosts".to_owned(),
-        clauses => format!("if you {clauses}"),
-    };
-    if status == SummaryStatus::Unconfirmed {
-        Headline::new(
-            Status::Unknown,
-            "Unconfirmed,",
-            &format!("but they fit {condition}"),
-            reason,
-        )
-    } else {
-        Headline::new(Status::Ok, "Yes,", &condition, reason)
+/// The answer to the question that the changes ask.
+pub fn answer(result: &WhatIf) -> Headline {
+    let request = result.request();
+    if !request.failed.is_empty() {
+        return recovery_headline(result);
     }
-}
-
-/// States the rise in memory use, if it rises.
-pub fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> {
-    let [from, to] = [before, after].map(|answers| Utilization::new(&answers.cluster).percent());
-    let (from, to, target) = (from?, to?, after.cluster.failures);
-    (to > from).then(|| format!("N+{target} memory use rises from {from}% to {to}%."))
-}
-
-/// The headline for a host failure, which states the VMs that are down and the next action.
-/// `down` has the names of those VMs, and `affected` also counts the VMs that restart.
-pub fn recovery_headline(result: &WhatIf, down: &[&str], affected: usize) -> Headline {
-    let (vm_outcome, pronoun) = match down[..] {
-        [] if affected == 0 => ("No VM ran there.".to_owned(), ""),
-        [] => ("HA restarts every VM.".to_owned(), ""),
-        [vm] => (format!("{} is down.", excerpt(vm)), "it"),
-        _ => (format!("{} are down.", vms(down.len() as u64)), "them"),
-    };
-    // No full recovery was found. A quorum or storage failure takes precedence over the VMs'
-    // outcome, which leads the line only if some VM is down.
-    if let Some(obstacle) = &result.obstacle {
-        let (lead, rest) = match obstacle {
-            Obstacle::Check(check) if check.kind == CheckKind::Quorum => {
-                ("Quorum is lost.", "Bring a host back first.")
-            }
-            Obstacle::Check(check) if check.kind == CheckKind::Storage => {
-                ("The storage check fails.", "Bring a host back first.")
-            }
-            Obstacle::Check(check) if check.kind == CheckKind::Capacity && down.is_empty() => {
-                ("Capacity is short.", "Stop some VMs or bring a host back.")
-            }
-            Obstacle::Check(check)
-                if check.kind == CheckKind::Capacity
-                    && memory_shortfall_sentence(&result.after.cluster).is_some() =>
-            {
-                (vm_outcome.as_str(), "Stop other VMs or bring a host back.")
-            }
-            _ if down.is_empty() => ("The cluster may not recover.", ""),
-            _ => (vm_outcome.as_str(), "No way to run every VM was found."),
-        };
-        return Headline::new(
-            Status::Broken,
-            lead,
-            rest,
-            &obstacle_reason(result, obstacle),
-        );
-    }
-    // Every VM can run, so the rest of the line is the next action. The tone is `Broken` while a VM
-    // is down, and `Tight` if all run but steps remain.
-    let move_count = leading_move_count(result);
-    let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
-    let (tone, rest) = match (down.is_empty(), move_count) {
-        (true, 0) if result.steps.is_none() => {
-            return Headline::new(
-                Status::Ok,
-                &vm_outcome,
-                "No step is needed.",
-                "The remaining hosts have capacity for all VMs.",
-            );
-        }
-        (true, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
-        (true, _) => (
-            Status::Tight,
-            format!("{make_moves} to meet all limits and rules."),
-        ),
-        (false, 0) if down.len() > 1 => (
-            Status::Broken,
-            "Follow these steps to start them.".to_owned(),
-        ),
-        (false, 0) => (Status::Broken, format!("Start {pronoun}.")),
-        (false, _) => (
-            Status::Broken,
-            format!("{make_moves}, then start {pronoun}."),
-        ),
-    };
-    Headline::new(tone, &vm_outcome, &rest, &required_work_sentences(result))
-}
-
-/// The headline for a drain or a retirement. `task` completes "you can …".
-pub fn evacuation_headline(result: &WhatIf, task: &str) -> Headline {
-    let after = result.after.summary();
-    let work = required_work_sentences(result);
-    match &result.obstacle {
-        Some(obstacle @ Obstacle::OverBudget) => Headline::new(
+    let task = task(request);
+    let (before, after) = (result.checked().before(), result.checked().after());
+    match (&result.obstacle, result.remedy()) {
+        (Some(obstacle @ Obstacle::OverBudget), _) => Headline::new(
             Status::Unknown,
             "Unconfirmed.",
             &format!("Do not {task} yet."),
             &obstacle_reason(result, obstacle),
         ),
-        Some(obstacle) => Headline::new(
+        (Some(obstacle), _) => Headline::new(
             Status::Broken,
             "No,",
             &format!("you cannot {task}."),
             &obstacle_reason(result, obstacle),
         ),
-        None if result.reboot_obstacle.is_some() => Headline::new(
-            Status::Tight,
-            "Yes,",
-            &format!("you can {task}, but a reboot would stop VMs."),
-            &work,
+        (None, Some(fix)) => {
+            let reason = [required_work(result), Some(action_with_status(fix))];
+            Headline::new(
+                Status::Tight,
+                "Only with another change.",
+                "",
+                &join(reason),
+            )
+        }
+        _ if after.concerns().next().is_none() => {
+            approval(result, &task, &status_sentences(result))
+        }
+        _ if !request.drained.is_empty() => approval(
+            result,
+            &task,
+            &format!("{} {}", exposure(result, "Meanwhile, a"), after.headline),
         ),
-        None if !after.status.recovers() => Headline::new(
-            Status::Tight,
-            "Yes,",
-            &format!("you can {task}, but the status is then {}.", after.label),
-            &work,
-        ),
-        None if requirements_clause(result).is_some() => Headline::new(
-            Status::Tight,
-            "Yes,",
-            &format!("you can {task}, with conditions."),
-            &work,
-        ),
-        None => Headline::new(Status::Ok, "Yes,", &format!("you can {task}."), &work),
+        _ if request.only_relieves && after.status >= before.status
+            || request.new_vms == 0 && after.status > before.status =>
+        {
+            approval(
+                result,
+                &task,
+                &format!(
+                    "The cluster needs another fix in any case. {}",
+                    after.headline
+                ),
+            )
+        }
+        _ => doubt(result, &task),
     }
 }
 
-/// Lists the first few names for use in a sentence.
-pub fn name_list(names: &[String]) -> String {
-    list(names.iter().map(|name| excerpt(name)), MAX_NAMES)
+/// The change, as a phrase that completes "you can …".
+fn task(request: &Request) -> String {
+    let tasks = [
+        (request.new_vms > 0).then(|| format!("add {}", vms(request.new_vms))),
+        (!request.drained.is_empty()).then(|| format!("drain {}", name_list(&request.drained))),
+        (!request.retired.is_empty()).then(|| format!("retire {}", name_list(&request.retired))),
+    ];
+    match list(tasks.into_iter().flatten(), usize::MAX) {
+        tasks if tasks.is_empty() => "make this change".to_owned(),
+        tasks => tasks,
+    }
+}
+
+fn approval(result: &WhatIf, task: &str, reason: &str) -> Headline {
+    let requirements = requirements_clause(result);
+    let is_clear = requirements.is_none() && result.checked().after().status.recovers();
+    let rest = match requirements {
+        Some(clauses) => format!("if you {clauses}."),
+        None => format!("you can {task}."),
+    };
+    Headline::new(
+        if is_clear { Status::Ok } else { Status::Tight },
+        "Yes,",
+        &rest,
+        &join([Some(reason.to_owned()), duration_sentence(result)]),
+    )
+}
+
+/// The headline for a change after which every VM runs, but the cluster is not known to be safe.
+fn doubt(result: &WhatIf, task: &str) -> Headline {
+    let (before, after) = (result.checked().before(), result.checked().after());
+    let reason = join([Some(after.headline.clone()), required_work(result)]);
+    match (before.status, after.status) {
+        (_, SummaryStatus::Unconfirmed) => Headline::new(
+            Status::Unknown,
+            "Unconfirmed.",
+            &format!("You can {task}, but failover is not confirmed."),
+            &reason,
+        ),
+        (SummaryStatus::NotSafe, _) => {
+            let condition = requirements_clause(result)
+                .map(|clauses| format!(" if you {clauses}"))
+                .unwrap_or_default();
+            Headline::new(
+                Status::Broken,
+                "Not safe,",
+                "with or without this change.",
+                &format!("You can {task}{condition}. {}", after.headline),
+            )
+        }
+        _ => Headline::new(
+            Status::Broken,
+            "No,",
+            "not safely.",
+            &format!("Every VM would run, but the cluster would miss its target. {reason}"),
+        ),
+    }
+}
+
+/// The status of a cluster that recovers after the change.
+fn status_sentences(result: &WhatIf) -> String {
+    let (before, after) = (result.checked().before(), result.checked().after());
+    let verb = if before.status == after.status {
+        "stays"
+    } else {
+        "is then"
+    };
+    join([
+        Some(format!("The status {verb} {}.", after.label)),
+        memory_use_sentence(&result.before, &result.after),
+    ])
+}
+
+/// States that the cluster misses its target while hosts are out of service. `start` ends with an article.
+fn exposure(result: &WhatIf, start: &str) -> String {
+    let verb = match result.checked().after().status {
+        SummaryStatus::Unconfirmed => "may not be",
+        _ => "is not",
+    };
+    match result.after.cluster.failures {
+        0 | 1 => format!("{start} further failure {verb} covered."),
+        failures => format!(
+            "{start} further failure of {} {verb} covered.",
+            FailureModel::from_cluster(&result.after.cluster).counted(failures.into())
+        ),
+    }
+}
+
+/// The headline for a host failure, which states the VMs that are down and the next action.
+fn recovery_headline(result: &WhatIf) -> Headline {
+    if let Some(obstacle) = &result.obstacle {
+        return incomplete_recovery(result, obstacle);
+    }
+    let move_count = leading_move_count(result);
+    let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
+    let (tone, rest) = match (result.down().len(), move_count) {
+        (0, 0) if result.steps.is_none() => (Status::Ok, "No step is needed.".to_owned()),
+        (0, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
+        (0, _) => (
+            Status::Tight,
+            format!("{make_moves} to meet all limits and rules."),
+        ),
+        (1, 0) => (Status::Broken, "Start it.".to_owned()),
+        (_, 0) => (
+            Status::Broken,
+            "Follow these steps to start them.".to_owned(),
+        ),
+        (1, _) => (Status::Broken, format!("{make_moves}, then start it.")),
+        _ => (Status::Broken, format!("{make_moves}, then start them.")),
+    };
+    let outlook = if result.checked().after().status.recovers() {
+        "The remaining hosts still meet the plan's target.".to_owned()
+    } else {
+        exposure(result, "A")
+    };
+    Headline::new(
+        tone,
+        &vm_outcome(result),
+        &rest,
+        &join([
+            required_work(result),
+            duration_sentence(result),
+            Some(outlook),
+        ]),
+    )
+}
+
+/// What happens to the VMs of the failed hosts without any step.
+fn vm_outcome(result: &WhatIf) -> String {
+    let is_uncertain = result
+        .failure()
+        .is_some_and(|failure| failure.verdict == Verdict::Undecided);
+    match result.down() {
+        [] if result
+            .failure()
+            .is_some_and(|failure| failure.is_overcommitted) =>
+        {
+            "HA restarts every VM, but overcommits memory.".to_owned()
+        }
+        [] if result.restarted.is_empty() => "No VM is down.".to_owned(),
+        [] => "HA restarts every VM.".to_owned(),
+        down if is_uncertain => format!("{} may be down.", name_list(down)),
+        [vm] => format!("{} is down.", excerpt(vm)),
+        down => format!("{} are down.", vms(down.len() as u64)),
+    }
+}
+
+/// The headline for a failure from which no full recovery was found.
+fn incomplete_recovery(result: &WhatIf, obstacle: &Obstacle) -> Headline {
+    let outcome = vm_outcome(result);
+    let failed_check = match obstacle {
+        Obstacle::Check(check) => Some(check.kind),
+        Obstacle::NoMoves => Some(CheckKind::Capacity),
+        _ => None,
+    };
+    let (lead, rest) = match (failed_check, result.down().is_empty()) {
+        (Some(CheckKind::Quorum), _) => ("Quorum is lost.", "Bring a host back first."),
+        (Some(CheckKind::Storage), _) => ("The storage check fails.", "Bring a host back first."),
+        (Some(CheckKind::Capacity), true) => (&*outcome, "Stop some VMs or bring a host back."),
+        (Some(CheckKind::Capacity), false) if memory_shortfall(&result.after.cluster).is_some() => {
+            (&*outcome, "Stop other VMs or bring a host back.")
+        }
+        (_, true) => ("The cluster may not recover.", ""),
+        (_, false) => (&*outcome, "No way to run every VM was found."),
+    };
+    Headline::new(
+        Status::Broken,
+        lead,
+        rest,
+        &obstacle_reason(result, obstacle),
+    )
+}
+
+fn join(sentences: impl IntoIterator<Item = Option<String>>) -> String {
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+}
+
+fn required_work(result: &WhatIf) -> Option<String> {
+    requirements_clause(result).map(|clauses| format!("You must {clauses}."))
 }
 
 /// How long the steps take, if all their times are known.
@@ -234,13 +302,19 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
         .into_iter()
         .map(|step| step.time.total);
     let total: Duration = times.sum::<Option<_>>()?;
-    Some(format!("That takes about {}.", rounded_time(total)))
+    Some(format!("The steps take about {}.", rounded_time(total)))
 }
 
-/// The conditions and the duration of the change. Empty if there is neither.
-fn required_work_sentences(result: &WhatIf) -> String {
-    let required = requirements_clause(result).map(|clauses| format!("You must {clauses}."));
-    Vec::from_iter(required.into_iter().chain(duration_sentence(result))).join(" ")
+/// States the rise in memory use, if it rises.
+fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> {
+    let [from, to] = [before, after].map(|answers| Utilization::new(&answers.cluster).percent());
+    let (from, to, target) = (from?, to?, after.cluster.failures);
+    (to > from).then(|| format!("N+{target} memory use rises from {from}% to {to}%."))
+}
+
+/// Lists the first few names for use in a sentence.
+pub fn name_list(names: &[String]) -> String {
+    list(names.iter().map(|name| excerpt(name)), MAX_NAMES)
 }
 
 /// Describes the combined memory shortfall of all remaining hosts, if any. The capacity check may
@@ -248,7 +322,7 @@ fn required_work_sentences(result: &WhatIf) -> String {
 fn memory_shortfall_sentence(cluster: &Cluster) -> Option<String> {
     memory_shortfall(cluster).map(|missing| {
         format!(
-            "The remaining hosts are {} short of memory for the protected VMs.",
+            "The hosts in service are {} short of memory for the protected VMs.",
             memory_rounded_up(missing)
         )
     })
@@ -261,7 +335,7 @@ fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
             total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
         Obstacle::LostVms(lost) => format!("No remaining host can run {}.", name_list(lost)),
-        Obstacle::NoMoves => "No order of moves was found that respects capacity and rules.".to_owned(),
+        Obstacle::NoMoves => "No order of moves was found that respects capacity and rules. It may take a shutdown of some VMs.".to_owned(),
         // `Obstacle::OverBudget`.
         _ => "The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
     }

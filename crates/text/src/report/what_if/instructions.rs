@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::Answers;
-use crate::base::words::{list, vms};
+use crate::base::words::vms;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::report::change::ChangeLine;
 use crate::report::migration::rounded_time;
@@ -131,18 +131,4 @@ pub fn create_vms_instruction(
         lines: by_host.into_iter().map(line).collect(),
         ..Instruction::new(format!("Create {} with HA enabled", vms(number)), "")
     }
-}
-
-/// Lists the hosts that run VMs before the change and none afterward, if any.
-pub fn emptied_hosts(before: &Answers, after: &Answers) -> Option<String> {
-    let is_used = |answers: &Answers, host| answers.assumed_placement().0.contains(&Some(host));
-    let emptied = after
-        .cluster
-        .hosts_in_service()
-        .filter(|host| is_used(before, *host) && !is_used(after, *host));
-    Some(list(
-        emptied.map(|host| after.cluster.host_label(host)),
-        usize::MAX,
-    ))
-    .filter(|names| !names.is_empty())
 }

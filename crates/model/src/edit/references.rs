@@ -1,9 +1,9 @@
-//! Lists the fields that refer to a host, rule or location by name, for the links that replace names.
+//! Lists the fields that refer to a host, rule or location by name.
 
 use crate::model::{Plan, VmGroup, WitnessPlace};
 
 /// The host names in a VM group.
-pub(super) fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
+pub fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
     [
         &mut vm.current_hosts,
         &mut vm.possible_owners,
@@ -16,7 +16,7 @@ pub(super) fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
 }
 
 /// The rule names in a VM group.
-pub(super) fn rules(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
+pub fn rules(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
     vm.anti_affinity
         .iter_mut()
         .chain(&mut vm.affinity)
@@ -24,7 +24,7 @@ pub(super) fn rules(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
 }
 
 /// The locations of the witness and the storage. Each names either a fault domain or a single host.
-pub(super) fn locations(plan: &mut Plan) -> impl Iterator<Item = &mut String> {
+pub fn locations(plan: &mut Plan) -> impl Iterator<Item = &mut String> {
     [&mut plan.policy.witness_place, &mut plan.storage.place]
         .into_iter()
         .chain(plan.pools.iter_mut().map(|pool| &mut pool.place))

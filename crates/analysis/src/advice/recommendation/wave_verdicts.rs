@@ -8,30 +8,31 @@
 
 use std::cell::Cell;
 
-use crate::advice::recommendation::difference::moves_to;
-use crate::advice::recommendation::{Change, Recommendation};
+use crate::advice::recommendation::record::moves_to;
+use crate::advice::recommendation::{Assessed, Change};
 use crate::assess::Answers;
 use crate::assess::checks::Summary;
 use crate::base::problem::Problem;
 use crate::cluster::{HostIndex, Placement, PlanRules, Vm};
+use crate::edit::move_member;
 use crate::model::{HostState, Plan, VmGroup};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::settings::storage_memory::is_controller;
 
 /// Assesses the waves of one rolling update, reusing the previous wave's result where possible.
-pub(super) struct WaveVerdicts<'a> {
+pub(crate) struct WaveVerdicts<'a> {
     plan: &'a Plan,
     answers: &'a Answers,
     effort: Effort,
     /// Whether nothing in the plan's rules depends on where its VMs run.
     is_relocatable: bool,
     /// The result for the last wave in which all VMs ran.
-    previous: Cell<Option<Box<Recommendation>>>,
+    previous: Cell<Option<Box<Assessed>>>,
 }
 
 impl<'a> WaveVerdicts<'a> {
-    pub(super) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
+    pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
         let is_relocatable = plan.pacemaker.is_none()
             && answers.cluster.apart.is_empty()
             && PlanRules::from_plan(plan)
@@ -48,7 +49,7 @@ impl<'a> WaveVerdicts<'a> {
     }
 
     /// The verdict for this number of failures, while these hosts are off and the VMs are in this placement.
-    pub(super) fn summary(
+    pub(crate) fn summary(
         &self,
         hosts: &[HostIndex],
         placement: &Placement,
@@ -75,7 +76,7 @@ impl<'a> WaveVerdicts<'a> {
         hosts: &[HostIndex],
         placement: &Placement,
         failures: u32,
-    ) -> Result<Recommendation, Problem> {
+    ) -> Result<Assessed, Problem> {
         let cluster = &self.answers.cluster;
         // A VM that is shut down stays on its host.
         let unit_hosts = placement
@@ -91,17 +92,17 @@ impl<'a> WaveVerdicts<'a> {
             key: "policy.tolerate".to_owned(),
             value: failures.to_string(),
         });
-        Recommendation::checked(self.plan, changes, self.effort)
+        Assessed::quick(self.plan, changes, self.effort)
     }
 
     /// Updates another wave's result for this wave. Returns `None` if a full assessment is needed.
     fn update(
         &self,
-        mut result: Box<Recommendation>,
+        mut result: Box<Assessed>,
         hosts: &[HostIndex],
         placement: &Placement,
         failures: u32,
-    ) -> Option<Box<Recommendation>> {
+    ) -> Option<Box<Assessed>> {
         let (plan, cluster) = (&mut result.plan, &result.answers.cluster);
         for host in cluster.host_indices() {
             let group = &mut plan.hosts[cluster.host(host).group];
@@ -138,12 +139,7 @@ fn set_host(group: &mut VmGroup, vm: &Vm, host: String) -> Option<()> {
     if group.host_bound || !group.copies_on.is_empty() || is_controller(&group.name) {
         return None;
     }
-    if group.current_hosts.len() != group.count as usize {
-        let host_names = (0..group.count)
-            .map(|member| group.current_host(member).unwrap_or_default().to_owned());
-        group.current_hosts = host_names.collect();
-    }
-    group.current_hosts[vm.member as usize] = host;
+    move_member(group, vm.member, &host);
     Some(())
 }
 

@@ -1,6 +1,5 @@
 //! Finds a host or VM by name, and gives it a group of its own so that it can change alone.
 
-use crate::advice::change::single_vms;
 use crate::base::problem::{Place, Problem};
 use crate::base::{Lookup, code};
 use crate::model::{HostGroup, Plan, VmGroup, member_index, member_name};
@@ -10,7 +9,7 @@ use crate::units::excerpt;
 const MAX_COMPARED_CHARS: usize = 64;
 
 /// The names, with `#1`, `#2` and so on after those that occur more than once.
-pub(super) fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> {
+pub fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> {
     let names: Vec<String> = names.collect();
     // For each name, its total occurrences and those labeled so far.
     let mut counts: Lookup<&str, (u32, u32)> = Lookup::default();
@@ -34,21 +33,21 @@ pub(super) fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> 
 }
 
 /// Every VM as its group and its position in that group.
-pub(crate) fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
+pub fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
     plan.vms
         .iter()
         .flat_map(|group| (0..group.count).map(move |member| (group, member)))
 }
 
 /// The name by which changes refer to each VM, in the order of the plan.
-pub(crate) fn vm_labels(plan: &Plan) -> Vec<String> {
+pub fn vm_labels(plan: &Plan) -> Vec<String> {
     unique_labels(
         members(plan).map(|(group, member)| member_name(&group.name, group.count, member)),
     )
 }
 
 /// Splits the named host's group into single hosts, and returns the index of the host's new group.
-pub(super) fn isolate_host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+pub fn isolate_host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
     let (position, member) = find(
         "host",
         name,
@@ -65,7 +64,7 @@ pub(super) fn isolate_host(plan: &mut Plan, name: &str) -> Result<usize, Problem
 }
 
 /// Splits the named VM's group into single VMs, and returns the index of the VM's new group.
-pub(super) fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+pub fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
     let (position, member) = find(
         "VM",
         name,
@@ -76,7 +75,7 @@ pub(super) fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> 
 }
 
 /// Splits a VM group into single VMs, which keep their names, hosts, IDs and services.
-pub(crate) fn split_vm_group(plan: &mut Plan, position: usize) {
+pub fn split_vm_group(plan: &mut Plan, position: usize) {
     let group = plan.vms[position].clone();
     let name_of = |member: u32| member_name(&group.name, group.count, member);
     for service in &mut plan.services {
@@ -91,7 +90,7 @@ pub(crate) fn split_vm_group(plan: &mut Plan, position: usize) {
 
 /// Finds the `(group, member)` indices for a name, among `(name, count)` groups. `name#2` selects
 /// the second match. `kind` is the noun for the error if the name is unknown or ambiguous.
-pub(super) fn find<'a>(
+pub fn find<'a>(
     kind: &str,
     name: &str,
     groups: impl Iterator<Item = (&'a String, u32)> + Clone,
@@ -157,4 +156,68 @@ fn most_similar(name: &str, candidates: impl Iterator<Item = String>) -> Option<
         )
     };
     candidates.min_by_key(distance)
+}
+
+/// Splits a group into one group for each of its VMs.
+pub fn single_vms(group: &VmGroup) -> impl Iterator<Item = VmGroup> {
+    let template = VmGroup {
+        count: 1,
+        current_hosts: Vec::new(),
+        ids: Vec::new(),
+        ..group.clone()
+    };
+    (0..group.count).map(move |member| VmGroup {
+        name: member_name(&group.name, group.count, member),
+        current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
+        ids: Vec::from_iter(group.id(member).map(str::to_owned)),
+        ..template.clone()
+    })
+}
+
+/// Splits a VM group so that `member` has a group of its own, and returns the index of that group.
+/// All VMs keep their names, IDs and services.
+pub fn split_member(plan: &mut Plan, group: usize, member: u32) -> usize {
+    let original = plan.vms[group].clone();
+    if original.count <= 1 {
+        // An earlier call may have split the member's group into single VMs.
+        return group + member as usize;
+    }
+    // A service that names the first VM of a subgroup would refer to the whole subgroup.
+    if plan
+        .services
+        .iter()
+        .any(|service| !service.members(&original).is_empty())
+    {
+        split_vm_group(plan, group);
+        return group + member as usize;
+    }
+    let subgroup = |from: u32, to: u32| VmGroup {
+        name: member_name(&original.name, original.count, from),
+        count: to - from,
+        current_hosts: match original.current_hosts.as_slice() {
+            [] | [_] => original.current_hosts.clone(),
+            hosts => hosts
+                .iter()
+                .skip(from as usize)
+                .take((to - from) as usize)
+                .cloned()
+                .collect(),
+        },
+        ids: original
+            .ids
+            .iter()
+            .take(to as usize)
+            .skip(from as usize)
+            .cloned()
+            .collect(),
+        ..original.clone()
+    };
+    let parts = [
+        subgroup(0, member),
+        subgroup(member, member + 1),
+        subgroup(member + 1, original.count),
+    ];
+    let parts = parts.into_iter().filter(|part| part.count > 0);
+    plan.vms.splice(group..=group, parts);
+    group + usize::from(member > 0)
 }

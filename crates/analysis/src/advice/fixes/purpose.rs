@@ -1,0 +1,202 @@
+//! The kinds of [`Fix`], with the cost, order and instruction of each.
+//!
+//! Every match lists all kinds, so a new one does not compile until it is described.
+
+use super::step::Cost;
+use crate::base::words::{list, vms};
+use crate::model::{CheckKind, Scheduler};
+use crate::settings::choices::Choice;
+use crate::units::{CpuRatio, Memory, excerpt, significant};
+
+/// A part of an action that addresses one check of the verdict.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fix {
+    /// Enable HA for the cluster.
+    EnableHa,
+    /// Enable HA for the VMs, none of which is protected.
+    ProtectVms,
+    /// Return hosts to service, because protected VMs are down without them.
+    RestoreHosts {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Wait until the copies on the hosts with these names have been rebuilt.
+    AwaitRebuild(Vec<String>),
+    /// Correct the failure that the import found for this check.
+    CorrectFinding(CheckKind),
+    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
+    SupplyInput(CheckKind),
+    /// Limit the vCPUs per core to the usual maximum.
+    LimitCpu(CpuRatio),
+    /// Accept the present vCPUs per core, by setting this limit.
+    AcceptCpuRatio(CpuRatio),
+    /// Switch the platform's scheduler to this mode.
+    SetScheduler(Scheduler),
+    /// Install restart preferences for this number of VMs.
+    InstallPreferences(usize),
+    /// Add rules that limit this number of VMs to the hosts that have their disks.
+    RestrictToDisks(usize),
+    /// Limit the vCPUs per core to what the measured load permits.
+    LimitCpuByLoad(CpuRatio),
+    /// Give the VMs with these names a high restart priority.
+    RaisePriority(Vec<String>),
+    /// Add this much memory to each host in service.
+    AddMemory(Memory),
+    /// Give the highly available VMs with these names disks and devices that every host has.
+    ShareDisks(Vec<String>),
+    /// Remove the memory overcommitment from the plan, because the platform has none.
+    RemoveOvercommit,
+    /// Specify that the disks are on storage that survives the failure of any site.
+    ConfirmSiteStorage,
+    /// Replace Corosync's `two_node` option with a quorum device.
+    ReplaceTwoNode,
+    /// Give the other hosts the storage, networks and devices of the VMs with these names.
+    ShareAccess(Vec<String>),
+}
+
+/// How a fix takes part in an action.
+pub(super) struct Traits {
+    cost: Cost,
+    comes_last: bool,
+    pub(super) needs_import: bool,
+}
+
+impl Fix {
+    pub(super) fn traits(&self) -> Traits {
+        let setting = Traits {
+            cost: Cost::Setting,
+            comes_last: false,
+            needs_import: false,
+        };
+        match self {
+            Fix::EnableHa
+            | Fix::ProtectVms
+            | Fix::RestoreHosts { .. }
+            | Fix::AwaitRebuild(_)
+            | Fix::LimitCpu(_)
+            | Fix::LimitCpuByLoad(_)
+            | Fix::RemoveOvercommit
+            | Fix::ConfirmSiteStorage
+            | Fix::ReplaceTwoNode => setting,
+            Fix::CorrectFinding(_) | Fix::SupplyInput(_) => Traits {
+                needs_import: true,
+                ..setting
+            },
+            Fix::SetScheduler(_)
+            | Fix::InstallPreferences(_)
+            | Fix::RestrictToDisks(_)
+            | Fix::RaisePriority(_) => Traits {
+                comes_last: true,
+                ..setting
+            },
+            // `Wish` is the cost of giving up a rule or target.
+            Fix::AcceptCpuRatio(_) => Traits {
+                cost: Cost::Wish,
+                ..setting
+            },
+            Fix::AddMemory(_) => Traits {
+                cost: Cost::Purchase,
+                ..setting
+            },
+            Fix::ShareDisks(_) => Traits {
+                cost: Cost::Work,
+                ..setting
+            },
+            Fix::ShareAccess(_) => Traits {
+                cost: Cost::Work,
+                needs_import: true,
+                ..setting
+            },
+        }
+    }
+
+    /// The effort that the fix takes.
+    pub fn cost(&self) -> Cost {
+        self.traits().cost
+    }
+
+    /// Whether it follows the steps of its action. Other fixes precede them.
+    pub fn comes_last(&self) -> bool {
+        self.traits().comes_last
+    }
+
+    /// The instruction for a fix.
+    #[doc(hidden)]
+    pub fn instruction(&self) -> String {
+        let names = |names: &[String]| list(names.iter().map(|name| excerpt(name)), 3);
+        let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
+        match self {
+            Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
+            Fix::ProtectVms => "Enable HA for the VMs.".to_owned(),
+            Fix::RestoreHosts { hosts, vms } => {
+                format!(
+                    "Return {} to service and start {}.",
+                    names(hosts),
+                    names(vms)
+                )
+            }
+            Fix::AwaitRebuild(hosts) => format!(
+                "Wait until the copies on {} have been rebuilt, then set the drives of each absent host to 0 in the plan.",
+                names(hosts)
+            ),
+            Fix::ShareAccess(vms) => format!(
+                "Make the storage, networks and devices of {} available on the other hosts. For a datastore, mount it there or move the files to shared storage.",
+                names(vms)
+            ),
+            Fix::CorrectFinding(kind) => format!(
+                "Correct what the import found for the {} check, and import the cluster again.",
+                kind.word().phrase
+            ),
+            Fix::SupplyInput(CheckKind::Rules) => {
+                "Import the cluster again with its placement rules.".to_owned()
+            }
+            Fix::SupplyInput(CheckKind::Inventory) => {
+                "Import a complete export of the cluster.".to_owned()
+            }
+            Fix::SupplyInput(kind) => format!(
+                "Import the cluster again with the information that the {} check lacks.",
+                kind.word().phrase
+            ),
+            Fix::LimitCpu(limit) => format!("Limit the vCPU-to-core ratio to {}:1.", ratio(limit)),
+            Fix::AcceptCpuRatio(limit) => format!(
+                "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a limit of {}:1.",
+                ratio(limit)
+            ),
+            Fix::SetScheduler(mode) => scheduler_instruction(*mode),
+            Fix::RestrictToDisks(count) => format!(
+                "Restrict {} to the nodes that have the disks, with strict HA rules (headroom export restart-preferences).",
+                vms(*count as u64)
+            ),
+            Fix::LimitCpuByLoad(limit) => {
+                format!("Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load fits.")
+            }
+            Fix::InstallPreferences(count) => format!(
+                "Install restart preferences for {} (headroom export restart-preferences).",
+                vms(*count as u64)
+            ),
+            Fix::RaisePriority(vms) => format!("Give {} a high restart priority.", list(vms.iter().map(|name| excerpt(name)), 8)),
+            Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
+            Fix::ShareDisks(vms) => format!("Give {} shared storage and no host devices.", names(vms)),
+            Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
+            Fix::ConfirmSiteStorage => "Enter the storage type and its location. This result is for external storage that survives the loss of any site.".to_owned(),
+            Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
+        }
+    }
+}
+
+fn scheduler_instruction(mode: Scheduler) -> String {
+    // The key starts with the product, and the rest is that product's own name for the mode.
+    let key = mode.word().key;
+    match key.split_once('-') {
+        Some(("pacemaker", strategy)) => {
+            format!("Set Pacemaker's placement-strategy to {strategy}.")
+        }
+        Some(("proxmox", mode)) => {
+            format!("Set the HA scheduler mode to {mode} (crs: ha={mode} in datacenter.cfg).")
+        }
+        _ => format!("Set the scheduler to {key}."),
+    }
+}

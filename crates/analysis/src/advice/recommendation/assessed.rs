@@ -1,0 +1,125 @@
+//! Applies changes to a plan, and runs all checks on the result.
+
+use super::change::Change;
+use super::edit::EditedPlan;
+use crate::assess::checks::Summary;
+use crate::assess::{Answers, Assessment, Basis, assess_checks, assess_with_restart};
+use crate::base::code;
+use crate::base::problem::{Place, Problem};
+use crate::model::Plan;
+use crate::packing::budget;
+use crate::placement::Answer;
+use crate::scheduler::RestartCheck;
+use crate::settings::Effort;
+use crate::survival::Verdict;
+
+/// A changed plan with its verdict.
+#[derive(Debug, Clone)]
+pub(crate) struct Assessed {
+    pub(super) changes: Vec<Change>,
+    pub(super) plan: Plan,
+    pub(super) answers: Answers,
+    pub(super) summary: Summary,
+    pub(super) problems: Vec<Problem>,
+}
+
+impl Assessed {
+    /// Applies exactly these changes, and assesses the result as one trial of a search. Fails if a
+    /// change is invalid, or if the changed plan has errors.
+    pub(crate) fn new(
+        plan: &Plan,
+        changes: Vec<Change>,
+        effort: Effort,
+    ) -> Result<Assessed, Problem> {
+        Assessed::with(&|plan| assess_status(plan, effort, None), plan, changes)
+    }
+
+    /// A faster variant, which runs only the checks. Its Safe may really be Tight.
+    pub(crate) fn quick(
+        plan: &Plan,
+        changes: Vec<Change>,
+        effort: Effort,
+    ) -> Result<Assessed, Problem> {
+        Assessed::with(&|plan| assess_checks(plan, effort), plan, changes)
+    }
+
+    /// The full verdict for a plan that specifies the placement and the scheduler of this result.
+    pub(crate) fn completed(&self, plan: &Plan, effort: Effort) -> Result<Assessed, Problem> {
+        Assessed::with(
+            &|plan| assess_status(plan, effort, Some(&self.answers.restart)),
+            plan,
+            Vec::new(),
+        )
+    }
+
+    pub(super) fn with(
+        assess: &dyn Fn(&Plan) -> Assessment,
+        plan: &Plan,
+        changes: Vec<Change>,
+    ) -> Result<Assessed, Problem> {
+        let plan = EditedPlan::new(plan.clone(), &changes)?.finish();
+        let assessment = budget::trial(|| assess(&plan));
+        let (problems, answers) = (assessment.problems.clone(), answers_or_error(assessment)?);
+        Ok(Assessed {
+            summary: answers.summary(),
+            changes,
+            plan,
+            answers,
+            problems,
+        })
+    }
+
+    pub(crate) fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    pub(crate) fn answers(&self) -> &Answers {
+        &self.answers
+    }
+
+    pub(crate) fn summary(&self) -> &Summary {
+        &self.summary
+    }
+}
+
+/// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
+pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
+    budget::separate(budget::verdict_limit(effort), || {
+        assess_status(plan, effort, None)
+    })
+    .0
+}
+
+/// Assesses a plan to the status that `effort` would give. The full effort is spent only if a short
+/// search leaves the status undecided. `restart` is the check of the current placement, if it has run.
+fn assess_status(plan: &Plan, effort: Effort, restart: Option<&RestartCheck>) -> Assessment {
+    let short_effort = effort.to_decide(plan);
+    let assessment = assess_with_restart(plan, short_effort, restart);
+    let Some(answers) = assessment
+        .answers
+        .as_ref()
+        .filter(|_| short_effort != effort)
+    else {
+        return assessment;
+    };
+    let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
+    if is_provisional || answers.capacity_in(&answers.levels).0 == Verdict::Undecided {
+        return assess_with_restart(plan, effort, Some(&answers.restart));
+    }
+    assessment
+}
+
+/// The answers, or the first error.
+pub(crate) fn answers_or_error(assessment: Assessment) -> Result<Answers, Problem> {
+    assessment.answers.ok_or_else(|| {
+        assessment.problems.into_iter().next().unwrap_or_else(|| {
+            let cause = "The plan cannot be assessed.".to_owned();
+            Problem::error(
+                code::INVALID_CHANGE,
+                Place::Text,
+                cause,
+                "Check the changes.",
+            )
+        })
+    })
+}

@@ -1,0 +1,181 @@
+//! A change together with the verdicts before and after it.
+
+use std::ops::Deref;
+
+use super::acceptance::{Rejection, rejection};
+use super::assessed::{Assessed, assess_current};
+use super::change::Change;
+use crate::advice::moves::Moves;
+use crate::advice::relocation::existing_part;
+use crate::assess::Answers;
+use crate::assess::checks::Summary;
+use crate::base::problem::Problem;
+use crate::cluster::{Cluster, Placement};
+use crate::model::Plan;
+use crate::scheduler::even_spread;
+use crate::settings::Effort;
+
+/// An assessed plan, against which changes are checked.
+#[derive(Clone, Copy)]
+pub(crate) struct Baseline<'a> {
+    pub(crate) plan: &'a Plan,
+    pub(crate) answers: &'a Answers,
+    pub(crate) effort: Effort,
+}
+
+impl<'a> Baseline<'a> {
+    pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> Baseline<'a> {
+        Baseline {
+            plan,
+            answers,
+            effort,
+        }
+    }
+
+    /// Applies exactly these changes, and runs all checks. Fails if a change is invalid, or if the
+    /// changed plan has errors.
+    pub(crate) fn check(&self, changes: Vec<Change>) -> Result<Checked, Problem> {
+        Ok(self.compare(Assessed::new(self.plan, changes, self.effort)?))
+    }
+
+    /// Checks a plan that the user asked for, with the verdict's own budget.
+    pub(crate) fn check_plan(&self, plan: &Plan) -> Result<Checked, Problem> {
+        Ok(self.compare(Assessed::with(
+            &|plan| assess_current(plan, self.effort),
+            plan,
+            Vec::new(),
+        )?))
+    }
+
+    fn compare(&self, after: Assessed) -> Checked {
+        Checked {
+            before: self.answers.summary(),
+            rejection: self.rejection(&after.changes, &after.plan, &after.answers),
+            after,
+            route: None,
+        }
+    }
+
+    /// Applies the rule of [`Checked::advise`] to changes that were checked in several parts.
+    pub(crate) fn rejection(
+        &self,
+        changes: &[Change],
+        plan: &Plan,
+        after: &Answers,
+    ) -> Option<Rejection> {
+        rejection(self.answers, changes, plan, after)
+    }
+}
+
+/// The moves of a change in their order, and the cluster in which they start.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Route {
+    /// The plan before the first move.
+    pub plan: Plan,
+    /// Its assessment, whose cluster the moves refer to.
+    pub answers: Answers,
+    /// The moves.
+    pub moves: Moves,
+}
+
+/// A change on whose result all checks have run. It may lower the status.
+#[derive(Debug, Clone)]
+pub struct Checked {
+    before: Summary,
+    after: Assessed,
+    rejection: Option<Rejection>,
+    route: Option<Box<Route>>,
+}
+
+impl Checked {
+    /// The verdict before the change.
+    pub fn before(&self) -> &Summary {
+        &self.before
+    }
+
+    /// The verdict after the change.
+    pub fn after(&self) -> &Summary {
+        &self.after.summary
+    }
+
+    /// The changes, in their order.
+    pub fn changes(&self) -> &[Change] {
+        &self.after.changes
+    }
+
+    /// The changed plan.
+    pub fn plan(&self) -> &Plan {
+        &self.after.plan
+    }
+
+    /// The assessment of the changed plan.
+    pub fn answers(&self) -> &Answers {
+        &self.after.answers
+    }
+
+    /// The resulting placement, for the units of the cluster before the change.
+    pub fn placement_in(&self, before: &Cluster) -> Placement {
+        existing_part(before, &self.answers().cluster, &self.answers().placement)
+    }
+
+    /// Whether the resulting placement is the even spread.
+    pub fn is_even_spread(&self) -> bool {
+        even_spread(&self.answers().cluster).as_ref() == Some(&self.answers().placement)
+    }
+
+    /// The moves that carry out the change, if any.
+    pub fn route(&self) -> Option<&Route> {
+        self.route.as_deref()
+    }
+
+    pub(crate) fn with_route(self, route: Option<Route>) -> Checked {
+        let route =
+            route.filter(|route| !route.moves.steps.is_empty() || !route.moves.stuck.is_empty());
+        Checked {
+            route: route.map(Box::new),
+            ..self
+        }
+    }
+
+    /// Why [`Checked::advise`] would fail.
+    pub fn rejection(&self) -> Option<Rejection> {
+        let is_blocked = self
+            .route()
+            .is_some_and(|route| !route.moves.stuck.is_empty());
+        self.rejection
+            .clone()
+            .or(is_blocked.then_some(Rejection::BlockedMoves))
+    }
+
+    /// Accepts the change as advice.
+    ///
+    /// # Errors
+    ///
+    /// Fails unless no check gets worse, the disks fit, each move fits, and the cluster manager interrupts no VM.
+    pub fn advise(self) -> Result<Advised, Rejection> {
+        self.rejection().map_or(Ok(Advised(self)), Err)
+    }
+
+    /// The changes, the changed plan, its assessment and its warnings, for the released result types.
+    pub(crate) fn into_parts(self) -> (Vec<Change>, Plan, Answers, Vec<Problem>) {
+        (
+            self.after.changes,
+            self.after.plan,
+            self.after.answers,
+            self.after.problems,
+        )
+    }
+}
+
+/// A change that Headroom may recommend.
+#[derive(Debug, Clone)]
+pub struct Advised(Checked);
+
+impl Deref for Advised {
+    type Target = Checked;
+
+    fn deref(&self) -> &Checked {
+        &self.0
+    }
+}

@@ -1,0 +1,161 @@
+//! The proposed placement as a checked change. Text, scripts, the CSV and the web app all show it.
+
+use super::Analysis;
+use crate::advice::change::placed;
+use crate::advice::moves::{MoveMethod, Moves, move_times, moves_towards};
+use crate::advice::recommendation::record::moves_to;
+use crate::advice::recommendation::{Advised, Baseline, Rejection, Route};
+use crate::advice::relocation::{NoRelocation, is_stable, provisional_hosts};
+use crate::advice::transition;
+use crate::assess::Basis;
+use crate::assess::tolerance::Tolerance;
+use crate::cluster::{Placement, UnitIndex};
+use crate::migration::timeout;
+use crate::placement::Answer;
+use crate::scheduler::search::Search;
+use serde::{Deserialize, Serialize};
+
+/// The purpose of a change of placement.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum PlacementGoal {
+    /// Pass every check with few moves.
+    Fewest,
+    /// The same, but if that takes no move, even out the load by live migration.
+    Rebalance,
+}
+
+/// Why no change of placement is proposed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unchanged {
+    /// The checks that depend on the placement pass.
+    NotNeeded,
+    /// No placement has the capacity.
+    Impossible,
+    /// The search found no better placement that moves can reach.
+    NotFound,
+    /// The best placement that was found would do harm.
+    Rejected(Rejection),
+}
+
+impl Analysis<'_> {
+    /// Where the VMs should run. `None` if the plan has errors.
+    #[doc(hidden)]
+    pub fn placement_change(&self, goal: PlacementGoal) -> Option<Result<&Advised, &Unchanged>> {
+        let baseline = Baseline::new(self.plan(), self.answers()?, self.effort);
+        let fewest = self.cached("fewest_moves", &self.results.fewest_moves, || {
+            self.required_change(baseline)
+        });
+        if goal == PlacementGoal::Fewest || !matches!(fewest, Err(Unchanged::NotNeeded)) {
+            return Some(fewest.as_ref());
+        }
+        Some(
+            self.cached("rebalance", &self.results.rebalance, || {
+                rebalance(baseline).ok_or(Unchanged::NotNeeded)
+            })
+            .as_ref(),
+        )
+    }
+
+    fn required_change(&self, baseline: Baseline) -> Result<Advised, Unchanged> {
+        let Baseline {
+            plan,
+            answers,
+            effort,
+        } = baseline;
+        match (answers.basis, &answers.planned) {
+            (Basis::Planned, Answer::Placed(planned)) => {
+                return advise(baseline, &planned.placement, None);
+            }
+            (Basis::Planned, Answer::Impossible(_)) => return Err(Unchanged::Impossible),
+            (Basis::Planned, Answer::Undecided) => return Err(Unchanged::NotFound),
+            (Basis::Given, _) if answers.placement_passes() => return Err(Unchanged::NotNeeded),
+            _ => {}
+        }
+        let search = |failures| self.results.shared.relocation(plan, failures, effort);
+        let found = match answers.planned {
+            Answer::Impossible(_) if answers.cluster.apart.is_empty() => {
+                Err(NoRelocation::Impossible)
+            }
+            _ => search(answers.cluster.failures),
+        };
+        let must_move = answers.is_placement_known()
+            && (answers.basis != Basis::Given
+                || answers.cluster.breaks_rules()
+                || answers.tolerated().is_none());
+        // A VM on an unavailable, forbidden or overloaded host must leave, whatever fails later.
+        match found.or_else(|cause| must_move.then(|| search(0).ok()).flatten().ok_or(cause)) {
+            Ok(found) => advise(baseline, &found.placement, found.moves),
+            Err(NoRelocation::Impossible) => Err(Unchanged::Impossible),
+            Err(_) => Err(Unchanged::NotFound),
+        }
+    }
+}
+
+/// Evens out the load, unless that lowers the status or the tolerated failures.
+fn rebalance(baseline: Baseline) -> Option<Advised> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
+    let (cluster, times) = (
+        &answers.cluster,
+        move_times(&answers.cluster, &answers.migration),
+    );
+    let overruns = timeout::overruns(plan, &answers.migration);
+    let moves_live = |unit: UnitIndex| {
+        let mut groups = cluster
+            .unit(unit)
+            .vms
+            .iter()
+            .map(|vm| cluster.vms[*vm].group);
+        times[unit].way == MoveMethod::Live
+            && groups.all(|group| overruns.iter().all(|overrun| overrun.group != group))
+    };
+    let stays = |placement: &Placement| is_stable(&answers.simulator, cluster, placement);
+    let found = Search::new(&answers.simulator, cluster, effort)
+        .requiring(&stays)
+        .rebalance(&moves_live)?;
+    let change = advise(
+        baseline,
+        &found.placement,
+        moves_towards(cluster, &found.placement, &answers.migration),
+    )
+    .ok()?;
+    change.route()?;
+    let tolerated = |plan, answers| Tolerance::new(plan, answers).count();
+    let is_as_safe = change.after().status >= change.before().status
+        && tolerated(change.plan(), change.answers()) >= tolerated(plan, answers);
+    is_as_safe.then_some(change)
+}
+
+fn advise(
+    baseline: Baseline,
+    placement: &Placement,
+    moves: Option<Moves>,
+) -> Result<Advised, Unchanged> {
+    let Baseline { plan, answers, .. } = baseline;
+    let cluster = &answers.cluster;
+    let checked = baseline
+        .check(moves_to(plan, cluster, placement))
+        .map_err(|_| Unchanged::NotFound)?;
+    let route = match moves {
+        Some(moves) => Some(Route {
+            plan: plan.clone(),
+            answers: answers.clone(),
+            moves,
+        }),
+        None if answers.basis == Basis::Planned => None,
+        // A VM without a known host counts as being on its proposed one.
+        None => transition::route(
+            placed(plan, cluster, &provisional_hosts(cluster, placement)),
+            checked.plan(),
+        ),
+    };
+    checked
+        .with_route(route)
+        .advise()
+        .map_err(Unchanged::Rejected)
+}

@@ -1,0 +1,118 @@
+//! The question that a list of changes asks.
+
+use crate::advice::recommendation::edit::{Departure, EditedPlan};
+use crate::advice::recommendation::{Assignment, Change};
+use crate::base::problem::Problem;
+use crate::edit::names::find;
+use crate::model::{HostGroup, Plan, VmGroup, VmMemory};
+use crate::units::Memory;
+
+/// What a what-if asks. Hosts have the labels that sentences use.
+#[derive(Debug, Clone, Default)]
+#[non_exhaustive]
+pub struct Request {
+    /// The hosts that fail.
+    pub failed: Vec<String>,
+    /// The hosts that are drained for maintenance.
+    pub drained: Vec<String>,
+    /// The hosts that are retired.
+    pub retired: Vec<String>,
+    /// The number of VMs that are added.
+    pub new_vms: u64,
+    /// Whether each change only lowers the demand or adds capacity, which is always possible.
+    pub only_relieves: bool,
+    /// Each enlarged VM whose memory in use is known, with the added memory, all of which counts as in use.
+    pub enlarged: Vec<(String, Memory)>,
+    /// Warnings about the changes themselves.
+    pub warnings: Vec<Problem>,
+}
+
+impl Request {
+    pub(super) fn new(plan: &Plan, changes: &[Change], edited: &EditedPlan) -> Request {
+        let labels = |departure| {
+            edited
+                .departing_hosts(departure)
+                .into_iter()
+                .map(|host| plan.host_label(host).to_owned())
+                .collect()
+        };
+        Request {
+            failed: labels(Departure::Fail),
+            drained: labels(Departure::Drain),
+            retired: labels(Departure::Retire),
+            new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
+            only_relieves: !changes.is_empty()
+                && changes.iter().all(|change| relieves(plan, change)),
+            enlarged: changes
+                .iter()
+                .filter_map(|change| enlargement(plan, change))
+                .collect(),
+            warnings: changes
+                .iter()
+                .filter_map(|change| group_warning(plan, change))
+                .collect(),
+        }
+    }
+}
+
+fn vm_group<'a>(plan: &'a Plan, name: &str) -> Option<&'a VmGroup> {
+    plan.vms.get(
+        find(
+            "VM",
+            name,
+            plan.vms.iter().map(|group| (&group.name, group.count)),
+        )
+        .ok()?
+        .0,
+    )
+}
+
+fn host_group<'a>(plan: &'a Plan, name: &str) -> Option<&'a HostGroup> {
+    plan.hosts.get(
+        find(
+            "host",
+            name,
+            plan.hosts.iter().map(|group| (&group.name, group.count)),
+        )
+        .ok()?
+        .0,
+    )
+}
+
+fn relieves(plan: &Plan, change: &Change) -> bool {
+    let size = |mib: &u32| Memory::from_mib((*mib).into());
+    match change {
+        Change::RemoveVm { .. } | Change::AddHosts { .. } => true,
+        Change::ResizeVm {
+            vm,
+            memory_mib,
+            vcpus,
+        } => vm_group(plan, vm)
+            .is_some_and(|vm| size(memory_mib) <= vm.memory.assigned() && *vcpus <= vm.vcpus),
+        Change::ResizeHost {
+            host,
+            memory_mib,
+            cores,
+        } => host_group(plan, host)
+            .is_some_and(|host| size(memory_mib) >= host.memory && *cores >= host.cores),
+        _ => false,
+    }
+}
+
+fn enlargement(plan: &Plan, change: &Change) -> Option<(String, Memory)> {
+    let Change::ResizeVm { vm, memory_mib, .. } = change else {
+        return None;
+    };
+    let group = vm_group(plan, vm).filter(|group| {
+        group.memory_in_use.is_some() || matches!(group.memory, VmMemory::Dynamic { .. })
+    })?;
+    let added = Memory::from_mib((*memory_mib).into()).minus(group.memory.assigned());
+    (added > Memory::ZERO).then(|| (vm.clone(), added))
+}
+
+fn group_warning(plan: &Plan, change: &Change) -> Option<Problem> {
+    let Change::Set { key, value } = change else {
+        return None;
+    };
+    Assignment::new(key, value).ok()?.group_warning(plan)
+}

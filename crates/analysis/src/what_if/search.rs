@@ -1,0 +1,282 @@
+//! Finds the hosts and the steps that a what-if needs.
+//!
+//! It first places only the VMs that need a host. Other VMs move only if that makes the changes
+//! possible, or leaves a cluster safe that would not be otherwise.
+
+use super::relocate::requested_placement;
+use super::{Obstacle, Request, Steps, WhatIf, assess_briefly, new_vm_hosts};
+use crate::advice::change::placed;
+use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
+use crate::advice::recommendation::Baseline;
+use crate::advice::recommendation::edit::{Departure, EditedPlan};
+use crate::advice::relocation::{NoRelocation, moves_of_existing, relocate};
+use crate::assess::Answers;
+use crate::base::problem::Problem;
+use crate::cluster::Vm;
+use crate::cluster::{Placement, VmIndex};
+use crate::edit::{remove_host, set_state};
+use crate::model::{HostState, Plan};
+use crate::packing::budget;
+use crate::scheduler::search::Search;
+use crate::survival::Verdict;
+
+/// A placement that includes the new VMs, and the moves of the existing ones.
+struct Proposal {
+    placement: Placement,
+    moves: Moves,
+}
+
+/// The cluster after the edits and restarts, from which placements are tried.
+pub(super) struct ChangeSearch<'a> {
+    baseline: Baseline<'a>,
+    request: &'a Request,
+    edited: &'a EditedPlan,
+    /// The plan before the first move, without the new VMs.
+    start: Plan,
+    /// The assessment of `start`.
+    answers: Answers,
+    /// The same with the new VMs, which have no host. `None` if there are none.
+    extended: Option<(Plan, Answers)>,
+}
+
+impl<'a> ChangeSearch<'a> {
+    pub(super) fn new(
+        baseline: Baseline<'a>,
+        request: &'a Request,
+        edited: &'a EditedPlan,
+        start: Plan,
+    ) -> Result<ChangeSearch<'a>, Problem> {
+        let mut extended = None;
+        if !edited.new_vms.is_empty() {
+            let mut plan = start.clone();
+            plan.vms.extend(edited.new_vms.iter().cloned());
+            let answers = assess_briefly(&plan, baseline.effort)?;
+            extended = Some((plan, answers));
+        }
+        Ok(ChangeSearch {
+            answers: assess_briefly(&start, baseline.effort)?,
+            baseline,
+            request,
+            edited,
+            start,
+            extended,
+        })
+    }
+
+    /// The plan with all VMs to place, and its assessment.
+    fn with_new_vms(&self) -> (&Plan, &Answers) {
+        match &self.extended {
+            Some((plan, answers)) => (plan, answers),
+            None => (&self.start, &self.answers),
+        }
+    }
+
+    /// `exact_plan` has only the requested changes, if they leave no VM to be placed.
+    pub(super) fn best_result(&self, exact_plan: Option<&Plan>) -> Result<WhatIf, Problem> {
+        let (effort, has_targets) = (self.baseline.effort, !self.edited.targets.is_empty());
+        let direct = self.direct_proposal();
+        // A requested move may take other VMs along.
+        let exact_plan = exact_plan.filter(|_| direct.is_none() || !has_targets);
+        let mut best = self.evaluate(direct, exact_plan)?;
+        if has_targets {
+            return Ok(best);
+        }
+        if !best.is_possible()
+            || best.after.verdict_on(0) != Verdict::Survives
+                && best.after.cluster.hosts.len() > best.before.cluster.hosts.len()
+        {
+            best = self.make_all_fit(best)?;
+        }
+        if !best.needs_remedy() {
+            return Ok(best);
+        }
+        let moved = self.with_moves(self.answers.cluster.failures).ok();
+        let moved = moved
+            .map(|proposal| self.evaluate(Some(proposal), None))
+            .transpose()?;
+        match moved.filter(WhatIf::is_possible) {
+            Some(moved)
+                if moved.after.placement_passes()
+                    && moved.checked.after().status >= best.checked.after().status =>
+            {
+                Ok(moved)
+            }
+            moved => {
+                let best = best.with_remedy(effort);
+                let moved = moved
+                    .filter(|_| best.remedy.is_none())
+                    .map(|moved| moved.with_remedy(effort));
+                Ok(moved.filter(|moved| moved.remedy.is_some()).unwrap_or(best))
+            }
+        }
+    }
+
+    /// Moves other VMs so that all run, or else corrects the obstacle.
+    fn make_all_fit(&self, mut direct: WhatIf) -> Result<WhatIf, Problem> {
+        // Quorum and storage (`ground`) are intact, so capacity is what is missing.
+        let lacks_capacity = !direct.is_possible()
+            && direct.after.verdict_on(0) != Verdict::Survives
+            && direct.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
+        match self.with_moves(0) {
+            Ok(proposal) => return self.evaluate(Some(proposal), None),
+            Err(NoRelocation::Undecided) if lacks_capacity => {
+                direct.obstacle = Some(Obstacle::OverBudget)
+            }
+            Err(NoRelocation::NoMoves) if lacks_capacity => {
+                direct.obstacle = Some(Obstacle::NoMoves)
+            }
+            Err(_) => {}
+        }
+        Ok(direct)
+    }
+
+    /// Places only the VMs that are new, are requested to move, or must leave their hosts.
+    fn direct_proposal(&self) -> Option<Proposal> {
+        let (plan, answers) = self.with_new_vms();
+        let (cluster, effort) = (&answers.cluster, self.baseline.effort.to_decide(plan));
+        let mut found = None;
+        if self.edited.targets.is_empty() && cluster.units.iter().any(|unit| unit.home.is_none()) {
+            found = budget::shared(effort, || {
+                Search::new(&answers.simulator, cluster, effort).complete()
+            });
+        }
+        let placement = found
+            .map(|found| found.placement)
+            .or_else(|| requested_placement(plan, cluster, &self.edited.targets))?;
+        let moves = moves_of_existing(&self.answers, cluster, &placement)?;
+        (moves.stuck.is_empty() && !placement.0.contains(&None))
+            .then_some(Proposal { placement, moves })
+    }
+
+    /// Moves any VMs, so that the checks pass for this number of failures.
+    fn with_moves(&self, failures: u32) -> Result<Proposal, NoRelocation> {
+        let effort = self.baseline.effort;
+        let found = budget::shared(effort, || {
+            relocate(self.with_new_vms().0, Some(&self.answers), failures, effort)
+        })?;
+        Ok(Proposal {
+            placement: found.placement,
+            moves: found.moves.ok_or(NoRelocation::NoMoves)?,
+        })
+    }
+
+    /// The names of the running VMs that the platform leaves on a failed host.
+    pub(super) fn down_vms(&self) -> Vec<String> {
+        self.vms_on(Departure::Fail, |vm| !vm.is_stopped)
+    }
+
+    /// The names of the stopped or running VMs that are not part of the placement, and whose host
+    /// has this departure.
+    fn stranded_vms(&self, departure: Departure, is_stopped: bool) -> Vec<String> {
+        self.vms_on(departure, |vm| {
+            vm.unit.is_none() && vm.is_stopped == is_stopped
+        })
+    }
+
+    fn vms_on(&self, departure: Departure, is_selected: impl Fn(&Vm) -> bool) -> Vec<String> {
+        let cluster = &self.answers.cluster;
+        let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
+            let host = self.start.vms[vm.group]
+                .current_host(vm.member)
+                .unwrap_or_default();
+            is_selected(vm) && self.edited.departures.get(host) == Some(&departure)
+        });
+        remaining.map(|(index, _)| cluster.vm_name(index)).collect()
+    }
+
+    /// Checks the plan that a proposal leads to. Without one, the checks explain what is missing.
+    fn evaluate(
+        &self,
+        proposal: Option<Proposal>,
+        exact_plan: Option<&Plan>,
+    ) -> Result<WhatIf, Problem> {
+        let (unplaced, answers) = self.with_new_vms();
+        let lost_vms = [Departure::Retire, Departure::Fail]
+            .map(|departure| self.stranded_vms(departure, false))
+            .concat();
+        let mut plan = match (exact_plan, &proposal) {
+            (Some(exact_plan), _) => exact_plan.clone(),
+            (_, Some(proposal)) => placed(unplaced, &answers.cluster, &proposal.placement),
+            (_, None) => unplaced.clone(),
+        };
+        set_state(
+            &mut plan,
+            &self.edited.departing_hosts(Departure::PowerOff),
+            HostState::Offline,
+        );
+        if proposal.is_some() && lost_vms.is_empty() {
+            for host in self.edited.departing_hosts(Departure::Retire) {
+                remove_host(&mut plan, host);
+            }
+        }
+
+        let mut result = WhatIf::new(self.baseline, self.request, &plan)?;
+        let has_no_moves = proposal.is_none() && !self.request.only_relieves;
+        // The other VMs of a failed host can still be started.
+        let proposal = proposal.filter(|_| {
+            result.is_possible() && self.stranded_vms(Departure::Retire, false).is_empty()
+        });
+        if proposal.is_some() && self.extended.is_some() {
+            result.added = new_vm_hosts(&result.after, self.start.vms.len());
+        }
+        if result.is_possible() && !lost_vms.is_empty() {
+            result.obstacle = Some(Obstacle::LostVms(lost_vms));
+        } else if result.is_possible() && has_no_moves {
+            result.obstacle = Some(Obstacle::NoMoves);
+        }
+        result.shut_down = [Departure::Drain, Departure::PowerOff]
+            .map(|departure| self.stranded_vms(departure, false))
+            .concat();
+        result.left_behind = self.stranded_vms(Departure::Retire, true);
+        // No VM moves in the exact plan, even if its host was already out of service.
+        let steps = proposal
+            .filter(|_| exact_plan.is_none())
+            .and_then(|proposal| self.steps(proposal.moves));
+        Ok(result.with_steps(steps))
+    }
+
+    /// The steps of a proposal, or `None` if there are none.
+    fn steps(&self, mut moves: Moves) -> Option<Steps> {
+        let cluster = &self.answers.cluster;
+        let placement = moves.leads_to(cluster);
+        // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
+        for (unit, from) in cluster.vms.iter().filter_map(|vm| vm.unit.zip(vm.off)) {
+            let time = MoveTime {
+                way: MoveMethod::Start,
+                total: None,
+                downtime: None,
+            };
+            if !moves
+                .steps
+                .iter()
+                .any(|step| step.unit == unit && step.time.way == time.way)
+            {
+                moves.steps.extend(placement.host_of(unit).map(|to| Move {
+                    unit,
+                    from,
+                    to,
+                    time,
+                }));
+            }
+        }
+        moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
+        moves.longest_downtime = moves
+            .steps
+            .iter()
+            .filter_map(|step| step.time.downtime)
+            .max()
+            .unwrap_or_default();
+        // `home` is set only for hosts in service, so no departure forces such a move.
+        let moves_others = moves
+            .steps
+            .iter()
+            .any(|step| cluster.unit(step.unit).home == Some(step.from));
+        (!moves.steps.is_empty()).then(|| Steps {
+            plan: self.start.clone(),
+            answers: self.answers.clone(),
+            follow_other_changes: self.edited.changes_capacity,
+            moves_others: moves_others && self.edited.targets.is_empty(),
+            moves,
+        })
+    }
+}

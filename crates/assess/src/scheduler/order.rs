@@ -1,0 +1,128 @@
+//! Orders of VMs and hosts that do not depend on the order of a plan's rows.
+//!
+//! A scheduler takes VMs by ID, or in the order of its configuration. Where the plan has neither,
+//! three start orders are simulated: by name, smallest first and largest first.
+//!
+//! Invariant: the order of rows only breaks ties between entries that have the same name.
+
+use std::cmp::Reverse;
+
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
+use crate::model::{Plan, PlatformId, Scheduler};
+
+/// Sorts `web2` before `web10`.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct NameKey {
+    stem: String,
+    number: u64,
+}
+
+impl NameKey {
+    fn new(mut name: String) -> NameKey {
+        let end = name.trim_end_matches(|c: char| c.is_ascii_digit()).len();
+        let Ok(number) = name[end..].parse() else {
+            return NameKey {
+                stem: name,
+                number: 0,
+            };
+        };
+        name.truncate(end);
+        NameKey { stem: name, number }
+    }
+}
+
+/// Sorts by a key that is computed once for each item.
+fn sorted<T: Copy, K: Ord>(items: &[T], key: impl Fn(T) -> K) -> Vec<T> {
+    let keys: Vec<K> = items.iter().copied().map(key).collect();
+    let mut positions: Vec<usize> = (0..items.len()).collect();
+    sort_by_key(&mut positions, |position| &keys[*position]);
+    positions
+        .into_iter()
+        .map(|position| items[position])
+        .collect()
+}
+
+/// The hosts in service, by name.
+pub(super) fn hosts_by_name(cluster: &Cluster) -> Vec<HostIndex> {
+    let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
+    sorted(&hosts, |host| NameKey::new(cluster.host_name(host)))
+}
+
+/// These units from the largest to the smallest, and then by name.
+pub(super) fn largest_first(cluster: &Cluster, units: &[UnitIndex]) -> Vec<UnitIndex> {
+    sorted(units, |unit| {
+        let names = cluster
+            .unit(unit)
+            .vms
+            .iter()
+            .map(|vm| NameKey::new(cluster.vm_name(*vm)));
+        (Reverse(cluster.kind_of(unit).running.demand), names.min())
+    })
+}
+
+/// One order in which a scheduler may take the VMs.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct StartOrder {
+    pub(super) vms: Vec<VmIndex>,
+    /// Each VM's position in `vms`.
+    pub(super) ranks: Vec<u32>,
+}
+
+impl StartOrder {
+    fn new(vms: Vec<VmIndex>) -> StartOrder {
+        let mut ranks = vec![0; vms.len()];
+        for (vm, rank) in vms.iter().zip(0..) {
+            ranks[*vm] = rank;
+        }
+        StartOrder { vms, ranks }
+    }
+
+    /// The position of a unit's first VM.
+    pub(super) fn unit_rank(&self, cluster: &Cluster, unit: UnitIndex) -> Option<u32> {
+        cluster
+            .unit(unit)
+            .vms
+            .iter()
+            .map(|vm| self.ranks[*vm])
+            .min()
+    }
+}
+
+/// The distinct start orders to simulate. The first one is shown in predictions.
+pub(super) fn start_orders(
+    plan: &Plan,
+    cluster: &Cluster,
+    is_configured: impl Fn(VmIndex) -> bool,
+) -> Vec<StartOrder> {
+    let all: Vec<VmIndex> = (0..cluster.vms.len() as u32).map(VmIndex).collect();
+    // The guarantee for an unknown scheduler covers every order.
+    if plan.schedulers() == [Scheduler::Any] {
+        return vec![StartOrder::new(all)];
+    }
+    let id = |vm: VmIndex| service_id(plan, cluster, vm);
+    let (known, others): (Vec<_>, Vec<_>) = all
+        .into_iter()
+        .partition(|vm| id(*vm).is_some() || is_configured(*vm));
+    let known = sorted(&known, id);
+    let by_name = sorted(&others, |vm| NameKey::new(cluster.vm_name(vm)));
+    let smallest = sorted(&by_name, |vm| cluster.vms[vm].to_restart);
+    let largest = sorted(&by_name, |vm| Reverse(cluster.vms[vm].to_restart));
+    let mut orders = Vec::new();
+    for others in [by_name, smallest, largest] {
+        let order = StartOrder::new([&known[..], &others].concat());
+        if !orders.contains(&order) {
+            orders.push(order);
+        }
+    }
+    orders
+}
+
+/// Proxmox VE sorts service IDs as text: `ct:` before `vm:`, and `vm:1000` before `vm:101`.
+fn service_id<'a>(plan: &'a Plan, cluster: &Cluster, vm: VmIndex) -> Option<(&'a str, &'a str)> {
+    let vm = &cluster.vms[vm];
+    let id = plan.vms[vm.group]
+        .id(vm.member)
+        .filter(|_| plan.platform == PlatformId::Proxmox)?;
+    Some(id.split_once(':').unwrap_or(("vm", id)))
+}

@@ -1,0 +1,268 @@
+//! The placement search, which chooses the hosts in every answer: the proposed placement, fixes by
+//! moves, new VMs, the headroom, what-ifs and sizing.
+//!
+//! A placement *passes* if the checks that depend on it do, which are capacity, restart and rules.
+//! Among those, the search prefers no newly empty host, no newly broken soft rule, few moves and an
+//! even load, in this order (`space`).
+//!
+//! It starts from the current placement, from greedy distributions (`starts`) and from the capacity
+//! solver's results. A best-first search over moves and swaps repairs those that fail (`run`), guided
+//! by the memory that is missing after each failure (`faults`).
+//!
+//! Invariant: a result has passed the full checks and the audit. Finding none proves nothing.
+
+mod faults;
+mod neighbors;
+mod run;
+mod space;
+mod starts;
+
+pub use faults::Passing;
+
+use super::budget::{LONG_FACTOR, STEPS_PER_REQUEST_STEP};
+use super::even_spread::{FULL, Fill};
+use super::simulator::Simulator;
+use crate::base::Interner;
+use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+use crate::packing::budget as request;
+use crate::settings::Effort;
+use faults::{Tester, target};
+use run::Run;
+use space::{Rank, Space, after};
+
+/// The steps for VMs that need a host while all others stay. The headroom runs many such searches.
+const COMPLETION_STEPS: u64 = 300_000;
+/// The steps for a plan without a current placement, which each of its assessments may spend.
+const PROPOSAL_STEPS: u64 = 5_000_000;
+/// The steps for moves from a current placement.
+const MOVE_STEPS: u64 = 10_000_000;
+/// Assumption: hosts whose used shares of memory differ by up to 10 points are not worth a migration.
+const BALANCED_GAP: i64 = FULL / 10;
+
+const FILLS: [Fill; 6] = [
+    Fill::Even,
+    Fill::MostFree,
+    Fill::EvenFromSmallest,
+    Fill::FewestVms,
+    Fill::SmallestHosts,
+    Fill::LeastFree,
+];
+
+/// A search for the placement of one cluster, for its number of failures.
+#[derive(Clone, Copy)]
+pub struct Search<'a> {
+    simulator: &'a Simulator,
+    cluster: &'a Cluster,
+    effort: Effort,
+    accepts: &'a dyn Fn(&Placement) -> bool,
+}
+
+impl<'a> Search<'a> {
+    /// Prepares a search. `effort` limits the capacity check of each placement.
+    pub fn new(simulator: &'a Simulator, cluster: &'a Cluster, effort: Effort) -> Search<'a> {
+        Search {
+            simulator,
+            cluster,
+            effort,
+            accepts: &|_| true,
+        }
+    }
+
+    /// Adds a condition for passing, such as that the moves can be ordered.
+    pub fn requiring(self, accepts: &'a dyn Fn(&Placement) -> bool) -> Search<'a> {
+        Search { accepts, ..self }
+    }
+
+    /// Finds hosts for the VMs that have none in service. All others stay.
+    pub fn complete(self) -> Option<Passing> {
+        let space = Space::new(self.cluster, &|_| false);
+        self.run(&space, COMPLETION_STEPS, |run| {
+            let mut starts = Vec::new();
+            for fill in FILLS {
+                let start = space.filled(&space.origin, fill);
+                if starts.contains(&start) {
+                    continue;
+                }
+                let found = if starts.is_empty() {
+                    run.verify(&start)
+                } else {
+                    run.test(&start)
+                };
+                if found.is_some() {
+                    return found;
+                }
+                starts.push(start);
+            }
+            run.repair(&starts, true)
+        })
+    }
+
+    /// Finds hosts for all VMs. The capacity solver supplies its placement from scratch, and the
+    /// result of its fewest moves.
+    pub fn place(
+        self,
+        planned: Option<&Placement>,
+        fewest_moves: Option<&Placement>,
+    ) -> Option<Passing> {
+        let mut space = Space::new(self.cluster, &|_| true);
+        let first = space.filled(&space.origin, Fill::Even);
+        let is_new = space.origin.0.iter().all(Option::is_none);
+        space.accepted = space.drawbacks(&first);
+        if let Some(planned) = planned.filter(|_| is_new) {
+            // The solver's placement shows which soft rules and preferences can be kept.
+            let (possible, accepted) = (space.drawbacks(planned), &mut space.accepted);
+            accepted.broken_soft_rules = accepted.broken_soft_rules.min(possible.broken_soft_rules);
+            accepted.unmet_preferences = accepted.unmet_preferences.min(possible.unmet_preferences);
+        }
+        let starts = [Some(first), fewest_moves.cloned()]
+            .into_iter()
+            .flatten()
+            .collect();
+        self.run(
+            &space,
+            if is_new { PROPOSAL_STEPS } else { MOVE_STEPS },
+            |run| best_placement(run, starts, planned),
+        )
+    }
+
+    /// Evens out the load of a passing placement as far as it keeps passing.
+    pub fn rebalance(self, may_move: &dyn Fn(UnitIndex) -> bool) -> Option<Passing> {
+        let mut space = Space::new(self.cluster, may_move);
+        space.accepted = space.drawbacks(&space.origin);
+        let moves = space.leveling(&space.origin, BALANCED_GAP);
+        moves.first()?;
+        self.run(&space, MOVE_STEPS, |run| {
+            let current = run.verify(&space.origin)?;
+            Some(run.absorb(current, &moves))
+        })
+    }
+
+    /// Runs a search on at most `steps` steps of the request's budget.
+    fn run(
+        self,
+        space: &Space,
+        steps: u64,
+        work: impl FnOnce(&mut Run) -> Option<Passing>,
+    ) -> Option<Passing> {
+        let factor = if self.simulator.has_long_budget {
+            LONG_FACTOR
+        } else {
+            1
+        };
+        let mut run = Run {
+            space,
+            tester: Tester::new(self.simulator, self.cluster, self.effort),
+            accepts: self.accepts,
+            limit: (factor * steps)
+                .min(request::remaining().saturating_mul(STEPS_PER_REQUEST_STEP)),
+        };
+        let found = work(&mut run);
+        request::spend(run.tester.steps / STEPS_PER_REQUEST_STEP);
+        found
+    }
+}
+
+/// The best passing placement so far.
+#[derive(Default)]
+struct Best(Option<(Rank, Passing)>);
+
+impl Best {
+    /// Simplifies a result, and keeps it if it is then the best.
+    fn offer(&mut self, run: &mut Run, found: Option<Passing>) {
+        let Some(found) = found else { return };
+        let found = run.with_share(6, |run| run.simplify(found));
+        let rank = run.space.rank(&found.placement);
+        if self.0.as_ref().is_none_or(|(best, _)| rank < *best) {
+            self.0 = Some((rank, found));
+        }
+    }
+
+    /// Whether it has no drawback, and takes at most this many moves.
+    fn is_within(&self, moves: usize) -> bool {
+        self.0
+            .as_ref()
+            .is_some_and(|(rank, _)| !rank.has_drawbacks() && rank.moves <= moves)
+    }
+}
+
+/// Tries ever larger departures from `starts`, which are the placements with the fewest moves.
+fn best_placement(
+    run: &mut Run,
+    mut starts: Vec<Placement>,
+    planned: Option<&Placement>,
+) -> Option<Passing> {
+    let (space, mut best) = (run.space, Best::default());
+    for start in &starts {
+        let found = run.verify(start);
+        if found.is_some() && !space.rank(start).has_drawbacks() {
+            return found;
+        }
+        best.offer(run, found);
+    }
+    let found = run.with_share(4, |run| run.repair(&starts, false));
+    best.offer(run, found);
+    if !best.is_within(2) {
+        try_sequences(run, &mut starts, &mut best);
+    }
+    if !best.is_within(usize::MAX) {
+        let solved = planned
+            .into_iter()
+            .flat_map(|planned| [space.aligned(planned), planned.clone()]);
+        for start in FILLS
+            .into_iter()
+            .map(|fill| space.refilled(fill))
+            .chain(solved)
+        {
+            if !starts.contains(&start) {
+                let found = run.test(&start);
+                best.offer(run, found);
+                starts.push(start);
+            }
+        }
+    }
+    if !best.is_within(usize::MAX) {
+        let found = run.with_share(2, |run| run.repair(&starts, false));
+        best.offer(run, found);
+    }
+    if best.0.is_none() {
+        let found = run.repair(&starts, true).or_else(|| run.verify(planned?));
+        best.offer(run, found);
+    }
+    Some(run.polish(best.0?.1))
+}
+
+/// Tries leveling the load, and gathering the free memory on some hosts. The end of each sequence becomes a start.
+fn try_sequences(run: &mut Run, starts: &mut Vec<Placement>, best: &mut Best) {
+    let space = run.space;
+    let Some(start) = starts.last().cloned() else {
+        return;
+    };
+    let hosts = space.emptiest_hosts(&start);
+    let unit_size = space
+        .cluster
+        .failure_units
+        .iter()
+        .map(|unit| unit.hosts.len())
+        .max()
+        .unwrap_or(1);
+    let spares = target(space.cluster) as usize * unit_size;
+    let ranges = [
+        0..spares + 1,
+        0..spares,
+        0..hosts.len() / 2,
+        1..spares + 1,
+        2..spares + 2,
+    ];
+    let sources: Interner<&[HostIndex]> = ranges
+        .into_iter()
+        .filter_map(|range| hosts.get(range))
+        .collect();
+    let gatherings = sources
+        .into_iter()
+        .map(|sources| space.gathering(&start, sources));
+    for moves in std::iter::once(space.leveling(&start, 0)).chain(gatherings) {
+        let found = run.with_share(3, |run| run.follow(&start, &moves));
+        best.offer(run, found);
+        starts.push(after(&start, &moves));
+    }
+}

@@ -1,0 +1,52 @@
+//! Resizes hosts, takes them out of service and removes them.
+
+use crate::model::{HostGroup, HostState, Plan};
+use crate::units::Memory;
+
+/// Sets the memory and cores, and keeps the number of threads per core.
+pub fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
+    host.threads = host
+        .threads
+        .map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
+    (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
+}
+
+/// Takes hosts out of service. One that is already off stays off.
+pub fn set_state(plan: &mut Plan, hosts: &[&String], state: HostState) {
+    for host in &mut plan.hosts {
+        if hosts.contains(&&host.name) && host.state != HostState::Offline {
+            host.state = state;
+        }
+    }
+}
+
+/// Removes an emptied host and all references to it.
+pub fn remove_host(plan: &mut Plan, name: &String) {
+    plan.hosts.retain(|host| host.name != *name);
+    // An empty list would mean all hosts.
+    let remove_unless_last = |hosts: &mut Vec<String>| {
+        if hosts.iter().any(|host| host != name) {
+            hosts.retain(|host| host != name);
+        }
+    };
+    for pool in &mut plan.pools {
+        remove_unless_last(&mut pool.hosts);
+    }
+    for vm in &mut plan.vms {
+        remove_unless_last(&mut vm.storage_hosts);
+        remove_unless_last(&mut vm.possible_owners);
+        vm.preferred_owners.retain(|host| host != name);
+        vm.current_hosts
+            .iter_mut()
+            .filter(|host| *host == name)
+            .for_each(String::clear);
+        // A VM that loses its last replica has its disks only on its own host.
+        if vm.copies_on.contains(name) {
+            vm.copies_on.retain(|host| host != name);
+            vm.local_disks |= vm.copies_on.is_empty();
+        }
+    }
+    if let Some(configuration) = &mut plan.pacemaker {
+        configuration.nodes.retain(|node| node.name != *name);
+    }
+}

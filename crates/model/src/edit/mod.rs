@@ -1,0 +1,13 @@
+//! The plan editor, which changes, `--set`, the web app, links and the importer share.
+//!
+//! Invariant: an edit keeps replicas, services and other references consistent.
+
+mod hosts;
+mod moves;
+pub mod names;
+pub mod references;
+mod vms;
+
+pub use hosts::{remove_host, resize_host, set_state};
+pub use moves::{move_member, move_to};
+pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};

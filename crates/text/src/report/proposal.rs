@@ -1,0 +1,172 @@
+//! Describes the proposed placement, and the status before and after a checked change.
+
+use super::moves::{MovesText, moves as describe_moves};
+use super::placement::{moves_to, placement, reduced_spread_note};
+use super::words::vm_name;
+use crate::advice::change::emptied_hosts;
+use crate::advice::moves::Advice;
+use crate::advice::recommendation::{Checked, Rejection};
+use crate::analysis::{Analysis, PlacementGoal, Unchanged};
+use crate::assess::checks::Summary;
+use crate::assess::{Answers, Basis};
+use crate::base::words::{list, vms};
+use crate::placement::Answer;
+use crate::settings::choices::Choice;
+
+/// The answer to where the VMs should run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ProposalText {
+    /// The result in a few words, without a period.
+    pub title: String,
+    /// The status before and after, with any conditions.
+    pub explanation: String,
+}
+
+impl ProposalText {
+    /// Describes [`Analysis::placement_change`]. `None` if the plan has errors.
+    pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<ProposalText> {
+        let answers = analysis.answers()?;
+        Some(match analysis.placement_change(goal)? {
+            Ok(change) => ProposalText::changed(answers, change),
+            Err(cause) => ProposalText::unchanged(answers, cause),
+        })
+    }
+
+    /// The title and the explanation as one paragraph.
+    pub fn text(&self) -> String {
+        format!("{}. {}", self.title, self.explanation)
+    }
+
+    fn changed(answers: &Answers, change: &Checked) -> ProposalText {
+        let (cluster, proposed) = (&answers.cluster, change.placement_in(&answers.cluster));
+        let title = match moves_to(cluster, &proposed).as_slice() {
+            [] if answers.basis == Basis::Planned && change.is_even_spread() => {
+                "Spread the VMs evenly".to_owned()
+            }
+            [] => "Run the VMs on their proposed hosts".to_owned(),
+            [only] => format!(
+                "Move {} to {}",
+                vm_name(cluster, only.vm),
+                cluster.host_label(only.to)
+            ),
+            moves => format!("Move {}", vms(moves.len() as u64)),
+        };
+        let is_optional = answers.basis == Basis::Given && answers.placement_passes();
+        let sentences = [
+            is_optional.then(|| "This is optional, and only evens out the load.".to_owned()),
+            Some(status_change(change.before(), change.after())),
+            empty_hosts_note(answers, change.answers()),
+            reduced_spread_note(cluster, &proposed),
+        ];
+        ProposalText {
+            title,
+            explanation: Vec::from_iter(sentences.into_iter().flatten()).join(" "),
+        }
+    }
+
+    fn unchanged(answers: &Answers, cause: &Unchanged) -> ProposalText {
+        let summary = answers.summary();
+        let status = format!("The status stays {}.", summary.label);
+        let (title, explanation) = match cause {
+            Unchanged::NotNeeded if summary.concerns().next().is_none() => {
+                ("No VM needs to move", status)
+            }
+            Unchanged::NotNeeded => (
+                "Moving VMs does not help",
+                status_change(&summary, &summary),
+            ),
+            Unchanged::Impossible if matches!(answers.planned, Answer::Impossible(_)) => {
+                ("Moving VMs does not help", placement(answers).sentence)
+            }
+            Unchanged::Rejected(reason) => (
+                "No safe placement was found",
+                format!("{} {status}", rejection(reason)),
+            ),
+            _ => ("No safe placement was found", status),
+        };
+        ProposalText {
+            title: title.to_owned(),
+            explanation,
+        }
+    }
+}
+
+/// States the status before and after a change, and the first concern that remains.
+pub fn status_change(before: &Summary, after: &Summary) -> String {
+    let status = if before.status == after.status {
+        format!("The status stays {}.", after.label)
+    } else {
+        format!(
+            "The status changes from {} to {}.",
+            before.label, after.label
+        )
+    };
+    match after.concerns().next() {
+        Some(check) => format!("{status} {}", check.finding),
+        None => status,
+    }
+}
+
+/// The two lines of a script's header that state the status.
+pub fn status_lines(before: &Summary, after: &Summary) -> [String; 2] {
+    [("before", before), ("after", after)]
+        .map(|(when, summary)| format!("Status {when}: {}. {}", summary.label, summary.headline))
+}
+
+/// Why a change is not recommended.
+pub fn rejection(reason: &Rejection) -> String {
+    match reason {
+        Rejection::Worsens(check) => format!(
+            "The change would make the {} check worse.",
+            check.kind.word().phrase
+        ),
+        Rejection::ToleratesLess => "The cluster would tolerate fewer failures.".to_owned(),
+        Rejection::TooFull => "The storage or the memory would be too full.".to_owned(),
+        Rejection::DisturbsVms => {
+            "The cluster manager might interrupt VMs or undo the change.".to_owned()
+        }
+        Rejection::BlockedMoves => "No order was found in which each move fits.".to_owned(),
+        _ => "The change is not recommended.".to_owned(),
+    }
+}
+
+/// Names the hosts that a change empties, and on whose capacity its status relies.
+pub fn empty_hosts_note(before: &Answers, after: &Answers) -> Option<String> {
+    let hosts = emptied_hosts(before, after);
+    let names = list(hosts.iter().map(|host| after.cluster.host_label(*host)), 6);
+    (!hosts.is_empty()).then(|| format!("Keep {names} empty."))
+}
+
+/// Describes the moves to the proposed placement, with the status that they lead to.
+pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
+    let headline = ProposalText::new(analysis, PlacementGoal::Fewest)?.text();
+    let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
+    let status = change
+        .map_or(analysis.answers()?.summary().status, |change| {
+            change.after().status
+        })
+        .tone();
+    let Some(route) = change.and_then(|change| change.route()) else {
+        let notes = change
+            .map(|_| UNKNOWN_HOSTS.to_owned())
+            .into_iter()
+            .collect();
+        return Some(MovesText {
+            status,
+            headline,
+            why: None,
+            times: None,
+            notes,
+            rows: Vec::new(),
+        });
+    };
+    Some(MovesText {
+        status,
+        headline,
+        ..describe_moves(&route.answers.cluster, &Advice::Moves(route.moves.clone()))
+    })
+}
+
+/// The note for a proposal that includes VMs without a current host.
+pub const UNKNOWN_HOSTS: &str = "The plan does not specify the current host of every VM, so no moves are listed for those. “headroom export placement” lists their proposed hosts.";

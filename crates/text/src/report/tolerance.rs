@@ -1,0 +1,93 @@
+//! Describes how many failures a cluster tolerates by all checks.
+
+use serde::{Deserialize, Serialize};
+
+use super::FailureModel;
+use super::blocks::{Cell, Row, Table};
+use crate::analysis::Analysis;
+use crate::assess::checks::SummaryStatus;
+use crate::assess::tolerance::ToleranceRow;
+
+/// The count of tolerated failures, and the verdict for each number.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct ToleranceText {
+    /// The count with its unit, such as "2 hosts".
+    pub count: String,
+    /// The count as a sentence.
+    pub sentence: String,
+    /// The status for one failure more, with its reason unless the verdict's headline gives it.
+    pub next: Option<String>,
+    /// The status and the reason for each number of failures.
+    pub table: Table,
+}
+
+impl ToleranceText {
+    /// `None` if the plan has errors.
+    pub fn new(analysis: &Analysis) -> Option<ToleranceText> {
+        let (answers, tolerance) = (analysis.answers()?, analysis.tolerance()?);
+        let (model, count) = (
+            FailureModel::from_cluster(&answers.cluster),
+            tolerance.count().unwrap_or(0),
+        );
+        let sentence = match (count, tolerance.next()) {
+            (0, Some(next)) if next.summary.status == SummaryStatus::Unconfirmed => {
+                format!("No {} failure is confirmed to be tolerated.", model.noun(1))
+            }
+            (0, _) => format!("The cluster tolerates no {} failure.", model.noun(1)),
+            (_, Some(next)) if next.is_over_budget => {
+                format!("The cluster tolerates at least {}.", model.events(count))
+            }
+            _ => format!("The cluster tolerates {}.", model.events(count)),
+        };
+        let next = tolerance.next().filter(|next| next.to != answers.target());
+        let rows = tolerance.rows().iter().map(|row| table_row(model, row));
+        Some(ToleranceText {
+            count: model.counted(count.into()),
+            sentence,
+            next: next.map(|next| {
+                format!(
+                    "For {}, the status is {}. {}",
+                    next.to,
+                    next.summary.label,
+                    reason(next)
+                )
+            }),
+            table: Table::new(
+                "Status by number of failures",
+                ["Failed", "Status", "Reason"],
+                rows,
+            ),
+        })
+    }
+
+    /// The count, followed by the status for one failure more.
+    pub fn text(&self) -> String {
+        match &self.next {
+            Some(next) => format!("{} {next}", self.sentence),
+            None => self.sentence.clone(),
+        }
+    }
+}
+
+fn reason(row: &ToleranceRow) -> &str {
+    let summary = &row.summary;
+    match summary.concerns().next() {
+        Some(check) if summary.status == SummaryStatus::Unconfirmed => &check.finding,
+        _ => summary.short_headline.as_ref().unwrap_or(&summary.headline),
+    }
+}
+
+fn table_row(model: FailureModel, row: &ToleranceRow) -> Row {
+    let highest = model.counted(row.to.into());
+    let failed = if row.from < row.to {
+        format!("{}–{highest}", row.from)
+    } else {
+        highest
+    };
+    Row::from(vec![
+        Cell::from(failed),
+        Cell::with_status(row.summary.label.clone(), row.summary.status.tone()),
+        Cell::from(reason(row)),
+    ])
+}

@@ -1,0 +1,115 @@
+//! Compares the placement search with all placements of small clusters, judged by the verdict.
+//!
+//! `HEADROOM_ORACLE_FIRST` sets the first seed, and `HEADROOM_ORACLE_CASES` the number of clusters.
+
+use headroom::advice::change::placed;
+use headroom::{Analysis, Effort, Memory, Plan, VmGroup};
+use headroom_analysis::analysis::PlacementGoal;
+use headroom_assess::assess::assess_checks;
+use test_support::clusters::typical_plan;
+use test_support::oracle::{Random, cases};
+
+/// Three or four hosts of up to two sizes, and five to eight VMs without hosts.
+fn small_plan(seed: u64) -> Plan {
+    let (mut plan, mut random) = (typical_plan(seed), Random::new(seed + 1).fork());
+    plan.hosts.truncate(3 + random.below(2) as usize);
+    for host in &mut plan.hosts {
+        host.memory = Memory::from_gib(if random.chance(25) { 160 } else { 112 });
+    }
+    let count = 5 + random.below(7 - plan.hosts.len() as u64);
+    let new_vm = |index| {
+        VmGroup::new(
+            &format!("vm{index}"),
+            Memory::from_gib([8, 12, 16, 24, 32, 48, 64][random.below(7) as usize]),
+            2,
+        )
+    };
+    plan.vms = (0..count).map(new_vm).collect();
+    if random.chance(25) {
+        plan.policy.anti_affinity_is_hard = Some(true);
+        for vm in &mut plan.vms[..2] {
+            vm.anti_affinity = Some("pair".to_owned());
+        }
+    }
+    plan
+}
+
+fn passes(plan: &Plan) -> bool {
+    assess_checks(plan, Effort::THOROUGH)
+        .answers
+        .is_some_and(|answers| answers.summary().status.recovers())
+}
+
+fn uses_all_hosts(plan: &Plan) -> bool {
+    plan.hosts
+        .iter()
+        .all(|host| plan.vms.iter().any(|vm| vm.current_hosts[0] == host.name))
+}
+
+fn all_placements(plan: &Plan) -> impl Iterator<Item = Plan> {
+    let hosts = plan.hosts.len();
+    (0..hosts.pow(plan.vms.len() as u32)).map(move |mut digits| {
+        let mut plan = plan.clone();
+        for vm in &mut plan.vms {
+            vm.current_hosts = vec![format!("h{}", digits % hosts)];
+            digits /= hosts;
+        }
+        plan
+    })
+}
+
+#[derive(Debug, Default)]
+struct Tally {
+    found: u64,
+    needlessly_empty: u64,
+}
+
+#[test]
+fn finds_a_passing_placement_where_the_even_spread_fails() {
+    let range = cases(24);
+    let (mut clusters, mut tallies) = (0, [Tally::default(), Tally::default()]);
+    for seed in range.start.. {
+        let plan = small_plan(seed);
+        let spread = assess_checks(&plan, Effort::THOROUGH).answers.unwrap();
+        let analysis = Analysis::new(&plan, Effort::THOROUGH);
+        // The capacity solver's refutations have an oracle of their own.
+        if passes(&plan)
+            || analysis.answers().unwrap().refuted().is_some()
+            || !all_placements(&plan).any(|plan| passes(&plan))
+        {
+            continue;
+        }
+        let starts = [
+            plan.clone(),
+            placed(&plan, &spread.cluster, &spread.placement),
+        ];
+        for (start, tally) in starts.iter().zip(&mut tallies) {
+            let analysis = Analysis::new(start, Effort::THOROUGH);
+            let change = analysis.placement_change(PlacementGoal::Fewest).unwrap();
+            let Some(proposed) = change
+                .ok()
+                .map(|change| change.plan())
+                .filter(|plan| passes(plan))
+            else {
+                println!("seed {seed}: no placement was found");
+                continue;
+            };
+            tally.found += 1;
+            tally.needlessly_empty += u64::from(
+                !uses_all_hosts(proposed)
+                    && all_placements(&plan)
+                        .filter(uses_all_hosts)
+                        .any(|plan| passes(&plan)),
+            );
+        }
+        clusters += 1;
+        if clusters == range.end - range.start {
+            break;
+        }
+    }
+    println!("{clusters} clusters, from scratch and by moves: {tallies:?}");
+    for tally in tallies {
+        assert!(tally.found * 100 >= clusters * 95, "{tally:?}");
+        assert!(tally.needlessly_empty * 100 <= tally.found * 5, "{tally:?}");
+    }
+}

@@ -1,0 +1,230 @@
+//! Tests that a question has one answer in the summary, a what-if, the advice, the report and the web app.
+
+use headroom::advice::fixes::Step;
+use headroom::cluster::HostIndex;
+use headroom::format::report::{self, Options};
+use headroom::format::{export, text};
+use headroom::report::fleet::FleetCluster;
+use headroom::what_if::{Change, what_if};
+use headroom::{Analysis, Effort, Plan, SummaryStatus};
+use headroom_analysis::analysis::PlacementGoal;
+use headroom_text::report::what_if::{conditions, headline};
+use serde_json::Value;
+use test_support::clusters::{reassess, seeds, varied_plan};
+
+use super::growth::CheckedHeadroom;
+use super::placement::ComparePlacements;
+use super::run_sync;
+use super::topics::CountFailures;
+use super::what_if::{AddVms, NewVms, RemoveHosts};
+use crate::report::what_if::departure::DepartureKind;
+
+const FAILED_SEEDS: [u64; 0] = [];
+
+/// The outputs for one plan.
+struct Routes<'a> {
+    plan: &'a Plan,
+    analysis: Analysis<'a>,
+    summary: Value,
+    fleet: FleetCluster,
+    texts: [String; 2],
+}
+
+impl Routes<'_> {
+    fn new(plan: &Plan) -> Routes<'_> {
+        let (analysis, options) = (Analysis::new(plan, Effort::THOROUGH), Options::default());
+        let mut json = serde_json::to_value(report::assess(plan, &options)).expect("a report");
+        let markdown = export::from_analysis(&analysis, "report")
+            .expect("a report")
+            .text
+            .replace('\\', "");
+        Routes {
+            plan,
+            summary: json["answers"]["summary"].take(),
+            fleet: FleetCluster::from_assessment("", plan, analysis.assessment()),
+            texts: [text::from_analysis(&analysis, &options, false), markdown],
+            analysis,
+        }
+    }
+
+    fn assert_printed(&self, sentence: &str) {
+        for text in &self.texts {
+            assert!(text.contains(sentence), "“{sentence}” is missing");
+        }
+    }
+
+    fn how_many_hosts_can_fail(&self) {
+        let mut count = 0;
+        for row in self.summary["byFailures"].as_array().expect("rows") {
+            let [from, to] = ["from", "to"].map(|key| row[key].as_u64().expect("a number") as u32);
+            for failures in from..=to {
+                let status =
+                    reassess(&headroom::advice::change::tolerating(self.plan, failures)).status;
+                assert_eq!(row["status"], status.key(), "{failures} failures");
+                count += u32::from(status.recovers());
+            }
+        }
+        assert_eq!(
+            self.summary["failuresTolerated"].as_u64().unwrap_or(0),
+            u64::from(count)
+        );
+        assert_eq!(self.fleet.survives.unwrap_or(0), count);
+        let [before, _] = what_if(self.plan, &[], Effort::THOROUGH)
+            .expect("a result")
+            .tolerances();
+        assert_eq!(before.count().unwrap_or(0), count);
+        let web = run_sync(CountFailures, self.plan).expect("a count");
+        assert!(web.count.starts_with(&format!("{count} host")));
+        self.assert_printed(&web.sentence);
+    }
+
+    fn how_many_vms_fit(&self) {
+        let (vms, web) = run_sync(CheckedHeadroom, self.plan);
+        assert_eq!(self.summary["headroom"]["vms"], vms);
+        assert_eq!(self.fleet.verified_headroom.map_or(0, |(vms, _)| vms), vms);
+        self.assert_printed(&web.sentence);
+        let Some(headroom) = self.analysis.headroom() else {
+            return;
+        };
+        self.assert_printed(&web.limit.expect("a limit"));
+        assert!(
+            vms > 0 || headroom.is_over_budget || self.summary["status"] == "tight",
+            "Safe without headroom"
+        );
+        if let Some(ratings) = self.analysis.starts() {
+            assert_eq!(
+                ratings.hosts.iter().any(|host| host.stars > 0),
+                vms > 0,
+                "best host"
+            );
+        }
+        if let Some(gain) = self.analysis.headroom_gain() {
+            assert_eq!(run_sync(CheckedHeadroom, &gain.action.plan).0, gain.vms);
+        }
+        let (memory_mib, vcpus) = (
+            (headroom.size.memory.kib() / 1024) as u32,
+            headroom.size.vcpus,
+        );
+        for count in [1, vms / 2, vms, vms + 1]
+            .into_iter()
+            .filter(|count| *count > 0)
+        {
+            let result = what_if(
+                self.plan,
+                &[Change::AddVms {
+                    count,
+                    memory_mib,
+                    vcpus,
+                }],
+                Effort::THOROUGH,
+            )
+            .expect("a result");
+            let (status, sentence) = (result.after.summary().status, headline(&result));
+            assert_eq!(
+                status.recovers() && conditions(&result).is_empty(),
+                count <= vms,
+                "{count} of {vms}: {sentence}"
+            );
+            assert!(
+                !sentence.starts_with("Yes") || status > SummaryStatus::Unconfirmed,
+                "{sentence}"
+            );
+            if count >= vms {
+                let request = AddVms(vec![NewVms {
+                    name: String::new(),
+                    count,
+                    memory_mib,
+                    vcpus,
+                }]);
+                assert_eq!(
+                    run_sync(request, self.plan)
+                        .expect("a result")
+                        .headline
+                        .text(),
+                    sentence
+                );
+            }
+        }
+    }
+
+    fn where_should_vms_run(&self) {
+        let web = run_sync(ComparePlacements(PlacementGoal::Fewest), self.plan)
+            .expect("a result")
+            .recommendation;
+        let sentence = format!("{}. {}", web.title, web.explanation);
+        self.assert_printed(&sentence);
+        assert!(
+            export::from_analysis(&self.analysis, "fewest-moves")
+                .expect("a script")
+                .text
+                .contains(&web.title)
+        );
+        let advice = self.analysis.next_actions(&mut |_| {}).expect("advice");
+        if advice.now.summary.status.recovers() {
+            return;
+        }
+        let mut by_moves = advice.actions.iter().filter(|action| {
+            matches!(action.steps[..], [Step::Move(_)])
+                && action.fixes.is_empty()
+                && action.then.summary.status.recovers()
+        });
+        match web.moved_plan.filter(|_| !web.needs_other_fix) {
+            Some(plan) => assert!(
+                by_moves.any(|action| action.plan.vms == plan.vms),
+                "no fix for: {sentence}"
+            ),
+            None => assert!(by_moves.next().is_none(), "a fix in spite of: {sentence}"),
+        }
+    }
+
+    fn what_happens_if_a_host_fails(&self) {
+        let answers = self.analysis.answers().expect("a valid plan");
+        let result = what_if(
+            self.plan,
+            &[Change::Fail {
+                host: "h0".to_owned(),
+            }],
+            Effort::THOROUGH,
+        )
+        .expect("a result");
+        let request = RemoveHosts {
+            event: DepartureKind::Fail,
+            hosts: vec![1],
+            corrections: Vec::new(),
+        };
+        assert_eq!(
+            run_sync(request, self.plan)
+                .expect("a result")
+                .headline
+                .text(),
+            headline(&result)
+        );
+        if answers.tolerated().is_none() {
+            return;
+        }
+        let expected = answers.failure(&[HostIndex(0)], Effort::THOROUGH).expected;
+        for (vm, host) in expected.restarted() {
+            assert!(
+                result
+                    .restarted
+                    .contains(&(answers.cluster.vm_name(vm), answers.cluster.host_name(host))),
+                "restart hosts"
+            );
+        }
+    }
+}
+
+#[test]
+fn every_route_gives_the_same_answer() {
+    let ask_all = |seed: u64| {
+        let plan = varied_plan(seed);
+        let routes = Routes::new(&plan);
+        routes.how_many_hosts_can_fail();
+        routes.how_many_vms_fit();
+        routes.where_should_vms_run();
+        routes.what_happens_if_a_host_fails();
+    };
+    let mut failed = seeds(&FAILED_SEEDS, 30);
+    failed.retain(|seed| std::panic::catch_unwind(|| ask_all(*seed)).is_err());
+    assert!(failed.is_empty(), "seeds {failed:?}");
+}
