@@ -50,9 +50,8 @@ const EFFORT: Effort = Effort::INTERACTIVE;
 /// the number may exceed the assessed one, because its sentence assumes that startup memory is
 /// released.
 fn stated_tolerances(text: &str) -> Vec<(u32, bool)> {
-    const PREFIXES: [(&str, bool); 3] = [
+    const PREFIXES: [(&str, bool); 2] = [
         ("Capacity, quorum and storage tolerate ", false),
-        ("Capacity, quorum and storage allow any ", false),
         ("before the next one starts, any ", true),
     ];
     // The terminal wraps its lines.
@@ -88,8 +87,6 @@ fn extracts_tolerances_from_current_wording() {
     let answers = assess(&plan, EFFORT).answers.unwrap();
     let takeaway = headroom::report::levels::takeaway(&answers, &answers.levels);
     assert_eq!(stated_tolerances(&takeaway), [(1, false)]);
-    let notes = headroom::report::verdict(&answers, &answers.levels).besides;
-    assert_eq!(stated_tolerances(&notes.concat()), [(1, false)]);
 }
 
 /// Describes each output that contradicts the assessed number of tolerated failures. Checks the
@@ -325,10 +322,18 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     // The fleet row.
     let row = FleetCluster::from_assessment("", plan, &assessment);
     let has_capacity = !matches!(answers.planned, Answer::Impossible(_));
-    // A failed check lowers the number, and a cluster without VMs has none.
-    let is_lowered = row.status == Status::Broken || cluster.vms.is_empty();
+    // The row counts the failures with which every check passes, so quorum and storage bound it.
+    let recovers = |failures| {
+        answers
+            .summary_for(plan, failures, Effort::thorough(plan))
+            .status
+            .recovers()
+    };
+    let count = row.survives.unwrap_or(0);
     check(
-        row.survives == answers.tolerated() || is_lowered && row.survives < answers.tolerated(),
+        (1..=count).all(|failures| {
+            recovers(failures) && answers.ground.after(failures).overall() == Health::Kept
+        }) && (count as usize == cluster.failure_units.len() || !recovers(count + 1)),
         "the fleet row has a different number of failures",
     );
     check(

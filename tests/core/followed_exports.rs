@@ -7,7 +7,7 @@ use headroom::what_if::{Change, what_if};
 use headroom::{Analysis, CheckState, Effort, Plan, Summary, VmGroup};
 use test_support::clusters::{reassess, seeds, varied_plan};
 
-const FAILED_SEEDS: [u64; 0] = [];
+const FAILED_SEEDS: [u64; 2] = [220, 243];
 
 fn vm<'a>(plan: &'a mut Plan, name: &str) -> &'a mut VmGroup {
     plan.vms.iter_mut().find(|vm| vm.name == name).unwrap()

@@ -336,7 +336,7 @@ fn each_module_uses_only_lower_layers() {
 /// The graph omits crate roots, so an item of `lib.rs` could hide a use of a higher layer.
 #[test]
 fn importer_uses_no_items_of_its_crate_root() {
-    const MODEL_MODULES: [&str; 4] = ["base", "model", "settings", "units"];
+    const MODEL_MODULES: [&str; 5] = ["base", "edit", "model", "settings", "units"];
     let modules = scan_crate("crates/import/src");
     let mut violations = Vec::new();
     for (module, file) in &modules {

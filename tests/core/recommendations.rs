@@ -15,7 +15,7 @@ use test_support::valid_plans::valid_plan;
 const FAILED_SEEDS: [u64; 2] = [700, 780];
 
 /// The steps that an unconfirmed check names where no change of the plan can confirm it.
-const MANUAL_STEPS: [(u64, &str); 2] = [(700, "service"), (780, "crm_simulate")];
+const MANUAL_STEPS: [(u64, &str); 2] = [(700, "crm_simulate"), (780, "service")];
 
 /// The verdict after some changes, which must not need further moves.
 fn summary_after(plan: &Plan, change_list: &Value) -> Result<Summary, String> {

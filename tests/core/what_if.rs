@@ -92,7 +92,10 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             continue;
         }
         possible += 1;
-        assert_eq!(reassessed.verdict_on(0), Verdict::Survives, "{context}");
+        // Removing load or adding capacity is possible even if not all VMs fit yet.
+        if !result.request().only_relieves || result.before.verdict_on(0) == Verdict::Survives {
+            assert_eq!(reassessed.verdict_on(0), Verdict::Survives, "{context}");
+        }
         // Replay the steps on the original placement, and compare the result with the saved plan.
         let mut hosts = host_by_vm(&plan);
         // Without a known placement there are no steps, so a requested move is the whole instruction.

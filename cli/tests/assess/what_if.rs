@@ -28,7 +28,13 @@ fn each_change_has_an_answer_steps_and_a_status() {
     // headline.
     for (options, answer, steps, status, expected_text) in [
         ("--add-vms 3,12GiB,2", "yes", 0, "tight", "Tight"),
-        ("--add-vms 4,12GiB,2", "yes", 0, "not-safe", "Not safe"),
+        (
+            "--add-vms 4,12GiB,2",
+            "yes",
+            0,
+            "not-safe",
+            "No, not safely.",
+        ),
         (
             "--add-vms 1,40GiB,2",
             "yes-if",
@@ -41,17 +47,29 @@ fn each_change_has_an_answer_steps_and_a_status() {
             "no",
             0,
             "not-safe",
-            "cannot be placed",
+            "short of memory",
         ),
-        ("--drain h4", "yes", 3, "not-safe", "Not safe"),
+        (
+            "--drain h4",
+            "yes",
+            3,
+            "not-safe",
+            "a further failure is not covered",
+        ),
         ("--drain h3 --drain h4", "no", 0, "not-safe", "16 GiB"),
-        ("--fail h4", "yes", 0, "not-safe", "Not safe"),
+        (
+            "--fail h4",
+            "yes",
+            0,
+            "not-safe",
+            "HA restarts every VM. No step is needed. A further failure is not covered.",
+        ),
         (
             "--fail h4 --set policy.haEnabled=false",
             "yes-if",
             3,
             "not-safe",
-            "if you start",
+            "You must start",
         ),
         ("--fail h3 --fail h4", "no", 0, "not-safe", "quorum"),
         (
@@ -109,7 +127,7 @@ fn a_bound_vm_is_shut_down_by_a_drain_and_prevents_retirement() {
     );
     assert_eq!(
         support::json(&run_what_if(&plan, "--retire h4"))["headline"],
-        "No. No remaining host can run tape."
+        "No, you cannot retire h4. No remaining host can run tape."
     );
 }
 

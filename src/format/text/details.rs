@@ -10,7 +10,7 @@ use crate::report::migration::times::times_with_ranges;
 use crate::report::{
     self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
 };
-use headroom_analysis::analysis::PlacementGoal;
+use headroom_analysis::analysis::{PlacementGoal, Unchanged};
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::{best_case_sentence, headroom_answer};
 
@@ -85,16 +85,24 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
         ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()),
     );
     outline.blocks(1, &summary::proof_of_no_placement(answers));
-    if let Some(Ok(change)) = analysis.placement_change(PlacementGoal::Fewest) {
-        let Answers {
+    let shown = match analysis.placement_change(PlacementGoal::Fewest) {
+        Some(Ok(change)) => Some(("Proposed placement", change.answers())),
+        Some(Err(Unchanged::NotNeeded)) => Some(("Current placement", answers)),
+        _ => None,
+    };
+    if let Some((
+        caption,
+        Answers {
             cluster, placement, ..
-        } = change.answers();
+        },
+    )) = shown
+    {
         let rows = cluster.unit_indices().filter_map(|unit| {
             Some(vec![
                 cluster.unit_name(unit),
                 cluster.host_name(placement.host_of(unit)?),
             ])
         });
-        outline.table(1, &Table::new("Proposed placement", ["VM", "Host"], rows));
+        outline.table(1, &Table::new(caption, ["VM", "Host"], rows));
     }
 }

@@ -181,7 +181,7 @@ fn vms_that_stay_down_count_in_the_yearly_downtime() {
     assert_eq!(unplanned_seconds(&ha_off), unplanned_seconds(&unprotected));
     // Pacemaker starts all VMs if the large one comes first.
     let mut reordered = stranded.clone();
-    reordered.vms.swap(1, 2);
+    reordered.vms[2].priority = headroom::model::Priority::High;
     assert!(unplanned_seconds(&stranded).unwrap() > 2.0 * unplanned_seconds(&reordered).unwrap());
 }
 

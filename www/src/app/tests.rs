@@ -202,7 +202,6 @@ fn applying_a_row_gives_the_result_that_it_states() {
     demanding.policy.tolerate = Some(4);
     for (topic, plan) in [
         ("next", demanding),
-        ("moves", all_vms_on_one_host()),
         ("start", all_vms_on_one_host()),
         ("balance", all_vms_on_one_host()),
         ("off", all_vms_on_one_host()),

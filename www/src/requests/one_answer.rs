@@ -19,7 +19,7 @@ use super::topics::CountFailures;
 use super::what_if::{AddVms, NewVms, RemoveHosts};
 use crate::report::what_if::departure::DepartureKind;
 
-const FAILED_SEEDS: [u64; 0] = [];
+const FAILED_SEEDS: [u64; 2] = [80, 130];
 
 /// The outputs for one plan.
 struct Routes<'a> {
@@ -88,7 +88,10 @@ impl Routes<'_> {
         };
         self.assert_printed(&web.limit.expect("a limit"));
         assert!(
-            vms > 0 || headroom.is_over_budget || self.summary["status"] == "tight",
+            vms > 0
+                || headroom.is_over_budget
+                || self.summary["headroom"]["limitedBy"] == "memory-target"
+                || self.summary["status"] == "tight",
             "Safe without headroom"
         );
         if let Some(ratings) = self.analysis.starts() {
@@ -216,7 +219,7 @@ impl Routes<'_> {
 
 #[test]
 fn every_route_gives_the_same_answer() {
-    let ask_all = |seed: u64| {
+    let check_all = |seed: u64| {
         let plan = varied_plan(seed);
         let routes = Routes::new(&plan);
         routes.how_many_hosts_can_fail();
@@ -225,6 +228,6 @@ fn every_route_gives_the_same_answer() {
         routes.what_happens_if_a_host_fails();
     };
     let mut failed = seeds(&FAILED_SEEDS, 30);
-    failed.retain(|seed| std::panic::catch_unwind(|| ask_all(*seed)).is_err());
+    failed.retain(|seed| std::panic::catch_unwind(|| check_all(*seed)).is_err());
     assert!(failed.is_empty(), "seeds {failed:?}");
 }

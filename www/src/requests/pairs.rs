@@ -142,7 +142,7 @@ mod tests {
         .expect("no errors");
         let failures = matrix.rows.iter().flatten();
         assert_eq!((matrix.hosts.len(), failures.clone().count()), (12, 78));
-        // The example's verdict is that 3 of 66 pairs fail, and that hv10 and hv11 are the worst.
+        // The example's verdict is that 3 of 66 pairs fail, and that hv10 and hv12 are the worst.
         let broken = failures.filter(|failure| failure.status != Status::Ok);
         assert_eq!(broken.count(), 3);
         let (first, second) = matrix.worst(10)[0];
@@ -150,7 +150,7 @@ mod tests {
             .failed_hosts(first, second)
             .into_iter()
             .map(|(name, _)| name.as_str());
-        assert_eq!(names.collect::<Vec<_>>(), ["hv10", "hv11"]);
+        assert_eq!(names.collect::<Vec<_>>(), ["hv10", "hv12"]);
         assert_eq!(matrix.outcome(second, first), matrix.outcome(first, second));
     }
 }

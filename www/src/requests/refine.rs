@@ -166,11 +166,13 @@ mod tests {
         plan.hosts.push(HostGroup {
             count: 6,
             reserve: Some(Memory::ZERO),
-            ..HostGroup::new("host", Memory::from_gib(31), 16)
+            ..HostGroup::new("host", Memory::from_gib(200), 16)
         });
-        for (index, gib) in [10, 12, 13, 10, 7, 9, 9, 5, 8, 9, 12, 10, 7, 6, 5, 9, 9, 5]
-            .iter()
-            .enumerate()
+        for (index, gib) in [
+            37, 36, 37, 90, 43, 40, 40, 77, 42, 39, 50, 69, 50, 47, 50, 53, 56, 50, 46, 48,
+        ]
+        .iter()
+        .enumerate()
         {
             let vm = VmGroup::new(&format!("vm{index}"), Memory::from_gib(*gib), 1);
             plan.vms.push(vm);

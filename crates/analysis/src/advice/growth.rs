@@ -10,7 +10,7 @@
 
 use super::bracket::{Bracket, Side, bisect};
 use super::change::{tolerating, with_hosts};
-use super::hosts::host_classes;
+use super::host_classes::host_classes;
 use super::judge::Outcome;
 pub use super::projection::{MAX_MONTHS, added_vms, grown};
 use super::recommendation::{Assessed, Change};

@@ -9,22 +9,21 @@
 //! capacity, quorum, storage or a platform limit.
 
 use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
-use super::change::{class_of, is_in_service, tolerating, with_hosts, with_hosts_in};
+use super::change::{is_in_service, tolerating, with_hosts, with_hosts_in};
 use super::domains::{Domains, MAX_NEW_DOMAINS};
+use super::host_classes::host_classes;
 use super::judge::Outcome;
 use super::mix::{Mix, cheapest_mix};
 use super::recommendation::assess_current;
 use super::smallest::{SmallestHost, smallest_host};
 use super::{Trial, purchase_side, quick_effort};
 use crate::assess::checks::{Check, CheckState};
-use crate::base::sorting::sort_by_key;
 use crate::cluster::Dimension;
 use crate::model::{HostGroup, HostState, Plan};
 use crate::packing::budget;
 use crate::placement::Answer;
 use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Health;
-use crate::units::Memory;
 use crate::validate::max_hosts;
 
 /// The maximum number of host classes to evaluate, starting with the largest hosts.
@@ -451,42 +450,4 @@ impl Purchases {
             hosts,
         }
     }
-}
-
-/// A template of the class in service that has the most hosts. Ties go to the largest class.
-pub(crate) fn most_common_host(plan: &Plan) -> Option<HostGroup> {
-    let group_classes: Vec<HostGroup> = plan.hosts.iter().map(class_of).collect();
-    let host_count = |class: &HostGroup| -> u64 {
-        let class = class_of(class);
-        let members = plan
-            .hosts
-            .iter()
-            .zip(&group_classes)
-            .filter(|(_, group_class)| **group_class == class);
-        members.map(|(group, _)| u64::from(group.count)).sum()
-    };
-    // `max_by_key` returns the last maximum, hence the reversal.
-    host_classes(plan).into_iter().rev().max_by_key(host_count)
-}
-
-/// A host of each class in service or for sale, the largest first.
-pub(super) fn host_classes(plan: &Plan) -> Vec<HostGroup> {
-    let mut classes: Vec<HostGroup> = Vec::new();
-    for group in &plan.hosts {
-        let class = class_of(group);
-        if group.state != HostState::InService {
-            continue;
-        }
-        let is_same_class = |existing: &&mut HostGroup| class_of(existing) == class;
-        match classes.iter_mut().find(is_same_class) {
-            Some(existing) => existing.price = existing.price.or(group.price),
-            None => classes.push(HostGroup {
-                price: group.price,
-                ..class
-            }),
-        }
-    }
-    let size = |class: &HostGroup| -> (Memory, u32) { (class.memory, class.cores) };
-    sort_by_key(&mut classes, |class| std::cmp::Reverse(size(class)));
-    classes
 }

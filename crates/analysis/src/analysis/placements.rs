@@ -2,16 +2,15 @@
 
 use super::Analysis;
 use crate::advice::moves::Advice;
+use crate::advice::preferences;
 use crate::advice::recommendation::{Baseline, Checked, record};
 use crate::assess::Answers;
 use crate::assess::Basis;
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, Placement, Planned};
 use crate::model::Scheduler;
 use crate::placement::{self, Answer};
-use crate::scheduler::{Preferences, effective, restart_preferences, with_preferences};
+use crate::scheduler::Preferences;
 use crate::settings::Effort;
-use crate::validate;
 
 /// The placements that an administrator can choose from.
 #[non_exhaustive]
@@ -75,13 +74,7 @@ impl Analysis<'_> {
     /// [`Analysis::preference_schedulers`], they are for the scheduler that the verdict assumes.
     #[doc(hidden)]
     pub fn preferences_with_schedulers(&self) -> Option<(Preferences, Vec<Scheduler>)> {
-        let modes = self.preference_schedulers();
-        let preferences = self.preferences_for(&modes)?;
-        if preferences.unresolved.is_empty() || modes.len() == 1 {
-            return Some((preferences, modes));
-        }
-        let assumed = vec![effective(self.plan()).scheduler];
-        Some((self.preferences_for(&assumed)?, assumed))
+        preferences::find(Baseline::new(self.plan(), self.answers()?, self.effort()))
     }
 
     /// Checks the installation of restart preferences, in the placement that they were made for.
@@ -100,51 +93,9 @@ impl Analysis<'_> {
             .ok()
     }
 
-    /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
-    /// point.
-    fn preferences_for(&self, modes: &[Scheduler]) -> Option<Preferences> {
-        let (plan, answers, effort) = (self.plan(), self.answers()?, self.effort());
-        let (cluster, placement) = (&answers.cluster, &answers.placement);
-        if modes.len() == 1 {
-            return Some(restart_preferences(plan, cluster, placement, effort));
-        }
-        // A preference for one mode may break another mode. The loop terminates because each VM
-        // gets at most one preference.
-        let mut combined = Preferences::default();
-        loop {
-            let previous_len = combined.list.len();
-            combined.unresolved.clear();
-            for mode in modes {
-                let mut variant = with_preferences(plan, cluster, &combined.list);
-                variant.policy.scheduler = Some(*mode);
-                let pinned = validate::cluster(&variant)?;
-                let preferences = restart_preferences(&variant, &pinned, placement, effort);
-                combined.list.extend(preferences.list);
-                // Restrictions are the same in every mode, and the first search finds them all.
-                if combined.restrictions.is_empty() {
-                    combined.restrictions = preferences.restrictions;
-                }
-                combined.unresolved.extend(preferences.unresolved);
-            }
-            if combined.list.len() == previous_len {
-                break;
-            }
-        }
-        sort_by_key(&mut combined.list, |preference| preference.vm);
-        sort_by_key(&mut combined.unresolved, |host| *host);
-        combined.unresolved.dedup();
-        Some(combined)
-    }
-
     /// The plan's scheduler or, if it specifies none, each mode of its platform that decides by
     /// configured sizes.
     pub fn preference_schedulers(&self) -> Vec<Scheduler> {
-        let (plan, chosen) = (self.plan(), effective(self.plan()));
-        let mut modes = plan.schedulers().to_vec();
-        modes.retain(|mode| !matches!(mode, Scheduler::Any | Scheduler::ProxmoxDynamic));
-        if chosen.is_stated || modes.is_empty() {
-            modes = vec![chosen.scheduler];
-        }
-        modes
+        preferences::possible_modes(self.plan())
     }
 }

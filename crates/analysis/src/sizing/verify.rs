@@ -56,7 +56,7 @@ pub(super) fn verify(
 /// The resource that rules out one more VM of ordinary size.
 fn exhausted_resource(answers: &Answers) -> Option<Resource> {
     let (cluster, headroom) = (&answers.cluster, &answers.headroom);
-    if !headroom.base_fits || headroom.at_most > 0 {
+    if !answers.is_full() && (!headroom.base_fits || headroom.at_most > 0) {
         return None;
     }
     if headroom.is_by_disks {

@@ -4,6 +4,7 @@
 //! Otherwise they join the assumed even spread.
 
 use super::checks::Check;
+use super::checks::cpu::vcpus_and_cores;
 use super::memory_target::exceeded_target;
 use super::{Answers, Basis, TestedPlacement, assess_checks};
 use crate::cluster::probe_vm;
@@ -13,6 +14,7 @@ use crate::packing::budget;
 use crate::scheduler::Simulator;
 use crate::scheduler::search::Search;
 use crate::settings::{EffectivePolicy, Effort};
+use crate::units::CpuRatio;
 use crate::units::Percent;
 use crate::validate;
 
@@ -51,6 +53,8 @@ pub(super) struct Addition<'a> {
     /// The plan with the probe VMs as its last group.
     plan: Plan,
     effort: Effort,
+    /// Whether the search for hosts gives up early.
+    pub(super) is_brief: bool,
 }
 
 impl<'a> Addition<'a> {
@@ -59,7 +63,18 @@ impl<'a> Addition<'a> {
             before,
             plan: with_probes(plan, 1),
             effort: effort.to_decide(plan),
+            is_brief: false,
         }
+    }
+
+    /// Removes the memory and CPU targets, and raises the vCPU-to-core target so that one VM meets it.
+    fn remove_margins(&mut self) {
+        let (vcpus, cores) = vcpus_and_cores(&self.plan, &self.before.cluster);
+        let added = self.plan.vms.last().map_or(0, |vm| u64::from(vm.vcpus));
+        let needed = CpuRatio::from_thousandths(((vcpus + added) * 1000).div_ceil(cores.max(1)));
+        let policy = &mut self.plan.policy;
+        (policy.target, policy.cpu_target) = (None, None);
+        policy.vcpu_target = policy.vcpu_target.map(|target| target.max(needed));
     }
 
     fn set_count(&mut self, count: u32) {
@@ -93,7 +108,12 @@ impl<'a> Addition<'a> {
         let checked = validate::check(plan);
         let mut cluster = checked.cluster?;
         let simulator = Simulator::new(plan, &cluster);
-        let found = Search::new(&simulator, &cluster, effort).complete()?;
+        let search = Search::new(&simulator, &cluster, effort);
+        let found = if self.is_brief {
+            search.complete_briefly()
+        } else {
+            search.complete()
+        }?;
         for (unit, host) in cluster.units.iter_mut().zip(&found.placement.0) {
             unit.home = *host;
             unit.vms.iter().for_each(|vm| cluster.vms[*vm].home = *host);
@@ -149,6 +169,8 @@ impl Answers {
             return;
         }
         let mut addition = Addition::new(plan, self, effort);
+        // A cluster that has only reached the plan's own margins still has capacity.
+        addition.remove_margins();
         self.findings.is_full =
             !addition.fits(1) && !matches!(addition.limit(1), Some(HeadroomLimit::OverBudget(_)));
     }

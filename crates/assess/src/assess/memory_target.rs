@@ -1,4 +1,4 @@
-//! The plan's memory target, a margin that the headroom, what-ifs and sizing apply alike.
+//! The plan's memory target, a margin that the headroom, what-ifs and sizing share.
 //!
 //! It compares totals: the VMs' memory, and what the hosts offer within the target after the worst failure.
 

@@ -82,8 +82,20 @@ impl Answers {
         };
         let hosts = self.cluster.hosts.len();
         let check_budget = (MAX_STEPS / ((self.cluster.vms.len() + max_vms) * hosts).max(1)).max(1);
+        addition.is_brief = true;
         let mut search = CountSearch::new(check_budget, |count| addition.fits(count as u32));
         search.gallop_down_from(max_vms);
+        let CountSearch {
+            budget, passing, ..
+        } = search;
+        // The counts around the result get the same search as a what-if.
+        addition.is_brief = false;
+        let mut search = CountSearch {
+            test: |count| addition.fits(count as u32),
+            budget,
+            passing,
+        };
+        search.climb_to(max_vms);
         // Fewer VMs never make the guarantee for an unknown scheduler fail, unless the others move too.
         if self.simulator.effective.scheduler != Scheduler::Any || !self.is_placement_known() {
             search.test_lower_counts(2 * hosts);
@@ -191,6 +203,14 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
         }
     }
 
+    /// Raises the result while the next count passes.
+    fn climb_to(&mut self, max: usize) {
+        while self.passing < max && self.budget > 0 && self.passes(self.passing + 1) {
+            self.passing += 1;
+            self.budget -= 1;
+        }
+    }
+
     /// Lowers the result until the `window` counts below it pass too, or the budget ends.
     fn test_lower_counts(&mut self, window: usize) {
         let mut count = self.passing;
@@ -225,6 +245,7 @@ mod tests {
             for budget in 1..=MAX_COUNT {
                 let mut search = CountSearch::new(budget, test);
                 search.gallop_down_from(MAX_COUNT);
+                search.climb_to(MAX_COUNT);
                 search.test_lower_counts(4);
                 assert!(test(search.passing), "{failing:b}, budget {budget}");
             }

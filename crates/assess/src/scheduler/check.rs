@@ -80,17 +80,19 @@ impl RestartCheck {
 
 impl Simulator {
     /// Where the platform puts each VM when these hosts fail simultaneously. If the simulation
-    /// exceeds its budget, the result is an example outcome.
+    /// exceeds its budget, the result is an example outcome. VMs without an ID start by name.
     pub fn predict(
         &self,
         cluster: &Cluster,
         placement: &Placement,
         failed: &[HostIndex],
     ) -> Prediction {
-        self.predictor(cluster, placement)(failed)
+        let engine = Engine::new(Layout::new(self, cluster, placement, placement));
+        let predicted = engine.predict(failed, &mut Budget::new(self.has_long_budget));
+        predicted.unwrap_or_else(|| guarantee::example(&engine.layout, failed))
     }
 
-    /// [`Simulator::predict`] for many failures of one placement.
+    /// [`Simulator::predict`] for many failures of one placement, each in its worst start order.
     pub(crate) fn predictor<'a>(
         &'a self,
         cluster: &'a Cluster,
@@ -99,7 +101,7 @@ impl Simulator {
         let engine =
             LazyCell::new(move || Engine::new(Layout::new(self, cluster, placement, placement)));
         move |failed| {
-            let predicted = engine.predict(failed, &mut Budget::new(self.has_long_budget));
+            let predicted = engine.predict_worst(failed, &mut Budget::new(self.has_long_budget));
             predicted.unwrap_or_else(|| guarantee::example(&engine.layout, failed))
         }
     }

@@ -4,6 +4,9 @@
 //! or the CPU load of a guest. Each interpretation of these facts is one *model*. The first model
 //! is the one that is shown.
 //!
+//! Without IDs or a configuration, the worst start order counts. Only the order of Hyper-V 2008 R2
+//! cannot be specified, so a failure in some of its orders stays uncertain.
+//!
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
 
 use std::cell::OnceCell;
@@ -59,6 +62,30 @@ pub(super) enum Judgment {
 }
 
 impl Judgment {
+    fn worst_of(self, other: Judgment) -> Judgment {
+        let severity = |judgment: &Judgment| match judgment {
+            Judgment::Succeeds => 0,
+            Judgment::NotModeled => 1,
+            Judgment::OverBudget => 2,
+            Judgment::MayFail(_) => 3,
+            Judgment::Fails(_) => 4,
+        };
+        if severity(&other) > severity(&self) {
+            other
+        } else {
+            self
+        }
+    }
+
+    /// The worse result, which is a certain failure only if both are.
+    fn agreed_with(self, other: Judgment) -> Judgment {
+        let is_certain = matches!((&self, &other), (Judgment::Fails(_), Judgment::Fails(_)));
+        match self.worst_of(other) {
+            Judgment::Fails(prediction) if !is_certain => Judgment::MayFail(prediction),
+            judgment => judgment,
+        }
+    }
+
     /// A success whose proof takes this many steps.
     pub(super) fn proved(budget: &mut Budget, steps: usize) -> Judgment {
         budget
@@ -166,13 +193,25 @@ impl<'a> Engine<'a> {
     /// `None` if none applies. It does not cover the guarantee for an unknown scheduler.
     pub(super) fn bound(&self, max_failed: usize) -> Option<Bound> {
         let conditions = match self.models.last()? {
-            // One argument covers all interpretations, and all strategies that check capacity.
-            SchedulerModel::Pacemaker(settings) => pacemaker::bound::conditions(
-                &self.layout,
-                self.cib.as_ref()?,
-                settings.strategy,
-                max_failed,
-            )?,
+            // One argument covers all interpretations, and all strategies that check capacity. Only the
+            // default strategy's bound depends on the start order.
+            SchedulerModel::Pacemaker(Settings { strategy, .. }) => {
+                let orders = if *strategy == Strategy::Default {
+                    self.order_count()
+                } else {
+                    1
+                };
+                let mut conditions = Vec::new();
+                for order in 0..orders {
+                    conditions.extend(pacemaker::bound::conditions(
+                        &self.layout,
+                        self.cib_in(order)?,
+                        *strategy,
+                        max_failed,
+                    )?);
+                }
+                conditions
+            }
             SchedulerModel::Any => Vec::new(),
             _ => {
                 let conditions = self.models.iter().map(|model| match model {
@@ -199,6 +238,21 @@ impl<'a> Engine<'a> {
         self.run(model, 0, failed, budget)
     }
 
+    /// Like [`Engine::predict`], in the first start order in which the recovery does not succeed, if any.
+    pub(super) fn predict_worst(
+        &self,
+        failed: &[HostIndex],
+        budget: &mut Budget,
+    ) -> Option<Prediction> {
+        let (first, model) = (self.predict(failed, budget)?, self.models.first()?);
+        if !first.succeeds() || self.is_unknown_scheduler() {
+            return Some(first);
+        }
+        let mut others =
+            (1..self.order_count()).filter_map(|order| self.run(model, order, failed, budget));
+        Some(others.find(|other| !other.succeeds()).unwrap_or(first))
+    }
+
     /// The outcome in one model. `None` if the budget runs out.
     fn run(
         &self,
@@ -212,11 +266,7 @@ impl<'a> Engine<'a> {
         budget.spend((restart_count + 1) * layout.cluster.hosts.len())?;
         let prediction = match model {
             SchedulerModel::Pacemaker(settings) => {
-                let cib = match order {
-                    0 => self.cib.as_ref()?,
-                    _ => self.reordered[order - 1].get_or_init(|| Cib::new(layout, order)),
-                };
-                return pacemaker::simulate(layout, cib, failed, *settings, budget);
+                return pacemaker::simulate(layout, self.cib_in(order)?, failed, *settings, budget);
             }
             SchedulerModel::SettledPacemaker(settings) => {
                 return pacemaker::simulate(
@@ -254,7 +304,45 @@ impl<'a> Engine<'a> {
                 .sum();
             return Judgment::proved(budget, self.layout.cluster.hosts.len() + restart_count);
         }
-        self.judge_by(&self.models, failed, is_sequence, budget)
+        let mut judgment = self.judge_by(&self.models, 0, failed, is_sequence, budget);
+        for order in 1..self.order_count() {
+            if let Some(SchedulerModel::FewestGroups) = self.models.first() {
+                judgment = judgment.agreed_with(self.judge_by(
+                    &self.models,
+                    order,
+                    failed,
+                    is_sequence,
+                    budget,
+                ));
+            } else if !matches!(judgment, Judgment::Fails(_)) && !self.succeeds_in(order, failed) {
+                judgment = judgment.worst_of(self.judge_by(
+                    &self.models,
+                    order,
+                    failed,
+                    is_sequence,
+                    budget,
+                ));
+            }
+        }
+        judgment
+    }
+
+    /// Whether the recovery succeeds in a further start order, with Pacemaker's rules in one direction only.
+    ///
+    /// The first order has paid for a run of this size, so this one does not count against the check's budget.
+    fn succeeds_in(&self, order: usize, failed: &[HostIndex]) -> bool {
+        let budget = &mut Budget::new(true);
+        let mut models = self.models.iter().filter(|model| {
+            matches!(
+                model,
+                SchedulerModel::Proxmox(_)
+                    | SchedulerModel::Pacemaker(Settings { reversed: 0, .. })
+            )
+        });
+        models.all(|model| {
+            self.run(model, order, failed, budget)
+                .is_some_and(|prediction| prediction.succeeds())
+        })
     }
 
     /// [`Engine::judge`] without the simulations that a result of [`Engine::bound`] makes unnecessary.
@@ -268,19 +356,25 @@ impl<'a> Engine<'a> {
         if !bound.is_some_and(|bound| bound.clears(failed)) {
             self.judge(failed, is_sequence, budget)
         } else if self.is_unknown_scheduler() {
-            self.judge_by(&[SchedulerModel::Any], failed, is_sequence, budget)
+            self.judge_by(&[SchedulerModel::Any], 0, failed, is_sequence, budget)
         } else {
             Judgment::proved(budget, self.layout.cluster.hosts.len())
         }
     }
 
-    /// The number of start orders in which a model runs. Pacemaker's other rule directions run in the first only.
-    fn order_count(&self, model: &SchedulerModel) -> usize {
-        match model {
-            SchedulerModel::Pacemaker(Settings { reversed: 0, .. })
-            | SchedulerModel::Proxmox(_)
-            | SchedulerModel::FewestGroups => self.layout.simulator.orders.len(),
-            _ => 1,
+    /// Pacemaker's configuration with the VMs in a start order.
+    fn cib_in(&self, order: usize) -> Option<&Cib<'a>> {
+        match order {
+            0 => self.cib.as_ref(),
+            _ => Some(self.reordered[order - 1].get_or_init(|| Cib::new(&self.layout, order))),
+        }
+    }
+
+    /// The number of start orders that can change an outcome.
+    fn order_count(&self) -> usize {
+        match self.models.last() {
+            Some(SchedulerModel::Any | SchedulerModel::Xapi) => 1,
+            _ => self.layout.simulator.orders.len(),
         }
     }
 
@@ -293,16 +387,14 @@ impl<'a> Engine<'a> {
     fn judge_by(
         &self,
         models: &[SchedulerModel],
+        order: usize,
         failed: &[HostIndex],
         is_sequence: bool,
         budget: &mut Budget,
     ) -> Judgment {
         let mut failure: Option<Box<Prediction>> = None;
         let (mut some_succeed, mut is_exact) = (false, true);
-        let runs = models
-            .iter()
-            .flat_map(|model| (0..self.order_count(model)).map(move |order| (model, order)));
-        for (model, order) in runs {
+        for model in models {
             let guarantee = match model {
                 SchedulerModel::Any => {
                     Some(guarantee::decide(&self.layout, failed, is_sequence, budget))

@@ -224,10 +224,13 @@ impl Simulator {
         )
     }
 
-    /// Whether the order in which the scheduler takes the VMs is unknown, so that several are simulated.
+    /// Whether the order in which the scheduler takes the VMs is missing from the plan, so that several are simulated.
     pub(crate) fn assumes_start_order(&self) -> bool {
         self.orders.len() > 1
-            && !matches!(self.effective.scheduler, Scheduler::Any | Scheduler::Xapi)
+            && !matches!(
+                self.effective.scheduler,
+                Scheduler::Any | Scheduler::Xapi | Scheduler::FewestGroups
+            )
     }
 
     /// Whether the scheduler stops running VMs of a lower priority when capacity is short.

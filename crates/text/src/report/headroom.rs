@@ -247,7 +247,7 @@ fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
         .map(|percent| format!("{when} is {percent}% full after the target failures."));
     let limit = match (verified.cause(), &verified.limit) {
         (_, Some(check)) => Some(format!(
-            "One more would not pass the {} check. {}",
+            "The limit is the {} check. With one more VM: {}",
             check.kind.word().phrase,
             check.finding
         )),

@@ -419,7 +419,7 @@ fn tolerance_sentence(failure_model: FailureModel, max_failures: u32) -> String 
     match max_failures {
         0 => "All VMs fit if no host fails.".to_owned(),
         failures => format!(
-            "Capacity, quorum and storage alone suffice for {}.",
+            "Capacity, quorum and storage tolerate {}.",
             failure_model.events(failures)
         ),
     }

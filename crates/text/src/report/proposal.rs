@@ -1,7 +1,7 @@
 //! Describes the proposed placement, and the status before and after a checked change.
 
 use super::moves::{MovesText, moves as describe_moves};
-use super::placement::{moves_to, placement, reduced_spread_note};
+use super::placement::{moves_to, reduced_spread_note};
 use super::words::vm_name;
 use crate::advice::change::emptied_hosts;
 use crate::advice::moves::Advice;
@@ -76,9 +76,10 @@ impl ProposalText {
                 "Moving VMs does not help",
                 status_change(&summary, &summary),
             ),
-            Unchanged::Impossible if matches!(answers.planned, Answer::Impossible(_)) => {
-                ("Moving VMs does not help", placement(answers).sentence)
-            }
+            Unchanged::Impossible if matches!(answers.planned, Answer::Impossible(_)) => (
+                "Moving VMs does not help",
+                format!("No placement has enough capacity for the failure target. {status}"),
+            ),
             Unchanged::Rejected(reason) => (
                 "No safe placement was found",
                 format!("{} {status}", rejection(reason)),

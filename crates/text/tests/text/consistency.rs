@@ -335,10 +335,7 @@ fn move_advice_warns_when_quorum_is_at_risk() {
     plan.platform = PlatformId::Proxmox;
     assert_contains_all(
         &advice_text(&plan, "moves"),
-        &[
-            "No moves are needed, because all VMs fit after the failure of any 1 host. That covers \
-             capacity only, because quorum tolerates no failures.",
-        ],
+        &["Moving VMs does not help. The status stays Not safe. The cluster can lose quorum"],
     );
 }
 
@@ -378,7 +375,7 @@ fn lost_quorum_is_not_reported_as_insufficient_capacity() {
         advice_text(&plan, "moves"),
         advice_text(&plan, "balance"),
     ] {
-        assert_contains_all(&text, &["the cluster has no quorum"]);
+        assert_contains_all(&text.to_lowercase(), &["the cluster has no quorum"]);
         assert!(!text.contains("not all VMs fit"), "{text}");
     }
 }

@@ -94,7 +94,7 @@ fn unsafe_placement_suggests_a_better_one() {
             "v0 needs 10 GiB, and the closest fit, h2, is 2 GiB short.",
             "v0 needs 10 GiB of memory. If h0 fails, no permitted host has that much \
              free. The closest fit, h1, is 2 GiB of memory short.",
-            "A different placement tolerates 1 host failure. See Placement.",
+            "By capacity, a different placement tolerates 1 host failure. See Placement.",
         ],
     );
 }

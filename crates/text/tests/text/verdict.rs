@@ -15,20 +15,20 @@ use test_support::simple::{answers, simple_plan};
 /// The 11 GiB probe VM fits on no host, so the headroom is zero for any target. Three of the four
 /// hosts can fail.
 #[test]
-fn full_cluster_is_tight_only_without_tolerance_beyond_the_target() {
+fn cluster_without_headroom_is_tight_for_any_target() {
     let mut plan = simple_plan(&[10; 4], &[(1, 0)]);
     plan.platform = PlatformId::Vsphere8;
     plan.probe = Some(ProbeVm {
         memory: Memory::from_gib(11),
         vcpus: 1,
     });
-    for (target, status) in [(0, Status::Ok), (3, Status::Tight)] {
+    for target in [0, 3] {
         plan.policy.tolerate = Some(target);
         let answers = answers(&plan);
         assert_eq!(answers.headroom.at_most, 0);
         assert_eq!(
             verdict(&answers, &answers.levels).status,
-            status,
+            Status::Tight,
             "{target}"
         );
     }

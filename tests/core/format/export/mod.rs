@@ -151,8 +151,9 @@ fn the_placement_names_each_vm_with_its_hosts() {
     let file = export(&plan(PlatformId::HyperV2022), "placement");
     assert_eq!(file.name, "three-hosts-placement.csv");
     assert!(
-        file.text
-            .starts_with("\u{feff}VM,Host now,Host planned,Restarts on\r\n"),
+        file.text.starts_with(
+            "\u{feff}VM,Host now,Host planned,Restarts on,Status now,Status planned\r\n"
+        ),
         "{}",
         file.text
     );

@@ -71,8 +71,8 @@ fn every_dialog_states_its_purpose_and_can_be_closed() {
 fn views_name_their_subject() {
     check_view("overview", "of N+1 memory is in use");
     check_view("failures", "in 3 of 66 scenarios");
-    check_view("checks", "If hv10 and hv11 fail");
-    check_view("placement", "Adopt this placement");
+    check_view("checks", "Any 1 of 12 hosts can fail");
+    check_view("placement", "No VM needs to move");
     check_view("compare", "Compare");
     check_view("short", "Assumptions");
 }

@@ -5,7 +5,7 @@
 //! other check fails.
 
 use super::super::change::is_in_service;
-use super::super::hosts::most_common_host;
+use super::super::host_classes::most_common_host;
 use super::super::recommendation::Baseline;
 use super::super::recommendation::{Assessed, record};
 use super::action::Action;

@@ -13,6 +13,7 @@ use super::step::Step;
 use crate::advice::moves::MoveMethod;
 use crate::assess::addition::with_probes;
 use crate::packing::budget;
+use crate::settings::Effort;
 
 /// Nothing is searched unless the totals allow the headroom to grow by this fraction of itself.
 const MIN_GAIN_DIVISOR: u32 = 10;
@@ -57,6 +58,10 @@ fn moves(baseline: Baseline, larger: Baseline) -> Option<Action> {
         answers,
         effort,
     } = baseline;
+    let effort = Effort {
+        joint_steps: Effort::INTERACTIVE.joint_steps,
+        ..effort
+    };
     let found = relocate(larger.plan, Some(answers), answers.cluster.failures, effort).ok()?;
     if found
         .moves

@@ -12,6 +12,7 @@ use super::super::relocation::{Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::purpose::Fix;
+use crate::advice::preferences;
 use crate::edit::names::vm_labels;
 
 use super::step::Step;
@@ -20,7 +21,7 @@ use crate::cluster::{Dimension, VmIndex};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration};
 use crate::model::{CheckKind, Plan, Priority, Scheduler};
 use crate::packing::budget;
-use crate::scheduler::{RestartState, restart_preferences, supports_preferences};
+use crate::scheduler::{RestartState, supports_preferences};
 use crate::settings::choices::Choice;
 use crate::units::CpuRatio;
 
@@ -151,15 +152,11 @@ fn switch_mode(baseline: Baseline) -> Option<Action> {
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
 fn install_preferences(baseline: Baseline) -> Option<Action> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
+    let Baseline { plan, answers, .. } = baseline;
     if !supports_preferences(plan.platform) {
         return None;
     }
-    let suggested = restart_preferences(plan, &answers.cluster, &answers.placement, effort);
+    let (suggested, _) = preferences::find(baseline)?;
     if suggested.vm_count() == 0 || !suggested.unresolved.is_empty() {
         return None;
     }

@@ -71,8 +71,13 @@ pub(super) fn order_moves(mut state: MoveState, target: &MoveState) -> Sequence 
 /// The index of the next move that fits now. Moves that fix a violation come first, and then larger
 /// units.
 fn next_step(state: &MoveState, waiting: &[PendingMove]) -> Option<usize> {
-    let possible =
-        (0..waiting.len()).filter(|index| state.can_move(waiting[*index].unit, waiting[*index].to));
+    let fits = |index: &usize| state.can_move(waiting[*index].unit, waiting[*index].to);
+    if state.is_legal() {
+        // Only the size counts, and `waiting` is sorted by it.
+        let size = waiting[(0..waiting.len()).rfind(fits)?].size;
+        return (waiting.partition_point(|pending| pending.size < size)..waiting.len()).find(fits);
+    }
+    let possible = (0..waiting.len()).filter(fits);
     possible.min_by_key(|index| {
         let PendingMove { unit, size, .. } = waiting[*index];
         let fixes_violation = state.is_forbidden(unit)

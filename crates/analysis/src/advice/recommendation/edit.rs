@@ -16,7 +16,7 @@ use crate::edit::{
 };
 use crate::model::{member_index, member_name};
 
-use crate::advice::hosts::most_common_host;
+use crate::advice::host_classes::most_common_host;
 use crate::advice::projection::{MAX_MONTHS, grown};
 use crate::base::problem::{Place, Problem};
 use crate::base::{Interner, code};

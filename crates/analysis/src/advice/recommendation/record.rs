@@ -5,9 +5,9 @@ use std::slice::from_ref;
 use super::change::Change;
 use super::edit::EditedPlan;
 use super::setting::{Entry, labels};
-use crate::advice::change::host_names_by_group;
 use crate::cluster::HostIndex;
 use crate::cluster::{Cluster, Placement};
+use crate::edit::names::members;
 use crate::edit::names::vm_labels;
 use crate::model::{HostGroup, Plan};
 use crate::scheduler::Preferences;
@@ -34,7 +34,19 @@ pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
 
 /// The moves from the plan's current placement to another one. `cluster` has the plan's VMs.
 pub(crate) fn moves_to(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Vec<Change> {
-    moves_to_hosts(plan, &host_names_by_group(plan, cluster, placement))
+    let hosts: Vec<String> = cluster
+        .host_indices()
+        .map(|host| cluster.host_name(host))
+        .collect();
+    let vms = members(plan).zip(vm_labels(plan)).zip(&cluster.vms);
+    let moves = vms.filter_map(|(((group, member), label), vm)| {
+        let host = &hosts[placement.host_of(vm.unit?)?];
+        (group.current_host(member) != Some(host)).then(|| Change::MoveVm {
+            vm: label,
+            host: host.clone(),
+        })
+    });
+    moves.collect()
 }
 
 /// A `Set` change for each field that differs.

@@ -20,7 +20,8 @@ mod protection;
 use std::time::Duration;
 
 use super::change::{tolerating, with_hosts, without_hosts};
-use super::hosts::{host_classes, hosts_needed_of_class, most_common_host};
+use super::host_classes::{host_classes, most_common_host};
+use super::hosts::hosts_needed_of_class;
 use crate::assess::{Answers, assess};
 use crate::model::{HostGroup, Plan, PlatformId, Power};
 use crate::outage::availability::{Method, MethodYear, YEAR, mean_excess_share, year};

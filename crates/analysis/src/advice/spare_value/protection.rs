@@ -9,7 +9,7 @@
 //! Invariant: every alternative is priced as a share of the current cluster's cost. The cluster is
 //! not sized again.
 
-use super::super::hosts::most_common_host;
+use super::super::host_classes::most_common_host;
 use super::fixed_amounts;
 use super::peak_vms::peak_vm_counts;
 use crate::assess::Answers;

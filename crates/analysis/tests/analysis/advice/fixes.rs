@@ -147,9 +147,10 @@ fn restart_fixes_are_listed_cheapest_first() {
             ([Fix::AddMemory(_)], []) => "memory",
             _ => "other",
         });
+    // The moves leave a host empty, which is the last of the free fixes.
     assert_eq!(
         kinds.collect::<Vec<_>>(),
-        ["scheduler", "moves", "preferences", "memory", "hosts"]
+        ["scheduler", "preferences", "moves", "memory", "hosts"]
     );
     wording::record_advice(&advice(&plan, "next", Effort::QUICK).unwrap());
 }
@@ -216,5 +217,5 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
     let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(first.steps[..], [Step::Move(_)]));
     assert!(matches!(first.fixes[..], [Fix::SetScheduler(_)]));
-    assert_eq!(first.then.summary.status, SummaryStatus::Safe);
+    assert_eq!(first.then.summary.status, SummaryStatus::Tight);
 }

@@ -17,7 +17,7 @@ use crate::units::Percent;
 const RESERVATION_NOTE: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";
 
-const ORDER_NOTE: &str = "The plan does not specify the start order, so the VMs were simulated by name, smallest first and largest first.";
+const ORDER_NOTE: &str = "The plan does not specify the start order, so the worst of three counts (by name, smallest first, largest first). Import the cluster to check its real order.";
 const VERSION_NOTE: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
     Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
 
@@ -33,8 +33,13 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let new_check = |finding: &str| Check::new(CheckKind::Restart, state, finding);
     let scheduler = simulator.effective.scheduler;
     let name = scheduler.word().phrase;
+    let order_note = if simulator.assumes_start_order() {
+        ORDER_NOTE
+    } else {
+        ""
+    };
     let check = match (&result.finding, result.evidence) {
-        (Some(prediction), _) => describe_failure(answers, prediction, state),
+        (Some(prediction), _) => describe_failure(answers, prediction, state).and(order_note),
         (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
         // The finding must stay true even if the capacity check, which counts configured memory,
         // fails.
@@ -47,7 +52,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         }
         (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
         (_, Evidence::Simulation) => new_check(&format!("Every VM restarts in a simulation of {name}."))
-            .and(if simulator.assumes_start_order() { ORDER_NOTE } else { "" }).and(missing_rules_warning(plan, answers)),
+            .and(order_note).and(missing_rules_warning(plan, answers)),
         (_, Evidence::NotModeled) if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any => {
             new_check("A failure splits an affinity group, so HA may migrate running guests afterward.")
                 .and("Check the anti-affinity rules of its members, including stopped ones.")
@@ -207,12 +212,6 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         }
         Scheduler::FewestGroups => "It depends on the order in which the VMs start.",
         Scheduler::ProxmoxDynamic => "It depends on the load at the time of the failure.",
-        _ if answers.simulator.assumes_start_order() && answers.simulator.is_pacemaker => {
-            "It depends on the order of the resources and constraints. Import the CIB to decide it."
-        }
-        _ if answers.simulator.assumes_start_order() => {
-            "It depends on the start order. Import the cluster or enter the VM IDs to decide it."
-        }
         _ => "It depends on details of the cluster's rules that the plan does not contain.",
     })
 }

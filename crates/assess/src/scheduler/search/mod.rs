@@ -2,7 +2,7 @@
 //! moves, new VMs, the headroom, what-ifs and sizing.
 //!
 //! A placement *passes* if the checks that depend on it do, which are capacity, restart and rules.
-//! Among those, the search prefers no newly empty host, no newly broken soft rule, few moves and an
+//! Among those, the search prefers no newly broken soft rule, no newly empty host, few moves and an
 //! even load, in this order (`space`).
 //!
 //! It starts from the current placement, from greedy distributions (`starts`) and from the capacity
@@ -30,8 +30,10 @@ use faults::{Tester, target};
 use run::Run;
 use space::{Rank, Space, after};
 
-/// The steps for VMs that need a host while all others stay. The headroom runs many such searches.
-const COMPLETION_STEPS: u64 = 300_000;
+/// The steps for VMs that need a host while all others stay.
+const COMPLETION_STEPS: u64 = 3_000_000;
+/// The same for the many counts that the headroom tries before it nears its result.
+const BRIEF_COMPLETION_STEPS: u64 = 150_000;
 /// The steps for a plan without a current placement, which each of its assessments may spend.
 const PROPOSAL_STEPS: u64 = 5_000_000;
 /// The steps for moves from a current placement.
@@ -75,8 +77,17 @@ impl<'a> Search<'a> {
 
     /// Finds hosts for the VMs that have none in service. All others stay.
     pub fn complete(self) -> Option<Passing> {
+        self.complete_within(COMPLETION_STEPS)
+    }
+
+    /// The beginning of [`Search::complete`], which therefore finds hosts whenever this does.
+    pub(crate) fn complete_briefly(self) -> Option<Passing> {
+        self.complete_within(BRIEF_COMPLETION_STEPS)
+    }
+
+    fn complete_within(self, steps: u64) -> Option<Passing> {
         let space = Space::new(self.cluster, &|_| false);
-        self.run(&space, COMPLETION_STEPS, |run| {
+        self.run(&space, steps, |run| {
             let mut starts = Vec::new();
             for fill in FILLS {
                 let start = space.filled(&space.origin, fill);

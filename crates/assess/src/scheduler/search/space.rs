@@ -24,8 +24,9 @@ pub(super) fn after(placement: &Placement, moves: &[Move]) -> Placement {
 /// The drawbacks that a search accepts only if nothing else passes, the worst first.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Drawbacks {
-    pub(super) empty_hosts: usize,
+    /// These lower the status to Tight.
     pub(super) broken_soft_rules: usize,
+    pub(super) empty_hosts: usize,
     /// Units outside their preferred hosts, and anti-affinity members that share a fault domain or site.
     pub(super) unmet_preferences: usize,
 }

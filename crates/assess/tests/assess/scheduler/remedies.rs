@@ -99,7 +99,7 @@ fn fewer_vms_fit_with_the_check_passing() {
     let mut plan = plan(
         PlatformId::KvmPacemaker,
         Some(Scheduler::Any),
-        &[&[32], &[], &[]],
+        &[&[32, 8, 8], &[24], &[24]],
     );
     let mut headroom = |gib: u64, vcpus: u32| {
         let memory = Memory::from_gib(gib);
@@ -108,8 +108,8 @@ fn fewer_vms_fit_with_the_check_passing() {
         let verified = answers.restart_headroom(&plan);
         (answers.headroom.at_least, verified.vms, verified.limit)
     };
-    // With nine more, h2 and h3 have 32 GiB free each. The tenth leaves only one such host.
-    assert_eq!(headroom(8, 1), (12, 9, Some(RestartLimit::Restart)));
-    // 32 cores are left, and 2 of their 256 vCPUs are taken.
+    // Wherever two more run, the small VMs of h1 can leave less than 32 GiB free on both other hosts.
+    assert_eq!(headroom(8, 1), (4, 1, Some(RestartLimit::Restart)));
+    // 32 cores are left, and 10 of their 256 vCPUs are taken.
     assert_eq!(headroom(1, 16).1, 15);
 }

@@ -1,4 +1,4 @@
-//! Answers in one line the question that a what-if asks, for the CLI and the web app alike.
+//! Answers in one line the question that a what-if poses, for both the CLI and the web app.
 //!
 //! A [`WhatIf`] has the assessments before and after a change, and the steps (moves and starts)
 //! that the change needs. Its `obstacle` is the reason why the change is impossible or unconfirmed,
@@ -111,7 +111,7 @@ pub fn answer(result: &WhatIf) -> Headline {
                 ),
             )
         }
-        _ => doubt(result, &task),
+        _ => warning(result, &task),
     }
 }
 
@@ -144,7 +144,7 @@ fn approval(result: &WhatIf, task: &str, reason: &str) -> Headline {
 }
 
 /// The headline for a change after which every VM runs, but the cluster is not known to be safe.
-fn doubt(result: &WhatIf, task: &str) -> Headline {
+fn warning(result: &WhatIf, task: &str) -> Headline {
     let (before, after) = (result.checked().before(), result.checked().after());
     let reason = join([Some(after.headline.clone()), required_work(result)]);
     match (before.status, after.status) {
@@ -225,7 +225,7 @@ fn recovery_headline(result: &WhatIf) -> Headline {
         (1, _) => (Status::Broken, format!("{make_moves}, then start it.")),
         _ => (Status::Broken, format!("{make_moves}, then start them.")),
     };
-    let outlook = if result.checked().after().status.recovers() {
+    let coverage = if result.checked().after().status.recovers() {
         "The remaining hosts still meet the plan's target.".to_owned()
     } else {
         exposure(result, "A")
@@ -237,7 +237,7 @@ fn recovery_headline(result: &WhatIf) -> Headline {
         &join([
             required_work(result),
             duration_sentence(result),
-            Some(outlook),
+            Some(coverage),
         ]),
     )
 }

@@ -1,0 +1,68 @@
+//! Chooses restart preferences for every scheduler mode that a cluster may use. Fixes and scripts share them.
+
+use super::recommendation::Baseline;
+use crate::base::sorting::sort_by_key;
+use crate::model::{Plan, Scheduler};
+use crate::scheduler::{Preferences, effective, restart_preferences, with_preferences};
+use crate::validate;
+
+/// The preferences, and the modes that they are for. If none suit all possible modes, they are for
+/// the one that the verdict assumes.
+pub(crate) fn find(baseline: Baseline) -> Option<(Preferences, Vec<Scheduler>)> {
+    let modes = possible_modes(baseline.plan);
+    let preferences = for_modes(baseline, &modes)?;
+    if preferences.unresolved.is_empty() || modes.len() == 1 {
+        return Some((preferences, modes));
+    }
+    let assumed = vec![effective(baseline.plan).scheduler];
+    Some((for_modes(baseline, &assumed)?, assumed))
+}
+
+pub(crate) fn possible_modes(plan: &Plan) -> Vec<Scheduler> {
+    let (chosen, mut modes) = (effective(plan), plan.schedulers().to_vec());
+    modes.retain(|mode| !matches!(mode, Scheduler::Any | Scheduler::ProxmoxDynamic));
+    if chosen.is_stated || modes.is_empty() {
+        modes = vec![chosen.scheduler];
+    }
+    modes
+}
+
+/// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
+/// point.
+fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
+    let Baseline {
+        plan,
+        answers,
+        effort,
+    } = baseline;
+    let (cluster, placement) = (&answers.cluster, &answers.placement);
+    if modes.len() == 1 {
+        return Some(restart_preferences(plan, cluster, placement, effort));
+    }
+    // A preference for one mode may break another mode. The loop terminates because each VM
+    // gets at most one preference.
+    let mut combined = Preferences::default();
+    loop {
+        let previous_len = combined.list.len();
+        combined.unresolved.clear();
+        for mode in modes {
+            let mut variant = with_preferences(plan, cluster, &combined.list);
+            variant.policy.scheduler = Some(*mode);
+            let pinned = validate::cluster(&variant)?;
+            let preferences = restart_preferences(&variant, &pinned, placement, effort);
+            combined.list.extend(preferences.list);
+            // Restrictions are the same in every mode, and the first search finds them all.
+            if combined.restrictions.is_empty() {
+                combined.restrictions = preferences.restrictions;
+            }
+            combined.unresolved.extend(preferences.unresolved);
+        }
+        if combined.list.len() == previous_len {
+            break;
+        }
+    }
+    sort_by_key(&mut combined.list, |preference| preference.vm);
+    sort_by_key(&mut combined.unresolved, |host| *host);
+    combined.unresolved.dedup();
+    Some(combined)
+}
