@@ -17,7 +17,6 @@ use std::path::Path;
 use headroom::Analysis;
 use headroom::advice::recommend_actions;
 use headroom::assess::{Answers, assess};
-use headroom::base::Status;
 use headroom::cluster::HostIndex;
 use headroom::format::document;
 use headroom::format::export::{exported, kinds};

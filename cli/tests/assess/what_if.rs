@@ -38,8 +38,8 @@ fn each_change_has_an_answer_steps_and_a_status() {
         (
             "--add-vms 1,40GiB,2",
             "yes-if",
-            1,
-            "not-safe",
+            2,
+            "unconfirmed",
             "if you move",
         ),
         (

@@ -39,6 +39,7 @@ use crate::report::{levels, migration, operations, pairs, restarts, summary, tit
 use crate::settings::Effort;
 use headroom_analysis::analysis::PlacementGoal;
 use headroom_assess::migration::timeout;
+use headroom_text::report::tolerance::ToleranceText;
 
 /// A file to be saved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -196,6 +197,15 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
             let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, text)
         }
+        "levels" => {
+            let mut drawing = levels::drawing(answers, &answers.levels);
+            drawing.caption = format!(
+                "{} {}",
+                ToleranceText::new(&analysis)?.text(),
+                drawing.caption
+            );
+            file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
+        }
         _ => {
             let drawing = standalone_chart(kind, plan, assessment, answers)?;
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
@@ -285,7 +295,7 @@ fn standalone_chart(
             let (policy, placement) = (&assessment.policy, answers.assumed_placement());
             Some(hosts(plan, policy, answers, placement, None).drawing)
         }
-        "levels" => Some(levels::drawing(answers, &answers.levels)),
+
         "pairs" => {
             let is_small = plan.host_count() <= pairs::MAX_HOSTS;
             is_small.then(|| pairs::Matrix::from_answers(answers, &|_| true).drawing())

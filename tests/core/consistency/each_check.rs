@@ -83,7 +83,7 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
         for text in [terminal, markdown, export(plan, "levels").unwrap()] {
             if let Some((before, _)) = text.split_once("Capacity, quorum and storage tolerate") {
                 assert!(
-                    before.contains("The cluster tolerates 0 failures"),
+                    before.contains("The cluster tolerates no host failure"),
                     "{text}"
                 );
             }

@@ -25,10 +25,7 @@ impl WorkerRequest for Topic {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        let plan = analysis.plan();
-        match self.0.as_str() {
-            key => topic::describe_web_topic(plan, key).or_else(|| describe(analysis, key)),
-        }
+        topic::describe_web_topic(analysis.plan(), &self.0).or_else(|| describe(analysis, &self.0))
     }
 }
 

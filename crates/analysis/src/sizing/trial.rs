@@ -23,7 +23,7 @@ use crate::settings::choices::Choice;
 use crate::survival::Verdict;
 
 /// The scheduler modes that account for the size of VMs.
-const SIZE_AWARE: [Scheduler; 3] = [
+pub(super) const SIZE_AWARE: [Scheduler; 3] = [
     Scheduler::ProxmoxStatic,
     Scheduler::PacemakerBalanced,
     Scheduler::PacemakerUtilization,

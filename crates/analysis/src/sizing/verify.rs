@@ -7,7 +7,7 @@ use super::limit::{Limit, Resource, scarcest_resource};
 use super::search::{ClusterSize, max_hosts};
 use super::storage::{needed_raw, specified_raw};
 use super::template::Template;
-use super::trial::{Trial, TrialOutcome};
+use super::trial::{SIZE_AWARE, Trial, TrialOutcome};
 use crate::advice::recommendation::Assessed;
 use crate::assess::Answers;
 use crate::base::problem::Problem;
@@ -34,6 +34,20 @@ pub(super) fn verify(
         return Ok(initial);
     };
     let mut plan = size.trial.checked.plan().clone();
+    // Another scheduler mode may give the headroom without another host.
+    for mode in SIZE_AWARE {
+        if template.plan.policy.scheduler.is_some() || !plan.schedulers().contains(&mode) {
+            continue;
+        }
+        plan.policy.scheduler = Some(mode);
+        let trial = Trial::new(&plan, hosts, &template.goal, effort)?;
+        let assessed = assess_fully(&trial)?;
+        if trial.outcome == TrialOutcome::Passes && exhausted_resource(assessed.answers()).is_none()
+        {
+            size.trial = trial;
+            return Ok(assessed);
+        }
+    }
     plan.policy.scheduler = template.plan.policy.scheduler;
     let larger = Trial::new(&plan, hosts + 1, &template.goal, effort)?;
     let enlarged = assess_fully(&larger)?;

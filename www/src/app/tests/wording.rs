@@ -72,7 +72,7 @@ fn views_name_their_subject() {
     check_view("overview", "of N+1 memory is in use");
     check_view("failures", "in 3 of 66 scenarios");
     check_view("checks", "Any 1 of 12 hosts can fail");
-    check_view("placement", "No VM needs to move");
+    check_view("placement", "Where should each VM run?");
     check_view("compare", "Compare");
     check_view("short", "Assumptions");
 }

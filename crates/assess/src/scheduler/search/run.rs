@@ -99,7 +99,7 @@ impl Run<'_> {
             if !self.has_steps() {
                 break;
             }
-            if !frontier.seen.insert(placement.0.clone()) {
+            if !frontier.seen.insert(self.space.canonical(&placement)) {
                 continue;
             }
             let rank = self.space.rank(&placement);

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::space::{Move, Space};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
+use crate::cluster::{Dimension, FreeCapacity, HostIndex, Placement, Unit, UnitIndex};
 use crate::scheduler::even_spread::{Fill, distribute, used_share};
 
 fn free_memory(free: &FreeCapacity, host: HostIndex) -> i64 {
@@ -72,6 +72,24 @@ impl Space<'_> {
             }
         }
         placement
+    }
+
+    /// A key that is equal for placements that only exchange new members of one VM group.
+    pub(super) fn canonical(&self, placement: &Placement) -> Vec<Option<HostIndex>> {
+        let class = |unit: &Unit| match unit.vms[..] {
+            [vm] if unit.current_host().is_none() => Some((self.cluster.vms[vm].group, unit.kind)),
+            _ => None,
+        };
+        let (mut hosts, mut start) = (placement.0.clone(), 0);
+        for members in self
+            .cluster
+            .units
+            .chunk_by(|left, right| class(left).is_some() && class(left) == class(right))
+        {
+            hosts[start..start + members.len()].sort_unstable();
+            start += members.len();
+        }
+        hosts
     }
 
     /// The hosts, those with the most free memory first.

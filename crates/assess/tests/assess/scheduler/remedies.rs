@@ -111,5 +111,5 @@ fn fewer_vms_fit_with_the_check_passing() {
     // Wherever two more run, the small VMs of h1 can leave less than 32 GiB free on both other hosts.
     assert_eq!(headroom(8, 1), (4, 1, Some(RestartLimit::Restart)));
     // 32 cores are left, and 10 of their 256 vCPUs are taken.
-    assert_eq!(headroom(1, 16).1, 15);
+    assert_eq!(headroom(1, 32).1, 7);
 }
