@@ -84,6 +84,9 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
         1,
         ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()),
     );
+    if answers.refuted().is_some() {
+        outline.paragraphs(1, [crate::report::placement::placement(answers).sentence]);
+    }
     outline.blocks(1, &summary::proof_of_no_placement(answers));
     let shown = match analysis.placement_change(PlacementGoal::Fewest) {
         Some(Ok(change)) => Some(("Proposed placement", change.answers())),

@@ -238,13 +238,13 @@ fn range_text(
 /// States how full the headroom leaves the cluster, and what limits it.
 fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
     let when = if verified.vms > 0 {
-        "With them, memory"
+        "Memory is then"
     } else {
-        "Memory"
+        "Memory is"
     };
     let fullness = verified
         .memory_percent
-        .map(|percent| format!("{when} is {percent}% full after the target failures."));
+        .map(|percent| format!("{when} {percent}% full after the target failures."));
     let limit = match (verified.cause(), &verified.limit) {
         (_, Some(check)) => Some(format!(
             "The limit is the {} check. With one more VM: {}",
