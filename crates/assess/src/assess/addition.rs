@@ -171,7 +171,18 @@ impl Answers {
         let mut addition = Addition::new(plan, self, effort);
         // A cluster that has only reached the plan's own margins still has capacity.
         addition.remove_margins();
-        self.findings.is_full =
-            !addition.fits(1) && !matches!(addition.limit(1), Some(HeadroomLimit::OverBudget(_)));
+        // With every failure tested, an undecided capacity means that no arrangement was found.
+        let tests_all_failures = self.summary().status.recovers()
+            && self
+                .capacity_in(&self.levels)
+                .1
+                .is_some_and(|level| level.sets <= addition.effort.sets);
+        self.findings.is_full = !addition.fits(1)
+            && match addition.limit(1) {
+                Some(HeadroomLimit::OverBudget(check)) => {
+                    check.kind == CheckKind::Capacity && tests_all_failures
+                }
+                _ => true,
+            };
     }
 }
