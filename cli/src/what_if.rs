@@ -136,7 +136,9 @@ impl Arguments {
     fn all_changes(&self) -> Result<Vec<Change>, Refusal> {
         let mut changes = Vec::new();
         for file in &self.changes {
-            let text = String::from_utf8_lossy(&input::read_bytes(file)?).into_owned();
+            let text = format::import::decode_text(&input::read_bytes(file)?)
+                .map_err(refusal)?
+                .text;
             changes.extend(format::what_if::changes(&text).map_err(refusal)?);
         }
         changes.extend(

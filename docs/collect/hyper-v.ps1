@@ -12,6 +12,7 @@
     $reachable = @($nodes | Where-Object { "$($_.State)" -in 'Up', 'Paused' } | ForEach-Object { $_.Name })
     $quorum = Get-ClusterQuorum
     $hasSwitches = Test-Cmdlet Get-VMSwitch
+    $hasProcessors = Test-Cmdlet Get-VMProcessor
     $hasDevices = Test-Cmdlet Get-VMAssignableDevice
     $inventory = @{
         quorum = @{
@@ -28,17 +29,23 @@
             # Win32_Processor omits the load of the guests. A host without this counter has no measured load.
             $counters = Get-CimInstance Win32_PerfFormattedData_HvStats_HyperVHypervisorLogicalProcessor `
                 -ComputerName $vmHost.Name -ErrorAction SilentlyContinue
+            $balancers = Get-CimInstance Win32_PerfFormattedData_BalancerStats_HyperVDynamicMemoryBalancer `
+                -ComputerName $vmHost.Name -ErrorAction SilentlyContinue
             @{ name = $vmHost.Name; memory = $vmHost.MemoryCapacity; threads = $vmHost.LogicalProcessorCount
                 cores = [int] ($processors | Measure-Object NumberOfCores -Sum).Sum; mhz = $processors[0].MaxClockSpeed
                 networks = @(if ($hasSwitches) { Get-VMSwitch -ComputerName $vmHost.Name | ForEach-Object { $_.Name } })
                 cpuPercent = ($counters | Where-Object { $_.Name -eq '_Total' }).PercentTotalRunTime
+                availableMiB = ($balancers | Where-Object { $_.Name -eq 'System Balancer' }).AvailableMemory
+                processor = $processors[0].Description; migrations = $vmHost.MaximumVirtualMachineMigrations
+                transport = "$($vmHost.VirtualMachineMigrationPerformanceOption)"
                 freeKiB = $system.FreePhysicalMemory; system = $system.Caption }
         })
         vms = @(foreach ($vm in Get-VM -ComputerName $reachable) {
             @{ name = $vm.Name; id = "$($vm.VMId)"; host = $vm.ComputerName; state = "$($vm.State)"
                 clustered = $vm.IsClustered; vcpus = $vm.ProcessorCount; dynamic = $vm.DynamicMemoryEnabled
-                assigned = $vm.MemoryAssigned; demand = $vm.MemoryDemand; startup = $vm.MemoryStartup
+                assigned = $vm.MemoryAssigned; startup = $vm.MemoryStartup
                 minimum = $vm.MemoryMinimum; maximum = $vm.MemoryMaximum
+                compatible = $(if ($hasProcessors) { (Get-VMProcessor -VM $vm).CompatibilityForMigrationEnabled })
                 paths = @($vm.ConfigurationLocation; $vm.HardDrives | ForEach-Object { $_.Path })
                 networks = @($vm.NetworkAdapters | ForEach-Object { $_.SwitchName })
                 images = @($vm.DvdDrives | ForEach-Object { $_.Path })
@@ -57,7 +64,20 @@
     if (Test-Cmdlet Get-Cluster) {
         $cluster = Get-Cluster
         $inventory.cluster = @{ s2d = $cluster.S2DEnabled; dynamicQuorum = $cluster.DynamicQuorum
-            enforcedAntiAffinity = $cluster.ClusterEnforcedAntiAffinity; autoBalancer = $cluster.AutoBalancerMode }
+            enforcedAntiAffinity = $cluster.ClusterEnforcedAntiAffinity; autoBalancer = $cluster.AutoBalancerMode
+            migrations = $cluster.MaximumParallelMigrations; resiliency = "$($cluster.ResiliencyLevel)"
+            resiliencySeconds = $cluster.ResiliencyDefaultPeriod }
+        if ($cluster.S2DEnabled -and (Test-Cmdlet Get-VirtualDisk)) {
+            $inventory.volumes = @(foreach ($disk in Get-VirtualDisk) {
+                # A tiered volume has its resiliency on its tiers.
+                $tiers = if ($disk.ResiliencySettingName) { $disk } else { Get-StorageTier -VirtualDisk $disk }
+                @{ name = $disk.FriendlyName; health = "$($disk.HealthStatus)"
+                    tiers = @(foreach ($tier in $tiers) {
+                        @{ type = $tier.ResiliencySettingName; copies = $tier.NumberOfDataCopies
+                            redundancy = $tier.PhysicalDiskRedundancy }
+                    }) }
+            })
+        }
     }
     if (Test-Cmdlet Get-ClusterAffinityRule) {
         $inventory.rules = @(foreach ($rule in Get-ClusterAffinityRule) {

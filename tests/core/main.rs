@@ -14,6 +14,7 @@ mod recommendations;
 mod row_order;
 mod scenarios;
 mod sentences;
+mod storage_changes;
 mod tidy;
 mod vocabulary;
 mod what_if;

@@ -6,6 +6,7 @@ mod arguments;
 mod checks;
 mod clusters;
 mod estimate;
+mod inventories;
 mod layout;
 mod overrides;
 mod platform_behavior;

@@ -29,6 +29,9 @@ pub fn what_if_script(result: &WhatIf) -> Option<String> {
             .tasks
             .insert(0, commands::Task::Manual(prerequisite.to_owned()));
     }
+    for host in &result.request().retired_monitors {
+        script.notes.push(format!("Before you remove {host}, create a Ceph monitor on a remaining host, and then destroy the one on {host}."));
+    }
     Some(script.text_for(&steps.plan))
 }
 

@@ -184,10 +184,11 @@ prop_compose! {
         state in select(vec![HostState::InService, HostState::Maintenance, HostState::Offline]),
         (drives, price) in (option::of(any::<u32>()), option::of(any::<u32>())),
         drive_size in option::of(disk_space()),
-        (gpu_parts, processor, votes) in (optional_u32(), option::of(names()), optional_u32()),
+        (gpu_parts, processor, votes, ceph_monitor) in
+            (optional_u32(), option::of(names()), optional_u32(), any::<Option<bool>>()),
     ) -> HostGroup {
         HostGroup { name, count, memory, cores, threads, clock, reserve, fault_domain, site, state,
-            drives, drive_size, price, gpu_parts, processor, votes }
+            drives, drive_size, price, gpu_parts, processor, votes, ceph_monitor }
     }
 }
 

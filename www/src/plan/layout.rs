@@ -193,6 +193,7 @@ fn applies(field: Field, plan: &Plan) -> bool {
             has_quorum() || has_kind(StorageKind::has_witness)
         }
         "policy.twoNode" | "hosts[].votes" => facts.uses_corosync,
+        "hosts[].cephMonitor" => has_kind(|kind| kind == StorageKind::Ceph),
         "vms[].antiAffinityBy" => vm.is_some_and(|vm| vm.anti_affinity.is_some()),
         "vms[].affinityBy" => vm.is_some_and(|vm| vm.affinity.is_some()),
         path if DYNAMIC_MEMORY.contains(&path) => vm.is_some_and(is_dynamic),

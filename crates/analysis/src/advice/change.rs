@@ -9,6 +9,7 @@
 use crate::assess::Answers;
 use crate::cluster::HostIndex;
 use crate::cluster::{Cluster, Placement};
+use crate::edit::BuiltStorage;
 use crate::edit::{mean_disks, move_to};
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, PlacementRule, Plan, ProbeVm, RuleKind, VmGroup,
@@ -49,6 +50,7 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     };
     let needs_domains =
         plan.vms.iter().any(vm_needs_domains) || plan.rules.iter().any(rule_needs_domains);
+    let storage = BuiltStorage::new(plan);
     let mut plan = plan.clone();
     for location in locations.into_iter().filter(|location| location.added > 0) {
         plan.hosts.push(HostGroup {
@@ -57,9 +59,11 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
             // A host without a fault domain forms one of its own.
             fault_domain: location.fault_domain.filter(|_| !needs_domains),
             site: location.site,
+            ceph_monitor: None,
             ..template.clone()
         });
     }
+    storage.restore(&mut plan);
     plan
 }
 
@@ -158,6 +162,7 @@ pub fn with_hosts_in(
     domains: &[(String, u32)],
 ) -> Plan {
     let is_site = unit == FailureUnit::Site;
+    let storage = BuiltStorage::new(plan);
     let mut plan = plan.clone();
     for (domain, count) in domains.iter().filter(|(_, count)| *count > 0) {
         let mut groups = plan.hosts.iter();
@@ -175,9 +180,11 @@ pub fn with_hosts_in(
             count: *count,
             fault_domain: (!is_site).then(|| domain.clone()),
             site,
+            ceph_monitor: None,
             ..template.clone()
         });
     }
+    storage.restore(&mut plan);
     plan
 }
 
@@ -345,6 +352,7 @@ pub(super) fn class_of(group: &HostGroup) -> HostGroup {
         fault_domain: None,
         site: None,
         price: None,
+        ceph_monitor: None,
         ..group.clone()
     }
 }

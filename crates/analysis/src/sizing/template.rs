@@ -98,6 +98,7 @@ impl Template {
         // Called only for its errors, such as a VM that does not fit on this host.
         single_host(&template.plan)?;
         template.set_protection(request)?;
+        template.set_monitors();
         template
             .notes
             .extend(dropped_settings(&workload.first_source, &template.plan));
@@ -244,6 +245,21 @@ impl Template {
             },
         );
         Ok(())
+    }
+
+    /// Specifies Ceph's monitors if the target needs more than the usual three, and adds a note.
+    fn set_monitors(&mut self) {
+        let failures = u64::from(self.plan.policy.tolerate.unwrap_or(1));
+        if self.plan.storage_kind() == StorageKind::Ceph && failures > 1 {
+            self.plan
+                .hosts
+                .iter_mut()
+                .for_each(|host| host.ceph_monitor = Some(true));
+            self.notes.push(format!(
+                "Ceph needs at least {} monitors. The plan has one on each host.",
+                2 * failures + 1
+            ));
+        }
     }
 
     /// Raises the data protection if the failure target needs it, and adds a note. Fails if a

@@ -89,6 +89,15 @@ fn exhausted_resource(answers: &Answers) -> Option<Resource> {
 /// The plan of a trial with its placement, the raw capacity that it relies on, and the inventory's gaps.
 fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
     let (mut plan, answers) = (trial.checked.plan().clone(), trial.checked.answers());
+    // The protection of a new cluster is a choice, not a guess.
+    if let Some(storage) = answers
+        .cluster
+        .storage
+        .first()
+        .filter(|storage| storage.kind.is_on_hosts())
+    {
+        plan.storage.protection = Some(storage.protection);
+    }
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     for vm in &answers.cluster.vms {
         let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));

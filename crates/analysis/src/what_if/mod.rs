@@ -14,6 +14,7 @@ mod relocate;
 mod request;
 mod search;
 pub mod step_times;
+mod storage_minimum;
 
 use std::cell::LazyCell;
 
@@ -378,6 +379,9 @@ fn baseline_failed_checks(plan: &Plan, answers: &Answers, effort: Effort) -> Vec
 /// The obstacle that prevents the placed VMs from running, if any.
 fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Option<Obstacle> {
     let (plan, after, effort) = (change.plan(), change.answers(), baseline.effort);
+    if let Some(check) = storage_minimum::violation(baseline.answers, after) {
+        return Some(Obstacle::Check(check));
+    }
     let already_failing =
         LazyCell::new(|| baseline_failed_checks(baseline.plan, baseline.answers, effort));
     let is_new = |check: &Check| {

@@ -17,6 +17,8 @@ pub struct Request {
     pub drained: Vec<String>,
     /// The hosts that are retired.
     pub retired: Vec<String>,
+    /// Those of them that run a Ceph monitor.
+    pub retired_monitors: Vec<String>,
     /// The number of VMs that are added.
     pub new_vms: u64,
     /// Whether each change only lowers the demand or adds capacity, which is always possible.
@@ -40,6 +42,7 @@ impl Request {
             failed: labels(Departure::Fail),
             drained: labels(Departure::Drain),
             retired: labels(Departure::Retire),
+            retired_monitors: retired_monitors(edited),
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
             only_relieves: !changes.is_empty()
                 && changes.iter().all(|change| relieves(plan, change)),
@@ -53,6 +56,17 @@ impl Request {
                 .collect(),
         }
     }
+}
+
+fn retired_monitors(edited: &EditedPlan) -> Vec<String> {
+    let mut hosts = edited.departing_hosts(Departure::Retire);
+    hosts.retain(|name| {
+        host_group(&edited.plan, name).is_some_and(|host| host.ceph_monitor == Some(true))
+    });
+    hosts
+        .into_iter()
+        .map(|name| edited.plan.host_label(name).to_owned())
+        .collect()
 }
 
 fn vm_group<'a>(plan: &'a Plan, name: &str) -> Option<&'a VmGroup> {

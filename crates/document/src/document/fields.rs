@@ -162,6 +162,9 @@ pub struct Host {
     /// Quorum votes of each host. Default: 1.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub votes: Option<Whole>,
+    /// Whether each host runs a Ceph monitor. If no host specifies this, three monitors are assumed.
+    #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
+    pub ceph_monitor: Option<bool>,
 }
 
 /// A VM, or a group of identical VMs.

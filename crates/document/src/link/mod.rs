@@ -10,6 +10,7 @@
 //! | `3` | likewise, with a plan document of version 2 |
 //! | `4` | likewise, with a plan document of version 3 |
 //! | `5` | likewise, with a plan document of version 4 |
+//! | `6` | likewise, with a plan document of version 5 |
 //!
 //! A payload that starts with `i1` is an [`inventory`] from a cluster's console.
 //!
@@ -72,8 +73,8 @@ fn decode_payload(payload: &str) -> Result<Plan, Problem> {
     let mut characters = payload.chars();
     match characters.next() {
         Some(v1::VERSION) => v1::decode(characters.as_str()),
-        Some(v2::VERSION_2..=v2::VERSION_5) => v2::decode(characters.as_str()),
-        Some(version @ ('6'..='9' | 'A'..='Z')) => Err(newer_version(version)),
+        Some(v2::VERSION_2..=v2::VERSION_6) => v2::decode(characters.as_str()),
+        Some(version @ ('7'..='9' | 'A'..='Z')) => Err(newer_version(version)),
         _ => Err(not_a_link()),
     }
 }
@@ -130,7 +131,7 @@ fn newer_version(version: char) -> Problem {
         Place::Text,
         format!(
             "The link has version {version}, but this release of Headroom reads only up to version {}.",
-            v2::VERSION_5
+            v2::VERSION_6
         ),
         "Reload the web app or update the CLI, then open the link again.",
     )

@@ -24,6 +24,8 @@ pub(super) const VERSION_3: char = '3';
 pub(super) const VERSION_4: char = '4';
 /// First character of a payload with a document of version 4.
 pub(super) const VERSION_5: char = '5';
+/// First character of a payload with a document of version 5.
+pub(super) const VERSION_6: char = '6';
 
 const CHECKSUM_BYTES: usize = 3;
 /// The field that links omit, because its value is implied.
@@ -38,7 +40,8 @@ pub(super) fn encode(plan: &Plan) -> String {
         Some(1) => VERSION_2,
         Some(2) => VERSION_3,
         Some(3) => VERSION_4,
-        _ => VERSION_5,
+        Some(4) => VERSION_5,
+        _ => VERSION_6,
     };
     let packed = link_codec::pack(&document);
     framing::encode_frame::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)

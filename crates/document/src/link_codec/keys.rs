@@ -252,4 +252,5 @@ pub const KEYS: &[&str] = &[
     "countProvisioned",
     "windowMinutes",
     "vcpusPerCoreTarget",
+    "cephMonitor",
 ];

@@ -34,8 +34,12 @@ use crate::options::Options;
 use crate::problems::{PlanPart, Problems};
 use crate::report::{Kind, Opened, list_names, refusal};
 use crate::transforms::physical::limit_vcpus;
-use crate::values::names::UniqueNames;
+use crate::units::Memory;
+use crate::values::names::{UniqueNames, is_cluster_service};
 use headroom_document::code;
+
+/// Assumption: the host reserve covers agents up to this size.
+const MAX_AGENT_MEMORY: Memory = Memory::from_mib(256);
 
 /// Builds the plan for an inventory. If it has no hosts or no VMs, those come from `current`.
 pub(crate) fn assemble(
@@ -130,6 +134,10 @@ pub(crate) fn assemble_with(
     add_notes(&mut plan, import_kind(inventory), &problems);
     if !include_common_problems {
         problems.remove_common(assembly_mark);
+    }
+    if !inventory.vms.is_empty() {
+        plan.vms
+            .retain(|vm| !is_cluster_service(&vm.name) || vm.memory.assigned() > MAX_AGENT_MEMORY);
     }
     let is_host_subset = !keep_hosts && plan.hosts.len() < inventory.hosts.len();
     if let Some(merge_target) = merge_target {

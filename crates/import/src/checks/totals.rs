@@ -6,7 +6,7 @@ use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{PlatformId, Power};
 use crate::problems::{PlanPart, Problems};
 use crate::units::Memory;
-use crate::values::states::SpecialState;
+use crate::values::names::is_agent_name;
 use headroom_document::code;
 
 /// An assumption: one VM in this many may start or stop while an export runs.
@@ -86,6 +86,25 @@ impl ClusterMembers<'_> {
         })
     }
 
+    /// How many platform agents the hosts may count although the export omits them.
+    fn max_hidden_agents(&self) -> u64 {
+        let is_from = |platform| {
+            self.hosts
+                .iter()
+                .all(|row| row.platform.from_format == Some(platform))
+        };
+        if self.vms.iter().any(|row| is_agent_name(&row.vm.name)) {
+            0
+        } else if is_from(PlatformId::Vsphere8) {
+            MAX_HIDDEN_AGENTS.min(self.hosts.len() as u64)
+        } else if is_from(PlatformId::NutanixAhv) {
+            // Each host has one controller VM.
+            self.hosts.len() as u64
+        } else {
+            0
+        }
+    }
+
     /// Returns a message if the hosts report more VMs than are listed, allowing for drift and
     /// hidden agents.
     fn missing_vms(&self) -> Option<String> {
@@ -96,17 +115,8 @@ impl ClusterMembers<'_> {
             .iter()
             .filter(|row| !running_only || row.vm.power == Power::Running);
         let listed: u64 = counted.map(|row| u64::from(row.vm.count)).sum();
-        let may_hide_agents = listed > 0
-            && self
-                .hosts
-                .iter()
-                .all(|row| row.platform.from_format == Some(PlatformId::Vsphere8))
-            && self
-                .vms
-                .iter()
-                .all(|row| row.special_state != Some(SpecialState::Agent));
-        let agents = if may_hide_agents {
-            MAX_HIDDEN_AGENTS.min(self.hosts.len() as u64)
+        let agents = if listed > 0 {
+            self.max_hidden_agents()
         } else {
             0
         };

@@ -145,7 +145,9 @@ impl Inventory {
         let is_unread = |table: &&Table<'_>| {
             let is_imported =
                 matches!(table.recognized(), Recognized::As(_)) && table.header.has_memory();
-            formats::matching_formats(&table.header).is_empty() && !is_imported
+            formats::matching_formats(&table.header).is_empty()
+                && !is_imported
+                && !table.source.is_rvtools_detail()
         };
         let names_vm = |row: &Row<'_>| {
             let mut names = row.cells().flat_map(values::split_names);
@@ -171,7 +173,7 @@ impl Inventory {
         let sheets = sources
             .sheets
             .iter()
-            .filter(|source| source.sheet.is_unread);
+            .filter(|source| source.sheet.is_unread && !source.is_rvtools_detail());
         let sheets = sheets.filter(|source| {
             let headers = source.sheet.rows().next();
             let mut headers = headers.iter().flat_map(|row| row.cells());

@@ -19,9 +19,16 @@ const COMPONENT_HEADERS: &str = "\
     wwn, wakeon, macchanges, subnetmask, hostmembers, path1state, diskkey, niclabel, startsconnected, devicenode, \
     quiesced, toolsversion, apitype, resourcepoolname, costunit, internalsortcolumn, messagetype, rvtoolsmajorversion";
 
+/// The RVTools sheets that repeat the custom attributes of VMs, and that define no VM and no rule.
+const DETAIL_SHEETS: &str = "vcpu vdisk vpartition vnetwork vfloppy vcd vusb vsnapshot vtools";
+
 const NO_RELEVANT_COLUMNS: &str = "no host or VM columns with memory";
 
 impl Source {
+    pub(crate) fn is_rvtools_detail(&self) -> bool {
+        is_one_of(&self.sheet.name.to_ascii_lowercase(), DETAIL_SHEETS)
+    }
+
     /// Whether the sheet is skipped, because only its headers were decoded or it lists only
     /// components.
     pub(crate) fn is_unread(&self) -> bool {

@@ -36,7 +36,6 @@ pub(crate) const FORMATS: &[Format] = &[
             (Minimum, "memoryminimum"),
             (Maximum, "memorymaximum"),
             (Dynamic, "dynamicmemoryenabled, dynamicmemory"),
-            (MemoryInUse, "memorydemand"),
             (Vcpus, "processorcount"),
             (
                 Disk,

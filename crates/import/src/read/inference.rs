@@ -403,6 +403,9 @@ pub(crate) fn map_columns<'t>(
 ) -> (Vec<(Column, usize)>, Vec<&'t str>) {
     let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
     remap_pinned_hosts(table, &mut mapping);
+    if kind == Some(RowKind::Vms) {
+        prefer_unique_names(table, &mut mapping);
+    }
     // A “Template” column without yes/no values names the template that a VM was cloned from.
     let has_boolean = |index: usize| {
         let mut cells = table.rows.iter().map(|row| row.cell(index));
@@ -456,4 +459,31 @@ pub(crate) fn preview_columns(
             (header.to_owned(), column, sample.to_owned())
         })
         .collect()
+}
+
+/// Takes the names from an unmapped “Name” column if only its values are unique. “Guest” may be the operating system.
+fn prefer_unique_names(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
+    let is_unique = |index: usize| {
+        let names: BTreeSet<&str> = table
+            .rows
+            .iter()
+            .map(|row| row.cell(index).trim())
+            .collect();
+        names.len() == table.rows.len()
+    };
+    if let Some(plain) = table
+        .header
+        .raw()
+        .position(|header| compact(header) == "name")
+        && mapping.iter().all(|(_, index)| *index != plain)
+        && let Some((_, index)) = mapping
+            .iter_mut()
+            .find(|(column, _)| *column == Column::Name)
+        // A table with a row for each disk repeats its “VM” column.
+&& table.header.raw().nth(*index).is_some_and(|header| compact(header) == "guest")
+&& !is_unique(*index)
+        && is_unique(plain)
+    {
+        *index = plain;
+    }
 }

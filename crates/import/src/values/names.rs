@@ -107,8 +107,12 @@ pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
 /// Whether a name is that of a platform agent, which is bound to its host: a vSphere Cluster
 /// Services VM or a Nutanix storage controller.
 pub(crate) fn is_agent_name(name: &str) -> bool {
-    is_controller(name)
-        || ["vCLS-", "vCLS ("]
-            .iter()
-            .any(|prefix| name.starts_with(prefix))
+    is_controller(name) || is_cluster_service(name)
+}
+
+/// Whether a name is that of a vSphere Cluster Services VM, which the host reserve covers.
+pub(crate) fn is_cluster_service(name: &str) -> bool {
+    ["vCLS-", "vCLS ("]
+        .iter()
+        .any(|prefix| name.starts_with(prefix))
 }

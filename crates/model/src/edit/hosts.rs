@@ -1,5 +1,6 @@
 //! Resizes hosts, takes them out of service and removes them.
 
+use super::BuiltStorage;
 use crate::model::{HostGroup, HostState, Plan};
 use crate::units::Memory;
 
@@ -22,7 +23,14 @@ pub fn set_state(plan: &mut Plan, hosts: &[&String], state: HostState) {
 
 /// Removes an emptied host and all references to it.
 pub fn remove_host(plan: &mut Plan, name: &String) {
+    let (storage, had_monitors) = (BuiltStorage::new(plan), plan.specifies_monitors());
     plan.hosts.retain(|host| host.name != *name);
+    storage.restore(plan);
+    if had_monitors && !plan.specifies_monitors() {
+        for host in &mut plan.hosts {
+            host.ceph_monitor = Some(false);
+        }
+    }
     // An empty list would mean all hosts.
     let remove_unless_last = |hosts: &mut Vec<String>| {
         if hosts.iter().any(|host| host != name) {

@@ -2,12 +2,14 @@
 //!
 //! Invariant: an edit keeps replicas, services and other references consistent.
 
+mod defaults;
 mod hosts;
 mod moves;
 pub mod names;
 pub mod references;
 mod vms;
 
+pub use defaults::BuiltStorage;
 pub use hosts::{remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};
 pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};

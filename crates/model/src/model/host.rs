@@ -40,6 +40,8 @@ pub struct HostGroup {
     pub processor: Option<String>,
     /// Quorum votes of each host; `None`: one.
     pub votes: Option<u32>,
+    /// Whether each host runs a Ceph monitor. `None` means no if any other group specifies this.
+    pub ceph_monitor: Option<bool>,
 }
 
 /// Whether VMs may run on a host now.
@@ -75,6 +77,7 @@ impl HostGroup {
             gpu_parts: None,
             processor: None,
             votes: None,
+            ceph_monitor: None,
         }
     }
 

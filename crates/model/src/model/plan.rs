@@ -139,6 +139,14 @@ impl Plan {
         kinds.find(|kind| !facts.has_storage(*kind))
     }
 
+    /// Whether the plan specifies the hosts of Ceph's monitors.
+    #[doc(hidden)]
+    pub fn specifies_monitors(&self) -> bool {
+        self.hosts
+            .iter()
+            .any(|host| host.count > 0 && host.ceph_monitor.is_some())
+    }
+
     /// The storage that the platform implies. Azure Local with a quorum that excludes the storage pool
     /// runs on a SAN, and implies none.
     pub fn implied_storage(&self) -> Option<Fact<StorageKind>> {

@@ -55,6 +55,10 @@ pub static HOST: &[Field<HostGroup>] = &[
         .placeholder("1")
         .help("Corosync's quorum_votes, on Proxmox VE and Pacemaker.")
         .since(3),
+    optional!(HostGroup, ceph_monitor: "hosts[].cephMonitor", "Ceph monitor")
+        .placeholder("not specified")
+        .help("Whether each of these hosts runs a monitor. If no host specifies this, three are assumed.")
+        .since(5),
 ];
 
 /// The host reserve: the plan's, or else the memory of the hypervisor and its storage services.

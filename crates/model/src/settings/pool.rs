@@ -8,7 +8,7 @@ use super::policy::specified;
 use super::value::Kind;
 use crate::base::code;
 use crate::model::platform::Fact;
-use crate::model::{FailureUnit, HostState, Plan, Pool, Protection, StorageKind};
+use crate::model::{FailureUnit, Plan, Pool, Protection, StorageKind};
 use crate::units::{DiskSpace, Percent};
 
 const NOT_SPECIFIED: &str = "not specified";
@@ -64,19 +64,15 @@ impl EffectivePool {
 
 /// The default data protection of a storage type.
 fn default_protection(plan: &Plan, pool: &Pool, kind: StorageKind) -> Fact<Protection> {
-    let hosts = plan.hosts.iter();
-    let online_groups = hosts.filter(|group| group.state != HostState::Offline);
-    let online_hosts = online_groups.fold(0u32, |sum, group| sum.saturating_add(group.count));
+    let hosts = plan.host_count();
     match kind {
-        StorageKind::StorageSpacesDirect
-            if online_hosts > 2 && copy_location_count(plan, pool) == 2 =>
-        {
+        StorageKind::StorageSpacesDirect if hosts > 2 && copy_location_count(plan, pool) == 2 => {
             Fact::verified(
                 Protection::FourCopies,
                 "Microsoft, rack-aware and campus clusters: four-way mirror with two or more hosts per location",
             )
         }
-        StorageKind::StorageSpacesDirect if online_hosts > 2 => Fact::verified(
+        StorageKind::StorageSpacesDirect if hosts > 2 => Fact::verified(
             Protection::ThreeCopies,
             "Microsoft, Storage Spaces Direct: three-way mirror with three or more servers",
         ),

@@ -64,6 +64,8 @@ pub struct Storage {
     pub is_needed: bool,
     /// The number of VMs with known disk sizes, in all pools.
     pub vms: u64,
+    /// The hosts of Ceph's monitors, if the plan specifies them.
+    pub monitors: Option<Vec<HostIndex>>,
 }
 
 /// A host that stores data of a pool.
@@ -157,9 +159,23 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             promised: usage.provisioned,
             is_needed: usage.is_needed || plan.pools.is_empty(),
             vms,
+            monitors: (kind == StorageKind::Ceph && plan.specifies_monitors())
+                .then(|| monitor_hosts(plan)),
         })
     });
     specified_pools.collect()
+}
+
+fn monitor_hosts(plan: &Plan) -> Vec<HostIndex> {
+    let flags = plan
+        .hosts
+        .iter()
+        .flat_map(|group| std::iter::repeat_n(group.ceph_monitor, group.count as usize));
+    (0..)
+        .zip(flags)
+        .filter(|(_, flag)| *flag == Some(true))
+        .map(|(index, _)| HostIndex(index))
+        .collect()
 }
 
 /// Returns the policy's failure unit if every restartable VM lists a replica outside its own fault

@@ -418,6 +418,12 @@ pub(super) fn remedy(cluster: &Cluster, model: &StorageModel, failures: u32) -> 
             .to_owned();
     }
     if pool.lacks_monitors(&[], failures) {
+        let needed = 2 * failures as usize + 1;
+        if pool.storage.monitors.is_some() && pool.storage.units.len() >= needed {
+            return format!(
+                "Ceph needs a majority of its monitors. Run {needed} of them, on hosts that do not fail together."
+            );
+        }
         // `places` lists the failure units that are fault domains or sites.
         let location = match pool.storage.places.len() {
             0 => String::new(),

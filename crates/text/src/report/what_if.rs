@@ -64,6 +64,10 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
             }),
         );
     }
+    add(
+        "first replace the Ceph monitor on",
+        &result.request().retired_monitors,
+    );
     add("shut down", &result.shut_down);
     add("relocate the powered-off", &result.left_behind);
     let exceeded = exceeded_target(&result.plan, &result.after.cluster).filter(|_| {

@@ -94,6 +94,7 @@ pub const IRRELEVANT: &[&str] = &[
     "network.",
     "storage.",
     "hosts.drives",
+    "hosts.cephMonitor",
     "hosts.driveGigabytes",
     "hosts.price",
     "vms.diskMib",

@@ -11,7 +11,7 @@ use super::words::{failure_noun, failures_clause, host_names};
 use super::{Check, CheckState};
 use crate::assess::Answers;
 use crate::base::words::{are, counted};
-use crate::model::{CheckKind, FailureUnit, Plan, StorageKind, VmGroup};
+use crate::model::{CheckKind, FailureUnit, Plan, Protection, StorageKind, VmGroup};
 use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::survival::storage::{Pool, StorageModel};
@@ -41,8 +41,15 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
     let overfull = pools().filter_map(|pool| overfull_by_assumed_usage(plan, pool));
+    let guesses = pools().flat_map(|pool| {
+        [
+            guessed_protection(plan, answers, pool),
+            guessed_monitors(plan, answers, pool),
+        ]
+    });
     rebuilds
         .chain(overfull)
+        .chain(guesses.flatten())
         .fold(availability_check, Check::worst_of)
 }
 
@@ -136,7 +143,7 @@ fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) ->
         )
     };
     match model.weakest(target) {
-        _ if model.lacks_monitors(&[], target) => check.and("Ceph's monitors need a majority."),
+        _ if model.lacks_monitors(&[], target) => check.and(describe_monitors(answers, model)),
         Some(pool) if is_unavailable_now && pool.is_external() => {
             check.and("All hosts at the location of the external storage are offline.")
         }
@@ -146,6 +153,21 @@ fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) ->
             .and(describe_tolerance(answers, pool)),
         Some(pool) => check.and(describe_tolerance(answers, pool)),
         None => check,
+    }
+}
+
+fn describe_monitors(answers: &Answers, model: &StorageModel) -> String {
+    match model
+        .pools
+        .iter()
+        .find_map(|pool| pool.storage.monitors.as_deref())
+    {
+        None => "Ceph's monitors need a majority.".to_owned(),
+        Some([]) => "No host runs a Ceph monitor. Create three.".to_owned(),
+        Some(hosts) => format!(
+            "Ceph's monitors need a majority, and run only on {}.",
+            host_names(&answers.cluster, hosts)
+        ),
     }
 }
 
@@ -186,12 +208,25 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
             "A storage witness is assumed, because two hosts or sites need one.",
         )
         .and(describe_tolerance(answers, pool)),
+        Some(pool) if is_protection_guessed(plan, pool) => {
+            new_check(CheckState::Assumed, describe_tolerance(answers, pool))
+                .and("This protection is assumed, because the plan specifies none.")
+        }
         Some(pool) => new_check(CheckState::Pass, describe_tolerance(answers, pool)),
         None if plan.vms.iter().any(VmGroup::has_only_local_disks) => new_check(
             CheckState::Pass,
             "The disks of the protected VMs are on external storage. Local disks fail with their host.",
         ),
         None => new_check(CheckState::Pass, "The disks are on external storage."),
+    };
+    let check = if model
+        .pools
+        .iter()
+        .any(|pool| are_monitors_guessed(plan, pool))
+    {
+        check.and("Three monitors are assumed.")
+    } else {
+        check
     };
     if !model.data_fits(0) {
         check.and("The disks exceed the recommended fill level.")
@@ -200,6 +235,53 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
     } else {
         check
     }
+}
+
+/// Whether a pool on the hosts has a default protection. Replicas are known for each VM instead.
+fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
+    let specified = match plan.pool_index(&pool.storage.name) {
+        Some(index @ 1..) => plan.pools[index - 1].protection,
+        _ => plan.storage.protection,
+    };
+    specified.is_none() && !pool.is_external() && pool.storage.kind != StorageKind::Replicated
+}
+
+/// Returns an unconfirmed check if an imported cluster would miss its target with only two copies.
+fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
+    if plan.import_notes.is_empty()
+        || !is_protection_guessed(plan, pool)
+        || pool.survives(&[], answers.target()) != Health::Kept
+    {
+        return None;
+    }
+    let weakest = pool.with_protection(Protection::TwoCopies)?;
+    (weakest.survives(&[], answers.target()) == Health::Lost).then(|| {
+        let finding = format!(
+            "Disks stay available only with {}, which the inventory does not show.",
+            pool.storage.protection.word().phrase
+        );
+        new_check(CheckState::Unconfirmed, finding)
+            .and("Enter the data protection.")
+            .blocking()
+    })
+}
+
+fn are_monitors_guessed(plan: &Plan, pool: &Pool) -> bool {
+    pool.storage.kind == StorageKind::Ceph && !plan.specifies_monitors()
+}
+
+/// Returns an unconfirmed check if the target needs more than the three monitors that the Proxmox VE
+/// administration guide recommends.
+fn guessed_monitors(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
+    (are_monitors_guessed(plan, pool) && answers.target() > 1).then(|| {
+        let finding = format!(
+            "Ceph needs {} monitors for this target, but three are assumed.",
+            2 * answers.target() + 1
+        );
+        new_check(CheckState::Unconfirmed, finding)
+            .and("Mark the hosts that run a monitor.")
+            .blocking()
+    })
 }
 
 /// Returns an unconfirmed check if the pool meets the target only after the copies on its absent

@@ -10,11 +10,12 @@ use test_support::arbitrary;
 use test_support::json_schema::schema_violations;
 use test_support::wording;
 
-const SCHEMAS: [&str; 4] = [
+const SCHEMAS: [&str; 5] = [
     include_str!("../../../../../docs/schema/plan-v1.schema.json"),
     include_str!("../../../../../docs/schema/plan-v2.schema.json"),
     include_str!("../../../../../docs/schema/plan-v3.schema.json"),
     include_str!("../../../../../docs/schema/plan-v4.schema.json"),
+    include_str!("../../../../../docs/schema/plan-v5.schema.json"),
 ];
 
 /// The fields and constraints of the versions up to this one never change.

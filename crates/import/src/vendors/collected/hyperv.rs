@@ -17,6 +17,7 @@ use super::cluster::{Finding, LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_
 use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
+use super::{hyperv_settings, hyperv_volumes};
 use crate::base::problem::Problem;
 use crate::inventory::short_name;
 use crate::model::{
@@ -49,9 +50,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     cluster.is_version_known = platform.is_some();
     let settings = inventory.field("cluster");
     cluster.plan.policy.ha_enabled = Some(true);
-    if settings.is_true("s2d") {
-        cluster.plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
-    }
+
     if settings.is_true("autoBalancer") {
         const BALANCER: &str =
             "The cluster balances VMs automatically, so this placement can change.";
@@ -68,6 +67,14 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         cluster.add_host(&id, read_host(node, record))?;
         networks.add_host(&cluster, &id, record);
     }
+    match settings.flag("s2d") {
+        Some(true) => hyperv_volumes::read(&mut cluster, inventory.list("volumes")),
+        Some(false) if platform == Some(PlatformId::AzureLocal) => {
+            cluster.plan.storage.kind = Some(StorageKind::External)
+        }
+        _ => {}
+    }
+    hyperv_settings::read(&mut cluster, &inventory);
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
     let groups = Groups::new(&inventory);
@@ -173,6 +180,7 @@ fn read_host(node: &Value, record: &Value) -> HostGroup {
         .or(record.count("threads"));
     let mut host = HostGroup::new(node.text("name"), memory, cores.unwrap_or(0));
     host.threads = record.count("threads");
+    host.processor = Some(record.text("processor").to_owned()).filter(|name| !name.is_empty());
     host.clock = record
         .number("mhz")
         .filter(|&mhz| mhz > 0)
@@ -197,7 +205,8 @@ fn read_host(node: &Value, record: &Value) -> HostGroup {
     host
 }
 
-/// A host's reserve is the memory that is neither free nor assigned to a VM.
+/// A host's reserve is the memory that is neither available nor assigned to a VM. Free memory gives only
+/// a lower bound, because Hyper-V withholds some of it.
 fn set_reserves(cluster: &mut CollectedCluster, inventory: &Value) {
     let mut assigned: BTreeMap<String, Memory> = BTreeMap::new();
     for vm in inventory.list("vms") {
@@ -206,14 +215,23 @@ fn set_reserves(cluster: &mut CollectedCluster, inventory: &Value) {
     }
     for record in inventory.list("hosts") {
         let id = short_name(record.text("name"));
-        if let (Some(index), Some(free)) = (cluster.host_index(&id), record.number("freeKiB")) {
-            let used = cluster.plan.hosts[index]
-                .memory
-                .minus(Memory::from_kib(free));
-            cluster.raise_reserve(
-                index,
-                used.minus(assigned.get(&id).copied().unwrap_or_default()),
-            );
+        let Some(index) = cluster.host_index(&id) else {
+            continue;
+        };
+        let host = &mut cluster.plan.hosts[index];
+        let unassigned = host
+            .memory
+            .minus(assigned.get(&id).copied().unwrap_or_default());
+        let available = record
+            .count("availableMiB")
+            .map(|mib| Memory::from_mib(mib.into()));
+        // A counter that does not work reads zero.
+        if let Some(available) =
+            available.filter(|memory| *memory > Memory::ZERO && *memory < unassigned)
+        {
+            host.reserve = Some(unassigned.minus(available));
+        } else if let Some(free) = record.number("freeKiB") {
+            cluster.raise_reserve(index, unassigned.minus(Memory::from_kib(free)));
         }
     }
 }
@@ -228,13 +246,19 @@ fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
         _ => Witness::Disk,
     });
     // A witness that is not online provides no vote.
-    if !matches!(quorum.text("state"), "" | "Online") {
+    let is_witness_down = !matches!(quorum.text("state"), "" | "Online");
+    if is_witness_down {
         policy.witness = Some(Witness::None);
     }
     if quorum.text("type") == "DiskOnly" {
         policy.quorum = Some(QuorumRule::DiskOnly);
     } else if inventory.field("cluster").flag("dynamicQuorum") == Some(false) {
         policy.quorum = Some(QuorumRule::Majority);
+    }
+    if is_witness_down {
+        const WITNESS_IS_DOWN: &str =
+            "The cluster's witness is not online, so it has no vote. Repair it.";
+        cluster.note(CheckKind::Quorum, NoteResult::Read, WITNESS_IS_DOWN);
     }
     for node in inventory
         .list("nodes")
@@ -278,7 +302,7 @@ fn read_vm(record: &Value) -> VmGroup {
             assigned: memory("assigned"),
         };
     }
-    vm.memory_in_use = memory("demand").map(|demand| demand.min(vm.memory.assigned()));
+
     vm.highly_available = record.is_true("clustered");
     if ["Off", "Saved", "FastSaved"]
         .iter()

@@ -9,6 +9,8 @@ mod envelope;
 pub(crate) mod fields;
 mod govc;
 mod hyperv;
+mod hyperv_settings;
+mod hyperv_volumes;
 mod merge;
 mod networks;
 mod pacemaker;

@@ -265,11 +265,25 @@ fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value])
         Some(3..) => Some(Protection::ThreeCopies),
         _ => None,
     };
-    if monitors.len() < 3 {
+    set_monitors(cluster, monitors);
+}
+
+/// Marks the hosts of the monitors, which Proxmox VE names after their nodes by default.
+fn set_monitors(cluster: &mut CollectedCluster, monitors: &[Value]) {
+    let names: Vec<&str> = monitors
+        .iter()
+        .map(|monitor| monitor.text("name"))
+        .collect();
+    let hosts = cluster.host_names(&names);
+    if hosts.len() == names.len() {
+        for host in &mut cluster.plan.hosts {
+            host.ceph_monitor = Some(hosts.contains(&host.name));
+        }
+    } else if names.len() < 3 {
         cluster.note(
             CheckKind::Storage,
             NoteResult::Failed,
-            "Ceph has fewer than three monitors, so it stops if a node with a monitor fails.",
+            "Ceph has fewer than three monitors, so it stops if one of them fails.",
         );
     }
 }

@@ -7,7 +7,7 @@ use super::merge::merge;
 use crate::facts::Origin;
 use crate::host_evidence::HostPlatform;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
-use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
+use crate::model::{CheckKind, NoteResult, PlacementRule, Plan, Transport};
 use crate::options::Options;
 use crate::units::excerpt;
 
@@ -155,5 +155,26 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
     plan.storage.kind = plan.storage.kind.or(from.storage.kind);
     if plan.storage.kind == from.storage.kind {
         plan.storage.protection = from.storage.protection.or(plan.storage.protection);
+        for pool in &from.pools {
+            if plan.pool_index(&pool.name).is_none() {
+                plan.pools.push(pool.clone());
+            }
+        }
     }
+    copy_timing(from, plan);
+}
+
+fn copy_timing(from: &Plan, plan: &mut Plan) {
+    let (imported, network) = (&from.network, &mut plan.network);
+    // An inventory does not show whether SMB uses RDMA.
+    if (imported.transport, network.transport) != (Some(Transport::Smb), Some(Transport::Rdma)) {
+        network.transport = imported.transport.or(network.transport);
+    }
+    network.compression_ratio = imported.compression_ratio.or(network.compression_ratio);
+    network.concurrent = imported.concurrent.or(network.concurrent);
+    let (imported, operations) = (&from.operations, &mut plan.operations);
+    operations.resiliency = imported.resiliency.or(operations.resiliency);
+    operations.resiliency_seconds = imported
+        .resiliency_seconds
+        .or(operations.resiliency_seconds);
 }

@@ -1,7 +1,8 @@
 # Stand-ins for a model-written failover cluster; $case selects a fault. The properties follow
 # learn.microsoft.com/powershell/module/failoverclusters and /hyper-v.
 function Assert-Call($Name) { if ($case -eq "fail-$Name") { Write-Error "$Name failed" } }
-function Get-Cluster { [pscustomobject]@{ S2DEnabled = 0; DynamicQuorum = 1; AutoBalancerMode = 2 * ($case -eq 'balancer'); ClusterEnforcedAntiAffinity = [int] ($case -eq 'enforced') } }
+function Get-Cluster { [pscustomobject]@{ S2DEnabled = [int] ($case -like 's2d*'); MaximumParallelMigrations = 4; ResiliencyLevel = 'AlwaysIsolate'; ResiliencyDefaultPeriod = 30
+    DynamicQuorum = 1; AutoBalancerMode = 2 * ($case -eq 'balancer'); ClusterEnforcedAntiAffinity = [int] ($case -eq 'enforced') } }
 function Get-ClusterQuorum {
     Assert-Call quorum
     $witness = @{ ResourceType = 'File Share Witness'; PrimaryKey = 'S3CRET'; State = $(if ($case -eq 'failed-witness') { 'Failed' } else { 'Online' }) }
@@ -15,12 +16,15 @@ function Get-ClusterNode {
 }
 function Get-VMHost($ComputerName) {
     if ($case -eq 'Down' -and $ComputerName -contains 'hv2') { Write-Error 'hv2 is unreachable' }
-    $ComputerName | ForEach-Object { [pscustomobject]@{ Name = $_.ToUpper(); LogicalProcessorCount = 32; MemoryCapacity = 64GB } }
+    $ComputerName | ForEach-Object { [pscustomobject]@{ Name = $_.ToUpper(); LogicalProcessorCount = 32; MemoryCapacity = 64GB
+        MaximumVirtualMachineMigrations = 2; VirtualMachineMigrationPerformanceOption = 'SMB' } }
 }
 function Get-CimInstance($ClassName, $ComputerName) {
     Assert-Call cim
     if ($ClassName -like '*HvStats*') { return @{ Name = '_Total'; PercentTotalRunTime = $(if ($case -eq 'busy') { 80 } else { 3 }) } }
-    [pscustomobject]@{ NumberOfCores = 16; MaxClockSpeed = 2400; FreePhysicalMemory = 48GB / 1KB }
+    if ($ClassName -like '*BalancerStats*' -and $case -eq 's2d') { return @{ Name = 'System Balancer'; AvailableMemory = 53 * 1024 } }
+    $model = if ($case -eq 's2d' -and $ComputerName -eq 'hv2') { 106 } else { 85 }
+    [pscustomobject]@{ Description = "Intel64 Family 6 Model $model Stepping 6"; NumberOfCores = 16; MaxClockSpeed = 2400; FreePhysicalMemory = 48GB / 1KB }
 }
 function Get-VM($ComputerName) {
     Assert-Call vm
@@ -54,4 +58,13 @@ function Get-ClusterParameter { process { @{ Value = "0000000A-0000-0000-0000-00
 function Get-ClusterOwnerNode { process { Assert-Call owners; @{ OwnerNodes = @($_.Owners | ForEach-Object { @{ Name = $_ } }) } } }
 function Get-ClusterAffinityRule {
     [pscustomobject]@{ Name = 'apart'; RuleType = 'DifferentNode'; Groups = 'Role 1', 'Role 2'; Enabled = [int] ($case -eq 'rule') }
+}
+function Get-VMProcessor($VM) { @{ CompatibilityForMigrationEnabled = $VM.Name -eq 'vm1' } }
+function Get-VirtualDisk {
+    [pscustomobject]@{ FriendlyName = 'Tiered'; HealthStatus = $(if ($case -eq 's2d-degraded') { 'Warning' } else { 'Healthy' }) }
+    $type, $copies = if ($case -eq 's2d-simple') { 'Simple', 1 } else { 'Mirror', 2 }
+    [pscustomobject]@{ FriendlyName = 'Plain'; HealthStatus = 'Healthy'; ResiliencySettingName = $type; NumberOfDataCopies = $copies; PhysicalDiskRedundancy = $copies - 1 }
+}
+function Get-StorageTier($VirtualDisk) {
+    if ($VirtualDisk.FriendlyName -eq 'Tiered') { [pscustomobject]@{ ResiliencySettingName = 'Mirror'; NumberOfDataCopies = 4; PhysicalDiskRedundancy = 3 } }
 }

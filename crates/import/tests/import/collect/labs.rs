@@ -78,6 +78,7 @@ fn ceph_accepts_writes_exactly_when_the_storage_check_passes() {
         plan.hosts
             .push(HostGroup::new("pve", Memory::from_gib(256), 16));
         plan.hosts[0].count = 7;
+        plan.hosts[0].ceph_monitor = Some(true);
         plan.vms.push(VmGroup::new("db", Memory::from_gib(8), 2));
         (plan.storage.kind, plan.storage.protection) = (Some(StorageKind::Ceph), Some(protection));
         for failures in 1..=3 {

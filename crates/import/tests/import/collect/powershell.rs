@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::format::import::detect_and_open_each;
 use headroom::model::CheckKind::{Capacity, Cpu, Ha, Inventory, Quorum, Rules, Storage};
-use headroom::model::{HostState, Plan, PlatformId, Priority, Witness};
+use headroom::model::{HostState, Plan, PlatformId, Priority, Protection, Transport, Witness};
 use headroom::units::Memory;
 use test_support::powershell;
 
@@ -118,6 +118,35 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
     assert_eq!(first.preferred_owners, ["hv1"]);
     assert_eq!(open(&links["Down"]).hosts[1].state, HostState::Offline);
     assert_unconfirmed(&open(&links["line-healthy"]), &[Quorum, Storage, Rules]);
+}
+
+#[test]
+fn hyper_v_collector_reads_volumes_and_settings() {
+    let cases = ["s2d", "s2d-degraded", "s2d-simple", "failed-witness"];
+    let Some(links) = run("hyper-v.ps1", "hyper-v.ps1", "", &cases) else {
+        return;
+    };
+    let plan = open(&links["s2d"]);
+    assert_safe(&plan);
+    assert_eq!(
+        [plan.storage.protection, plan.pools[0].protection],
+        [Protection::TwoCopies, Protection::NestedMirror].map(Some)
+    );
+    // Of 64 GiB, 8 are assigned and 53 are available.
+    assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(3)));
+    assert_eq!(
+        (plan.network.transport, plan.network.concurrent),
+        (Some(Transport::Smb), Some(4))
+    );
+    assert_eq!(plan.operations.resiliency_seconds, Some(30));
+    assert_eq!(plan.policy.processor_compatibility, Some(false));
+    assert_eq!(vm(&plan, "vm1").memory_in_use, None);
+    for case in ["s2d-degraded", "s2d-simple"] {
+        assert_unsafe(&open(&links[case]), Storage, Unconfirmed, case);
+    }
+    assert!(
+        format!("{:?}", summary(&open(&links["failed-witness"]))).contains("witness is not online")
+    );
 }
 
 fn clusters(text: &str) -> Vec<Plan> {

@@ -2,7 +2,7 @@
 //!
 //! Ceph needs a majority of its monitors, and Storage Spaces Direct a majority of a pool's drives.
 //!
-//! The worst case is that the failure units with the most hosts, or the most drives, fail.
+//! The worst case is that the failure units with the most monitors, or the most drives, fail.
 //!
 //! Invariant: a number of failures passes only if every smaller number does.
 
@@ -12,32 +12,33 @@ use crate::cluster::{Holder, HostIndex};
 use crate::model::StorageKind;
 
 impl Pool {
-    /// The largest number of hosts that can be down after `failures` failures, including those
-    /// already down.
-    fn max_hosts_down(&self, down: &[HostIndex], failures: u32) -> usize {
-        let is_up = |host: &&HostIndex| !down.contains(host);
-        let units = self.storage.units.iter();
-        let mut sizes: Vec<usize> = units
-            .map(|unit| unit.iter().filter(is_up).count())
-            .collect();
-        sort_by_key(&mut sizes, |size| std::cmp::Reverse(*size));
-        down.len() + sizes.iter().take(failures as usize).sum::<usize>()
-    }
-
     /// Whether Ceph's monitors keep quorum after every number of failures up to `failures`.
+    ///
+    /// Unless the plan specifies their hosts, this is the best case of one monitor per host, and the
+    /// storage check states the assumption. The cluster's witness is not a monitor.
     pub(super) fn keeps_monitor_quorum(&self, down: &[HostIndex], failures: u32) -> bool {
-        let mut failure_counts = 0..=failures.min(self.storage.units.len() as u32);
-        failure_counts.all(|failures| self.has_monitor_quorum(self.max_hosts_down(down, failures)))
-    }
-
-    /// Whether Ceph's monitors have quorum after `down_count` running hosts go down. Assumes the
-    /// best case of one monitor per host. The cluster's witness is not a monitor.
-    pub(super) fn has_monitor_quorum(&self, down_count: usize) -> bool {
-        let up: usize = self.storage.units.iter().map(Vec::len).sum();
-        let remaining = up.saturating_sub(down_count);
-        self.storage.kind != StorageKind::Ceph
-            || remaining == 0
-            || 2 * remaining > self.storage.hosts
+        if self.storage.kind != StorageKind::Ceph {
+            return true;
+        }
+        let monitors = self.storage.monitors.as_ref();
+        let mut counts = Vec::new();
+        for unit in &self.storage.units {
+            let mut running = unit.iter().filter(|host| !down.contains(host)).peekable();
+            if running.peek().is_some() {
+                counts.push(
+                    running
+                        .filter(|host| monitors.is_none_or(|monitors| monitors.contains(host)))
+                        .count(),
+                );
+            }
+        }
+        sort_by_key(&mut counts, |count| std::cmp::Reverse(*count));
+        // Without any surviving host, no VM needs the storage.
+        let Some(max_failures) = counts.len().checked_sub(1) else {
+            return true;
+        };
+        let remaining: usize = counts[max_failures.min(failures as usize)..].iter().sum();
+        2 * remaining > monitors.map_or(self.storage.hosts, Vec::len)
     }
 
     /// Whether a Storage Spaces Direct pool keeps a majority of its drives after every number of

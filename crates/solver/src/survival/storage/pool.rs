@@ -151,11 +151,11 @@ impl Pool {
         let mut state = self.initial_state(down, self.witness_location());
         state.fail_hosts(self, failed);
         state.has_witness &= is_dependency_up;
-        let already_down = down.iter().filter(|host| !failed.contains(host)).count();
+
         let is_up = |host| !down.contains(&host) && !failed.contains(&host);
         !self.any_running_host(is_up)
             || self.has_enough_pieces(&state)
-                && self.has_monitor_quorum(failed.len() + already_down)
+                && self.keeps_monitor_quorum(&[down, failed].concat(), 0)
                 && self.has_drive_quorum(|host| !is_up(host))
     }
 

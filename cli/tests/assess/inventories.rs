@@ -1,0 +1,44 @@
+//! Model-written inventories with rows and columns that are easy to misread.
+
+use super::support::{json, run, write_file};
+
+const HOSTS: &str = "Host,Memory (GiB),Cores\ne1,128,16\ne2,128,16\n\n";
+
+fn vm_names(table: &str) -> Vec<String> {
+    let plan = json(&run("export", &["plan", "-"], &format!("{HOSTS}{table}")));
+    plan["vms"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|vm| vm["name"].as_str().unwrap().to_owned())
+        .collect()
+}
+
+#[test]
+fn cluster_service_agents_are_not_workload() {
+    let table = "VM,Memory (MiB),vCPUs,Host\nvCLS (4),128,1,e1\nmail,8192,2,e1\nvCLS-7f,160,1,e2\n";
+    assert_eq!(vm_names(table), ["mail"]);
+}
+
+#[test]
+fn names_come_from_the_column_with_unique_values() {
+    let table = "Guest,Name,Memory (GiB),vCPUs\nDebian,mail,8,2\nDebian,wiki,4,2\n";
+    assert_eq!(vm_names(table), ["mail", "wiki"]);
+}
+
+#[test]
+fn changes_may_be_in_utf_16() {
+    let path = write_file("utf-16-changes.json", "");
+    let text = "\u{feff}[{\"type\": \"drain\", \"host\": \"e1\"}]";
+    std::fs::write(
+        &path,
+        Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)),
+    )
+    .unwrap();
+    let output = run(
+        "what-if",
+        &["--changes", &path, "-"],
+        &format!("{HOSTS}VM,Memory (GiB),vCPUs,Host\nmail,8,2,e1\n"),
+    );
+    assert!(output.stdout.starts_with("Yes"), "{}", output.stderr);
+}

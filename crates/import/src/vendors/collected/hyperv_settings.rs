@@ -1,0 +1,48 @@
+//! Reads the settings of a Hyper-V cluster that affect migration and failover times.
+//!
+//! Source: Microsoft's references of `Get-Cluster`, `Set-VMHost` and `Set-VMProcessor`.
+
+use serde_json::Value;
+
+use super::CollectedCluster;
+use super::fields::Fields;
+use crate::model::{Resiliency, Transport};
+use crate::units::Percent;
+
+pub(super) fn read(cluster: &mut CollectedCluster, inventory: &Value) {
+    let (settings, hosts) = (inventory.field("cluster"), inventory.list("hosts"));
+    let network = &mut cluster.plan.network;
+    let all_use = |option: &str| {
+        !hosts.is_empty() && hosts.iter().all(|host| host.text("transport") == option)
+    };
+    if all_use("SMB") {
+        network.transport = Some(Transport::Smb);
+    } else if all_use("Compression") {
+        network.transport = Some(Transport::Tcp);
+    } else if all_use("TCPIP") {
+        (network.transport, network.compression_ratio) =
+            (Some(Transport::Tcp), Some(Percent::HUNDRED));
+    }
+    // Where the cluster has this setting, it overrides those of the hosts.
+    network.concurrent =
+        migration_limit(settings).or(hosts.iter().filter_map(migration_limit).min());
+
+    let operations = &mut cluster.plan.operations;
+    operations.resiliency_seconds = settings.count("resiliencySeconds");
+    operations.resiliency = match settings.text("resiliency") {
+        "IsolateOnSpecialHeartbeat" | "1" => Some(Resiliency::IsolateOnSpecialHeartbeat),
+        "AlwaysIsolate" | "2" => Some(Resiliency::AlwaysIsolate),
+        _ => None,
+    };
+
+    // A plan has one compatibility mode, so it is on only if every running VM has it.
+    let running = inventory
+        .list("vms")
+        .iter()
+        .filter(|vm| vm.text("state") == "Running");
+    cluster.hides_processor = running.filter_map(|vm| vm.flag("compatible")).min();
+}
+
+fn migration_limit(record: &Value) -> Option<u32> {
+    record.count("migrations").filter(|limit| *limit > 0)
+}

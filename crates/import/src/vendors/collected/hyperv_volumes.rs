@@ -1,0 +1,91 @@
+//! Reads the protection and health of Storage Spaces Direct volumes.
+//!
+//! The inventory does not map disks to volumes, so all disks count as being on the weakest one. Each
+//! other protection becomes a pool without disks, which still needs its minimum of hosts.
+//!
+//! Sources: Microsoft, `MSFT_VirtualDisk` and "Nested resiliency for Storage Spaces Direct".
+
+use serde_json::Value;
+
+use super::CollectedCluster;
+use super::cluster::Finding;
+use super::fields::Fields;
+use crate::model::{CheckKind, NoteResult, Pool, Protection, StorageKind};
+use crate::settings::choices::Choice;
+
+const UNHEALTHY: Finding = Finding::blocking(
+    CheckKind::Storage,
+    "These volumes are not healthy, and may not survive a host failure: {}. Let their repair finish.",
+);
+const UNPROTECTED: Finding = Finding::blocking(
+    CheckKind::Storage,
+    "These volumes have no known redundancy: {}. Check that no VM uses them.",
+);
+const NOT_COLLECTED: &str =
+    "The inventory lists no volumes. The current collector adds their protection and health.";
+
+const WEAKEST_FIRST: [Protection; 7] = [
+    Protection::TwoCopies,
+    Protection::SingleParity,
+    Protection::NestedMirror,
+    Protection::NestedParity,
+    Protection::ThreeCopies,
+    Protection::DualParity,
+    Protection::FourCopies,
+];
+
+pub(super) fn read(cluster: &mut CollectedCluster, volumes: &[Value]) {
+    cluster.plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
+    if volumes.is_empty() {
+        return cluster.note(CheckKind::Storage, NoteResult::Read, NOT_COLLECTED);
+    }
+    let (hosts, mut found) = (cluster.plan.hosts.len(), Vec::new());
+    // Windows creates this volume for its own metrics.
+    for volume in volumes
+        .iter()
+        .filter(|volume| volume.text("name") != "ClusterPerformanceHistory")
+    {
+        if !matches!(volume.text("health"), "Healthy" | "0") {
+            cluster.flag(UNHEALTHY, volume.text("name"));
+        }
+        let tiers: Vec<_> = volume
+            .list("tiers")
+            .iter()
+            .map(|tier| protection(tier, hosts))
+            .collect();
+        if tiers.is_empty() || tiers.contains(&None) {
+            cluster.flag(UNPROTECTED, volume.text("name"));
+        }
+        found.extend(tiers.into_iter().flatten());
+    }
+    let mut protections = WEAKEST_FIRST
+        .into_iter()
+        .filter(|protection| found.contains(protection));
+    cluster.plan.storage.protection = protections.next();
+    for protection in protections {
+        cluster.plan.pools.push(Pool {
+            name: format!("Volumes with {}", protection.word().phrase),
+            protection: Some(protection),
+            ..Pool::default()
+        });
+    }
+}
+
+fn protection(tier: &Value, hosts: usize) -> Option<Protection> {
+    Some(
+        match (
+            tier.text("type"),
+            tier.number("copies")?,
+            tier.number("redundancy"),
+        ) {
+            ("Mirror", 2, _) => Protection::TwoCopies,
+            ("Mirror", 3, _) => Protection::ThreeCopies,
+            ("Mirror", 4, _) if hosts == 2 => Protection::NestedMirror,
+            ("Mirror", 4, _) => Protection::FourCopies,
+            ("Parity", 2, _) => Protection::NestedParity,
+            ("Parity", 1, Some(1)) => Protection::SingleParity,
+            ("Parity", 1, Some(2)) => Protection::DualParity,
+            _ => return None,
+        },
+    )
+}
