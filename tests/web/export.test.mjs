@@ -151,7 +151,7 @@ test('the summary has one page, the details at most four, and the appendices eve
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
   assert.equal(summary.length, 1);
-  for (const part of [/^1 \/ 1 Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 4 /, /Nothing needs fixing\. Add one 96 GiB host Optional/, /Hosts fail simultaneously/]) {
+  for (const part of [/^1 \/ 1 Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 8 /, /Nothing needs fixing\. Add one 96 GiB host Optional/, /Hosts fail simultaneously/]) {
     assert.match(inOneLine(summary), part);
   }
   assert.equal(await page.getByRole('img', { name: 'A link to this plan, without names' }).count(), 1);
@@ -175,9 +175,9 @@ test('the summary has one page, the details at most four, and the appendices eve
     /some VMs do not fit in 3 of 66 scenarios/,
     /All combinations .* Outage time/,
     /hv01 71 GiB 19 GiB/,
-    /hv12 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
+    /hv11 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
     /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,
-    /The proposed placement tolerates 1 host failure\./,
+    /Spread the VMs evenly The status stays Safe\./,
     /file01 18 11 GiB 8\.7 s/,
     /Drain of hv1\d, by destination/,
     /1,024 GiB 5[34] min/,

@@ -77,7 +77,7 @@ test('hosts fail by mouse, by keyboard and from the matrix, and the address foll
   assert.equal(await page.getByText('Beyond the target').count(), 0);
   await host(page, 11).press('Enter');
   await heading(page, 'Simulated: hv10 and hv11 fail');
-  await page.getByText(/7 of \d+ VMs from hv10 \+ hv11 cannot restart/).waitFor();
+  await page.getByText(/3 of \d+ VMs from hv10 \+ hv11 cannot restart/).waitFor();
   await page.getByText('Beyond the target').waitFor();
   assert.match(await verdictOf(page).innerText(), /^Safe/);
   assert.deepEqual(await host(page, 10).boundingBox(), before);
@@ -104,7 +104,7 @@ test('hosts fail by mouse, by keyboard and from the matrix, and the address foll
   await page.getByRole('application', { name: /^Single and double host failures/ }).focus();
   for (let at = 0; at < 9; at += 1) await page.keyboard.press('ArrowDown');
   for (let at = 0; at < 10; at += 1) await page.keyboard.press('ArrowRight');
-  await page.getByText(/hv10 \+ hv11: 7 VMs \(\d+ GiB\) cannot be placed/).waitFor();
+  await page.getByText(/hv10 \+ hv11: 3 VMs \(\d+ GiB\) cannot be placed/).waitFor();
   await page.keyboard.press('Enter');
   await page.getByText('Simulated: hv10 and hv11 fail, which is beyond the target.').waitFor();
   await page.getByRole('link', { name: 'hv10 + hv12' }).click();

@@ -137,7 +137,7 @@ test('losses that are too many for the page are counted in the background', asyn
   await openPlan(page);
   await hosts.fill('28');
   await openView(page, 'failures');
-  await page.getByText('Worst case for each number of failures').click();
+  await page.getByText('Scenarios by capacity, quorum and storage alone').click();
   await page.getByRole('cell', { name: '7,770/7,770' }).waitFor();
   assert.match(await levels.innerText(), /100%/);
   assert.doesNotMatch(await levels.innerText(), /not counted/);
@@ -145,7 +145,7 @@ test('losses that are too many for the page are counted in the background', asyn
   await openPlan(page);
   await hosts.fill('24');
   await openView(page, 'failures');
-  await page.getByText('Worst case for each number of failures').click();
+  await page.getByText('Scenarios by capacity, quorum and storage alone').click();
   await page.getByRole('cell', { name: '5,456/5,456' }).waitFor();
   assert.deepEqual(problems, []);
 });

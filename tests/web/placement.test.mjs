@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { launchBrowser, openDetails, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -27,7 +27,7 @@ test('a plan without a current placement can export, adopt and undo the proposed
   const csv = await download(page, button(page, 'Download as CSV'));
   assert.equal(csv.name, 'example-120-virtual-servers-on-12-hosts-placement.csv');
   const lines = csv.text.trimEnd().split('\r\n');
-  assert.equal(lines[0], '\ufeffVM,Host now,Host planned,Restarts on');
+  assert.equal(lines[0], '\ufeffVM,Host now,Host planned,Restarts on,Status now,Status planned');
   assert.equal(lines.length, 121);
 
   const vms = partOf(page, 'Host of each VM');
@@ -50,8 +50,9 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   await verdictOf(page).getByText('Not safe').waitFor();
   await settled(page);
-  const title = await page.locator('#fixes h3').first().innerText();
+  assert.equal(await page.locator('#fixes h3').first().innerText(), 'Move 1 VM');
   const [, vm, host] = /(v[12])\s+h[12] → (h[12])/.exec(await page.locator('#fixes').innerText());
+  const title = `Move ${vm} to ${host}`;
   const fixScript = await copyCommands(page);
 
   await openView(page, 'growth');
@@ -65,21 +66,29 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   assert.match(await status('Proposed placement'), /^After this change(Safe|Tight)$/);
   const first = partOf(page, 'Host of each VM').locator('tbody tr').first();
   assert.match(await first.innerText(), new RegExp(`^${vm}\\s+h[12]\\s+${host}`));
-  await button(page, 'Full rebalance').click();
-  await button(page, 'Preview the rebalance').waitFor();
 
   const steps = page.getByRole('table', { name: 'Moves, in order' }).locator('tbody tr');
   assert.match(await steps.innerText(), new RegExp(`^1\\s+${vm}\\s+h[12]\\s+${host}\\s+\\d.*\\s+range `));
   assert.match(fixScript, new RegExp(`'${vm}'.*'${host}'`));
   assert.equal(await copyCommands(page), fixScript);
-  const others = partOf(page, 'Other placements');
-  await openDetails(others);
-  await button(others, 'Preview: Fewest moves').waitFor();
 
   await button(page, 'Preview this change').click();
   await page.locator('#view.is-preview').waitFor();
   await openView(page, 'placement');
   await page.getByRole('heading', { name: title }).waitFor();
   assert.equal(await status('Current placement'), 'TodayNot safe');
+  assert.deepEqual(problems, []);
+});
+
+test('an even load is optional, and states its status', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/placement' });
+  const buffer = Buffer.from(JSON.stringify(plain([64, 64, 64], [[8, 0], [8, 0], [8, 0], [8, 0], [8, 1]])));
+  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  await page.locator('.top .summary').getByText('5 VMs').waitFor();
+  await openView(page, 'placement');
+  await page.getByRole('heading', { name: 'No VM needs to move' }).waitFor();
+  await button(page, 'Even load').click();
+  const script = await download(page, button(page, 'Save its script'));
+  assert.match(script.text, /Status before: Safe[^]*Status after: Safe/);
   assert.deepEqual(problems, []);
 });

@@ -102,7 +102,7 @@ test('everyday tasks', async (t) => {
     await page.getByText(/^5 VMs, 36 GiB/).waitFor();
     await settled(page);
     assert.equal(user.steps, 7);
-    await answer(page, 'Yes, on these hosts');
+    await answer(page, 'Yes, you can add 5 VMs');
     const hosts = await hostsOfNewVms(page);
     assert.deepEqual(hosts.flatMap(([, vms]) => vms).sort(), [1, 2, 3, 4, 5].map((number) => `new-vm${number}`));
     for (const [host] of hosts) assert.match(host, /^h[012]$/);
@@ -133,7 +133,7 @@ test('everyday tasks', async (t) => {
     assert.equal(await page.getByLabel('Row 2: Count').inputValue(), 'lots');
     assert.equal(await page.locator('#answer').count(), 0);
     await page.getByLabel('Row 2: Count').fill('2');
-    await answer(page, 'No, not without another change');
+    await answer(page, 'No, not safely');
     await settled(page);
     assert.deepEqual(await steps(page), []);
     await page.getByRole('button', { name: /^Preview: Add one 64 GiB host/ }).click();

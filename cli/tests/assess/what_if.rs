@@ -40,14 +40,14 @@ fn each_change_has_an_answer_steps_and_a_status() {
             "yes-if",
             2,
             "unconfirmed",
-            "if you move",
+            "You must move",
         ),
         (
             "--add-vms 9,12GiB,2",
             "no",
             0,
             "not-safe",
-            "short of memory",
+            "8 GiB short",
         ),
         (
             "--drain h4",

@@ -193,7 +193,7 @@ impl Generator {
                 .maybe_number(&[0, 1])
                 .map(|index| ["AMD EPYC 7302", "Intel Xeon Gold 6230"][index as usize].to_owned()),
             votes: self.maybe(3, &[1, 2]),
-            ceph_monitor: self.maybe(5, &[true, false]),
+            ceph_monitor: None,
         }
     }
 

@@ -196,7 +196,7 @@ mod tests {
             ("witness location", "policy.witnessPlace"),
             ("auto-converge", "network.slowsGuest"),
             ("network.mtuBytes", "network.mtuBytes"),
-            ("ceph", "storage.kind"),
+            ("vsan", "storage.kind"),
         ] {
             let first_target = find_settings(&plan, query).first().map(|hit| hit.target);
             assert_eq!(

@@ -54,6 +54,10 @@ fn setting_link(text: &'static str, path: &'static str) -> Link {
     (text, Target::Field(Field::Setting(path)))
 }
 
+fn protection_link() -> Link {
+    setting_link("Set the data protection", "storage.protection")
+}
+
 fn witness_location_link() -> Link {
     setting_link("Set the witness location", "policy.witnessPlace")
 }
@@ -72,8 +76,8 @@ fn restart_link(plan: &Plan) -> Link {
     }
 }
 
-/// Links to the value that the storage check assumed: replica hosts, witness location or storage
-/// type.
+/// Links to the value that the storage check assumed: replica hosts, protection, witness location
+/// or storage type.
 fn assumed_storage_link(plan: &Plan) -> Link {
     let is_replicated = plan
         .storage_kinds()
@@ -84,13 +88,16 @@ fn assumed_storage_link(plan: &Plan) -> Link {
             "Set the replica hosts",
             Target::Field(Field::Vm(index, "vms[].copiesOn")),
         ),
+        _ if plan.storage_kind().is_on_hosts() && plan.storage.protection.is_none() => {
+            protection_link()
+        }
         _ if plan.storage_kinds().any(StorageKind::is_on_hosts) => witness_location_link(),
         _ => setting_link("Set the storage type", "storage.kind"),
     }
 }
 
-/// Links to the cause of an unconfirmed storage check, which is a pending rebuild or an unknown
-/// location of external storage or the witness.
+/// Links to the cause of an unconfirmed storage check, which is a pending rebuild, a guess about
+/// the storage, or an unknown location.
 fn unconfirmed_storage_link(plan: &Plan) -> Link {
     const LOCATION: &str = "Set the storage location";
     if plan
@@ -117,6 +124,11 @@ fn unconfirmed_storage_link(plan: &Plan) -> Link {
             LOCATION,
             Target::Field(Field::Pool(index - 1, "pools[].place")),
         ),
+        (None, _) if plan.storage_kind() == StorageKind::Ceph => (
+            "Mark the monitors",
+            Target::Field(Field::Host(0, "hosts[].cephMonitor")),
+        ),
+        (None, _) if plan.storage_kind() == StorageKind::StorageSpacesDirect => protection_link(),
         (None, _) => witness_location_link(),
     }
 }

@@ -30,7 +30,9 @@ pub fn Headroom(props: &HeadroomProps) -> Html {
         (None, HeadroomFormat::Full) => {
             html! { <div class={request.classes()}>{ request.status_line() }</div> }
         }
-        (None, _) => html! { <span class="is-awaited">{ "Calculating…" }</span> },
+        (None, _) => {
+            html! { <span class={classes!("state", request.classes())}>{ request.progress() }</span> }
+        }
         (Some((_, text)), HeadroomFormat::Number) => html! { &text.number },
         (Some((_, text)), HeadroomFormat::Sentence) => html! { &text.sentence },
         (Some((vms, text)), HeadroomFormat::Full) => html! {

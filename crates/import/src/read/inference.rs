@@ -461,8 +461,8 @@ pub(crate) fn preview_columns(
         .collect()
 }
 
-/// Takes the names from an unmapped “Name” column if only its values are unique. “Guest” may be the operating system.
-fn prefer_unique_names(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
+/// Ignores a “Guest” column with repeated values beside a unique “Name”. It is the operating system.
+fn prefer_unique_names(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     let is_unique = |index: usize| {
         let names: BTreeSet<&str> = table
             .rows
@@ -471,19 +471,17 @@ fn prefer_unique_names(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
             .collect();
         names.len() == table.rows.len()
     };
-    if let Some(plain) = table
-        .header
-        .raw()
-        .position(|header| compact(header) == "name")
-        && mapping.iter().all(|(_, index)| *index != plain)
-        && let Some((_, index)) = mapping
-            .iter_mut()
-            .find(|(column, _)| *column == Column::Name)
-        // A table with a row for each disk repeats its “VM” column.
-&& table.header.raw().nth(*index).is_some_and(|header| compact(header) == "guest")
-&& !is_unique(*index)
-        && is_unique(plain)
+    let find = |name: &str| {
+        table
+            .header
+            .raw()
+            .position(|header| compact(header) == name)
+    };
+    if let Some((name, guest)) = find("name").zip(find("guest"))
+        && mapping.contains(&(Column::Name, name))
+        && is_unique(name)
+        && !is_unique(guest)
     {
-        *index = plain;
+        mapping.retain(|(_, index)| *index != guest);
     }
 }

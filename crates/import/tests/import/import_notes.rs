@@ -284,7 +284,8 @@ fn a_unit_may_be_one_letter() {
     let table = "Name,ProcessorCount,MemoryAssigned(M),MemoryDemand(M)\nshop,2,8192,3072\n";
     let vm = &open_with_form(&[("list", table)], "").plan.vms[0];
     assert_eq!(vm.memory.assigned().to_string(), "8 GiB");
-    assert_eq!(vm.memory_in_use.unwrap().to_string(), "3 GiB");
+    // Hyper-V migrates the assigned memory, whatever the demand.
+    assert_eq!(vm.memory_in_use, None);
     let imported = open_with_form(&[("list", "VM,vCPUs,RAM [G]\nbig,8,768\n")], "");
     assert_eq!(
         imported.plan.vms[0].memory.assigned().to_string(),

@@ -194,8 +194,8 @@ fn platform_agent_vms_are_host_bound() {
                 vCLS-0a1b,1,0.125,h1\nNTNX-X1-A-CVM,8,32,h2\na,2,4,h1\n";
     let plan = detect_and_open_text(text, None).unwrap().plan;
     let bound: Vec<bool> = plan.vms.iter().map(|vm| vm.host_bound).collect();
-    assert_eq!(bound, [true, true, false]);
-    assert!(!plan.vms[0].highly_available && plan.vms[2].highly_available);
+    assert_eq!(bound, [true, false]);
+    assert!(!plan.vms[0].highly_available && plan.vms[1].highly_available);
 }
 
 #[test]

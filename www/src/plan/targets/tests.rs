@@ -103,11 +103,18 @@ fn quorum_links_to_witness_location_or_two_node() {
 fn storage_links_to_the_field_for_each_cause() {
     let with_storage = |mut plan: Plan, kind| {
         plan.storage.kind = Some(kind);
+        plan.storage.protection = kind
+            .has_witness()
+            .then_some(headroom::model::Protection::TwoCopies);
         plan
     };
     let check = |plan, text| check_field(plan, CheckKind::Storage, text);
     let (proxmox, vsphere) = (PlatformId::Proxmox, PlatformId::Vsphere9);
     check(cluster(proxmox, 3), "external");
+    check(
+        with_storage(cluster(proxmox, 3), StorageKind::Ceph),
+        "three-copies",
+    );
     check(
         with_storage(cluster(proxmox, 3), StorageKind::Replicated),
         "h1, h2, h3",

@@ -3,6 +3,7 @@
 mod rules;
 mod storage;
 
+use crate::views::tolerance::ToleranceSentence;
 use headroom::base::words::{are, counted, verb};
 use headroom::model::CheckKind;
 use headroom::{Check, CheckState, Summary};
@@ -160,6 +161,7 @@ fn evidence_card(answers: &ReportAnswers) -> Html {
         <Card title="Evidence" subtitle={verdict.label.clone()} actions={explain_button} class="evidence">
             { for sentences.map(|sentence| html! { <p>{ sentence.to_owned() }</p> }) }
             { blocks(&answers.proof) }
+            <div class="evidence-count"><ToleranceSentence /></div>
         </Card>
     }
 }

@@ -87,7 +87,7 @@ fn FixCard(props: &FixCardProps) -> Html {
                 // A new result would collapse the controls, so they appear only after the search
                 // ends.
                 if search.is_done {
-                    if is_empty && props.status.recovers() {
+                    if is_empty && props.status.recovers() && search.fixes.is_some() {
                         <div class="fix-note"><ToleranceSentence /></div>
                     }
                     <details class="what-if-details no-print" open={is_empty}>

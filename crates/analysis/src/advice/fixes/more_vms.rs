@@ -48,6 +48,10 @@ fn search(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
             return Some(gain);
         }
     }
+    // Without current hosts, moves can only be exported from a fix, which a full cluster gets.
+    if vms > 0 && !baseline.answers.is_placement_known() {
+        return None;
+    }
     gain(baseline, moves(baseline, larger)?, vms)
 }
 

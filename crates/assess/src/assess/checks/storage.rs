@@ -208,10 +208,14 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
             "A storage witness is assumed, because two hosts or sites need one.",
         )
         .and(describe_tolerance(answers, pool)),
-        Some(pool) if is_protection_guessed(plan, pool) => {
-            new_check(CheckState::Assumed, describe_tolerance(answers, pool))
-                .and("This protection is assumed, because the plan specifies none.")
-        }
+        Some(pool) if is_protection_guessed(plan, pool) => new_check(
+            CheckState::Assumed,
+            format!(
+                "The data is assumed to be stored with {}.",
+                pool.storage.protection.word().phrase
+            ),
+        )
+        .and(describe_tolerance(answers, pool)),
         Some(pool) => new_check(CheckState::Pass, describe_tolerance(answers, pool)),
         None if plan.vms.iter().any(VmGroup::has_only_local_disks) => new_check(
             CheckState::Pass,

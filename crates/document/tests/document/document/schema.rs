@@ -421,8 +421,8 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
 #[test]
 fn schema_and_decoder_both_reject_invalid_documents() {
     assert_rejected(|document| document["format"] = "other".into());
-    // Version 5 does not exist, and `witnessPlace` needs version 2.
-    assert_rejected(|document| document["version"] = 5.into());
+    // Version 6 does not exist, and `witnessPlace` needs version 2.
+    assert_rejected(|document| document["version"] = 6.into());
     assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
     assert_rejected(|document| document["platform"] = "abacus".into());
     assert_rejected(|document| document["memory"] = 1.into());

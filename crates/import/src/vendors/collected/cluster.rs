@@ -111,6 +111,8 @@ pub(crate) struct CollectedCluster {
     pub(crate) local_disks_warning: Option<Problem>,
     /// The warning about protected VMs whose storage only some hosts reach.
     pub(crate) limited_disks_warning: Option<Problem>,
+    /// The warning that the witness is not online.
+    pub(crate) witness_warning: Option<Problem>,
     /// Whether the input names the platform's version.
     pub(crate) is_version_known: bool,
     /// Whether logical processors count as cores.
@@ -134,6 +136,7 @@ impl CollectedCluster {
             plan: Plan::empty(name, platform),
             local_disks_warning: None,
             limited_disks_warning: None,
+            witness_warning: None,
             is_version_known: true,
             has_only_threads: false,
             hides_processor: None,

@@ -18,13 +18,14 @@ use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
 use super::{hyperv_settings, hyperv_volumes};
-use crate::base::problem::Problem;
+use crate::base::problem::{Place, Problem};
 use crate::inventory::short_name;
 use crate::model::{
     CheckKind, FailureUnit, HostGroup, HostState, NoteResult, PlacementRule, PlatformId, Power,
     Priority, QuorumRule, RuleKind, StorageKind, VmGroup, VmMemory, Witness,
 };
 use crate::units::{Megahertz, Memory};
+use headroom_document::code;
 
 /// The first build number of each version of Windows Server.
 ///
@@ -256,9 +257,14 @@ fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
         policy.quorum = Some(QuorumRule::Majority);
     }
     if is_witness_down {
-        const WITNESS_IS_DOWN: &str =
-            "The cluster's witness is not online, so it has no vote. Repair it.";
+        const WITNESS_IS_DOWN: &str = "The cluster's witness is not online, so it has no vote.";
         cluster.note(CheckKind::Quorum, NoteResult::Read, WITNESS_IS_DOWN);
+        cluster.witness_warning = Some(Problem::warning(
+            code::LOST_MEANING,
+            Place::Text,
+            WITNESS_IS_DOWN.to_owned(),
+            "Repair the witness, then collect the inventory again.",
+        ));
     }
     for node in inventory
         .list("nodes")

@@ -118,7 +118,11 @@ impl Inventory {
         for note in &cluster.plan.import_notes {
             self.note(origin.clone(), note.clone());
         }
-        if let Some(warning) = &cluster.limited_disks_warning {
+        for warning in cluster
+            .limited_disks_warning
+            .iter()
+            .chain(&cluster.witness_warning)
+        {
             self.problems
                 .push_for(origin.clone(), warning.clone(), None);
         }

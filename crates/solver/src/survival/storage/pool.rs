@@ -351,6 +351,7 @@ impl Pool {
         let mut ignoring_monitors = self.clone();
         // With a total of zero monitors, the monitor check always passes.
         ignoring_monitors.storage.hosts = 0;
+        ignoring_monitors.storage.monitors = None;
         loses_monitor_quorum && ignoring_monitors.survives(down, failures) == Health::Kept
     }
 
