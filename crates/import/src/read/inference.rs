@@ -461,7 +461,7 @@ pub(crate) fn preview_columns(
         .collect()
 }
 
-/// Ignores a “Guest” column with repeated values beside a unique “Name”. It is the operating system.
+/// Ignores a “Guest” column with repeated values if “Name” is unique. It is the operating system.
 fn prefer_unique_names(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     let is_unique = |index: usize| {
         let names: BTreeSet<&str> = table
