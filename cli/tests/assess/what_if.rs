@@ -42,13 +42,7 @@ fn each_change_has_an_answer_steps_and_a_status() {
             "unconfirmed",
             "You must move",
         ),
-        (
-            "--add-vms 9,12GiB,2",
-            "no",
-            0,
-            "not-safe",
-            "8 GiB short",
-        ),
+        ("--add-vms 9,12GiB,2", "no", 0, "not-safe", "8 GiB short"),
         (
             "--drain h4",
             "yes",
