@@ -89,6 +89,6 @@ test('an even load is optional, and states its status', async (t) => {
   await page.getByRole('heading', { name: 'No VM needs to move' }).waitFor();
   await button(page, 'Even load').click();
   const script = await download(page, button(page, 'Save its script'));
-  assert.match(script.text, /Status before: Safe[^]*Status after: Safe/);
+  assert.match(script.text, /Status before: Safe.*Status after: Safe/s);
   assert.deepEqual(problems, []);
 });
