@@ -25,15 +25,16 @@ test('checks and the search lead to their fields, and entering a value settles t
   await upload(page, 'plan.json', JSON.stringify(PLAN));
   await verdictOf(page).filter({ hasText: /Any 1 of 3 hosts/ }).waitFor();
   await unfoldChecks(page);
-  for (const [check, link, id, value] of [
-    ['ha', 'Confirm HA', 'setting-policy-haEnabled', 'yes'],
-    ['storage', 'Set the storage type', 'setting-storage-kind', 'ceph'],
+  for (const [check, link, id, value, state] of [
+    ['ha', 'Confirm HA', 'setting-policy-haEnabled', 'yes', 'Pass'],
+    ['storage', 'Set the storage type', 'setting-storage-kind', 'ceph', 'Assumed'],
+    ['storage', 'Set the data protection', 'setting-storage-protection', 'three-copies', 'Pass'],
   ]) {
     await tile(page, check).getByText(link).click();
     await page.locator(`#${id}:focus`).selectOption(value);
     await openView(page, 'overview');
     await unfoldChecks(page);
-    await tile(page, check).getByText('Pass', { exact: true }).waitFor();
+    await tile(page, check).getByText(state, { exact: true }).waitFor();
   }
 
   await tile(page, 'rules').getByText('Add rules').click();
