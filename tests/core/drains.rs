@@ -92,3 +92,46 @@ fn a_wave_across_many_fault_domains_keeps_quorum() {
             .is_proved()
     );
 }
+
+#[test]
+fn both_shut_down_a_vm_that_no_other_cpu_type_can_take() {
+    let mut plan = Plan::empty("Mixed", PlatformId::HyperV2022);
+    for (name, processor) in [
+        ("h1", "AMD EPYC 7443"),
+        ("h2", "Intel Xeon 6338"),
+        ("h3", "Intel Xeon 6338"),
+    ] {
+        let mut host = HostGroup::new(name, Memory::from_gib(128), 16);
+        host.processor = Some(processor.to_owned());
+        plan.hosts.push(host);
+    }
+    plan.vms.push(VmGroup {
+        count: 3,
+        current_hosts: ["h2", "h1", "h3"].map(str::to_owned).into(),
+        ..VmGroup::new("vm1", Memory::from_gib(8), 2)
+    });
+
+    let analysis = Analysis::new(&plan, Effort::THOROUGH);
+    let steps = &analysis.rolling_update().unwrap().schedule.steps;
+    assert_eq!(
+        steps
+            .iter()
+            .filter(|step| matches!(step.way, MoveKind::ShutDown(_)))
+            .count(),
+        1
+    );
+
+    let result = what_if(
+        &plan,
+        &[Change::Drain { host: "h1".into() }],
+        Effort::THOROUGH,
+    )
+    .unwrap();
+    assert!(result.is_possible() && result.steps.is_none());
+    assert_eq!(result.shut_down, ["vm2"]);
+    assert!(
+        headroom::format::export::what_if_script(&result)
+            .unwrap()
+            .contains("Shut down vm2")
+    );
+}

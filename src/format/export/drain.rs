@@ -41,7 +41,7 @@ fn interruptions(result: &WhatIf) -> Option<Task> {
         [result.shut_down.clone(), interrupted_vms(result)].map(|vms| list(vms, usize::MAX));
     let mut sentences = Vec::new();
     if !shut_down.is_empty() {
-        sentences.push(format!("Shut down {shut_down}, which no other host can run. Use the cluster manager for a VM that it protects."));
+        sentences.push(format!("Shut down {shut_down}, which cannot migrate. Use the cluster manager for a VM that it protects."));
     }
     if !interrupted.is_empty() {
         sentences.push(format!("The next steps save or restart {interrupted}. Make sure that this interruption is acceptable now."));

@@ -10,16 +10,13 @@ use super::recommendation::wave_verdicts::WaveVerdicts;
 use super::relocation::relocate;
 use crate::assess::Answers;
 use crate::audit;
-use crate::cluster::{HostIndex, Placement};
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::migration::schedule::{
     DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveConcern, platform_update,
 };
 use crate::model::{CheckKind, Plan};
 use crate::packing::budget;
 use crate::settings::{EffectiveOperations, Effort};
-
-/// The largest product of hosts and units for which each wave searches for moves of other VMs.
-const MAX_SPACE_SEARCH_SIZE: usize = 32_000;
 
 /// Schedules a rolling update with at most `max_hosts` hosts per wave.
 pub(crate) fn schedule(
@@ -69,6 +66,19 @@ fn with_platform<T>(
     ))
 }
 
+/// Whether the other hosts together have enough memory for all VMs.
+fn has_memory_without(cluster: &Cluster, host: HostIndex) -> bool {
+    let others = cluster.hosts_in_service().filter(|other| *other != host);
+    let available: i64 = others
+        .map(|other| cluster.host(other).capacity[Dimension::Memory])
+        .sum();
+    let needed: i64 = cluster
+        .unit_indices()
+        .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory])
+        .sum();
+    needed <= available
+}
+
 /// Ordered moves that empty a host, including live migrations between other hosts.
 fn moves_with_others(
     plan: &Plan,
@@ -77,7 +87,7 @@ fn moves_with_others(
     effort: Effort,
 ) -> Option<Vec<UnitMove>> {
     let cluster = &answers.cluster;
-    if cluster.hosts.len() * cluster.units.len() > MAX_SPACE_SEARCH_SIZE {
+    if !has_memory_without(cluster, host) {
         return None;
     }
     let homes: Vec<HostIndex> = answers.placement.0.iter().copied().collect::<Option<_>>()?;

@@ -3,39 +3,37 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use super::search::Proposal;
 use crate::advice::drains;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves, Proof};
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 use crate::advice::recommendation::{answers_or_error, assess_current};
 use crate::advice::relocation::existing_part;
+use crate::assess::Answers;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::migration::schedule::{MoveKind, Schedule, Step};
-use crate::model::Plan;
+use crate::edit::names::split_member;
+use crate::migration::schedule::{HostSchedule, MoveKind, Schedule, ShutdownReason, Step};
+use crate::model::{Plan, Power};
 use crate::settings::Effort;
 
-/// The drain of one host.
+/// The drain of one host, as the maintenance window schedules it.
 pub(super) struct ScheduledDrain {
-    pub(super) placement: Placement,
-    pub(super) moves: Moves,
-    /// The number of moves, at the end, that the maintenance command makes.
-    pub(super) automatic_count: usize,
-    pub(super) rebooted: Vec<VmIndex>,
+    /// The assessment before the drain.
+    answers: Answers,
+    host: HostIndex,
+    drain: HostSchedule,
 }
 
 impl ScheduledDrain {
-    /// `cluster` has the host in maintenance. Returns `None` if other VMs need a host too, or if
-    /// the schedule has no target for some VM. Every move is then a single move.
-    pub(super) fn new(
-        edited: &EditedPlan,
-        cluster: &Cluster,
-        effort: Effort,
-    ) -> Option<ScheduledDrain> {
+    /// Returns `None` if other VMs need a host too. Every move is then a single move.
+    pub(super) fn new(edited: &EditedPlan, effort: Effort) -> Option<ScheduledDrain> {
         let [name] = edited.departing_hosts(Departure::Drain)[..] else {
             return None;
         };
         if edited.departures.len() > 1 || !edited.targets.is_empty() || !edited.new_vms.is_empty() {
             return None;
         }
+
         let answers = answers_or_error(assess_current(&edited.plan, effort)).ok()?;
         let host = HostIndex(edited.plan.host_index(name)?);
         if !answers.cluster.host(host).in_service
@@ -43,14 +41,62 @@ impl ScheduledDrain {
         {
             return None;
         }
+
         let drain = drains::drain(&edited.plan, &answers, host, None, effort);
+        Some(ScheduledDrain {
+            answers,
+            host,
+            drain,
+        })
+    }
+
+    /// The VMs that the cluster manager reboots.
+    pub(super) fn rebooted(&self) -> Vec<VmIndex> {
+        self.drain.wave.drain.rebooted.clone()
+    }
+
+    /// Stops the VMs that could run on another host but cannot migrate there, and returns their names.
+    pub(super) fn stop_immovable_vms(&self, plan: &mut Plan) -> Vec<String> {
+        let cluster = &self.answers.cluster;
+        let mut vms = BTreeSet::<VmIndex>::new();
+        for step in &self.drain.schedule.steps {
+            if matches!(
+                step.way,
+                MoveKind::ShutDown(ShutdownReason::Unlike | ShutdownReason::CannotMove)
+            ) {
+                vms.extend(&cluster.unit(step.unit).vms);
+            }
+        }
+        vms.retain(|vm| !cluster.vms[*vm].is_stopped);
+
+        // Go in descending order, because splitting a group shifts the indices after it.
+        for vm in vms.iter().rev().map(|vm| &cluster.vms[*vm]) {
+            let position = split_member(plan, vm.group, vm.member);
+            plan.vms[position].power = Power::Stopped;
+        }
+        vms.into_iter().map(|vm| cluster.vm_name(vm)).collect()
+    }
+
+    /// The moves in `cluster`, which has the host in maintenance. `None` if some VM has no target.
+    pub(super) fn proposal(&self, cluster: &Cluster) -> Option<Proposal> {
+        let (answers, host, drain) = (&self.answers, self.host, &self.drain);
+        let is_moved = |unit: &UnitIndex| {
+            answers
+                .cluster
+                .unit(*unit)
+                .vms
+                .iter()
+                .all(|vm| cluster.vms[*vm].unit.is_some())
+        };
         let placement = existing_part(cluster, &answers.cluster, &drain.wave.placement);
         let mut hosts = answers.placement.clone();
         let mut steps = Vec::new();
-        let single_moves = &drain.wave.drain.single_moves;
+        let mut single_moves = drain.wave.drain.single_moves.clone();
+        single_moves.retain(|(unit, _)| is_moved(unit));
         let targets = answers
             .cluster
             .unit_indices()
+            .filter(is_moved)
             .filter_map(|unit| Some((unit, drain.wave.placement.host_of(unit)?)));
         for (unit, to) in single_moves.iter().copied().chain(targets) {
             if let Some(from) = hosts.0[unit].replace(to).filter(|from| *from != to) {
@@ -67,14 +113,13 @@ impl ScheduledDrain {
             .0
             .iter()
             .all(|target| target.is_some_and(|target| target != host));
-        is_complete.then(|| ScheduledDrain {
+        is_complete.then(|| Proposal {
             placement,
-            automatic_count: if drain.wave.drain.is_by_platform {
+            automatic_count: Some(if drain.wave.drain.is_by_platform {
                 steps.len().saturating_sub(single_moves.len())
             } else {
                 0
-            },
-            rebooted: drain.wave.drain.rebooted.clone(),
+            }),
             moves: Moves {
                 longest_downtime: steps
                     .iter()

@@ -376,8 +376,13 @@ pub fn with_named_vms(
     }
 
     let exact_plan = exact_plan.filter(|_| edited.new_vms.is_empty());
+    let drain = drain::ScheduledDrain::new(&edited, effort);
+    let stopped = drain
+        .as_ref()
+        .map(|drain| drain.stop_immovable_vms(&mut start));
     let search = ChangeSearch::new(baseline, &request, &edited, start)?;
-    let mut result = search.best_result(exact_plan.as_ref())?;
+    let mut result = search.best_result(drain.as_ref(), exact_plan.as_ref())?;
+    result.shut_down.extend(stopped.unwrap_or_default());
     result.down = search.down_vms();
     if let Some(Restarts { failure, hosts }) = restarts {
         result.rebooted = failure

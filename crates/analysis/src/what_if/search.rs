@@ -23,11 +23,11 @@ use crate::scheduler::search::Search;
 use crate::survival::Verdict;
 
 /// A placement that includes the new VMs, and the moves of the existing ones.
-struct Proposal {
-    placement: Placement,
-    moves: Moves,
+pub(super) struct Proposal {
+    pub(super) placement: Placement,
+    pub(super) moves: Moves,
     /// See [`Steps::single_and_automatic`].
-    automatic_count: Option<usize>,
+    pub(super) automatic_count: Option<usize>,
 }
 
 /// The cluster after the edits and restarts, from which placements are tried.
@@ -76,18 +76,19 @@ impl<'a> ChangeSearch<'a> {
     }
 
     /// `exact_plan` has only the requested changes, if they leave no VM to be placed.
-    pub(super) fn best_result(&self, exact_plan: Option<&Plan>) -> Result<WhatIf, Problem> {
+    pub(super) fn best_result(
+        &self,
+        drain: Option<&ScheduledDrain>,
+        exact_plan: Option<&Plan>,
+    ) -> Result<WhatIf, Problem> {
         let (effort, has_targets) = (self.baseline.effort, !self.edited.targets.is_empty());
-        if let Some(drain) = ScheduledDrain::new(self.edited, &self.answers.cluster, effort) {
-            let proposal = Proposal {
-                placement: drain.placement,
-                moves: drain.moves,
-                automatic_count: Some(drain.automatic_count),
-            };
+        if let Some(drain) = drain
+            && let Some(proposal) = drain.proposal(&self.answers.cluster)
+        {
             let result = self.evaluate(Some(proposal), None)?;
             if result.is_possible() {
                 return Ok(WhatIf {
-                    rebooted: drain.rebooted,
+                    rebooted: drain.rebooted(),
                     ..result
                 });
             }

@@ -96,10 +96,12 @@ pub fn departure_instructions(result: &WhatIf) -> Vec<Instruction> {
     let mut instructions = move_instructions(result);
     if result.is_possible() {
         let shutdowns = result.shut_down.iter();
-        instructions
-            .extend(shutdowns.map(|vm| {
-                Instruction::new(format!("Shut down {vm}"), "No other host can run it.")
-            }));
+        instructions.extend(shutdowns.map(|vm| {
+            Instruction::new(
+                format!("Shut down {vm}"),
+                "It cannot migrate to another host.",
+            )
+        }));
         let stopped = result.left_behind.iter();
         instructions.extend(stopped.map(|vm| {
             Instruction::new(format!("Move {vm} to another host"), "It is powered off.")
