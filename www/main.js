@@ -1,6 +1,6 @@
 // Starts the app with the module that `load.js` has compiled, once for the page and for its workers.
 import init, { answer, startPage } from './headroom.js';
-import { joinTo } from './parts.js';
+import { joinTo, prefetch } from './parts.js';
 
 async function compile(address) {
   const response = await fetch(address);
@@ -11,10 +11,12 @@ async function compile(address) {
     : WebAssembly.compile(await response.arrayBuffer());
 }
 
+let prefetched;
 try {
   const module = (await globalThis.compiled) ?? (await compile(new URL('./headroom_bg.wasm', import.meta.url)));
   // Chromium refuses to instantiate more than 8 MB synchronously on this thread, and a development build is larger.
   joinTo(await init({ module_or_path: module }));
+  prefetched = prefetch();
   // What somebody does meanwhile does not wait for both steps.
   await new Promise((go) => setTimeout(go));
   startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href, answer);
@@ -39,4 +41,4 @@ const keep = async () => {
   offer();
 };
 // Browsers refuse this in private windows and without TLS: then the page needs its connection.
-if ('serviceWorker' in navigator) setTimeout(() => keep().catch(() => {}), 3_000);
+if ('serviceWorker' in navigator) setTimeout(() => prefetched.then(keep).catch(() => {}), 3_000);

@@ -1,11 +1,11 @@
 // Loads a part of the page's module when a question first needs it. A part has no state of its own: it is code that
 // joins the running instance, with its memory. `src/bin/page.rs` says where the module is cut.
-const SHARED = new URL('./headroom_shared.wasm', import.meta.url);
-const USUAL = new URL('./headroom_usual.wasm', import.meta.url);
-const VIEWS = new URL('./headroom_views.wasm', import.meta.url);
+
+// The files of each part, which the build inserts. Code that several parts need has a file of its own.
+const FILES = '@parts@';
 
 // Milliseconds after which a part is given up. The next question asks for it again.
-const PATIENCE = 30_000;
+const PATIENCE = 90_000;
 
 let running;
 
@@ -15,7 +15,7 @@ export function joinTo(exports) {
 }
 
 async function compile(address) {
-  const response = await fetch(address, { signal: AbortSignal.timeout(PATIENCE) });
+  const response = await fetch(new URL(address, import.meta.url), { signal: AbortSignal.timeout(PATIENCE) });
   return WebAssembly.compile(await response.arrayBuffer());
 }
 
@@ -37,5 +37,12 @@ const loader = (...files) => async (callback, data) => {
   running.__indirect_function_table.get(callback)(data, areThere);
 };
 
-export const __wasm_split_load_usual = loader(SHARED, USUAL);
-export const __wasm_split_load_views = loader(SHARED, VIEWS);
+export const __wasm_split_load_ui = loader(...FILES.ui);
+export const __wasm_split_load_usual = loader(...FILES.usual);
+export const __wasm_split_load_views = loader(...FILES.views);
+
+/** Downloads the code for the first answers while the user types, and then the other views. */
+export async function prefetch() {
+  await Promise.allSettled(FILES.usual.map(async (file) => (await fetch(new URL(file, import.meta.url))).blob()));
+  await Promise.allSettled(FILES.ui.map(join));
+}

@@ -48,15 +48,16 @@ use wasm_bindgen::JsValue;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use app::first_view;
+pub use app::{DeferredUi, UiLoader, deferred_ui};
 pub use browser::worker::WorkerConfig;
 pub use requests::{
     InventoryRequests, ModulePart, RequestSet, StartupRequests, UsualRequests, ViewRequests,
 };
 
 /// Starts the UI.
-pub fn start(config: WorkerConfig) {
+pub fn start(config: WorkerConfig, load_ui: UiLoader) {
     browser::worker::configure(config);
-    app::start();
+    app::start(load_ui);
 }
 
 thread_local! {

@@ -57,6 +57,9 @@ impl Page<'_> {
 
     /// The placeholder of a view while the plan has no results.
     pub fn no_results(self) -> Html {
+        if self.model.has_assessment_failed() {
+            return Html::default();
+        }
         if self.model.needs_assessment() {
             return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
         }

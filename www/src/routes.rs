@@ -12,6 +12,7 @@ pub enum Section {
     Migration,
     Placement,
     Inventory,
+    Sizing,
     Update,
     Preview,
     Report,
@@ -19,12 +20,13 @@ pub enum Section {
 
 impl Section {
     /// The sections of a cluster, in the order of the navigation.
-    pub const CLUSTER_SECTIONS: [Section; 5] = [
+    pub const CLUSTER_SECTIONS: [Section; 6] = [
         Section::Overview,
         Section::Failover,
         Section::Migration,
         Section::Placement,
         Section::Inventory,
+        Section::Sizing,
     ];
 
     /// The section's name in the navigation.
@@ -37,15 +39,18 @@ impl Section {
             Section::Migration => "Migration",
             Section::Placement => "Placement",
             Section::Inventory => "Inventory",
+            Section::Sizing => "Sizing",
             Section::Update => "Update",
             Section::Preview => "Preview",
             Section::Report => "Report",
         }
     }
 
-    /// The views of the section. The first one is its default.
+    /// The tabs of the section. The first one is its default.
     pub fn routes(self) -> impl Iterator<Item = &'static Route> {
-        ROUTES.iter().filter(move |route| route.section == self)
+        ROUTES
+            .iter()
+            .filter(move |route| route.section == self && route.key != CALCULATOR)
     }
 }
 
@@ -67,6 +72,20 @@ pub struct Route {
 }
 
 impl Route {
+    /// Whether the view is the overview, or its form for a new cluster.
+    pub fn is_first_screen(&self) -> bool {
+        matches!(self.section, Section::Start | Section::Overview)
+    }
+
+    /// Identifies the view's elements. A new cluster's form keeps them, and so its focus, when it becomes the overview.
+    pub fn screen(&self) -> &'static str {
+        if self.is_first_screen() {
+            "overview"
+        } else {
+            self.key
+        }
+    }
+
     const fn new(key: &'static str, section: Section, title: &'static str) -> Route {
         Route {
             key,
@@ -105,8 +124,10 @@ impl Route {
 ///
 /// The URL keeps the alias, so that the view can show that part first.
 pub const ALIASES: &[(&str, &str, Option<char>)] = &[
-    ("failures", "hosts", Some('f')),
-    ("outage", "hosts", Some('u')),
+    ("start", "new", None),
+    ("hosts", "down", Some('h')),
+    ("failures", "down", Some('f')),
+    ("outage", "down", Some('u')),
     ("growth", "add", Some('g')),
     ("storage", "plan/storage", Some('t')),
     ("readiness", "checks", Some('d')),
@@ -122,6 +143,9 @@ pub const STORAGE: &str = "plan/storage";
 pub const NETWORK: &str = "plan/network";
 pub const POLICY: &str = "plan/policy";
 
+/// The migration view for a VM outside any cluster. It has no tab.
+pub const CALCULATOR: &str = "calculator";
+
 /// The route of the fleet's printable report.
 pub const CLIENT_REPORT: &str = "clusters/report";
 
@@ -132,13 +156,6 @@ pub static ROUTES: &[Route] = {
     };
     &[
         Route::new("overview", Overview, "Overview").letter('o'),
-        Route::new("hosts", Failover, "Simulate")
-            .heading(
-                "What happens when a host fails?",
-                "Simulated failures do not change your cluster.",
-            )
-            .letter('h')
-            .appendix("Host failures"),
         Route::new("down", Failover, "A host is down")
             .heading(
                 "A host is down. What now?",
@@ -152,7 +169,7 @@ pub static ROUTES: &[Route] = {
             )
             .letter('i')
             .appendix("Headroom and growth"),
-        Route::new("size", Failover, "Size new hosts")
+        Route::new("size", Section::Sizing, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
                 "Try any host size on any platform. Nothing here changes your cluster.",
@@ -165,17 +182,10 @@ pub static ROUTES: &[Route] = {
                 "The status is the worst result of these checks.",
             )
             .letter('y'),
-        Route::new("calculator", Migration, "Calculator")
+        Route::new("migration", Migration, "Downtime")
             .heading(
                 "How long is a VM down when it moves?",
-                "Try any VM on any platform. Nothing here changes your cluster.",
-            )
-            .letter('b')
-            .standalone(),
-        Route::new("migration", Migration, "All VMs")
-            .heading(
-                "How long is each VM down?",
-                "Estimates for the VMs and the network of this cluster.",
+                "Starts from the largest VM and the link of this cluster.",
             )
             .letter('m')
             .appendix("Migration times"),
@@ -186,10 +196,17 @@ pub static ROUTES: &[Route] = {
             )
             .letter('a')
             .appendix("Patch window"),
-        Route::new("placement", Placement, "Current and proposed")
+        Route::new(CALCULATOR, Migration, "Calculator")
+            .heading(
+                "How long is a VM down when it moves?",
+                "Try any VM on any platform. Nothing here changes your cluster.",
+            )
+            .letter('b')
+            .standalone(),
+        Route::new("placement", Placement, "VMs by host")
             .heading(
                 "Where should each VM run?",
-                "The current placement beside the one that Headroom proposes.",
+                "Compare the proposal with where the VMs run now, or try your own.",
             )
             .letter('l')
             .appendix("Placement"),
@@ -243,13 +260,7 @@ pub static ROUTES: &[Route] = {
                 "One page for a manager, with the details that you select.",
             )
             .letter('s'),
-        Route::new("start", Start, "Start").standalone(),
-        Route::new("new", Start, "Check my cluster")
-            .heading(
-                "Check my cluster",
-                "Start from an export, or from a few numbers.",
-            )
-            .standalone(),
+        Route::new("new", Start, "Check my cluster").standalone(),
     ]
 };
 

@@ -13,7 +13,10 @@ use crate::{process, web_app};
 
 /// Scripts that replace those of the release build.
 const SCRIPTS: [(&str, &str); 2] = [
-    ("parts.js", "export function joinTo() {}\n"),
+    (
+        "parts.js",
+        "export function joinTo() {}\nexport async function prefetch() {}\n",
+    ),
     // It replaces the service worker of a release build at the same address, and caches nothing.
     (
         "service-worker.js",

@@ -3,6 +3,7 @@
 //! The linker's relocations determine the parts, and no code is duplicated. Code that several lazy
 //! parts share gets its own file. `www/parts.js` loads the parts.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use wasm_split_cli_support::{Options, transform};
@@ -14,7 +15,7 @@ use crate::site::Files;
 const LOADER: &str = "./parts.js";
 
 /// Splits a module that was linked with relocations. Returns the path of the main part in `folder`,
-/// and the lazy parts as files whose names start with `name`.
+/// and the lazy parts as files whose names start with `name`, together with their loader.
 pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(PathBuf, Files)> {
     let to_failure = |error: &dyn std::fmt::Display| {
         Failure::new(format!("{} cannot be split: {error:#}.", module.display()))
@@ -26,20 +27,29 @@ pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(Pat
     options.main_out_path = &main_part;
     options.link_name = LOADER;
     let output = transform(options).map_err(|error| to_failure(&error))?;
+    let file_name = |stem: &str| format!("{name}_{}.wasm", stem.trim_start_matches("split_"));
     let mut lazy_parts = Files::new();
     for path in output.split_modules {
-        let stem = path.file_stem().unwrap_or_default().to_string_lossy();
-        let part = stem.strip_prefix("split_").unwrap_or("shared");
         let bytes = compact(&path).map_err(|error| to_failure(&error))?;
-        if lazy_parts
-            .insert(format!("{name}_{part}.wasm"), bytes)
-            .is_some()
-        {
-            return Err(to_failure(
-                &"it has more shared parts than www/parts.js loads",
-            ));
-        }
+        lazy_parts.insert(
+            file_name(&path.file_stem().unwrap_or_default().to_string_lossy()),
+            bytes,
+        );
     }
+
+    let mut entries = Vec::new();
+    for (part, stems) in BTreeMap::from_iter(output.prefetch_map) {
+        let files =
+            BTreeSet::from_iter(stems.iter().map(|stem| format!("'./{}'", file_name(stem))));
+        entries.push(format!("{part}: [{}]", Vec::from_iter(files).join(", ")));
+    }
+    let path = crate::root().join("www").join(LOADER);
+    let loader = std::fs::read_to_string(&path).map_err(Failure::for_path(&path))?;
+    let loader = loader.replace("'@parts@'", &format!("{{ {} }}", entries.join(", ")));
+    lazy_parts.insert(
+        LOADER.trim_start_matches("./").to_owned(),
+        loader.into_bytes(),
+    );
     Ok((main_part, lazy_parts))
 }
 

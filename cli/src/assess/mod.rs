@@ -80,7 +80,7 @@ pub struct Arguments {
     /// Count each VM's configured or consumed memory, instead of the plan's choice
     #[arg(long, value_enum, value_name = "BASIS")]
     memory: Option<MemoryOption>,
-    /// Recommend fixes and hosts to buy, and forecast growth
+    /// Show fixes, headroom and growth; with --details, all further advice
     #[arg(long)]
     advice: bool,
     /// Compare each vendor's admission rule with the proved result

@@ -11,10 +11,6 @@ use crate::report::moves::MovesText;
 use crate::report::words::named;
 use headroom_text::report::{self, advice, failure, operations, predicted};
 
-/// The advice topics whose tables are always shown. Other topics show only their headline, unless
-/// details are requested.
-const MAIN_TOPICS: [&str; 2] = ["next", "hosts"];
-
 /// The sections that `options` select.
 pub(super) fn selected(
     analysis: &Analysis,
@@ -78,14 +74,28 @@ fn section(outline: &mut Outline, title: &str, text: Option<TextSection>) {
     }
 }
 
+/// The fixes, the headroom and the growth forecast. The other topics are details.
 fn all_advice(outline: &mut Outline, analysis: &Analysis) {
-    for (topic, title, mut text) in advice::describe_all(analysis) {
-        if !outline.has_details() && !MAIN_TOPICS.contains(&topic) {
-            text.blocks.clear();
-            outline.mark_shortened();
+    if outline.has_details() {
+        for (_, title, text) in advice::describe_all(analysis) {
+            section(outline, title, Some(text));
         }
-        section(outline, title, Some(text));
+        return;
     }
+
+    let headroom = report::headroom_answer(analysis);
+    section(outline, "Next steps", advice::describe(analysis, "next"));
+    section(
+        outline,
+        "Headroom",
+        Some(TextSection::new(headroom.sentence, headroom.limit)),
+    );
+    section(
+        outline,
+        "Capacity forecast",
+        advice::describe_runway(analysis),
+    );
+    outline.mark_shortened();
 }
 
 fn moves(outline: &mut Outline, text: MovesText) {

@@ -10,22 +10,20 @@ use yew::prelude::*;
 
 use crate::browser::worker::{self, RequestHandle, WorkerResponse, send_pooled};
 use crate::report::Report;
-use crate::requests::assess::{Assess, Simulate};
-use crate::requests::open::OpenError;
+use crate::requests::assess::Assess;
 use crate::requests::refine::{ApplyRefinement, RefineResults, Refinement};
 use crate::shared::ByIdentity;
-use crate::state::{Action, Model, Notice};
+use crate::state::{Action, Model};
 
 /// The pause in typing after which the plan is assessed. It avoids showing results for “1” and “12”
 /// while the user types “128”.
 pub(super) const DEBOUNCE_MS: u32 = 250;
 
-/// Keeps the assessment and the failure simulation up to date with the plan.
+/// Keeps the assessment up to date with the plan.
 #[hook]
 pub fn use_answers(model: &Model, dispatch: &Callback<Action>) {
     use_assessment(model, dispatch);
     use_refinement(model, dispatch);
-    use_simulation(model, dispatch);
 }
 
 /// Requests the first assessment of each plan that has no results yet.
@@ -35,21 +33,24 @@ fn use_assessment(model: &Model, dispatch: &Callback<Action>) {
     let (is_unanswered, is_typing) = (model.needs_assessment(), model.is_typing);
     let dispatch = dispatch.clone();
     let queue = use_memo((), |()| AssessmentQueue::default());
-    use_effect_with((plan, is_typing), move |(plan, is_typing)| {
-        let submit = {
-            let plan = plan.0.clone();
-            move || queue.submit(plan, &dispatch)
-        };
-        let timer = match (is_unanswered, is_typing) {
-            (false, _) => None,
-            (true, true) => Some(Timeout::new(DEBOUNCE_MS, submit)),
-            (true, false) => {
-                submit();
-                None
-            }
-        };
-        move || drop(timer)
-    });
+    use_effect_with(
+        (plan, is_typing, model.retry_count),
+        move |(plan, is_typing, _)| {
+            let submit = {
+                let plan = plan.0.clone();
+                move || queue.submit(plan, &dispatch)
+            };
+            let timer = match (is_unanswered, is_typing) {
+                (false, _) => None,
+                (true, true) => Some(Timeout::new(DEBOUNCE_MS, submit)),
+                (true, false) => {
+                    submit();
+                    None
+                }
+            };
+            move || drop(timer)
+        },
+    );
 }
 
 /// Assesses one plan at a time. Only the latest of the plans submitted meanwhile is queued, so that
@@ -128,38 +129,5 @@ fn use_refinement(model: &Model, dispatch: &Callback<Action>) {
             drop(timer);
             drop(running.take());
         }
-    });
-}
-
-/// Requests a simulation whenever the user fails hosts or selects the planned placement.
-#[hook]
-fn use_simulation(model: &Model, dispatch: &Callback<Action>) {
-    let request = Simulate {
-        failed: model.view_state.failed.clone(),
-        is_planned: model.shows_planned,
-    };
-    let (plan, report) = (
-        ByIdentity(model.assessed_plan().clone()),
-        ByIdentity(model.report().clone()),
-    );
-    let dispatch = dispatch.clone();
-    use_effect_with((request, plan, report), move |(request, plan, _)| {
-        // The cleanup clears this flag, so that the response to a superseded request is ignored.
-        let is_wanted = Rc::new(Cell::new(true));
-        let is_still_wanted = is_wanted.clone();
-        if !request.failed.is_empty() || request.is_planned {
-            worker::send(request.clone(), Some(&plan.0), move |simulated| {
-                if !is_still_wanted.get() {
-                    return;
-                }
-                if simulated.is_none() {
-                    let refusal = OpenError::worker_failed();
-                    dispatch.emit(Action::Notify(Notice::open_failed(&refusal)));
-                }
-                let simulated = simulated.flatten().map(Rc::new);
-                dispatch.emit(Action::Simulated(simulated));
-            });
-        }
-        move || is_wanted.set(false)
     });
 }

@@ -30,8 +30,9 @@ pub fn use_fleet_assessment(model: &Model, dispatch: &Callback<Action>) {
     use_requests(RateCluster, unrated, dispatch, |plan, rating| {
         FleetAction::Rated(plan, rating.map(Shared::new))
     });
-    use_requests(FindNextStep, unadvised, dispatch, |plan, step| {
-        FleetAction::Advised(plan, step.flatten())
+    use_requests(FindNextStep, unadvised, dispatch, |plan, step| match step {
+        Some(step) => FleetAction::Advised(plan, step),
+        None => FleetAction::Rated(plan, None),
     });
 }
 

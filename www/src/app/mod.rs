@@ -8,11 +8,13 @@
 //! | [`proposal`] | Assesses the proposal and keeps it in the URL |
 //! | [`autosave`] | Saves plans and fleets |
 //! | [`location`] | Writes the URL |
+//! | [`deferred`] | Loads the other views and the dialogs |
 //! | [`import_warnings`] | Saves and restores the warnings of an import |
 //! | [`navigation`], [`top_bar`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
 mod assessment;
 mod autosave;
+mod deferred;
 mod fleet_assessment;
 mod import_warnings;
 mod location;
@@ -28,18 +30,22 @@ use yew::prelude::*;
 
 use crate::browser::listen::{self, WindowEvent};
 use crate::browser::{address, dom, worker};
-use crate::dialogs;
-use crate::dialogs::import::{Import, revision};
 use crate::kit::chart::patterns;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
-use crate::routes::{Section, shortcut};
+use crate::routes::shortcut;
 use crate::shared::ShownPlan;
 use crate::state::{self, Action, Notice, NoticeButton, StartupInputs};
 
+use crate::kit::Retry;
+use deferred::Loading;
+pub use deferred::{DeferredUi, UiLoader, deferred_ui};
+
 /// Loads the initial state, then replaces the prerendered HTML with the running app.
-pub fn start() {
-    opening::load_initial_state(|start| {
+pub fn start(load_ui: UiLoader) {
+    deferred::LOADER.set(Some(load_ui));
+    opening::load_initial_state(|mut start| {
+        start.actions.extend(crate::views::typed_before_start());
         if let Some(root) = dom::activate_root() {
             let start = Rc::new(start);
             yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
@@ -75,7 +81,10 @@ pub fn App(props: &AppProps) -> Html {
     import_warnings::use_stored_warnings(&model, &dispatch);
     notices::use_auto_dismiss(&model.notices, &dispatch);
     location::use_location(&model);
-    use_effect_with(model.route().key, |_| dom::reset_scroll());
+    use_effect_with(model.route().screen(), |_| {
+        dom::reset_scroll();
+        dom::restore_focus();
+    });
     let name = model.has_cluster().then(|| model.plan().name.clone());
     use_effect_with(name, |name| {
         dom::set_title(name.as_deref().unwrap_or_default())
@@ -113,35 +122,41 @@ pub fn App(props: &AppProps) -> Html {
         let open_dialog = open_dialog.setter();
         Callback::from(move |()| open_dialog.set(None))
     };
+    let needs_ui =
+        !model.route().is_first_screen() || open_dialog.is_some() || model.importing.is_some();
+    let deferred = deferred::use_deferred_ui(needs_ui, model.retry_count);
+    let retry = Retry {
+        count: model.retry_count,
+        on_retry: use_callback(dispatch.clone(), |_, dispatch| dispatch.emit(Action::Retry)),
+    };
     let context = Page {
         model: &model,
         dispatch: &dispatch,
         open: &open,
     };
     html! {
+        <ContextProvider<Retry> context={retry}>
         <ContextProvider<ShownPlan> context={ShownPlan(model.assessed_plan().clone())}>
             <div class="frame">
                 { patterns() }
                 { top_bar::bar(context) }
                 { navigation::sidebar(context) }
-                <main id="answers" tabindex="-1">{ navigation::view(context) }</main>
+                <main id="answers" tabindex="-1">{ navigation::view(context, deferred) }</main>
                 { notices::notices(context) }
             </div>
             // Each dialog has a wrapper, so that opening it does not make Yew replace its siblings.
             <div>
-                if let Some((texts, source_name)) = &model.importing {
-                    <Import key={texts.length()} own_clusters={model.own_clusters()} is_update_requested={model.route().section == Section::Update}
-                        sources={texts.clone()} source_name={source_name.clone()} plan={model.plan().clone()}
-                        revision={revision(&model, texts)} open_fleet_name={model.clusters.as_ref().map(|fleet| fleet.source_name.clone())}
-                        dispatch={dispatch.clone()} />
+                if let Loading::Ready(ui) = deferred {
+                    { (ui.import)(context) }
                 }
             </div>
             <div>
-                if let Some(dialog) = *open_dialog {
-                    { dialogs::dialog(dialog, context, on_close) }
+                if let (Some(dialog), Loading::Ready(ui)) = (*open_dialog, deferred) {
+                    { (ui.dialog)(dialog, context, on_close) }
                 }
             </div>
         </ContextProvider<ShownPlan>>
+        </ContextProvider<Retry>>
     }
 }
 

@@ -3,24 +3,25 @@
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
+use super::deferred::Loading;
 use crate::browser::dom::on_arrow_key;
+use crate::kit::WorkerError;
 use crate::kit::{Icon, roving_tabindex};
 use crate::page::Page;
-use crate::routes::{Route, Section};
-use crate::views::{problems, proposal_banner};
+use crate::routes::{CALCULATOR, Route, Section};
+use crate::views::{overview, problems, proposal_banner};
 
 /// The name, the subtitle and the icon of a link in the sidebar.
 type SidebarEntry = (&'static str, &'static str, Icon);
 
 /// The sidebar entries shown while no cluster is open, each with the key of its view.
-const TASKS: [(&str, SidebarEntry); 4] = [
-    ("start", ("Start", "", Icon::Home)),
+const TASKS: [(&str, SidebarEntry); 3] = [
     ("new", ("Check", "Can I lose a host?", Icon::Shield)),
     (
         "calculator",
         ("Migration", "How long is a VM down?", Icon::Migrate),
     ),
-    ("size", ("Sizing", "How many hosts to buy?", Icon::Servers)),
+    ("size", ("Sizing", "How many hosts to buy?", Icon::Add)),
 ];
 
 /// The sidebar.
@@ -70,6 +71,7 @@ fn section_entry(section: Section) -> SidebarEntry {
         Section::Migration => ("How long is a VM down?", Icon::Migrate),
         Section::Placement => ("Where should VMs run?", Icon::Layers),
         Section::Inventory => ("Hosts, VMs and settings", Icon::Servers),
+        Section::Sizing => ("How many hosts to buy?", Icon::Add),
         Section::Update => ("", Icon::Copy),
         Section::Preview => ("", Icon::Copy),
         Section::Report => ("", Icon::Report),
@@ -95,7 +97,7 @@ fn tabs(page: Page<'_>, current: &Route) -> Html {
     let tab = |route: &Route| {
         let (key, name, is_current) = (route.key, route.title, route.key == current.key);
         html! {
-            <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={roving_tabindex(is_current)}
+            <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={roving_tabindex(is_current || current.key == CALCULATOR)}
                 onclick={page.on_link(key)}>{ name }</a>
         }
     };
@@ -124,24 +126,36 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
 }
 
 /// The open view under its heading.
-pub fn view(page: Page<'_>) -> Html {
+pub fn view(page: Page<'_>, deferred: Loading) -> Html {
     let route = page.model.route();
     let class = classes!("view", format!("is-{}", route.key.replace('/', "-")));
     let problems_if = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
     let is_form = route.section == Section::Inventory;
     let has_problems = route.needs_cluster && route.section != Section::Overview;
+    let content = match deferred {
+        _ if route.is_first_screen() => Some(overview(page)),
+        Loading::Ready(ui) => Some((ui.view)(route, page)),
+        Loading::Pending | Loading::Failed => None,
+    };
     html! {
         <>
             { crate::views::print_header(page) }
             <div>{ super::notices::address_warning(page) }</div>
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
-            <div><div key={route.key} {class} id="view">
-                { problems_if(has_problems && !is_form).unwrap_or_default() }
-                { crate::views::render(route, page) }
-                { problems_if(is_form).unwrap_or_default() }
-            </div></div>
+            <div>if page.model.has_worker_failed() || matches!(deferred, Loading::Failed) { <p class="card view-error"><WorkerError /></p> }</div>
+            <div>
+                if let Some(content) = content {
+                    <div key={route.screen()} {class} id="view">
+                        { problems_if(has_problems && !is_form).unwrap_or_default() }
+                        { content }
+                        { problems_if(is_form).unwrap_or_default() }
+                    </div>
+                } else if matches!(deferred, Loading::Pending) {
+                    <p class="state soft" role="status">{ "Calculating…" }</p>
+                }
+            </div>
         </>
     }
 }

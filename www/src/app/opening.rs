@@ -70,8 +70,10 @@ pub fn load_initial_state(on_done: impl FnOnce(StartupInputs) + 'static) {
                 return on_done(start);
             }
             worker::send(Assess, Some(&plan.clone()), move |report| {
-                let report = Rc::new(report.unwrap_or_default());
-                start.actions.push(Action::Assessed(plan, report));
+                start.actions.push(match report {
+                    Some(report) => Action::Assessed(plan, Rc::new(report)),
+                    None => Action::AssessmentFailed(plan),
+                });
                 on_done(start);
             });
         }),

@@ -45,14 +45,14 @@ fn every_view_renders_its_main_content() {
     let views = [
         ("plan", "id=\"host-0-hosts---memoryMib\""),
         ("plan/vms", "id=\"vm-0-vms---memoryMib\""),
-        ("hosts", "data-host=\"12\""),
+        ("hosts", "Hosts that are down"),
         ("migration", "id=\"vm-times\""),
         ("maintenance", "id=\"night\""),
         ("outage", "Calculating…"),
         ("down", "Hosts that are down"),
         ("add", "VMs to add"),
-        ("growth", "id=\"frontier\""),
-        ("rules", "<h2>Vendor rules</h2><p"),
+        ("growth", "id=\"forecast\""),
+        ("rules", "<h2>Vendor rules</h2>"),
         ("calibrate", "id=\"migration-log\""),
         ("report", "class=\"part\""),
     ];
@@ -129,7 +129,7 @@ fn render_topic(plan: &Plan, topic: &str) -> String {
 #[test]
 fn topics_render_accessible_charts() {
     let plan = example::plan();
-    for topic in ["times", "rules", "curves", "year"] {
+    for topic in ["pairs", "rules", "year"] {
         let html = render_topic(&plan, topic);
         assert!(
             topic != "year" || html.contains("<table"),
@@ -301,8 +301,6 @@ fn full_report_preview_limits_its_row_count() {
         html.matches("<tr").count() + html.matches("class=\"lane").count()
     };
     let topic_keys = [
-        "times",
-        "curves",
         "night",
         "outage",
         "year",

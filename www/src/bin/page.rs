@@ -7,17 +7,21 @@ use headroom_www::{ModulePart, StartupRequests, WorkerConfig};
 use js_sys::Function;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::spawn_local;
 
 /// Starts the web app. Its workers run the script at `worker_url` with the compiled `module`, and
 /// inventory workers run `inventory_url`. `answer` is the export below, for when no worker starts.
 #[wasm_bindgen(js_name = startPage)]
 pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, answer: Function) {
-    headroom_www::start(WorkerConfig {
-        module,
-        worker_url,
-        inventory_url,
-        handler: answer,
-    });
+    headroom_www::start(
+        WorkerConfig {
+            module,
+            worker_url,
+            inventory_url,
+            handler: answer,
+        },
+        |on_loaded| spawn_local(async move { on_loaded.emit(parts::ui().await.ok()) }),
+    );
 }
 
 /// Handles an encoded request about an encoded plan, and calls `emit` with partial responses.
@@ -36,11 +40,16 @@ pub async fn answer(request: Vec<u8>, plan: Option<Vec<u8>>, emit: Function) -> 
 /// loaded.
 #[cfg(not(feature = "unsplit"))]
 mod parts {
-    use headroom_www::{UsualRequests, ViewRequests};
+    use headroom_www::{DeferredUi, UsualRequests, ViewRequests};
     use js_sys::Function;
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     type Answer = Result<Option<Vec<u8>>, SplitLoaderError>;
+
+    #[wasm_split(ui, fallible)]
+    pub fn ui() -> Result<DeferredUi, SplitLoaderError> {
+        Ok(headroom_www::deferred_ui())
+    }
 
     #[wasm_split(usual, fallible)]
     pub fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
@@ -62,10 +71,14 @@ mod parts {
 mod parts {
     use std::convert::Infallible;
 
-    use headroom_www::{UsualRequests, ViewRequests};
+    use headroom_www::{DeferredUi, UsualRequests, ViewRequests};
     use js_sys::Function;
 
     type Answer = Result<Option<Vec<u8>>, Infallible>;
+
+    pub async fn ui() -> Result<DeferredUi, Infallible> {
+        Ok(headroom_www::deferred_ui())
+    }
 
     pub async fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
         Ok(headroom_www::handle_request::<UsualRequests>(

@@ -1,5 +1,6 @@
 //! DOM helpers for startup, the title, focus and printing.
 
+use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 
@@ -21,7 +22,7 @@ pub fn activate_root() -> Option<Element> {
         }
     }
     let app = document.get_element_by_id("app")?;
-    let _ = app.remove_attribute("inert");
+    FOCUSED_BEFORE_START.set(document.active_element().map(|element| element.id()));
     Some(app)
 }
 
@@ -172,4 +173,30 @@ pub fn activate_new_version() {
     if let (Some(window), Ok(event)) = (web_sys::window(), event) {
         let _ = window.dispatch_event(&event);
     }
+}
+
+thread_local! {
+    /// The ID of the prerendered element that had the focus when the app replaced it.
+    static FOCUSED_BEFORE_START: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+/// Lets the user go on typing where they were before the app started. Only the first call has an effect.
+pub fn restore_focus() -> Option<()> {
+    let element: HtmlElement = document()?
+        .get_element_by_id(&FOCUSED_BEFORE_START.take()?)?
+        .dyn_into()
+        .ok()?;
+    element.focus().ok()?;
+    element
+        .dyn_ref::<HtmlInputElement>()?
+        .set_selection_range(u32::MAX, u32::MAX)
+        .ok()
+}
+
+/// The value of the first input or dropdown that matches a CSS selector.
+pub fn value_of(selector: &str) -> Option<String> {
+    let element = document()?.query_selector(selector).ok()??;
+    js_sys::Reflect::get(&element, &"value".into())
+        .ok()?
+        .as_string()
 }

@@ -25,7 +25,7 @@ use web_sys::{MessageEvent, WorkerOptions, WorkerType};
 
 use crate::requests::{MainModule, Routed, WasmModule, WorkerRequest, decode, encode};
 
-pub use pool::{RequestHandle, prestart_pool, send_detached, send_each, send_pooled};
+pub use pool::{RequestHandle, prestart_pool, send_detached, send_pooled};
 
 /// The time after which a worker that has not started counts as failed.
 ///

@@ -245,10 +245,9 @@ fn VersionRow(props: &VersionRowProps) -> Html {
         let (item, text, source_name) = (item.clone(), text.clone(), format!("a copy of “{name}”"));
         Callback::from(move |_: MouseEvent| {
             close();
-            match &item {
-                SavedItem::Plan(id) => address::navigate(&format!("id={id}&/overview")),
-                SavedItem::Fleet(id) => address::navigate(&format!("fleet={id}&/clusters")),
-                SavedItem::Version(_) => dispatch.emit(Action::open_text(&text, &source_name)),
+            match item.fragment() {
+                Some(fragment) => address::navigate(&fragment),
+                None => dispatch.emit(Action::open_text(&text, &source_name)),
             }
         })
     };

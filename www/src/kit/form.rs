@@ -1,5 +1,6 @@
 //! The parts that several forms share: default labels, validation styles and dropdowns.
 
+use super::inputs::FormErrors;
 use headroom::base::problem::Severity;
 use headroom::model::{Platform, PlatformId};
 use headroom::settings::Origin;
@@ -48,4 +49,38 @@ pub fn use_selected_option(select: &NodeRef, key: &str) {
             select.set_value(&key);
         }
     });
+}
+
+/// The link speeds that forms offer, in Gbit/s.
+pub const LINK_SPEEDS: [&str; 5] = ["1", "10", "25", "40", "100"];
+
+#[derive(Properties, PartialEq)]
+pub struct DropdownProps {
+    pub id: &'static str,
+    pub label: AttrValue,
+    pub value: AttrValue,
+    #[prop_or_default]
+    pub errors: FormErrors,
+    pub onchange: Callback<String>,
+    /// The options.
+    pub children: Html,
+}
+
+/// A labeled dropdown with its error.
+#[component]
+pub fn Dropdown(props: &DropdownProps) -> Html {
+    let (id, errors, select) = (props.id, &props.errors, use_node_ref());
+    use_selected_option(&select, &props.value);
+    let onchange = props
+        .onchange
+        .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    html! {
+        <div class="entry">
+            <label class="label" for={id}>{ &props.label }</label>
+            <select {id} ref={select} {onchange} autocomplete="off" aria-invalid={errors.get(id).map(|_| "true")} aria-describedby={errors.message_id(id)}>
+                { props.children.clone() }
+            </select>
+            { errors.message(id) }
+        </div>
+    }
 }

@@ -23,9 +23,6 @@ pub enum Icon {
     Servers,
     Share,
     Shield,
-    ShieldAlert,
-    ShieldCheck,
-    ShieldQuestion,
     Undo,
     Upload,
 }
@@ -35,11 +32,7 @@ const SHIELD: &str = "M12 3 4.5 6v6c0 4.5 3 7.5 7.5 9 4.5-1.5 7.5-4.5 7.5-9V6z";
 impl Icon {
     /// The icon as SVG, in the color of the text.
     pub fn html(self) -> Html {
-        let outline = matches!(
-            self,
-            Icon::ShieldAlert | Icon::ShieldCheck | Icon::ShieldQuestion
-        );
-        let path = [if outline { SHIELD } else { "" }, self.path()].concat();
+        let path = self.path();
         html! { <svg class="i" viewBox="0 0 24 24" aria-hidden="true"><path d={path} /></svg> }
     }
 
@@ -65,9 +58,6 @@ impl Icon {
             Icon::Servers => "M3 4h18v7H3zM3 13h18v7H3zM7 7.5h.1M7 16.5h.1",
             Icon::Share => "M12 15V3M8 7l4-4 4 4M5 12v8h14v-8",
             Icon::Shield => SHIELD,
-            Icon::ShieldAlert => "M12 8v4.5M12 16v.1",
-            Icon::ShieldCheck => "M8.5 12l2.5 2.5 4.5-5",
-            Icon::ShieldQuestion => "M10 9.8a2 2 0 1 1 2.9 1.8c-.6.3-.9.7-.9 1.3M12 16v.1",
             Icon::Undo => "M9 14 4 9l5-5M4 9h10.5a5.5 5.5 0 0 1 0 11H11",
             Icon::Upload => "M12 16V5M8 9l4-4 4 4M4 16v4h16v-4",
         }

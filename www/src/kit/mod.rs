@@ -32,6 +32,7 @@ pub mod inputs;
 pub mod names;
 pub mod printing;
 mod request;
+mod retry;
 mod state;
 pub mod virtual_list;
 
@@ -46,6 +47,7 @@ pub use explain::ExplainButton;
 pub use file_button::FileButton;
 pub use icon::Icon;
 pub use request::{RequestState, use_progressive_request, use_request};
+pub use retry::{Retry, WorkerError};
 pub use state::{
     check_class, check_icon, check_state, check_style, icon, pill, status_pill, status_text,
 };
@@ -56,8 +58,8 @@ pub fn sends<E, T: Clone + 'static>(target: &Callback<T>, message: T) -> Callbac
     Callback::from(move |_| target.emit(message.clone()))
 }
 
-/// The message shown instead of a result if the worker has failed.
-pub const WORKER_FAILED: &str = "The calculation failed. Reload the page.";
+/// The message in a dialog whose worker has failed.
+pub const WORKER_FAILED: &str = "The calculation failed. Close this dialog and try again.";
 
 /// The `tabindex` of an item in a group with arrow key navigation, where only one item is a tab
 /// stop.

@@ -35,11 +35,6 @@ impl<'a> CommonAffixes<'a> {
         }
     }
 
-    /// A name without the common suffix.
-    pub fn without_domain<'b>(&self, name: &'b str) -> &'b str {
-        name.strip_suffix(self.suffix).unwrap_or(name)
-    }
-
     /// Strips both affixes from a name, unless that would leave it empty.
     pub fn shorten<'b>(&self, name: &'b str) -> &'b str {
         let rest = name.strip_suffix(self.suffix).unwrap_or(name);

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::WORKER_FAILED;
+use super::{Retry, WorkerError};
 use crate::browser::worker::{WorkerResponse, send_pooled};
 use crate::requests::WorkerRequest;
 use crate::shared::ShownPlan;
@@ -25,11 +25,11 @@ pub struct RequestState<T> {
 
 impl<T> RequestState<T> {
     /// The progress or the failure; empty once there is a result.
-    pub fn progress(&self) -> &'static str {
+    pub fn progress(&self) -> Html {
         match (self.is_loading, &self.value) {
-            (true, _) => "Calculating…",
-            (false, None) => WORKER_FAILED,
-            (false, Some(_)) => "",
+            (true, _) => html! { "Calculating…" },
+            (false, None) => html! { <WorkerError /> },
+            (false, Some(_)) => Html::default(),
         }
     }
 
@@ -51,7 +51,7 @@ impl<T> RequestState<T> {
 /// The latest response from a worker.
 struct Received<Q: WorkerRequest> {
     /// The request and the plan that the response belongs to.
-    key: (Q, Option<ShownPlan>),
+    key: (Q, Option<ShownPlan>, Option<Retry>),
     value: Option<Rc<Q::Response>>,
     is_complete: bool,
 }
@@ -79,7 +79,7 @@ fn use_results<Q>(request: Q, is_progressive: bool) -> RequestState<Q::Response>
 where
     Q: WorkerRequest + Clone + PartialEq,
 {
-    let key = (request, use_context::<ShownPlan>());
+    let key = (request, use_context::<ShownPlan>(), use_context::<Retry>());
     let received = use_state(|| None::<Received<Q>>);
     let has_result = received.as_ref().is_some_and(|last| last.is_complete);
     let set_received = received.setter();

@@ -167,3 +167,14 @@ fn plan_name(text: &str) -> Option<String> {
     serde_json::from_str::<IgnoredAny>(text).ok()?;
     Some(extract_plan_name(text).unwrap_or_else(|| "Untitled plan".to_owned()))
 }
+
+impl SavedItem {
+    /// The URL fragment that opens the item. An earlier version has none.
+    pub fn fragment(&self) -> Option<String> {
+        match self {
+            SavedItem::Plan(id) => Some(format!("id={id}&/overview")),
+            SavedItem::Fleet(id) => Some(format!("fleet={id}&/clusters")),
+            SavedItem::Version(_) => None,
+        }
+    }
+}

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use crate::browser::address;
+use crate::browser::storage::with_library;
 use headroom::model::Plan;
 use js_sys::Array;
 use wasm_bindgen::JsCast;
@@ -12,7 +14,6 @@ use crate::browser::dom::pick_files;
 use crate::browser::storage::unused_name;
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
-use crate::example;
 use crate::kit::{Icon, sends};
 use crate::page::Opened;
 use crate::state::{Action, ViewState};
@@ -46,13 +47,13 @@ impl PartialEq for PlanMenuProps {
 pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     let menu = use_node_ref();
     let dispatch = &props.dispatch;
-    let item = |text: &'static str, on_select: Callback<MouseEvent>| {
+    let item = |text: &str, on_select: Callback<MouseEvent>| {
         let menu = menu.clone();
         let onclick = Callback::from(move |event| {
             close(&menu);
             on_select.emit(event);
         });
-        html! { <li><button type="button" {onclick}>{ text }</button></li> }
+        html! { <li><button type="button" {onclick}>{ text.to_owned() }</button></li> }
     };
     let navigate_to =
         |view: &str| sends(dispatch, Action::Navigate(props.view_state.with_view(view)));
@@ -60,7 +61,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
         dispatch.reform(move |_: MouseEvent| Action::open(make_plan(), description))
     };
     let plan_items = |plan: &Rc<Plan>| {
-        let (original, platform) = (plan.clone(), plan.platform);
+        let original = plan.clone();
         let copy = move || Plan {
             name: unused_name(&format!("{} (copy)", original.name.trim())),
             ..Plan::clone(&original)
@@ -71,21 +72,35 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
                 { item("Export…", sends(&props.open, Opened::Exports)) }
                 { item("Update from a file…", navigate_to("compare")) }
                 { item("Copy to a new plan", open_plan(Rc::new(copy), "a copy (the original stays in this browser)")) }
-                { item("New plan", open_plan(Rc::new(move || Plan::empty(&unused_name("My cluster"), platform)), "a new plan")) }
             </ul>
         }
     };
+    let saved = use_state(Vec::new);
+    let ontoggle = {
+        let saved = saved.setter();
+        Callback::from(move |event: Event| {
+            if event.target_unchecked_into::<HtmlDetailsElement>().open() {
+                saved.set(saved_clusters());
+            }
+        })
+    };
+    let saved_item = |(name, fragment): &(String, String)| {
+        let fragment = fragment.clone();
+        item(name, Callback::from(move |_| address::navigate(&fragment)))
+    };
     let (can_undo, can_redo) = props.can_undo_redo;
     html! {
-        <details class="menu" ref={menu.clone()} onfocusout={on_focus_out(&menu)} onkeydown={on_escape(&menu)}>
+        <details class="menu" ref={menu.clone()} onfocusout={on_focus_out(&menu)} onkeydown={on_escape(&menu)} {ontoggle}>
             <summary><span>{ &props.name }</span>{ Icon::Dropdown.html() }</summary>
             <div>
+                if !saved.is_empty() {
+                    <ul class="saved-clusters" aria-label="Your clusters">{ for saved.iter().map(saved_item) }</ul>
+                }
                 <ul>
                     { item("Check another cluster…", navigate_to("new")) }
                     { item("Open a file…", Callback::from(|_| pick_files())) }
                     { item("Plans in this browser…", sends(&props.open, Opened::Versions)) }
-                    { item("Open the example", open_plan(Rc::new(example::plan), "the example")) }
-                    { item("Other examples…", sends(&props.open, Opened::Examples)) }
+                    { item("Examples…", sends(&props.open, Opened::Examples)) }
                 </ul>
                 { for props.plan.as_ref().map(plan_items) }
                 if can_undo || can_redo {
@@ -181,4 +196,14 @@ fn on_escape(menu: &NodeRef) -> Callback<KeyboardEvent> {
             close(&menu);
         }
     })
+}
+
+/// The name and the URL fragment of the most recently saved plans and fleets.
+fn saved_clusters() -> Vec<(String, String)> {
+    const MAX_LISTED: usize = 6;
+    let entries = with_library(|library| library.list()).into_iter();
+    entries
+        .filter_map(|entry| Some((entry.name, entry.item.fragment()?)))
+        .take(MAX_LISTED)
+        .collect()
 }

@@ -39,6 +39,8 @@ pub struct FixOption {
     pub is_free: bool,
     /// Whether the fix is an improvement that the status does not require.
     pub is_optional: bool,
+    /// Whether the fix starts with a new import, and buys nothing.
+    pub is_import: bool,
     /// Instructions that the lines of the change do not contain.
     pub notes: Vec<String>,
     /// A sentence with the total migration time, if any.
@@ -95,6 +97,7 @@ impl FixOption {
             cost: cost.to_owned(),
             is_free,
             notes: action_notes(action),
+            is_import: needs_import && action.cost() != Some(Cost::Purchase),
             is_optional: action.is_optional(current),
             duration: duration_sentence(action),
             status: action.then.summary.status,

@@ -3,11 +3,10 @@
 //! The *misfit* is a unit (VMs that must be placed together) that fits on no host. It is drawn on
 //! the host where it comes closest to fitting, to show the shortfall.
 
-use headroom::assess::Answers;
 use headroom::assess::checks::words::{memory_rounded_up, shortfall, vm_names};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, vms};
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
+use headroom::cluster::{Dimension, HostIndex, VmIndex};
 use headroom::report::hosts::load;
 use headroom::units::{Memory, count};
 use headroom_analysis::capacity::load::Loads;
@@ -17,8 +16,6 @@ use serde::{Deserialize, Serialize};
 
 /// One GiB in KiB.
 const GIB: i64 = 1 << 20;
-/// The smallest distance between two VM dividers, as a fraction of the scale.
-const MIN_DIVIDER_GAP: f32 = 0.01;
 
 /// A bar for each host on a common scale. Positions and widths are fractions of that scale.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
@@ -86,8 +83,6 @@ pub struct LoadBar {
     pub limit: f32,
     /// The VMs that ran here before the failure.
     pub running: Segment,
-    /// The boundaries between those VMs.
-    pub dividers: Vec<f32>,
     /// The VMs that restart here or move here.
     pub restarted: Option<Segment>,
     /// A VM that fits nowhere, if this host is the closest fit.
@@ -111,17 +106,6 @@ pub enum BarState {
 }
 
 impl LoadChart {
-    /// The chart of a placement without any failure.
-    pub fn new(answers: &Answers, placement: &Placement) -> LoadChart {
-        let loads = Loads::without_failure(&answers.cluster, placement);
-        let mut chart = load_chart(&loads, scale_end(&loads), Arrival::Restarted);
-        let by_host = units_by_host(&answers.cluster, placement);
-        for (bar, units) in chart.bars.iter_mut().zip(by_host) {
-            bar.dividers = dividers(&units, scale_end(&loads));
-        }
-        chart
-    }
-
     /// Keeps the `max_bars` hosts that best explain the result. These are a few failed hosts, the
     /// hosts that are short of capacity, and the fullest hosts that restart VMs.
     pub fn keep_most_relevant(&mut self, max_bars: usize) {
@@ -139,7 +123,7 @@ impl LoadChart {
             (rank, ((bar.limit - bar.used()) * 1e6) as i32, bar.host)
         });
         let kept_hosts: Vec<u32> = ranked.iter().take(max_bars).map(|bar| bar.host).collect();
-        self.omitted = self.bars.len() - kept_hosts.len();
+        self.omitted += self.bars.len() - kept_hosts.len();
         self.bars.retain(|bar| kept_hosts.contains(&bar.host));
     }
 }
@@ -286,7 +270,6 @@ fn bar(loads: &Loads, host: HostIndex, scale: i64, arrival: Arrival) -> LoadBar 
             label,
             suffix,
         },
-        dividers: Vec::new(),
         restarted: (load.restarted_vms > 0).then(|| Segment {
             width: fraction_of_scale(restarted, scale),
             suffix: String::new(),
@@ -329,38 +312,6 @@ fn describe(loads: &Loads, host: HostIndex, name: &str, arrival: Arrival) -> Str
         );
     }
     text
-}
-
-/// The units on each host with their memory in KiB, largest first as in the host's bar.
-pub fn units_by_host(cluster: &Cluster, placement: &Placement) -> Vec<Vec<(UnitIndex, i64)>> {
-    let mut hosts = vec![Vec::new(); cluster.hosts.len()];
-    for unit in cluster.unit_indices() {
-        if let Some(host) = placement.host_of(unit) {
-            hosts[host].push((
-                unit,
-                cluster.kind_of(unit).running.demand[Dimension::Memory],
-            ));
-        }
-    }
-    for units in &mut hosts {
-        sort_by_key(units, |(unit, memory)| (-memory, *unit));
-    }
-    hosts
-}
-
-/// The end position of each unit in a bar, up to the first unit that is too narrow to draw.
-fn dividers(units: &[(UnitIndex, i64)], scale: i64) -> Vec<f32> {
-    let widths = units
-        .iter()
-        .map(|(_, memory)| fraction_of_scale(*memory, scale));
-    let visible = widths.take_while(|width| *width >= MIN_DIVIDER_GAP);
-    let mut end = 0.0;
-    visible
-        .map(|width| {
-            end += width;
-            end
-        })
-        .collect()
 }
 
 fn fraction_of_scale(kib: i64, scale: i64) -> f32 {

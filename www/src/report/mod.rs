@@ -6,14 +6,14 @@
 //! | Module | Content |
 //! |---|---|
 //! | [`fixes`] | The ranked fixes |
-//! | [`load`], [`hosts`] | Host load and simulated failures |
+//! | [`load`], [`hosts`] | Host load  |
 //! | [`scenarios`], [`worst_failure`] | Capacity and scheduler results of a failure |
-//! | [`outage`] | Recovery times and yearly downtime |
-//! | [`key_figures`] | The values on the overview's cards |
+//! | [`key_figures`] | The values that reports compare |
 //! | [`placement`](mod@placement) | Proposed placements and the fewest moves |
 //! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`topic`] | Results for one view, built when it opens |
 
+pub mod board;
 pub mod fixes;
 pub mod grouped;
 mod host_numbers;
@@ -21,8 +21,8 @@ mod hosts;
 pub mod key_figures;
 pub mod load;
 pub mod migration;
-mod outage;
 pub mod placement;
+pub mod placement_answer;
 mod scenarios;
 pub mod topic;
 pub mod what_if;
@@ -30,31 +30,26 @@ mod worst_failure;
 
 use headroom::assess::{Answers, Basis};
 use headroom::base::problem::{Problem, Severity};
-use headroom::chart::Drawing;
-use headroom::chart::drawing::Row as ChartRow;
-use headroom::chart::levels::empty;
 use headroom::model::{MemoryBasis, Plan, ProbeVm};
 use headroom::placement::Answer;
 use headroom::report::blocks::{Block, Table};
-use headroom::report::levels::{down, drawing, sentence, share, worst_set};
+use headroom::report::levels::drawing;
 use headroom::report::placement::basis;
 use headroom::report::{
-    FailureModel, HeadroomText, VerdictText, checks_table, headroom, probe, reason,
-    refutation_proof, restart_proof, verdict,
+    HeadroomText, VerdictText, checks_table, headroom, probe, refutation_proof, restart_proof,
+    verdict,
 };
 use headroom::settings::choices::Choice;
-use headroom::survival::{FailingSet, Level};
-use headroom::units::count;
+use headroom::survival::Level;
 use headroom_analysis::analysis::plan_results::PlanResults;
+use headroom_analysis::capacity::load::Loads;
 use serde::{Deserialize, Serialize};
 
 use crate::shared::Shared;
 
 pub use headroom::report::input::InputPlace;
 pub use headroom_text::report::failure::finding::Finding;
-pub use hosts::{FailureImpact, HostLoadReport, RestartReport, SimulatedFailure};
 pub use load::{BarState, LoadBar, LoadChart, Segment};
-pub use outage::OutageReport;
 pub use scenarios::{FailureScenario, FailureScenarios};
 pub use worst_failure::{ChartNote, WorstFailure};
 
@@ -101,7 +96,7 @@ impl From<&Problem> for ProblemText {
 pub struct ReportAnswers {
     /// Whether the cluster is safe.
     pub verdict: VerdictText,
-    /// The values on the overview's cards.
+    /// The values that reports compare.
     pub key_figures: key_figures::KeyFigures,
     /// A row for each check.
     pub checks: Shared<Table>,
@@ -109,17 +104,15 @@ pub struct ReportAnswers {
     pub other_memory_basis: Option<String>,
     /// The proof of the verdict's reason. Empty unless it can be checked by hand.
     pub proof: Vec<Block>,
+    /// The number of failures to tolerate, and the number of failure units in the cluster.
+    pub target_and_max_failures: (u32, u32),
+    /// How many failure scenarios are survived, as a sentence.
+    pub extent: String,
     /// Indexed by the number of failures, the 1-based host numbers of the worst failure that leaves
     /// VMs down. An entry is empty if there is no such failure.
     pub worst_failures: Vec<Vec<u32>>,
-    /// The number of failures to tolerate, and the number of failure units in the cluster.
-    pub target_and_max_failures: (u32, u32),
-    /// The name of the failure unit, such as `host` or `fault domain`.
-    pub failure_unit_noun: String,
-    /// The share of scenarios survived for each number of failures.
-    pub survival_chart: Shared<Drawing>,
-    /// The data of `survival_chart` as a table.
-    pub survival_table: Shared<Table>,
+    /// How long the largest VM is down. `None` if no VM runs.
+    pub downtime: Option<migration::largest_vm::DowntimeAnswer>,
     /// How many more VMs fit.
     pub headroom: HeadroomText,
     /// The proof that no more VMs fit. Empty unless it can be checked by hand.
@@ -132,21 +125,8 @@ pub struct ReportAnswers {
     pub basis: String,
     /// Whether the plan has no current placement, so that an even spread is assessed.
     pub is_spread_assumed: bool,
-    /// The actions to offer for the planned placement.
-    pub offer: PlacementOffer,
     /// The load of each host before any failure.
-    pub hosts: Shared<HostLoadReport>,
-}
-
-/// The actions that the UI offers for the planned placement.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum PlacementOffer {
-    /// There is no planned placement, or every VM already runs on its planned host.
-    Nothing,
-    /// The planned placement is the assessed one, and can be written into the plan.
-    Adopt,
-    /// The planned placement would move VMs, so it can also be compared with the current one.
-    Compare,
+    pub hosts: Shared<Table>,
 }
 
 impl Report {
@@ -174,7 +154,7 @@ impl ReportAnswers {
             Answer::Impossible(refutation) => refutation_proof(cluster, refutation, usize::MAX),
             _ => Vec::new(),
         };
-        let failure_model = FailureModel::from_cluster(cluster);
+
         let verdict = verdict(answers, levels);
 
         let other_basis = answers
@@ -192,11 +172,10 @@ impl ReportAnswers {
             proof: worst_reason.map_or_else(Vec::new, |reason| {
                 restart_proof(cluster, reason, usize::MAX)
             }),
-            worst_failures: levels.iter().map(worst_host_numbers).collect(),
             target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
-            failure_unit_noun: failure_model.noun(1).to_owned(),
-            survival_chart: Shared::new(survival_chart(answers, levels)),
-            survival_table: Shared::new(survival_table(answers, levels)),
+            worst_failures: levels.iter().map(worst_host_numbers).collect(),
+            extent: drawing(answers, levels).caption,
+            downtime: migration::largest_vm::DowntimeAnswer::new(plan, &answers.migration),
             headroom,
             headroom_proof: limit.map_or_else(Vec::new, |limit| {
                 refutation_proof(cluster, limit, usize::MAX)
@@ -205,69 +184,20 @@ impl ReportAnswers {
             refutation,
             basis: basis(cluster, answers.basis),
             is_spread_assumed: answers.basis == Basis::Planned,
-            offer: placement_offer(answers),
-            hosts: Shared::new(HostLoadReport::new(
+            hosts: Shared::new(hosts::load_table(
                 plan,
-                answers,
-                answers.assumed_placement(),
+                cluster,
+                &Loads::without_failure(cluster, answers.assumed_placement()),
             )),
         }
     }
 }
 
-fn placement_offer(answers: &Answers) -> PlacementOffer {
-    match &answers.planned {
-        Answer::Placed(_) if answers.basis == Basis::Planned => PlacementOffer::Adopt,
-        Answer::Placed(_) if !answers.placement_passes() => PlacementOffer::Compare,
-        _ => PlacementOffer::Nothing,
-    }
-}
-
-/// The worst failure of a level, if it includes at least one host.
-fn worst_failing_set(level: &Level) -> Option<&FailingSet> {
-    level.worst.as_ref().filter(|worst| !worst.hosts.is_empty())
-}
-
 fn worst_host_numbers(level: &Level) -> Vec<u32> {
-    let hosts = worst_failing_set(level).map(|worst| worst.hosts.iter());
-    hosts.into_iter().flatten().map(|host| host.0 + 1).collect()
-}
-
-/// The number of chart rows to reserve, so that the layout does not shift as results arrive.
-const MIN_CHART_ROWS: usize = 4;
-
-fn survival_chart(answers: &Answers, levels: &[Level]) -> Drawing {
-    let mut drawing = drawing(answers, levels);
-    // The enclosing heading already shows the title.
-    drawing.title.clear();
-    let max_rows = answers.cluster.failure_units.len() + 1;
-    for failures in levels.len()..MIN_CHART_ROWS.min(max_rows) {
-        drawing.rows.push(ChartRow {
-            figure: "not counted".to_owned(),
-            ..empty(failures as u32)
-        });
-    }
-    drawing
-}
-
-/// Builds a table with one row for each number of failures.
-fn survival_table(answers: &Answers, levels: &[Level]) -> Table {
-    let cluster = &answers.cluster;
-    let rows = levels.iter().map(|level| {
-        let worst = worst_failing_set(level);
-        let explanation = worst.and_then(|worst| {
-            let down = down(answers, worst);
-            Some(reason(cluster, worst.reason.as_ref()?, &worst.hosts, &down))
-        });
-        vec![
-            level.failures.to_string(),
-            share(answers, level),
-            count(level.failed),
-            sentence(answers, level),
-            worst.map_or_else(String::new, |worst| worst_set(answers, worst)),
-            explanation.unwrap_or_default(),
-        ]
-    });
-    let headers = ["k", "Survived", "Failed", "Result", "Worst case", "Reason"];
-    Table::new(FailureModel::from_cluster(cluster).label(), headers, rows)
+    level
+        .worst
+        .iter()
+        .flat_map(|worst| &worst.hosts)
+        .map(|host| host.0 + 1)
+        .collect()
 }

@@ -5,34 +5,24 @@
 //! `Answers::placement` is the placement that the verdict assessed. It is the current one, except
 //! with `Basis::Planned`, which means that the plan has none.
 
-use headroom::assess::{Answers, Basis};
-use headroom::base::sorting::sort_by_key;
-use headroom::base::words::vms;
-use headroom::cluster::{Placement, VmIndex};
+use super::board::{Board, Layout};
+use headroom::assess::Basis;
 use headroom::migration::band::{MigrationRanges, RangeSampler};
 use headroom::model::Plan;
 use headroom::report::blocks::{Cell, Row, Table};
 use headroom::report::migration::time_cell;
 use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
-use headroom::units::count;
 use headroom::{Analysis, Summary};
 use headroom_analysis::advice::moves::time_ranges;
 use headroom_analysis::advice::recommendation::{Advised, Route};
-use headroom_analysis::advice::transition::count_moved_vms;
 use headroom_analysis::analysis::{PlacementGoal, Unchanged};
-use headroom_analysis::capacity::load::Loads;
 use headroom_text::report::advice::moves_with_status;
 use headroom_text::report::change::ChangeSummary;
 use headroom_text::report::proposal::ProposalText;
 use serde::{Deserialize, Serialize};
 
-use super::LoadChart;
-use super::load::{Arrival, load_chart, scale_end};
 use crate::shared::Shared;
-
-/// The maximum number of hosts that the charts show initially.
-const MAX_HOSTS: usize = 16;
 
 /// The smallest change of placement that meets the target, or why there is none.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -55,13 +45,14 @@ pub struct PlacementReport {
     pub recommendation: Recommendation,
     /// The steps of the recommendation, if any VM moves.
     pub moves: Option<MoveList>,
-    /// The host load now, if the plan has a current placement.
-    pub current: Option<Shared<LoadChart>>,
-    /// A sentence on where the current placement comes from.
-    pub basis: String,
+    pub board: Shared<Board>,
+    /// The current or assumed placement.
+    pub current: Shared<Layout>,
+    /// Its verdict.
+    pub summary: Summary,
+    /// Whether the plan specifies the host of every VM.
+    pub is_known: bool,
     pub proposal: Option<ProposedPlacement>,
-    /// The hosts that the charts of a large cluster show first. Empty if the charts show all hosts.
-    pub main_hosts: Vec<u32>,
     /// Whether both the fewest moves and a full rebalance are available.
     pub has_choice: bool,
     /// Every VM with its hosts. VMs that move come first.
@@ -72,11 +63,9 @@ pub struct PlacementReport {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ProposedPlacement {
     pub method: PlacementGoal,
-    /// How many VMs move, and which hosts stay empty.
-    pub description: String,
     /// The verdict with this placement.
     pub summary: Summary,
-    pub load: Shared<LoadChart>,
+    pub layout: Shared<Layout>,
     /// The plan with this placement, if any VM moves.
     pub moved_plan: Option<Shared<Plan>>,
 }
@@ -129,16 +118,14 @@ impl PlacementReport {
         };
         let change = analysis.placement_change(method)?.ok();
         let shown = change.map_or_else(
-            || answers.placement.clone(),
+            || answers.assumed_placement().clone(),
             |change| change.placement_in(&answers.cluster),
         );
-        let (before, after) = load_charts(answers, &shown);
-        let main_hosts = main_hosts(&before, &after);
+
         let proposal = (change.is_some() || needs_no_move).then(|| ProposedPlacement {
             method,
-            description: describe(answers, &shown),
             summary: change.map_or(answers, |change| change.answers()).summary(),
-            load: Shared::new(after),
+            layout: Shared::new(Layout::new(&shown)),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
         });
         let rows = placement::table(answers, &shown, Effort::INTERACTIVE);
@@ -147,89 +134,15 @@ impl PlacementReport {
             moves: fewest
                 .ok()
                 .and_then(|change| MoveList::new(analysis, change)),
-            main_hosts,
-            current: has_current.then(|| Shared::new(before)),
-            basis: match answers.basis {
-                Basis::Given if !answers.cluster.breaks_rules() => {
-                    "Where the VMs run now.".to_owned()
-                }
-                basis => placement::basis(&answers.cluster, basis),
-            },
+            board: Shared::new(Board::new(analysis.plan(), &answers.cluster)),
+            current: Shared::new(Layout::new(answers.assumed_placement())),
+            summary: answers.summary(),
+            is_known: answers.is_placement_known(),
             vms: Shared::new(vm_table(rows, has_current, proposal.is_some())),
             proposal,
             has_choice,
         })
     }
-}
-
-/// How a placement differs from the current or the assumed one.
-fn describe(answers: &Answers, placement: &Placement) -> String {
-    match (answers.basis, count_moved_vms(answers, placement)) {
-        (Basis::Planned, _) if answers.spread_concern().is_some() => {
-            "An even spread does not meet the target.".to_owned()
-        }
-        (Basis::Planned, _) => "The VMs are assumed to be spread evenly.".to_owned(),
-        (_, 0) => "Keeps every VM where it runs.".to_owned(),
-        (_, moved) => format!(
-            "Moves {} of {}.",
-            count(moved),
-            vms(answers.cluster.vms.len() as u64)
-        ),
-    }
-}
-
-/// Charts the host load of the assessed and the proposed placement on one scale. The second chart
-/// highlights arriving VMs.
-/// It uses the `restarted` segment for them, although no host fails.
-fn load_charts(answers: &Answers, proposed: &Placement) -> (LoadChart, LoadChart) {
-    let (cluster, assessed) = (&answers.cluster, &answers.placement);
-    let (before, after) = (
-        Loads::without_failure(cluster, assessed),
-        Loads::without_failure(cluster, proposed),
-    );
-    let scale = scale_end(&before).max(scale_end(&after));
-    let mut chart = load_chart(&after, scale, Arrival::Restarted);
-    let vms = (0..).map(VmIndex).zip(&cluster.vms);
-    let moves = vms.filter_map(|(index, vm)| {
-        let (from, to) = (assessed.host_of(vm.unit?)?, proposed.host_of(vm.unit?)?);
-        (from != to).then_some((index, Some(to)))
-    });
-    let arrivals = Loads::after_moves(cluster, assessed, moves.collect());
-    let arrival_chart = load_chart(&arrivals, scale, Arrival::Restarted);
-    for (bar, arrival_bar) in chart.bars.iter_mut().zip(arrival_chart.bars) {
-        // VMs without a host in the assessed placement have no move, and count as staying.
-        if let Some(arriving) = arrival_bar.restarted {
-            bar.running.width -= arriving.width;
-            bar.running.label = arrival_bar.running.label;
-            bar.restarted = Some(arriving);
-        }
-    }
-    (load_chart(&before, scale, Arrival::Restarted), chart)
-}
-
-/// Selects the hosts to show for a large cluster. Overloaded hosts rank first, then those whose
-/// load changes most, then the fullest. Empty if all hosts can be shown.
-fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
-    if before.bars.len() <= MAX_HOSTS {
-        return Vec::new();
-    }
-    let mut hosts: Vec<_> = before.bars.iter().zip(&after.bars).collect();
-    // Floats are not `Ord`, so the key is the negated share in steps of 0.01%.
-    let descending = |share: f32| -(share * 1e4) as i32;
-    sort_by_key(&mut hosts, |(current, proposed)| {
-        let leaving = current.used() - proposed.running.width;
-        let arriving = proposed.used() - proposed.running.width;
-        (
-            !current.is_short,
-            descending(leaving + arriving),
-            descending(current.used() - current.limit),
-        )
-    });
-    hosts
-        .iter()
-        .take(MAX_HOSTS)
-        .map(|(bar, _)| bar.host)
-        .collect()
 }
 
 /// Lists the VMs, with a column for each placement that exists. An empty host name means no host.

@@ -2,10 +2,8 @@
 //! imported.
 
 use headroom::Analysis;
-use headroom::cluster::Placement;
 use headroom::model::{HostLabels, Plan, PlatformId};
 use headroom::settings::Effort;
-use headroom_analysis::analysis::PlacementGoal;
 use headroom_analysis::analysis::plan_results::PlanResults;
 
 use super::decode;
@@ -61,13 +59,6 @@ impl WorkerCache {
             Analysis::owning(plan, effort)
         });
         self.analysis.insert(analysis)
-    }
-
-    /// The proposed placement, if it is wanted and differs from the current one.
-    pub fn proposal(&mut self, is_wanted: bool) -> Option<Placement> {
-        let analysis = is_wanted.then(|| self.analysis())?;
-        let change = analysis.placement_change(PlacementGoal::Fewest)?.ok()?;
-        Some(change.placement_in(&analysis.answers()?.cluster))
     }
 
     /// The plan and its results. The first call runs the interactive assessment.

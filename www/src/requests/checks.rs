@@ -1,4 +1,4 @@
-//! Worker requests for the Checks tab: storage capacity, readiness and vendor rules.
+//! Worker requests for the Checks tab: storage capacity and readiness.
 
 use headroom::analysis::Scope;
 use headroom::base::sorting::sort_by_key;
@@ -7,13 +7,11 @@ use headroom::readiness::{self, Finding, Severity, State};
 use headroom::report::blocks::Table;
 use headroom::report::input::InputPlace;
 use headroom::report::readiness::scorecard;
-use headroom::rules::RuleComparison;
 use headroom::survival::QuorumAndStorage;
 use headroom::survival::storage::Pool;
 use headroom::units::DiskSpace;
 use headroom::validate;
-use headroom_text::report::rules::title::rules_title;
-use headroom_text::report::{FailureModel, rules, services};
+use headroom_text::report::{FailureModel, services};
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
@@ -183,68 +181,5 @@ fn checklist_item(plan: &Plan, finding: &Finding) -> ChecklistItem {
         fix: check.remedy_on(plan.platform).to_owned(),
         source: check.source.to_owned(),
         input: finding.place.as_ref().and_then(InputPlace::from_place),
-    }
-}
-
-/// The vendors' admission rules, compared with the proved result.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CompareRules;
-
-/// The result of [`CompareRules`].
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct RuleComparisonView {
-    /// The result for the rules of the plan's platform, in a few words.
-    pub title: String,
-    /// The proved result.
-    pub headline: String,
-    /// The rules of the plan's platform.
-    pub platform_rules: Shared<Table>,
-    /// The rules of other platforms.
-    pub other_rules: Shared<Table>,
-    /// The results of the rules for each number of failures.
-    pub by_failures: Option<Shared<Table>>,
-    /// How rules are evaluated if the target is fault domains.
-    pub domains: Option<String>,
-}
-
-/// The headers of [`rules::COLUMNS`], worded for a standalone table.
-const RULE_COLUMNS: [&str; rules::COLUMNS.len()] = [
-    "Rule",
-    "Accepts the target",
-    "Most failures accepted",
-    "Target is survived",
-    "Assessment",
-];
-
-impl WorkerRequest for CompareRules {
-    type Response = Option<RuleComparisonView>;
-
-    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let analysis = cache.analysis().scoped(Scope::Rules);
-        let (plan, answers, all_rules) = (
-            analysis.plan(),
-            analysis.answers()?,
-            analysis.vendor_rules(),
-        );
-        let (platform_rules, other_rules): (Vec<RuleComparison>, Vec<RuleComparison>) = all_rules
-            .iter()
-            .cloned()
-            .partition(|compared| compared.rule.applies_to(plan));
-        let table = |compared: &[RuleComparison]| {
-            let mut table = rules::comparison(answers, compared);
-            table.heads = RULE_COLUMNS.map(str::to_owned).to_vec();
-            Shared::new(table)
-        };
-        Some(RuleComparisonView {
-            title: rules_title(&platform_rules),
-            headline: match platform_rules.first() {
-                Some(rule) => rules::proved_result(answers, rule.proved),
-                None => rules::headline(answers, all_rules),
-            },
-            platform_rules: table(&platform_rules),
-            other_rules: table(&other_rules),
-            by_failures: rules::by_failures(answers, all_rules).map(Shared::new),
-            domains: rules::domains(&answers.cluster),
-        })
     }
 }

@@ -1,10 +1,10 @@
-//! Worker requests for the worst failure, the list of failures and the outage times.
+//! Worker requests for the worst failure and the list of failures.
 
 use headroom::assess::Failures;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
-use crate::report::{FailureScenarios, OutageReport, WorstFailure};
+use crate::report::{FailureScenarios, WorstFailure};
 
 /// Requests the chart of one failure in the tested placement.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,35 +32,19 @@ impl WorkerRequest for DrawFailure {
 
 /// Requests the failure scenarios within the target, worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ListFailures {
-    /// Whether to use the proposed placement instead of the current one.
-    pub is_planned: bool,
-}
+pub struct ListFailures;
 
 impl WorkerRequest for ListFailures {
     type Response = Option<FailureScenarios>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let proposal = cache.proposal(self.is_planned);
         let (_, results) = cache.results();
         let answers = results.assessment.answers.as_ref()?;
-        let placement = proposal.as_ref().unwrap_or(answers.assumed_placement());
+        let placement = answers.assumed_placement();
         Some(FailureScenarios::new(&Failures::new(
             answers,
             &results.levels,
             placement,
         )))
-    }
-}
-
-/// Requests the outage after the worst failure, and the yearly downtime.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct EstimateOutage;
-
-impl WorkerRequest for EstimateOutage {
-    type Response = Option<OutageReport>;
-
-    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        OutageReport::new(cache.analysis())
     }
 }

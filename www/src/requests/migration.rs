@@ -8,15 +8,30 @@ use crate::report::migration::calculator::{Calculation, calculate};
 use crate::report::migration::inputs::{InputErrors, InputTexts};
 use crate::report::migration::window::{self, WindowTimes};
 
-/// Requests the migration calculator's result for its input texts. It needs no plan.
+/// Requests the migration calculator's result for its input texts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct EstimateVm(pub InputTexts);
+pub struct EstimateVm {
+    pub texts: InputTexts,
+    /// Whether the plan and its largest VM supply what the texts do not specify.
+    pub is_in_cluster: bool,
+}
 
 impl WorkerRequest for EstimateVm {
     type Response = Result<Calculation, InputErrors>;
 
-    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        calculate(&self.0)
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        if !self.is_in_cluster {
+            return calculate(&self.texts, None);
+        }
+        let (plan, results) = cache.settled_results();
+        calculate(
+            &self.texts,
+            results
+                .assessment
+                .answers
+                .as_ref()
+                .map(|answers| (plan, &answers.migration[..])),
+        )
     }
 }
 

@@ -5,17 +5,15 @@
 //!
 //! | Module | Requests |
 //! |---|---|
-//! | [`assess`] | The verdict and simulated failures |
-//! | [`move_vm`] | Moving or pinning a VM |
+//! | [`assess`] | The verdict  |
 //! | [`refine`] | Results that the first assessment left undecided |
 //! | [`fixes`], [`proposal_link`] | Ranked fixes, and the preview, scripts and link of a proposal |
-//! | [`failure`] | The worst failure, the list of failures and outage times |
-//! | [`pairs`] | Failures of host pairs |
+//! | [`failure`] | The worst failure and the list of failures |
 //! | [`topics`] | Results calculated when their view opens |
 //! | [`placement`] | Proposed placements and the fewest moves |
 //! | [`growth`] | The VMs that can be added with no other change |
 //! | [`what_if`] | Adding VMs, and hosts that fail or leave |
-//! | [`checks`] | Storage capacity, readiness and vendor rules |
+//! | [`checks`] | Storage capacity and readiness |
 //! | [`plan_io`] | Links, plan files and exports |
 //! | [`inventory`] | Import previews and imports |
 //! | [`migration`] | The calculator, the times of all VMs and the patch window |
@@ -46,11 +44,9 @@ pub mod fleet_file;
 pub mod growth;
 pub mod inventory;
 pub mod migration;
-pub mod move_vm;
 #[cfg(test)]
 mod one_answer;
 pub mod open;
-pub mod pairs;
 pub mod placement;
 pub mod plan_io;
 pub mod proposal_link;
@@ -118,7 +114,7 @@ impl WasmModule for InventoryModule {
 pub enum ModulePart {
     /// The code that loads with the module.
     First,
-    /// The code that nearly every visit needs shortly after the verdict.
+    /// The code that nearly every visit needs for its first answers.
     Usual,
     /// The code for the other views and the dialogs.
     Views,
@@ -170,9 +166,8 @@ macro_rules! request_set {
 }
 
 request_set! {
-    /// Requests that never wait for a download: the verdict, saving and restoring.
+    /// Requests that never wait for a download: saving and restoring.
     StartupRequests, First of MainModule:
-    assess::Assess,
     fleet_file::ResumeFleet,
     fleet_file::ToFleetFile,
     plan_io::ResumePlan,
@@ -181,13 +176,10 @@ request_set! {
 }
 
 request_set! {
-    /// Requests for the overview, the host map and links.
+    /// Requests for the verdict, the overview and links.
     UsualRequests, Usual of MainModule:
+    assess::Assess,
     growth::CheckedHeadroom,
-    assess::Simulate,
-    assess::PlannedHosts,
-    move_vm::MoveVm,
-    move_vm::ListHostVms,
     refine::RefineResults,
     refine::ApplyRefinement,
     fixes::AssessProposal,
@@ -203,22 +195,20 @@ request_set! {
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,
     plan_io::OpenPlan,
-    topics::FewestMoves,
+    placement::SummarizePlacement,
     topics::CountFailures,
 }
 
 request_set! {
     /// Requests for the other views and the dialogs.
     ViewRequests, Views of MainModule:
-    failure::EstimateOutage,
     what_if::AddVms,
     what_if::RemoveHosts,
-    pairs::CheckPairs,
     topics::Topic,
     placement::ComparePlacements,
+    placement::CheckPlacement,
     checks::StorageUse,
     checks::CheckReadiness,
-    checks::CompareRules,
     topics::Explain,
     topics::MigrationEffect,
     update::AssessUpdate,
@@ -279,7 +269,7 @@ pub fn run_sync<Q: WorkerRequest>(request: Q, plan: &headroom::model::Plan) -> Q
 #[cfg(test)]
 mod tests {
     use super::{
-        ModulePart, Routed, StartupRequests, WorkerCache, assess::Assess, decode, encode,
+        ModulePart, Routed, UsualRequests, WorkerCache, assess::Assess, decode, encode,
         handle_encoded,
     };
     use crate::example;
@@ -288,16 +278,15 @@ mod tests {
     #[test]
     fn encoded_request_gives_the_same_response_as_a_direct_call() {
         let request = Assess.into_bytes();
-        assert_eq!(ModulePart::for_request(&request), Some(ModulePart::First));
+        assert_eq!(ModulePart::for_request(&request), Some(ModulePart::Usual));
         let plan = encode(&example::plan());
         let mut cache = WorkerCache::default();
-        let bytes =
-            handle_encoded::<StartupRequests>(&mut cache, &request, Some(&plan), &mut |_| {});
+        let bytes = handle_encoded::<UsualRequests>(&mut cache, &request, Some(&plan), &mut |_| {});
         let report: Report = decode(&bytes.unwrap_or_default()).expect("a report");
         assert_eq!(report, super::run_sync(Assess, &example::plan()));
         assert!(report.answers.is_some());
         assert_eq!(
-            handle_encoded::<StartupRequests>(&mut cache, &request[1..], None, &mut |_| {}),
+            handle_encoded::<UsualRequests>(&mut cache, &request[1..], None, &mut |_| {}),
             None
         );
     }

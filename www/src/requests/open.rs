@@ -30,7 +30,7 @@ impl OpenError {
     pub fn worker_failed() -> OpenError {
         OpenError {
             cause: "This part of Headroom could not be loaded, or has stopped working.".to_owned(),
-            action: "Check your connection and reload the page.".to_owned(),
+            action: "Check your connection and try again.".to_owned(),
         }
     }
 }

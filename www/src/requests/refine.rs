@@ -104,11 +104,11 @@ impl WorkerRequest for ApplyRefinement {
 #[cfg(test)]
 mod tests {
     use super::{ApplyRefinement, RefineResults, Refinement, WorkerRequest};
-    use crate::requests::pairs::CheckPairs;
     use crate::requests::{WorkerCache, encode, run_sync};
     use headroom::assess::assess;
     use headroom::base::Status;
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
+    use headroom::report::pairs::Matrix;
     use headroom::settings::Effort;
     use headroom::survival::Verdict;
     use headroom::units::Memory;
@@ -193,14 +193,16 @@ mod tests {
             Verdict::Survives
         );
         // The failures still describe an even spread, which does not pass.
-        let matrix = run_sync(
-            CheckPairs {
-                part: 0,
-                part_count: 1,
-            },
-            &plan,
-        )
-        .expect("no errors");
+        let matrix = Matrix::from_answers(
+            pool_cache
+                .results()
+                .1
+                .assessment
+                .answers
+                .as_ref()
+                .expect("no errors"),
+            &|_| true,
+        );
         let single_failures = matrix.rows.iter().filter_map(|row| row.last());
         assert!(
             single_failures.clone().count() == 6

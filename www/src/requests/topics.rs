@@ -12,7 +12,6 @@ use headroom_text::report::tolerance::ToleranceText;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
-use crate::report::key_figures::{self, KeyFigure};
 use crate::report::topic;
 
 /// Requests the result of a topic by its key. The response is `None` if there is nothing to report.
@@ -24,19 +23,7 @@ impl WorkerRequest for Topic {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let analysis = cache.analysis();
-        topic::describe_web_topic(analysis.plan(), &self.0).or_else(|| describe(analysis, &self.0))
-    }
-}
-
-/// Requests the number of moves for the overview's placement card.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct FewestMoves;
-
-impl WorkerRequest for FewestMoves {
-    type Response = Option<KeyFigure>;
-
-    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        key_figures::moves_card(cache.analysis())
+        topic::describe_web_topic(analysis, &self.0).or_else(|| describe(analysis, &self.0))
     }
 }
 

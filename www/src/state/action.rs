@@ -12,7 +12,7 @@ use super::{
     Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ProposedChange, ViewState,
     Visit,
 };
-use crate::report::{Report, SimulatedFailure};
+use crate::report::Report;
 use crate::requests::open::{OpenError, OpenResult, PlanReadResult};
 
 /// A user command or an external event that the reducer applies to the model.
@@ -75,21 +75,17 @@ pub enum Action {
     Assessed(Rc<Plan>, Rc<Report>),
     /// The workers have failed to assess this plan.
     AssessmentFailed(Rc<Plan>),
+    /// Repeats the calculations after a worker has failed.
+    Retry,
     /// A worker is counting the scenarios with this many failures. `None` means that counting has
     /// ended.
     Counting(Option<u32>),
-    /// Toggles the simulated failure of the host with this 1-based number.
-    ToggleFailedHost(u32),
     /// Simulates the failure of exactly these hosts.
     SetFailedHosts(Vec<u32>),
     /// Sets the view, its parameters and the simulated failures.
     Navigate(ViewState),
     /// Opens the view that contains a field, and reveals the field for focusing.
     FocusField(Field),
-    /// Shows the planned placement (`true`) or the current one (`false`).
-    ShowPlanned(bool),
-    /// A worker has simulated the selected failures.
-    Simulated(Option<Rc<SimulatedFailure>>),
     /// Another tab has edited the plan with this ID.
     Merge(Id, Rc<Plan>),
 }

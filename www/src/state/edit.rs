@@ -64,10 +64,10 @@ pub enum Edit {
     Paste(TableKind, (usize, usize), Vec<Vec<String>>),
     /// Inserts the hosts or VMs of an imported plan below this row.
     Insert(TableKind, usize, Rc<Plan>),
-    /// Sets the current hosts of each VM group, to adopt the planned placement.
-    SetPlacement(Vec<Vec<String>>),
     /// Replaces the whole plan, for example with the result of a dialog.
     Replace(Rc<Plan>),
+    /// Replaces the whole plan after a keystroke in the cluster form.
+    Describe(Rc<Plan>),
 }
 
 impl Edit {
@@ -83,6 +83,8 @@ impl Edit {
     pub fn typed_field(&self) -> Option<Field> {
         match self {
             Edit::Text(field, _) => Some(*field),
+            // The form counts as its first field. Leaving any of its inputs ends the undo step.
+            Edit::Describe(_) => Some(Field::Platform),
             _ => None,
         }
     }
@@ -123,6 +125,7 @@ impl Edit {
             Edit::SetTolerate(failures) => plan.policy.tolerate = *failures,
             Edit::SetProbe(probe) => plan.probe = *probe,
             Edit::SetSecondProbe(probe) => plan.second_probe = *probe,
+
             Edit::SetGrowth(growth) => plan.growth_per_month = *growth,
             Edit::SetHostState(index, state) => {
                 if let Some(group) = plan.hosts.get_mut(*index) {
@@ -137,12 +140,8 @@ impl Edit {
             }
             Edit::Paste(table, start_cell, cells) => paste(plan, *table, *start_cell, cells)?,
             Edit::Insert(table, index, other) => table.insert(plan, *index, other),
-            Edit::SetPlacement(hosts) => {
-                for (group, hosts) in plan.vms.iter_mut().zip(hosts) {
-                    headroom_model::edit::move_to(group, hosts);
-                }
-            }
-            Edit::Replace(changed) => plan.clone_from(changed),
+
+            Edit::Replace(changed) | Edit::Describe(changed) => plan.clone_from(changed),
         }
         Ok(())
     }

@@ -17,6 +17,7 @@ mod updating;
 
 use std::rc::Rc;
 
+use super::fleet::FixSearch;
 use super::update::PendingUpdate;
 use headroom::base::sorting::sort_by;
 use headroom::model::Plan;
@@ -31,7 +32,7 @@ use super::{
     AddressWarning, Document, Edit, Field, FleetState, LastInputs, Notice, NoticeButton, Origin,
     Proposal, Tone, ViewState, ViewSubject,
 };
-use crate::report::{Report, ReportAnswers, SimulatedFailure};
+use crate::report::{Report, ReportAnswers};
 use crate::routes;
 
 /// The complete application state of one browser tab.
@@ -70,10 +71,6 @@ pub struct Model {
     /// The field that a link or search last targeted, with a counter that makes repeated requests
     /// distinct. Navigation and edits other than typing clear it.
     pub focus_target: Option<(Field, u32)>,
-    /// Whether the planned placement is shown instead of the current one.
-    pub shows_planned: bool,
-    /// The result of the simulated failures. `None` if it was not requested or has not arrived.
-    pub simulated: Option<Rc<SimulatedFailure>>,
     /// The files or texts being imported, and the name of their source for messages.
     pub importing: Option<(Array, String)>,
     /// The update that waits for the user's decision.
@@ -97,6 +94,10 @@ pub struct Model {
     pub epoch: u32,
     /// The number of URLs that have been opened.
     pub visit_count: u32,
+    /// The number of times that the user has repeated failed calculations.
+    pub retry_count: u32,
+    /// The clusters of the fleet for which a worker has failed.
+    failed_clusters: Vec<Rc<Plan>>,
 }
 
 /// A plan and its report.
@@ -141,8 +142,6 @@ impl Model {
             counting: None,
             view_state: ViewState::default(),
             focus_target: None,
-            shows_planned: false,
-            simulated: None,
             importing: None,
             update: None,
             clusters: None,
@@ -153,6 +152,8 @@ impl Model {
             address_warning: None,
             last_inputs: Rc::default(),
             visit_count: 0,
+            retry_count: 0,
+            failed_clusters: Vec::new(),
             epoch: 0,
         };
         model.refresh_messages();
@@ -167,7 +168,7 @@ impl Model {
         } else if is_known && self.clusters.is_some() {
             "clusters"
         } else {
-            "start"
+            "new"
         };
         let route = routes::find(&self.view_state.view).filter(|_| is_known);
         let route = route.or_else(|| routes::find(default_view));
@@ -225,9 +226,39 @@ impl Model {
         &self.displayed.report
     }
 
-    /// The displayed results, or `None` if no valid plan has been assessed yet.
+    /// The displayed results, or `None` until a valid state of the open plan has been assessed.
     pub fn answers(&self) -> Option<&ReportAnswers> {
-        self.report().answers.as_ref()
+        self.report()
+            .answers
+            .as_ref()
+            .filter(|_| !self.is_newly_opened)
+    }
+
+    /// Whether a worker failed to assess what the current view describes.
+    pub fn has_worker_failed(&self) -> bool {
+        match self.subject() {
+            ViewSubject::Plan => self.has_assessment_failed(),
+            ViewSubject::Fleet => !self.failed_clusters.is_empty(),
+            ViewSubject::Inputs => false,
+        }
+    }
+
+    /// Discards the failures of workers, so that their requests are sent again.
+    fn retry(&mut self) {
+        self.retry_count += 1;
+        self.failed_plan = None;
+        if let Some(proposal) = &mut self.proposal {
+            proposal.has_failed = false;
+        }
+        for plan in std::mem::take(&mut self.failed_clusters) {
+            if let Some(entry) = self
+                .clusters
+                .as_mut()
+                .and_then(|fleet| fleet.entry_for_plan_mut(&plan))
+            {
+                (entry.rating, entry.advice) = (None, FixSearch::Pending);
+            }
+        }
     }
 
     /// Whether the open plan has no report yet.
@@ -380,7 +411,7 @@ impl Model {
         self.input_warnings.clear();
         self.expire_notices();
         self.view_state.failed.clear();
-        self.simulated = None;
+
         self.is_typing = false;
         self.is_newly_opened = self.needs_assessment();
         self.epoch += 1;
@@ -507,14 +538,11 @@ impl Model {
         notices.push(notice);
     }
 
-    /// Sets the hosts whose failure is simulated. The previous result stays visible until the
-    /// worker responds.
+    /// Sets the hosts whose failure is simulated.
     fn set_failed_hosts(&mut self, mut failed: Vec<u32>) {
         sort_by(&mut failed, Ord::cmp);
         failed.dedup();
-        if failed.is_empty() && !self.shows_planned {
-            self.simulated = None;
-        }
+
         self.view_state.failed = failed;
     }
 }

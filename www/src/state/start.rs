@@ -55,7 +55,7 @@ mod tests {
     use test_support::wording;
 
     use super::*;
-    use crate::requests::assess::{Assess, PlannedHosts};
+    use crate::requests::assess::Assess;
     use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
     use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
@@ -306,21 +306,5 @@ mod tests {
         assert!(model.freshness() == Freshness::Failed);
         let report = Rc::new(run_sync(Assess, &plan));
         assert!(model.reduce(Action::Assessed(plan, report)).freshness() == Freshness::Current);
-    }
-
-    #[test]
-    fn the_planned_placement_is_written_into_the_plan() {
-        let _wording = wording::snapshot!();
-        let hosts = run_sync(PlannedHosts, &example::plan()).expect("a placement");
-        let model = apply_actions(
-            initial_model(None, None),
-            [Action::Edit(Edit::SetPlacement(hosts))],
-        );
-        for vm in &model.plan().vms {
-            assert!((0..vm.count).all(|member| vm.current_host(member).is_some()));
-        }
-        let answers = model.answers().expect("no errors");
-        wording::record(&answers.basis);
-        wording::check(&answers.verdict.headline, &["12"]);
     }
 }

@@ -2,14 +2,17 @@
 
 mod details;
 
-use crate::views::tolerance::ToleranceSentence;
+use super::failure::FailureChart;
+use super::report_layout::{PROVISIONAL, author_note, import_problems};
+use super::three_answers;
+use super::topic::Topic;
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use headroom::report::levels::Survived;
 use headroom::{Check, CheckState};
 use yew::prelude::*;
 
-use super::checks::{storage_results, vendor_rules};
+use super::checks::storage_results;
 use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
@@ -24,6 +27,19 @@ use crate::state::{Action, ViewState};
 
 /// The maximum number of findings in the summary. The details list them all.
 const MAX_FINDINGS: usize = 4;
+
+/// The most hosts in the chart on the first page.
+const MAX_CHART_HOSTS: usize = 6;
+
+/// The appendices that no view shows, each with its key in the URL, its title and its topics.
+const TOPIC_APPENDICES: [(&str, &str, &[&str]); 6] = [
+    ("hosts", "Host failures", &["pairs", "outage"]),
+    ("year", "Yearly downtime", &["year"]),
+    ("frontier", "Two VM sizes", &["frontier"]),
+    ("worth", "Value of a spare host", &["worth"]),
+    ("off", "Hosts to power off", &["off"]),
+    ("rules", "Vendor rules", &["rules"]),
+];
 /// The route of the report that includes the details.
 const DETAILS_ROUTE: &str = "report";
 /// The parameter that selects an appendix by its key. It may repeat.
@@ -44,9 +60,15 @@ pub fn report(page: Page<'_>) -> Html {
     html! {
         <Printable>
             { toolbar(page, &appendices) }
+            if selected.clone().any(|appendix| appendix.key == "frontier") {
+                <div class="card no-print">{ super::growth::second_size(page, answers) }</div>
+            }
+            { author_note(import_problems(&answers.verdict.summary).collect()) }
             <article class="card one-pager">
                 { letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }
                 { comparison(page, answers) }
+                { three_answers::sentences(answers) }
+                <FailureChart plan={plan.clone()} max_hosts={MAX_CHART_HOSTS} />
                 <section><h2>{ "Risks" }</h2>{ risks(page, answers) }</section>
                 <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
                 <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
@@ -85,10 +107,17 @@ fn appendices(page: Page<'_>) -> Vec<Appendix> {
     });
     views
         .chain(storage_results(page).map(|content| ("storage", "Storage", content)))
-        .chain([
-            ("readiness", "Readiness", readiness(page)),
-            ("rules", "Vendor rules", vendor_rules(page)),
-        ])
+        .chain([("readiness", "Readiness", readiness(page))])
+        .chain(TOPIC_APPENDICES.map(|(key, title, topics)| {
+            (
+                key,
+                title,
+                topics
+                    .iter()
+                    .map(|topic| html! { <Topic topic={*topic} /> })
+                    .collect(),
+            )
+        }))
         .map(|(key, title, content)| Appendix {
             key,
             title,
@@ -128,7 +157,7 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
         .chips
         .first()
         .is_none_or(|chip| chip.survived == Survived::All);
-    let extent = &answers.survival_chart.caption;
+    let extent = &answers.extent;
     // The headline already states the finding of a failed capacity check, so give the extent of the
     // problem instead.
     let reason = |check: &Check| match (check.kind, check.state) {
@@ -136,6 +165,7 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
         (CheckKind::Capacity, CheckState::Fail) => {
             format!("Capacity is short even without a failure. {extent}")
         }
+        (CheckKind::Inventory, _) => PROVISIONAL.to_owned(),
         _ => check.reason(),
     };
     let mut findings: Vec<String> = verdict.summary.concerns().map(reason).collect();
@@ -165,9 +195,7 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
     html! {
         <ul class="report-list risks">
             { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ finding.to_owned() }</li> }) }
-            if verdict.summary.status.recovers() {
-                <li><ToleranceSentence /></li>
-            }
+
             if omitted > 0 {
                 <li>{ "The report with details has " }{ counted(omitted, "more finding", "more findings") }{ "." }</li>
             }

@@ -10,9 +10,6 @@ mod failure;
 mod fixes;
 mod growth;
 mod headroom;
-mod hosts;
-mod hovered_vm;
-mod matrix;
 mod migration;
 mod overview;
 mod placement;
@@ -23,11 +20,11 @@ pub mod readiness;
 mod report_layout;
 mod sizing;
 mod start;
+mod three_answers;
 mod tolerance;
 mod topic;
 mod update;
 pub mod verdict;
-mod vm_move;
 mod what_if;
 
 use yew::Html;
@@ -36,22 +33,21 @@ use crate::page::{Page, focus_field};
 use crate::plan;
 use crate::routes;
 pub use fixes::proposal_banner;
+pub use overview::overview;
 pub use print_header::print_header;
 pub use problems::problems;
+pub use start::typed_before_start;
 
 type Renderer = fn(Page<'_>) -> Html;
 
-/// The render function of a route.
+/// The render function of a route other than the first screen, which is [`overview()`].
 fn renderer(key: &str) -> Option<Renderer> {
     Some(match key {
-        "overview" => overview::overview,
-        "hosts" => hosts::hosts,
         "down" => what_if::host_down_view,
         "add" => what_if::add_vms_view,
         "size" => sizing::sizing,
         "checks" => checks::all_checks,
-        "calculator" => migration::calculator,
-        "migration" => migration::all_vms,
+        "calculator" | "migration" => migration::downtime,
         "maintenance" => migration::patch_window,
         "placement" => placement::placement,
         "affinity" => plan::affinity,
@@ -65,8 +61,6 @@ fn renderer(key: &str) -> Option<Renderer> {
         "compare" => update::changes,
         "update" => update::pending,
         "short" => cluster_report::report,
-        "start" => start::start,
-        "new" => start::check_my_cluster,
         "preview" => fixes::preview,
         _ => return None,
     })

@@ -2,22 +2,19 @@
 
 use yew::prelude::*;
 
-use crate::kit::table::DataTable;
+use crate::kit::pill;
 use crate::kit::use_request;
 use crate::requests::topics::CountFailures;
-use crate::shared::Shared;
+use headroom::report::blocks::Row;
 
-/// The count in large type, and the verdict for each number of failures.
+/// The verdict for each number of failures.
 #[component]
 pub fn ToleranceTable() -> Html {
     let request = use_request(CountFailures);
     html! {
         <div class={classes!("tolerance", "with-progress", request.classes())}>
             if let Some(Some(text)) = request.value.as_deref() {
-                <p key={text.count.clone()} class="hero">{ &text.count }{ " " }<span>{ "can fail" }</span></p>
-                if !text.table.rows.is_empty() {
-                    <DataTable table={Shared::new(text.table.clone())} />
-                }
+                <table class="answer-rows" aria-label={text.table.caption.clone()}><tbody>{ for text.table.rows.iter().map(row) }</tbody></table>
             }
             { request.status_line() }
         </div>
@@ -32,4 +29,11 @@ pub fn ToleranceSentence() -> Html {
         Some(Some(text)) if !request.is_stale => html! { text.text() },
         _ => html! { <div class={request.classes()}>{ request.status_line() }</div> },
     }
+}
+
+fn row(row: &Row) -> Html {
+    let [failed, status, reason] = &row.cells[..] else {
+        return Html::default();
+    };
+    html! { <tr><th scope="row">{ &failed.text }</th><td>{ for status.tone.map(|tone| pill(tone, &status.text)) }</td><td>{ &reason.text }</td></tr> }
 }

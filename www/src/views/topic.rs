@@ -82,9 +82,9 @@ fn TopicResult(props: &TopicProps) -> Html {
         let text = request.value.as_deref().cloned().flatten();
         (text.map(Answer::from), request.value.clone())
     });
-    let progress = match (request.progress(), &memo.0) {
-        ("", None) => NOTHING_TO_REPORT,
-        (progress, _) => progress,
+    let progress = match request.value.as_deref() {
+        Some(None) if !request.is_loading => html! { NOTHING_TO_REPORT },
+        _ => request.progress(),
     };
     let content = memo
         .0

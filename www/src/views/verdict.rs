@@ -6,15 +6,17 @@
 
 use std::rc::Rc;
 
+use super::tolerance::ToleranceTable;
 use headroom::base::Status;
-use headroom::base::words::{are, counted, list, verb};
+use headroom::base::words::{counted, list, verb};
+use headroom::model::CheckKind;
 use headroom::model::{FailureUnit, Plan};
 use headroom::settings::choices::Choice;
 use headroom::{Check, CheckState, Summary, SummaryStatus};
 use yew::prelude::*;
 
 use super::Page;
-use crate::kit::{Icon, Segment, check_state, check_style, pill, segmented, status_pill};
+use crate::kit::{Segment, check_state, check_style, pill, segmented, status_pill};
 use crate::plan::resolution_link;
 use crate::report::ReportAnswers;
 use crate::state::{Action, Edit, Freshness, Model};
@@ -46,7 +48,7 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
     if model.has_assessment_failed() {
         (
             "This plan could not be calculated.",
-            "Undo the last change, or reload the page.",
+            "Undo the last change, or try again.",
         )
     } else if model.needs_assessment() {
         ("Calculating…", "")
@@ -102,9 +104,8 @@ pub fn header(page: Page<'_>) -> Html {
         return html! {
             <section aria-label="Verdict" class="card verdict-card">
                 <div class="verdict-line">
-                    { emblem(Status::Unknown) }
                     <div>
-                        <h1 aria-label={headline}><output class="verdict" aria-live="polite">{ headline }</output></h1>
+                        <h2 class="big" aria-label={headline}><output class="verdict state" aria-live="polite">{ headline }</output></h2>
                         <p class="detail soft">{ advice }</p>
                     </div>
                 </div>
@@ -117,21 +118,21 @@ pub fn header(page: Page<'_>) -> Html {
     html! {
         <section aria-label="Verdict" class={classes!("card", "verdict-card", age_class(model))}>
             <div class="verdict-line">
-                { emblem(tone) }
                 <div>
                     // A live region gives its heading no accessible name, so set one explicitly.
-                    <h1 aria-label={format!("{}: {headline}", verdict.summary.label)}>
+                    <h2 class="big" aria-label={format!("{}: {headline}", verdict.summary.label)}>
                         <output class="verdict" aria-live="polite">
                             <span class={classes!("word", tone.key())}>{ &verdict.summary.label }</span>
                             <span class={tone.key()}>{ ": " }</span>{ &headline }
                             { for stale_note(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
                         </output>
-                    </h1>
-                    <p class="detail soft">{ detail(&verdict.summary, answers.is_spread_assumed) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
+                    </h2>
+                    <p class="detail soft">{ detail(&verdict.summary, answers.is_spread_assumed) }{ " " }{ page.link("checks", html! { "Review" }) }</p>
                 </div>
                 { target_control(page, answers) }
             </div>
             { check_tiles(page, &verdict.summary) }
+            <ToleranceTable />
         </section>
     }
 }
@@ -166,54 +167,46 @@ fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
             )
         }
         SummaryStatus::NotApplicable => "There is no failover to check.".to_owned(),
-        SummaryStatus::Safe | SummaryStatus::Tight => {
-            match count_and_names(CheckState::Assumed).0 {
-                0 => "Every check that applies passes.".to_owned(),
-                number => format!(
-                    "No check fails, but {number} {} assumed, not confirmed.",
-                    are(number)
-                ),
-            }
+        SummaryStatus::Safe | SummaryStatus::Tight => assumptions(summary),
+    }
+}
+
+/// A tile for each check that needs attention.
+fn check_tiles(page: Page<'_>, summary: &Summary) -> Html {
+    let urgent: Vec<&Check> = summary
+        .checks
+        .iter()
+        .filter(|check| !check.state.is_acceptable() || check.is_overcommitted())
+        .collect();
+    html! {
+        if !urgent.is_empty() {
+            <ul class="tiles" aria-label="Checks that need attention">{ for urgent.iter().map(|check| tile(page, check, &summary.headline)) }</ul>
         }
     }
 }
 
-/// A tile for each check that needs attention. The others are collapsed under their counts.
-fn check_tiles(page: Page<'_>, summary: &Summary) -> Html {
-    let (others, urgent): (Vec<&Check>, Vec<&Check>) = summary
+/// Names what a passing verdict assumes.
+fn assumptions(summary: &Summary) -> String {
+    let assumed = summary
         .checks
         .iter()
-        .partition(|check| check.state.is_acceptable() && !check.is_overcommitted());
-    let states = [
-        (CheckState::Pass, "passed"),
-        (CheckState::Assumed, "assumed"),
-        (CheckState::NotApplicable, "not applicable"),
-    ];
-    let counts = states.into_iter().filter_map(|(state, label)| {
-        let number = others.iter().filter(|check| check.state == state).count();
-        (number > 0).then(|| format!("{number} {label}"))
-    });
-    let counts = Vec::from_iter(counts).join(", ");
-    let tiles = |label: &'static str, checks: &[&Check]| {
-        html! { <ul class="tiles" aria-label={label}>{ for checks.iter().map(|check| tile(page, check, &summary.headline)) }</ul> }
-    };
-    html! {
-        <>
-            if !urgent.is_empty() { { tiles("Checks that need attention", &urgent) } }
-            if !others.is_empty() {
-                <details class="other-checks"><summary>{ counts }</summary>{ tiles("Other checks", &others) }</details>
-            }
-        </>
+        .filter(|check| check.state == CheckState::Assumed);
+    let phrases: Vec<&str> = assumed
+        .map(|check| match check.kind {
+            CheckKind::Capacity => "default host reserves",
+            CheckKind::Restart => "the default scheduler",
+            CheckKind::Quorum => "the usual quorum setup",
+            CheckKind::Storage => "the usual storage setup",
+            CheckKind::Rules => "no further placement rules",
+            CheckKind::Ha => "HA enabled",
+            CheckKind::Cpu => "enough CPU",
+            CheckKind::Inventory => "a complete inventory",
+        })
+        .collect();
+    if phrases.is_empty() {
+        return "Every check that applies passes.".to_owned();
     }
-}
-
-fn emblem(tone: Status) -> Html {
-    let icon = match tone {
-        Status::Ok => Icon::ShieldCheck,
-        Status::Tight | Status::Broken => Icon::ShieldAlert,
-        Status::Unknown => Icon::ShieldQuestion,
-    };
-    html! { <span class={classes!("emblem", tone.key())}>{ icon.html() }</span> }
+    format!("Assumes {}.", list(phrases, usize::MAX))
 }
 
 /// Renders a check with its finding, or with its detail if the finding would repeat `headline`.
@@ -230,7 +223,7 @@ fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
         .flatten();
     html! {
         <li class={format!("is-{}", check_style(check).0)} data-check={check.key()}>
-            <div><h2>{ check.label() }</h2>{ check_state(check) }</div>
+            <div><h3>{ check.label() }</h3>{ check_state(check) }</div>
             <p class="caption">
                 <span class={(text.len() > MAX_TILE_TEXT).then_some("clamped")}>{ text }</span>
                 { for link.map(|(text, target)| html! { <>{ " " }{ page.link_to(target, text) }</> }) }

@@ -7,6 +7,7 @@ use crate::migration::estimate::{EstimateRequest, Scenario, estimate};
 use crate::migration::ranges::RangeSampler;
 use crate::migration::{Outcome, VmInputs, migration_times};
 use crate::model::Plan;
+use crate::model::VmGroup;
 use crate::units::{BitRate, Memory};
 
 /// The link speeds that are always compared, in Gbit/s.
@@ -25,9 +26,12 @@ pub struct SpeedEstimate {
 
 /// Estimates a migration at the common link speeds and the requested one, from slow to fast. Also
 /// returns the position of the requested speed.
+///
+/// `base` is a plan and the position of one of its VM groups. They supply what the request does not specify.
 pub fn compare_link_speeds(
     request: &EstimateRequest,
     boot_seconds: Option<u32>,
+    base: Option<(&Plan, usize)>,
 ) -> Result<(Vec<SpeedEstimate>, usize), Problem> {
     let selected_speed = request.link_speed.unwrap_or_default();
     let mut speeds = SPEEDS.map(BitRate::from_gigabits).to_vec();
@@ -37,13 +41,61 @@ pub fn compare_link_speeds(
             speeds.insert(position, selected_speed);
             position
         });
-    let estimates = speeds
-        .into_iter()
-        .map(|speed| SpeedEstimate::new(request, boot_seconds, speed));
+    let estimates = speeds.into_iter().map(|speed| match base {
+        Some(base) => Ok(SpeedEstimate::in_cluster(
+            request,
+            boot_seconds,
+            speed,
+            base,
+        )),
+        None => SpeedEstimate::new(request, boot_seconds, speed),
+    });
     Ok((estimates.collect::<Result<_, _>>()?, position))
 }
 
 impl SpeedEstimate {
+    fn in_cluster(
+        request: &EstimateRequest,
+        boot_seconds: Option<u32>,
+        speed: BitRate,
+        (plan, position): (&Plan, usize),
+    ) -> SpeedEstimate {
+        let mut plan = request.with_link_speed(speed).applied_to(plan.clone());
+        let vm = &mut plan.vms[position];
+        // What was measured for the VM does not apply to another size or workload.
+        if vm.memory.assigned() != request.memory {
+            *vm = VmGroup {
+                count: vm.count,
+                local_disks: vm.local_disks,
+                disk: vm.disk,
+                ..VmGroup::new(&vm.name, request.memory, vm.vcpus)
+            };
+        }
+        if let Some(profile) = request
+            .workload
+            .filter(|profile| *profile != vm.workload.profile)
+        {
+            (
+                vm.workload.profile,
+                vm.workload.dirty_rate,
+                vm.workload.working_set,
+            ) = (profile, None, None);
+        }
+
+        vm.memory_in_use = request.memory_in_use.or(vm.memory_in_use);
+        vm.workload.dirty_rate = request.dirty_rate.or(vm.workload.dirty_rate);
+        vm.workload.working_set = request.working_set.or(vm.workload.working_set);
+        vm.workload.boot_seconds = boot_seconds.or(vm.workload.boot_seconds);
+        if request.disk.is_some() {
+            (vm.local_disks, vm.disk) = (true, request.disk);
+        }
+        SpeedEstimate {
+            speed,
+            scenario: Scenario::in_plan(&plan, plan.vms[position].clone()),
+            plan,
+        }
+    }
+
     fn new(
         request: &EstimateRequest,
         boot_seconds: Option<u32>,

@@ -23,7 +23,6 @@
 //! | `relocation` | The moves after which every check passes |
 //! | [`judge`] | The verdict for a proposed plan |
 //! | [`change`] | Modified plans |
-//! | [`manual_move`] | The plan after moving or pinning one VM |
 //! | [`transition`] | The moves and hardware between two plans |
 //! | [`link_speeds`] | One migration at several link speeds |
 //! | [`license_count`] | The cores or processors to license |
@@ -43,7 +42,6 @@ pub mod hosts;
 pub mod judge;
 pub mod license_count;
 pub mod link_speeds;
-pub mod manual_move;
 mod mix;
 pub mod moves;
 pub mod power_off;

@@ -29,7 +29,7 @@ fn running_vms(sources: &[Plan], include: impl Fn(&VmGroup) -> bool) -> Option<S
 pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
     const MAX_NOTES: usize = 3;
     let incomplete = (!gaps.is_empty()).then(|| {
-        let mut sentences = vec!["The inventory is incomplete, so you may need more hosts."];
+        let mut sentences = vec![INCOMPLETE_INVENTORY];
         sentences.extend(
             gaps.iter()
                 .filter_map(|note| note.text.as_deref())
@@ -144,3 +144,6 @@ fn is_imported_vsan(plan: &Plan) -> bool {
             StorageKind::VsanOriginal | StorageKind::VsanExpress
         )
 }
+
+/// The first sentence of the warning about gaps in the inventory. The import notes follow it.
+pub const INCOMPLETE_INVENTORY: &str = "The inventory is incomplete, so you may need more hosts.";

@@ -43,6 +43,7 @@ use crate::model::{Plan, PlatformId, PlatformVersion};
 use crate::packing::budget;
 use crate::settings::{EffectivePolicy, Effort};
 use crate::units::{DiskSpace, Memory};
+pub use caveats::INCOMPLETE_INVENTORY;
 use errors::invalid;
 pub use exclude::hidden_exclusions;
 use request::check_request;

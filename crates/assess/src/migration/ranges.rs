@@ -50,7 +50,8 @@ impl LiveSampler {
     }
 
     /// Like [`LiveSampler::ranges`], but only of the samples that finish, so that each range has an upper end.
-    pub(super) fn finishing_ranges(&self, group: &VmGroup) -> Option<MigrationRanges> {
+    #[doc(hidden)]
+    pub fn finishing_ranges(&self, group: &VmGroup) -> Option<MigrationRanges> {
         self.sample(group, true)
     }
 

@@ -33,7 +33,8 @@ const MAX_NAMES: usize = 3;
 const TURN_ON_HA: &str = "turn on HA";
 /// Host and VM fields that the generic field comparison skips, because they are identifiers or are
 /// described separately.
-const DESCRIBED_FIELDS: [&str; 8] = [
+const DESCRIBED_FIELDS: [&str; 9] = [
+    "hosts[].memoryMib",
     "hosts[].name",
     "hosts[].count",
     "vms[].name",
@@ -347,7 +348,41 @@ impl SummaryBuilder<'_> {
             names_by_detail.insert("Remove".to_owned(), unmatched.into_keys().collect());
         }
         self.add_grouped_lines(names_by_detail, ["more host", "more hosts"]);
+        self.describe_memory(&matched_hosts);
         self.describe_fields(matched_hosts.into_iter());
+    }
+
+    /// Describes changed host memory in sizes that can be ordered.
+    fn describe_memory(&mut self, hosts: &[(String, [&HostGroup; 2])]) {
+        let mut names_by_detail: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        let mut count_by_addition: BTreeMap<Memory, u64> = BTreeMap::new();
+        for (name, [before, after]) in hosts
+            .iter()
+            .filter(|(_, [before, after])| before.memory != after.memory)
+        {
+            let total = order_size(after.memory);
+            let detail = if after.memory > before.memory {
+                let added = after.memory.minus(before.memory);
+                *count_by_addition.entry(nominal_memory(added)).or_default() += 1;
+                format!("Add {} of memory, for {total} in total", order_size(added))
+            } else {
+                self.add_action("reduce host memory".to_owned());
+                format!("Reduce the memory to {total}")
+            };
+            names_by_detail
+                .entry(detail)
+                .or_default()
+                .push(name.clone());
+        }
+
+        for (added, number) in count_by_addition {
+            let hosts = match number {
+                1 => "one host".to_owned(),
+                _ => format!("each of {} hosts", count(number)),
+            };
+            self.add_action(format!("add {} to {hosts}", order_size(added)));
+        }
+        self.add_grouped_lines(names_by_detail, ["more host", "more hosts"]);
     }
 
     /// Describes changes to the platform, plan-wide settings, readiness checks and import notes.
@@ -429,7 +464,6 @@ impl SummaryBuilder<'_> {
                 }
                 self.add_action(match field.path {
                     "vms[].highlyAvailable" => TURN_ON_HA.to_owned(),
-                    "hosts[].memoryMib" => "add memory to each host".to_owned(),
                     "vms[].priority" => "raise the restart priority".to_owned(),
                     _ => format!("change the {}", lowercase_label(field.label)),
                 });
@@ -564,6 +598,23 @@ mod tests {
         assert_eq!(lines(&change), expected);
         assert!(change.has_moves && !change.has_preferences);
         assert_eq!(changed_vms_table(&cluster(), &enlarged()).rows.len(), 2);
+    }
+
+    #[test]
+    fn added_memory_is_stated_as_the_amount_to_order() {
+        let mut current = Plan::empty("", crate::model::PlatformId::Vsphere8);
+        current.hosts.push(HostGroup {
+            count: 3,
+            ..HostGroup::new("esx1", Memory::from_mib(393_102), 32)
+        });
+        let mut proposed = current.clone();
+        proposed.hosts[0].memory = Memory::from_mib(393_102 + 131_072);
+        let change = ChangeSummary::between(&current, &proposed);
+        assert_eq!(change.title, "Add 128 GiB to each of 3 hosts");
+        assert_eq!(
+            change.lines[0].detail,
+            "Add 128 GiB of memory, for 512 GiB in total"
+        );
     }
 
     #[test]

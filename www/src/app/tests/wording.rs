@@ -80,14 +80,10 @@ fn views_name_their_subject() {
 #[test]
 fn answers_explain_their_charts() {
     let plan = example::plan();
-    for (topic, expected) in [
-        ("times", "The longest downtime of a VM is"),
-        (
-            "rules",
-            "dangerous if it accepts one that the cluster does not",
-        ),
-        ("curves", "Chart data"),
-    ] {
+    for (topic, expected) in [(
+        "rules",
+        "dangerous if it accepts one that the cluster does not",
+    )] {
         let html = render_topic(&plan, topic);
         assert!(html.contains(expected), "{topic}: {html}");
     }

@@ -157,23 +157,3 @@ pub fn send_detached<Q: WorkerRequest>(
     });
     handle_slot.replace(Some(handle));
 }
-
-/// Queues each `(id, request, plan)`. Dropping the handles cancels the unfinished requests.
-///
-/// `on_response` receives the IDs and results in order of completion. A result is `None` if its
-/// worker failed.
-pub fn send_each<Q: WorkerRequest>(
-    requests: impl Iterator<Item = (usize, Q, Rc<Plan>)>,
-    on_response: impl Fn(usize, Option<Q::Response>) + 'static,
-) -> Vec<RequestHandle<Q::Module>> {
-    let on_response = Rc::new(on_response);
-    let handles = requests.map(|(id, request, plan)| {
-        let on_response = on_response.clone();
-        send_pooled(request, Some(&plan), move |response| {
-            if let WorkerResponse::Final(result) = response {
-                on_response(id, result);
-            }
-        })
-    });
-    handles.collect()
-}

@@ -1,8 +1,8 @@
-//! The migration times of a cluster: the longest downtimes, the slowest VMs and a table of all.
+//! The migration times of every VM in a cluster.
 
 use headroom::base::Status;
 use headroom::base::words::{counted, list};
-use headroom::migration::band::{Downtime, Range, RangeSampler};
+use headroom::migration::band::{Downtime, RangeSampler};
 use headroom::migration::{Outcome, StaysDown, VmInputs, VmTimes};
 use headroom::model::{Plan, VmGroup};
 use headroom::report::blocks::{Cell, Row, Table};
@@ -13,20 +13,12 @@ use headroom::units::count;
 use headroom_text::report::migration::link_speeds::ethernet_label;
 use serde::{Deserialize, Serialize};
 
-use super::bars::{TimeBar, TimeChart};
-use super::{FAILURE, LIVE, ResultCard, quick_migration_text, rounded_memory, saved_move_name};
+use super::{FAILURE, rounded_memory, saved_move_name};
 use crate::shared::Shared;
-
-const MAX_BARS: usize = 6;
 
 /// The content of the All VMs tab.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ClusterTimes {
-    /// The longest downtime of each method.
-    pub cards: Vec<ResultCard>,
-    /// The method and the links that the chart assumes.
-    pub conditions: String,
-    pub chart: TimeChart,
     pub takeaway: String,
     pub table: Shared<Table>,
 }
@@ -36,8 +28,6 @@ struct MergedRow<'a> {
     /// The position of the first group in the plan.
     position: usize,
     groups: Vec<&'a VmGroup>,
-    times: &'a VmTimes,
-    ranges: Downtime,
     cells: Vec<Cell>,
 }
 
@@ -48,8 +38,7 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<ClusterTimes> {
     let network = EffectiveNetwork::from_plan(plan);
     let links = counted(network.links.value.into(), "link", "links");
     let links = format!("{links} of {}", ethernet_label(network.link_speed.value));
-    let is_live = times.iter().any(|times| times.live.is_some());
-    let bars = rows.iter().filter_map(|row| row.bar(is_live));
+
     let headers = [
         "VMs",
         "Count",
@@ -59,15 +48,8 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<ClusterTimes> {
         saved_move_name(plan),
         FAILURE,
     ];
-    let caption = "Each VM migrating or restarting alone, slowest first";
+    let caption = format!("Each VM alone over {links}, slowest first");
     Some(ClusterTimes {
-        cards: cards(plan, &rows, &links),
-        conditions: if is_live {
-            format!("Live migration of one VM over {links}.")
-        } else {
-            format!("{} of one VM.", saved_move_name(plan))
-        },
-        chart: TimeChart::new(bars.take(MAX_BARS).collect()),
         takeaway: takeaway(plan, times),
         table: Shared::new(Table::new(
             caption,
@@ -92,8 +74,6 @@ fn merged_rows<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<MergedRow<'a>> {
             _ => rows.push(MergedRow {
                 position,
                 groups: vec![group],
-                times,
-                ranges,
                 cells,
             }),
         }
@@ -152,15 +132,6 @@ impl MergedRow<'_> {
         self.groups.iter().map(|group| u64::from(group.count)).sum()
     }
 
-    /// The first name, and the number of other VMs.
-    fn label(&self) -> String {
-        let first = self.names().next().unwrap_or_default();
-        match self.count() {
-            0 | 1 => first.to_owned(),
-            total => format!("{first} and {} more", count(total - 1)),
-        }
-    }
-
     fn table_row(&self) -> Row {
         let leading_cells = [list(self.names(), 3), count(self.count())].map(Cell::from);
         Row {
@@ -168,77 +139,6 @@ impl MergedRow<'_> {
             ..Row::from([&leading_cells[..], &self.cells].concat())
         }
     }
-
-    fn bar(&self, is_live: bool) -> Option<TimeBar> {
-        if is_live {
-            return Some(TimeBar::live(self.label(), self.times.live.as_ref()?));
-        }
-        Some(TimeBar::offline(
-            self.label(),
-            "",
-            self.ranges.quick?.likely,
-        ))
-    }
-}
-
-/// The cards with the longest downtime for live migration, quick migration and host failure.
-fn cards(plan: &Plan, rows: &[MergedRow], links: &str) -> Vec<ResultCard> {
-    let longest_card =
-        |title: &str, range: fn(&MergedRow) -> Option<Range>, text: String, fallback_text: &str| {
-            // Reversed, so that the slowest migration wins among equal downtimes.
-            let ranges = rows.iter().rev().filter_map(range);
-            match ranges.max_by_key(|range| range.likely) {
-                Some(range) => ResultCard::timed(title, &range, "down (longest)", text),
-                None => ResultCard::untimed(title, "Not possible", fallback_text),
-            }
-        };
-    let mut live = longest_card(
-        LIVE,
-        |row| Some(row.ranges.live?.downtime),
-        format!("The VM keeps running while it is copied over {links}."),
-        "No VM completes a live migration.",
-    );
-    let count_vms = |predicate: fn(&Outcome) -> bool| -> u64 {
-        let matching = rows
-            .iter()
-            .filter(|row| row.times.live.as_ref().is_some_and(predicate));
-        matching.map(MergedRow::count).sum()
-    };
-    let nonconverging =
-        count_vms(|live_outcome| matches!(live_outcome, Outcome::DoesNotConverge(_)));
-    let forced = count_vms(|live_outcome| {
-        matches!(
-            live_outcome,
-            Outcome::Forced { .. } | Outcome::Slowed { .. }
-        )
-    });
-    live.warning = match (nonconverging, forced) {
-        (0, 0) => None,
-        (0, _) => Some((
-            Status::Tight,
-            format!("{} forced or throttled", count(forced)),
-        )),
-        _ => Some((
-            Status::Broken,
-            counted(nonconverging, "does not converge", "do not converge"),
-        )),
-    };
-    let quick = longest_card(
-        saved_move_name(plan),
-        |row| row.ranges.quick,
-        quick_migration_text(plan),
-        "No VM can move to another host.",
-    );
-    let mut failure = longest_card(
-        FAILURE,
-        |row| row.times.unplanned.is_ok().then_some(row.ranges.outage),
-        "The time for one VM to restart alone. Many at once take longer.".to_owned(),
-        "No VM restarts on another host.",
-    );
-    let stays_down = |row: &MergedRow| row.times.unplanned.is_err_and(is_restart_failure);
-    let warning = (Status::Broken, "Not all VMs restart".to_owned());
-    failure.warning = rows.iter().any(stays_down).then_some(warning);
-    vec![live, quick, failure]
 }
 
 #[cfg(test)]
@@ -264,8 +164,8 @@ mod tests {
             ["db: 1", "web0, web1 and 10 more: 12"]
         );
         assert_eq!(
-            result.conditions,
-            "Live migration of one VM over 2 links of 10 GbE."
+            result.table.caption,
+            "Each VM alone over 2 links of 10 GbE, slowest first"
         );
     }
 }

@@ -1,6 +1,8 @@
 //! The result of the migration calculator, built on [`headroom::estimate`].
 
+use super::largest_vm;
 use headroom::base::Status;
+use headroom::migration::VmTimes;
 use headroom::migration::basis::Basis;
 use headroom::migration::estimate::Scenario;
 use headroom::migration::{Environment, Outcome, goodput};
@@ -36,13 +38,29 @@ pub struct Calculation {
     pub assumptions: Vec<(Input, String)>,
     /// A plan with only this VM, used to explain the calculation step by step.
     pub plan: Plan,
+    /// The position of the VM in that plan.
+    pub vm_position: usize,
 }
 
 /// Estimates the times for these inputs, or reports the invalid ones.
-pub fn calculate(texts: &InputTexts) -> Result<Calculation, InputErrors> {
+///
+/// With a `cluster` and the times of its VMs, the texts modify its largest VM.
+pub fn calculate(
+    texts: &InputTexts,
+    cluster: Option<(&Plan, &[VmTimes])>,
+) -> Result<Calculation, InputErrors> {
     let values = texts.parse()?;
-    let (estimates, position) = compare_link_speeds(&values.request, values.boot_seconds)
+    let base = cluster.and_then(|(plan, _)| Some((plan, largest_vm::position(plan)?)));
+    let (mut estimates, position) = compare_link_speeds(&values.request, values.boot_seconds, base)
         .map_err(|problem| vec![(Input::Link, problem.cause)])?;
+    // Only the assessment shows whether the VM has a host to restart on.
+    if let Some(((plan, times), (_, vm))) = cluster.zip(base)
+        && plan.vms[vm].memory.assigned() == values.request.memory
+        && times[vm].unplanned.is_err()
+    {
+        estimates[position].scenario.times.unplanned = times[vm].unplanned;
+    }
+
     let selected = &estimates[position];
     Ok(Calculation {
         subject: subject(selected),
@@ -54,6 +72,7 @@ pub fn calculate(texts: &InputTexts) -> Result<Calculation, InputErrors> {
         evidence: evidence_notes(selected),
         assumptions: assumptions(selected),
         plan: selected.plan.clone(),
+        vm_position: base.map_or(0, |(_, vm)| vm),
     })
 }
 
@@ -83,6 +102,11 @@ fn cards(selected: &SpeedEstimate) -> Vec<ResultCard> {
             let text = "The VM boots on another host. Unsaved work is lost.";
             ResultCard::timed(FAILURE, &selected.scenario.ranges.outage, "down", text)
         }
+        Err(_) if !selected.has_local_disks() => ResultCard::untimed(
+            FAILURE,
+            "May stay down",
+            "It is not protected, or no host can restart it.",
+        ),
         Err(_) => {
             let text = "Its local disks are unavailable until the host is repaired.";
             ResultCard::untimed(FAILURE, "Stays down", text)
@@ -94,7 +118,9 @@ fn cards(selected: &SpeedEstimate) -> Vec<ResultCard> {
 fn live_card(selected: &SpeedEstimate) -> ResultCard {
     let platform = selected.plan.platform_facts();
     let Some(outcome) = selected.live_outcome() else {
-        let text = if platform.live_migration.value {
+        let text = if selected.scenario.vm.host_bound {
+            "The VM is bound to its host.".to_owned()
+        } else if platform.live_migration.value {
             format!(
                 "{} moves local disks only while the VM is stopped.",
                 platform.name
@@ -167,6 +193,7 @@ fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
     let Scenario { inputs, vm, .. } = &selected.scenario;
     let disk = vm
         .disk
+        .filter(|_| vm.local_disks)
         .map_or("None (shared)".to_owned(), |disk| disk.to_string());
     let wire_rate = goodput::alone(&network).bytes_per_second() as f64
         / network.compression_ratio.value.factor();
@@ -257,7 +284,7 @@ mod tests {
         let params: Vec<_> = params
             .map(|(name, value)| (name.into(), value.into()))
             .collect();
-        calculate(&InputTexts::from_params(&params, platform)).expect("valid inputs")
+        calculate(&InputTexts::from_params(&params, platform), None).expect("valid inputs")
     }
 
     #[test]

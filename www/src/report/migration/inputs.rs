@@ -4,13 +4,16 @@ use std::time::Duration;
 
 use headroom::migration::estimate::TransportOption;
 use headroom::model::bounds::MAX_VM_MEMORY;
+use headroom::model::{Plan, VmGroup};
 use headroom::model::{PlatformId, WorkloadProfile};
+use headroom::settings::EffectiveNetwork;
 use headroom::settings::choices::Choice;
 use headroom::units::{
     DiskSpace, excerpt, parse_bit_rate, parse_byte_rate, parse_count, parse_disk_space,
     parse_memory,
 };
 use headroom::{EstimateRequest, Memory};
+use headroom_text::report::migration::link_speeds::gigabits;
 use serde::{Deserialize, Serialize};
 
 use crate::percent::{escape, unescape};
@@ -97,6 +100,22 @@ pub type InputErrors = Vec<(Input, String)>;
 const MAX_BOOT_SECONDS: f64 = 86_400.0;
 
 impl InputTexts {
+    /// The parameters that describe a VM of a cluster.
+    pub fn params_for(plan: &Plan, vm: &VmGroup) -> Vec<(String, String)> {
+        let memory = vm.memory.assigned().exact();
+        let texts = [
+            plan.platform_key(),
+            memory.trim_end_matches(" GiB"),
+            &gigabits(EffectiveNetwork::from_plan(plan).link_speed.value),
+            vm.workload.profile.word().key,
+        ];
+        Input::REQUIRED
+            .into_iter()
+            .zip(texts)
+            .map(|(input, text)| (input.key_label_unit().0.to_owned(), escape(text)))
+            .collect()
+    }
+
     /// Reads the inputs from URL parameters. `platform` is the default if they specify none.
     pub fn from_params(params: &[(String, String)], platform: PlatformId) -> InputTexts {
         let mut texts = InputTexts(Default::default());

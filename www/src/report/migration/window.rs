@@ -11,6 +11,7 @@ use headroom::chart::drawing::Row;
 use headroom::cluster::HostIndex;
 use headroom::migration::schedule::{Lane, MoveKind, RollingUpdate};
 use headroom::report::blocks::Block;
+use headroom::report::migration::time_cell;
 use headroom::report::operations::rolling_update;
 use headroom_text::report::migration::{effects, rounded_time};
 use serde::{Deserialize, Serialize};
@@ -26,6 +27,8 @@ const MAX_HOST_ROWS: usize = 24;
 pub struct WindowTimes {
     /// Whether the update fits the user's window, or else how long it takes.
     pub answer: String,
+    /// The waves, and the range of the total time.
+    pub scope: String,
     /// The tone of the answer, or `None` if the plan specifies no maintenance window.
     pub fit: Option<Status>,
     /// The hosts per wave of a faster update, and the label of its button.
@@ -52,10 +55,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let maintenance = analysis.maintenance()?;
     let host_label = |host| cluster.host_label(host);
     let total = &maintenance.ranges.total;
-    let mut cards = vec![ResultCard {
-        is_highlighted: true,
-        ..ResultCard::timed("Patch window", total, "in total", waves_sentence(update))
-    }];
+    let mut cards = Vec::new();
     let steps = &update.schedule.steps;
     let shuts_down = steps
         .iter()
@@ -168,6 +168,10 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
             )
         }),
         options: text.options,
+        scope: match time_cell(total).between.as_str() {
+            "" => waves_sentence(update),
+            range => format!("{} Likely {range}.", waves_sentence(update)),
+        },
         findings: text.findings.join(" "),
         is_uneventful: !shuts_down
             && effects::update_warning(&analysis).is_none()

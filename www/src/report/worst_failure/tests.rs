@@ -4,8 +4,8 @@ use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
-use crate::report::{BarState, LoadBar};
-use crate::requests::assess::{Assess, Simulate};
+use crate::report::BarState;
+use crate::requests::assess::Assess;
 use crate::requests::failure::DrawFailure;
 use crate::requests::run_sync;
 use crate::state::{Edit, Field};
@@ -220,27 +220,10 @@ fn scheduler_overcommit_is_shown_alongside_the_best_case() {
     );
     assert_eq!(bar_values(&worst)[1], "10 GiB over");
     assert_eq!(worst.notes[0].failed, [1]);
-    let request = Simulate {
-        failed: vec![1],
-        is_planned: false,
-    };
-    let simulated = run_sync(request, &plan).expect("a valid plan");
-    let impact = simulated.impact.expect("a failure");
+    let scenario = &worst.scenarios.list[0];
     assert_eq!(
-        (impact.best_case.finding.tone, impact.scheduler.finding.tone),
+        (scenario.best_case.tone, scenario.scheduler.tone),
         (Status::Ok, Status::Broken)
-    );
-    let is_short = |bar: &&LoadBar| bar.is_short;
-    assert_eq!(simulated.hosts.chart.bars.iter().find(is_short), None);
-    let overloaded = impact
-        .scheduler_chart
-        .bars
-        .iter()
-        .find(is_short)
-        .expect("a host");
-    assert!(
-        overloaded.name == "h2" && overloaded.value.ends_with("GiB over"),
-        "{overloaded:?}"
     );
 }
 
@@ -300,12 +283,9 @@ fn the_views_agree_whichever_check_fails() {
             "{kind:?}"
         );
         let has_restarts = worst.chart.bars.iter().any(|bar| bar.restarted.is_some());
-        let outage =
-            run_sync(crate::requests::failure::EstimateOutage, plan).expect("a valid plan");
-        let has_times = outage
-            .estimates
-            .iter()
-            .any(|estimate| estimate.title == "Last VM to restart");
+        let analysis = headroom::Analysis::new(plan, headroom::Effort::THOROUGH);
+        let has_times = headroom_analysis::outage::timeline::worst(analysis.timelines())
+            .is_some_and(|timeline| timeline.recovery_milestones().is_some());
         assert_eq!(
             [has_restarts, has_times],
             [!case.restarted.is_empty(); 2],

@@ -36,8 +36,10 @@ impl Model {
                 }
             }
             (FleetAction::Rated(plan, rating), Some(clusters)) => {
+                self.failed_clusters
+                    .extend(rating.is_none().then(|| plan.clone()));
                 if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
-                    let cause = "The calculation failed. Reload the page.";
+                    let cause = "The calculation failed.";
                     let failed = || Shared::new(Rating::unassessed(&entry.name, cause));
                     entry.rating = Some(rating.unwrap_or_else(failed));
                 }

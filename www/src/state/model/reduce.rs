@@ -83,23 +83,10 @@ impl Reducible for Model {
                 }
             }
             Action::Assessed(plan, report) => model.set_report(plan, report),
-            Action::AssessmentFailed(plan) => {
-                model.failed_plan = Some(plan);
-                if model.has_assessment_failed() {
-                    model.notify(Notice::failure(
-                        "The calculation failed after this change. Undo it, or reload the page.",
-                    ));
-                }
-            }
+            Action::AssessmentFailed(plan) => model.failed_plan = Some(plan),
+            Action::Retry => model.retry(),
             Action::Counting(failures) => model.counting = failures,
-            Action::ToggleFailedHost(host) => {
-                let mut failed = model.view_state.failed.clone();
-                match failed.iter().position(|other| *other == host) {
-                    Some(position) => drop(failed.remove(position)),
-                    None => failed.push(host),
-                }
-                model.set_failed_hosts(failed);
-            }
+
             Action::SetFailedHosts(hosts) => model.set_failed_hosts(hosts),
             Action::Navigate(view_state) => model.navigate(view_state),
             Action::FocusField(field) => {
@@ -107,11 +94,7 @@ impl Reducible for Model {
                 model.focus_target =
                     Some((field, model.focus_target.map_or(0, |(_, count)| count + 1)));
             }
-            Action::ShowPlanned(is_planned) => {
-                model.shows_planned = is_planned;
-                model.set_failed_hosts(model.view_state.failed.clone());
-            }
-            Action::Simulated(simulated) => model.simulated = simulated,
+
             Action::Merge(id, plan) => model.merge(&id, plan),
         }
         // Keep the same hosts failed if the action has renumbered them.

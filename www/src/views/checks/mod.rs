@@ -1,8 +1,8 @@
-//! The Checks tab: every check of the verdict with its reason, readiness, and vendor rules.
+//! The Checks tab: every check of the verdict with its reason, and readiness.
 
-mod rules;
 mod storage;
 
+use super::topic::Topic;
 use crate::views::tolerance::ToleranceSentence;
 use headroom::base::words::{are, counted, verb};
 use headroom::model::CheckKind;
@@ -14,34 +14,10 @@ use super::readiness::readiness;
 use crate::kit::answer::blocks;
 use crate::kit::{Card, CollapsibleCard, ExplainButton, check_state, check_style, sends};
 use crate::plan::resolution_link;
-use crate::report::{PlacementOffer, ReportAnswers};
+use crate::report::ReportAnswers;
 use crate::state::{Action, Edit, Field};
 
-pub use rules::vendor_rules;
 pub use storage::{storage, storage_results};
-
-/// A section of the tab that has its own URL.
-struct Subsection {
-    key: &'static str,
-    title: &'static str,
-    subtitle: &'static str,
-    render: fn(Page<'_>) -> Html,
-}
-
-const SUBSECTIONS: [Subsection; 2] = [
-    Subsection {
-        key: "readiness",
-        title: "Readiness",
-        subtitle: "Hardware, network and services. These do not affect the status.",
-        render: readiness,
-    },
-    Subsection {
-        key: "rules",
-        title: "Vendor rules",
-        subtitle: "Admission rules compared with the proved result.",
-        render: vendor_rules,
-    },
-];
 
 /// Renders all checks with their reasons and evidence. A subsection that the URL selects comes
 /// first, and the others are collapsed.
@@ -50,28 +26,27 @@ pub fn all_checks(page: Page<'_>) -> Html {
         return page.no_results();
     };
     let summary = &answers.verdict.summary;
-    let is_selected = |subsection: &&Subsection| subsection.key == page.model.view_state.view;
-    let folded = |subsection: &Subsection| {
-        html! {
-            <CollapsibleCard key={subsection.key} title={subsection.title} subtitle={subsection.subtitle}><div class="stack">{ (subsection.render)(page) }</div></CollapsibleCard>
-        }
+    let view = page.model.view_state.view.as_str();
+    let readiness_card = html! {
+        <CollapsibleCard title="Readiness" subtitle="Hardware, network and services. These do not affect the status." open={view == "readiness"}>
+            { readiness(page) }
+        </CollapsibleCard>
     };
     html! {
         <>
-            if let Some(subsection) = SUBSECTIONS.iter().find(is_selected) {
-                <div><h2>{ subsection.title }</h2><p class="caption">{ subsection.subtitle }</p></div>
-                { (subsection.render)(page) }
-            }
+            // Released addresses lead with one section.
+            if view == "readiness" { { readiness_card.clone() } }
+            if view == "rules" { <Topic topic="rules" title="Vendor rules" /> }
             <section class="card all-checks" aria-label="Checks">
                 <h2 class="big">{ headline(summary) }</h2>
                 // The capacity check itself states that it uses the proposed placement.
-                if answers.offer != PlacementOffer::Adopt {
+                if !answers.is_spread_assumed {
                     <p class="soft">{ answers.basis.clone() }</p>
                 }
                 <ul>{ for summary.checks.iter().map(|check| check_row(page, answers, check)) }</ul>
             </section>
             { evidence_card(answers) }
-            <>{ for SUBSECTIONS.iter().filter(|subsection| !is_selected(subsection)).map(folded) }</>
+            if view != "readiness" { { readiness_card } }
         </>
     }
 }

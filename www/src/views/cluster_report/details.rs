@@ -1,4 +1,4 @@
-//! The details of a cluster's report: the worst failure, every check and warning, and the main times.
+//! The details of a cluster's report: every check and warning, patching, and the load of each host.
 
 use yew::prelude::*;
 
@@ -7,13 +7,12 @@ use crate::kit::{Card, use_request};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::requests::migration::PatchWindow;
-use crate::views::failure::FailureChart;
 use crate::views::fixes::{changed_vms, failure_after_change};
 use crate::views::report_layout::bullets;
 
 /// Renders the Details section of the report.
 pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    let (verdict, downtime) = (&answers.verdict, &answers.key_figures.downtime);
+    let verdict = &answers.verdict;
     let warnings = page
         .model
         .problems()
@@ -33,14 +32,12 @@ pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
                 { for proposal.preview.as_deref().map(changed_vms) }
                 <p class="soft">{ "The rest of this report describes today's cluster, without the proposed change." }</p>
             }
-            <Card title="Worst failure"><FailureChart plan={page.model.assessed_plan().clone()} /></Card>
             <Card title="Findings" class="report-checks">
                 { bullets(findings) }
                 <DataTable table={answers.checks.clone()} />
             </Card>
-            <Card title="Migration downtime"><p><b>{ &downtime.value }{ " " }{ &downtime.unit }{ ". " }</b>{ &downtime.caption }</p></Card>
             <Card title="Patching"><Patching /></Card>
-            <div class="card"><DataTable table={answers.hosts.table.clone()} /></div>
+            <div class="card"><DataTable table={answers.hosts.clone()} /></div>
         </ContextProvider<PrintMode>>
     }
 }

@@ -1,5 +1,6 @@
 //! The client report: the fleet, each cluster at risk with its fix, the replacement options and the assumptions.
 
+use crate::views::report_layout::{PROVISIONAL, author_note, import_problems};
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use yew::prelude::*;
@@ -86,6 +87,7 @@ fn Report(props: &ReportProps) -> Html {
     html! {
         <>
             { toolbar(props, pending > 0) }
+            { author_note(findings::by_risk(clusters).into_iter().flat_map(problems_of).collect()) }
             if pending > 0 {
                 <p class="state soft" role="status">{ format!("Calculating… {} left", counted(pending as u64, "result", "results")) }</p>
             }
@@ -204,9 +206,16 @@ fn risk_card(entry: &ClusterEntry) -> Option<Html> {
     let has_chart = summary
         .concerns()
         .any(|check| matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
+    let other_concerns = summary
+        .concerns()
+        .filter(|check| check.kind != CheckKind::Inventory);
     entry.needs_fix().then(|| html! {
         <Card title={entry.name.clone()} actions={status_pill(summary)} class="cluster-risk">
-            <p><b>{ &row.verdict }</b>{ " " }{ &row.reason }</p>
+            if import_problems(summary).next().is_some() {
+                <p><b>{ PROVISIONAL }</b>{ for other_concerns.map(|check| format!(" {}", check.finding)) }</p>
+            } else {
+                <p><b>{ &row.verdict }</b>{ " " }{ &row.reason }</p>
+            }
             if has_chart {
                 <FailureChart plan={plan.clone()} />
             }
@@ -236,4 +245,13 @@ fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
         ))
     });
     html! { <>{ report_section("Appendix: Checks and moves", html! { <div class="card">{ for checks.chain(moves) }</div> }) }{ for calculations }</> }
+}
+
+/// The import problems of a cluster, each with its name.
+fn problems_of(entry: &ClusterEntry) -> impl Iterator<Item = String> {
+    let summary = entry.row().and_then(|row| row.summary.as_ref());
+    summary
+        .into_iter()
+        .flat_map(import_problems)
+        .map(|text| format!("{}: {text}", entry.name))
 }

@@ -6,6 +6,7 @@
 //! `is_short` refers to a shortage of capacity, not to the bar's length.
 
 use headroom::base::words::capitalized;
+use headroom::base::words::counted;
 use yew::prelude::*;
 
 use crate::kit::chart::width_class;
@@ -125,11 +126,7 @@ fn bar_shapes(bar: &LoadBar) -> Html {
     }
     let used = bar.used();
     let end = used + bar.misfit.as_ref().map_or(0.0, |misfit| misfit.width);
-    let dividers: String = bar
-        .dividers
-        .iter()
-        .map(|position| format!("M{position:.3} 0v1"))
-        .collect();
+
     // A label may use only the part of its segment that is left of the limit line.
     let clipped_width = |from: f32, to: f32| to.min(bar.limit) - from;
     html! {
@@ -147,9 +144,7 @@ fn bar_shapes(bar: &LoadBar) -> Html {
             if bar.is_short && end > bar.limit {
                 <rect class="load-over" x={percent(bar.limit)} width={percent(end - bar.limit)} height="100%" rx="2" />
             }
-            if !dividers.is_empty() {
-                <svg viewBox="0 0 1 1" preserveAspectRatio="none"><path class="load-dividers" d={dividers} /></svg>
-            }
+
             { label("load-amount", 0.0, clipped_width(0.0, *running), &bar.running) }
             { for bar.restarted.iter().map(|segment| label("load-added", *running, clipped_width(*running, used), segment)) }
             { for bar.misfit.iter().map(|segment| label("load-missing", used, clipped_width(used, end), segment)) }
@@ -249,5 +244,16 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
             if is_needed { <ul aria-label="Legend">{ for entries.into_iter().filter_map(entry) }</ul> }
             if !footnote.is_empty() { <p>{ footnote.to_owned() }</p> }
         </div>
+    }
+}
+
+/// The number of hosts that a chart leaves out, as a sentence. Empty if it shows all.
+pub fn omitted_note(chart: &LoadChart) -> String {
+    match chart.omitted {
+        0 => String::new(),
+        number => format!(
+            "{} not shown.",
+            counted(number as u64, "more host is", "more hosts are")
+        ),
     }
 }

@@ -6,9 +6,9 @@
 
 use std::rc::Rc;
 
+use super::omitted_note;
 use headroom::Status;
 use headroom::base::sorting::sort_by;
-use headroom::base::words::counted;
 use headroom::model::Plan;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -60,18 +60,10 @@ fn FailureCard(props: &CardProps) -> Html {
     let dispatch = &props.dispatch;
     let message = |message: &ChartNote| {
         let link = (!message.failed.is_empty())
-            .then(|| failure_link(dispatch, &message.failed, html! { "Show why" }));
+            .then(|| failure_link(dispatch, &message.failed, html! { "What to do" }));
         note(note_text(message), link.unwrap_or_default())
     };
-    let link_text = match failure.chart.omitted {
-        0 => "Compare with the best case".to_owned(),
-        omitted => format!(
-            "Show {}",
-            counted(omitted as u64, "more host", "more hosts")
-        ),
-    };
-    let has_link =
-        failure.chart.omitted > 0 || (!failure.failed.is_empty() && failure.notes.is_empty());
+    let has_link = !failure.failed.is_empty() && failure.notes.is_empty();
     // A simulated failure that the picker does not offer gets a button that restores the hosts.
     let is_listed = failure.failed.is_empty()
         || picker_scenarios(failure)
@@ -80,12 +72,12 @@ fn FailureCard(props: &CardProps) -> Html {
     html! {
         <Card key="drawn" id="worst-failure" title={failure.title.clone()} subtitle={failure.outcome.clone()} actions={picker(failure, dispatch)}>
             { load_chart(&failure.chart, &[]) }
-            { load_legend(&failure.chart, &failure.reserve_note) }
+            { load_legend(&failure.chart, &format!("{} {}", omitted_note(&failure.chart), failure.reserve_note)) }
             { for failure.notes.iter().map(message) }
             <div class="sim-actions">
                 if failure.is_beyond_target { { beyond_target_pill() } }
                 if !is_listed { { restore_button(dispatch) } }
-                if has_link { <span class="no-print">{ failure_link(dispatch, &failure.failed, html! { link_text }) }</span> }
+                if has_link { <span class="no-print">{ failure_link(dispatch, &failure.failed, html! { "What to do if this happens" }) }</span> }
             </div>
             { reply.status_line() }
         </Card>
@@ -245,6 +237,8 @@ pub struct FailureChartProps {
     /// The names of the hosts that do not exist yet.
     #[prop_or_default]
     pub proposed: Vec<String>,
+    #[prop_or(usize::MAX)]
+    pub max_hosts: usize,
 }
 
 /// The chart of a failure without controls, for a plan that need not be the open one.
@@ -255,15 +249,16 @@ pub fn FailureChart(props: &FailureChartProps) -> Html {
         is_pooled: true,
     };
     let reply = use_reply(request, Some(ShownPlan(props.plan.clone())), None);
+    let mut shown = reply.value.as_deref().cloned();
+    if let Some(failure) = &mut shown {
+        failure.chart.keep_most_relevant(props.max_hosts);
+    }
     html! {
         <div class="failure-picture">
-            if let Some(failure) = &reply.value {
+            if let Some(failure) = &shown {
                 <p><b>{ &failure.title }</b><small>{ &failure.outcome }</small></p>
                 { load_chart(&failure.chart, &props.proposed) }
-                { load_legend(&failure.chart, &match failure.chart.omitted {
-                    0 => String::new(),
-                    omitted => format!("{} not shown.", counted(omitted as u64, "more host is", "more hosts are")),
-                }) }
+                { load_legend(&failure.chart, &omitted_note(&failure.chart)) }
                 { for failure.notes.iter().map(|message| note(note_text(message), Html::default())) }
             }
             { reply.status_line() }

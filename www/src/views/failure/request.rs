@@ -3,19 +3,21 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use crate::kit::Retry;
 use headroom::Summary;
+use headroom::report::blocks::Table;
 use yew::prelude::*;
 
 use crate::browser::worker::{self, WorkerResponse, send_pooled};
-use crate::kit::WORKER_FAILED;
-use crate::report::{HostLoadReport, ReportAnswers};
+use crate::kit::WorkerError;
+use crate::report::ReportAnswers;
 use crate::requests::{MainModule, Routed, WorkerRequest};
 use crate::shared::{Shared, ShownPlan};
 
 /// The results that a longer search can change while the plan stays the same. [`use_reply`] repeats
 /// its request when they change.
 #[derive(Clone, PartialEq)]
-pub struct Revision(Summary, Shared<HostLoadReport>);
+pub struct Revision(Summary, Shared<Table>);
 
 impl Revision {
     /// The revision of these results.
@@ -34,9 +36,9 @@ impl<T> Reply<T> {
     /// Renders the progress or the error. It is visible only while there is no value.
     pub fn status_line(&self) -> Html {
         let text = match (&self.value, self.is_working) {
-            (_, true) => "Calculating…",
-            (None, false) => WORKER_FAILED,
-            (Some(_), false) => "",
+            (_, true) => html! { "Calculating…" },
+            (None, false) => html! { <WorkerError /> },
+            (Some(_), false) => Html::default(),
         };
         let awaits_first_value = self.value.is_none() && self.is_working;
         let class = classes!(
@@ -59,7 +61,7 @@ where
     Q: WorkerRequest<Response = Option<T>> + Routed<Module = MainModule> + Clone + PartialEq,
     T: 'static,
 {
-    let inputs = (request, plan, revision);
+    let inputs = (request, plan, revision, use_context::<Retry>());
     // The most recent reply, paired with the inputs that produced it.
     let latest = use_state(|| None);
     let setter = latest.setter();
@@ -74,7 +76,7 @@ where
                 )));
             }
         };
-        let (request, plan, revision) = inputs;
+        let (request, plan, revision, _) = inputs;
         let (request, plan) = (request.clone(), plan.as_ref().map(|plan| &plan.0));
         let job = if revision.is_some() {
             worker::send(request, plan, receive);

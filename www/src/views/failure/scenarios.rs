@@ -19,18 +19,14 @@ const MAX_ROWS: usize = 12;
 #[derive(Properties, PartialEq)]
 pub struct TableProps {
     pub revision: Revision,
-    pub is_planned: bool,
     pub dispatch: Callback<Action>,
 }
 
 /// The worst failures within the target. Each links to its simulation.
 #[component]
 pub fn ScenarioTable(props: &TableProps) -> Html {
-    let request = ListFailures {
-        is_planned: props.is_planned,
-    };
     let plan = use_context::<ShownPlan>();
-    let reply = use_reply(request, plan, Some(props.revision.clone()));
+    let reply = use_reply(ListFailures, plan, Some(props.revision.clone()));
     let Some(scenarios) = &reply.value else {
         return reply.status_line();
     };
@@ -46,11 +42,10 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
         }
     };
     let shown = scenarios.list.len().min(MAX_ROWS) as u64;
-    // The previous list can belong to the other placement.
     let stale = reply.is_working.then_some("is-stale");
     html! {
         <>
-            <h3>{ format!("Failure of {}", scenarios.size) }{ " " }if scenarios.is_beyond_target { { beyond_target_pill() } }</h3>
+            <h2>{ format!("Failure of {}", scenarios.size) }{ " " }if scenarios.is_beyond_target { { beyond_target_pill() } }</h2>
             <p class={classes!("sim-finding", stale)}>{ summary(scenarios) }</p>
             <table class={classes!("sim-table", stale)}>
                 <thead>

@@ -5,7 +5,7 @@ use headroom::model::Plan;
 use headroom::units::count;
 use yew::prelude::*;
 
-use crate::kit::{WORKER_FAILED, check_state, facts, status_pill};
+use crate::kit::{WorkerError, check_state, facts, status_pill};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::state::Proposal;
@@ -55,7 +55,7 @@ pub fn pending_message(proposal: &Proposal) -> Html {
                 .map(|problem| &problem.cause);
             html! { <p class="error">{ "The proposed plan has errors. " }{ for cause }</p> }
         }
-        None if proposal.has_failed => html! { <p class="error">{ WORKER_FAILED }</p> },
+        None if proposal.has_failed => html! { <p><WorkerError /></p> },
         None => html! { <p class="state soft" role="status">{ "Calculating…" }</p> },
     }
 }

@@ -6,7 +6,7 @@
 
 use std::rc::Rc;
 
-use crate::views::tolerance::ToleranceSentence;
+use crate::views::headroom::{Headroom, HeadroomFormat};
 use headroom::CheckState;
 use headroom::assess::checks::SummaryStatus;
 use headroom::base::words::counted;
@@ -87,8 +87,8 @@ fn FixCard(props: &FixCardProps) -> Html {
                 // A new result would collapse the controls, so they appear only after the search
                 // ends.
                 if search.is_done {
-                    if is_empty && props.status.recovers() && search.fixes.is_some() {
-                        <div class="fix-note"><ToleranceSentence /></div>
+                    if props.status.recovers() {
+                        <p class="fix-note"><Headroom format={HeadroomFormat::Sentence} /></p>
                     }
                     <details class="what-if-details no-print" open={is_empty}>
                         <summary>{ "What if I add hosts or VMs?" }</summary>

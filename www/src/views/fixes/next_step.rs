@@ -67,6 +67,10 @@ pub fn BestFix(props: &BestFixProps) -> Html {
 
 /// Renders the best fix, its alternatives and the remaining concerns.
 pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
+    if fixes.options.first().is_some_and(|fix| fix.is_import) {
+        return html! { <p>{ "A recommendation follows when the inventory is confirmed." }</p> };
+    }
+
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     let alternatives = fixes.options.iter().skip(1).take(MAX_EXTRAS);
     let alternatives: Vec<&str> = alternatives

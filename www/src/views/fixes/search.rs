@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::kit::{WORKER_FAILED, use_progressive_request};
+use crate::kit::{WorkerError, use_progressive_request};
 use crate::report::fixes::Fixes;
 use crate::requests::fixes::FindFixes;
 
@@ -20,10 +20,10 @@ impl FixSearch {
     /// The line that shows progress or a failure.
     pub fn status_line(&self) -> Html {
         let text = match (self.is_done, &self.fixes) {
-            (true, Some(_)) => "",
-            (true, None) => WORKER_FAILED,
-            (false, Some(_)) => "Calculating more options…",
-            (false, None) => "Calculating…",
+            (true, Some(_)) => Html::default(),
+            (true, None) => html! { <WorkerError /> },
+            (false, Some(_)) => html! { "Calculating more options…" },
+            (false, None) => html! { "Calculating…" },
         };
         html! { <p class="state caption" role="status">{ text }</p> }
     }

@@ -100,10 +100,12 @@ pub fn what_if(page: Page<'_>) -> Html {
                 <Stepper id="what-if-hosts" label={format!("More hosts like {}", current.short_host_name(&template.name))}
                     value={values.hosts} max={MAX_ADDED_HOSTS} onchange={propose.reform(move |hosts| WhatIf { hosts, ..values })} />
             }
-            <div>
-                <span aria-hidden="true">{ "Link speed (Gbit/s)" }</span>
-                { segmented("Link speed (Gbit/s)", SPEEDS.map(speed)) }
-            </div>
+            if !page.model.route().is_first_screen() {
+                <div>
+                    <span aria-hidden="true">{ "Link speed (Gbit/s)" }</span>
+                    { segmented("Link speed (Gbit/s)", SPEEDS.map(speed)) }
+                </div>
+            }
             <p class="sim-actions">{ page.link("add", html! { "Add VMs" }) }{ page.link("size", html! { "Size new hosts" }) }</p>
         </div>
     }

@@ -1,4 +1,4 @@
-//! The headroom, the capacity forecast and further advice, which the view “Add VMs” includes.
+//! The headroom and the capacity forecast, which the view “Add VMs” includes.
 
 mod inputs;
 
@@ -14,26 +14,18 @@ use crate::kit::{Card, CollapsibleCard, ExplainButton, note};
 use crate::report::ReportAnswers;
 use inputs::{InputGroup, fields};
 
-/// The forecast and the advice, each calculated when it is opened.
-pub fn forecast_and_advice(page: Page<'_>, answers: &ReportAnswers) -> Html {
+/// The growth rate and its forecast.
+pub fn forecast(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let plan = page.model.plan();
     let has_rate = plan.growth_per_month.is_some();
     let fields = |group| fields(group, plan, answers.probe_vm, page.dispatch);
     let advice = html! {
-        <>
-            <CollapsibleCard id="forecast" title="When will it be full?" subtitle="A forecast from your growth rate." open={has_rate}>
-                { fields(InputGroup::Growth) }
-                if has_rate {
-                    <Topic topic="growth" title="Capacity forecast" subtitle="The chart shows the best case, in which VMs can move." layout={TopicLayout::Compact} />
-                }
-            </CollapsibleCard>
-            <Topic topic="frontier" title="Headroom for two VM sizes" on_demand=true actions={fields(InputGroup::SecondSize)}
-                subtitle="How many VMs of both sizes fit together if VMs are rebalanced." />
-            <Topic topic="worth" title="Value of a spare host" on_demand=true
-                subtitle="The yearly downtime and cost with and without one." />
-            <Topic topic="off" title="Hosts to power off" on_demand=true
-                subtitle="Hosts that the cluster does not need to meet its target." />
-        </>
+        <CollapsibleCard id="forecast" title="When will it be full?" subtitle="A forecast from your growth rate." open={has_rate}>
+            { fields(InputGroup::Growth) }
+            if has_rate {
+                <Topic topic="growth" title="Capacity forecast" subtitle="The chart shows the best case, in which VMs can move." layout={TopicLayout::Compact} />
+            }
+        </CollapsibleCard>
     };
     with_preview_buttons(page, advice)
 }
@@ -75,4 +67,14 @@ pub fn headroom_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
             </details>
         </Card>
     }
+}
+
+/// The inputs of the report's appendix on two VM sizes.
+pub fn second_size(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    fields(
+        InputGroup::SecondSize,
+        page.model.plan(),
+        answers.probe_vm,
+        page.dispatch,
+    )
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::report::migration::largest_vm;
 use headroom::PlatformId;
 use headroom::base::words::list;
 use wasm_bindgen_futures::spawn_local;
@@ -22,21 +23,23 @@ const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
 
 /// Renders the calculator with the inputs in the URL.
 pub fn calculator(page: Page<'_>) -> Html {
-    let model = page.model;
+    let (model, plan) = (page.model, page.model.assessed_plan());
     let platform = if model.has_cluster() {
         model.plan().platform
     } else {
         DEFAULT_PLATFORM
     };
-    let (view, text) = if model.has_cluster() {
-        ("maintenance", "Check the patch window")
-    } else {
-        ("new", "Enter your cluster to check its patch window")
-    };
+    // An address with its own inputs gives the same result to everyone.
+    let is_in_cluster =
+        model.route().needs_cluster || model.has_cluster() && model.view_state.params.is_empty();
+    let largest = largest_vm::position(plan).filter(|_| is_in_cluster);
+    let cluster_params = largest.map(|vm| InputTexts::params_for(plan, &plan.vms[vm]));
     html! {
         <>
-            <Calculator view_state={model.view_state.clone()} {platform} dispatch={page.dispatch.clone()} />
-            <p class="soft no-print">{ "Does patching every host fit your maintenance window? " }{ page.link(view, html! { text }) }</p>
+            <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} dispatch={page.dispatch.clone()} />
+            if !model.has_cluster() {
+                <p class="soft no-print">{ page.link("new", html! { "Enter your cluster to check its patch window" }) }</p>
+            }
         </>
     }
 }
@@ -46,18 +49,36 @@ struct CalculatorProps {
     view_state: ViewState,
     /// The platform to use if the URL specifies none.
     platform: PlatformId,
+    /// The inputs for the largest VM of the open cluster. The URL has only those that differ.
+    cluster_params: Option<Vec<(String, String)>>,
     dispatch: Callback<Action>,
 }
 
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
-    let texts = InputTexts::from_params(&props.view_state.params, props.platform);
-    let response = use_request(EstimateVm(texts.clone()));
+    let is_in_cluster = props.cluster_params.is_some();
+    let defaults = props.cluster_params.clone().unwrap_or_default();
+    let texts = InputTexts::from_params(
+        &[&props.view_state.params[..], &defaults].concat(),
+        props.platform,
+    );
+    let response = use_request(EstimateVm {
+        texts: texts.clone(),
+        is_in_cluster,
+    });
     let on_change = {
-        let view_state = props.view_state.clone();
+        let view_state = if is_in_cluster {
+            props.view_state.with_view("migration")
+        } else {
+            props.view_state.clone()
+        };
         props.dispatch.reform(move |texts: InputTexts| {
             Action::Navigate(ViewState {
-                params: texts.params(),
+                params: texts
+                    .params()
+                    .into_iter()
+                    .filter(|param| !defaults.contains(param))
+                    .collect(),
                 ..view_state.clone()
             })
         })
@@ -65,7 +86,8 @@ fn Calculator(props: &CalculatorProps) -> Html {
     {
         // Write the defaults to the URL, so that it is complete even before the first edit.
         let (on_change, texts) = (on_change.clone(), texts.clone());
-        let is_incomplete = !response.is_loading && texts.params() != props.view_state.params;
+        let is_incomplete =
+            !is_in_cluster && !response.is_loading && texts.params() != props.view_state.params;
         use_effect_with(is_incomplete, move |is_incomplete| {
             if *is_incomplete {
                 on_change.emit(texts);
@@ -85,11 +107,11 @@ fn Calculator(props: &CalculatorProps) -> Html {
         .params()
         .into_iter()
         .map(|(name, value)| format!("&{name}={value}"));
-    let fragment = format!("#/{}{}", props.view_state.view, params.collect::<String>());
+    let fragment = format!("#/calculator{}", params.collect::<String>());
     html! {
         <div class="calc migration-calc">
-            <Form {texts} {assumptions} {errors} {on_change}>
-                <CopyLink {fragment} />
+            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster}>
+                if !is_in_cluster { <CopyLink {fragment} /> }
             </Form>
             <div class="migration-result" aria-busy={response.is_loading.to_string()}>
                 { result }
@@ -102,7 +124,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
 fn result_cards(calculation: &Calculation) -> Html {
     let explain_button = html! {
         <ContextProvider<ShownPlan> context={ShownPlan(Rc::new(calculation.plan.clone()))}>
-            <ExplainButton subject="Migration times" derivation_key="vm 0" />
+            <ExplainButton subject="Migration times" derivation_key={format!("vm {}", calculation.vm_position)} />
         </ContextProvider<ShownPlan>>
     };
     html! {

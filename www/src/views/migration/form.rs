@@ -1,5 +1,6 @@
 //! The input card of the migration calculator.
 
+use crate::kit::form::LINK_SPEEDS;
 use headroom::migration::estimate::TransportOption;
 use headroom::model::PlatformId;
 use headroom::model::WorkloadProfile;
@@ -14,12 +15,13 @@ use crate::kit::{Segment, facts, segmented};
 use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
 
 const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
-const LINK_SPEEDS: [&str; 5] = ["1", "10", "25", "40", "100"];
 
 /// The typed inputs, with the effective values and the errors from the worker.
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
     pub texts: InputTexts,
+    /// Whether the open cluster determines the platform and the transport.
+    pub is_in_cluster: bool,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
     pub errors: InputErrors,
@@ -50,14 +52,14 @@ pub fn Form(props: &FormProps) -> Html {
     let toggle = Callback::from(move |_: MouseEvent| is_editing.set(!is_open || has_error));
     html! {
         <section class="card migration-form" aria-label="Inputs">
-            { props.platform(platform_ref) }
+            if !props.is_in_cluster { { props.platform(platform_ref) } }
             <div>
                 { props.text_field(Input::Memory) }
                 { props.presets(Input::Memory, "Common memory sizes in GiB", &MEMORY_SIZES) }
             </div>
             { props.text_field(Input::InUse) }
             { props.link_speed() }
-            { props.transport() }
+            if !props.is_in_cluster { { props.transport() } }
             { props.workload() }
             <div class="migration-assumptions">
                 <div class="inline">

@@ -15,10 +15,18 @@ use crate::page::Opened;
 use crate::plan::inputs::FormInputs;
 use crate::state::Field;
 
-pub use calculator::calculator;
+use crate::routes::{CALCULATOR, Section};
+use calculator::calculator;
 
-/// The migration times of the cluster's VMs.
-pub fn all_vms(page: Page<'_>) -> Html {
+/// The calculator and, for a cluster, the times of all its VMs.
+pub fn downtime(page: Page<'_>) -> Html {
+    let route = page.model.route();
+    if route.key == CALCULATOR {
+        return calculator(page);
+    }
+    if route.section == Section::Report {
+        return html! { <all_vms::AllVms /> };
+    }
     if page.model.answers().is_none() {
         return page.no_results();
     }
@@ -27,7 +35,7 @@ pub fn all_vms(page: Page<'_>) -> Html {
         "network.links",
         "network.sharePercent",
     ];
-    let add_vms = html! { <a class="button" href={page.href("plan/vms")} onclick={page.on_link("plan/vms")}>{ "Add VMs" }</a> };
+
     let is_calibrating = page.model.view_state.view == "calibrate";
     let button = html! {
         if !is_calibrating {
@@ -39,7 +47,9 @@ pub fn all_vms(page: Page<'_>) -> Html {
             if is_calibrating {
                 { calibrate::calibrate(page) }
             }
-            <all_vms::AllVms settings={settings_card(page, "Migration network", &paths, button)} {add_vms} />
+            { calculator(page) }
+            <all_vms::AllVms />
+            { settings_card(page, "Migration network", &paths, button) }
         </>
     }
 }

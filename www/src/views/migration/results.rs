@@ -44,7 +44,7 @@ pub fn cards(cards: &[ResultCard], badge: Option<&'static str>) -> Html {
             </section>
         }
     };
-    html! { <div class="cols3 time-cards">{ for cards.iter().map(card) }</div> }
+    html! { <div class={classes!(if cards.len() == 3 { "cols3" } else { "cols2" }, "time-cards")}>{ for cards.iter().map(card) }</div> }
 }
 
 /// The legend for the colors of [`chart`].

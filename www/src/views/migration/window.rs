@@ -93,6 +93,7 @@ fn fit_summary(times: &WindowTimes, inputs: Option<&FormInputs>) -> Html {
             }
             <div aria-live="polite">
                 <h2 class="big">{ &times.answer }</h2>
+                <p class="soft">{ &times.scope }</p>
                 if times.fit.is_none() && inputs.is_some() {
                     <p class="no-print">{ "Select the length of your window to see whether it fits." }</p>
                 }

@@ -195,7 +195,7 @@ impl SizingForm<'_> {
                     { self.clusters() }
                 }
                 if inputs.source == VmSource::Rows {
-                    { vm_rows::table(&inputs.rows, self.errors, &self.edit(|inputs, rows| inputs.rows = rows)) }
+                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows| inputs.rows = rows)) }
                 }
                 <div class="sizing-fields">
                     if inputs.source.is_inventory() {

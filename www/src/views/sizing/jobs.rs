@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use crate::kit::{Retry, WorkerError};
 use gloo_timers::callback::Timeout;
 use headroom::base::sorting::sort_by_key;
 use yew::prelude::*;
@@ -97,13 +98,18 @@ pub struct JobProps {
 #[component]
 pub fn Job(props: &JobProps) -> Html {
     let on_result = props.on_result.clone();
-    use_effect_with(props.request.clone(), move |request| {
+    let retry = use_context::<Retry>();
+    let has_failed = use_state_eq(|| false);
+    let set_failed = has_failed.setter();
+    use_effect_with((props.request.clone(), retry), move |(request, _)| {
+        set_failed.set(false);
         let request = request.clone();
         let job = Rc::new(RefCell::new(None));
         let job_slot = job.clone();
         let timer = Timeout::new(DELAY_MS, move || {
             job_slot.replace(Some(send_pooled(request.clone(), None, move |response| {
                 if let WorkerResponse::Final(outcome) = response {
+                    set_failed.set(outcome.is_none());
                     on_result.emit(FinishedJob {
                         request: request.clone(),
 
@@ -114,5 +120,5 @@ pub fn Job(props: &JobProps) -> Html {
         });
         move || drop((timer, job))
     });
-    Html::default()
+    html! { if *has_failed { <p class="card job-error"><WorkerError /></p> } }
 }

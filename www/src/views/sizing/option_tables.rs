@@ -1,6 +1,7 @@
 //! The replacement options of a report, side by side.
 
 use headroom::units::count;
+use headroom_analysis::sizing::INCOMPLETE_INVENTORY;
 use yew::prelude::*;
 
 use super::inventory::Inventory;
@@ -72,7 +73,7 @@ pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html 
     };
     html! {
         <div class="card report-options">
-            { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }
+            { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ without_import_notes(text) }</p> }) }
             { for options.chunks(MAX_COLUMNS).map(table) }
             { for options.iter().filter_map(reason) }
         </div>
@@ -198,4 +199,12 @@ fn result_values(
     rows.into_iter()
         .map(|(label, value)| (label.to_owned(), value))
         .collect()
+}
+
+/// Only the author of a report sees the notes of the import.
+fn without_import_notes(warning: &str) -> &str {
+    warning
+        .split_inclusive(INCOMPLETE_INVENTORY)
+        .next()
+        .unwrap_or_default()
 }

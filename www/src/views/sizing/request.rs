@@ -57,6 +57,22 @@ const PLATFORMS_WITHOUT_CLUSTER: [PlatformId; 3] = [
     PlatformId::Proxmox,
 ];
 
+/// The assumed size of a current host.
+const MIN_DEFAULT_MEMORY: Memory = Memory::from_gib(512);
+const MIN_DEFAULT_CORES: u32 = 32;
+
+/// The key of the version of a plan's platform that new hosts are assumed to run.
+fn current_version(plan: &Plan) -> &'static str {
+    use PlatformId::*;
+    match plan.platform {
+        HyperV2008 | HyperV2008R2 | HyperV2012 | HyperV2012R2 | HyperV2016 | HyperV2019 => {
+            HyperV2025.facts().key
+        }
+        Vsphere6 | Vsphere7 => Vsphere8.facts().key,
+        _ => plan.platform_key(),
+    }
+}
+
 /// The key and the facts of a platform or version.
 pub type PlatformChoice = (&'static str, &'static Platform);
 
@@ -112,7 +128,7 @@ pub struct SizingInputs {
 
 impl SizingInputs {
     /// The default inputs. If clusters are open, the defaults use their VMs, their platforms, their
-    /// highest failure target and a host like their largest.
+    /// highest failure target and a host at least as large as their largest.
     fn new(inventory: &Inventory, prefers_fleet: bool) -> SizingInputs {
         let (source, plans): (VmSource, Vec<&Plan>) = match &inventory.cluster {
             Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
@@ -126,7 +142,11 @@ impl SizingInputs {
         };
         let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
         let largest = hosts().map(|host| host.memory).max();
-        let largest = largest.unwrap_or(Memory::from_gib(512)).gib().ceil() as u64;
+        let largest = largest
+            .unwrap_or_default()
+            .max(MIN_DEFAULT_MEMORY)
+            .gib()
+            .ceil() as u64;
         // Round up to a common size or, above those, to whole TiB.
         let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
         let cores = hosts()
@@ -150,7 +170,7 @@ impl SizingInputs {
             default_platforms.to_vec()
         } else {
             let keys = platform_choices().map(|(key, _)| key);
-            keys.filter(|key| plans.iter().any(|plan| plan.platform_key() == *key))
+            keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key))
                 .collect()
         };
         SizingInputs {
@@ -158,7 +178,7 @@ impl SizingInputs {
             clusters: inventory.cluster_numbers(),
             rows: sample_rows(),
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
-            cores: cores.unwrap_or(32).to_string(),
+            cores: cores.unwrap_or(0).max(MIN_DEFAULT_CORES).to_string(),
             platforms: platforms.into_iter().map(str::to_owned).collect(),
             failures: failures.unwrap_or(1).to_string(),
             storage: DEFAULT_STORAGE.to_owned(),
@@ -408,7 +428,7 @@ impl SizingInputs {
         // `None` uses the VMs of `clusters`. Totals are passed in `numbers`.
         let vms = match self.source {
             VmSource::Cluster | VmSource::Fleet => None,
-            VmSource::Rows => Some(vm_rows::parse(&self.rows, None, errors)),
+            VmSource::Rows => Some(vm_rows::parse(&self.rows, &[], errors)),
             VmSource::Totals => Some(Vec::new()),
         };
         let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));

@@ -1,19 +1,20 @@
-//! The content of the quick form, and the plan that it describes.
+//! The content of the cluster form, and the plan that it describes.
 
-use headroom::model::bounds::MAX_HOSTS;
-use headroom::model::{HostGroup, Plan, PlatformId, PlatformVersion, StorageKind};
-use headroom::settings::host::host_reserve;
-use headroom::units::{DiskSpace, Memory, parse_disk_space};
+use headroom::model::{
+    HostGroup, Plan, PlatformId, PlatformVersion, StorageKind, VmGroup, fresh_name,
+};
+use headroom::units::{DiskSpace, parse_bit_rate, parse_disk_space};
+use headroom_model::edit::references;
+use headroom_text::report::migration::link_speeds::gigabits;
 
-use super::vm_rows::{self, Row};
+use super::vm_rows::{self, HOSTS, MAX_ROWS, Row, Size, VMS};
 use crate::kit::inputs::{self, FormErrors};
 
 /// The ids of the inputs.
 pub mod id {
     pub const PLATFORM: &str = "quick-platform";
-    pub const HOSTS: &str = "quick-hosts";
-    pub const MEMORY: &str = "quick-memory";
-    pub const CORES: &str = "quick-cores";
+    pub const LINK: &str = "quick-link";
+    pub const STORAGE: &str = "quick-storage";
     pub const DRIVES: &str = "quick-drives";
     pub const DRIVE_SIZE: &str = "quick-drive-size";
 }
@@ -29,9 +30,9 @@ pub struct ClusterDescription {
     /// reserves, quorum and restart behavior.
     pub platform: Option<PlatformId>,
     pub version: Option<PlatformVersion>,
-    pub hosts: String,
-    pub memory: String,
-    pub cores: String,
+    pub hosts: Vec<Row>,
+    /// The speed of the migration link in Gbit/s. Empty for the default.
+    pub link: String,
     /// The storage type that the user has chosen; see [`Self::storage`].
     pub chosen_storage: Option<StorageKind>,
     pub drives: String,
@@ -44,9 +45,10 @@ impl Default for ClusterDescription {
         ClusterDescription {
             platform: None,
             version: None,
-            hosts: "3".to_owned(),
-            memory: "256".to_owned(),
-            cores: "32".to_owned(),
+            hosts: [["3", "256", "32"], ["", "512", "32"]]
+                .map(|row| row.map(str::to_owned))
+                .into(),
+            link: "10".to_owned(),
             chosen_storage: None,
             // The core assumes the same number of Ceph OSDs for a plan without drives.
             drives: "4".to_owned(),
@@ -57,6 +59,57 @@ impl Default for ClusterDescription {
 }
 
 impl ClusterDescription {
+    /// The form for a plan, or `None` if the form could not edit it without losing something.
+    pub fn from_plan(plan: &Plan) -> Option<ClusterDescription> {
+        let names_hosts = |vm: &VmGroup| references::hosts(&mut vm.clone()).next().is_some();
+        if plan.hosts.len().max(plan.vms.len()) > MAX_ROWS
+            || !plan.import_notes.is_empty()
+            || !plan.services.is_empty()
+            || plan.vms.iter().any(names_hosts)
+        {
+            return None;
+        }
+
+        let terabytes =
+            |size: DiskSpace| (size.bytes() as f64 / TERABYTE.bytes() as f64).to_string();
+        let form = ClusterDescription {
+            platform: Some(plan.platform),
+            version: plan.platform_version,
+            hosts: plan
+                .hosts
+                .iter()
+                .map(|host| HOSTS.row(host.count, host.memory, host.cores))
+                .collect(),
+            link: plan.network.link_speed.map(gigabits).unwrap_or_default(),
+            chosen_storage: Some(plan.storage_kind()),
+            drives: plan
+                .storage
+                .drives
+                .map(|drives| drives.to_string())
+                .unwrap_or_default(),
+            drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
+            vms: plan
+                .vms
+                .iter()
+                .map(|vm| VMS.row(vm.count, vm.memory.assigned(), vm.vcpus))
+                .collect(),
+        };
+        (form.plan(Some(plan)).as_ref() == Ok(plan)).then_some(form)
+    }
+
+    /// The key of the platform or its version.
+    pub fn platform_key(&self) -> Option<&'static str> {
+        self.version
+            .map(PlatformVersion::key)
+            .or(self.platform.map(|platform| platform.facts().key))
+    }
+
+    /// Selects a platform or a version. An unknown key selects none.
+    pub fn set_platform(&mut self, key: &str) {
+        self.version = PlatformVersion::from_key(key);
+        self.platform = PlatformId::from_key(key).or(self.version.map(PlatformVersion::base));
+    }
+
     /// The storage types that suit the platform. The first one is the default.
     pub fn storage_choices(&self) -> Vec<StorageKind> {
         let Some(platform) = self.platform else {
@@ -75,6 +128,9 @@ impl ClusterDescription {
             &[StorageKind::External],
             facts.storages,
             replicated.as_slice(),
+            self.chosen_storage
+                .filter(|kind| *kind == StorageKind::NotTold)
+                .as_slice(),
         ]
         .concat()
     }
@@ -92,46 +148,42 @@ impl ClusterDescription {
             .is_some_and(|kind| kind.is_on_hosts() && kind != StorageKind::Replicated)
     }
 
-    /// The memory that the platform and its storage take from each host, if the hosts are valid.
-    pub fn host_reserve(&self) -> Option<Memory> {
-        let plan = self.plan_without_vms(&mut FormErrors::default())?;
-        Some(host_reserve(&plan, plan.hosts.first()?).value)
-    }
-
-    /// The plan, or the errors of all inputs.
-    pub fn plan(&self) -> Result<Plan, FormErrors> {
+    /// The plan, or the errors of all inputs. Whatever the form does not show comes from `base`.
+    pub fn plan(&self, base: Option<&Plan>) -> Result<Plan, FormErrors> {
         let mut errors = FormErrors::default();
-        let plan = self.plan_without_vms(&mut errors);
-        let host_memory = inputs::host_memory(&self.memory).ok();
-        let vms = vm_rows::parse(&self.vms, host_memory, &mut errors);
-        match plan {
-            Some(plan) if errors.first_id().is_none() => Ok(Plan { vms, ..plan }),
-            _ => Err(errors),
+        let mut plan = base
+            .cloned()
+            .unwrap_or_else(|| Plan::empty("My cluster", PlatformId::HyperV2022));
+        match self.platform_key() {
+            None => errors.add(id::PLATFORM, "Select a platform."),
+            Some(key) if key == plan.platform_key() => {}
+            Some(key) => drop(plan.set_platform_key(key)),
         }
-    }
 
-    fn plan_without_vms(&self, errors: &mut FormErrors) -> Option<Plan> {
-        let platform = self.platform.ok_or_else(|| "Select a platform.".to_owned());
-        let platform = errors.check(id::PLATFORM, platform);
-        let count = errors.check(
-            id::HOSTS,
-            inputs::integer(&self.hosts, 1..=MAX_HOSTS as u32),
-        );
-        let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
-        let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
-        let mut plan = Plan::empty("My cluster", platform?);
-        plan.platform_version = self.version;
-        plan.storage.kind = self.storage();
-        if self.has_drives() {
-            let drives = errors.check(id::DRIVES, inputs::integer(&self.drives, 1..=MAX_DRIVES));
-            let size = errors.check(id::DRIVE_SIZE, parse_drive_size(&self.drive_size));
-            (plan.storage.drives, plan.storage.drive_size) = (Some(drives?), Some(size?));
-        }
-        plan.hosts.push(HostGroup {
-            count: count?,
-            ..HostGroup::new("host01", memory?, cores?)
+        plan.hosts = host_groups(&self.hosts, &plan.hosts, &mut errors);
+        plan.vms = vm_rows::parse(&self.vms, &plan.vms, &mut errors);
+        plan.network.link_speed = entered(&self.link).and_then(|text| {
+            errors.check(
+                id::LINK,
+                parse_bit_rate(text).map_err(|error| error.to_string()),
+            )
         });
-        Some(plan)
+        if base.map(Plan::storage_kind) != self.storage()
+            || Some(plan.storage_kind()) != self.storage()
+        {
+            (plan.storage.kind, plan.storage.protection) = (self.storage(), None);
+        }
+        if self.has_drives() {
+            plan.storage.drives = entered(&self.drives)
+                .and_then(|text| errors.check(id::DRIVES, inputs::integer(text, 1..=MAX_DRIVES)));
+            plan.storage.drive_size = entered(&self.drive_size)
+                .and_then(|text| errors.check(id::DRIVE_SIZE, parse_drive_size(text)));
+        }
+
+        match errors.first_id() {
+            None => Ok(plan),
+            Some(_) => Err(errors),
+        }
     }
 }
 
@@ -141,6 +193,42 @@ fn parse_drive_size(text: &str) -> Result<DiskSpace, String> {
         .ok()
         .filter(|size| sizes.contains(size));
     size.ok_or_else(|| format!("Enter a size up to {MAX_DRIVE_SIZE}, such as 3.84 TB or 960 GB."))
+}
+
+fn entered(text: &str) -> Option<&str> {
+    Some(text.trim()).filter(|text| !text.is_empty())
+}
+
+/// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
+fn host_groups(rows: &[Row], existing: &[HostGroup], errors: &mut FormErrors) -> Vec<HostGroup> {
+    let mut groups: Vec<HostGroup> = Vec::new();
+    for Size {
+        row,
+        count,
+        memory,
+        cpus,
+    } in HOSTS.parse(rows, errors)
+    {
+        let mut group = existing
+            .get(row)
+            .cloned()
+            .unwrap_or_else(|| HostGroup::new("host01", memory, cpus));
+        // An earlier row may have grown into this row's numbers.
+        if group.name.ends_with(|c: char| c.is_ascii_digit()) {
+            group.name = fresh_name(
+                groups.iter().map(|host| (host.name.as_str(), host.count)),
+                &group.name,
+                count,
+            );
+        }
+        groups.push(HostGroup {
+            count,
+            memory,
+            cores: cpus,
+            ..group
+        });
+    }
+    groups
 }
 
 #[cfg(test)]
@@ -161,7 +249,7 @@ mod tests {
             for kind in description_for(platform).storage_choices() {
                 let mut description = description_for(platform);
                 description.chosen_storage = Some(kind);
-                let plan = description.plan().expect("valid inputs");
+                let plan = description.plan(None).expect("valid inputs");
                 assert_eq!(
                     (plan.storage_kind(), plan.unsupported_storage()),
                     (kind, None)
@@ -187,10 +275,24 @@ mod tests {
     }
 
     #[test]
+    fn an_edit_changes_only_its_own_value() {
+        let mut plan = crate::example::plan();
+        plan.policy.tolerate = Some(2);
+        let mut form = ClusterDescription::from_plan(&plan).expect("a form");
+        form.vms[1][0] = "7".to_owned();
+        let edited = form.plan(Some(&plan)).expect("a plan");
+        plan.vms[1].count = 7;
+        assert_eq!(edited, plan);
+
+        plan.vms[0].current_hosts = vec![plan.hosts[0].name.clone()];
+        assert_eq!(ClusterDescription::from_plan(&plan), None);
+    }
+
+    #[test]
     fn rows_with_the_same_memory_get_distinct_names() {
         let mut description = description_for(PlatformId::Proxmox);
         description.vms.push(["3", "4", "8"].map(str::to_owned));
-        let plan = description.plan().expect("valid inputs");
+        let plan = description.plan(None).expect("valid inputs");
         let names: Vec<&str> = plan.vms.iter().map(|vm| vm.name.as_str()).collect();
         assert_eq!(names, ["vm-4g-01", "vm-64g-01", "vm-4g-11"]);
     }

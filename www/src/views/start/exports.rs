@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::browser::dom::pick_files;
 use crate::browser::{files, worker};
-use crate::kit::{Card, Icon};
+use crate::kit::{Card, CollapsibleCard, Icon};
 use crate::requests::collect::Script;
 use crate::requests::open::OpenError;
 use crate::state::{Action, Notice};
@@ -41,7 +41,7 @@ const SCRIPTS: [(&str, &str, Script, &str); 5] = [
 /// The card that opens files. The whole window accepts dropped files.
 pub fn drop_zone() -> Html {
     html! {
-        <Card title="Import your inventory" subtitle="An export also shows where each VM runs today.">
+        <Card title="Or import your inventory" subtitle="An export also shows where each VM runs today.">
             <div class="start-drop">
                 <span class="emblem">{ Icon::Upload.html() }</span>
                 <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file" }</small></p>
@@ -72,8 +72,8 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
         }
     };
     html! {
-        <Card title="How to get an export" subtitle="The scripts change nothing. Paste their output on this page." class="start-hints">
-            <dl>
+        <CollapsibleCard title="How to get an export" subtitle="The scripts change nothing. Paste their output on this page.">
+            <dl class="start-hints">
                 { for SCRIPTS.map(hint) }
                 <div><dt>{ "Nutanix" }</dt><dd>{ "Use a Prism or Nutanix Collector export." }</dd></div>
                 <div>
@@ -81,7 +81,7 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
                     <dd>{ "List the hosts (Host, Memory, Cores) and the VMs (VM, Memory, vCPUs, Host) in a spreadsheet." }</dd>
                 </div>
             </dl>
-        </Card>
+        </CollapsibleCard>
     }
 }
 

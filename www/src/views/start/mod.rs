@@ -1,28 +1,46 @@
-//! The start page, and the views that import or describe a cluster.
+//! The form that describes a cluster, and the ways to import one instead.
 
 mod description;
 mod exports;
+mod fields;
+mod form;
 mod params;
-mod quick_form;
-mod tasks;
 pub(super) mod vm_rows;
 
 use yew::prelude::*;
 
 use super::Page;
+use crate::browser::dom::value_of;
 use crate::kit::{Icon, empty_state};
-use quick_form::QuickForm;
-pub use tasks::start;
+use crate::state::{Action, ViewState};
+pub use description::ClusterDescription;
+use description::id;
+pub use exports::{drop_zone, hints};
+pub use form::ClusterForm;
 
-/// Renders the import card next to the quick form.
-pub fn check_my_cluster(page: Page<'_>) -> Html {
-    html! {
-        <div class="start-ways">
-            { exports::drop_zone() }
-            <QuickForm view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} />
-            { exports::hints(page.dispatch) }
-        </div>
+/// The action that takes over what the user has entered in the prerendered form.
+pub fn typed_before_start() -> Option<Action> {
+    let mut form = ClusterDescription::default();
+    form.set_platform(&value_of(&format!("#{}", id::PLATFORM))?);
+    form.link = value_of(&format!("[name={}]:checked", id::LINK))?;
+    for (table, rows) in [
+        (vm_rows::HOSTS, &mut form.hosts),
+        (vm_rows::VMS, &mut form.vms),
+    ] {
+        for (row, texts) in rows.iter_mut().enumerate() {
+            for (column, text) in texts.iter_mut().enumerate() {
+                *text = value_of(&format!("#{}", table.id(row, column)))?;
+            }
+        }
     }
+    (form != ClusterDescription::default()).then(|| show_new(params::write(&form)))
+}
+
+fn show_new(params: Vec<(String, String)>) -> Action {
+    Action::Navigate(ViewState {
+        params,
+        ..ViewState::default().with_view("new")
+    })
 }
 
 /// The overview's empty state, for a plan without hosts and VMs.

@@ -1,6 +1,6 @@
-//! Stores the quick form in URL parameters, so that it survives back navigation and reloads.
+//! Stores the form of a new cluster in URL parameters, so that it survives back navigation and reloads.
 
-use headroom::model::{PlatformId, PlatformVersion, StorageKind};
+use headroom::model::StorageKind;
 use headroom::settings::choices::Choice;
 
 use super::description::ClusterDescription;
@@ -9,14 +9,17 @@ use crate::percent::{escape, escape_row, unescape, unescape_cells};
 
 /// Encodes the form as URL parameters.
 pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
-    let version = form.version.map(PlatformVersion::key);
-    let platform = version.or(form.platform.map(|platform| platform.facts().key));
     let storage = form.chosen_storage.map(|kind| kind.word().key);
     let params = [
-        ("platform", platform.unwrap_or_default().to_owned()),
-        ("hosts", escape(&form.hosts)),
-        ("memory", escape(&form.memory)),
-        ("cores", escape(&form.cores)),
+        (
+            "platform",
+            form.platform_key().unwrap_or_default().to_owned(),
+        ),
+        (
+            "hostrows",
+            Vec::from_iter(form.hosts.iter().map(escape_row)).join(","),
+        ),
+        ("link", escape(&form.link)),
         ("storage", storage.unwrap_or_default().to_owned()),
         ("drives", escape(&form.drives)),
         ("drivesize", escape(&form.drive_size)),
@@ -33,14 +36,13 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
     let mut form = ClusterDescription::default();
     for (name, value) in params {
         match name.as_str() {
-            "platform" => {
-                form.version = PlatformVersion::from_key(value);
-                form.platform =
-                    PlatformId::from_key(value).or(form.version.map(PlatformVersion::base));
-            }
-            "hosts" => form.hosts = unescape(value),
-            "memory" => form.memory = unescape(value),
-            "cores" => form.cores = unescape(value),
+            "platform" => form.set_platform(value),
+            "hostrows" => form.hosts = value.split(',').take(MAX_ROWS).map(read_row).collect(),
+            "link" => form.link = unescape(value),
+            // Released addresses have one host size.
+            "hosts" => form.hosts[0][0] = unescape(value),
+            "memory" => form.hosts[0][1] = unescape(value),
+            "cores" => form.hosts[0][2] = unescape(value),
             "storage" => form.chosen_storage = StorageKind::of_key(value),
             "drives" => form.drives = unescape(value),
             "drivesize" => form.drive_size = unescape(value),
@@ -62,9 +64,9 @@ mod tests {
     #[test]
     fn any_typed_text_is_restored() {
         let form = ClusterDescription {
-            platform: Some(PlatformId::Proxmox),
+            platform: Some(headroom::PlatformId::Proxmox),
             chosen_storage: Some(StorageKind::Ceph),
-            hosts: "4 & 5".to_owned(),
+            hosts: vec![["4 & 5", "256", "1,2"].map(str::to_owned)],
             drive_size: "1,92 TB".to_owned(),
             vms: vec![["", "1,5", "a:ü%"].map(str::to_owned)],
             ..ClusterDescription::default()

@@ -1,8 +1,9 @@
-//! Rows of VM sizes, each with a count, memory and vCPUs.
+//! Rows of VM or host sizes, each with a count, memory and CPUs.
 
-use headroom::base::words::vms;
-use headroom::model::bounds::{MAX_VM_MEMORY, MAX_VMS};
-use headroom::model::{VmGroup, fresh_name};
+use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
+use headroom::base::words::capitalized;
+use headroom::model::bounds::{MAX_HOST_MEMORY, MAX_HOSTS, MAX_VM_MEMORY, MAX_VMS};
+use headroom::model::{VmGroup, VmMemory, fresh_name};
 use headroom::units::Memory;
 use yew::prelude::*;
 
@@ -13,15 +14,48 @@ use crate::kit::inputs::{self, FormErrors, TextInput};
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
 
-/// The texts of a row, in the order of [`COLUMNS`].
+/// The texts of a row, which are its count, memory and CPUs.
 pub type Row = [String; 3];
 
-/// Each column's input id suffix, header and unit.
-const COLUMNS: [(&str, &str, &str); 3] = [
-    ("count", "Count", ""),
-    ("memory", "Memory", "GiB"),
-    ("vcpus", "vCPUs", ""),
-];
+/// The labels and limits of a table.
+#[derive(Clone, Copy)]
+pub struct SizeTable {
+    prefix: &'static str,
+    noun: &'static str,
+    cpus: &'static str,
+    new_row: [&'static str; 3],
+    owner: MemoryOwner,
+    max_count: u64,
+    max_memory: Memory,
+}
+
+pub const VMS: SizeTable = SizeTable {
+    prefix: "size",
+    noun: "VM",
+    cpus: "vCPUs",
+    new_row: ["", "8", "2"],
+    owner: MemoryOwner::Vm,
+    max_count: MAX_VMS,
+    max_memory: MAX_VM_MEMORY,
+};
+
+pub const HOSTS: SizeTable = SizeTable {
+    prefix: "host-size",
+    noun: "host",
+    cpus: "Cores",
+    new_row: ["", "512", "32"],
+    owner: MemoryOwner::Host,
+    max_count: MAX_HOSTS,
+    max_memory: MAX_HOST_MEMORY,
+};
+
+/// A valid row with a count.
+pub struct Size {
+    pub row: usize,
+    pub count: u32,
+    pub memory: Memory,
+    pub cpus: u32,
+}
 
 /// The id for errors that concern the table as a whole.
 pub const TABLE_ID: &str = "vm-rows";
@@ -32,99 +66,165 @@ pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
     rows.map(|row| row.map(str::to_owned)).to_vec()
 }
 
-fn id(row: usize, column: usize) -> String {
-    format!("size-{}-{}", row + 1, COLUMNS[column].0)
+/// The name of the first VM of this size.
+fn generated_name(memory: Memory) -> String {
+    format!("vm-{}g-01", memory.gib().ceil() as u64)
 }
 
-/// Converts the rows to VM groups. Rows without a count are skipped, and no VM may exceed `host_memory`.
-pub fn parse(rows: &[Row], host_memory: Option<Memory>, errors: &mut FormErrors) -> Vec<VmGroup> {
+/// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
+pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec<VmGroup> {
     let mut groups: Vec<VmGroup> = Vec::new();
-    let mut is_blank = true;
-    for (row, [count, memory, vcpus]) in rows.iter().enumerate() {
-        let count =
-            inputs::integer(count, 0..=MAX_VMS as u32).or_else(|error| match count.trim() {
-                "" => Ok(0),
-                _ => Err(error),
-            });
-        if count == Ok(0) {
-            continue;
-        }
-        is_blank = false;
-        let memory = inputs::memory(memory, MAX_VM_MEMORY).and_then(|memory| match host_memory {
-            Some(host) if memory > host => Err(format!(
-                "A VM of {memory} does not fit on a host of {host}. Correct one of the sizes."
-            )),
-            _ => Ok(memory),
-        });
-        let count = errors.check(&id(row, 0), count);
-        let memory = errors.check(&id(row, 1), memory);
-        let vcpus = errors.check(&id(row, 2), inputs::cpu_count(vcpus));
-        if let (Some(count), Some(memory), Some(vcpus)) = (count, memory, vcpus) {
+    for Size {
+        row,
+        count,
+        memory,
+        cpus,
+    } in VMS.parse(rows, errors)
+    {
+        let mut group = existing
+            .get(row)
+            .cloned()
+            .unwrap_or_else(|| VmGroup::new(&generated_name(memory), memory, cpus));
+        if group.name == generated_name(group.memory.assigned()) {
             let used_names = groups.iter().map(|vm| (vm.name.as_str(), vm.count));
-            let name = fresh_name(
-                used_names,
-                &format!("vm-{}g-01", memory.gib().ceil() as u64),
-                count,
-            );
-            groups.push(VmGroup {
-                count,
-                ..VmGroup::new(&name, memory, vcpus)
-            });
+            group.name = fresh_name(used_names, &generated_name(memory), count);
         }
-    }
-    if is_blank {
-        errors.add(&id(0, 0), "Enter the number of VMs for at least one size.");
-    } else if groups.iter().map(|vm| u64::from(vm.count)).sum::<u64>() > MAX_VMS {
-        errors.add(
-            &id(0, 0),
-            format!("Enter at most {} in total.", vms(MAX_VMS)),
-        );
+        if group.memory.assigned() != memory {
+            group.memory_in_use = group.memory_in_use.map(|in_use| in_use.min(memory));
+        }
+        groups.push(VmGroup {
+            count,
+            memory: VmMemory::Static(memory),
+            vcpus: cpus,
+            ..group
+        });
     }
     groups
 }
 
-/// The rows as inputs, and a button that adds one.
-pub fn table(rows: &[Row], errors: &FormErrors, onchange: &Callback<Vec<Row>>) -> Html {
-    let cell = |row: usize, column: usize| {
-        let (_, header, unit) = COLUMNS[column];
-        let before = rows.to_vec();
-        let oninput = onchange.reform(move |text| {
-            let mut rows = before.clone();
-            rows[row][column] = text;
-            rows
-        });
-        let (id, label) = (id(row, column), format!("VM size {}: {header}", row + 1));
-        let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
-        input
-            .placeholder(if column == 0 { "0" } else { "" })
-            .in_row(errors)
-    };
-    let line = |row: usize| {
+impl SizeTable {
+    /// The ID of an input.
+    pub fn id(self, row: usize, column: usize) -> String {
+        format!(
+            "{}-{}-{}",
+            self.prefix,
+            row + 1,
+            ["count", "memory", "vcpus"][column]
+        )
+    }
+
+    /// The texts of a row. Memory has a unit only if a bare number would be inexact or ambiguous.
+    pub fn row(self, count: u32, memory: Memory, cpus: u32) -> Row {
+        let bare = memory.gib().round().to_string();
+        let memory = if self.parse_memory(&bare) == Ok(memory) {
+            bare
+        } else {
+            memory.exact()
+        };
+        [count.to_string(), memory, cpus.to_string()]
+    }
+
+    fn parse_memory(self, text: &str) -> Result<Memory, String> {
+        // A VM that is larger than any host is reported by the result.
+        match ambiguous_memory_warning(text, self.owner).filter(|_| self.owner == MemoryOwner::Host)
+        {
+            Some(warning) => Err(warning),
+            None => inputs::memory(text, self.max_memory),
+        }
+    }
+
+    /// Parses the rows that have a count.
+    pub fn parse(self, rows: &[Row], errors: &mut FormErrors) -> Vec<Size> {
+        let mut sizes = Vec::new();
+        for (row, [count, memory, cpus]) in
+            rows.iter().enumerate().filter(|(_, row)| has_count(row))
+        {
+            let count = errors.check(
+                &self.id(row, 0),
+                inputs::integer(count, 0..=self.max_count as u32),
+            );
+            let memory = errors.check(&self.id(row, 1), self.parse_memory(memory));
+            let cpus = errors.check(&self.id(row, 2), inputs::cpu_count(cpus));
+            if let (Some(count), Some(memory), Some(cpus)) = (count, memory, cpus) {
+                sizes.push(Size {
+                    row,
+                    count,
+                    memory,
+                    cpus,
+                });
+            }
+        }
+
+        if !rows.iter().any(has_count) {
+            errors.add(
+                &self.id(0, 0),
+                format!("Enter the number of {}s for at least one size.", self.noun),
+            );
+        } else if sizes.iter().map(|size| u64::from(size.count)).sum::<u64>() > self.max_count {
+            errors.add(
+                &self.id(0, 0),
+                format!(
+                    "Enter at most {} {}s in total.",
+                    headroom::units::count(self.max_count),
+                    self.noun
+                ),
+            );
+        }
+        sizes
+    }
+
+    /// The rows as inputs, and a button that adds one.
+    pub fn table(self, rows: &[Row], errors: &FormErrors, onchange: &Callback<Vec<Row>>) -> Html {
+        let headers = ["Count", "Memory", self.cpus];
+        let cell = |row: usize, column: usize| {
+            let (header, unit) = (headers[column], ["", "GiB", ""][column]);
+            let before = rows.to_vec();
+            let oninput = onchange.reform(move |text| {
+                let mut rows = before.clone();
+                rows[row][column] = text;
+                rows
+            });
+            let (id, label) = (
+                self.id(row, column),
+                format!("{} size {}: {header}", capitalized(self.noun), row + 1),
+            );
+            let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
+            input
+                .placeholder(if column == 0 { "0" } else { "" })
+                .in_row(errors)
+        };
+        let line = |row: usize| {
+            html! {
+                <div class="vm-sizes-row">
+                    { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }
+                    { for (0..headers.len()).map(|column| errors.message(&self.id(row, column))) }
+                </div>
+            }
+        };
+        let add = {
+            let before = rows.to_vec();
+            onchange.reform(move |_: MouseEvent| {
+                focus_soon(self.id(before.len(), 0));
+                let mut rows = before.clone();
+                rows.push(self.new_row.map(str::to_owned));
+                rows
+            })
+        };
+        let [count, memory, vcpus] = headers.map(|header| html! { <small>{ header }</small> });
         html! {
-            <div class="vm-sizes-row">
-                { cell(row, 0) }<span class="soft" aria-hidden="true">{ "×" }</span>{ cell(row, 1) }{ cell(row, 2) }
-                { for (0..COLUMNS.len()).map(|column| errors.message(&id(row, column))) }
+            <div class="vm-sizes">
+                <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }</div>
+                { for (0..rows.len()).map(line) }
+                { errors.message(TABLE_ID) }
+                if rows.len() < MAX_ROWS {
+                    <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ format!("Add a {} size", self.noun) }</button>
+                }
             </div>
         }
-    };
-    let add = {
-        let before = rows.to_vec();
-        onchange.reform(move |_: MouseEvent| {
-            focus_soon(id(before.len(), 0));
-            let mut rows = before.clone();
-            rows.push(["", "8", "2"].map(str::to_owned));
-            rows
-        })
-    };
-    let [count, memory, vcpus] = COLUMNS.map(|(_, header, _)| html! { <small>{ header }</small> });
-    html! {
-        <div class="vm-sizes">
-            <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }</div>
-            { for (0..rows.len()).map(line) }
-            { errors.message(TABLE_ID) }
-            if rows.len() < MAX_ROWS {
-                <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ "Add a VM size" }</button>
-            }
-        </div>
     }
+}
+
+/// Whether a row's count is neither empty nor zero.
+pub fn has_count(row: &Row) -> bool {
+    !row[0].trim().trim_start_matches('0').is_empty()
 }

@@ -22,7 +22,7 @@ pub fn view(page: Page<'_>) -> Html {
     };
     // As an appendix of the report, the view has no form.
     if page.model.route().key != "add" {
-        return html! { <>{ growth::headroom_card(page, answers) }{ growth::forecast_and_advice(page, answers) }</> };
+        return html! { <>{ growth::headroom_card(page, answers) }{ growth::forecast(page, answers) }</> };
     }
     let view_state = page.model.view_state.clone();
     let rows = VmRows::from_view_state(&view_state, answers.probe_vm);
@@ -46,7 +46,7 @@ pub fn view(page: Page<'_>) -> Html {
                 }
                 if !leads_with_headroom { { growth::headroom_card(page, answers) } }
             </div>
-            { growth::forecast_and_advice(page, answers) }
+            { growth::forecast(page, answers) }
         </>
     }
 }

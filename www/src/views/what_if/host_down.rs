@@ -1,5 +1,8 @@
 //! The view “A host is down”, which also drains or retires hosts.
 
+use crate::views::failure::{Revision, ScenarioTable};
+use crate::views::tolerance::ToleranceTable;
+use crate::views::topic::Topic;
 use headroom::base::words::counted;
 use headroom::format::export::commands::file_extension;
 use headroom::model::CheckKind;
@@ -10,9 +13,7 @@ use yew::prelude::*;
 
 use super::host_choice::{self, Host};
 use super::parts::{headline, memory_card, result_panel, steps};
-use crate::kit::{
-    Card, CollapsibleCard, Icon, check_state, empty_state, facts, sends, status_pill, use_request,
-};
+use crate::kit::{Card, CollapsibleCard, check_state, facts, sends, status_pill, use_request};
 use crate::page::{Opened, Page};
 use crate::report::what_if::departure::{Departure, DepartureKind};
 use crate::report::what_if::locations::VmLocation;
@@ -26,9 +27,9 @@ const INITIAL_LOCATION_ROWS: usize = 8;
 
 /// Renders the host selector, and the steps for the selected hosts.
 pub fn view(page: Page<'_>) -> Html {
-    if page.model.answers().is_none() {
+    let Some(answers) = page.model.answers() else {
         return page.no_results();
-    }
+    };
     let plan = page.model.assessed_plan();
     let (hosts, choice) = (
         host_choice::hosts(plan),
@@ -45,12 +46,13 @@ pub fn view(page: Page<'_>) -> Html {
         choice.corrections.push((vm, host));
         choice
     });
-    let hint = "You get the steps in order, their commands, and the risk of another failure.";
+
     html! {
         <>
+            { released_section(page) }
             { controls }
             if request.hosts.is_empty() {
-                { empty_state(Icon::Servers, "Select a host", hint, Html::default()) }
+                <section class="card sim-panel"><ScenarioTable revision={Revision::new(answers)} dispatch={page.dispatch} /></section>
             } else {
                 <DepartureResult {request} {hosts} {oncorrect} extension={file_extension(plan.platform)} dispatch={page.dispatch} open={page.open} />
             }
@@ -231,5 +233,18 @@ fn risk_card(title: &str, summary: &Summary) -> Html {
             </p>
             { facts(checks.map(|check| (check.label().to_owned(), check_state(check)))) }
         </Card>
+    }
+}
+
+/// The appendix of the report that a released address opens here.
+fn released_section(page: Page<'_>) -> Html {
+    match page.model.view_state.view.as_str() {
+        "failures" => {
+            html! { <><Card title="Failures tolerated"><ToleranceTable /></Card><Topic topic="pairs" title="Pairs of hosts" /></> }
+        }
+        "outage" => {
+            html! { <><Topic topic="outage" title="Outage time" /><Topic topic="year" title="Yearly downtime" /></> }
+        }
+        _ => Html::default(),
     }
 }

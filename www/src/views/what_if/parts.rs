@@ -1,6 +1,6 @@
 //! Renders the headline, the numbered steps and the memory chart of a what-if analysis.
 
-use headroom::base::words::counted;
+use crate::views::failure::omitted_note;
 use headroom_text::report::change::ChangeLine;
 use headroom_text::report::what_if::headlines::Headline;
 use headroom_text::report::what_if::instructions::Instruction;
@@ -67,12 +67,6 @@ pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
 
 /// A card that charts the memory use of each host.
 pub fn memory_card(title: &'static str, chart: &LoadChart) -> Html {
-    let omitted = match chart.omitted {
-        0 => String::new(),
-        number => format!(
-            "{} not shown.",
-            counted(number as u64, "more host is", "more hosts are")
-        ),
-    };
+    let omitted = omitted_note(chart);
     html! { <Card {title}>{ load_chart(chart, &[]) }{ load_legend(chart, &omitted) }</Card> }
 }

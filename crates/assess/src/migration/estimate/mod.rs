@@ -102,22 +102,32 @@ impl Estimate {
 impl Scenario {
     fn new(request: &EstimateRequest, workload: WorkloadProfile) -> Scenario {
         let (plan, vm) = (request.plan(), request.vm(workload));
+        let links = links::compare(request, &vm);
+        Scenario {
+            required_link: links::required(request, &vm, &links),
+            links,
+            ..Scenario::in_plan(&plan, vm)
+        }
+    }
+
+    /// The times of a VM with a plan's settings, without the comparison of links.
+    #[doc(hidden)]
+    pub fn in_plan(plan: &crate::model::Plan, vm: VmGroup) -> Scenario {
         let (environment, inputs) = (
-            Environment::from_plan(&plan),
+            Environment::from_plan(plan),
             VmInputs::from_group(&vm, plan.platform),
         );
-        let links = links::compare(request, &vm);
         Scenario {
             inputs,
             disk_copy: environment.disk_copy(&inputs, 1),
             times: vm_times(&environment, &inputs),
-            ranges: RangeSampler::from_plan(&plan).downtime(&vm),
+            ranges: RangeSampler::from_plan(plan).downtime(&vm),
             finishing: LiveSampler::new(&environment).finishing_ranges(&vm),
             matters_most: ranges::most_influential_input(&environment, &vm),
             narrowing: narrowing::best(&environment, &vm),
             helps: convergence::changes(&environment, &inputs),
-            required_link: links::required(request, &vm, &links),
-            links,
+            required_link: None,
+            links: Vec::new(),
             vm,
         }
     }

@@ -156,12 +156,21 @@ impl EstimateRequest {
             count: HOSTS,
             ..HostGroup::new("host1", self.memory.times(2), 16)
         });
-        plan.network.link_speed = self.link_speed;
-        plan.network.links = self.links;
-        plan.network.streams = self.streams;
-        plan.network.downtime_limit = self.downtime_limit;
-        plan.network.setup = self.setup;
-        (plan.storage.read, plan.storage.write) = (self.storage, self.storage);
+        self.applied_to(plan)
+    }
+
+    /// The plan with the network and storage settings that this request specifies.
+    #[doc(hidden)]
+    pub fn applied_to(&self, mut plan: Plan) -> Plan {
+        let network = &mut plan.network;
+        network.link_speed = self.link_speed.or(network.link_speed);
+        network.links = self.links.or(network.links);
+        network.streams = self.streams.or(network.streams);
+        network.downtime_limit = self.downtime_limit.or(network.downtime_limit);
+        network.setup = self.setup.or(network.setup);
+        if self.storage.is_some() {
+            (plan.storage.read, plan.storage.write) = (self.storage, self.storage);
+        }
         if let Some(version) = self.platform_version {
             plan.set_platform_key(version.key());
         }

@@ -1,0 +1,220 @@
+//! View data for the placement board, which draws the VMs of each host to scale.
+//!
+//! A *block* is one VM, or several that must run together. Blocks and hosts are identified by their positions.
+
+use std::cmp::Reverse;
+
+use headroom::base::sorting::sort_by_key;
+use headroom::base::words::vms;
+use headroom::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom::model::Plan;
+use headroom::units::{Memory, count};
+use serde::{Deserialize, Serialize};
+
+use super::load::gib;
+
+/// The most VM groups that get a column of counts.
+const MAX_COLUMNS: usize = 6;
+
+/// The most sizes that the description of a host lists.
+const MAX_SIZES: usize = 4;
+
+/// The hosts and the blocks of a cluster.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Board {
+    pub hosts: Vec<BoardHost>,
+    pub blocks: Vec<VmBlock>,
+    /// The label and the blocks of each VM group. Empty if VMs are not edited by count.
+    pub columns: Vec<(String, Vec<usize>)>,
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct BoardHost {
+    pub label: String,
+    pub usable_kib: i64,
+    pub is_in_service: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct VmBlock {
+    pub name: String,
+    /// The configured memory of each VM.
+    pub sizes: Vec<Memory>,
+    /// The memory that the block takes on a host.
+    pub kib: i64,
+}
+
+impl VmBlock {
+    pub fn memory(&self) -> Memory {
+        self.sizes.iter().copied().fold(Memory::ZERO, Memory::plus)
+    }
+}
+
+/// The host of each block.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Layout(pub Vec<Option<usize>>);
+
+impl Layout {
+    pub fn new(placement: &Placement) -> Layout {
+        Layout(
+            placement
+                .0
+                .iter()
+                .map(|host| host.map(HostIndex::position))
+                .collect(),
+        )
+    }
+
+    pub fn placement(&self) -> Placement {
+        Placement(
+            self.0
+                .iter()
+                .map(|host| host.map(|host| HostIndex(host as u32)))
+                .collect(),
+        )
+    }
+
+    /// Puts `number` of these blocks on a host, and leaves its others without one.
+    ///
+    /// It takes unplaced blocks first, and then those of the last hosts, so that counts can be entered from the top.
+    pub fn set_count(&mut self, blocks: &[usize], host: usize, number: usize) {
+        let mut blocks = blocks.to_vec();
+        sort_by_key(&mut blocks, |block| {
+            (self.0[*block] != Some(host), self.0[*block].map(Reverse))
+        });
+        for (rank, block) in blocks.into_iter().enumerate() {
+            if rank < number {
+                self.0[block] = Some(host);
+            } else if self.0[block] == Some(host) {
+                self.0[block] = None;
+            }
+        }
+    }
+}
+
+impl Board {
+    pub fn new(plan: &Plan, cluster: &Cluster) -> Board {
+        let hosts = cluster.host_indices().map(|host| BoardHost {
+            label: cluster.host_label(host),
+            usable_kib: cluster.host(host).capacity[Dimension::Memory],
+            is_in_service: cluster.host(host).in_service,
+        });
+        let blocks = cluster.unit_indices().map(|unit| VmBlock {
+            name: cluster.unit_name(unit),
+            sizes: cluster
+                .unit(unit)
+                .vms
+                .iter()
+                .map(|vm| plan.vms[cluster.vms[*vm].group].memory.assigned())
+                .collect(),
+            kib: cluster.kind_of(unit).running.demand[Dimension::Memory],
+        });
+        Board {
+            hosts: hosts.collect(),
+            blocks: blocks.collect(),
+            columns: columns(plan, cluster),
+        }
+    }
+
+    /// The blocks of each host, the largest first. A further list at the end has those without a host.
+    pub fn blocks_by_host(&self, layout: &Layout) -> Vec<Vec<usize>> {
+        let mut lists = vec![Vec::new(); self.hosts.len() + 1];
+        for (block, host) in layout.0.iter().enumerate() {
+            lists[host.unwrap_or(self.hosts.len())].push(block);
+        }
+        for blocks in &mut lists {
+            sort_by_key(blocks, |block| Reverse(self.blocks[*block].kib));
+        }
+        lists
+    }
+
+    pub fn used_kib(&self, blocks: &[usize]) -> i64 {
+        blocks.iter().map(|block| self.blocks[*block].kib).sum()
+    }
+
+    /// The memory in use, as in "89 of 240 GiB".
+    pub fn usage(&self, host: usize, blocks: &[usize]) -> String {
+        let used = count(gib(self.used_kib(blocks)));
+        match self.hosts.get(host) {
+            Some(host) if host.is_in_service => {
+                format!("{used} of {} GiB", count(gib(host.usable_kib)))
+            }
+            Some(_) => "Not in service".to_owned(),
+            None => format!("{used} GiB"),
+        }
+    }
+
+    /// The sizes of some blocks, as in "4 × 16 GiB, 3 × 8 GiB".
+    pub fn describe(&self, blocks: &[usize]) -> String {
+        let mut sizes: Vec<Memory> = blocks
+            .iter()
+            .flat_map(|block| self.blocks[*block].sizes.clone())
+            .collect();
+        sort_by_key(&mut sizes, |size| Reverse(*size));
+        let runs: Vec<String> = sizes
+            .chunk_by(PartialEq::eq)
+            .map(|run| format!("{} × {}", run.len(), run[0]))
+            .collect();
+        match runs.len() {
+            0 => "No VMs".to_owned(),
+            1..=MAX_SIZES => runs.join(", "),
+            _ => format!("{} of up to {}", vms(sizes.len() as u64), sizes[0]),
+        }
+    }
+}
+
+fn columns(plan: &Plan, cluster: &Cluster) -> Vec<(String, Vec<usize>)> {
+    if plan.vms.len() > MAX_COLUMNS || plan.vms.iter().all(|vm| vm.count <= 1) {
+        return Vec::new();
+    }
+
+    let mut groups: Vec<_> = plan.vms.iter().map(|vm| (vm, Vec::new())).collect();
+    for (block, unit) in cluster.units.iter().enumerate() {
+        let [vm] = unit.vms[..] else {
+            return Vec::new();
+        };
+        groups[cluster.vms[vm].group].1.push(block);
+    }
+    groups.retain(|(_, blocks)| !blocks.is_empty());
+    sort_by_key(&mut groups, |(vm, _)| Reverse(vm.memory.assigned()));
+
+    let has_equal_sizes = groups
+        .windows(2)
+        .any(|pair| pair[0].0.memory.assigned() == pair[1].0.memory.assigned());
+    groups
+        .into_iter()
+        .map(|(vm, blocks)| {
+            (
+                if has_equal_sizes {
+                    vm.name.clone()
+                } else {
+                    vm.memory.assigned().to_string()
+                },
+                blocks,
+            )
+        })
+        .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Layout;
+
+    #[test]
+    fn counts_that_are_entered_from_the_top_all_apply() {
+        for counts in [[0, 1, 5], [4, 2, 0], [3, 0, 3]] {
+            let mut layout = Layout([0, 0, 1, 1, 2, 2].map(Some).into());
+            for (host, number) in counts.into_iter().enumerate() {
+                layout.set_count(&[0, 1, 2, 3, 4, 5], host, number);
+            }
+            assert_eq!(
+                [0, 1, 2].map(|host| layout
+                    .0
+                    .iter()
+                    .filter(|other| **other == Some(host))
+                    .count()),
+                counts
+            );
+        }
+    }
+}

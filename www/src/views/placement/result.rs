@@ -1,0 +1,162 @@
+//! The status of the shown placement, and the buttons that act on it.
+
+use headroom::base::words::counted;
+use headroom::{Plan, Summary};
+use headroom_analysis::analysis::PlacementGoal;
+use yew::prelude::*;
+
+use crate::dialogs::exports::save;
+use crate::kit::{sends, status_pill, use_request};
+use crate::report::board::Layout;
+use crate::report::placement::PlacementReport;
+use crate::requests::placement::CheckPlacement;
+use crate::shared::{Shared, ShownPlan};
+use crate::state::{Action, Edit, ProposedChange};
+use crate::views::fixes::script_buttons;
+
+/// The unchanged plan, with which a placement is compared.
+#[derive(Clone, PartialEq)]
+pub struct ResultContext {
+    pub plan: ShownPlan,
+    pub summary: Summary,
+    /// Whether the plan specifies the host of every VM.
+    pub is_known: bool,
+    /// Whether the user describes where the VMs run now.
+    pub is_today: bool,
+    pub dispatch: Callback<Action>,
+}
+
+impl ResultContext {
+    /// The recommendation, or the optional even load.
+    pub fn proposal(&self, report: &PlacementReport, fixes_link: &Html) -> Html {
+        let (advice, proposal) = (&report.recommendation, report.proposal.as_ref());
+        if self.is_today && proposal.is_some() {
+            let title = if self.is_known {
+                "Where the VMs run today"
+            } else {
+                "Enter where the VMs run today"
+            };
+            return self.render(
+                title,
+                html! { &self.summary.headline },
+                proposal.map(|proposal| ("Proposed", &proposal.summary)),
+                Html::default(),
+            );
+        }
+
+        let is_optional =
+            proposal.is_some_and(|proposal| proposal.method == PlacementGoal::Rebalance);
+        let (title, explanation) = if is_optional {
+            ("Even out the load", "This is optional.")
+        } else {
+            (advice.title.as_str(), advice.explanation.as_str())
+        };
+        let actions = html! {
+            <>
+                if let Some(moved) = proposal.and_then(|proposal| proposal.moved_plan.as_ref()) {
+                    { self.accept_button(moved) }
+                    if is_optional {
+                        <button type="button" onclick={save(&self.plan.0, "moves", &self.dispatch)}>{ "Save its script" }</button>
+                    } else if self.is_known {
+                        { script_buttons(&advice.change, [&self.plan.0, &moved.0], &self.dispatch) }
+                    }
+                    <button type="button" onclick={save(&self.plan.0, "placement", &self.dispatch)}>{ "Download as CSV" }</button>
+                }
+                if advice.needs_other_fix { { fixes_link.clone() } }
+            </>
+        };
+        self.render(
+            title,
+            html! { explanation.to_owned() },
+            proposal.map(|proposal| ("This placement", &proposal.summary)),
+            actions,
+        )
+    }
+
+    /// Real moves are previewed. A description of the cluster goes into the plan.
+    fn accept_button(&self, changed: &Shared<Plan>) -> Html {
+        let record = Action::Edit(Edit::Replace(changed.0.clone()));
+        let (label, action) = match (self.is_today, self.is_known) {
+            (true, _) => ("Save as today's placement", record),
+            (false, false) => ("Use this placement", record),
+            (false, true) => (
+                "Preview this change",
+                Action::Preview(ProposedChange {
+                    before: self.plan.0.clone(),
+                    after: changed.0.clone(),
+                }),
+            ),
+        };
+        html! { <button type="button" class="primary" onclick={sends(&self.dispatch, action)}>{ label }</button> }
+    }
+
+    fn render(
+        &self,
+        title: &str,
+        explanation: Html,
+        other: Option<(&'static str, &Summary)>,
+        actions: Html,
+    ) -> Html {
+        let baseline = (
+            if self.is_known {
+                "Today"
+            } else {
+                "Even spread"
+            },
+            &self.summary,
+        );
+        let status = |(label, summary): (&'static str, &Summary)| html! { <span>{ label }{ " " }{ status_pill(summary) }</span> };
+        html! {
+            <div class="result-line">
+                <div aria-live="polite">
+                    <h2 class="big">{ title.to_owned() }</h2>
+                    <p class="soft">{ explanation }</p>
+                    <p class="inline placement-status">{ status(baseline) }{ for other.map(status) }</p>
+                </div>
+                <div class="inline no-print">{ actions }</div>
+            </div>
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct EditedResultProps {
+    pub context: ResultContext,
+    pub layout: Shared<Layout>,
+    pub on_discard: Callback<MouseEvent>,
+}
+
+/// The verdict for the user's own placement.
+#[component]
+pub fn EditedResult(props: &EditedResultProps) -> Html {
+    let request = use_request(CheckPlacement(props.layout.clone()));
+    let unplaced = props
+        .layout
+        .0
+        .0
+        .iter()
+        .filter(|host| host.is_none())
+        .count() as u64;
+    let response = request.value.as_deref().filter(|_| !request.is_stale);
+    let checked = response.and_then(Option::as_ref).filter(|_| unplaced == 0);
+    let explanation = match response {
+        _ if unplaced > 0 => {
+            html! { counted(unplaced, "VM has no host yet.", "VMs have no host yet.") }
+        }
+        Some(Some((_, summary))) => html! { &summary.headline },
+        Some(None) => html! { "The plan does not permit these hosts." },
+        None => html! { <span class="state">{ request.progress() }</span> },
+    };
+    let actions = html! {
+        <>
+            { for checked.map(|(plan, _)| props.context.accept_button(plan)) }
+            <button type="button" onclick={&props.on_discard}>{ "Discard my changes" }</button>
+        </>
+    };
+    props.context.render(
+        "Your placement",
+        explanation,
+        checked.map(|(_, summary)| ("This placement", summary)),
+        actions,
+    )
+}
