@@ -45,8 +45,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         }
     };
     if !cfg!(feature = "page") {
-        let text =
-            "This build of the CLI does not include the web app. Build it with “cargo xtask cli”.";
+        let text = "This build has no web app. In the source folder, run “cargo xtask serve” or “cargo xtask cli”.";
         return Err(Message::error(text).into());
     }
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, arguments.port))

@@ -9,7 +9,7 @@ use test_support::clusters::{seeds, varied_plan};
 
 #[test]
 fn a_drain_has_the_moves_and_the_time_of_its_wave() {
-    for seed in seeds(&Vec::from_iter(0..24), 0) {
+    for seed in seeds(&[], 24) {
         let plan = varied_plan(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         let answers = analysis.answers().unwrap();

@@ -5,6 +5,7 @@
 mod collected;
 mod consistency;
 mod drains;
+mod edge_cases;
 mod followed_exports;
 mod format;
 mod layers;

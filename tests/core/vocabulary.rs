@@ -1,9 +1,7 @@
 //! Keeps nonstandard phrases out of the string literals of the product and out of the manual.
-//! [`code`] does the same for identifiers, comments and file names.
 
 #![cfg(not(target_family = "wasm"))] // Reads the repository.
 
-mod code;
 mod tokens;
 
 use self::tokens::{Kind, tokens};

@@ -46,7 +46,7 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
   const dialogs = {
     Share: button('Share'),
     Export: () => chooseFromMenu(page, 'Export…'),
-    'Other examples…': () => chooseFromMenu(page, 'Other examples…'),
+    'Examples…': () => chooseFromMenu(page, 'Examples…'),
     'Plans in this browser…': () => chooseFromMenu(page, 'Plans in this browser…'),
     'More migration settings…': async () => {
       await openView(page, 'migration');

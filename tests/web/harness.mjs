@@ -114,6 +114,7 @@ export async function launchBrowser(t, options = {}) {
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
   await context.addInitScript(defineStoredPlan);
+  context.setDefaultTimeout(8000); // TEMP
   return context;
 }
 
@@ -207,15 +208,14 @@ export const settled = (page) =>
 /** The section and tab of each route. */
 export const ROUTES = {
   overview: ['Overview'],
-  hosts: ['Failover', 'Simulate'],
   down: ['Failover', 'A host is down'],
   add: ['Failover', 'Add VMs'],
-  size: ['Failover', 'Size new hosts'],
+  size: ['Sizing'],
   checks: ['Failover', 'Checks'],
-  calculator: ['Migration', 'Calculator'],
-  migration: ['Migration', 'All VMs'],
+  calculator: [],
+  migration: ['Migration', 'Downtime'],
   maintenance: ['Migration', 'Patch window'],
-  placement: ['Placement', 'Current and proposed'],
+  placement: ['Placement', 'VMs by host'],
   affinity: ['Placement', 'Affinity rules'],
   plan: ['Inventory', 'Hosts'],
   'plan/vms': ['Inventory', 'VMs'],
@@ -227,7 +227,6 @@ export const ROUTES = {
   short: [],
   compare: [],
   clusters: [],
-  start: [],
   new: [],
 };
 
@@ -239,8 +238,10 @@ export const MERGED = {
   calibrate: 'migration',
   moves: 'placement',
   report: 'short',
-  failures: 'hosts',
-  outage: 'hosts',
+  start: 'new',
+  hosts: 'down',
+  failures: 'down',
+  outage: 'down',
   growth: 'add',
   present: 'short',
 };

@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { accessibilityProblems, journey, launchBrowser, openPage, openView, repository, servePage, verdictOf } from './harness.mjs';
+import { accessibilityProblems, journey, launchBrowser, openPage, repository, servePage, verdictOf } from './harness.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const field = (page, name) => page.getByLabel(name, { exact: true });
-const storageTypes = (page) => page.getByRole('group', { name: 'Storage type' }).getByRole('button').allInnerTexts();
+const storageTypes = (page) => field(page, 'Storage').locator('option').allInnerTexts();
 
 /** The error that describes a field. */
 async function errorOf(page, name) {
@@ -15,42 +15,38 @@ async function errorOf(page, name) {
   return page.locator(`#${(await input.getAttribute('aria-describedby')).split(' ').pop()}`).innerText();
 }
 
-/** Fills in and submits the form for four 256 GiB Proxmox VE hosts with 720 GiB of VMs. */
+/** Fills in the form for four 256 GiB Proxmox VE hosts with 720 GiB of VMs. */
 async function describeCluster(page, user, chooseStorage) {
   await user.select(field(page, 'Platform'), { label: 'Proxmox VE' });
-  await user.fill(field(page, 'Hosts'), '4');
-  await user.fill(field(page, 'Memory per host'), '256');
+  await user.fill(field(page, 'Host size 1: Count'), '4');
   await chooseStorage();
   await user.fill(field(page, 'VM size 1: Count'), '20');
   await user.fill(field(page, 'VM size 2: Count'), '24');
   await user.fill(field(page, 'VM size 3: Count'), '4');
-  await user.click(button(page, 'Check this cluster'));
 }
 
-test('four Proxmox hosts with Ceph and three VM sizes get their verdict in ten steps', async (t) => {
+test('four Proxmox hosts with Ceph and three VM sizes get their verdict in seven steps', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   const capacity = page.locator('[data-check=capacity]');
 
   const user = journey();
-  await user.click(page.getByRole('link', { name: 'Check my cluster' }));
   await describeCluster(page, user, async () => {
-    await user.click(button(page, 'Ceph'));
+    await user.select(field(page, 'Storage'), { label: 'Ceph' });
     assert.equal(await field(page, 'Drives per host').inputValue(), '4');
     assert.equal(await field(page, 'Drive size').inputValue(), '3.84');
     await user.fill(field(page, 'Drives per host'), '6');
-    // Six OSDs of 8 GiB, and 2 GiB for Proxmox VE.
-    await page.locator('.quick-reserve').getByText('50 GiB').waitFor();
   });
   await verdictOf(page).getByText('Not safe').waitFor();
-  assert.equal(user.steps, 10);
+  assert.equal(user.steps, 7);
+  // Six OSDs of 8 GiB, and 2 GiB for Proxmox VE.
+  await page.locator('.quick-reserve').getByText('50 GiB').waitFor();
   assert.match(await capacity.innerText(), /Fail/);
   assert.match(await page.locator('header.top').innerText(), /Proxmox VE · Ceph · 4 hosts · 48 VMs/);
 
   // The same hosts have the capacity without Ceph, so its memory decided the verdict.
-  await openView(page, 'new');
-  await describeCluster(page, journey(), () => button(page, 'SAN or NAS').click());
-  await page.locator('.other-checks', { has: capacity }).locator('summary').click();
-  await capacity.getByText('Pass').waitFor();
+  await field(page, 'Storage').focus();
+  await field(page, 'Storage').selectOption({ label: 'SAN or NAS' });
+  await capacity.waitFor({ state: 'detached' });
 
   await page.locator('header.top').getByRole('button', { name: 'Undo' }).click();
   await capacity.getByText('Fail', { exact: true }).waitFor();
@@ -60,31 +56,29 @@ test('four Proxmox hosts with Ceph and three VM sizes get their verdict in ten s
 
 test('the form offers the storage of its platform, marks bad input, and provides the collection scripts', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/new' });
-  await button(page, 'Check this cluster').click();
+  await field(page, 'VM size 1: Count').fill('3');
   assert.equal(await errorOf(page, 'Platform'), 'Select a platform.');
-  assert.match(await errorOf(page, 'VM size 1: Count'), /at least one size/);
 
   await field(page, 'Platform').selectOption('vsphere-8');
-  await button(page, 'vSAN ESA').waitFor();
+  await field(page, 'Storage').waitFor();
   assert.deepEqual(await storageTypes(page), ['SAN or NAS', 'vSAN OSA', 'vSAN ESA', 'Nutanix']);
   assert.equal(await field(page, 'Drives per host').count(), 0);
   await field(page, 'Platform').selectOption('azure-local');
-  await page.getByText('Storage Spaces Direct, part of Azure Local').waitFor();
-  assert.deepEqual(await storageTypes(page), []);
+  assert.deepEqual(await storageTypes(page), ['Storage Spaces Direct']);
 
   await field(page, 'Drives per host').fill('0');
-  await field(page, 'Hosts').fill('four');
+  await field(page, 'Host size 1: Count').fill('four');
   await button(page, 'Add a VM size').click();
   await field(page, 'VM size 4: Count').fill('5');
-  await field(page, 'VM size 4: Memory').fill('8192');
-  await button(page, 'Check this cluster').click();
-  await field(page, 'Hosts').and(page.locator(':focus')).waitFor();
-  assert.equal(await errorOf(page, 'Hosts'), 'Enter a whole number from 1 to 1,000.');
+  await field(page, 'Host size 1: Memory').fill('262144');
+  assert.equal(await errorOf(page, 'Host size 1: Count'), 'Enter a whole number from 0 to 1,000.');
   assert.match(await errorOf(page, 'Drives per host'), /from 1 to/);
-  assert.match(await errorOf(page, 'VM size 4: Memory'), /does not fit on a host of 256 GiB/);
+  assert.match(await errorOf(page, 'Host size 1: Memory'), /If you mean 256 GiB/);
   assert.equal(await field(page, 'VM size 4: Count').inputValue(), '5');
   assert.deepEqual(await accessibilityProblems(page), []);
 
+  await page.evaluate(() => { location.hash = '/new'; });
+  await page.getByText('How to get an export').click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Save proxmox-ve.sh').click()]);
   assert.equal(download.suggestedFilename(), 'proxmox-ve.sh');
   assert.deepEqual(await readFile(await download.path()), await readFile(join(repository, 'docs/collect/proxmox-ve.sh')));

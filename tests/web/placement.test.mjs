@@ -3,10 +3,12 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
+
+const statuses = (page) => page.locator('.placement-status');
 
 async function download(page, control) {
   const [file] = await Promise.all([page.waitForEvent('download'), control.click()]);
@@ -30,15 +32,16 @@ test('a plan without a current placement can export, adopt and undo the proposed
   assert.equal(lines[0], '\ufeffVM,Host now,Host planned,Restarts on,Status now,Status planned');
   assert.equal(lines.length, 121);
 
-  const vms = partOf(page, 'Host of each VM');
+  const vms = partOf(page, 'VMs on each host');
+  await vms.getByText('All VMs by name').click();
   await vms.getByRole('searchbox').fill('web07');
   await vms.getByText('1–1 of 1 found').waitFor();
 
-  await button(page, 'Adopt this placement').click();
+  await button(page, 'Use this placement').click();
   await page.getByRole('heading', { name: 'No VM needs to move' }).waitFor();
-  await partOf(page, 'Current placement').getByText('Any 1 of 12 hosts can fail.').waitFor();
+  await statuses(page).getByText('Today Safe').waitFor();
   await page.getByRole('button', { name: 'Undo' }).first().click();
-  await partOf(page, 'Current placement').getByText('Not specified').waitFor();
+  await statuses(page).getByText('Even spread Safe').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -61,10 +64,9 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
 
   await openView(page, 'placement');
   await page.getByRole('heading', { name: title }).waitFor();
-  const status = (card) => partOf(page, card).locator('.placement-status .inline').textContent();
-  assert.equal(await status('Current placement'), 'TodayNot safe');
-  assert.match(await status('Proposed placement'), /^After this change(Safe|Tight)$/);
-  const first = partOf(page, 'Host of each VM').locator('tbody tr').first();
+  assert.match(await statuses(page).textContent(), /^Today Not safeThis placement (Safe|Tight)$/);
+  await page.getByText('All VMs by name').click();
+  const first = partOf(page, 'VMs on each host').locator('tbody tr').first();
   assert.match(await first.innerText(), new RegExp(`^${vm}\\s+h[12]\\s+${host}`));
 
   const steps = page.getByRole('table', { name: 'Moves, in order' }).locator('tbody tr');
@@ -76,7 +78,7 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   await page.locator('#view.is-preview').waitFor();
   await openView(page, 'placement');
   await page.getByRole('heading', { name: title }).waitFor();
-  assert.equal(await status('Current placement'), 'TodayNot safe');
+  assert.match(await statuses(page).textContent(), /^Today Not safeThis placement (Safe|Tight)$/);
   assert.deepEqual(problems, []);
 });
 
@@ -90,5 +92,67 @@ test('an even load is optional, and states its status', async (t) => {
   await button(page, 'Even load').click();
   const script = await download(page, button(page, 'Save its script'));
   assert.match(script.text, /Status before: Safe.*Status after: Safe/s);
+  assert.deepEqual(problems, []);
+});
+
+async function openBoard(t, plan) {
+  const opened = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/placement' });
+  await opened.page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
+  await opened.page.getByText('Opened “plan.json”').waitFor();
+  await settled(opened.page);
+  return opened;
+}
+
+test('VMs move by count, by dragging and by keyboard, and the status follows', async (t) => {
+  const vms = [{ name: 'db', memoryMib: 48 * 1024, vcpus: 1 }, { name: 'web1', count: 2, memoryMib: 24 * 1024, vcpus: 1 }];
+  const { page, problems } = await openBoard(t, { ...plain([64, 64, 64], []), vms });
+  const count = (host, size) => page.getByLabel(`${host}: VMs of ${size} GiB`);
+  const status = (text) => statuses(page).getByText(new RegExp(`^This placement (${text})$`)).waitFor();
+  const bar = (host) => page.locator(`#board-bar-${host}`);
+
+  await button(page, 'Today').click();
+  await count('h0', 48).fill('1');
+  await count('h1', 24).fill('2');
+  await status('Safe|Tight');
+  await count('h1', 24).fill('1');
+  await page.getByText('1 VM has no host yet.').waitFor();
+  assert.equal(await button(page, "Save as today's placement").count(), 0);
+  await count('h2', 24).fill('1');
+  await status('Not safe');
+
+  const [track, block] = [await bar(0).locator('.track').boundingBox(), await bar(0).locator('.vm').boundingBox()];
+  assert.ok(Math.abs(block.width / track.width - 0.75) < 0.01, 'db takes 48 of 64 GiB');
+  await bar(2).locator('.vm').hover();
+  await page.mouse.down();
+  const target = await bar(1).boundingBox();
+  await page.mouse.move(target.x + 300, target.y + 10, { steps: 12 });
+  await page.mouse.up();
+  await status('Safe|Tight');
+  assert.equal(await count('h1', 24).inputValue(), '2');
+
+  await bar(1).press('ArrowLeft');
+  await page.keyboard.press('ArrowDown');
+  await status('Not safe');
+  await bar(2).and(page.locator(':focus')).waitFor();
+  assert.deepEqual(await accessibilityProblems(page), []);
+  assert.doesNotMatch(await verdictOf(page).innerText(), /Not safe/);
+  await button(page, "Save as today's placement").click();
+  await verdictOf(page).getByText('Not safe').waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed', async (t) => {
+  const vms = Array.from({ length: 8_000 }, (_, index) => [2 + (index % 5), index % 64]);
+  const { page, problems } = await openBoard(t, plain(Array(64).fill(768), vms));
+  assert.equal(await page.locator('.board [data-host]').count(), 64);
+  await page.getByLabel('Find a VM').fill('v641');
+  const start = Date.now();
+  await page.getByLabel('Its host').selectOption({ label: 'h60' });
+  await page.getByText('1 VM on another host than today').waitFor();
+  const drawn = Date.now() - start;
+  await button(page, 'Preview this change').waitFor();
+  t.diagnostic(`drawn after ${drawn} ms, status after ${Date.now() - start} ms`);
+  await button(page, 'Preview this change').click();
+  await page.locator('#view.is-preview').getByText('h1 → h60').first().waitFor();
   assert.deepEqual(problems, []);
 });

@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { accessibilityProblems, chooseFromMenu, launchBrowser, openDetails, openField, openPage, openView, partOf, servePage } from './harness.mjs';
 
 async function openExample(page, name) {
-  await chooseFromMenu(page, 'Other examples…');
+  await chooseFromMenu(page, 'Examples…');
   await page.getByRole('button', { name }).click();
   await page.getByText('Opened the example.').waitFor();
 }

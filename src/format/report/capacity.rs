@@ -195,6 +195,8 @@ pub struct AfterFailure {
     /// `simulated` for a known scheduler; otherwise `stranding-order` or `example`. `null`: the
     /// cluster stops.
     pub predicted_by: Option<&'static str>,
+    /// The VMs that are expected to stay down with the platform's scheduler. `verdict` and `leftOver` describe the best restart plan instead.
+    pub expected_down: Vec<String>,
 }
 
 impl FailoverCapacity {
@@ -333,6 +335,11 @@ impl AfterFailure {
         };
         let prediction = result.predicted;
         AfterFailure {
+            expected_down: result
+                .expected
+                .vms(VmOutcome::FindsNoRoom)
+                .map(name)
+                .collect(),
             predicted: predicted_hosts(cluster, prediction.as_ref()),
             predicted_by: prediction.map(|prediction| match prediction.kind {
                 PredictionKind::Simulated => "simulated",

@@ -64,7 +64,7 @@ pub use change::ClusterChange;
 pub use clusters::{ClusterOfInventory, ClusterReport, Clusters};
 pub use hosts::HostMemory;
 pub use migration::Migration;
-pub use moves::{Moves, MovesProof, Step};
+pub use moves::{CheckedMoves, Moves, MovesProof, Step};
 pub use number::Number;
 pub use opened::{Opened, OpenedCluster, OpenedClusters, opened, opened_clusters};
 pub use options::{Effort, Options};
@@ -128,8 +128,10 @@ pub struct Sections {
     pub failover_capacity: FailoverCapacity,
     pub migration: Migration,
     pub placement: Placement,
-    /// The moves that make the cluster safe; `None`: not asked for.
+    /// The fewest moves after which the VMs fit, by capacity alone; `None`: not requested.
     pub moves: Option<Moves>,
+    /// The recommended moves by all checks, as in the text and the scripts; `None`: not requested.
+    pub checked_moves: Option<CheckedMoves>,
     /// `None` unless asked for.
     pub advice: Option<Advice>,
     /// `None` unless advice is asked for.
@@ -223,6 +225,7 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
         failover_capacity: FailoverCapacity::from_answers(answers, options, effort),
         migration: Migration::from_answers(plan, answers),
         placement,
+        checked_moves: options.moves.then(|| CheckedMoves::new(analysis)).flatten(),
         moves: options
             .moves
             .then(|| analysis.moves())

@@ -5,9 +5,11 @@ use serde::Serialize;
 use super::number::Number;
 use super::reason::Impossible;
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves as Found, Proof, fewest_moves};
+use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::cluster::Cluster;
 use crate::settings::Effort;
+use headroom_analysis::analysis::PlacementGoal;
 
 /// The moves that make the cluster safe.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -170,5 +172,37 @@ impl MovesProof {
                 placements: Number::count(placements),
             }),
         }
+    }
+}
+
+/// The recommended moves, and the status that they lead to.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct CheckedMoves {
+    /// The status after the moves, as in `summary.status`.
+    pub status: &'static str,
+    /// The moves in order. Empty if none is needed, none helps, or the current hosts are unknown.
+    pub steps: Vec<Step>,
+}
+
+impl CheckedMoves {
+    pub(super) fn new(analysis: &Analysis) -> Option<CheckedMoves> {
+        let mut result = CheckedMoves {
+            status: analysis.answers()?.summary().status.key(),
+            steps: Vec::new(),
+        };
+        if let Ok(change) = analysis.placement_change(PlacementGoal::Fewest)?
+            && let Some(route) = change.route()
+        {
+            result.status = change.after().status.key();
+            result.steps = route
+                .moves
+                .steps
+                .iter()
+                .map(|step| Step::new(&route.answers.cluster, step))
+                .collect();
+        }
+        Some(result)
     }
 }

@@ -104,7 +104,7 @@ impl WorkerRequest for ApplyRefinement {
 #[cfg(test)]
 mod tests {
     use super::{ApplyRefinement, RefineResults, Refinement, WorkerRequest};
-    use crate::requests::{WorkerCache, encode, run_sync};
+    use crate::requests::{WorkerCache, encode};
     use headroom::assess::assess;
     use headroom::base::Status;
     use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};

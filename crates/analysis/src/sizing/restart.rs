@@ -17,8 +17,8 @@ use crate::model::{Plan, RuleKind, member_name};
 use crate::settings::EffectivePolicy;
 use crate::units::{count, excerpt};
 
-/// Assumption: a larger soft rule only spreads its VMs, and is no reason to buy a host for each.
-pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 4;
+/// Assumption: a soft rule justifies a second host after the failures, but not one for each member.
+pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 2;
 
 /// The host count at which the largest VM restarts in any placement and order, and the reason.
 ///

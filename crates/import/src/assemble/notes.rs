@@ -1,8 +1,7 @@
 //! Stores the findings of an import in the plan, so that they decide its checks.
 //!
-//! A *finding* is an issue of one host or VM. [`report_findings`] groups findings into *problems*,
-//! the warnings of the import. [`add`] then stores each problem that affects a check as a *note* in
-//! the plan.
+//! Each warning that affects a check becomes a *note*. Its *subjects* are the hosts or VMs that it is
+//! about, by which a later update decides whether it still applies.
 //!
 //! The hosts and the VMs are the two *halves* of a plan, which can be imported separately.
 
@@ -26,113 +25,6 @@ const INCOMPLETE_CODES: [u16; 4] = [
     code::UNLISTED_NODE,
     code::LONGER_ROWS,
 ];
-
-/// Reports each issue of the selected hosts and VMs once, with their names.
-pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems) {
-    let hosts = selection.hosts.iter();
-    let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings, false));
-    report_by_issue(hosts, PlanPart::Hosts, problems);
-    let vms = selection.vms.iter();
-    let vms = vms.map(|(record, _)| {
-        (
-            &record.vm.name,
-            &record.findings,
-            record.vm.power == Power::Stopped,
-        )
-    });
-    report_by_issue(vms, PlanPart::Vms, problems);
-}
-
-/// The hosts or VMs that have one issue.
-struct IssueGroup {
-    issue: &'static Issue,
-    /// For powered-off VMs, the check that the issue affects if the plan counts them.
-    check_if_counted: Option<CheckKind>,
-    names: Vec<String>,
-    /// Each name with its values, such as "web1 (local1)".
-    labels: Vec<String>,
-}
-
-/// Reports one warning per issue. Each record is a name, its findings and whether it is powered off.
-fn report_by_issue<'a>(
-    records: impl Iterator<Item = (&'a String, &'a Vec<Finding>, bool)>,
-    half: PlanPart,
-    problems: &mut Problems,
-) {
-    let mut groups: Vec<IssueGroup> = Vec::new();
-    for (name, findings, is_stopped) in records {
-        for issue in distinct_issues(findings) {
-            let check = issue
-                .note
-                .map(|(check, _)| check)
-                .or(unconfirmed_check(issue.code));
-            let group = find_or_add(&mut groups, issue, check.filter(|_| is_stopped));
-            group.names.push(name.clone());
-            group.labels.push(label(name, findings, issue));
-        }
-    }
-    for IssueGroup {
-        issue,
-        check_if_counted,
-        names,
-        labels,
-    } in groups
-    {
-        let text = counted(names.len() as u64, issue.text.0, issue.text.1);
-        let cause = format!("{text}: {}.", first_few(labels.into_iter()));
-        let (problem, mark) = (
-            Problem::warning(issue.code, Place::Text, cause, issue.action),
-            problems.mark(),
-        );
-        match check_if_counted {
-            Some(check) => problems.push_about_stopped(problem, check),
-            None => problems.push_for(Origin::default(), problem, issue.note),
-        }
-        problems.attribute_to_names(mark, half, &names);
-    }
-}
-
-fn distinct_issues(findings: &[Finding]) -> Vec<&'static Issue> {
-    let mut issues = Vec::new();
-    for finding in findings {
-        if !issues.contains(&finding.issue) {
-            issues.push(finding.issue);
-        }
-    }
-    issues
-}
-
-fn find_or_add<'a>(
-    groups: &'a mut Vec<IssueGroup>,
-    issue: &'static Issue,
-    check_if_counted: Option<CheckKind>,
-) -> &'a mut IssueGroup {
-    let position = groups
-        .iter()
-        .position(|group| group.issue == issue && group.check_if_counted == check_if_counted)
-        .unwrap_or(groups.len());
-    if position == groups.len() {
-        groups.push(IssueGroup {
-            issue,
-            check_if_counted,
-            names: Vec::new(),
-            labels: Vec::new(),
-        });
-    }
-    &mut groups[position]
-}
-
-fn label(name: &str, findings: &[Finding], issue: &Issue) -> String {
-    let with_values = findings
-        .iter()
-        .filter(|finding| finding.issue == issue && !finding.value.is_empty());
-    let values: Vec<&str> = with_values.map(|finding| &*finding.value).collect();
-    if values.is_empty() {
-        excerpt(name)
-    } else {
-        format!("{} ({})", excerpt(name), list_names(&values))
-    }
-}
 
 /// Clears the subjects of a note unless each names exactly one host or VM. Duplicates have been numbered.
 fn drop_unclear_subjects(plan: &mut Plan) {

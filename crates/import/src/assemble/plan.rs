@@ -16,6 +16,7 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::findings;
 use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::platform::PlatformEvidence;
@@ -88,7 +89,7 @@ pub(crate) fn assemble(
     let vms_mark = problems.mark();
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
     problems.attribute_to_part(vms_mark, PlanPart::Vms);
-    notes::report_findings(&selection, &mut problems);
+    findings::report_findings(&selection, &mut problems);
     // An unrecognized table may contain the missing VMs.
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
         return Err(refusal.clone());

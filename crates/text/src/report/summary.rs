@@ -251,16 +251,16 @@ fn placement_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
 
 fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let (plan, times) = (analysis.plan(), &answers.migration);
-    let table = times_with_ranges(plan, times, MAX_ROWS);
+    // One more row shows whether any is left out. A row can cover several VM groups.
+    let mut table = times_with_ranges(plan, times, MAX_ROWS + 1);
+    let is_truncated = table.rows.len() > MAX_ROWS;
+    table.rows.truncate(MAX_ROWS);
     let mut blocks = notes([migration::takeaway(plan, times)]);
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));
     }
-    blocks.extend(truncation_note(
-        times.len(),
-        MAX_ROWS,
-        "more group",
-        "more groups",
+    blocks.extend(notes(
+        is_truncated.then(|| "VMs that migrate faster are not listed.".to_owned()),
     ));
     blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
     blocks

@@ -197,11 +197,14 @@ impl<'a> DowntimeModel<'a> {
         let host_failures: Vec<Result<EventDowntime, NeverStarts>> = failed_hosts
             .map(|host| self.host_failure_downtime(host, takeover, spare))
             .collect();
+        // After the cluster has stopped, the nodes boot again.
+        let boots = self.groups.values().map(|group| group.boot);
+        let slowest_boot = boots.max_by_key(|boot| boot.likely).unwrap_or(NO_DOWNTIME);
         let until_repaired = host_failures
             .iter()
             .filter(|result| result.is_err())
             .map(|_| EventDowntime {
-                time: repair_time(&self.operations),
+                time: repair_time(&self.operations).plus(slowest_boot),
                 others_take_over: false,
             });
         let until_repaired: Vec<EventDowntime> = until_repaired.collect();

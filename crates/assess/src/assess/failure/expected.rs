@@ -6,6 +6,7 @@
 
 use super::Failures;
 use crate::base::sorting::sort_by_key;
+use crate::cluster::Vm;
 use crate::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
 use crate::packing::bounds::Shortage;
 use crate::scheduler::{Prediction, PredictionKind};
@@ -42,39 +43,44 @@ impl Failures<'_> {
         best_case: &FailureOutcome,
         prediction: &Prediction,
     ) -> Option<(FailureOutcome, bool)> {
-        let simulator = &self.answers.simulator;
-        let is_simulated = prediction.kind == PredictionKind::Simulated;
+        let shortage = best_case
+            .lack
+            .as_ref()
+            .and_then(|deficiency| deficiency.shortage);
+        let starts_all_anyway =
+            best_case.verdict == Verdict::Fails && self.overcommits(prediction, shortage);
+        if starts_all_anyway && prediction.kind != PredictionKind::Simulated {
+            let decisions = self.spread_excess(best_case, prediction);
+            return Some((self.with_decisions(best_case, &decisions), true));
+        }
+        if !starts_all_anyway && !self.replaces_best_case(best_case, prediction) {
+            return None;
+        }
+
+        let decisions = [&prediction.restarts[..], &prediction.displaced].concat();
+        Some((
+            self.with_decisions(best_case, &decisions),
+            !prediction.overcommitted.is_empty(),
+        ))
+    }
+
+    /// Whether the prediction describes the failure better than the best restart plan does.
+    fn replaces_best_case(&self, best_case: &FailureOutcome, prediction: &Prediction) -> bool {
         let is_certain_failure = !prediction.succeeds() && self.is_certain(prediction);
-        let applies = if best_case.verdict == Verdict::Fails {
-            let overcommits = self.overcommits(
-                prediction,
-                best_case
-                    .lack
-                    .as_ref()
-                    .and_then(|deficiency| deficiency.shortage),
-            );
-            if overcommits && !is_simulated {
-                return Some((
-                    self.with_decisions(best_case, &self.spread_excess(best_case, prediction)),
-                    true,
-                ));
-            }
-            overcommits
-                || simulator.may_move_running_vms()
-                || is_certain_failure && !prediction.stranded.is_empty()
-        } else if best_case.moves.is_empty() && best_case.shed.is_empty() {
-            is_simulated || !prediction.succeeds()
-        } else {
-            // The policy permits moves and shutdowns that the scheduler may not make by itself.
-            is_certain_failure
-        };
-        applies.then(|| {
-            let decisions = [&prediction.restarts[..], &prediction.displaced].concat();
-            (
-                self.with_decisions(best_case, &decisions),
-                !prediction.overcommitted.is_empty(),
-            )
-        })
+
+        // Some VM stays down in any case. The prediction matters if it determines which one.
+        if best_case.verdict == Verdict::Fails {
+            let names_the_vms = is_certain_failure && !prediction.stranded.is_empty();
+            return names_the_vms || self.answers.simulator.may_move_running_vms();
+        }
+
+        // The policy permits moves and shutdowns that the scheduler may not make by itself.
+        if !best_case.moves.is_empty() || !best_case.shed.is_empty() {
+            return is_certain_failure;
+        }
+
+        // A successful example of an unknown scheduler is no more likely than the best plan.
+        prediction.kind == PredictionKind::Simulated || !prediction.succeeds()
     }
 
     /// The outcome if HA does nothing.
@@ -136,15 +142,10 @@ impl Failures<'_> {
             outcomes[*vm] = self.is_on(*vm, &best_case.failed).then_some(*outcome);
         }
         for (vm, host) in decisions {
-            outcomes[*vm] = match (*host, self.is_on(*vm, &best_case.failed)) {
-                (Some(host), true) if vms[*vm].is_stopped => Some(VmOutcome::HasRoom(host)),
-                (Some(host), true) => Some(VmOutcome::Restarts(host)),
-                (Some(host), false) => Some(VmOutcome::Moves(host)),
-                (None, _) if vms[*vm].restarts => Some(VmOutcome::FindsNoRoom),
-                (None, _) if vms[*vm].is_stopped => None,
-                (None, true) if vms[*vm].restarts_if_room => Some(VmOutcome::StaysDown),
-                (None, true) => Some(VmOutcome::NotRestarted),
-                (None, false) => Some(VmOutcome::ShutDown),
+            let has_lost_host = self.is_on(*vm, &best_case.failed);
+            outcomes[*vm] = match host {
+                Some(host) => Some(placed_outcome(&vms[*vm], *host, has_lost_host)),
+                None => unplaced_outcome(&vms[*vm], has_lost_host),
             };
         }
         let indexed = (0..).map(VmIndex).zip(outcomes);
@@ -195,5 +196,31 @@ impl Failures<'_> {
             reason: None,
             ..best_case.clone()
         }
+    }
+}
+
+/// The outcome for a VM to which the scheduler assigns a host.
+fn placed_outcome(vm: &Vm, host: HostIndex, has_lost_host: bool) -> VmOutcome {
+    if !has_lost_host {
+        VmOutcome::Moves(host)
+    } else if vm.is_stopped {
+        VmOutcome::HasRoom(host)
+    } else {
+        VmOutcome::Restarts(host)
+    }
+}
+
+/// The outcome for a VM that gets no host. `None` if it is unprotected and was not running.
+fn unplaced_outcome(vm: &Vm, has_lost_host: bool) -> Option<VmOutcome> {
+    if vm.restarts {
+        Some(VmOutcome::FindsNoRoom)
+    } else if vm.is_stopped {
+        None
+    } else if !has_lost_host {
+        Some(VmOutcome::ShutDown)
+    } else if vm.restarts_if_room {
+        Some(VmOutcome::StaysDown)
+    } else {
+        Some(VmOutcome::NotRestarted)
     }
 }

@@ -4,8 +4,8 @@
 use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::cannot_run_reason;
+use super::move_steps::move_details;
 use super::outcome::status_cell;
-use super::steps::move_details;
 use crate::advice::balance::{Balance, Level};
 use crate::base::words::{counted, vms};
 use crate::cluster::Dimension;

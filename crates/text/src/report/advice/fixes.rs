@@ -7,8 +7,9 @@
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
 use super::fix_summary::reservation_note;
+use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
-use super::steps::{action_move_details, fix, sentences};
+use super::steps::{fix, sentences};
 use crate::advice::RecommendedActions;
 use crate::advice::fixes::step::Cost;
 use crate::advice::fixes::{Action, Deficiency, Fix, PlanEvaluation, Step};

@@ -9,6 +9,7 @@ mod frontier;
 mod growth;
 mod hosts;
 mod migrations;
+mod move_steps;
 mod outcome;
 
 mod platforms;

@@ -11,6 +11,7 @@ use super::super::reason::rule;
 use super::super::storage::{ADD_WITNESS, separate_copies_advice};
 use super::super::words::{unit_name, vms_of};
 use super::hosts::{host_size, list_locations};
+use super::move_steps::move_instruction;
 use super::side_effects;
 use crate::advice::change::sites_of_last;
 use crate::advice::fixes::{Action, Fix, HostPurchase, PlacementChange, SettingChange, Step};
@@ -22,9 +23,6 @@ use crate::model::{ImportNote, Plan, member_name};
 use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
-
-/// Up to this many moves are named in the sentence itself.
-const MAX_INLINE_MOVES: usize = 2;
 
 /// Returns the instruction for each part of an action in order, with its effect on running VMs.
 pub fn sentences(action: &Action) -> Vec<String> {
@@ -41,46 +39,42 @@ pub fn notes(action: &Action) -> Vec<String> {
 ///
 /// An instruction is *listed* if a list of plan changes also shows it.
 fn describe(action: &Action, include_listed: bool) -> Vec<String> {
-    let fixes = |comes_last: bool| {
-        action
-            .fixes
-            .iter()
-            .filter(move |action_fix| action_fix.comes_last() == comes_last)
-            .filter_map(move |action_fix| {
-                let is_listed = matches!(
-                    action_fix,
-                    Fix::EnableHa
-                        | Fix::InstallPreferences(_)
-                        | Fix::RaisePriority(_)
-                        | Fix::AddMemory(_)
-                );
-                join_sentences(
-                    (include_listed || !is_listed).then(|| fix(action_fix)),
-                    side_effects::for_fix(&action.plan, action_fix),
-                )
-            })
-    };
-    let steps = action.steps.iter().filter_map(|action_step| {
-        let is_listed = match action_step {
-            Step::Move(relocation) => relocation.moves.is_some(),
-            other => matches!(other, Step::Buy(_) | Step::Return(_) | Step::Settle { .. }),
-        };
-        join_sentences(
-            (include_listed || !is_listed).then(|| step(action, action_step)),
-            side_effects::for_step(action, action_step),
-        )
-    });
+    let (late_fixes, early_fixes): (Vec<&Fix>, Vec<&Fix>) =
+        action.fixes.iter().partition(|part| part.comes_last());
     let [before, after] = side_effects::for_action(action);
-    let mut sentences: Vec<String> = before
-        .into_iter()
-        .chain(fixes(false))
-        .chain(steps)
-        .chain(fixes(true))
-        .collect();
+    let mut sentences = Vec::from_iter(before);
+    for part in early_fixes {
+        sentences.extend(describe_fix(action, part, include_listed));
+    }
+    for part in &action.steps {
+        sentences.extend(describe_step(action, part, include_listed));
+    }
+    for part in late_fixes {
+        sentences.extend(describe_fix(action, part, include_listed));
+    }
+
     // The closing side effect joins the last entry, so that it is not an instruction of its own.
     let last = join_sentences(sentences.pop(), after);
     sentences.extend(last);
     sentences
+}
+
+fn describe_fix(action: &Action, part: &Fix, include_listed: bool) -> Option<String> {
+    let is_listed = matches!(
+        part,
+        Fix::EnableHa | Fix::InstallPreferences(_) | Fix::RaisePriority(_) | Fix::AddMemory(_)
+    );
+    let instruction = (include_listed || !is_listed).then(|| fix(part));
+    join_sentences(instruction, side_effects::for_fix(&action.plan, part))
+}
+
+fn describe_step(action: &Action, part: &Step, include_listed: bool) -> Option<String> {
+    let is_listed = match part {
+        Step::Move(relocation) => relocation.moves.is_some(),
+        other => matches!(other, Step::Buy(_) | Step::Return(_) | Step::Settle { .. }),
+    };
+    let instruction = (include_listed || !is_listed).then(|| step(action, part));
+    join_sentences(instruction, side_effects::for_step(action, part))
 }
 
 fn join_sentences(instruction: Option<String>, effect: Option<String>) -> Option<String> {
@@ -97,10 +91,8 @@ pub fn fix(fix: &Fix) -> String {
 
 /// The instruction for a step.
 fn step(action: &Action, step: &Step) -> String {
-    let (plan, location_count) = (
-        &action.plan,
-        action.then.answers.ground.quorum.location_count(),
-    );
+    let (plan, quorum_after) = (&action.plan, &action.then.answers.ground.quorum);
+    let location_count = quorum_after.location_count();
     match step {
         Step::Witness { .. }
             if plan
@@ -255,89 +247,5 @@ fn describe_purchase(purchase: &HostPurchase) -> String {
     match list_locations(&purchase.domains).as_str() {
         "" => hosts,
         locations => format!("{hosts} ({locations})"),
-    }
-}
-
-/// Names each move if there are few, and otherwise only counts the VMs. Without a list of moves,
-/// refers to the proposed placement.
-fn move_instruction(relocation: &PlacementChange) -> String {
-    let Some(moves) = &relocation.moves else {
-        // `places` contains the host names of the proposed placement.
-        let (cluster, used_hosts) = (&relocation.cluster, relocation.places.concat());
-        let empty = cluster
-            .hosts_in_service()
-            .filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
-        return match list(empty.map(|host| cluster.host_label(host)), 3).as_str() {
-            "" => match relocation.moves_from_even_spread() {
-                Some(moves @ 1..) => format!(
-                    "Move the VMs to the proposed placement, which is {} from an even spread.",
-                    counted(moves, "move", "moves")
-                ),
-                _ => "Move the VMs to the proposed placement.".to_owned(),
-            },
-            hosts => format!("Move the VMs to the proposed placement, and keep {hosts} empty."),
-        };
-    };
-    let cluster = &relocation.cluster;
-    // `stuck` lists the moves for which no feasible order was found.
-    let steps: Vec<&Move> = moves.steps.iter().chain(&moves.stuck).collect();
-    if steps.len() <= MAX_INLINE_MOVES {
-        let (started, migrated): (Vec<&Move>, Vec<&Move>) = steps
-            .iter()
-            .partition(|step| step.time.way == MoveMethod::Start);
-        let host = |host| cluster.host_label(host);
-        let name = |step: &Move| unit_name(cluster, step.unit);
-        let migrated = migrated.iter().map(|step| {
-            let (from, to) = (host(step.from), host(step.to));
-            if has_disk_replicas(cluster, step.unit) {
-                format!("{} from {from} to {to}, and its copy to {from}", name(step))
-            } else {
-                format!("{} from {from} to {to}", name(step))
-            }
-        });
-        let started = started
-            .iter()
-            .map(|step| format!("{} on {}", name(step), host(step.to)));
-        let sentences = [
-            ("Move", list(migrated, MAX_INLINE_MOVES)),
-            ("Start", list(started, MAX_INLINE_MOVES)),
-        ];
-        let sentences = sentences.iter().filter(|(_, objects)| !objects.is_empty());
-        let sentences = sentences.map(|(verb, objects)| format!("{verb} {objects}."));
-        return sentences.collect::<Vec<String>>().join(" ");
-    }
-    let mut units: Vec<UnitIndex> = steps.iter().map(|step| step.unit).collect();
-    sort_by(&mut units, Ord::cmp);
-    units.dedup();
-    format!("Move {}.", vms(vms_of(&relocation.cluster, &units, true)))
-}
-
-/// The moves of an action in order, if its sentence does not name them.
-pub(super) fn action_move_details(action: &Action) -> Option<Details> {
-    let per_step = action.steps.iter().filter_map(|step| {
-        let Step::Move(relocation) = step else {
-            return None;
-        };
-        let moves = relocation.moves.as_ref()?;
-        (moves.steps.len() + moves.stuck.len() > MAX_INLINE_MOVES)
-            .then(|| move_details(&relocation.cluster, moves))
-    });
-    per_step.reduce(|mut merged, later| {
-        merged.blocks.extend(later.blocks);
-        merged
-    })
-}
-
-/// An expandable table of the moves in order, with their notes.
-pub(super) fn move_details(cluster: &Cluster, moves: &Moves) -> Details {
-    let text = describe_moves(cluster, &Advice::Moves(moves.clone()));
-    let notes = text.times.iter().chain(&text.notes).cloned();
-    Details {
-        summary: "Moves, in order".to_owned(),
-        blocks: text
-            .table()
-            .into_iter()
-            .chain(notes.map(Block::Note))
-            .collect(),
     }
 }

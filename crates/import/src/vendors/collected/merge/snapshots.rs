@@ -64,38 +64,47 @@ pub(super) fn disambiguate(clusters: &mut [MergedCluster], inventory: &mut Inven
         .iter()
         .map(|merged| merged.cluster.name.normalized())
         .collect();
-    let mut sources = UniqueNames::default();
+
+    // Pasted texts have no file name, so they are numbered.
+    let mut pasted_sources = UniqueNames::default();
     for (merged, name) in clusters.iter_mut().zip(&names) {
-        let is_repeated =
-            names.iter().filter(|other| *other == name).count() > 1 && !name.name.is_empty();
-        let mut hosts = inventory.hosts.iter();
-        let namesake =
-            hosts.find(|row| !name.name.is_empty() && row.cluster.normalized().name == name.name);
-        let table = namesake.map(|row| inventory.table_location(row.table_number));
-        if let Some(table) = &table {
-            let hosts = inventory.hosts.iter_mut().map(|row| &mut row.cluster);
-            for other in hosts.chain(inventory.vms.iter_mut().map(|row| &mut row.cluster)) {
-                let folded = other.normalized();
-                if folded.name == name.name
-                    && (folded.source.is_empty() || folded.source == name.source)
-                {
-                    other.source.clone_from(table);
-                }
-            }
+        let has_name = !name.name.is_empty();
+        let is_repeated = has_name && names.iter().filter(|other| *other == name).count() > 1;
+        let is_in_table = has_name && qualify_table_rows(inventory, &name.name, &name.source);
+        let lacks_source = name.source.is_empty() && (has_several_files || is_in_table);
+        if !is_repeated && !lacks_source {
+            continue;
         }
-        let file = if merged.file.is_empty() {
-            merged.source()
-        } else {
+
+        merged.cluster.name.source = if !merged.file.is_empty() {
             merged.file.clone()
+        } else if is_repeated {
+            pasted_sources.register(merged.source())
+        } else {
+            merged.source()
         };
-        if is_repeated {
-            merged.cluster.name.source = if merged.file.is_empty() {
-                sources.register(file)
-            } else {
-                file
-            };
-        } else if name.source.is_empty() && (has_several_files || table.is_some()) {
-            merged.cluster.name.source = file;
+    }
+}
+
+/// If a host table has a cluster of this normalized name, qualifies that cluster's rows with the
+/// table's location. Rows that name another source keep it. Returns whether there is such a table.
+fn qualify_table_rows(inventory: &mut Inventory, name: &str, source: &str) -> bool {
+    let Some(namesake) = inventory
+        .hosts
+        .iter()
+        .find(|row| row.cluster.normalized().name == name)
+    else {
+        return false;
+    };
+    let table = inventory.table_location(namesake.table_number);
+
+    let hosts = inventory.hosts.iter_mut().map(|row| &mut row.cluster);
+    for cluster in hosts.chain(inventory.vms.iter_mut().map(|row| &mut row.cluster)) {
+        let normalized = cluster.normalized();
+        if normalized.name == name && (normalized.source.is_empty() || normalized.source == source)
+        {
+            cluster.source.clone_from(&table);
         }
     }
+    true
 }

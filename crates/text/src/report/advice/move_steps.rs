@@ -1,0 +1,119 @@
+//! The sentences and the table for the moves of a recommended action.
+
+use super::super::blocks::{Block, Details};
+use super::super::moves::{has_disk_replicas, moves as describe_moves};
+use super::super::quorum::{independent_location, witness};
+use super::super::reason::rule;
+use super::super::storage::{ADD_WITNESS, separate_copies_advice};
+use super::super::words::{unit_name, vms_of};
+use super::hosts::{host_size, list_locations};
+use super::side_effects;
+use crate::advice::change::sites_of_last;
+use crate::advice::fixes::{Action, Fix, HostPurchase, PlacementChange, SettingChange, Step};
+use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
+use crate::base::sorting::sort_by;
+use crate::base::words::{counted, list, vms};
+use crate::cluster::{Cluster, UnitIndex};
+use crate::model::{ImportNote, Plan, member_name};
+use crate::settings::choices::Choice;
+use crate::units::{DiskSpace, excerpt};
+use crate::validate::pool_display_name;
+
+/// Up to this many moves are named in the sentence itself.
+const MAX_INLINE_MOVES: usize = 2;
+
+/// Names each move if there are few, and otherwise only counts the VMs.
+pub(super) fn move_instruction(relocation: &PlacementChange) -> String {
+    let Some(moves) = &relocation.moves else {
+        return placement_instruction(relocation);
+    };
+    // `stuck` lists the moves for which no feasible order was found.
+    let steps: Vec<&Move> = moves.steps.iter().chain(&moves.stuck).collect();
+    if steps.len() <= MAX_INLINE_MOVES {
+        return named_moves(&relocation.cluster, &steps);
+    }
+
+    let mut units: Vec<UnitIndex> = steps.iter().map(|step| step.unit).collect();
+    sort_by(&mut units, Ord::cmp);
+    units.dedup();
+    format!("Move {}.", vms(vms_of(&relocation.cluster, &units, true)))
+}
+
+/// Refers to the proposed placement, for VMs whose current hosts are unknown.
+fn placement_instruction(relocation: &PlacementChange) -> String {
+    let (cluster, used_hosts) = (&relocation.cluster, relocation.places.concat());
+    let empty = cluster
+        .hosts_in_service()
+        .filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
+    let empty = list(empty.map(|host| cluster.host_label(host)), 3);
+    if !empty.is_empty() {
+        return format!("Move the VMs to the proposed placement, and keep {empty} empty.");
+    }
+
+    match relocation.moves_from_even_spread() {
+        Some(moves @ 1..) => format!(
+            "Move the VMs to the proposed placement, which is {} from an even spread.",
+            counted(moves, "move", "moves")
+        ),
+        _ => "Move the VMs to the proposed placement.".to_owned(),
+    }
+}
+
+/// A sentence for the VMs that migrate, and one for those that are started.
+fn named_moves(cluster: &Cluster, steps: &[&Move]) -> String {
+    let (mut migrated, mut started) = (Vec::new(), Vec::new());
+    for step in steps {
+        let (name, from, to) = (
+            unit_name(cluster, step.unit),
+            cluster.host_label(step.from),
+            cluster.host_label(step.to),
+        );
+        if step.time.way == MoveMethod::Start {
+            started.push(format!("{name} on {to}"));
+        } else if has_disk_replicas(cluster, step.unit) {
+            migrated.push(format!(
+                "{name} from {from} to {to}, and its copy to {from}"
+            ));
+        } else {
+            migrated.push(format!("{name} from {from} to {to}"));
+        }
+    }
+
+    let mut sentences = Vec::new();
+    for (verb, objects) in [("Move", migrated), ("Start", started)] {
+        if !objects.is_empty() {
+            sentences.push(format!("{verb} {}.", list(objects, MAX_INLINE_MOVES)));
+        }
+    }
+    sentences.join(" ")
+}
+
+/// The moves of an action in order, if its sentence does not name them.
+pub(super) fn action_move_details(action: &Action) -> Option<Details> {
+    let per_step = action.steps.iter().filter_map(|step| {
+        let Step::Move(relocation) = step else {
+            return None;
+        };
+        let moves = relocation.moves.as_ref()?;
+        (moves.steps.len() + moves.stuck.len() > MAX_INLINE_MOVES)
+            .then(|| move_details(&relocation.cluster, moves))
+    });
+    per_step.reduce(|mut merged, later| {
+        merged.blocks.extend(later.blocks);
+        merged
+    })
+}
+
+/// An expandable table of the moves in order, with their notes.
+pub(super) fn move_details(cluster: &Cluster, moves: &Moves) -> Details {
+    let text = describe_moves(cluster, &Advice::Moves(moves.clone()));
+    let notes = text.times.iter().chain(&text.notes).cloned();
+    Details {
+        summary: "Moves, in order".to_owned(),
+        blocks: text
+            .table()
+            .into_iter()
+            .chain(notes.map(Block::Note))
+            .collect(),
+    }
+}
