@@ -22,7 +22,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let entry = catalog::find(&arguments.code).ok_or_else(|| {
         Message::error(format!(
             "“{}” is not a problem code. Enter the code of an error or a warning, such as E1001. \
-             docs/problems.md lists them all.",
+             docs/reference/problems.md lists them all.",
             arguments.code
         ))
     })?;
@@ -32,7 +32,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     outline.labeled("Cause:".into(), entry.cause);
     outline.labeled("Fix:".into(), entry.fix);
     if let Some(reference) = entry.see {
-        outline.labeled("See:".into(), &format!("docs/{reference}"));
+        outline.labeled("See:".into(), &format!("docs/reference/{reference}"));
     }
     Ok(Answer::new(Output::Text(outline)))
 }

@@ -19,7 +19,7 @@ Examples:
   headroom export report plan.json > report.md
   headroom export fewest-moves plan.json > moves.sh
 
-To verify a result independently (docs/proof.md):
+To verify a result independently (docs/reference/export.md):
   formula    The constraints of a failed capacity check, as inequalities (.opb)
   proof      The proof that they cannot be met, for the VeriPB checker (.pbp)
   placement  The proposed placement, for tests/check_placement.py (.csv)";

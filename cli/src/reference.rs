@@ -1,4 +1,4 @@
-//! Generates `docs/cli.md` from the argument definitions and checks that the page is current.
+//! Generates `docs/reference/cli.md` from the argument definitions and checks that the page is current.
 
 use std::fmt::Write;
 use std::fs;
@@ -13,7 +13,7 @@ const INTRODUCTION: &str = "\
 
 Results go to standard output, and [errors and warnings](problems.md) to standard error. Every command
 accepts `--help`, and `headroom --version` prints the version. For pipelines and monitoring, see
-[Automation](automation.md).
+[Automation](../automation.md).
 
 ## Output
 
@@ -97,13 +97,13 @@ fn description(argument: &Arg) -> String {
 
 #[test]
 fn cli_reference_is_up_to_date() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/cli.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/cli.md");
     let expected = render_reference();
     if std::env::var_os("HEADROOM_BLESS").is_some() {
         fs::write(&path, &expected).unwrap();
     }
     assert!(
         fs::read_to_string(&path).unwrap() == expected,
-        "docs/cli.md is out of date; regenerate it with HEADROOM_BLESS=1"
+        "docs/reference/cli.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }

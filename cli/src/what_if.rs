@@ -55,7 +55,7 @@ pub struct Arguments {
     /// Lose a host without warning
     #[arg(long, value_name = "HOST")]
     fail: Vec<String>,
-    /// Read changes from a JSON list (docs/what-if.md)
+    /// Read changes from a JSON list (docs/reference/changes.md)
     #[arg(long, value_name = "FILE")]
     changes: Vec<PathBuf>,
     /// The cluster to use, if the inventory has several

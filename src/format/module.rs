@@ -51,7 +51,7 @@ impl JsonSchema for ExportKind {
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         let kinds: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
         json_schema!({
-            "description": "A kind of file that `exportFile` writes; `docs/export.md` describes each.",
+            "description": "A kind of file that `exportFile` writes; `docs/reference/export.md` describes each.",
             "type": "string",
             "enum": kinds,
         })
@@ -69,7 +69,7 @@ struct HeadroomError {
     name: String,
     /// What is wrong, and what to do about it.
     message: String,
-    /// A code from `docs/problems.md`, such as `E3001`.
+    /// A code from `docs/reference/problems.md`, such as `E3001`.
     code: String,
 }
 

@@ -1,6 +1,6 @@
 //! The JSON forms of a list of changes and of their result.
 
-#![allow(missing_docs)] // docs/what-if.md explains each field.
+#![allow(missing_docs)] // docs/reference/changes.md explains each field.
 
 use serde::Serialize;
 use serde_json::{Map, Value};

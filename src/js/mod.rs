@@ -1,7 +1,7 @@
 //! The JavaScript module's functions.
 //!
-//! Plans are plain objects with the fields of a plan file (`docs/document.md`), and reports are plain objects too
-//! (`docs/report.md`). Invalid input throws an `Error` with the cause and fix in `message` and the problem code in
+//! Plans are plain objects with the fields of a plan file (`docs/reference/plan-file.md`), and reports are plain objects too
+//! (`docs/reference/report.md`). Invalid input throws an `Error` with the cause and fix in `message` and the problem code in
 //! `code`.
 //!
 //! | function | returns |
@@ -132,7 +132,7 @@ pub fn size(
     values::object(&crate::format::sizing::serializable(&sizing))
 }
 
-/// Opens a plan file, a link or an inventory (`docs/import.md`). In an array, an inventory updates the
+/// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the
 /// plan of its cluster.
 ///
 /// # Errors
@@ -192,7 +192,7 @@ pub fn decode_link(
     values::object(&document::serializable(&plan))
 }
 
-/// Exports a file of one of the kinds in `docs/export.md`. Returns `null` if the plan has no such results.
+/// Exports a file of one of the kinds in `docs/reference/export.md`. Returns `null` if the plan has no such results.
 ///
 /// # Errors
 ///

@@ -1,4 +1,4 @@
-//! Checks the problem catalog against the source, and generates `docs/problems.md` from it.
+//! Checks the problem catalog against the source, and generates `docs/reference/problems.md` from it.
 //!
 //! The check is a text scan. A call such as `error(code::NO_HOST, ...)` becomes the tokens `error`,
 //! `code` and `NO_HOST`, of which the first gives the severity. A new function that creates
@@ -14,7 +14,7 @@ use headroom::format::import::{Content, DecodedInput, File, Options, decode_file
 
 use crate::tidy::{expect_none, files};
 
-const PAGE: &str = include_str!("../../docs/problems.md");
+const PAGE: &str = include_str!("../../docs/reference/problems.md");
 const INTRODUCTION: &str = "\
 # Errors and warnings
 
@@ -222,11 +222,11 @@ fn a_code_is_found_with_or_without_its_prefix() {
 fn the_page_matches_the_catalog() {
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
         let root = env!("CARGO_MANIFEST_DIR");
-        std::fs::write(format!("{root}/docs/problems.md"), render_page()).unwrap();
+        std::fs::write(format!("{root}/docs/reference/problems.md"), render_page()).unwrap();
         return;
     }
     assert!(
         render_page() == PAGE,
-        "docs/problems.md differs from the catalog; HEADROOM_BLESS=1 regenerates it"
+        "docs/reference/problems.md differs from the catalog; HEADROOM_BLESS=1 regenerates it"
     );
 }

@@ -43,7 +43,7 @@ const PHRASES: [(&str, &str); 28] = [
 
 /// The sections whose tables list the phrases to avoid, each with its page.
 const GLOSSARIES: [(&str, &str); 2] = [
-    ("docs/concepts.md", "## Glossary"),
+    ("docs/reference/model.md", "## Glossary"),
     ("CONTRIBUTING.md", "## Style guide"),
 ];
 
@@ -94,7 +94,7 @@ fn the_product_uses_standard_terms() {
         }
     }
     expect_none(
-        "Text for users has the terms of docs/concepts.md",
+        "Text for users has the terms of docs/reference/model.md",
         &violations,
     );
 }
@@ -120,7 +120,7 @@ fn the_manual_uses_standard_terms() {
             violations.extend(hint.map(|hint| format!("{path}:{}: {hint}", index + 1)));
         }
     }
-    expect_none("The manual has the terms of docs/concepts.md", &violations);
+    expect_none("The manual has the terms of docs/reference/model.md", &violations);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Runs every check and test, the quick ones first. The first failure ends the run.
 //!
-//! `HEADROOM_FULL=1` adds the checks that `docs/testing.md` lists for a release. The last step is a
+//! `HEADROOM_FULL=1` adds the checks that `docs/development/testing.md` lists for a release. The last step is a
 //! test runner whose summary includes its time, so nothing is printed after it.
 
 mod changes;

@@ -53,7 +53,7 @@ pub struct Arguments {
     /// Plan files, links or inventories; an inventory updates the plan of its cluster; “-” reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Print the report as JSON; docs/report.md explains its fields
+    /// Print the report as JSON; docs/reference/report.md explains its fields
     #[arg(long)]
     json: bool,
     /// The output format
@@ -132,7 +132,7 @@ fn parse_host_count(text: &str) -> Result<u32, &'static str> {
 pub enum Format {
     /// Text for a terminal
     Text,
-    /// The full report; docs/report.md explains its fields
+    /// The full report; docs/reference/report.md explains its fields
     Json,
     /// Test cases for each cluster and its checks, for pipelines
     Junit,

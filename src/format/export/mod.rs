@@ -1,6 +1,6 @@
 //! Exports: tables, scripts, reports, proofs and charts as files.
 //!
-//! [`kinds`] lists the kinds, and `docs/export.md` describes them. Every export is text, and the same
+//! [`kinds`] lists the kinds, and `docs/reference/export.md` describes them. Every export is text, and the same
 //! plan gives the same text everywhere. Names in a plan are untrusted, so each format escapes them.
 
 mod change;

@@ -8,7 +8,7 @@ use crate::what_if::Change;
 /// directions.
 macro_rules! cluster_changes {
     ($($variant:ident { $($field:ident: $kind:ty),* })*) => {
-        /// A change to a cluster; `docs/what-if.md` describes each type.
+        /// A change to a cluster; `docs/reference/changes.md` describes each type.
         #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase", deny_unknown_fields)]

@@ -1,6 +1,6 @@
 //! The JSON report of an assessment.
 //!
-//! Fields have a fixed order, and `docs/report.md` explains each. Field names include their units, and hosts and VMs
+//! Fields have a fixed order, and `docs/reference/report.md` explains each. Field names include their units, and hosts and VMs
 //! have their names from the plan. Numeric fields never contain text ([`number`]). The same plan and options give
 //! the same bytes.
 //!
@@ -17,7 +17,7 @@
 //! assert_eq!(answers.failover_capacity.tolerated, Some(1));
 //! ```
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 pub mod advice;
 mod amount;

@@ -1,6 +1,6 @@
 //! The JSON form of host failure outages and yearly downtime.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use std::time::Duration;
 

@@ -3,7 +3,7 @@
 //! [`crate::packing::prices`] describes how another program can check it. Multipliers are strings, because they
 //! exceed JavaScript's exact integers.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use serde::Serialize;
 

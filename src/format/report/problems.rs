@@ -1,6 +1,6 @@
 //! The JSON form of errors and warnings.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use serde::Serialize;
 

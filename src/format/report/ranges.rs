@@ -1,6 +1,6 @@
 //! The JSON form of a VM's migration time ranges, their main cause, and remedies.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use serde::Serialize;
 

@@ -1,6 +1,6 @@
 //! The JSON form of host drains and the maintenance window.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use serde::Serialize;
 

@@ -1,6 +1,6 @@
 //! The JSON form of the platform and the effective settings.
 
-#![allow(missing_docs)] // docs/report.md explains each field.
+#![allow(missing_docs)] // docs/reference/report.md explains each field.
 
 use serde::{Serialize, Serializer};
 

@@ -1,6 +1,6 @@
 //! The JSON form of a sizing, and of its options in the JavaScript module.
 
-#![allow(missing_docs)] // docs/sizing.md explains each field.
+#![allow(missing_docs)] // docs/reference/sizing.md explains each field.
 
 mod options;
 mod parts;

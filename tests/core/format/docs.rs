@@ -4,7 +4,7 @@ use headroom::model::PlatformId;
 
 const FIELDS_SOURCE: &str = include_str!("../../../crates/document/src/document/fields.rs");
 const LINK_KEYS_SOURCE: &str = include_str!("../../../crates/document/src/link_codec/keys.rs");
-const DOCUMENTATION: &str = include_str!("../../../docs/document.md");
+const DOCUMENTATION: &str = include_str!("../../../docs/reference/plan-file.md");
 
 /// Converts a field name as serde does, such as `memory_mib` to `memoryMib`.
 fn camel_case(name: &str) -> String {
@@ -30,7 +30,7 @@ fn each_field_of_the_document_is_documented() {
         let field = format!("`{}`", camel_case(name));
         assert!(
             documentation.contains(&field),
-            "{field} is not in docs/document.md"
+            "{field} is not in docs/reference/plan-file.md"
         );
         // A field that is missing from the key table would be spelled out in every link.
         let key_entry = format!("    \"{}\",", camel_case(name));
@@ -49,7 +49,7 @@ fn each_platform_is_documented() {
         let key = format!("`{}`", platform.facts().key);
         assert!(
             documentation.contains(&key),
-            "{key} is not in docs/document.md"
+            "{key} is not in docs/reference/plan-file.md"
         );
     }
 }

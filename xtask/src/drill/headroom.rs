@@ -81,7 +81,7 @@ fn build() -> TaskResult<PathBuf> {
         .ok_or_else(|| Failure::new("Cargo did not build the CLI. Set HEADROOM to its path."))
 }
 
-/// The `answers` of a report, as described in `docs/report.md`.
+/// The `answers` of a report, as described in `docs/reference/report.md`.
 pub struct Report(pub Value);
 
 impl Report {

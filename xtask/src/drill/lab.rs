@@ -100,7 +100,7 @@ pub fn check_requirements() -> TaskResult {
         return Ok(());
     }
     Err(Failure::new(format!(
-        "The drill cannot run here. It needs a disposable Debian machine (docs/drill.md).\n  {}",
+        "The drill cannot run here. It needs a disposable Debian machine (docs/development/drill.md).\n  {}",
         instructions.join("\n  ")
     )))
 }

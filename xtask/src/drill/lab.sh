@@ -1,5 +1,5 @@
 #!/bin/bash
-# A Corosync, Pacemaker and libvirt cluster in namespaces, for `cargo xtask drill`. See docs/drill.md.
+# A Corosync, Pacemaker and libvirt cluster in namespaces, for `cargo xtask drill`. See docs/development/drill.md.
 # The arguments name a function below. `serve` creates the lab, and the others run inside it.
 set -eu
 readonly LAB=/mnt

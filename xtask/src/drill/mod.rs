@@ -1,4 +1,4 @@
-//! Tests Headroom's advice and predictions on a real Pacemaker cluster. See `docs/drill.md`.
+//! Tests Headroom's advice and predictions on a real Pacemaker cluster. See `docs/development/drill.md`.
 
 mod compare;
 mod departures;

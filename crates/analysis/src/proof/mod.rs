@@ -2,7 +2,7 @@
 //!
 //! [`Formula`] encodes the placement of all VMs after a failure as pseudo-Boolean inequalities, from the plan
 //! alone. [`derivation()`] derives a contradiction in the format of VeriPB, an independent proof checker.
-//! `docs/proof.md` describes both files.
+//! `docs/reference/export.md` describes both files.
 
 mod bits;
 mod branch_and_bound;

@@ -2,7 +2,7 @@
 //! cases.
 //!
 //! A *formula* states the placement problem as pseudo-Boolean inequalities in OPB format. A *proof*
-//! derives a contradiction from them. See `docs/proof.md`.
+//! derives a contradiction from them. See `docs/reference/export.md`.
 //!
 //! In a formula, `+1 x1 +1 x2 >= 2 ;` demands two VMs of one kind, and `*` starts a comment. The
 //! minimum counts at the end of the random tests ensure that enough cases reach each assertion.
@@ -366,7 +366,7 @@ fn small_proof_matches_the_documentation() {
         (formula.name.as_str(), proof.name.as_str()),
         ("small-no.opb", "small-no.pbp")
     );
-    let documented = include_str!("../../../../docs/proof.md");
+    let documented = include_str!("../../../../docs/reference/export.md");
     assert!(documented.contains(&formula.text), "{}", formula.text);
     assert_eq!(
         TempDir::new("small").run_veripb(&formula.text, &proof.text),

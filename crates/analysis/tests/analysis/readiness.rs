@@ -1,7 +1,7 @@
 //! The readiness checks in their passed (`Met`), failed (`Missing`) and unanswered (`NotTold`)
 //! states.
 //!
-//! `docs/readiness.md` lists the checks by code.
+//! `docs/reference/readiness.md` lists the checks by code.
 
 use headroom::assess::assess;
 use headroom::format::export::markdown;

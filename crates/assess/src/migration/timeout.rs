@@ -1,7 +1,7 @@
 //! Compares live migration times with the timeout of the cluster manager.
 //!
 //! Pacemaker treats a timeout as a failure of the VM, which it stops and starts again. Other
-//! managers cancel the migration. `docs/export.md` lists the timeouts and their sources.
+//! managers cancel the migration. `docs/reference/export.md` lists the timeouts and their sources.
 //!
 //! Invariant: a migration that does not converge exceeds any timeout.
 

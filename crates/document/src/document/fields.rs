@@ -1,4 +1,4 @@
-//! The fields of a plan file, which `docs/document.md` explains.
+//! The fields of a plan file, which `docs/reference/plan-file.md` explains.
 //!
 //! An omitted field has its default. New versions only add optional fields and keywords, so one set of types reads
 //! every version. Additions since version 1 are marked for the schema (`since2` and so on) and in their setting's

@@ -1,6 +1,6 @@
 //! Reads and writes plan files.
 //!
-//! A plan file is JSON that starts with `"format": "headroom-plan"` and a `"version"`. `docs/document.md` lists
+//! A plan file is JSON that starts with `"format": "headroom-plan"` and a `"version"`. `docs/reference/plan-file.md` lists
 //! every field. The reader recognizes the format, reads the fields, rejects any that are newer than the version, and
 //! builds the plan.
 //!

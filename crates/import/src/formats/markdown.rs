@@ -3,7 +3,7 @@
 use super::TOOLS;
 use crate::headers::columns::{Column, split_commas};
 
-/// The tables of `docs/import-formats.md`: each format with its identifying headers and the
+/// The tables of `docs/reference/import-formats.md`: each format with its identifying headers and the
 /// columns that are read.
 pub fn formats_markdown() -> String {
     let mut text = String::new();

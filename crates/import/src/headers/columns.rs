@@ -8,7 +8,7 @@ use Column::*;
 /// The meaning of a column.
 ///
 /// The names of the variants that export formats use appear in the generated
-/// `docs/import-formats.md`.
+/// `docs/reference/import-formats.md`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Column {
     Name,

@@ -1,6 +1,6 @@
 //! Tests of the inventory importer.
 //!
-//! Problem codes such as E3410 are explained in `docs/problems.md`.
+//! Problem codes such as E3410 are explained in `docs/reference/problems.md`.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 

@@ -1,7 +1,7 @@
 //! The catalog of problems, which defines each code's name, severity, cause and fix.
 //!
 //! Code that reports a problem uses only the constants in [`code`]. Only `headroom explain` and the
-//! generator of `docs/problems.md` use [`CATALOG`], so its texts stay out of the web app.
+//! generator of `docs/reference/problems.md` use [`CATALOG`], so its texts stay out of the web app.
 
 use super::problem::{Code, Severity};
 
@@ -21,7 +21,7 @@ pub struct Entry {
     pub cause: &'static str,
     /// The recommended fix, in complete sentences.
     pub fix: &'static str,
-    /// A page of the documentation with details, such as `import.md#limits`.
+    /// A page in `docs/reference` with details, such as `import.md#limits`.
     pub see: Option<&'static str>,
 }
 
@@ -178,7 +178,7 @@ problems! {
         FOREIGN_SCHEDULER = 1065, [Error],
             "The plan specifies a scheduler that belongs to another platform.",
             "Choose one of the platform's schedulers, or remove the setting.",
-            see "schedulers.md#schedulers";
+            see "model.md#schedulers";
         UNKNOWN_RULE = 1070, [Error],
             "A VM lists a rule that is not in the plan.",
             "Add the rule, or correct the name.";

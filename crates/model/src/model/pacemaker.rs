@@ -1,6 +1,6 @@
 //! The parts of an imported Pacemaker configuration that hosts, VMs and rules cannot express.
 //!
-//! They refine the plan and never override an edit: `docs/pacemaker.md` states how the two combine. An entry that
+//! They refine the plan and never override an edit: `docs/reference/model.md` states how the two combine. An entry that
 //! names no host, VM or resource is ignored.
 
 use std::collections::{BTreeMap, BTreeSet};

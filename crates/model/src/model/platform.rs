@@ -1,6 +1,6 @@
 //! The table of platform facts, each with its source.
 //!
-//! Other code reads these facts instead of matching on the platform. `docs/extending.md` lists the exceptions.
+//! Other code reads these facts instead of matching on the platform. `docs/development/extending.md` lists the exceptions.
 
 mod details;
 mod failover;

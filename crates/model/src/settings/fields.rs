@@ -2,7 +2,7 @@
 //!
 //! A row ([`Field`]) gives a setting's path in a plan file, its label, valid range, default and location in the
 //! model. Plan files, forms, reports and range checks all iterate over the rows. Each module defines its rows next
-//! to its effective values, in plan file order. `docs/extending.md` shows how to add one.
+//! to its effective values, in plan file order. `docs/development/extending.md` shows how to add one.
 
 use super::value::{AsValue, Kind, NO_YES, Value};
 use super::{Origin, Setting};

@@ -6,7 +6,7 @@
 //! ascending order. Its `groups` are indices into `plan.vms`. Hard affinity rules that share VMs
 //! are *merged*, and `merged_affinity` gives each VM group the first rule of its merged set.
 //!
-//! Each check is named after its code in `docs/problems.md`. `Repeats` combines all affected items
+//! Each check is named after its code in `docs/reference/problems.md`. `Repeats` combines all affected items
 //! into one warning, and reports nothing if there are none.
 
 use std::collections::{BTreeMap, BTreeSet};

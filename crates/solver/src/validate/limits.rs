@@ -1,6 +1,6 @@
 //! Checks a plan against the limits of its platform, its network and its maintenance time.
 //!
-//! Each check is named after its code in `docs/problems.md`, and only warns. A `Fact` is a vendor's
+//! Each check is named after its code in `docs/reference/problems.md`, and only warns. A `Fact` is a vendor's
 //! value with its source, and a value of `None` means that no limit is known. `other_kinds` has the
 //! host limits for SAN and two-zone clusters, on platforms where they differ.
 

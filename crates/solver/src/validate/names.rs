@@ -1,6 +1,6 @@
 //! Checks that names are unique and that references to hosts resolve.
 //!
-//! Each check is named after its code in `docs/problems.md`. `Repeats` combines all affected items
+//! Each check is named after its code in `docs/reference/problems.md`. `Repeats` combines all affected items
 //! into one warning, and reports nothing if there are none.
 //!
 //! A plan lists *groups* of identical hosts or VMs, and a `Cluster` lists their members. There, a

@@ -1,7 +1,7 @@
 //! Checks that the sizes of hosts and VMs are within the supported ranges.
 //!
 //! These are Headroom's own ranges. The `sizes` module checks the platform's limits. Each check is
-//! named after its code in `docs/problems.md`. A *group* is a plan entry for `count` identical
+//! named after its code in `docs/reference/problems.md`. A *group* is a plan entry for `count` identical
 //! hosts or VMs. `Repeats` combines all affected groups into one warning.
 
 use super::repeats::Repeats;

@@ -3,7 +3,7 @@
 //! A plan counts cores, and a platform counts logical processors, of which a core has one or two.
 //! Only sizes that exceed the limit in both cases are reported.
 //!
-//! Each check is named after its code in `docs/problems.md`. A `Fact` is a vendor's limit with its
+//! Each check is named after its code in `docs/reference/problems.md`. A `Fact` is a vendor's limit with its
 //! source, and its value is `None` if no limit is known. `Repeats` combines all affected items into
 //! one warning, and reports nothing if there are none.
 

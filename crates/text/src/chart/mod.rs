@@ -1,7 +1,7 @@
 //! Chart geometry. Each chart becomes a [`Drawing`], which every renderer shows in the same way.
 //!
 //! Values become positions on an axis: 0 is left or bottom, and [`AXIS_LENGTH`] is right or top. The text around a chart is in
-//! [`crate::report`]. `docs/extending.md` explains how to add a chart.
+//! [`crate::report`]. `docs/development/extending.md` explains how to add a chart.
 
 pub mod bars;
 pub mod cells;

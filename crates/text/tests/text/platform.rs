@@ -1,4 +1,4 @@
-//! Generates `docs/platforms.md` from the platform tables and checks that the page is current.
+//! Generates `docs/reference/platforms.md` from the platform tables and checks that the page is current.
 
 use std::fmt::Write;
 use std::fs;
@@ -14,9 +14,9 @@ const INTRODUCTION: &str = "# Platform limits and defaults
 
 <!-- Generated from the platform tables: HEADROOM_BLESS=1 cargo test -p headroom-text platform -->
 
-You can override any default that has a field in the [plan file](document.md). A question mark flags a value that was
+You can override any default that has a field in the [plan file](plan-file.md). A question mark flags a value that was
 recalled or assumed and not verified in its source. Hyper-V versions are those of Windows Server.
-Some platforms have [further versions](document.md#platform-versions), such as XenServer 9.
+Some platforms have [further versions](plan-file.md#platform-versions), such as XenServer 9.
 ";
 
 const STORAGE_LIMITS: &str = "
@@ -154,7 +154,7 @@ fn a_version_range_ends_at_a_gap() {
 
 #[test]
 fn platform_docs_are_up_to_date() {
-    let path = Path::new(test_support::ROOT).join("docs/platforms.md");
+    let path = Path::new(test_support::ROOT).join("docs/reference/platforms.md");
     let generated = render_page();
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
         fs::write(&path, &generated).unwrap();
@@ -162,6 +162,6 @@ fn platform_docs_are_up_to_date() {
     let committed = fs::read_to_string(&path).unwrap_or_default();
     assert!(
         committed == generated,
-        "docs/platforms.md is out of date; regenerate it with HEADROOM_BLESS=1"
+        "docs/reference/platforms.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }

@@ -1,7 +1,7 @@
 //! Scripts that move VMs or install restart preferences with the platform's own tools.
 //!
 //! A move script checks the cluster first, makes one move at a time, verifies it, and stops at the
-//! first unexpected result. `docs/export.md` describes the scripts.
+//! first unexpected result. `docs/reference/export.md` describes the scripts.
 //!
 //! Invariant: a name from the plan is never executed as code. A step whose names cannot be passed
 //! safely becomes a manual step, at which the script stops.

@@ -17,7 +17,7 @@ use test_support::arbitrary;
 use test_support::simple::simple_plan;
 use test_support::wording;
 
-const DOCUMENTATION: &str = include_str!("../../../../docs/report.md");
+const DOCUMENTATION: &str = include_str!("../../../../docs/reference/report.md");
 
 /// The JSON report with all optional sections.
 fn full_report(plan: &Plan) -> Value {
@@ -176,9 +176,9 @@ fn collect_field_names(schema: &Value, names: &mut BTreeSet<String>) {
 #[test]
 fn each_field_is_documented() {
     let calculator_pages = [
-        include_str!("../../../../docs/migration.md"),
-        include_str!("../../../../docs/sizing.md"),
-        include_str!("../../../../docs/what-if.md"),
+        include_str!("../../../../docs/reference/migration.md"),
+        include_str!("../../../../docs/reference/sizing.md"),
+        include_str!("../../../../docs/reference/changes.md"),
     ];
     let pages = calculator_pages.concat() + DOCUMENTATION;
     let mut names = BTreeSet::new();
@@ -188,7 +188,7 @@ fn each_field_is_documented() {
     for field in names {
         assert!(
             pages.contains(&format!("`{field}`")),
-            "`{field}` is not in docs/report.md, docs/migration.md or docs/sizing.md"
+            "`{field}` is not in docs/reference/report.md, docs/reference/migration.md or docs/reference/sizing.md"
         );
     }
 }

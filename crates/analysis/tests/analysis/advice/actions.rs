@@ -30,7 +30,7 @@ fn recommend(plan: &Plan, expected_tolerated: u32) -> RecommendedActions {
 }
 
 /// The codes of the failed readiness checks, such as N3 (quorum) or S1 (anti-affinity). See
-/// `docs/readiness.md`.
+/// `docs/reference/readiness.md`.
 fn failed_checks(deficiencies: &[Deficiency]) -> Vec<&str> {
     let codes = deficiencies
         .iter()

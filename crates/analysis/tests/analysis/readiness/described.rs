@@ -1,4 +1,4 @@
-//! Generates `docs/readiness.md` from the checks and verifies that the page is current.
+//! Generates `docs/reference/readiness.md` from the checks and verifies that the page is current.
 
 use headroom::readiness::{Level, Severity};
 
@@ -9,7 +9,7 @@ const INTRODUCTION: &str = "\
 
 These checks cover high availability beyond capacity. They appear under **Failover › Checks** in the web app and in
 `headroom assess --advice`. Headroom evaluates some from the plan. The others stay unanswered until you answer them
-in the web app or in the plan's [`readiness`](document.md#readiness) object, where you can also accept a risk.
+in the web app or in the plan's [`readiness`](plan-file.md#readiness) object, where you can also accept a risk.
 
 An **error** means that a single fault can stop VMs. A **warning** means lost work or delays, and **advice** is optional.
 ";
@@ -42,14 +42,14 @@ fn render_page() -> String {
 
 #[test]
 fn readiness_page_is_up_to_date() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/readiness.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/readiness.md");
     if std::env::var_os("HEADROOM_BLESS").is_some() {
         std::fs::write(path, render_page()).unwrap();
     }
     let on_disk = std::fs::read_to_string(path).unwrap_or_default();
     assert!(
         on_disk == render_page(),
-        "docs/readiness.md is out of date; regenerate it with HEADROOM_BLESS=1"
+        "docs/reference/readiness.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }
 

@@ -16,7 +16,7 @@ use super::{assert_state, state, three_hosts, with_service};
 use test_support::simple::simple_plan;
 
 /// A check that is evaluated from the plan, as (code, failing plan, passing plan, plan that leaves
-/// it unanswered). `docs/readiness.md` lists the codes.
+/// it unanswered). `docs/reference/readiness.md` lists the codes.
 type CheckCase = (&'static str, fn() -> Plan, fn() -> Plan, fn() -> Plan);
 
 const CASES: [CheckCase; 27] = [

@@ -12,7 +12,7 @@ fn read_plan(path: &str) -> Plan {
     document::decode(&std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// (Example name, all failed checks, some of the unanswered checks). `docs/readiness.md` lists the
+/// (Example name, all failed checks, some of the unanswered checks). `docs/reference/readiness.md` lists the
 /// codes.
 type Example = (
     &'static str,

@@ -1,7 +1,7 @@
 //! Edge cases of the readiness checks: inter-site links, replicas, GPUs, CPUs, offline hosts and
 //! manual answers.
 //!
-//! `docs/readiness.md` lists the checks by code.
+//! `docs/reference/readiness.md` lists the checks by code.
 //!
 //! A check is passed (`Met`), failed (`Missing`) or unanswered (`NotTold`). Its state is `None` if
 //! it does not apply. `simple_plan` takes the GiB of each host, and (GiB, host index) for each VM.

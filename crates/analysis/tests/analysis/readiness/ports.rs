@@ -1,6 +1,6 @@
 //! Readiness checks that follow from the host network ports and their roles.
 //!
-//! `docs/readiness.md` lists the checks by code.
+//! `docs/reference/readiness.md` lists the checks by code.
 
 use headroom::model::{
     HostState, Plan, PlatformId, PortRole, Service, SharedDisk, StorageKind, Transport,

@@ -548,7 +548,7 @@ fn recorded_ratios(platform: PlatformId) -> [[f64; 3]; 2] {
 }
 
 /// The ratio of the likely time to the median of the samples stays close to each platform's
-/// recorded values, which `docs/migration.md` summarizes.
+/// recorded values, which `docs/reference/migration.md` summarizes.
 #[test]
 fn likely_times_keep_their_ratio_to_the_median() {
     let mut changed = Vec::new();

@@ -1,7 +1,7 @@
 //! The keywords of a plan file, with one type per choice.
 //!
 //! The keywords come from the model's [`Choice`] table. The type names are frozen,
-//! because they appear in released schemas. `docs/document.md` explains the keywords.
+//! because they appear in released schemas. `docs/reference/plan-file.md` explains the keywords.
 
 use std::fmt;
 

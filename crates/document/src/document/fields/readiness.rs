@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-/// The answers to the readiness checks, by their codes (`docs/readiness.md`).
+/// The answers to the readiness checks, by their codes (`docs/reference/readiness.md`).
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]

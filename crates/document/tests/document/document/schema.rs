@@ -394,7 +394,7 @@ fn collect_pointers(value: &Value, pointer: String, pointers: &mut Vec<String>) 
 
 #[test]
 fn the_document_in_the_documentation_is_valid() {
-    let text = include_str!("../../../../../docs/document.md");
+    let text = include_str!("../../../../../docs/reference/plan-file.md");
     let example = text.split("```json\n").nth(1).unwrap();
     let example = example.split("```").next().unwrap();
     let document: Value = serde_json::from_str(example).unwrap();
