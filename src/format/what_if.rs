@@ -1,6 +1,6 @@
 //! The JSON forms of a list of changes and of their result.
 
-#![allow(missing_docs)] // docs/reference/changes.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -68,24 +68,33 @@ fn with_whole_numbers(json: &str) -> Option<Vec<ClusterChange>> {
 pub struct WhatIfResult<Plan> {
     pub format: &'static str,
     pub version: u32,
-    /// Whether every VM can run after the changes.
+    /// Whether every VM can run after the changes. The cluster may be unsafe afterward, so read `after` too.
     pub possible: bool,
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["yes", "yes-if", "no", "unconfirmed"])))]
     pub answer: &'static str,
+    /// The answer in words.
     pub headline: String,
+    /// The summary, without `headroom`.
     pub before: Summary,
+    /// The summary, without `headroom`.
     pub after: Summary,
     /// The status while the drained hosts reboot.
     pub status_during_reboot: Option<&'static str>,
+    /// The host of each VM that the platform restarts or moves.
     pub restarted: Vec<PlacedVm>,
     /// The VMs that the cluster manager stops and boots, although their hosts are healthy.
     pub rebooted: Vec<String>,
+    /// The moves and starts, in order.
     pub steps: Vec<WhatIfStep>,
+    /// The host of each new VM.
     pub added: Vec<PlacedVm>,
+    /// The VMs that cannot leave a drained host.
     pub shut_down: Vec<String>,
     /// Further changes at no cost, after which the restart check passes. `after` and `plan` do not include them.
     pub remedy: Option<Vec<ClusterChange>>,
+    /// The script for the steps.
     pub script: Option<String>,
+    /// The changed plan, which `--save` and `--link` also give.
     pub plan: Plan,
 }
 

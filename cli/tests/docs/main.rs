@@ -6,6 +6,7 @@ mod commands;
 mod fields;
 mod markdown;
 mod references;
+mod tables;
 
 use std::path::Path;
 

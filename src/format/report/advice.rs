@@ -1,6 +1,6 @@
 //! The JSON form of the advice: recommended actions, purchases and growth.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -29,7 +29,7 @@ pub struct Advice {
     pub growth: Option<Growth>,
     /// Every result as text and tables, starting with the next step.
     pub answers: Vec<Answered>,
-    /// The recommended actions, the best one first.
+    /// The recommended actions, the best one first. They are alternatives, and none leaves the cluster `not-safe`.
     pub actions: Vec<RecommendedAction>,
     /// `None` if no host can be powered off.
     pub power_off: Option<RecommendedAction>,
@@ -57,6 +57,8 @@ pub struct RecommendedAction {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Answered {
+    /// `next`, `moves`, `start`, `balance`, `hosts`, `worth`, `off`, `frontier`, `storage`, `readiness`, `migration`
+    /// or `growth`.
     pub topic: &'static str,
     pub title: &'static str,
     pub headline: String,
@@ -82,11 +84,16 @@ pub struct HostsToBuy {
     pub failures: u32,
     /// `possible`, `impossible` or `undecided` with the present hosts.
     pub verdict: &'static str,
+    /// Unless `possible`, the results for up to six of the largest host classes.
     pub classes: Vec<HostsOfClass>,
+    /// The cheapest mix of two classes. It needs two priced classes, and hosts as the failure unit.
     pub cheapest: Option<CheapestHosts>,
+    /// The number of classes that were left out.
     pub other_classes: Number,
+    /// One additional host with the cores of the largest class, in steps of 16 GiB.
     pub smallest_host: Option<SmallestHost>,
-    /// The status with the advised hosts, for these failures; `None`: none are advised.
+    /// The status with the advised hosts, and with VMs moved if that helps. `None` if no hosts are advised, or they
+    /// would break a check that passes now.
     pub status: Option<&'static str>,
 }
 
@@ -119,9 +126,11 @@ pub struct HostsAtPrice {
 pub struct HostsOfClass {
     pub memory_mib: Number,
     pub cores: u32,
+    /// A sufficient number of additional hosts. `None` if none was found.
     pub enough: Option<u32>,
     /// The fault domains for these hosts. Empty if hosts fail individually.
     pub for_fault_domains: Vec<HostsForDomain>,
+    /// A number that is proved insufficient by `reason` or `lacksVotes`.
     pub too_few: Option<u32>,
     pub reason: Option<Impossible>,
     /// Whether fewer hosts have enough capacity, but would lose quorum.
@@ -157,6 +166,7 @@ pub struct Frontier {
     pub failures: u32,
     pub first_size: VmSize,
     pub second_size: VmSize,
+    /// Empty unless the existing VMs fit.
     pub points: Vec<Point>,
 }
 
@@ -179,13 +189,17 @@ pub struct Point {
 pub struct Growth {
     pub failures: u32,
     pub percent_per_month: Number,
+    /// Up to 120 months or 100,000 VMs.
     pub months_looked_at: u32,
+    /// The last month that is proved to fit. `None`: not even now.
     pub holds_until: Option<Month>,
+    /// The first month that is proved not to fit, to exceed a platform limit, or to lose quorum or storage.
     pub ends_in: Option<Month>,
+    /// `None` unless the VMs are proved not to fit.
     pub reason: Option<Impossible>,
     /// The last month found in which no check fails or is worse than now.
     pub verified_until: Option<Month>,
-    /// The status in that month.
+    /// The status in the month `verifiedUntil`.
     pub status: Option<&'static str>,
 }
 

@@ -22,15 +22,15 @@ use crate::survival::{self, ClusterHealth, Health, QuorumAndStorage, Verdict, Vm
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct FailoverCapacity {
-    /// Where the tested placement comes from.
+    /// Whether the tested placement was `given`, `completed` or `planned` by Headroom.
     pub basis: &'static str,
-    /// VMs without a specified host, for which Headroom chose one.
+    /// VMs without a specified host, for which Headroom chose one. An affinity group counts once.
     pub placed_by_headroom: u32,
     /// The placement that was tested.
     pub placement: Vec<Home>,
     /// The proof that the VMs without a host do not fit.
     pub homeless_reason: Option<Reason>,
-    /// The largest number of hosts that can fail, in any combination.
+    /// The most failures that capacity, quorum and storage all survive. `None`: not even 0.
     pub tolerated: Option<u32>,
     /// What the placement survives, for each number of failures.
     pub levels: Vec<Level>,
@@ -40,7 +40,7 @@ pub struct FailoverCapacity {
     pub quorum: Quorum,
     /// The failures that storage survives. `None` if the plan specifies no storage type.
     pub data: Option<Data>,
-    /// The same for each pool, in order. `data` is the least resilient one.
+    /// The result for each storage pool, in order. `data` is the weakest one that VMs need.
     pub pools: Vec<Data>,
     /// What happens when each host fails alone; `None`: not asked for.
     pub restart_plans: Option<Vec<RestartPlan>>,
@@ -54,7 +54,8 @@ pub struct FailoverCapacity {
 #[serde(rename_all = "camelCase")]
 pub struct CountedOtherwise {
     /// With `within-target`, no host exceeds the policy's utilization target. With `giving-back`, VMs restart one
-    /// after another, and each releases the memory that it needs only to start.
+    /// after another, and each releases the memory that it needs only to start. The latter is omitted if quorum or
+    /// storage is the limit.
     pub count: &'static str,
     /// The largest number of hosts that can fail, in any combination, up to the target.
     pub tolerated: Option<u32>,
@@ -71,12 +72,13 @@ pub struct Quorum {
     pub votes: Option<u32>,
     /// The votes needed for quorum.
     pub needed: Option<u32>,
-    /// How many hosts can fail simultaneously, in any combination. `None` if there is no quorum to begin with.
+    /// How many hosts can fail simultaneously, in any combination. `None` if there is no quorum to begin with. A
+    /// witness without a location is assumed to be in the worst one.
     pub survived_at_once: Option<u32>,
     /// How many may fail one after another.
     pub survived_one_after_another: Option<u32>,
-    /// The same for the policy's failure order, assuming that a witness without a specified location is in an
-    /// independent one.
+    /// The failures survived in the policy's order, if a witness without a specified location is in an independent
+    /// one.
     pub survived_if_witness_elsewhere: Option<u32>,
     /// Whether one failure is survived although the witness fails with it.
     pub one_survived_without_witness: bool,
@@ -105,11 +107,11 @@ pub struct Level {
     /// `survives`, `fails` or `undecided`, considering capacity, quorum and storage.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
-    /// The same, considering only capacity.
+    /// The verdict for capacity alone.
     pub room: &'static str,
     /// Whether the cluster keeps quorum: `kept`, `if-witness-elsewhere` or `lost`.
     pub votes: &'static str,
-    /// Whether storage stays available, with the same values, or `not-told` if the plan specifies no storage type.
+    /// Whether storage stays available, with the values of `votes`, or `not-told` without a storage type.
     pub data: &'static str,
     /// How many sets of k hosts there are.
     pub sets: Number,
@@ -173,13 +175,13 @@ pub struct DomainRestartPlan {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct AfterFailure {
-    /// `survives`, `fails` or `undecided`, considering capacity, quorum and storage.
+    /// `survives`, `fails` or `undecided`, considering capacity, quorum and storage. Without quorum, storage or HA,
+    /// all lists are empty and a failure that affects VMs `fails`.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
     /// Whether the cluster keeps quorum: `kept`, `if-witness-elsewhere` or `lost`. Without quorum, nothing restarts.
     pub votes: &'static str,
-    /// Whether storage stays available, with the same values and effect, or `not-told` if the plan specifies no
-    /// storage type.
+    /// Whether storage stays available, with the values of `votes`, or `not-told` without a storage type.
     pub data: &'static str,
     /// Where its VMs restart.
     pub restarts: Vec<Home>,
@@ -187,13 +189,13 @@ pub struct AfterFailure {
     pub moves: Vec<Home>,
     /// VMs that stay down, or are shut down, as the policy permits.
     pub shed: Vec<String>,
-    /// VMs that stay down.
+    /// VMs without capacity, including stopped VMs that count.
     pub left_over: Vec<String>,
-    /// Where the platform's scheduler puts each VM of the failed hosts, and each running VM that it
-    /// displaces. The host is `null` for a VM that stays down.
+    /// Where the platform's scheduler puts each VM of the failed hosts, and each running VM that it displaces. The
+    /// host is `null` for a VM that stays down. The restarts come first, in start order.
     pub predicted: Vec<Home>,
-    /// `simulated` for a known scheduler; otherwise `stranding-order` or `example`. `null`: the
-    /// cluster stops.
+    /// `simulated` for a known scheduler; otherwise `stranding-order` or `example`. `null`: the cluster stops, or HA
+    /// is off.
     pub predicted_by: Option<&'static str>,
 }
 

@@ -7,14 +7,14 @@ use crate::what_if::Change;
 /// Defines `ClusterChange` as a serializable mirror of [`Change`], with conversions in both
 /// directions.
 macro_rules! cluster_changes {
-    ($($variant:ident { $($field:ident: $kind:ty),* })*) => {
-        /// A change to a cluster; `docs/reference/changes.md` describes each type.
+    ($(#[doc = $description:literal] $variant:ident { $($field:ident: $kind:ty),* })*) => {
+        /// A change to a cluster.
         #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(tag = "type", rename_all = "kebab-case", rename_all_fields = "camelCase", deny_unknown_fields)]
         #[non_exhaustive]
         pub enum ClusterChange {
-            $($variant { $($field: $kind),* }),*
+            $(#[doc = $description] $variant { $($field: $kind),* }),*
         }
 
         impl ClusterChange {
@@ -36,20 +36,36 @@ macro_rules! cluster_changes {
 }
 
 cluster_changes! {
+    /// Adds protected VMs from `new-vm1` on, with the average disks of the existing VMs.
     AddVms { count: u32, memory_mib: u32, vcpus: u32 }
+    /// Removes a VM.
     RemoveVm { vm: String }
+    /// Resizes a VM. Its memory becomes static.
     ResizeVm { vm: String, memory_mib: u32, vcpus: u32 }
+    /// Moves a VM, and those that must share its host. No other VM moves.
     MoveVm { vm: String, host: String }
+    /// Adds hosts that are otherwise like the plan's usual host.
     AddHosts { count: u32, memory_mib: u32, cores: u32 }
+    /// Resizes a host.
     ResizeHost { host: String, memory_mib: u32, cores: u32 }
+    /// Migrates a host's VMs. The result also covers its reboot, when its vote and disks are absent.
     Drain { host: String }
+    /// Empties a host, and removes its vote, disks and Ceph monitor. Refused if the data protection then lacks hosts.
     Retire { host: String }
+    /// Fails a host. The scheduler restarts its VMs, and the steps start the rest.
     Fail { host: String }
+    /// Migrates a host's VMs, and takes it offline.
     PowerOff { host: String }
+    /// Sets a field, as `--set KEY=VALUE` does. An empty value restores the default.
     Set { key: String, value: String }
+    /// Sets a VM's restart priority.
     SetPriority { vm: String, priority: String }
+    /// Sets a VM's preferred owners.
     PreferHosts { vm: String, hosts: Vec<String> }
+    /// Sets a VM's possible owners.
     RestrictHosts { vm: String, hosts: Vec<String> }
+    /// Removes an entry of the plan's `rules`.
     RemoveRule { rule: String }
+    /// Adds the VMs that the plan's growth rate predicts.
     Grow { months: u32 }
 }

@@ -1,6 +1,6 @@
 //! The JSON form of the reports of several clusters.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -31,6 +31,7 @@ pub struct Clusters {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterReport {
+    ///  `--cluster` accepts it.
     #[serde(flatten)]
     pub cluster: ClusterOfInventory,
     /// Why there is no report.
@@ -49,6 +50,7 @@ pub struct ClusterOfInventory {
     pub kind: ClusterKind,
     pub name: Option<String>,
     pub datacenter: Option<String>,
+    /// The vCenter, cluster ID or file.
     pub source: Option<String>,
     pub hosts: u64,
     pub vms: u64,

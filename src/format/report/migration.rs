@@ -16,9 +16,10 @@ use crate::model::Plan;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Migration {
-    /// Each VM group of the plan.
+    /// Each VM group of the plan. The times assume one migration at a time.
     pub vms: Vec<VmMigration>,
-    /// The estimated time to empty each host in service.
+    /// The estimated time to empty each host in service. It is rough, and kept for compatibility. Use `patchNight`
+    /// instead.
     pub hosts: Vec<HostDrain>,
 }
 
@@ -33,7 +34,7 @@ pub struct VmMigration {
     pub count: u32,
     /// Quick migration. `None` if it is impossible.
     pub quick: Option<Quick>,
-    /// What makes that impossible.
+    /// Why `quick` is `None`.
     pub quick_obstacle: Option<String>,
     /// Live migration. `None` if the platform does not support it.
     pub live: Option<Live>,
@@ -48,11 +49,11 @@ pub struct VmMigration {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Quick {
-    /// The downtime, which is the sum of the three parts below.
+    /// The sum of `writeSeconds`, `readSeconds` and `fixedSeconds`.
     pub downtime_seconds: Number,
     /// Writing the state.
     pub write_seconds: Number,
-    /// Reading it.
+    /// Reading the state.
     pub read_seconds: Number,
     /// Pause, change of owner and resume, and the copy of local disks.
     pub fixed_seconds: Number,
@@ -65,7 +66,7 @@ pub struct Quick {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Unplanned {
-    /// The downtime, which is the sum of the three parts below.
+    /// The sum of `detectionSeconds`, `startUpSeconds` and `bootSeconds`.
     pub outage_seconds: Number,
     /// From the host failure to the restart command.
     pub detection_seconds: Number,

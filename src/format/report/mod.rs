@@ -17,7 +17,7 @@
 //! assert_eq!(answers.failover_capacity.tolerated, Some(1));
 //! ```
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 pub mod advice;
 mod amount;
@@ -114,7 +114,8 @@ pub struct Report {
     pub problems: Vec<Problem>,
     /// `None` if there is an error or no host is in service.
     pub answers: Option<Sections>,
-    /// How many hosts the VMs need. Empty if a host is in service, or none is described.
+    /// How many hosts the VMs need. Empty if a host is in service, or none is described. Their `verdict` refers to a
+    /// single host.
     pub hosts_needed: Vec<HostsToBuy>,
 }
 

@@ -15,15 +15,15 @@ use crate::settings::Effort;
 #[serde(rename_all = "camelCase")]
 pub struct Moves {
     /// `none`, `found`, `impossible`, `undecided` or `unknownHosts`. With `impossible`, any steps listed give every
-    /// VM a host.
+    /// VM a host. `none` means that no move is needed, and `unknownHosts` that the current placement is incomplete.
     pub verdict: &'static str,
-    /// The moves, each of which fits when its turn comes.
+    /// The moves, each of which fits when its turn comes. A VM may move twice.
     pub steps: Vec<Step>,
     /// Moves that no order was found for.
     pub without_order: Vec<Step>,
     /// A proved lower bound on the number of moves.
     pub moves_at_least: u32,
-    /// The proof of that bound.
+    /// The proof of `movesAtLeast`.
     pub proof: Option<MovesProof>,
     /// All migrations one after another.
     pub total_seconds: Number,

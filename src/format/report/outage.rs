@@ -1,6 +1,6 @@
 //! The JSON form of host failure outages and yearly downtime.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use std::time::Duration;
 
@@ -26,9 +26,10 @@ use crate::settings::choices::Choice;
 #[serde(rename_all = "camelCase")]
 pub struct Outages {
     pub detection: DetectionTimes,
-    /// An application that fails over inside a cluster of guests.
+    /// An application that fails over inside a cluster of guests. It includes the detection.
     pub guest_cluster_seconds: Number,
     pub guest_cluster_band: Band,
+    /// The host whose failure has the worst result.
     pub worst_host: Option<String>,
     /// When the last VM of the worst host responds. `None` if nothing restarts.
     pub worst_formula: Option<Derivation>,
@@ -45,6 +46,7 @@ pub struct DetectionTimes {
     pub silence_seconds: Number,
     pub decision_seconds: Number,
     pub fencing_seconds: Number,
+    /// The sum of `silenceSeconds`, `waitingSeconds`, `decisionSeconds` and `fencingSeconds`.
     pub total_seconds: Number,
     pub total_band: Band,
     /// How long the cluster waits for an unresponsive host.
@@ -60,6 +62,7 @@ pub struct DetectionTimes {
 #[serde(rename_all = "camelCase")]
 pub struct HostLoss {
     pub host: String,
+    /// Times count from the failure. Concurrent boots share storage and CPU.
     #[serde(flatten)]
     pub restarts: Restarts,
 }
@@ -84,9 +87,11 @@ pub struct Restarts {
     pub verdict: &'static str,
     pub priorities: Vec<PriorityTimes>,
     pub restarts: Vec<RestartTime>,
+    /// VMs that get no host.
     pub left_over: Vec<String>,
     /// VMs that stay down or are shut down, as the policy permits.
     pub shed: Vec<String>,
+    /// VMs that HA does not restart.
     pub not_restarted: Vec<String>,
     /// Why nothing ever starts: `noStarts` (the start limit is 0), `noStorage` (no read throughput),
     /// `noMajority` (quorum is lost) or `noData` (storage is unavailable).
@@ -130,14 +135,21 @@ pub struct RestartTime {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Year {
+    /// The downtime of the average VM in 365 days.
     pub methods: Vec<YearByMethod>,
+    /// The hosts or fault domains in service.
     pub failure_units: u32,
+    /// How many may be down by capacity, quorum and storage. It is below the target if a check fails, and 0 without
+    /// HA.
     pub tolerated: Option<u32>,
+    /// The probability that more than `tolerated` are down simultaneously. `None` if the MTBF is 0.
     pub chance_beyond: Option<f64>,
-    /// With the best values, and with the worst.
+    /// With the best values.
     pub chance_beyond_low: Option<f64>,
+    /// With the worst values.
     pub chance_beyond_high: Option<f64>,
     pub chance_formula: Derivation,
+    /// The mean outage of a restarted VM.
     pub mean_restart_seconds: Option<Number>,
     pub mean_restart_band: Option<Band>,
 }
@@ -147,21 +159,25 @@ pub struct Year {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct YearByMethod {
-    /// `alone`, `quick`, `live` or `guestCluster`.
+    /// `alone` (no cluster), `quick`, `live` or `guestCluster`.
     pub method: &'static str,
+    /// Why the values are `None`: `noLiveMigration`, `nothingRuns`, `someCannotMove`, `neverStarts`, `clusterStops`
+    /// or `noTimeBetweenFailures`.
     pub unknown_because: Option<&'static str>,
     pub planned_seconds: Option<Number>,
     pub unplanned_seconds: Option<Number>,
     pub availability_percent: Option<f64>,
+    /// The availability in nines. `None` without downtime.
     pub nines: Option<f64>,
     pub planned_band: Option<Band>,
     pub unplanned_band: Option<Band>,
-    /// The results with the worst and the best values.
+    /// With the worst values.
     pub availability_low_percent: Option<f64>,
+    /// With the best values.
     pub availability_high_percent: Option<f64>,
     pub nines_low: Option<f64>,
     pub nines_high: Option<f64>,
-    /// The downtime by cause: host patches and failures, the guest's patches, and its crashes.
+    /// The downtime from host patches and failures.
     pub cluster_band: Option<Band>,
     pub guest_patches_band: Option<Band>,
     pub guest_crashes_band: Option<Band>,

@@ -19,21 +19,22 @@ use crate::survival::QuorumAndStorage;
 pub struct Placement {
     /// The number of simultaneous host failures, k.
     pub failures: u32,
-    /// Whether capacity is sufficient: `possible`, `impossible` or `undecided`.
+    /// Whether capacity is sufficient: `possible`, `impossible` or `undecided`. The placement and the headroom are
+    /// safe only if quorum and storage are kept too.
     pub verdict: &'static str,
     /// Whether the cluster keeps quorum after these failures: `kept`, `if-witness-elsewhere` or `lost`.
     pub votes: &'static str,
-    /// Whether storage stays available, with the same values, or `not-told` if the plan specifies no storage type.
+    /// Whether storage stays available, with the values of `votes`, or `not-told` without a storage type.
     pub data: &'static str,
     /// A placement that survives any k host failures.
     pub placement: Option<Vec<Home>>,
     /// Hosts that are kept empty for it.
     pub spares: Option<Vec<String>>,
-    /// Whether it survives by the spare-host theorem; `None` unless `possible`.
+    /// Whether it is safe because each spare is at least as large as every other host. `None` unless `possible`.
     pub by_spare_host_theorem: Option<bool>,
     /// The failure that no placement survives.
     pub refutation: Option<Impossible>,
-    /// How many more VMs fit.
+    /// How many more VMs fit if all VMs may move.
     pub headroom: Headroom,
 }
 
@@ -50,9 +51,9 @@ pub struct Headroom {
     pub at_most: u32,
     /// Whether the existing VMs fit.
     pub all_present_fit: bool,
-    /// Why one more than `at_most` does not fit.
+    /// Why one more than `atMost` does not fit. `None` if disk space, a platform limit or the counting limit sets it.
     pub reason: Option<Impossible>,
-    /// The platform limit that one more than `at_most` would exceed, if that ends the count.
+    /// The platform limit that one more than `atMost` would exceed, if that ends the count.
     pub platform_limit: Option<PlatformLimit>,
     /// How many fit with the restart check and the CPU check still passing, and no VM moved.
     /// `null`: the restart check does not pass without them.

@@ -3,7 +3,7 @@
 //! [`crate::packing::prices`] describes how another program can check it. Multipliers are strings, because they
 //! exceed JavaScript's exact integers.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 

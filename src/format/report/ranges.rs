@@ -1,6 +1,6 @@
 //! The JSON form of a VM's migration time ranges, their main cause, and remedies.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -25,7 +25,8 @@ pub struct Bands {
     pub live_downtime: Option<Band>,
     /// The downtime of a quick migration. `None` if that is impossible.
     pub quick_downtime: Option<Band>,
-    /// The input that affects the total time most. `None` without a live migration.
+    /// The input that affects the total time most. `None` without a live migration. One of `dirtyRate`, `workingSet`,
+    /// `memoryInUse`, `share`, `compression`, `orchestration` and `zeroPages`.
     pub matters_most: Option<&'static str>,
     /// Changes that would make the live migration converge. Empty if it converges or no remedy is known.
     pub helps: Vec<Help>,

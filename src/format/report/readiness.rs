@@ -1,6 +1,6 @@
 //! The JSON form of the readiness checks and service downtime.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -38,7 +38,9 @@ pub struct CheckResult {
     pub severity: &'static str,
     /// `met`, `missing`, `accepted` or `notTold`.
     pub state: &'static str,
+    /// The requirement.
     pub should_be: &'static str,
+    /// The evidence. Empty if only an administrator can answer.
     pub found: String,
     /// Why the risk is accepted; `None`: it is not.
     pub accepted_because: Option<String>,
@@ -55,8 +57,9 @@ pub struct CheckResult {
 #[serde(rename_all = "camelCase")]
 pub struct ServiceTimes {
     pub name: String,
-    /// Its nodes that run, and how many of them must.
+    /// Its running nodes, including external ones.
     pub nodes: u32,
+    /// The nodes that must run.
     pub needed: u32,
     /// The failures that it survives without a restart.
     pub goes_on_after: u32,
@@ -64,7 +67,8 @@ pub struct ServiceTimes {
     pub stops_with: Option<String>,
     /// The results for its own failover method, then for each other one. Empty if none of its VMs runs.
     pub times: Vec<TimesAway>,
-    /// `goesOn`, `elsewhere`, `restarts`, `replica` or `down`.
+    /// The worst site failure: `goesOn`, `elsewhere` (external nodes continue), `restarts`, `replica` (a manual
+    /// failover) or `down`.
     pub site_loss: &'static str,
     /// The time until it responds again, after a failover or a restart at another site.
     pub site_loss_band: Option<Band>,
@@ -77,7 +81,9 @@ pub struct ServiceTimes {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct TimesAway {
+    /// The failover method.
     pub takeover: &'static str,
+    /// Whether this is the current method. That entry is absent if the service is down.
     pub is_in_force: bool,
     pub guest_patch: Band,
     pub guest_crash: Band,
@@ -86,6 +92,7 @@ pub struct TimesAway {
     pub stops_for_patch: bool,
     /// `None`: the cluster stops with the host.
     pub host_failure: Option<Band>,
+    /// Why `hostFailure` is `None`, as in `outages`.
     pub never_starts: Option<&'static str>,
     pub in_a_year: Band,
     /// The interval of a proposed replica, in seconds. `None` for the current setup.

@@ -1,6 +1,6 @@
 //! The JSON form of host drains and the maintenance window.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -26,30 +26,39 @@ use crate::survival::Cause;
 #[serde(rename_all = "camelCase")]
 pub struct PatchNight {
     pub total_seconds: Number,
+    /// The same schedule, replayed with favorable and unfavorable inputs.
     pub total_band: Band,
-    /// The input that affects the total time most.
+    /// The input that affects the total time most. One of `dirtyRate`, `memoryInUse`, `share`, `patchTime` and
+    /// `bootTime`.
     pub matters_most: Option<&'static str>,
     pub formula: Derivation,
+    /// The size of the largest wave.
     pub hosts_at_once: u32,
-    /// Whether no way to divide the hosts into fewer waves is proved equally safe.
+    /// Whether no way to divide the hosts into fewer waves is proved equally safe. False for one host at a time.
     pub fewest_waves: bool,
     /// Whether the target failures are proved to be survived throughout.
     pub proved: bool,
+    /// The failures that are proved to be survived throughout.
     pub tolerated_meanwhile: Option<u32>,
+    /// The longest total downtime of a VM.
     pub longest_downtime_seconds: Number,
     pub longest_downtime_band: Band,
     /// Each VM's downtime over all its moves, by position in the plan.
     pub away: Vec<Away>,
     /// VMs whose live migration would not end with the worst values.
     pub fall_back: Vec<String>,
+    /// The memory that is transferred or saved.
     pub sent_mib: Number,
     pub concurrency: Concurrency,
     /// The other failure unit that each wave is checked for: `host`, `fault-domain` or `site`. `None` if the plan
     /// has no fault domains or sites.
     pub other_unit: Option<&'static str>,
     pub waves: Vec<WaveOfHosts>,
+    /// Times count from the start of the update, and waves from 0.
     pub hosts: Vec<HostTimes>,
+    /// Times count from the start of the update, and waves from 0.
     pub steps: Vec<NightStep>,
+    /// Each host drained alone. With up to 64 VMs in the cluster, the ranges use 32 samples.
     pub drains: Vec<HostToDrain>,
     /// `None` if the plan has no maintenance window.
     pub window: Option<PatchWindow>,
@@ -64,8 +73,11 @@ pub struct PatchNight {
 #[non_exhaustive]
 pub struct PatchWindow {
     pub seconds: Number,
+    /// Whether the likely time fits.
     pub fits: bool,
+    /// Whether the upper end of the range fits.
     pub fits_range: bool,
+    /// `None` if one wave is too long.
     pub windows_needed: Option<u32>,
 }
 
@@ -84,9 +96,12 @@ pub struct ParallelWaves {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Concurrency {
+    /// The number with the fewest quick migrations, and then the shortest time.
     pub best: u32,
     pub limit: u32,
+    /// Whether the limit applies to each direction.
     pub each_way: bool,
+    /// Up to four are tried, even above the limit.
     pub tried: Vec<Tried>,
 }
 
@@ -109,8 +124,10 @@ pub struct WaveOfHosts {
     pub tolerated_meanwhile: Option<u32>,
     /// Whether the wave is proved to survive the failure of one `otherUnit`. `None` if that is not checked.
     pub other_may_fail: Option<bool>,
-    /// `proved`, `noMajority`, `tooFewVotes`, `witnessPlace`, `impossible`, `othersWouldMove`,
-    /// `notSoundBefore` or `undecided`.
+    /// `proved`, `undecided`, or the obstacle to one more failure. The wave costs quorum (`noMajority`) or storage
+    /// (`noData`), or the failure does (`tooFewVotes`, `tooFewCopies`). The witness needs a third location
+    /// (`witnessPlace`). No placement survives (`impossible`), or other VMs would have to move (`othersWouldMove`).
+    /// The initial placement is overloaded, incomplete or breaks a rule (`notSoundBefore`).
     pub proof: &'static str,
     /// Why it is impossible.
     pub reason: Option<Impossible>,
@@ -151,10 +168,13 @@ pub struct NightStep {
     pub vm: String,
     pub from: String,
     pub to: String,
-    /// `live`, `quick`, `stopped` or `shutDown`.
+    /// `live`, `quick`, `stopped` or `shutDown`. A `stopped` VM only changes its owner.
     pub way: &'static str,
-    /// Why it does not migrate live.
+    /// Why it does not migrate live. For `quick`: `platform`, `lowPriority`, `neverEnds` (no convergence) or
+    /// `restart` (a container). For `shutDown`: `bound` (no other host is allowed), `unlikeProcessor`, `noRoom` or
+    /// `cannotMove`.
     pub why: Option<&'static str>,
+    /// Whether this is the return move.
     pub back: bool,
     pub start_seconds: Number,
     pub end_seconds: Number,
@@ -171,8 +191,11 @@ pub struct HostToDrain {
     pub seconds: Number,
     pub band: Band,
     pub at_once: u32,
+    /// A number of VMs.
     pub live: u32,
+    /// A number of VMs.
     pub quick: u32,
+    /// A number of VMs.
     pub shut_down: u32,
     pub longest_downtime_seconds: Number,
     pub longest_downtime_band: Band,

@@ -1,6 +1,6 @@
 //! The JSON form of the comparison with vendor admission rules.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::Serialize;
 
@@ -21,6 +21,7 @@ pub struct Rules {
     /// The number of host failures for which each rule is evaluated.
     pub hosts: u32,
     pub headline: String,
+    /// The rules at their documented defaults, with the plan's platform first.
     pub rules: Vec<RuleResult>,
 }
 
@@ -32,13 +33,18 @@ pub struct RuleResult {
     pub key: &'static str,
     pub name: &'static str,
     pub of_this_platform: bool,
+    /// `yes`, `no`, `notApplicable`, or `nothing` if the rule does not cover failures.
     pub says: &'static str,
+    /// The most failures that the rule accepts, along with all smaller numbers.
     pub yes_up_to: Option<u32>,
+    /// `right`, `yesThoughNo` (it accepts a number that is proved to fail), `noThoughYes` (it rejects a target that
+    /// is survived), `undecided` or `silent`. Rules check only capacity, and the proof includes quorum and storage.
     pub judgement: &'static str,
     /// `None`: the rule is right, or nothing is proved.
     pub why: Option<String>,
     pub figures: Vec<FigureTable>,
     pub assumptions: Vec<&'static str>,
+    /// If the assumptions are true: `neverYesWrongly`, `neverNoWrongly`, `neither` or `silent`.
     pub guarantee: &'static str,
     pub source: &'static str,
 }

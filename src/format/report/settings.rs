@@ -1,6 +1,6 @@
 //! The JSON form of the platform and the effective settings.
 
-#![allow(missing_docs)] // docs/reference/report.md explains each field.
+#![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
 
 use serde::{Serialize, Serializer};
 

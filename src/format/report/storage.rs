@@ -20,7 +20,8 @@ pub struct Data {
     pub kind: &'static str,
     /// The data protection, as in plan files. `None` for external storage.
     pub protection: Option<&'static str>,
-    /// How many hosts can fail simultaneously, in any combination. `None` if data is unavailable to begin with.
+    /// How many hosts can fail simultaneously, in any combination. `None` if data is unavailable to begin with. Pool
+    /// quorum is reported in `quorum`.
     pub survived_at_once: Option<u32>,
     /// How many may fail one after another, with the time to write missing copies in between.
     pub survived_one_after_another: Option<u32>,
@@ -28,7 +29,7 @@ pub struct Data {
     pub written_gigabytes: Number,
     /// The provisioned space.
     pub promised_gigabytes: Number,
-    /// The usable capacity. `None` if it is unknown.
+    /// The usable capacity, after other pools on the same drives. `None` if it is unknown.
     pub usable_gigabytes: Option<Number>,
     /// The usable capacity that leaves space to rebuild after the target failures. `None` if it is unknown, or if
     /// too few hosts remain for the copies.

@@ -20,6 +20,7 @@ use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Summary {
+    /// `not-applicable` is for a standalone host or a plan without VMs.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = checks::SummaryStatus::ALL.map(checks::SummaryStatus::key))))]
     pub status: &'static str,
     /// The result in one sentence.
@@ -28,7 +29,8 @@ pub struct Summary {
     pub checks: Vec<SummaryCheck>,
     /// `None` unless the plan specifies consumed memory and the platform overcommits.
     pub memory: Option<MemoryResults>,
-    /// The most failures with which every check passes.
+    /// The most failures with which every check passes. The fleet table and Prometheus show it. `None` without VMs,
+    /// or if `failoverCapacity.tolerated` is `None`.
     pub failures_tolerated: Option<u32>,
     /// The verdict for each number of failures, up to the first that is not safe.
     pub by_failures: Vec<FailuresVerdict>,
@@ -49,6 +51,7 @@ pub struct SummaryHeadroom {
     pub vcpus: u32,
     /// Whether the search ran out of steps, so that more VMs may fit.
     pub over_budget: bool,
+    /// The changes that add these VMs.
     pub changes: Vec<ClusterChange>,
     /// What one more VM would exceed: a check, `memory-target` or `disk-space`.
     pub limited_by: Option<&'static str>,

@@ -122,29 +122,33 @@ pub struct Document {
 pub struct Host {
     /// The name of the host, or of the first in the group. The others increment its trailing number.
     pub name: String,
-    /// The number of identical hosts.
+    /// The number of identical hosts. With 0, it describes a model to buy. Default: 1.
     #[serde(default = "default_count")]
     pub count: Whole,
     /// Installed memory in MiB.
     pub memory_mib: Mib,
     /// Physical cores, all sockets together.
     pub cores: Whole,
-    /// Hardware threads. Default: one or two for each core.
+    /// Hardware threads. They cap a VM's vCPUs on every platform except KVM and Ganeti. Default: one or two for each
+    /// core.
     pub threads: Option<Whole>,
-    /// Clock of one core in MHz.
+    /// Clock of one core in MHz. Default: 2500.
     #[serde(default = "default_clock")]
     pub clock_mhz: Mhz,
-    /// Memory that the host itself needs, in MiB. Default: the platform's value.
+    /// Memory that the host and its storage services need, in MiB. Default: the platform's value.
     pub reserve_mib: Option<Mib>,
     /// The chassis, rack or site whose hosts fail together.
     pub fault_domain: Option<String>,
     /// The site of the host. A site can contain several fault domains.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub site: Option<String>,
-    /// Whether the host is available to VMs.
+    /// Whether the host is available to VMs. A host in `maintenance` runs no VMs but votes. An `offline` host does
+    /// neither, and may have 0 memory and cores; static majorities still count its vote in the total. XenServer and
+    /// XCP-ng count neither state. Default: `in-service`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: State,
-    /// The number of data drives for the cluster's storage. Default: `storage.drivesPerHost`.
+    /// The number of data drives for the cluster's storage. With 0, the host stores no data of the first pool.
+    /// Default: `storage.drivesPerHost`.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub drives: Option<Whole>,
     /// The size of one data drive in GB (10^9 bytes). Default: `storage.driveGigabytes`.
@@ -156,13 +160,15 @@ pub struct Host {
     /// The GPU partitions, or whole GPUs, that are available to VMs. Default: none.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub gpu_parts: Option<Whole>,
-    /// Vendor and generation of its processors, such as `Intel Ice Lake`. Default: not specified.
+    /// Vendor and generation of its processors, such as `Intel Ice Lake`. Live migration needs compatible CPUs.
+    /// Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub processor: Option<String>,
     /// Quorum votes of each host. Default: 1.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub votes: Option<Whole>,
-    /// Whether each host runs a Ceph monitor. If no host specifies this, three monitors are assumed.
+    /// Whether each host runs a Ceph monitor. If no host specifies this, three monitors are assumed. Once any group
+    /// specifies it, the others have none.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     pub ceph_monitor: Option<bool>,
     /// Whether it is a dedicated failover host, which takes VMs only when HA restarts them.
@@ -179,33 +185,34 @@ pub struct Host {
 pub struct Vm {
     /// The name of the VM, or of the first in the group. The others increment its trailing number.
     pub name: String,
-    /// The number of identical VMs.
+    /// The number of identical VMs. Default: 1.
     #[serde(default = "default_count")]
     pub count: Whole,
     /// Fixed memory in MiB; either this or `dynamicMemory`.
     pub memory_mib: Option<Mib>,
     /// Dynamic memory; either this or `memoryMib`.
     pub dynamic_memory: Option<DynamicMemory>,
-    /// Memory in use, which a live migration has to send, in MiB. Default: all of it.
+    /// Memory in use, which a live migration has to send, in MiB. Default: by workload, and at least an entered
+    /// working set.
     pub memory_in_use_mib: Option<Mib>,
     /// Virtual CPUs.
     pub vcpus: Whole,
-    /// Guaranteed CPU in MHz.
+    /// Guaranteed CPU in MHz. It is never overcommitted. Default: 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub cpu_reservation_mhz: Mhz,
-    /// Guaranteed memory in MiB.
+    /// Guaranteed memory in MiB. It is never overcommitted. Default: 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub memory_reservation_mib: Mib,
     /// The measured CPU load of each VM, in MHz. Default: the cluster's average for its vCPUs.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub cpu_load_mhz: Option<Mhz>,
-    /// Whether it is restarted on another host when its host fails.
+    /// Whether it is restarted on another host when its host fails. Default: true.
     #[serde(default = "default_true")]
     pub highly_available: bool,
-    /// Whether it runs now.
+    /// Whether it runs now. Default: `running`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub power: Power,
-    /// Restart priority.
+    /// Restart priority. Default: `medium`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub priority: Priority,
     /// The current host of the whole group, or one entry for each VM. An empty entry is unknown.
@@ -217,7 +224,8 @@ pub struct Vm {
     /// Hosts to prefer, best first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub preferred_owners: Vec<String>,
-    /// Proxmox VE's priority of each preferred owner, such as "2". The highest is tried first.
+    /// Proxmox VE's priority of each preferred owner, such as "2". The highest is tried first. Ignored unless each
+    /// owner has a whole number.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub owner_priorities: Vec<String>,
@@ -226,17 +234,18 @@ pub struct Vm {
     pub failback: Option<bool>,
     /// VMs with the same text must not share a host.
     pub anti_affinity: Option<String>,
-    /// The scope of `antiAffinity`. All VMs of the rule must specify the same scope.
+    /// The scope of `antiAffinity`. All VMs of the rule must specify the same scope. Default: `host`.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub anti_affinity_by: FailureUnit,
     /// VMs with the same text must share a host.
     pub affinity: Option<String>,
-    /// The scope of `affinity`. All VMs of the rule must specify the same scope.
+    /// The scope of `affinity`. All VMs of the rule must specify the same scope. Default: `host`.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub affinity_by: FailureUnit,
-    /// Whether it cannot leave its host, because of a local disk or a passthrough device.
+    /// Whether it cannot leave its host, because of a local disk or a passthrough device. With `storageHosts`, the
+    /// advice is to give the other hosts access.
     #[serde(default, skip_serializing_if = "is_default")]
     pub host_bound: bool,
     /// Whether a move shuts it down and starts it on the target, as for a container.
@@ -263,7 +272,8 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub copies_on: Vec<String>,
-    /// The only hosts that reach its storage and devices. Empty: all hosts.
+    /// The only hosts that reach its storage and devices. Empty: all hosts. Unlike `possibleOwners`, Proxmox VE's
+    /// scheduler does not know them.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub storage_hosts: Vec<String>,
@@ -278,18 +288,19 @@ pub struct Vm {
     /// The average rate at which it writes to its disks, in MB/s (10^6 bytes). The default depends on the workload.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub disk_write_megabytes_per_second: Option<Megabytes>,
-    /// The GPU partitions, or whole GPUs, that each VM needs.
+    /// The GPU partitions, or whole GPUs, that each VM needs. Default: 0.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpu_parts: Whole,
-    /// The person or team that is responsible for it.
+    /// The person or team that is responsible for it. Comparisons of plans show it.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub contact: Option<String>,
     /// The names of the entries in `rules` that apply to these VMs.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub rules: Vec<String>,
-    /// The platform's id of each VM of the group, such as `vm:101`. An empty entry is unknown.
+    /// The platform's id of each VM of the group, such as `vm:101`. An empty entry is unknown. Scripts and the
+    /// restart order use it.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub ids: Vec<String>,
@@ -315,14 +326,14 @@ pub struct DynamicMemory {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Workload {
-    /// The profile that supplies the defaults of the other fields.
+    /// The profile that supplies the defaults of the other fields. Default: `general`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub profile: Profile,
     /// Rate at which distinct bytes of memory change, in MB/s (10^6 bytes).
     pub dirty_rate_megabytes_per_second: Option<Megabytes>,
     /// The memory that is rewritten repeatedly, in MiB.
     pub working_set_mib: Option<Mib>,
-    /// The order of writes. Default: the profile's.
+    /// The order of writes. A `skewed` guest has a few hot pages. Default: the profile's.
     pub pattern: Option<Pattern>,
     /// Seconds from power-on until the application responds.
     pub boot_seconds: Option<Whole>,
@@ -338,43 +349,53 @@ pub struct Policy {
     pub tolerate: Option<Whole>,
     /// The maximum number of vCPUs per core. Default: the platform's value, or no limit.
     pub vcpus_per_core: Option<Ratio>,
-    /// Memory to keep free in addition to the host reserve, in percent of the host's memory.
+    /// Memory to keep free in addition to the host reserve, in percent of the host's memory. Default: the platform's
+    /// value.
     pub memory_reserve_percent: Option<PercentNumber>,
-    /// The VM memory that a host may run, in percent of its own memory.
+    /// The VM memory that a host may run, in percent of its own memory. Default: the platform's value.
     pub memory_overcommit_percent: Option<PercentNumber>,
-    /// How dynamic memory counts. Default: as assigned.
+    /// How dynamic memory counts. Default: `assigned`, which is the startup memory if unknown, and at least that on a
+    /// restart.
     pub dynamic_memory: Option<DynamicMemoryCount>,
     /// The hypervisor's memory for each VM by the platform's formula; either this or `vmOverheadMib`.
     pub vm_overhead: Option<VmOverheadRule>,
-    /// The hypervisor's memory for each VM, the same for each, in MiB.
+    /// The hypervisor's memory for each VM, the same for each, in MiB. Default: the platform's value.
     pub vm_overhead_mib: Option<Mib>,
-    /// Whether capacity is reserved for stopped VMs.
+    /// Whether capacity is reserved for stopped VMs. Default: the platform's value.
     pub count_stopped: Option<bool>,
-    /// Whether anti-affinity applies even if a VM must stay down.
+    /// Whether anti-affinity applies even if a VM must stay down. Default: the platform's value.
     pub anti_affinity_is_hard: Option<bool>,
-    /// The maximum number of VMs on one host.
+    /// The maximum number of VMs on one host. Default: the platform's value.
     pub vms_per_host: Option<Whole>,
-    /// Whether failures are simultaneous or sequential. Default: simultaneous.
+    /// Whether failures are simultaneous or sequential. With `one-after-another`, VMs restart after each failure
+    /// without knowing the next, and stay there. Default: simultaneous.
     pub failure_order: Option<FailureOrder>,
-    /// Whether running VMs may move after a failure. Default: restarts only.
+    /// Whether running VMs may move after a failure. With `rearrange`, restartable VMs on surviving hosts may also
+    /// move. Default: restarts only.
     pub after_failure: Option<AfterFailure>,
     /// The unit of failure that `tolerate` counts. Default: a host.
     pub failure_unit: Option<FailureUnit>,
-    /// The priorities whose VMs may stay down after a failure. Default: none.
+    /// The priorities whose VMs may stay down or be shut down after a failure, never `no-auto-start`. Default: none.
     pub shed: Option<Shed>,
-    /// The step budget of the searches.
+    /// The step budget of the searches. `short` allows a quarter of the steps, and `long` 16 times as many. Default:
+    /// `usual`.
     pub search_budget: Option<SearchBudget>,
-    /// The quorum rule. Default: the platform's value.
+    /// The quorum rule. `majority` counts the initial votes, `dynamic` recalculates them after each failure, and
+    /// `dynamic-with-pool` adds a host majority for Storage Spaces Direct. Default: the platform's value.
     pub quorum: Option<QuorumRule>,
-    /// The quorum witness. Default: the platform's value.
+    /// The quorum witness. With Storage Spaces Direct, a disk witness has no vote and none is assumed, except a cloud
+    /// witness on Azure Local. Two hosts or sites with vSAN or Nutanix have one by default. Default: the platform's
+    /// value.
     pub witness: Option<Witness>,
-    /// The location of the witness, with which it fails. Default: not specified.
+    /// The location of the witness, with which it fails. `faultDomain` can name a site, a fault domain or a host.
+    /// Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub witness_place: Option<WitnessPlace>,
     /// The target for a host's memory use, in percent. It is shown with the hard limit.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub target_percent: Option<PercentNumber>,
-    /// Whether a CPU compatibility mode such as EVC is enabled. Default: not specified.
+    /// Whether a CPU compatibility mode such as EVC is enabled. It lets VMs migrate between one vendor's generations.
+    /// Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub processor_compatibility: Option<bool>,
     /// Whether HA is enabled for the cluster. Default: assumed to be enabled.
@@ -398,13 +419,15 @@ pub struct Policy {
     /// The cores of each host that are not available to VMs. Default: 0.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub reserved_cores: Option<Whole>,
-    /// The most vCPUs per core of the whole cluster after the failures. It limits no single host.
+    /// The most vCPUs per core of the whole cluster after the failures. It limits no single host. Above it, the CPU
+    /// check is unconfirmed. It replaces the default of 8.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub vcpus_per_core_target: Option<Ratio>,
     /// How the platform chooses a host for each VM that restarts. Default: the platform's.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub scheduler: Option<Scheduler>,
-    /// Whether VMs count with their configured memory or with `memoryInUseMib`. Default: configured.
+    /// Whether VMs count with their configured memory or with `memoryInUseMib`. `consumed` applies on vSphere,
+    /// Proxmox VE and KVM, and counts at least the reservation. Default: configured.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub memory_basis: Option<MemoryBasis>,
     /// Corosync's `two_node` option, with which one of two votes is a quorum. Default: false.
@@ -424,19 +447,21 @@ pub struct Operations {
     pub patches_per_year: Option<Whole>,
     /// The time to patch and reboot an empty host, in minutes. Default: 30.
     pub patch_minutes: Option<Whole>,
-    /// The number of hosts that are patched simultaneously. Default: 1.
+    /// The number of hosts that are patched simultaneously. It is reduced to avoid shutdowns and to keep quorum.
+    /// Default: 1.
     pub hosts_at_once: Option<Whole>,
     /// The mean time between failures of a host, in hours. Default: five years.
     pub host_mtbf_hours: Option<Whole>,
     /// The time to repair a failed host, in hours. Default: 24.
     pub repair_hours: Option<Whole>,
-    /// The number of VMs that one host starts concurrently after a failure.
+    /// The number of VMs that one host starts concurrently after a failure. Default: the platform's value.
     pub starts_at_once: Option<Whole>,
     /// The share of an uncontended boot that waits for storage instead of CPU, in percent. Default: 50.
     pub boot_storage_percent: Option<PercentNumber>,
     /// The data that a VM reads while it boots, in MiB. Default: 1024.
     pub boot_read_mib: Option<Mib>,
-    /// The read throughput of the shared storage for all hosts together, in MB/s (10^6 bytes).
+    /// The read throughput of the shared storage for all hosts together, in MB/s (10^6 bytes). Default: that of one
+    /// host.
     pub storage_read_megabytes_per_second: Option<Megabytes>,
     /// Whether the hosts are in several subnets, so that cross-subnet heartbeat settings apply.
     pub cross_subnet: Option<bool>,

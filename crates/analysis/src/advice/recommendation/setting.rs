@@ -94,7 +94,9 @@ impl Assignment {
             .collect();
         Err(match similar.as_slice() {
             _ if path == "platform" => "Use --platform to set the platform.".to_owned(),
-            [] => "There is no such setting. docs/reference/plan-file.md lists the keys.".to_owned(),
+            [] => {
+                "There is no such setting. docs/reference/plan-file.md lists the keys.".to_owned()
+            }
             _ => format!(
                 "There is no such setting. Did you mean {}?",
                 similar.join(" or ")

@@ -25,7 +25,7 @@ pub struct Costs {
     /// The price of Windows Server Datacenter for 16 cores. Default: not known.
     #[serde(rename = "datacenter16Cores")]
     pub datacenter: Option<Whole>,
-    /// The number of VMs that run Windows Server. Default: all.
+    /// The number of VMs that run Windows Server. Default: all that run.
     pub windows_vms: Option<Whole>,
     /// The average power draw of a host including cooling, in watts. Default: estimated from its cores.
     pub host_watts: Option<Whole>,

@@ -25,7 +25,7 @@ pub struct Service {
     pub shared_disk: Option<SharedDisk>,
     /// Whether monitoring detects that the application hangs while its VM runs. Default: not specified.
     pub monitored: Option<bool>,
-    /// The replication interval to another site, in seconds. Default: no replica.
+    /// The replication interval to another site, in seconds. Up to two intervals may be lost. Default: no replica.
     pub replica_seconds: Option<Whole>,
     /// The cost of one hour of downtime. Default: not specified.
     pub outage_hour: Option<Whole>,

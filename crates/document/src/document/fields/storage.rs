@@ -13,16 +13,17 @@ pub struct Storage {
     /// The name by which disks refer to this pool.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub name: Option<String>,
-    /// Sequential write throughput of one host in MB/s (10^6 bytes).
+    /// Sequential write throughput of one host in MB/s (10^6 bytes). Default: the platform's value.
     pub write_megabytes_per_second: Option<Megabytes>,
-    /// Sequential read throughput of one host in MB/s (10^6 bytes).
+    /// Sequential read throughput of one host in MB/s (10^6 bytes). Default: the platform's value.
     pub read_megabytes_per_second: Option<Megabytes>,
-    /// Whether each VM has a volume with a drive letter of its own.
+    /// Whether each VM has a volume with a drive letter of its own. There are 21 letters.
     pub drive_letter_per_vm: Option<bool>,
-    /// The storage type. Default: not specified, so storage is not checked.
+    /// The storage type; `external` is a SAN or NAS. Default: `nutanix` on Nutanix AHV, and `storage-spaces-direct`
+    /// on Azure Local unless `quorum` is `dynamic`. Elsewhere, shared storage is assumed.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub kind: Option<StorageKind>,
-    /// The redundancy scheme. Default: the storage type's.
+    /// The redundancy scheme. `four-copies` keeps two in each of two fault domains. Default: the storage type's.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub protection: Option<Protection>,
     /// The number of data drives in each host, excluding cache drives.
@@ -31,10 +32,12 @@ pub struct Storage {
     /// Size of one drive in GB (10^9 bytes).
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub drive_gigabytes: Option<Gigabytes>,
-    /// The total size of one host's data drives, in GB (10^9 bytes). Default: their number times their size.
+    /// The total size of one host's data drives, in GB (10^9 bytes). Without a drive size, a Storage Spaces Direct
+    /// reserve drive is this divided by `drivesPerHost`, or by 4. Default: their number times their size.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub raw_gigabytes: Option<Gigabytes>,
-    /// The total size of one host's cache drives, in GB (10^9 bytes).
+    /// The total size of one host's cache drives, in GB (10^9 bytes). Storage Spaces Direct reserves 4 GiB of memory
+    /// per TB, and assumes 1 TB by default.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub cache_gigabytes: Option<Gigabytes>,
     /// The space for VM disks on external storage, in GB (10^9 bytes).
@@ -49,7 +52,8 @@ pub struct Storage {
     /// The location of external storage, with which it fails. Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub place: Option<WitnessPlace>,
-    /// The total write rate of all VMs, in MB/s (10^6 bytes). Default: 20.
+    /// The total write rate of all VMs, in MB/s (10^6 bytes). A returning host must resynchronize these writes.
+    /// Default: 20.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub written_megabytes_per_second: Option<Megabytes>,
     /// The seconds between two updates of replicated disks; 0 means synchronous. The default is 900 on Proxmox VE and 0 elsewhere.
@@ -61,13 +65,15 @@ pub struct Storage {
     /// Whether disks count with their provisioned size, even if their used space is known.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub count_provisioned: Option<bool>,
-    /// The space that the disks of the VMs use, plus the free space of the shared datastores, in GB (10^9 bytes).
+    /// The space that the disks of the VMs use, plus the free space of the shared datastores, in GB (10^9 bytes). It
+    /// limits the headroom and new VMs. Default: not checked.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     pub space_gigabytes: Option<Gigabytes>,
-    /// The number of hosts whose drives provide `spaceGigabytes`. Default: it does not depend on the hosts.
+    /// The number of hosts whose drives provide `spaceGigabytes`. The space changes in proportion to the hosts.
+    /// Default: it does not depend on the hosts.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     pub space_hosts: Option<Whole>,
-    /// The volumes that lack a part of their redundancy.
+    /// The volumes that lack a part of their redundancy. They leave the storage check unconfirmed.
     #[cfg_attr(feature = "schema", schemars(extend("since5" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub degraded_volumes: Vec<String>,
@@ -84,7 +90,8 @@ pub struct Pool {
     pub kind: Option<StorageKind>,
     /// The redundancy scheme. Default: the storage type's.
     pub protection: Option<Protection>,
-    /// The number of its drives in each host. If this and the next two fields are omitted, it shares the drives of a first pool of the same type.
+    /// The number of its drives in each host. Without this, `driveGigabytes` and `hosts`, it shares the drives of a
+    /// first pool of the same type.
     pub drives_per_host: Option<Whole>,
     /// Size of one drive in GB (10^9 bytes).
     pub drive_gigabytes: Option<Gigabytes>,

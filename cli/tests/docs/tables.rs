@@ -1,0 +1,266 @@
+//! Generates the field tables of the reference from the JSON Schemas, which derive from the types.
+//!
+//! Everything after [`MARKER`] in a page is generated. `HEADROOM_BLESS=1` rewrites it.
+
+use std::{env, fs};
+
+use headroom::format::document::VERSION;
+use serde_json::{Value, json};
+
+use crate::{read, repository};
+
+const MARKER: &str = "<!-- The rest is generated from the schemas: HEADROOM_BLESS=1 cargo test -p headroom-cli tables -->\n";
+/// The prefix of the report's wrappers for effective settings, which one paragraph describes.
+const SETTING_PREFIX: &str = "InForce_";
+
+#[test]
+fn the_plan_file_tables_are_current() {
+    let version = |number: u32| schema(&format!("plan-v{number}"));
+    let tables = Tables {
+        schema: version(VERSION),
+        earlier: (1..VERSION).map(version).collect(),
+    };
+    check_page("plan-file", &tables.all("Plan"));
+}
+
+#[test]
+fn the_report_tables_are_current() {
+    // This schema includes that of a single report.
+    let tables = Tables::new(schema("clusters-v1"));
+    check_page("report", &tables.all("Clusters"));
+}
+
+#[test]
+fn the_change_tables_are_current() {
+    let mut text = Tables::new(schema("report-v1")).definition("ClusterChange");
+    let module = Tables::new(schema("module-v1"));
+    for name in ["WhatIfResult", "WhatIfStep", "PlacedVm"] {
+        text += &module.definition(name);
+    }
+    check_page("changes", &text);
+}
+
+#[test]
+fn fields_and_keywords_name_the_version_that_added_them() {
+    let tables = Tables {
+        schema: json!({
+            "properties": {"a": {"enum": ["x", "y"]}, "b": {"type": "integer"}},
+            "required": ["a"],
+        }),
+        earlier: vec![json!({"properties": {"a": {"enum": ["x"]}}})],
+    };
+    let text = tables.all("Plan");
+    assert!(
+        text.contains("| `a` (required) | `x`, `y` (v2) |"),
+        "{text}"
+    );
+    assert!(text.contains("| `b` (v2) | integer |"), "{text}");
+}
+
+fn schema(name: &str) -> Value {
+    serde_json::from_str(&read(&format!("docs/schema/{name}.schema.json"))).unwrap()
+}
+
+fn check_page(name: &str, tables: &str) {
+    let path = format!("docs/reference/{name}.md");
+    let page = read(&path);
+    let (introduction, shown) = page.split_once(MARKER).unwrap();
+    if shown == tables {
+        return;
+    }
+    assert!(
+        env::var_os("HEADROOM_BLESS").is_some(),
+        "{path} differs from the schemas; HEADROOM_BLESS=1 regenerates it"
+    );
+    fs::write(
+        repository().join(path),
+        [introduction, MARKER, tables].concat(),
+    )
+    .unwrap();
+}
+
+/// Renders the types of one schema, which it addresses by JSON pointer.
+struct Tables {
+    schema: Value,
+    /// The earlier versions of a plan schema, from version 1. Empty for other schemas.
+    earlier: Vec<Value>,
+}
+
+impl Tables {
+    fn new(schema: Value) -> Self {
+        Self {
+            schema,
+            earlier: Vec::new(),
+        }
+    }
+
+    fn node(&self, pointer: &str) -> &Value {
+        self.schema.pointer(pointer).unwrap()
+    }
+
+    /// The root and its definitions. Lists of keywords appear with their fields instead.
+    fn all(&self, root: &str) -> String {
+        let mut text = self.section(root, "");
+        for (name, node) in members(&self.schema["$defs"]) {
+            if node["enum"].is_null() && !name.starts_with(SETTING_PREFIX) {
+                text += &self.definition(name);
+            }
+        }
+        text
+    }
+
+    fn definition(&self, name: &str) -> String {
+        self.section(name, &format!("/$defs/{name}"))
+    }
+
+    fn section(&self, name: &str, pointer: &str) -> String {
+        let node = self.node(pointer);
+        let table = if node["properties"].is_object() {
+            self.field_table(pointer)
+        } else {
+            self.variant_table(pointer)
+        };
+        format!("\n### {name}\n\n{}\n\n{table}", description(node))
+    }
+
+    fn field_table(&self, pointer: &str) -> String {
+        let node = self.node(pointer);
+        let mut text = "| Field | Type | Description |\n|---|---|---|\n".to_owned();
+        for (name, field) in members(&node["properties"]) {
+            let pointer = format!("{pointer}/properties/{name}");
+            // Only plans have optional fields.
+            let is_required =
+                !self.earlier.is_empty() && items(&node["required"]).contains(&json!(name));
+            text += &format!(
+                "| `{name}`{}{} | {} | {} |\n",
+                if is_required { " (required)" } else { "" },
+                self.since(|schema| schema.pointer(&pointer).is_some()),
+                self.type_name(&pointer),
+                description(field),
+            );
+        }
+        text
+    }
+
+    fn variant_table(&self, pointer: &str) -> String {
+        let mut text = "| Variant | Fields | Description |\n|---|---|---|\n".to_owned();
+        for (index, variant) in items(&self.node(pointer)["oneOf"]).iter().enumerate() {
+            let mut tag = variant.get("const").map_or("object".to_owned(), literal);
+            let mut fields = Vec::new();
+            for (name, field) in members(&variant["properties"]) {
+                let kind = self.type_name(&format!("{pointer}/oneOf/{index}/properties/{name}"));
+                if field["const"].is_null() {
+                    let entry = format!("`{name}` ({kind}) {}", description(field));
+                    fields.push(entry.trim_end().to_owned());
+                } else {
+                    tag = format!("`{name}`: {kind}");
+                }
+            }
+            text += &format!(
+                "| {tag} | {} | {} |\n",
+                fields.join("<br>"),
+                description(variant)
+            );
+        }
+        text
+    }
+
+    /// The type of a value, without `null`.
+    fn type_name(&self, pointer: &str) -> String {
+        let node = self.node(pointer);
+        if let Some(reference) = node["$ref"].as_str() {
+            return self.referenced_type(reference);
+        }
+        if let Some(value) = node.get("const") {
+            return literal(value);
+        }
+        if node["enum"].is_array() {
+            return self.keywords(&format!("{pointer}/enum"));
+        }
+        if node["items"].is_object() {
+            return format!("list of {}", self.type_name(&format!("{pointer}/items")));
+        }
+        let mut names: Vec<String> = (0..items(&node["anyOf"]).len())
+            .map(|index| self.type_name(&format!("{pointer}/anyOf/{index}")))
+            .collect();
+        let primitives = items(&node["type"]).iter().chain([&node["type"]]);
+        names.extend(primitives.filter_map(Value::as_str).map(str::to_owned));
+        names.retain(|name| !["", "null"].contains(&name.as_str()));
+        names.dedup();
+        names.join(" or ")
+    }
+
+    fn referenced_type(&self, reference: &str) -> String {
+        if reference.starts_with("urn:headroom:schema:plan:") {
+            return "[Plan](plan-file.md#plan)".to_owned();
+        }
+        let (file, name) = reference.split_once("#/$defs/").unwrap();
+        let (pointer, anchor) = (format!("/$defs/{name}"), name.to_lowercase());
+        if !file.is_empty() {
+            format!("[{name}](report.md#{anchor})")
+        } else if name.starts_with(SETTING_PREFIX) {
+            let value = self.type_name(&format!("{pointer}/properties/value"));
+            format!("{value} [setting](#effective-settings)")
+        } else if self.node(&pointer)["enum"].is_array() {
+            self.type_name(&pointer)
+        } else {
+            format!("[{name}](#{anchor})")
+        }
+    }
+
+    fn keywords(&self, pointer: &str) -> String {
+        let mut keywords = Vec::new();
+        for value in items(self.node(pointer))
+            .iter()
+            .filter(|value| !value.is_null())
+        {
+            // A keyword that is as old as its list needs no mark.
+            let list_version = self.since(|schema| schema.pointer(pointer).is_some());
+            let version = self.since(|schema| {
+                schema
+                    .pointer(pointer)
+                    .is_some_and(|list| items(list).contains(value))
+            });
+            let mark = if version == list_version {
+                ""
+            } else {
+                version.as_str()
+            };
+            keywords.push(literal(value) + mark);
+        }
+        keywords.join(", ")
+    }
+
+    /// The mark for the first version that has something. Empty for version 1.
+    fn since(&self, is_in: impl Fn(&Value) -> bool) -> String {
+        match self
+            .earlier
+            .iter()
+            .position(is_in)
+            .unwrap_or(self.earlier.len())
+        {
+            0 => String::new(),
+            index => format!(" (v{})", index + 1),
+        }
+    }
+}
+
+fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+fn items(array: &Value) -> &[Value] {
+    array.as_array().map(Vec::as_slice).unwrap_or_default()
+}
+
+fn literal(value: &Value) -> String {
+    format!("`{}`", value.to_string().trim_matches('"'))
+}
+
+/// A doc comment as one table cell, in the terms of JSON.
+fn description(node: &Value) -> String {
+    let text = node["description"].as_str().unwrap_or_default();
+    text.replace('\n', " ")
+        .replace('|', "\\|")
+        .replace("`None`", "`null`")
+}
