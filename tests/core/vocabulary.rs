@@ -120,7 +120,10 @@ fn the_manual_uses_standard_terms() {
             violations.extend(hint.map(|hint| format!("{path}:{}: {hint}", index + 1)));
         }
     }
-    expect_none("The manual has the terms of docs/reference/model.md", &violations);
+    expect_none(
+        "The manual has the terms of docs/reference/model.md",
+        &violations,
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Runs the commands shown in the README and the getting-started guide, and compares their output.
+//! Runs the commands shown in the README and the guides, and compares their output.
 //!
 //! In a `console` block, a line that starts with `$ ` is a shell command. The lines below it are
 //! its standard output and standard error. The commands of a page run in order, in one scratch
@@ -21,6 +21,11 @@ fn the_readme_shows_real_output() {
 #[test]
 fn the_getting_started_guide_shows_real_output() {
     check_page("docs/getting-started.md");
+}
+
+#[test]
+fn the_tasks_show_real_output() {
+    check_page("docs/tasks.md");
 }
 
 fn check_page(path: &str) {

@@ -1,6 +1,6 @@
 //! Every public path of release 6b20559e, from its rustdoc JSON. This list is frozen.
 //!
-//! Left out are six paths for chart geometry that no longer exists. `CHANGELOG.md` names their replacements:
+//! Left out are six paths for chart geometry that no longer exists. `docs/reference/compatibility.md` names their replacements:
 //! `chart::bars::{Bar, Lane}`, `chart::curves::{Line, Panel}`, `chart::hosts::Block` and `report::hosts::block`.
 
 paths! {
