@@ -8,7 +8,7 @@ const INTRODUCTION: &str = "\
 <!-- Generated from the checks: HEADROOM_BLESS=1 cargo test -p headroom-analysis readiness::described -->
 
 These checks cover high availability beyond capacity. They appear under **Failover › Checks** in the web app and in
-`headroom assess --advice`. Headroom evaluates some from the plan. The others stay unanswered until you answer them
+`headroom assess --advice --details`. Headroom evaluates some from the plan. The others stay unanswered until you answer them
 in the web app or in the plan's [`readiness`](plan-file.md#readiness) object, where you can also accept a risk.
 
 An **error** means that a single fault can stop VMs. A **warning** means lost work or delays, and **advice** is optional.
