@@ -19,7 +19,7 @@ const SCHEMAS: [&str; 5] = [
 ];
 
 /// The fields and constraints of the versions up to this one never change.
-const LAST_FROZEN_VERSION: u32 = 4;
+const LAST_FROZEN_VERSION: u32 = 5;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
@@ -394,7 +394,7 @@ fn collect_pointers(value: &Value, pointer: String, pointers: &mut Vec<String>) 
 
 #[test]
 fn the_document_in_the_documentation_is_valid() {
-    let text = include_str!("../../../../../docs/document.md");
+    let text = include_str!("../../../../../docs/reference/plan-file.md");
     let example = text.split("```json\n").nth(1).unwrap();
     let example = example.split("```").next().unwrap();
     let document: Value = serde_json::from_str(example).unwrap();
