@@ -36,6 +36,7 @@ impl JsonSchema for PlanDocument {
             {"$ref": "urn:headroom:schema:plan:2"},
             {"$ref": "urn:headroom:schema:plan:3"},
             {"$ref": "urn:headroom:schema:plan:4"},
+            {"$ref": "urn:headroom:schema:plan:5"},
         ]})
     }
 }

@@ -42,11 +42,10 @@ test('every chart has something to read, and says it in one place', async (t) =>
   await openView(page, 'report');
   await includeAppendices(page);
   await page.waitForFunction(() => [...document.querySelectorAll('.state')].every((state) => !state.textContent), null, { timeout: 60_000 });
-  await page.getByText('Scenarios by capacity, quorum and storage alone').click();
   const charts = page.getByRole('application').filter({ has: page.locator('[data-row]') });
   const count = await charts.count();
   const names = await charts.evaluateAll((all) => all.map((chart) => chart.ariaLabel));
-  for (const title of ['Combinations within', 'Combinations beyond', 'Recovery by priority', 'Yearly downtime', 'Additional VMs', 'Live migration', 'Downtime', 'Maintenance timeline']) {
+  for (const title of ['Single and double', 'Recovery by priority', 'Yearly downtime', 'Additional VMs', 'Maintenance timeline']) {
     assert.ok(names.some((name) => name.startsWith(title)), title);
   }
   for (let at = 0; at < count; at += 1) {

@@ -53,7 +53,7 @@ test('every dialog fits a telephone, without scrolling sideways', async (t) => {
       await button('More migration settings…')();
     },
     'How is this calculated?': async () => {
-      await openView(page, 'hosts');
+      await openView(page, 'checks');
       await page.getByRole('button', { name: /^How is this calculated/ }).first().click();
       await page.locator('dialog').getByRole('columnheader', { name: 'Source' }).first().waitFor();
     },
@@ -134,13 +134,11 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   assert.equal(await page.evaluate(() => document.activeElement.id), 'answers');
   await press(page, 'g', 'h');
   await viewOf(page, 'hosts').waitFor();
-  t.diagnostic(`${await tabTo('[data-host]', 8)} steps to the hosts`);
-  // All hosts are one stop: arrow keys lead from one to the next.
-  await press(page, 'ArrowDown', 'Enter');
-  await page.locator('main').getByText(/^Simulated:/).waitFor();
-  assert.equal(await page.locator('[data-host="2"]').getAttribute('aria-pressed'), 'true');
+  t.diagnostic(`${await tabTo('[aria-label="Hosts that are down"] button', 8)} steps to the hosts`);
+  await press(page, 'Tab', 'Enter');
+  await page.getByRole('button', { name: 'hv02', pressed: true }).waitFor();
   await press(page, 'Enter');
-  await page.locator('main').getByText(/^Simulated:/).waitFor({ state: 'detached' });
+  await page.getByText('The cluster recovers in every case').waitFor();
   await press(page, 'g', 'p');
   await viewOf(page, 'plan').waitFor();
   await page.locator('main').focus();
@@ -162,14 +160,13 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   assert.deepEqual(problems, []);
 });
 
-test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) => {
+test('tabs, pairs and rows are one stop of the Tab key each', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const stops = (group) => page.locator(group).evaluateAll((groups) => groups.map((group) =>
     [...group.querySelectorAll('a, button, input, select, [tabindex]')]
       .filter((element) => element.tabIndex >= 0 && !element.disabled && element.checkVisibility()).length));
   for (const [view, group] of [
     ['hosts', '.tabs'],
-    ['hosts', '[data-arrows]:has([data-host])'],
     ['plan', '.row-heads'],
     ['plan/vms', '.rows'],
   ]) {
@@ -179,11 +176,11 @@ test('tabs, hosts, pairs and rows are one stop of the Tab key each', async (t) =
     assert.ok(found.length > 0 && found.every((number) => number === 1), `${group}: ${found}`);
   }
   await openView(page, 'failures');
-  await page.locator('.losses > div').first().waitFor();
-  assert.deepEqual(await stops('.losses > div:first-child'), [1]);
+  await page.locator('#pairs [role=application]').first().waitFor();
+  assert.deepEqual(await stops('#pairs figure'), [1]);
   await page.locator('.tabs [aria-current]').focus();
   await press(page, 'ArrowRight', 'Enter');
-  await viewOf(page, 'down').waitFor();
+  await viewOf(page, 'add').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -267,13 +264,13 @@ test('an answer that no worker gives is told of, and there as soon as one does',
   for (const worker of page.workers()) {
     await worker.evaluate(() => { setTimeout(() => { throw new Error('This worker is broken.'); }); });
   }
-  const failure = 'The calculation failed. Reload the page.';
-  for (const view of ['maintenance', 'failures']) {
+  const failure = 'This could not be loaded or calculated.';
+  for (const view of ['overview', 'down', 'add', 'checks', 'size', 'migration', 'placement', 'short', 'maintenance']) {
     await openView(page, view);
     await viewOf(page, view).getByText(failure).first().waitFor();
   }
   await context.unroute(scripts);
-  await openView(page, 'maintenance');
+  await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
   assert.equal(await page.getByText(failure).count(), 0);
 });

@@ -61,7 +61,7 @@ test('every kind of file is written when it is asked for', async (t) => {
   }
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
   await dialog.getByRole('button', { name: 'Copy: Report, Markdown' }).click();
-  await dialog.getByText('Copied.').waitFor();
+  await dialog.getByText(/^Copied\./).waitFor();
   assert.equal(await page.evaluate(() => globalThis.copied), report.bytes.toString());
   await dialog.getByRole('button', { name: 'Close' }).click();
   assert.equal(await page.getByRole('dialog').count(), 0);
@@ -98,7 +98,7 @@ test('a shared plan is compared with the own one', async (t) => {
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.evaluate(() => localStorage.clear());
@@ -160,27 +160,25 @@ test('the summary has one page, the details at most four, and the appendices eve
 
   const detailed = await printed(page, 'report');
   assert.ok(detailed.length <= 4, `${detailed.length} pages`);
-  assert.match(inOneLine(detailed), /Worst failure .* Findings .* Patching takes about /);
+  assert.match(inOneLine(detailed), /How many hosts can fail.*How long is a VM down.*Where should each VM run.* What happens if .* Findings .* Patching takes about /);
   assert.doesNotMatch(inOneLine(detailed), /Appendix|Calculating/);
 
   const pages = await printed(page, 'report', includeAppendices);
   assert.ok(pages.length >= 4 && pages.length <= 24, `${pages.length} pages`);
   for (const { size } of pages) assert.deepEqual(size, [596, 843], 'A4');
   const text = inOneLine(pages);
-  for (const heading of ['Host failures', 'Headroom and growth', 'Migration times', 'Patch window', 'Placement', 'Readiness', 'Vendor rules']) {
+  for (const heading of ['Host failures', 'Headroom and growth', 'Migration times', 'Patch window', 'Placement', 'Readiness', 'Yearly downtime', 'Two VM sizes', 'Value of a spare host', 'Hosts to power off', 'Vendor rules']) {
     assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [
     /^1 \/ \d+ Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
-    /some VMs do not fit in 3 of 66 scenarios/,
-    /All combinations .* Outage time/,
-    /hv01 71 GiB 19 GiB/,
+    /Single and double host failures .* In the worst host failure/,
+    /71 of 90 GiB/,
     /hv11 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,
     /17 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure\./,
     /Spread the VMs evenly The status stays Safe\./,
     /file01 18 11 GiB 8\.7 s/,
     /Drain of hv1\d, by destination/,
-    /1,024 GiB 5[34] min/,
   ];
   for (const figure of figures) assert.match(text, figure);
   // Every VM has its row: the table is not cut off where the page shows its first rows only.

@@ -13,9 +13,11 @@ test('headroom leads with the verified figure, and advice is calculated on deman
   const [byCapacity, withRestart] = [await figure('.best-headroom > p:first-of-type'), await figure('.hero')];
   assert.ok(withRestart > 0 && withRestart <= byCapacity, `${withRestart} of ${byCapacity}`);
 
-  const mix = partOf(page, 'Headroom for two VM sizes');
-  assert.equal(await mix.locator('.advice').count(), 0);
-  await openDetails(mix);
+  await page.evaluate(() => { location.hash = '/short&appendix=frontier'; });
+  await page.getByLabel('Second size: memory').fill('5');
+  await page.getByLabel('Second size: memory').blur();
+  const mix = partOf(page, 'Appendix: Two VM sizes');
+  await mix.getByText(/of 5 GiB/).first().waitFor();
   await mix.getByRole('application', { name: /\(vertical\) and of/ }).waitFor();
   assert.ok((await mix.getByRole('row').count()) > 4);
   await settled(page);
@@ -28,7 +30,7 @@ test('headroom leads with the verified figure, and advice is calculated on deman
 test('the VM sizes and the growth rate can be entered and reset, and invalid text is kept', async (t) => {
   const { page, problems } = await openGrowth(t);
   const form = page.locator('.growth-inputs');
-  for (const title of ['Count another VM size', 'When will it be full?', 'Headroom for two VM sizes']) await page.getByText(title).click();
+  for (const title of ['Count another VM size', 'When will it be full?']) await page.getByText(title).click();
   const enter = async (label, text) => {
     await form.getByLabel(label).fill(text);
     await form.getByLabel(label).blur();
@@ -38,14 +40,10 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   await page.getByText(/more VMs of 16 GiB and 2 vCPUs can be added/).waitFor();
   assert.equal(await partOf(page, 'Capacity forecast').count(), 0);
   await enter('VM size: vCPUs', 'lots');
-  await enter('Second size: memory', '4');
-  await enter('Second size: vCPUs', '1');
   await enter('Monthly growth', '2,5');
   await page.getByText(/At 2.5% growth a month and in the best case, capacity lasts \d+ months?/).waitFor();
   assert.match(await form.getByRole('alert').innerText(), /“lots” is not a whole number/);
   assert.equal(await value('VM size: vCPUs'), 'lots');
-  assert.equal(await value('Second size: memory'), '4 GiB');
-  assert.equal(await value('Second size: vCPUs'), '1');
   assert.equal(await value('Monthly growth'), '2.5%');
   await settled(page);
   assert.deepEqual(await accessibilityProblems(page), []);
@@ -54,12 +52,10 @@ test('the VM sizes and the growth rate can be entered and reset, and invalid tex
   await page.getByText(/At 4% growth a month/).waitFor();
   assert.equal(await page.getByText(/At 2.5% growth a month/).count(), 0);
 
-  await enter('Second size: memory', '');
-  assert.equal(await value('Second size: vCPUs'), '');
   await form.getByRole('button', { name: 'Reset to no forecast' }).click();
   await form.getByRole('button', { name: 'Reset to the most frequent size' }).click();
   await page.getByText(/more VMs of 8 GiB and 2 vCPUs can be added/).waitFor();
   assert.equal(await value('VM size: vCPUs'), '2');
-  assert.equal(await form.getByText('Default').count(), 3);
+  assert.equal(await form.getByText('Default').count(), 2);
   assert.deepEqual(problems, []);
 });

@@ -150,6 +150,7 @@ export async function appStarted(page) {
   if (text !== 'started') throw new Error(text);
   // Yew may yield to the browser during the first render, before the app listens for keys and pastes.
   for (let turn = 0; turn < 3; turn += 1) await page.evaluate(() => new Promise((next) => { setTimeout(next); }));
+  await page.locator('.loading-view').waitFor({ state: 'detached' });
 }
 
 /** Collects what must not happen while a page is used; an empty list is what a test expects. */

@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { dist, launchBrowser, openPage, servePage } from './harness.mjs';
 
-test('only the main module contains code of the solver', async () => {
+test('only a deferred part of the main module contains code of the solver', async () => {
   const names = await readdir(dist);
   // The locations of bounds checks name the source files of the code that was linked.
   const hasSolver = async (pattern) => (await readFile(join(dist, names.find((name) => pattern.test(name))))).includes('crates/solver/src/packing');
-  assert.equal(await hasSolver(/^headroom_bg-.*\.wasm$/), true);
+  assert.equal(await hasSolver(/^headroom_bg-.*\.wasm$/), false);
+  const chunks = names.filter((name) => /^headroom_chunk.*\.wasm$/.test(name));
+  assert.ok((await Promise.all(chunks.map((name) => hasSolver(new RegExp(`${name}$`))))).includes(true));
   assert.equal(await hasSolver(/^headroom_inventory_bg-.*\.wasm$/), false);
 });
 

@@ -60,7 +60,7 @@ test('an unsafe cluster is fixed, printed and shared in five steps', async (t) =
   const report = await onePage(page);
   await user.click(button(page, 'Share'));
   await user.click(button(page, 'Copy the link'));
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   assert.equal(user.steps, 5);
 
   const after = await statusOf(page, 'After this change');

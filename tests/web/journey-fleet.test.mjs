@@ -37,11 +37,10 @@ const EXPORT = workbook({
 test('an export shows the clusters at risk, each with a next step, within 2 steps', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   const user = journey();
-  await user.click(page.locator('main').getByRole('link', { name: /Check my cluster/ }));
   await user.upload(page.locator('.menu input[type=file]'), { name: 'rvtools.xlsx', mimeType: 'application/octet-stream', buffer: EXPORT });
   await page.getByRole('heading', { level: 1, name: '2 of 4 clusters are not safe' }).waitFor();
   await settled(page);
-  assert.equal(user.steps, 2);
+  assert.equal(user.steps, 1);
 
   const row = (name) => page.locator('#clusters tbody tr').filter({ has: page.getByRole('button', { name, exact: true }) });
   const expected = [

@@ -27,7 +27,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
   await t.test('takes three steps from a first visit, and changes no cluster', async () => {
     const before = await stored(page);
     const user = journey();
-    await user.click(page.getByRole('link', { name: 'Estimate migration downtime' }));
+    await user.click(page.getByRole('link', { name: /^Migration/ }));
     await user.fill(memory, '64');
     await user.click(page.getByLabel('Database, write-heavy'));
     assert.equal(user.steps, 3);

@@ -47,8 +47,8 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   await user.click(page.getByRole('checkbox', { name: /^Lab/ }));
   await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
   await page.getByText('Hosts for 33 VMs with 528 GiB and 66 vCPUs').waitFor();
-  // 528 GiB need three hosts of 256 GiB, and one more may fail.
-  assert.deepEqual(await page.locator('.sizing-total .hero').allTextContents(), ['4 hosts', '4 hosts']);
+  // 528 GiB need two hosts of 512 GiB, and one more may fail.
+  assert.deepEqual(await page.locator('.sizing-total .hero').allTextContents(), ['3 hosts', '3 hosts']);
   await assertUsable(page);
   await user.click(button(page, 'Add to report'));
   await user.fill(page.getByLabel('Title'), '<b>Review</b> & plan');
@@ -63,9 +63,9 @@ test('three clusters are sized together and reported in six steps', async (t) =>
     /Lab Safe/,
     /does not name the platform/,
     /What to buy The recommended fixes add .* North needs a purchase/,
-    /Option 2: 4 hosts for North, South and West/,
+    /Option 2: 3 hosts for North, South and West/,
     /Clusters at risk North Not safe .* Recommended .* After this change/,
-    /To buy 4 hosts 4 hosts/,
+    /To buy 3 hosts 3 hosts/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
@@ -130,10 +130,9 @@ test('an open cluster', async (t) => {
   });
 
   await t.test('has its sizing in its own report', async () => {
-    // With their overhead, the VMs just exceed the 90% target on three hosts.
-    assert.equal(await page.locator('.sizing-total .hero').textContent(), '5 hosts');
+    assert.equal(await page.locator('.sizing-total .hero').textContent(), '3 hosts');
     await button(page, 'Add to report').click();
-    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 5 hosts' }).waitFor();
+    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 3 hosts' }).waitFor();
   });
 
   await t.test('is shared without the names of excluded VMs', async () => {

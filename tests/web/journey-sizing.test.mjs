@@ -49,7 +49,7 @@ async function copyLink(page) {
   return new URL(await (await page.waitForFunction(() => globalThis.copied)).jsonValue()).hash;
 }
 
-test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and a link gives the same counts', async (t) => {
+test('1 TiB hosts are counted for Azure Local and Proxmox VE in four steps, and a link gives the same counts', async (t) => {
   const [served, core] = [await servePage(t), await loadCore()];
   const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
   const file = { name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) };
@@ -59,12 +59,11 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in five steps, and 
   const before = await stored(page);
 
   const user = journey();
-  await user.click(page.getByRole('link', { name: /^Failover Can I/ }));
-  await user.click(page.getByRole('link', { name: 'Size new hosts' }));
+  await user.click(page.getByRole('link', { name: /^Sizing/ }));
   await user.click(button(page, '1 TiB'));
   await user.click(page.getByRole('checkbox', { name: 'Azure Local' }));
   await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
-  assert.equal(user.steps, 5);
+  assert.equal(user.steps, 4);
 
   const options = { hosts: [{ memoryMib: 1024 * 1024, cores: 48 }], platforms: ['vsphere-8', 'azure-local', 'proxmox-ve'] };
   const counts = await totals(page);

@@ -42,8 +42,8 @@ test('the calculator leads with the effect, and takes the memory in use and the 
 
 test('the migration times of a cluster', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/migration' });
-  const slowest = partOf(page, 'Slowest migrations');
-  const longestTotal = () => slowest.getByRole('row').nth(1).getByRole('cell').nth(1).innerText();
+  const slowest = partOf(page, 'Times per VM');
+  const longestTotal = () => slowest.getByRole('row').nth(1).getByRole('cell').nth(2).innerText();
 
   await t.test('state the number of links, and follow it', async () => {
     await slowest.getByText('over 2 links of 10 GbE').waitFor();
@@ -54,21 +54,12 @@ test('the migration times of a cluster', async (t) => {
     assert.ok((await partOf(page, 'Times per VM').getByRole('row').count()) > 3);
   });
 
-  await t.test('have a distinct line for each link speed', async () => {
-    await openDetails(page.locator('#curves details'));
-    const lines = page.locator('#curves [data-row="0"] path:not(.grid)');
-    await lines.first().waitFor({ state: 'attached' });
-    const colors = await lines.evaluateAll((all) => all.map((line) => getComputedStyle(line).stroke));
-    assert.ok(colors.length >= 3);
-    assert.equal(new Set(colors).size, colors.length);
-  });
-
   await t.test('give the patch window with its timeline and schedule', async () => {
     await openView(page, 'maintenance');
-    const duration = partOf(page, 'Patch window');
+    const duration = page.locator('#window-fit');
     await duration.getByText('Patching 12 hosts').waitFor();
     const before = await duration.innerText();
-    assert.match(before, /\d(\.\d)? h in total\s+Likely range/);
+    assert.match(before, /\d(\.\d)? h\..*Likely range/s);
     await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor();
     await page.getByText('Schedule, drains and calculation').click();
     await page.getByText('Schedule (h:mm:ss from the start)').click();
@@ -98,7 +89,7 @@ test('the migration times of a cluster', async (t) => {
     await settled(page);
     assert.notEqual(await longestTotal(), assumed);
     await page.getByRole('button', { name: 'Undo', exact: true }).click();
-    await slowest.getByRole('cell', { name: assumed, exact: true }).first().waitFor();
+    await slowest.getByRole('cell', { name: assumed.replace(/\s+/g, ' ') }).first().waitFor();
   });
   assert.deepEqual(problems, []);
 });

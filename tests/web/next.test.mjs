@@ -9,7 +9,7 @@ test('each view has an address, and Back leads from view to view without undoing
   const { page, problems } = await openPage(context, served);
   const hash = () => page.evaluate(() => location.hash);
   await openView(page, 'outage');
-  await viewOf(page, 'outage').getByText('Average VM per year').first().waitFor({ timeout: 30_000 });
+  await viewOf(page, 'outage').getByText('host patches and failures take').first().waitFor({ timeout: 30_000 });
   assert.equal(await hash(), '#/outage');
   await (await openField(page, 'plan-name')).fill('Renamed');
   await page.waitForURL(/#id=\w+&\/plan$/);
@@ -22,8 +22,8 @@ test('each view has an address, and Back leads from view to view without undoing
   assert.equal(await page.locator('.menu > summary').innerText(), 'Renamed');
   // Whoever opens the address sees the same.
   const other = (await openPage(context, served, { hash: '#/outage&failed=10,11' })).page;
-  await viewOf(other, 'outage').getByText('Last VM to restart').first().waitFor({ timeout: 30_000 });
-  await other.getByText(/Simulated: hv10 and hv11 fail/).waitFor();
+  await viewOf(other, 'outage').getByText('In the worst host failure').first().waitFor({ timeout: 30_000 });
+  await other.getByRole('button', { name: 'hv11', pressed: true }).waitFor();
   // Letters lead to views as well.
   await page.locator('main').focus();
   await page.keyboard.press('g');
@@ -48,7 +48,7 @@ test('who goes back twice at once comes as far on a slow machine', async (t) => 
   const { page, problems } = await openPage(context, await servePage(t));
   const machine = await context.newCDPSession(page);
   await page.getByRole('link', { name: 'Failover Can I lose a host?' }).click();
-  await page.waitForFunction(() => location.hash === '#/hosts');
+  await page.waitForFunction(() => location.hash === '#/down');
   await page.getByRole('link', { name: 'Add VMs', exact: true }).click();
   await page.waitForFunction(() => location.hash === '#/add');
   await machine.send('Emulation.setCPUThrottlingRate', { rate: 8 });

@@ -31,18 +31,15 @@ async function linkTo(page, called) {
     navigator.clipboard.writeText = async (text) => { globalThis.copied = text; };
   });
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   await page.getByRole('button', { name: 'Close' }).click();
   return new URL(await page.evaluate(() => globalThis.copied)).hash;
 }
 
-test('the first visit offers three tasks and an example, and keeps nothing until a plan is changed', async (t) => {
+test('the first visit offers the form and an example, and keeps nothing until a plan is changed', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   const links = await page.locator('main a').evaluateAll((all) => all.map((link) => [link.textContent, link.getAttribute('href')]));
   assert.deepEqual(links, [
-    ['Check my cluster', '#/new'],
-    ['Estimate migration downtime', '#/calculator'],
-    ['Size a new cluster', '#/size'],
     ['See an example', '#/overview'],
   ]);
   assert.doesNotMatch(await page.locator('body').innerText(), /\b(Safe|Tight|Unconfirmed|Not safe)\b/);
@@ -132,20 +129,15 @@ test('where the script of workers never arrives, a plan that is opened is answer
 test('losses that are too many for the page are counted in the background', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const hosts = page.getByRole('group', { name: 'Host hv10' }).getByLabel('Count', { exact: true });
-  const levels = page.locator('.levels');
   await openPlan(page);
   await hosts.fill('28');
   await openView(page, 'failures');
-  await page.getByText('Scenarios by capacity, quorum and storage alone').click();
-  await page.getByRole('cell', { name: '7,770/7,770' }).waitFor();
-  assert.match(await levels.innerText(), /100%/);
-  assert.doesNotMatch(await levels.innerText(), /not counted/);
+  await page.getByRole('cell', { name: /^Any ([3-9]|\d\d) of 37 hosts/ }).first().waitFor();
   // Another plan: the worker begins anew.
   await openPlan(page);
   await hosts.fill('24');
   await openView(page, 'failures');
-  await page.getByText('Scenarios by capacity, quorum and storage alone').click();
-  await page.getByRole('cell', { name: '5,456/5,456' }).waitFor();
+  await page.getByRole('cell', { name: /^Any ([3-9]|\d\d) of 33 hosts/ }).first().waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -161,7 +153,7 @@ test('a link without names  says the same', async (t) => {
   await page.getByLabel('Hide names').check();
   await page.getByRole('dialog').getByText(/^\d+ characters/).first().waitFor();
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
   // The part after “#”, of the page's twelve groups.
   assert.ok(hash.length < 350, `${hash.length} characters`);

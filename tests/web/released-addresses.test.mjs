@@ -11,7 +11,7 @@ const ADDRESSES = [
   ['rules', /Vendor rules.*dangerous/s, []],
   ['readiness', /Open questions/, []],
   ['growth', /Headroom today/, []],
-  ['calibrate', /Calibrat/, []],
+  ['calibrate', /Paste a migration log/, []],
   ['moves', /VMs on each host/, []],
   ['down&failed=4&action=retire', /hv04/, ['Retire it', 'hv04']],
   ['add&rows=3:6:2&names=wiki', /wiki/, ['wiki', '3', '6']],

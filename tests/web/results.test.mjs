@@ -1,7 +1,7 @@
 // What does the page answer, and does it answer what is done to it?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, servePage } from './harness.mjs';
+import { accessibilityProblems, launchBrowser, openPage, openView, servePage, settled } from './harness.mjs';
 
 const verdict = (page) => page.locator('.verdict').first();
 
@@ -32,7 +32,7 @@ test('the example says whether it is safe, and what is the next worse truth', as
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await page.getByText('Any 1 of 12 hosts can fail').first().waitFor();
   assert.match(await verdict(page).innerText(), /Safe/);
-  await page.getByRole('link', { name: 'Why?' }).click();
+  await page.getByRole('link', { name: 'Review', exact: true }).click();
   await page.locator('.evidence').getByText(/For 2, the status is Not safe\. If hv10 and hv11 fail/).first().waitFor();
   assert.deepEqual(problems, []);
 });
@@ -49,8 +49,9 @@ test('each headline number opens to its derivation', async (t) => {
     await derivation.getByRole('button', { name: 'Close' }).click();
     await derivation.waitFor({ state: 'detached' });
   };
-  for (const view of ['checks', 'hosts', 'growth', 'migration']) {
+  for (const view of ['checks', 'growth', 'migration']) {
     await openView(page, view);
+    await settled(page);
     await page.getByRole('button', { name: /^How is this calculated/ }).first().waitFor();
     for (const button of await page.getByRole('button', { name: /^How is this calculated/ }).all()) await open(button);
   }
@@ -62,7 +63,8 @@ test('a pasted cluster is answered, and a pasted list updates its VMs', async (t
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await paste(page, GANETI);
   await page.getByRole('button', { name: 'Import' }).click();
-  await page.getByText(/If \S+ fails, .* cannot restart/).first().waitFor();
+  await verdict(page).getByText(/If \S+ fails, .* cannot restart/).waitFor();
+  await settled(page);
   assert.match(await page.locator('#view').innerText(), /large needs 3 GiB, .* is 2 GiB short/);
   await paste(page, 'Name;Memory (GB);vCPU;Host\nsql;1,5;2;one\nweb;1;1;two\nbad;lots;1;two\n');
   await page.getByRole('dialog').getByRole('listitem').getByText(/“lots” is not a number/).waitFor();

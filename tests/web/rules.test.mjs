@@ -13,7 +13,6 @@ async function openExample(page, name) {
 async function assessments(page, headline) {
   await openView(page, 'rules');
   await page.getByText(headline).waitFor();
-  await openDetails(partOf(page, 'Rules of other vendors'));
   const rows = await page.locator('tr.has-more').evaluateAll((rows) =>
     rows.map((row) => [...row.cells].map((cell) => cell.textContent)));
   return Object.fromEntries(rows.map(([rule, ...cells]) => [rule, cells.join(' | ')]));
@@ -45,8 +44,7 @@ test('the rules accept zero, one or two failures of the same cluster, and each s
   }
 
   // Each color has one word.
-  const byFailures = partOf(page, 'More or fewer failures');
-  await openDetails(byFailures);
+  const byFailures = page.locator('tr.has-more');
   const words = async (tone) => [...new Set(await byFailures.locator(`.status.${tone}`).allTextContents())];
   assert.deepEqual([await words('ok'), await words('tight')], [['correct'], ['too strict']]);
   assert.deepEqual(await accessibilityProblems(page), []);

@@ -2,10 +2,10 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { launchBrowser, openPage, repository, servePage, settled } from './harness.mjs';
-import { importUnsafeCluster } from './sample-plans.mjs';
 
 const folder = join(repository, 'docs/views');
-const shown = ['overview', 'hosts&failed=1', 'calculator'];
+const shown = ['overview', 'placement', 'migration'];
+const hash = '#/new&platform=hyper-v-2022&hostrows=2:256:32,2:384:32&rows=16:8:2,12:16:4,2:64:8';
 const ends = [];
 const run = { after: (end) => ends.push(end) };
 
@@ -13,9 +13,8 @@ try {
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   const served = await servePage(run);
-  for (const [width, height] of [[1440, 900]]) {
-    const { page } = await openPage(await launchBrowser(run, { viewport: { width, height } }), served);
-    await importUnsafeCluster(page);
+  for (const [width, height] of [[1440, 930]]) {
+    const { page } = await openPage(await launchBrowser(run, { viewport: { width, height } }), served, { hash });
     await page.getByRole('button', { name: 'Dismiss this message' }).click();
     for (const view of shown) {
       await page.evaluate((view) => { location.hash = `${location.hash.split('/')[0]}/${view}`; }, view);

@@ -56,7 +56,7 @@ test('compression is changed in the dialog, applied, undone and carried by the l
     navigator.clipboard.writeText = async (text) => { globalThis.copied = text; };
   });
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   const address = new URL(await page.evaluate(() => globalThis.copied));
   const other = await page.context().newPage();
   await other.goto(page.url().split('#')[0] + address.hash, { waitUntil: 'load' });

@@ -31,10 +31,11 @@ test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at
   await (await openField(page, 'plan-name')).fill('Edited');
   await page.waitForLoadState('networkidle');
   await page.waitForTimeout(1_000);
-  const later = check(EDITING).filter((name) => /^headroom_(shared|usual)-/.test(name));
-  assert.equal(later.length, 2);
+  const later = check(EDITING).filter((name) => /^headroom_(chunk_\d|ui|usual)-/.test(name));
+  assert.ok(!served.requests.some((path) => path.includes('views')));
   const live = later.reduce((rest, name) => rest - files[name].brotli, transferred().total);
   t.diagnostic(`${live} bytes until the page is live`);
+  assert.ok(live <= 600_000, `${live} bytes`);
   for (const view of ['failures', 'calculator', 'migration', 'maintenance', 'outage', 'growth', 'size', 'readiness', 'rules']) {
     await openView(page, view);
     await settled(page);

@@ -76,15 +76,17 @@ test('a part of the module that does not arrive is told of where it is missed, a
   const served = await servePage(t);
   served.refused = /^headroom_(views|usual)/;
   const { page } = await openPage(await launchBrowser(t), served);
-  const failure = 'The calculation failed. Reload the page.';
-  await page.locator('.fix-card').getByText(failure).waitFor();
+  const failure = 'This could not be loaded or calculated.';
+  await page.locator('.verdict-card').getByText(failure).waitFor();
   await openView(page, 'maintenance');
   await viewOf(page, 'maintenance').getByText(failure).first().waitFor();
-  // Verdicts need none of the parts, and plans are kept without them.
+  // Plans are saved without these parts.
   await (await openField(page, 'plan-name')).fill('Without parts');
   await page.waitForFunction(() => storedPlan()?.includes('Without parts'));
+  await page.locator('.view-error').waitFor();
   served.refused = null;
-  await openView(page, 'overview');
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.locator('.top-status:not(.stale, .pending)').waitFor();
   await openView(page, 'maintenance');
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
 });

@@ -1,7 +1,7 @@
-// Does everything stay where it is: while the page loads, while somebody types, while hosts fail?
+// Does everything stay where it is: while the page loads, while somebody types?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appStarted, launchBrowser, openField, openPage, openView, servePage, settled } from './harness.mjs';
+import { appStarted, launchBrowser, openField, openPage, servePage, settled } from './harness.mjs';
 
 /** A browser that notes what moves: also right after a key or a click, which browsers forgive. */
 async function watching(t, width) {
@@ -43,7 +43,7 @@ for (const width of [1440, 390]) {
     assert.equal(JSON.stringify(found, null, 1), '{}');
   });
 
-  test(`at ${width} pixels nothing moves while somebody types, or lets hosts fail`, async (t) => {
+  test(`at ${width} pixels nothing moves while somebody types`, async (t) => {
     const { page, problems } = await openPage(await watching(t, width), await servePage(t));
     const found = {};
     const still = async (what, where, work) => {
@@ -59,11 +59,6 @@ for (const width of [1440, 390]) {
       await page.keyboard.type(text, { delay: 60 });
     });
     await typed('the name', await openField(page, 'plan-name'), 'Mine');
-    await openView(page, 'hosts');
-    for (const [turn, number] of [10, 11, 10, 11].entries()) {
-      const host = page.locator(`[data-host="${number}"]`);
-      await still(`click ${turn + 1} on a host`, host, () => host.click());
-    }
     await typed('the number of failures', await openField(page, 'setting-policy-tolerate'), '2');
     await typed('a size of hosts', await openField(page, 'host-0-hosts---memoryMib'), '128');
     assert.equal(JSON.stringify(found, null, 1), '{}');

@@ -53,9 +53,8 @@ async function openSaved(page, name) {
 async function submitForm(page, hosts) {
   await chooseFromMenu(page, 'Check another cluster…');
   await field(page, 'Platform').selectOption('proxmox-ve');
-  await field(page, 'Hosts').fill(hosts);
+  await field(page, 'Host size 1: Count').fill(hosts);
   await field(page, 'VM size 1: Count').fill('7');
-  await button(page, 'Check this cluster').click();
   await saved(page, `"count":${hosts},`);
 }
 
@@ -191,8 +190,9 @@ test('saved work', async (t) => {
   await t.test('the form keeps its values after Back', async () => {
     const page = await open();
     await submitForm(page, '5');
+    await openView(page, 'checks');
     await page.goBack();
-    const values = ['Platform', 'Hosts', 'VM size 1: Count'].map((label) => field(page, label).inputValue());
+    const values = ['Platform', 'Host size 1: Count', 'VM size 1: Count'].map((label) => field(page, label).inputValue());
     assert.deepEqual(await Promise.all(values), ['proxmox-ve', '5', '7']);
   });
 
@@ -201,17 +201,17 @@ test('saved work', async (t) => {
     await submitForm(page, '5');
     const follow = (name) => page.getByRole('navigation').getByRole('link', { name }).click();
     const memory = page.getByRole('textbox', { name: /memory/i }).first();
-    await openView(page, 'calculator');
+    await openView(page, 'migration');
     await memory.fill('48');
     await openView(page, 'size');
     await memory.fill('640');
-    await follow('Add VMs');
-    await follow('Size new hosts');
+    await follow('Failover');
+    await follow('Sizing');
     await viewOf(page, 'size').waitFor();
     assert.equal(await memory.inputValue(), '640');
     await page.reload();
     await follow('Migration');
-    await viewOf(page, 'calculator').waitFor();
+    await viewOf(page, 'migration').waitFor();
     assert.equal(await memory.inputValue(), '48');
   });
 
@@ -259,7 +259,7 @@ test('saved work', async (t) => {
     const copy = async (choice) => {
       await sender.getByLabel('Hide names').setChecked(choice === 'without names');
       await button(sender, 'Copy the link').click();
-      await sender.getByText('Copied.').waitFor();
+      await sender.getByText(/^Copied\./).waitFor();
       return new URL(await sender.evaluate(() => navigator.clipboard.readText())).hash;
     };
     const [hidden, named] = [await copy('without names'), await copy('with names')];

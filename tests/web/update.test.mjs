@@ -48,7 +48,7 @@ async function share(page, hidesNames) {
   await button(page, 'Share').click();
   await page.getByLabel('Hide names').setChecked(hidesNames);
   await button(page, 'Copy the link').click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   await button(page.getByRole('dialog'), 'Close').click();
   return new URL(await page.evaluate(() => globalThis.copied)).hash;
 }

@@ -16,7 +16,7 @@ test('the checks show why capacity fails, and a button counts consumed memory in
   };
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
   await verdictOf(page).getByText('Not safe').waitFor();
-  await page.getByRole('link', { name: 'Why?' }).click();
+  await page.getByRole('link', { name: 'Review', exact: true }).click();
   const checks = page.getByRole('region', { name: 'Checks' });
   await checks.getByRole('heading', { name: '1 check fails' }).waitFor();
   assert.equal(await checks.getByRole('listitem').count(), 8);
@@ -50,7 +50,7 @@ test('a link without names keeps a “Not safe” verdict', async (t) => {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByLabel('Hide names').check();
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   const { hash } = new URL((await page.locator('html').getAttribute('data-copied')) ?? '');
 
   const recipient = await openPage(await launchBrowser(t), served, { hash });

@@ -51,7 +51,7 @@ async function linkTo(context, served, called) {
   await page.getByRole('button', { name: 'Share' }).click();
   await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
   await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText('Copied.').waitFor();
+  await page.getByText(/^Copied\./).waitFor();
   const { hash } = new URL(await page.evaluate(() => globalThis.copied));
   await page.close();
   return hash;
@@ -373,7 +373,7 @@ test('all plans are saved as one file, deleted after a question, and opened agai
   await dialog.getByRole('button', { name: 'Delete all permanently, including the open plan' }).click();
   await page.getByText('Deleted all plans from this browser.').waitFor();
   assert.equal(await stored(page), null);
-  await page.locator('#view.is-start').waitFor();
+  await page.locator('#view.is-new').waitFor();
 
   await page.locator('.menu input[type=file]').setInputFiles(file);
   await page.getByText(/Added \d+ plans? to this browser/).waitFor();

@@ -11,7 +11,7 @@ const statuses = (page) => page.evaluate(() => {
     // A table lists changes or platforms, and names the row of today's plan.
     const row = element.closest('tr');
     if (row) return !/\(current\)|^No change|^Current|^Today/.test(row.cells[0].innerText);
-    return /^(After|Status after) /.test(element.parentElement.innerText) || /^(After|Status after) /.test(element.parentElement.parentElement.innerText);
+    return /^(After|Status after|This placement)\s/.test(element.parentElement.innerText) || /^(After|Status after|This placement)\s/.test(element.parentElement.parentElement.innerText);
   };
   const shown = [...document.querySelectorAll('.pill, .status, .word, td')].filter((element) => element.checkVisibility() && !isOther(element));
   const words = shown.map((element) => element.innerText.trim()).filter((text) => /^(Safe|Tight|Not safe)$/.test(text));
@@ -22,7 +22,7 @@ for (const [what, options, status, prepare] of [
   ['an unsafe import, wide and light', { viewport: { width: 1440, height: 900 } }, 'Not safe', importUnsafeCluster],
   ['the example with two failed hosts, narrow and dark', { viewport: { width: 390, height: 844 }, colorScheme: 'dark' }, 'Safe', async (page) => {
     await page.evaluate(() => { location.hash = '#/hosts&failed=10,11'; });
-    await page.getByText('Simulated:').first().waitFor();
+    await page.getByText('Where are the VMs now?').first().waitFor();
   }],
 ]) {
   test(`every view is accessible, fits the window and shows one status: ${what}`, async (t) => {

@@ -208,18 +208,19 @@ test('everyday tasks', async (t) => {
     await fixes.getByRole('heading', { name: 'Add one 64 GiB host' }).waitFor();
   });
 
-  await t.test('the verdict has one sentence and tiles only for problems, and on a phone the fix follows it', async () => {
+  await t.test('the verdict has one sentence and tiles only for problems, and on a phone the fix follows the answers', async () => {
     await open('Short', misplaced());
     await settled(page);
     const card = page.locator('.verdict-card');
-    assert.equal(await card.locator('.detail').innerText(), 'The capacity and restart checks fail. Why?');
-    assert.deepEqual(await card.locator('[data-check]:visible h2').allInnerTexts(), ['Capacity', 'Restart']);
+    assert.equal(await card.locator('.detail').innerText(), 'The capacity and restart checks fail. Review');
+    assert.deepEqual(await card.locator('[data-check]:visible h3').allInnerTexts(), ['Capacity', 'Restart']);
     await page.setViewportSize(PHONE);
-    const [verdict, fixes] = [await card.boundingBox(), await page.locator('#fixes').boundingBox()];
+    const [verdict, fixes] = [await page.locator('.check').boundingBox(), await page.locator('#fixes').boundingBox()];
     assert.equal(Math.round(fixes.y - verdict.y - verdict.height), 16);
     await page.setViewportSize(DESKTOP);
-    await card.getByText(/^\d passed, \d assumed/).click();
-    assert.equal(await card.locator('[data-check]:visible').count(), 8);
+    await card.getByRole('link', { name: 'Review', exact: true }).click();
+    await page.locator('.all-checks').waitFor();
+    assert.equal(await page.locator('[data-check]:visible').count(), 8);
   });
 
   await t.test('text that is being typed outlasts other updates of the page', async () => {

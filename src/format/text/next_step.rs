@@ -19,7 +19,7 @@ pub(super) fn add(
             "Add VMs to the plan, or assess an inventory that lists them."
         }
         (SummaryStatus::NotApplicable, _) => {
-            "Add a host so that VMs can fail over. Run with --advice to see which hosts to buy."
+            "Add a host so that VMs can fail over. Run with --advice --details to see which hosts to buy."
         }
         (_, Some(_)) if is_fixed_by_moves(analysis) => {
             "Rebalance the VMs. Run with --moves to list the migrations."
@@ -34,7 +34,7 @@ pub(super) fn add(
         (_, None) if answers.basis == Basis::Planned => {
             "Keep the VMs spread evenly, or enter their current hosts to check your own placement."
         }
-        (_, None) => "No change is needed. Run with --advice to plan for growth or more failures.",
+        (_, None) => "No change is needed. Run with --advice to plan for growth.",
     };
     outline.blank();
     outline.labeled("Next step:".into(), step);

@@ -153,7 +153,7 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
                         { problems_if(is_form).unwrap_or_default() }
                     </div>
                 } else if matches!(deferred, Loading::Pending) {
-                    <p class="state soft" role="status">{ "Calculating…" }</p>
+                    <p class="state soft loading-view" role="status">{ "Calculating…" }</p>
                 }
             </div>
         </>

@@ -6,14 +6,13 @@ use crate::kit::Dialog;
 use crate::routes::ROUTES;
 
 /// The keys and the description of each shortcut that does not open a view.
-const SHORTCUTS: [(&str, &str); 13] = [
+const SHORTCUTS: [(&str, &str); 12] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
     ("Arrow keys", "Move between tabs or hosts"),
-    ("F or Enter", "Fail or restore the selected host"),
-    ("M", "Move a VM of the selected host with the arrow keys"),
-    ("P", "Pin the VM being moved to that host"),
+    ("← or →", "Select a VM in Placement"),
+    ("↑ or ↓", "Move the selected VM to another host"),
     (
         "Arrow keys, Enter",
         "Go to the next cell of an inventory table",

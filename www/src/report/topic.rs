@@ -11,7 +11,9 @@ pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSectio
     }
     if analysis.plan().host_count() > MAX_HOSTS {
         return Some(TextSection::new(
-            format!("The matrix is drawn for up to {MAX_HOSTS} hosts."),
+            format!(
+                "There are too many pairs of hosts. The matrix is drawn for up to {MAX_HOSTS} hosts."
+            ),
             [],
         ));
     }

@@ -4,13 +4,10 @@ use crate::assemble::selection::Selection;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::facts::{Finding, Issue, Origin};
-use crate::model::{CheckKind, ImportNote, Plan, Power};
+use crate::model::{CheckKind, Power};
 use crate::problems::{PlanPart, Problems, unconfirmed_check};
 use crate::report::{first_few, list_names};
 use crate::units::excerpt;
-use headroom_document::code;
-use std::cell::LazyCell;
-use std::collections::BTreeMap;
 
 /// Reports each issue of the selected hosts and VMs once, with their names.
 pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems) {

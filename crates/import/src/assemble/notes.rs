@@ -8,14 +8,8 @@
 use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
-use crate::assemble::selection::Selection;
-use crate::base::problem::{Place, Problem};
-use crate::base::words::counted;
-use crate::facts::{Finding, Issue, Origin};
-use crate::model::{CheckKind, ImportNote, Plan, Power};
-use crate::problems::{PlanPart, Problems, unconfirmed_check};
-use crate::report::{first_few, list_names};
-use crate::units::excerpt;
+use crate::model::{CheckKind, ImportNote, Plan};
+use crate::problems::{PlanPart, Problems};
 use headroom_document::code;
 
 /// Problems that fail no requirement, but after which the inventory is not known to be complete.

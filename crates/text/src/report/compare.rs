@@ -255,7 +255,7 @@ fn changed_notes(before: &[ImportNote], after: &[ImportNote]) -> Vec<Vec<String>
                 if notes.contains(note) {
                     "present"
                 } else {
-                    "absent"
+                    "not listed"
                 }
             };
             let subject = format!("{}: {finding}", note.check.word().label);
@@ -291,7 +291,7 @@ fn changed_groups<T: HasSettings>(
     after: &[T],
     name: fn(&T) -> &String,
 ) -> Vec<Vec<String>> {
-    let absent = || "absent".to_owned();
+    let absent = || "not listed".to_owned();
     // Each name maps to a stack, so that groups with the same name are matched in order.
     let mut unmatched: BTreeMap<&String, Vec<&T>> = BTreeMap::new();
     for group in before.iter().rev() {

@@ -131,7 +131,7 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
         }
     };
     let result = match (diverging, throttled_or_paused) {
-        (0, 0) => "All live migrations converge.".to_owned(),
+        (0, 0) => "Every live migration finishes.".to_owned(),
         (0, throttled_or_paused) => format!(
             "Live migration must throttle or pause {} to complete.",
             vms(throttled_or_paused)

@@ -54,7 +54,7 @@ fn rules_notes_and_the_ha_setting_are_compared() {
     assert_eq!(rows(&text, "Placement rules that differ")[0][0], "Rule db");
     assert_eq!(
         rows(&text, "Import notes that differ")[0][1..],
-        ["absent", "present"]
+        ["not listed", "present"]
     );
     assert_eq!(rows(&text, "Settings that differ").len(), 1);
 }
@@ -71,7 +71,7 @@ fn reports_a_new_vm_that_reduces_tolerance() {
     assert_eq!(text.headline, "Now is no longer N+1.");
     assert_eq!(
         rows(&text, "Hosts and VMs that differ"),
-        [["VM web", "new", "absent", "30 GiB, 1"]]
+        [["VM web", "new", "not listed", "30 GiB, 1"]]
     );
     let answers = rows(&text, "Verdicts and changed results");
     let changes: Vec<_> = answers
@@ -132,7 +132,7 @@ fn each_changed_input_gets_a_row() {
     assert_eq!(
         differences,
         [
-            row("Host h0", "64 GiB, 16", "absent"),
+            row("Host h0", "64 GiB, 16", "not listed"),
             row("VM v0", "40 GiB", "48 GiB"),
             row("VM v0", "h0", "h1"),
         ]

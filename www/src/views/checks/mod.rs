@@ -36,7 +36,10 @@ pub fn all_checks(page: Page<'_>) -> Html {
         <>
             // Released addresses lead with one section.
             if view == "readiness" { { readiness_card.clone() } }
-            if view == "rules" { <Topic topic="rules" title="Vendor rules" /> }
+            if view == "rules" {
+                <Topic topic="rules" title="Vendor rules" />
+                <Topic topic="platforms" title="Other platforms" on_demand=true />
+            }
             <section class="card all-checks" aria-label="Checks">
                 <h2 class="big">{ headline(summary) }</h2>
                 // The capacity check itself states that it uses the proposed placement.
@@ -136,6 +139,7 @@ fn evidence_card(answers: &ReportAnswers) -> Html {
         <Card title="Evidence" subtitle={verdict.label.clone()} actions={explain_button} class="evidence">
             { for sentences.map(|sentence| html! { <p>{ sentence.to_owned() }</p> }) }
             { blocks(&answers.proof) }
+            <p>{ "Each host keeps a reserve. " }<ExplainButton subject="Capacity for VMs" derivation_key="room" /></p>
             <div class="evidence-count"><ToleranceSentence /></div>
         </Card>
     }

@@ -92,7 +92,7 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
     };
     html! {
         <div key="result" class={classes!("stack", "with-progress", request.classes())} inert={request.is_stale}>
-            <section class="card placement-result" aria-label="Result">
+            <section class="card placement-result" aria-label="Status of the placement">
                 if let Some(layout) = draft.clone() {
                     <EditedResult {context} {layout} on_discard={sends(&set_draft, None)} />
                 } else {

@@ -7,7 +7,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::Scheduler;
 use super::PlanEvaluation;
 use super::purpose::Fix;
 use super::restrictions::release_bound_vms;
@@ -16,6 +15,7 @@ use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_l
 use crate::assess::checks::{CheckState, decisive_guess, impossible_overcommit};
 use crate::cluster::PlanRules;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
+use crate::model::Scheduler;
 use crate::model::{
     CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
     StorageKind, WitnessPlace,

@@ -2,22 +2,12 @@
 
 use super::super::blocks::{Block, Details};
 use super::super::moves::{has_disk_replicas, moves as describe_moves};
-use super::super::quorum::{independent_location, witness};
-use super::super::reason::rule;
-use super::super::storage::{ADD_WITNESS, separate_copies_advice};
 use super::super::words::{unit_name, vms_of};
-use super::hosts::{host_size, list_locations};
-use super::side_effects;
-use crate::advice::change::sites_of_last;
-use crate::advice::fixes::{Action, Fix, HostPurchase, PlacementChange, SettingChange, Step};
+use crate::advice::fixes::{Action, PlacementChange, Step};
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
 use crate::base::sorting::sort_by;
 use crate::base::words::{counted, list, vms};
 use crate::cluster::{Cluster, UnitIndex};
-use crate::model::{ImportNote, Plan, member_name};
-use crate::settings::choices::Choice;
-use crate::units::{DiskSpace, excerpt};
-use crate::validate::pool_display_name;
 
 /// Up to this many moves are named in the sentence itself.
 const MAX_INLINE_MOVES: usize = 2;

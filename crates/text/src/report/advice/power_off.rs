@@ -84,7 +84,7 @@ pub fn power_off(
         );
     }
     let row = Row {
-        details: moves.map(|(cluster, moves)| super::steps::move_details(cluster, moves)),
+        details: moves.map(|(cluster, moves)| super::move_steps::move_details(cluster, moves)),
         changed: Some(Box::new(changed_plan.clone())),
         ..Row::from(vec![
             Cell::from(list(&power_off.hosts, MAX_NAMED_HOSTS)),

@@ -164,7 +164,7 @@ pub(super) fn tolerance_cell(cluster: &Cluster, wave: &Wave) -> Cell {
             if wave.stops() {
                 "the cluster stops".to_owned()
             } else {
-                "not proved".to_owned()
+                "unconfirmed".to_owned()
             }
         },
         |failures| match failures {

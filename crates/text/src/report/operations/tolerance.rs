@@ -78,7 +78,7 @@ pub(super) fn wave_tolerances(
         if is_tolerated {
             Cell::with_status("tolerated", Status::Ok)
         } else {
-            Cell::with_status("not proved", Status::Unknown)
+            Cell::with_status("unconfirmed", Status::Unknown)
         }
     });
     tolerances.push(WaveTolerance {

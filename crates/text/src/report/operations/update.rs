@@ -311,7 +311,7 @@ fn timeline_chart(
     let legend = [
         (Tone::Good, "target is met"),
         (Tone::Strict, "fewer failures tolerated"),
-        (Tone::Open, "not proved"),
+        (Tone::Open, "unconfirmed"),
         (Tone::Move, "VMs migrate"),
         (Tone::Work, "patching"),
         (Tone::Bad, "no failure tolerated, or VM shut down"),
