@@ -114,7 +114,6 @@ export async function launchBrowser(t, options = {}) {
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });
   });
   await context.addInitScript(defineStoredPlan);
-  context.setDefaultTimeout(8000); // TEMP
   return context;
 }
 

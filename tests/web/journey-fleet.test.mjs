@@ -44,7 +44,7 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
 
   const row = (name) => page.locator('#clusters tbody tr').filter({ has: page.getByRole('button', { name, exact: true }) });
   const expected = [
-    ['Full', 'Not safe', ['Capacity'], /^Add memory to each host/],
+    ['Full', 'Not safe', ['Capacity'], /^Add 96 GiB to each of 2 hosts/],
     ['No HA', 'Not safe', ['HA'], /^Turn on HA/],
     ['Rules', 'Unconfirmed', ['Rules'], /^Import /],
     ['Good', 'Safe', [], /^Capacity for \d+ more VMs/],

@@ -1,7 +1,7 @@
 // The tabs of the Migration section that describe a cluster.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openDetails, openPage, openView, partOf, servePage, settled } from './harness.mjs';
+import { launchBrowser, openPage, openView, partOf, servePage, settled } from './harness.mjs';
 
 const LIBVIRT_LOG = `Job type: Completed
 Operation: Outgoing migration

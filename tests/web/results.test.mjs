@@ -62,7 +62,7 @@ test('each headline number opens to its derivation', async (t) => {
 test('a pasted cluster is answered, and a pasted list updates its VMs', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await paste(page, GANETI);
-  await page.getByRole('button', { name: 'Import' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Import' }).click();
   await verdict(page).getByText(/If \S+ fails, .* cannot restart/).waitFor();
   await settled(page);
   assert.match(await page.locator('#view').innerText(), /large needs 3 GiB, .* is 2 GiB short/);

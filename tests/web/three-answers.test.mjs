@@ -25,6 +25,7 @@ async function read(page, selector, pattern) {
   let text = '';
   for (let attempt = 0; attempt < 600 && !pattern.test(text); attempt += 1) {
     await setTimeout(100);
+    // biome-ignore lint/performance/useDomNodeTextContent: Only visible text counts as an answer.
     text = await page.evaluate((selector) => document.querySelector(selector)?.innerText ?? '', selector);
   }
   assert.match(text, pattern);

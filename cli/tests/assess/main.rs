@@ -181,6 +181,7 @@ fn restarts_flag_lists_restart_plans() {
         serde_json::json!({
             "failedHost": "h1",
             "verdict": "survives",
+            "expectedDown": ["a"],
             "votes": "kept",
             "data": "not-told",
             "restarts": [

@@ -90,7 +90,10 @@ fn vsphere_overcommits_unless_memory_is_reserved() {
 #[test]
 fn power_off_is_not_advised_for_unsafe_cluster() {
     for (gib, is_advised) in [(8, true), (70, false)] {
-        let output = run_assess(&["--advice", "-"], &plan("xcp-ng", 7, gib).to_string());
+        let output = run_assess(
+            &["--advice", "--details", "-"],
+            &plan("xcp-ng", 7, gib).to_string(),
+        );
         assert_eq!(
             output.stdout.contains("can be powered off at night"),
             is_advised,

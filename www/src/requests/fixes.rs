@@ -164,7 +164,7 @@ mod tests {
         );
         for (plan, title) in [
             (misplaced, "Move 1 VM"),
-            (full, "Add memory to each host"),
+            (full, "Add 32 GiB to each of 3 hosts"),
             (without_ha, "Turn on HA, add memory to each host"),
             (pair, "Add a quorum device"),
         ] {

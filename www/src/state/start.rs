@@ -290,17 +290,17 @@ mod tests {
 
     #[test]
     fn failed_assessment_is_reported_only_for_the_current_plan() {
-        let _wording = wording::snapshot!();
         let edit = Action::Edit(Edit::Text(Field::Name, "heavy".to_owned()));
         let model = Rc::new(initial_model(None, None)).reduce(edit);
         let plan = model.plan().clone();
         let model = model.reduce(Action::AssessmentFailed(plan.clone()));
         assert!(model.freshness() == Freshness::Failed && model.answers().is_some());
-        wording::record(&model.notices[0].text);
+        assert!(model.has_worker_failed());
+        assert!(model.clone().reduce(Action::Retry).freshness() == Freshness::Pending);
         let model = model.reduce(Action::Undo);
         assert!(model.freshness() == Freshness::Current && model.notices.is_empty());
         let model = model.reduce(Action::AssessmentFailed(plan.clone()));
-        assert!(model.notices.is_empty());
+        assert!(!model.has_worker_failed());
         // A retry may succeed.
         let model = model.reduce(Action::Redo);
         assert!(model.freshness() == Freshness::Failed);

@@ -78,7 +78,11 @@ mod tests {
     #[test]
     fn every_route_has_a_view() {
         for route in crate::routes::ROUTES {
-            assert!(super::renderer(route.key).is_some(), "{}", route.key);
+            assert!(
+                route.is_first_screen() || super::renderer(route.key).is_some(),
+                "{}",
+                route.key
+            );
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::search::Proposal;
+use super::proposal::Proposal;
 use crate::advice::drains;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves, Proof};
 use crate::advice::recommendation::edit::{Departure, EditedPlan};

@@ -11,6 +11,7 @@
 
 mod drain;
 pub mod locations;
+mod proposal;
 mod relocate;
 mod request;
 mod search;

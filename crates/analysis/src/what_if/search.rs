@@ -4,6 +4,7 @@
 //! possible, or leaves a cluster safe that would not be otherwise.
 
 use super::drain::ScheduledDrain;
+use super::proposal::Proposal;
 use super::relocate::requested_placement;
 use super::{Obstacle, Request, Steps, WhatIf, assess_briefly, new_vm_hosts};
 use crate::advice::change::placed;
@@ -15,20 +16,12 @@ use crate::assess::Answers;
 use crate::base::code;
 use crate::base::problem::Problem;
 use crate::cluster::Vm;
-use crate::cluster::{HostIndex, Placement, VmIndex};
+use crate::cluster::{HostIndex, VmIndex};
 use crate::edit::{remove_host, set_state};
 use crate::model::{HostState, Plan};
 use crate::packing::budget;
 use crate::scheduler::search::Search;
 use crate::survival::Verdict;
-
-/// A placement that includes the new VMs, and the moves of the existing ones.
-pub(super) struct Proposal {
-    pub(super) placement: Placement,
-    pub(super) moves: Moves,
-    /// See [`Steps::single_and_automatic`].
-    pub(super) automatic_count: Option<usize>,
-}
 
 /// The cluster after the edits and restarts, from which placements are tried.
 pub(super) struct ChangeSearch<'a> {

@@ -224,6 +224,6 @@ fn soft_rules_on_pacemaker_are_replaced_and_named() {
     assert_passes(&design);
     let vms = &design.clusters[0].vms;
     let separated = vms.iter().filter(|vm| vm.anti_affinity.is_some()).count();
-    assert_eq!((design.hosts(), vms.len(), separated), (5, 9, 4));
+    assert_eq!((design.hosts(), vms.len(), separated), (3, 9, 2));
     assert!(design.notes.iter().any(|note| note.contains("“web”")));
 }

@@ -7,8 +7,8 @@ fn prerendered_view_lists_tasks_and_no_verdict() {
     let html = first_view();
     for task in [
         "Check my cluster",
-        "Estimate migration downtime",
-        "Size a new cluster",
+        "How many hosts can fail?",
+        "Migration link",
     ] {
         assert!(html.contains(task), "{task}: {html}");
     }
@@ -69,8 +69,8 @@ fn every_dialog_states_its_purpose_and_can_be_closed() {
 
 #[test]
 fn views_name_their_subject() {
-    check_view("overview", "of N+1 memory is in use");
-    check_view("failures", "in 3 of 66 scenarios");
+    check_view("overview", "when it moves");
+    check_view("failures", "Failures tolerated");
     check_view("checks", "Any 1 of 12 hosts can fail");
     check_view("placement", "Where should each VM run?");
     check_view("compare", "Update your plan");

@@ -253,7 +253,7 @@ mod tests {
     #[test]
     fn the_duration_is_stated_once_and_times_have_no_zero_parts() {
         let window = run_sync(PatchWindow, &example::plan()).expect("a schedule");
-        assert!(window.cards[0].text.starts_with("Patching 12 hosts"));
+        assert!(window.scope.starts_with("Patching 12 hosts"));
         assert!(!window.findings.is_empty() && !window.findings.contains("Patching"));
         let debug_text = format!("{window:?}");
         assert!(!debug_text.contains(" 00 s"), "{debug_text}");

@@ -1,0 +1,12 @@
+//! A candidate result of a what-if, before it is checked.
+
+use crate::advice::moves::Moves;
+use crate::cluster::Placement;
+
+/// A placement that includes the new VMs, and the moves of the existing ones.
+pub(super) struct Proposal {
+    pub(super) placement: Placement,
+    pub(super) moves: Moves,
+    /// See `Steps::single_and_automatic`.
+    pub(super) automatic_count: Option<usize>,
+}
