@@ -64,7 +64,7 @@ test('a 64 GiB SQL VM at 10 and 25 GbE, and by quick migration', async (t) => {
     const cluster = await stored(page);
     await openView(page, 'calculator');
     await partOf(page, 'Suspend and resume').getByText('Proxmox VE has no quick migration.').waitFor();
-    await page.waitForFunction(() => location.hash.includes('platform=proxmox-ve'));
+    assert.match(page.url(), /\/calculator$/, "the inputs come from the cluster");
     await page.goto('about:blank');
     await page.goto(link);
     assert.deepEqual(await result(page), sent);

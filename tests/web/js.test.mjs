@@ -43,6 +43,7 @@ test('three hosts of 9 GiB survive the loss of the first only by the exact arran
     // In another order, the largest VM no longer fits.
     predicted: [{ vm: 'v1', host: 'h1' }, { vm: 'v2', host: 'h2' }, { vm: 'v0', host: null }],
     predictedBy: 'stranding-order',
+    expectedDown: ['v0'],
   });
   // h1 carries 4 GiB, and h0 is full: it fits h2, where 4 GiB are free.
   assert.deepEqual([second.verdict, second.restarts], ['survives', [{ vm: 'v3', host: 'h2' }]]);

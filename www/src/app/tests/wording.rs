@@ -80,11 +80,9 @@ fn views_name_their_subject() {
 #[test]
 fn answers_explain_their_charts() {
     let plan = example::plan();
-    for (topic, expected) in [(
-        "rules",
-        "dangerous if it accepts one that the cluster does not",
-    )] {
-        let html = render_topic(&plan, topic);
-        assert!(html.contains(expected), "{topic}: {html}");
-    }
+    let html = render_topic(&plan, "rules");
+    assert!(
+        html.contains("dangerous if it accepts one that the cluster does not"),
+        "{html}"
+    );
 }
