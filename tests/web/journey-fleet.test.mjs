@@ -46,7 +46,7 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
   const expected = [
     ['Full', 'Not safe', ['Capacity'], /^Add 96 GiB to each of 2 hosts/],
     ['No HA', 'Not safe', ['HA'], /^Turn on HA/],
-    ['Rules', 'Unconfirmed', ['Rules'], /^Confirm the inventory/],
+    ['Rules', 'Unconfirmed', ['Rules'], /^Import /],
     ['Good', 'Safe', [], /^Capacity for \d+ more VMs/],
     ['Branch', 'Standalone', ['Capacity'], /^Review this host/],
   ];

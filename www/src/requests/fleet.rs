@@ -275,11 +275,7 @@ impl WorkerRequest for FindNextStep {
             ))
         });
         (!best.is_optional).then(|| NextStep {
-            title: if best.is_import {
-                "Confirm the inventory".to_owned()
-            } else {
-                best.change.title
-            },
+            title: best.change.title,
             is_free: best.is_free,
             is_purchase: action.cost() == Some(Cost::Purchase),
             is_complete: best.status.recovers() && best.plan.is_some(),

@@ -87,7 +87,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
             count(row.host_count),
             count(row.vm_count),
             memory,
-            next_step(entry)?,
+            step_for_client(entry)?,
         ];
         let mut cells = texts.map(Cell::from).to_vec();
         // "Status" is the second column, and the only one that is not plain text.
@@ -205,4 +205,13 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
         .into_iter()
         .chain(grouped(sentences_by_cluster, entries.len()))
         .collect()
+}
+
+/// The next step, without the import instructions that only the author can follow.
+fn step_for_client(entry: &ClusterEntry) -> Option<String> {
+    let best = recommended_fix(entry).and_then(|step| step.fixes.options.first());
+    if best.is_some_and(|fix| fix.is_import) {
+        return Some("Confirm the inventory".to_owned());
+    }
+    next_step(entry)
 }
