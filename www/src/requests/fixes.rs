@@ -165,7 +165,7 @@ mod tests {
         for (plan, title) in [
             (misplaced, "Move 1 VM"),
             (full, "Add 32 GiB to each of 3 hosts"),
-            (without_ha, "Turn on HA, add memory to each host"),
+            (without_ha, "Turn on HA, add 32 GiB to each of 3 hosts"),
             (pair, "Add a quorum device"),
         ] {
             let fixes = run_sync(FindFixes, &plan);
