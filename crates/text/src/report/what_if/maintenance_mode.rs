@@ -9,11 +9,16 @@ use crate::report::words::unit_name;
 use crate::what_if::WhatIf;
 
 /// The commands that start and end maintenance. `None` for a cluster manager that has no script.
-fn commands(plan: &Plan, host: &str) -> Option<[String; 2]> {
+fn commands(plan: &Plan, host: &str, saves_vms: bool) -> Option<[String; 2]> {
     let templates = match plan.platform_facts().move_tool {
         _ if plan.foreign_manager().is_some() => return None,
         MoveTool::ClusterExe => ["cluster node HOST /pause", "cluster node HOST /resume"],
         MoveTool::FirstPowerShell => ["Suspend-ClusterNode HOST", "Resume-ClusterNode HOST"],
+        // Failback would save those VMs a second time.
+        MoveTool::PowerShell if saves_vms => [
+            "Suspend-ClusterNode HOST -Drain -Wait",
+            "Resume-ClusterNode HOST -Failback NoFailback",
+        ],
         MoveTool::PowerShell => [
             "Suspend-ClusterNode HOST -Drain -Wait",
             "Resume-ClusterNode HOST -Failback Immediate",
@@ -60,7 +65,12 @@ pub fn instructions(result: &WhatIf) -> Vec<Instruction> {
 
 fn instruction(result: &WhatIf, host: &str) -> Instruction {
     let lines = automatic_moves(result);
-    let mut note = match commands(&result.plan, host) {
+    let mut automatic = result
+        .steps
+        .iter()
+        .flat_map(|steps| steps.single_and_automatic().1);
+    let saves_vms = automatic.any(|step| step.time.way == MoveMethod::Quick);
+    let mut note = match commands(&result.plan, host, saves_vms) {
         Some([start, end]) => format!("Run “{start}”. To return it to service, run “{end}”."),
         None => "Use the cluster manager's maintenance mode.".to_owned(),
     };
