@@ -90,6 +90,9 @@ test('a change that is not kept yet is not lost without a question', async (t) =
   const context = await launchBrowser(t);
   const { page } = await openPage(context, served, HOSTS);
   await name(page).click();
+  // On a slow machine, the change would be saved before the page closes.
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(Date.now());
   await page.keyboard.type('Dublin ');
   const asked = page.waitForEvent('dialog');
   const closing = page.close({ runBeforeUnload: true });
@@ -97,6 +100,7 @@ test('a change that is not kept yet is not lost without a question', async (t) =
   assert.equal(dialog.type(), 'beforeunload');
   await dialog.dismiss();
   await closing;
+  await page.clock.resume();
   await keeps(page, 'Dublin');
 });
 
