@@ -23,6 +23,16 @@ fn assert_has_fix(plan: &Plan) {
 }
 
 #[test]
+fn a_soft_rule_on_pacemaker_has_a_fix() {
+    let vms = json!([{ "name": "app1", "count": 3, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["n2"], "rules": ["together"] }]);
+    let rules = json!([{ "name": "together", "kind": "affinity", "hard": false }]);
+    assert_has_fix(&plan(
+        "kvm-pacemaker",
+        json!({ "vms": vms, "rules": rules }),
+    ));
+}
+
+#[test]
 fn bound_vms_without_ha_have_a_fix() {
     let vms = json!([{ "name": "lab1", "count": 3, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["n3"], "hostBound": true, "highlyAvailable": false }]);
     assert_has_fix(&plan("vsphere-8", json!({ "vms": vms })));

@@ -13,11 +13,14 @@ use super::restrictions::release_bound_vms;
 use crate::assess::Answers;
 use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_load};
 use crate::assess::checks::{CheckState, decisive_guess, impossible_overcommit};
+use crate::cluster::PlanRules;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
+use crate::model::Scheduler;
 use crate::model::{
     CheckKind, DiskBudget, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority,
     StorageKind, WitnessPlace,
 };
+use crate::scheduler::Evidence;
 use crate::units::CpuRatio;
 
 /// Changes the plan for each failed check that has a direct fix.
@@ -87,7 +90,9 @@ pub(super) fn for_unconfirmed(
         fixes.extend(protect_bound_vms(plan));
         fixes.extend(share_disks(plan));
     }
-
+    if is_unconfirmed(CheckKind::Restart) {
+        fixes.extend(harden_rules(plan, &current.answers));
+    }
     fixes.extend(inspect_findings(plan));
     let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
@@ -317,4 +322,33 @@ fn protect_bound_vms(plan: &mut Plan) -> Option<Fix> {
         vm.priority = vm.priority.min(Priority::Low);
     }
     Some(Fix::ProtectVms)
+}
+
+/// Makes soft rules mandatory if only their unknown scores keep Pacemaker's restarts from being confirmed.
+fn harden_rules(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
+    if !plan.schedulers().contains(&Scheduler::PacemakerDefault)
+        || answers.restart.evidence != Evidence::NotModeled
+        || plan.pacemaker_configuration().is_some()
+    {
+        return None;
+    }
+
+    let rules = PlanRules::from_plan(plan);
+    let soft: Vec<_> = rules
+        .all
+        .iter()
+        .filter(|rule| !rule.is_hard && !rule.groups.is_empty())
+        .collect();
+    let names: Vec<String> = soft.iter().map(|rule| rule.name.to_owned()).collect();
+    if soft.iter().any(|rule| rule.declared.is_none()) {
+        plan.policy.anti_affinity_is_hard = Some(true);
+    }
+    for rule in plan
+        .rules
+        .iter_mut()
+        .filter(|rule| names.contains(&rule.name))
+    {
+        rule.hard = Some(true);
+    }
+    (!names.is_empty()).then_some(Fix::HardenRules(names))
 }

@@ -50,6 +50,8 @@ pub enum Fix {
     ShareDisks(Vec<String>),
     /// Remove the memory overcommitment from the plan, because the platform has none.
     RemoveOvercommit,
+    /// Make the soft placement rules with these names mandatory.
+    HardenRules(Vec<String>),
     /// Specify that the disks are on storage that survives the failure of any site.
     ConfirmSiteStorage,
     /// Replace Corosync's `two_node` option with a quorum device.
@@ -104,6 +106,7 @@ impl Fix {
             | Fix::LimitCpu(_)
             | Fix::LimitCpuByLoad(_)
             | Fix::RemoveOvercommit
+            | Fix::HardenRules(_)
             | Fix::ConfirmSiteStorage
             | Fix::LeaveDown { .. }
             | Fix::AddMonitors(_)
@@ -228,6 +231,7 @@ impl Fix {
             Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
             Fix::ShareDisks(vms) => format!("Give {} shared storage and no host devices.", names(vms)),
             Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
+            Fix::HardenRules(rules) => format!("Make these rules mandatory: {}. To keep them soft, import the CIB, which has their scores.", names(rules)),
             Fix::ConfirmSiteStorage => "Enter the storage type and its location. This result is for external storage that survives the loss of any site.".to_owned(),
             Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
         }

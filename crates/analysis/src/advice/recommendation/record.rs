@@ -9,7 +9,7 @@ use crate::cluster::HostIndex;
 use crate::cluster::{Cluster, Placement};
 use crate::edit::names::members;
 use crate::edit::names::vm_labels;
-use crate::model::{HostGroup, Plan};
+use crate::model::{HostGroup, PlacementRule, Plan};
 use crate::scheduler::Preferences;
 
 /// The changes that set the fields in which two plans differ, add hosts and remove rules. Both plans
@@ -20,16 +20,25 @@ pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
     changes.extend(setting_changes(&before.pools, &after.pools));
     changes.extend(setting_changes(&before.import_notes, &after.import_notes));
     changes.extend(setting_changes(&before.services, &after.services));
-    let removed = before
-        .rules
-        .iter()
-        .filter(|rule| after.rules.iter().all(|other| other.name != rule.name));
-    changes.extend(removed.map(|rule| Change::RemoveRule {
-        rule: rule.name.clone(),
-    }));
+    changes.extend(
+        before
+            .rules
+            .iter()
+            .flat_map(|rule| rule_changes(rule, after)),
+    );
     changes.extend(host_changes(before, after));
     changes.extend(setting_changes(&before.vms, &after.vms));
     changes
+}
+
+/// The changes that remove or edit a rule.
+fn rule_changes(rule: &PlacementRule, after: &Plan) -> Vec<Change> {
+    match after.rules.iter().find(|other| other.name == rule.name) {
+        Some(edited) => setting_changes(from_ref(rule), from_ref(edited)),
+        None => vec![Change::RemoveRule {
+            rule: rule.name.clone(),
+        }],
+    }
 }
 
 /// The moves from the plan's current placement to another one. `cluster` has the plan's VMs.

@@ -3,7 +3,9 @@
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::edit::names::{isolate_host, isolate_vm, unique_labels};
-use crate::model::{HostGroup, ImportNote, Plan, Pool, Service, VmGroup, member_name};
+use crate::model::{
+    HostGroup, ImportNote, PlacementRule, Plan, Pool, Service, VmGroup, member_name,
+};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
@@ -25,7 +27,7 @@ macro_rules! named_entries {
     )*};
 }
 
-named_entries!(Plan, HostGroup, VmGroup, Pool, Service);
+named_entries!(Plan, HostGroup, VmGroup, Pool, Service, PlacementRule);
 
 impl Entry for ImportNote {
     fn name(&self) -> &str {
@@ -78,6 +80,7 @@ impl Assignment {
                 .chain(paths::<Pool>())
                 .chain(paths::<Service>())
                 .chain(paths::<ImportNote>())
+                .chain(["rules[].hard"])
         };
         if known_paths().any(|candidate| candidate == path) {
             return Ok(Assignment {
@@ -111,6 +114,7 @@ impl Assignment {
             + self.apply_to(&mut plan.vms)?
             + self.apply_to(&mut plan.pools)?
             + self.apply_to(&mut plan.services)?
+            + self.apply_to(&mut plan.rules)?
             + self.apply_to(&mut plan.import_notes)?
             + self.apply_to(std::slice::from_mut(plan))?)
     }
