@@ -213,7 +213,7 @@ fn every_recommendation_gives_the_promised_status() {
 fn a_plan_without_a_placement_recovers_exactly_if_an_even_spread_does() {
     // Counts the plans that fail with an even spread, but not with an unknown placement.
     let mut placement_dependent = 0;
-    for seed in 0..120 {
+    for seed in test_support::oracle::rotating(120) {
         let spread = typical_plan(seed);
         let (even, unplaced) = (reassess(&spread), reassess(&without_placement(spread)));
         assert_eq!(

@@ -113,7 +113,7 @@ fn describe_failures(answers: &Answers) -> String {
 #[test]
 fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
     let mut reasons_with_vm = 0;
-    for seed in 0..plan_count() {
+    for seed in test_support::oracle::rotating(plan_count()) {
         let plan = edge_case_plan(seed);
         let Some(answers) = assess(&plan, EFFORT).answers else {
             continue;
@@ -130,7 +130,7 @@ fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
 #[test]
 fn infeasible_target_fails_in_every_output() {
     let mut undecided_levels = 0;
-    for seed in 0..2 * plan_count() {
+    for seed in test_support::oracle::rotating(2 * plan_count()) {
         let mut plan = edge_case_plan(seed);
         // Disable quorum, because a quorum failure would be reported instead.
         plan.policy.quorum = Some(QuorumRule::NotNeeded);

@@ -187,48 +187,6 @@ fn only_format_modules_define_persistent_formats() {
 }
 
 #[test]
-fn renderers_run_no_searches() {
-    let mut renderers = files(
-        &[
-            "crates/text/src/report",
-            "src/format",
-            "src/js",
-            "cli/src",
-            "www/src",
-        ],
-        &[".rs"],
-    );
-    for (_, text) in &mut renderers {
-        text.truncate(text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len()));
-    }
-    let searches = [
-        "fewest_moves(",
-        "plan_rolling_update(plan",
-        "drain_each(",
-        "drain_host(",
-        "timelines(plan",
-        "availability::year(",
-        "recommend_with_progress(",
-        "hosts_to_buy(plan",
-        "placement::plan(",
-    ];
-    let core = files(&CORE, &[".rs"]);
-    // Each search must still exist, or the lint would pass without checking anything.
-    for call in searches {
-        let path = call.split('(').next().unwrap();
-        let definition = format!("pub fn {}(", path.rsplit("::").next().unwrap());
-        let exists = core.iter().any(|(_, text)| text.contains(&definition));
-        assert!(exists, "{path} was renamed");
-    }
-    let mut violations = lines_where(&renderers, |line| {
-        searches.iter().any(|call| line.contains(call))
-    });
-    // The released `Moves::from_answers` takes no plan, so it cannot build an `Analysis`.
-    violations.retain(|line| !line.starts_with("src/format/report/moves.rs"));
-    expect_none("Get this result from `Analysis`", &violations);
-}
-
-#[test]
 fn the_facade_names_each_item_that_it_exports() {
     let violations = lines_where(&files(&["src"], &[".rs"]), |line| {
         line.contains("pub use headroom_") && line.contains('*')

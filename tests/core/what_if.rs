@@ -66,7 +66,7 @@ fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
 fn the_steps_lead_to_a_plan_with_the_promised_status() {
     let cases = std::env::var("HEADROOM_WHAT_IF_CASES").map_or(100, |text| text.parse().unwrap());
     let (mut possible, mut impossible, mut undecided) = (0, 0, 0);
-    for seed in 0..cases {
+    for seed in test_support::oracle::rotating(cases) {
         let (plan, mut random) = (valid_plan(seed), Random::new(seed + 1));
         let changes: Vec<Change> = (0..=seed % 2)
             .filter_map(|_| random_change(&plan, &mut random))

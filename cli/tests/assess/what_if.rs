@@ -212,3 +212,17 @@ fn script_for_a_fix_contains_its_moves() {
     assert_eq!(unknown.status, 2);
     assert!(unknown.stderr.contains("no fix 9"), "{}", unknown.stderr);
 }
+
+#[test]
+fn hyper_v_fails_back_only_if_no_vm_is_saved() {
+    for (priority, failback) in [
+        ("low", "-Failback NoFailback"),
+        ("high", "-Failback Immediate"),
+    ] {
+        let mut plan = plan();
+        plan["platform"] = json!("hyper-v-2022");
+        plan["vms"][0]["priority"] = json!(priority);
+        let output = run_what_if(&plan, "--drain h4").stdout;
+        assert!(output.contains(failback), "{output}");
+    }
+}

@@ -61,7 +61,7 @@ fn assert_passes(design: &Design) {
 #[test]
 fn the_bare_minimum_agrees_with_the_oracle() {
     let mut limited_by_rules = 0;
-    for seed in 0..60 {
+    for seed in test_support::oracle::rotating(60) {
         let mut random = Random::new(seed);
         let failures = 1 + random.below(5) as u32 / 4;
         let mut plan = workload(PlatformId::Vsphere8, &[]);
@@ -175,7 +175,7 @@ fn splits_vms_that_exceed_one_cluster() {
 #[test]
 fn every_design_passes_all_checks() {
     let mut designs = 0;
-    for seed in 0..40 {
+    for seed in test_support::oracle::rotating(40) {
         let sizing = size(
             &[valid_plan(seed), valid_plan(seed + 1)],
             &host_request(256, 32),

@@ -47,6 +47,12 @@ pub fn case_count(default_count: u64) -> u64 {
     env_number("HEADROOM_ORACLE_CASES").unwrap_or(default_count)
 }
 
+/// `count` seeds: the one of the first four such ranges that `PROPTEST_RNG_SEED` selects.
+pub fn rotating(count: u64) -> std::ops::Range<u64> {
+    let first = env_number("PROPTEST_RNG_SEED").unwrap_or(0) % 4 * count;
+    first..first + count
+}
+
 fn env_number(name: &str) -> Option<u64> {
     std::env::var(name).ok()?.parse().ok()
 }

@@ -154,7 +154,7 @@ mod tests {
     #[test]
     fn incremental_update_matches_full_assessment() {
         let (effort, mut updates) = (Effort::INTERACTIVE, 0);
-        for seed in 0..400 {
+        for seed in test_support::oracle::rotating(400) {
             let plan = valid_plan(seed);
             let Some(answers) = assess(&plan, effort).answers else {
                 continue;

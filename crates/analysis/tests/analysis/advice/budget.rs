@@ -77,7 +77,7 @@ fn bounds(plan: &Plan, limit: u64) -> (Vec<(u32, u32, u32)>, u64) {
 fn exhausted_budget_gives_consistent_bounds() {
     const SMALL_LIMIT: u64 = 2_000;
     let mut limited_cases = 0;
-    for seed in 0..16 {
+    for seed in test_support::oracle::rotating(16) {
         let mut plan = valid_plan(seed);
         plan.policy.after_failure = Some(AfterFailure::Rearrange);
         let ((full, needed), (truncated, _)) = (bounds(&plan, 200_000), bounds(&plan, SMALL_LIMIT));

@@ -71,7 +71,7 @@ fn mix_is_proved_cheapest_only_if_every_priced_class_is_compared() {
 /// the largest hosts.
 #[test]
 fn cheapest_mix_matches_exhaustive_search() {
-    for seed in 0..40 {
+    for seed in test_support::oracle::rotating(40) {
         let mut random = Random::new(seed);
         let classes: Vec<(u64, u32)> = (0..2 + random.below(2))
             .map(|_| (16 * (2 + random.below(9)), 1 + random.below(20) as u32))

@@ -322,7 +322,7 @@ fn applying_the_advice_keeps_rules_and_cpu_types() {
         locations.collect::<BTreeSet<String>>().len()
     };
     let mut plans_with_advice = 0;
-    for seed in 0..100 {
+    for seed in test_support::oracle::rotating(100) {
         let before = mixed_cluster(&mut Random::new(seed));
         let result = hosts_to_power_off(&before, Effort::INTERACTIVE).unwrap();
         let Some((after, answers)) = &result.then else {

@@ -176,7 +176,7 @@ fn no_rule_breaks_its_guarantee() {
 #[test]
 fn acceptance_for_hosts_covers_fault_domains() {
     let mut accepted = 0;
-    for seed in 0..case_count() {
+    for seed in test_support::oracle::rotating(case_count()) {
         let mut random = Random::new(seed ^ 0x0d0a);
         let mut plan = tolerating(&memory_only_plan(seed), 1 + random.below(2) as u32);
         plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
@@ -210,7 +210,7 @@ fn acceptance_for_hosts_covers_fault_domains() {
 #[test]
 fn ganeti_never_accepts_unsafe_drbd_clusters() {
     let mut accepted = 0;
-    for seed in 0..case_count() {
+    for seed in test_support::oracle::rotating(case_count()) {
         let mut random = Random::new(seed ^ 0x5bd1);
         let mut plan = tolerating(&memory_only_plan(seed), 1);
         let hosts = plan.hosts.len() as u64;

@@ -134,7 +134,7 @@ fn assert_keeps_inputs(saved: &Plan, request: &Request) {
 
 #[test]
 fn the_saved_plan_keeps_every_input_and_is_safe() {
-    for seed in 0..SEEDS {
+    for seed in test_support::oracle::rotating(SEEDS) {
         let (plan, request) = random_case(seed, &mut Random::new(seed));
         let sized = first_design(&plan, &request);
         assert_eq!(
@@ -190,7 +190,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
 #[test]
 fn more_demand_never_needs_fewer_hosts() {
     let mut increases = 0;
-    for seed in 0..SEEDS {
+    for seed in test_support::oracle::rotating(SEEDS) {
         let mut random = Random::new(seed);
         let (mut plan, mut request) = random_case(seed, &mut random);
         let mut before = first_design(&plan, &request);

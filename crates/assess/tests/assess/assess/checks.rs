@@ -263,7 +263,7 @@ fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
         (summary.status, checks.collect::<Vec<_>>())
     };
     let mut statuses = std::collections::BTreeSet::new();
-    for seed in 0..250 {
+    for seed in test_support::oracle::rotating(250) {
         let plan = valid_plan(seed);
         let summary = answers(&plan).summary();
         statuses.insert(summary.status);

@@ -22,7 +22,7 @@ fn answers(plan: &Plan) -> Answers {
 #[test]
 fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
     let (mut moved_count, mut reunited_count) = (0, 0);
-    for seed in 0..2_000 {
+    for seed in test_support::oracle::rotating(2_000) {
         let mut random = Random::new(seed ^ 0xa9a1);
         let hosts: Vec<u64> = (0..3).map(|_| 10 + random.below(8)).collect();
         let vms: Vec<(u64, usize)> = (0..4 + random.below(3))

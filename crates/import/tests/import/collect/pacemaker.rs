@@ -332,7 +332,7 @@ fn plan_round_trips_through_cib() {
         });
         (hosts, vms.collect::<Vec<_>>(), plan.policy.scheduler)
     };
-    for seed in 0..20 {
+    for seed in test_support::oracle::rotating(20) {
         let mut plan = random_plan(
             seed,
             Mix {

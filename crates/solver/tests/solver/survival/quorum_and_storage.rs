@@ -78,7 +78,7 @@ fn random_plan(random: &mut Random) -> Plan {
 #[test]
 fn quorum_and_storage_match_brute_force() {
     let mut lost_quorum_cases = 0;
-    for seed in 0..case_count(6_000) {
+    for seed in test_support::oracle::rotating(case_count(6_000)) {
         let plan = random_plan(&mut Random::new(seed));
         let Some(cluster) = check(&plan).cluster else {
             continue;

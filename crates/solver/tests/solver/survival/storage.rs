@@ -306,7 +306,7 @@ pub(super) fn oracle_is_available(pool: &Pool, missing: &[usize]) -> bool {
 
 #[test]
 fn availability_matches_brute_force_over_layouts() {
-    for seed in 0..2_000 {
+    for seed in test_support::oracle::rotating(2_000) {
         let mut random = Random::new(seed);
         let sizes: Vec<usize> = (0..2 + random.below(2))
             .map(|_| 1 + random.below(3) as usize)

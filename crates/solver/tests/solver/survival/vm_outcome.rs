@@ -186,7 +186,7 @@ fn restart_summary(scenario: &Value) -> RestartSummary {
 #[test]
 fn all_outputs_report_same_restarts() {
     let (mut restarting, mut shed) = (0, 0);
-    for seed in 0..400 {
+    for seed in test_support::oracle::rotating(400) {
         let mut plan: Plan = sentences::edge_case_plan(seed);
         for (index, vm) in plan.vms.iter_mut().enumerate() {
             // VMs are compared by name, and must be running because a stopped VM has no outage.

@@ -92,7 +92,7 @@ fn an_unavoidable_outage_is_reported() {
 
 #[test]
 fn a_service_stops_only_if_one_host_alone_stops_it() {
-    for seed in 0..100 {
+    for seed in test_support::oracle::rotating(100) {
         let mut random = Random::new(seed);
         let (hosts, nodes) = (3 + random.below(9), 2 + random.below(4));
         let homes: Vec<usize> = (0..nodes).map(|_| random.below(hosts) as usize).collect();

@@ -408,7 +408,7 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
 #[test]
 fn multiple_pools_match_brute_force() {
     let mut unavailable_cases = 0;
-    for seed in 0..case_count(3_000) {
+    for seed in test_support::oracle::rotating(case_count(3_000)) {
         let mut random = Random::new(seed);
         let (mut plan, oracles) = random_cluster(&mut random);
         let cluster = check(&plan).cluster.expect("no error");

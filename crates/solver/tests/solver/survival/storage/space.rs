@@ -72,7 +72,7 @@ fn random_shared_pools(
 #[test]
 fn shared_drive_capacity_is_sound() {
     let (mut overfull_cases, mut exact_cases) = (0, 0);
-    for seed in 0..case_count(3_000) {
+    for seed in test_support::oracle::rotating(case_count(3_000)) {
         let mut random = Random::new(seed);
         let has_equal_hosts = random.chance(50);
         let (plan, spaces, contents) = random_shared_pools(&mut random, has_equal_hosts);
@@ -144,7 +144,7 @@ fn survives(
 #[test]
 fn rebuilds_between_failures_are_sound() {
     let (mut oracle_survivals, mut solver_survivals) = (0, 0);
-    for seed in 0..case_count(3_000) {
+    for seed in test_support::oracle::rotating(case_count(3_000)) {
         let mut random = Random::new(seed);
         let has_equal_hosts = random.chance(50);
         let (mut plan, spaces, contents) = random_shared_pools(&mut random, has_equal_hosts);
