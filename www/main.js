@@ -11,12 +11,15 @@ async function compile(address) {
     : WebAssembly.compile(await response.arrayBuffer());
 }
 
+// Further downloads must not compete with the first paint.
+const painted = new Promise((resolve) => new PerformanceObserver(resolve).observe({ type: 'paint', buffered: true }));
+
 let prefetched;
 try {
   const module = (await globalThis.compiled) ?? (await compile(new URL('./headroom_bg.wasm', import.meta.url)));
   // Chromium refuses to instantiate more than 8 MB synchronously on this thread, and a development build is larger.
   joinTo(await init({ module_or_path: module }));
-  prefetched = prefetch();
+  prefetched = painted.then(prefetch);
   // What somebody does meanwhile does not wait for both steps.
   await new Promise((go) => setTimeout(go));
   startPage(module, new URL('./worker.js', import.meta.url).href, new URL('./inventory.js', import.meta.url).href, answer);

@@ -26,6 +26,7 @@ mod top_bar;
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 use crate::browser::listen::{self, WindowEvent};
@@ -44,14 +45,19 @@ pub use deferred::{DeferredUi, UiLoader, deferred_ui};
 /// Loads the initial state, then replaces the prerendered HTML with the running app.
 pub fn start(load_ui: UiLoader) {
     deferred::LOADER.set(Some(load_ui));
-    opening::load_initial_state(|mut start| {
-        start.actions.extend(crate::views::typed_before_start());
-        if let Some(root) = dom::activate_root() {
-            let start = Rc::new(start);
-            yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
-            worker::prestart();
-        }
-    });
+    // Browsers compile each function at its first call. Two tasks keep the page responsive meanwhile.
+opening::load_initial_state(|start| {
+    Timeout::new(0, move || mount(start)).forget();
+});
+}
+
+fn mount(mut start: StartupInputs) {
+start.actions.extend(crate::views::typed_before_start());
+if let Some(root) = dom::activate_root() {
+let start = Rc::new(start);
+yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
+worker::prestart();
+}
 }
 
 /// Properties of [`App`].
