@@ -6,10 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use wasm_split_cli_support::{Options, transform};
-
 use crate::failure::{Failure, TaskResult};
 use crate::site::Files;
+use crate::{bindings, process};
 
 /// The script that the main part imports to load the others.
 const LOADER: &str = "./parts.js";
@@ -20,16 +19,25 @@ pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(Pat
     let to_failure = |error: &dyn std::fmt::Display| {
         Failure::new(format!("{} cannot be split: {error:#}.", module.display()))
     };
-    let input = std::fs::read(module).map_err(Failure::for_path(module))?;
-    let main_part = folder.join("first.wasm");
-    let mut options = Options::new(&input);
-    options.output_dir = folder;
-    options.main_out_path = &main_part;
-    options.link_name = LOADER;
-    let output = transform(options).map_err(|error| to_failure(&error))?;
+    let (main_part, index) = (folder.join("first.wasm"), folder.join("parts.json"));
+    // With the features of the whole workspace, most dependencies are already compiled.
+    process::run(process::cargo().args([
+        "build",
+        "--workspace",
+        "--features",
+        "xtask/split",
+        "--bin",
+        "split-module",
+    ]))?;
+    let mut splitter = process::program(bindings::target_folder().join("debug/split-module"));
+    process::run(splitter.args([module, folder, &main_part, Path::new(LOADER), &index]))?;
+    let index = std::fs::read(&index).map_err(Failure::for_path(&index))?;
+    let (paths, stems_by_part): (Vec<PathBuf>, BTreeMap<String, Vec<String>>) =
+        serde_json::from_slice(&index).map_err(|error| to_failure(&error))?;
+
     let file_name = |stem: &str| format!("{name}_{}.wasm", stem.trim_start_matches("split_"));
     let mut lazy_parts = Files::new();
-    for path in output.split_modules {
+    for path in paths {
         let bytes = compact(&path).map_err(|error| to_failure(&error))?;
         lazy_parts.insert(
             file_name(&path.file_stem().unwrap_or_default().to_string_lossy()),
@@ -38,7 +46,7 @@ pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(Pat
     }
 
     let mut entries = Vec::new();
-    for (part, stems) in BTreeMap::from_iter(output.prefetch_map) {
+    for (part, stems) in stems_by_part {
         let files =
             BTreeSet::from_iter(stems.iter().map(|stem| format!("'./{}'", file_name(stem))));
         entries.push(format!("{part}: [{}]", Vec::from_iter(files).join(", ")));

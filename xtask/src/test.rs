@@ -115,7 +115,12 @@ fn format() -> TaskResult {
 }
 
 fn clippy_native() -> TaskResult {
-    clippy(&["--workspace", "--all-targets"])
+    clippy(&[
+        "--workspace",
+        "--all-targets",
+        "--features",
+        "xtask/split,headroom-www/prerender",
+    ])
 }
 
 /// Lints the web app, the benchmarks and the JavaScript bindings together, so that the core is

@@ -70,7 +70,14 @@ const FIRST_VIEW_PLACEHOLDER: &str = "<!-- the first view -->";
 /// current sources.
 fn with_first_view(document: &[u8]) -> TaskResult<String> {
     // Use the features of the whole workspace, as the tests do, to avoid recompiling the core.
-    process::run(process::cargo().args(["build", "--workspace", "--example", "first-view"]))?;
+    process::run(process::cargo().args([
+        "build",
+        "--workspace",
+        "--example",
+        "first-view",
+        "--features",
+        "headroom-www/prerender",
+    ]))?;
     let mut program = process::program(bindings::target_folder().join("debug/examples/first-view"));
     let view = process::output(&mut program)
         .ok_or_else(|| Failure::new(format!("`{}` failed.", process::command_line(&program))))?;
