@@ -73,3 +73,15 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
   await viewOf(page, 'plan/notes').getByText(/2 VMs are in DRS rules/).first().waitFor();
   assert.deepEqual(problems, []);
 });
+
+test('the author sees import problems, and the client reads one sentence about them', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await page.locator('.menu input[type=file]').setInputFiles({ name: 'rvtools.xlsx', mimeType: 'application/octet-stream', buffer: EXPORT });
+  await page.getByText('Client report', { exact: true }).click();
+  await page.locator('.author-note').getByText(/^Rules: 2 VMs are in DRS rules/).waitFor();
+  await page.getByText('Confirm the inventory').waitFor();
+  await page.emulateMedia({ media: 'print' });
+  const printed = await page.locator('main').innerText();
+  assert.equal(printed.match(/provisional/g).length, 1);
+  assert.doesNotMatch(printed, /Before you print|DRS rules|Import /);
+});

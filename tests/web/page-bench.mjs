@@ -104,7 +104,7 @@ async function scroll(page) {
 
 try {
   const served = await servePage(bench);
-  const [painted, live, blocked] = [[], [], []];
+  const [painted, live, blocked, answered] = [[], [], [], []];
   for (let turn = 0; turn < 5; turn += 1) {
     const page = await (await launchBrowser(bench, { viewport: { width: 412, height: 823 } })).newPage();
     await slowly(page);
@@ -119,10 +119,14 @@ try {
     // Total blocking time is what long tasks after the first paint take beyond 50 ms.
     const beyond = (first) => long.filter(({ startTime }) => startTime >= first).reduce((sum, { duration }) => sum + duration - 50, 0);
     blocked.push(await page.evaluate(beyond, painted.at(-1)));
+    await page.getByLabel('Platform', { exact: true }).selectOption('hyper-v-2022');
+    await page.locator('#size-1-count').fill('20');
+    await page.getByText(/^Safe/).first().waitFor({ timeout: 60_000 });
+    answered.push(await page.evaluate(() => performance.now()));
     await page.close();
   }
   console.log('On a slow telephone (ms; aimed at: 1,000 to the start page, 4,500 until it is live, 200 blocked)');
-  console.log(`the start page is painted ${median(painted).toFixed(0)}, the page is live ${median(live).toFixed(0)}, blocked ${median(blocked).toFixed(0)}`);
+  console.log(`the start page is painted ${median(painted).toFixed(0)}, the page is live ${median(live).toFixed(0)}, blocked ${median(blocked).toFixed(0)}, first answer ${median(answered).toFixed(0)}`);
 
   const audits = [];
   for (let turn = 0; turn < 5; turn += 1) audits.push(await lighthouse(served.url));

@@ -46,18 +46,18 @@ pub use deferred::{DeferredUi, UiLoader, deferred_ui};
 pub fn start(load_ui: UiLoader) {
     deferred::LOADER.set(Some(load_ui));
     // Browsers compile each function at its first call. Two tasks keep the page responsive meanwhile.
-opening::load_initial_state(|start| {
-    Timeout::new(0, move || mount(start)).forget();
-});
+    opening::load_initial_state(|start| {
+        Timeout::new(0, move || mount(start)).forget();
+    });
 }
 
 fn mount(mut start: StartupInputs) {
-start.actions.extend(crate::views::typed_before_start());
-if let Some(root) = dom::activate_root() {
-let start = Rc::new(start);
-yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
-worker::prestart();
-}
+    start.actions.extend(crate::views::typed_before_start());
+    if let Some(root) = dom::activate_root() {
+        let start = Rc::new(start);
+        yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
+        worker::prestart();
+    }
 }
 
 /// Properties of [`App`].

@@ -1,6 +1,8 @@
 //! The Import notes tab, which lists the findings that affect a check and the other import
 //! warnings.
 
+use std::collections::BTreeSet;
+
 use headroom::base::Status;
 use headroom::base::code::HA_IS_OFF;
 use headroom::base::sorting::sort_by_key;
@@ -90,7 +92,8 @@ pub fn notes(page: Page<'_>) -> Html {
 
 /// A sentence that lists the parts of the inventory that were imported completely.
 fn completeness_sentence(notes: &[ImportNote]) -> String {
-    let subjects = notes.iter().map(|note| match note.check {
+    let checks: BTreeSet<CheckKind> = notes.iter().map(|note| note.check).collect();
+    let subjects = checks.into_iter().map(|check| match check {
         CheckKind::Inventory => "the hosts and VMs".to_owned(),
         CheckKind::Rules => "the placement rules".to_owned(),
         other => format!("the {} settings", other.word().phrase),

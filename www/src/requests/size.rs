@@ -307,7 +307,7 @@ fn set_by(design: &Design) -> String {
     match design.limit.resource {
         Resource::Minimum => "Minimum cluster size".to_owned(),
         Resource::Cpu => "Set by CPU".to_owned(),
-        resource => format!("Set by {}", resource.label().to_ascii_lowercase()),
+        _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
     }
 }
 

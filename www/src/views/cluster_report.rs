@@ -3,7 +3,7 @@
 mod details;
 
 use super::failure::FailureChart;
-use super::report_layout::{PROVISIONAL, author_note, import_problems};
+use super::report_layout::{PROVISIONAL, author_note, import_problems, is_import_problem};
 use super::three_answers;
 use super::topic::Topic;
 use headroom::base::words::counted;
@@ -63,7 +63,7 @@ pub fn report(page: Page<'_>) -> Html {
             if selected.clone().any(|appendix| appendix.key == "frontier") {
                 <div class="card no-print">{ super::growth::second_size(page, answers) }</div>
             }
-            { author_note(import_problems(&answers.verdict.summary).collect()) }
+            { author_note(import_problems(plan, &answers.verdict.summary)) }
             <article class="card one-pager">
                 { letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }
                 { comparison(page, answers) }
@@ -165,10 +165,15 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
         (CheckKind::Capacity, CheckState::Fail) => {
             format!("Capacity is short even without a failure. {extent}")
         }
-        (CheckKind::Inventory, _) => PROVISIONAL.to_owned(),
+
         _ => check.reason(),
     };
-    let mut findings: Vec<String> = verdict.summary.concerns().map(reason).collect();
+    let (gaps, concerns): (Vec<_>, Vec<_>) = verdict
+        .summary
+        .concerns()
+        .partition(|check| is_import_problem(page.model.assessed_plan(), check));
+    let mut findings: Vec<String> = concerns.into_iter().map(reason).collect();
+    findings.extend((!gaps.is_empty()).then(|| PROVISIONAL.to_owned()));
     if findings.is_empty() {
         let outage = answers
             .key_figures

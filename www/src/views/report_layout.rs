@@ -4,7 +4,9 @@ use yew::prelude::*;
 
 use crate::browser::{dom, listen};
 use crate::kit::printing::{PrintMode, start_printing};
+use headroom::CheckState;
 use headroom::model::CheckKind;
+use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::{Check, Summary};
 
 /// The state of the print button.
@@ -95,12 +97,23 @@ pub fn bullets(sentences: impl IntoIterator<Item = String>) -> Html {
 /// What the reader of a report learns about problems of the import.
 pub const PROVISIONAL: &str = "The inventory is incomplete, so this result is provisional.";
 
+/// Whether the check is unconfirmed because the import lacked something.
+pub fn is_import_problem(plan: &Plan, check: &Check) -> bool {
+    let is_gap = |note: &ImportNote| {
+        note.check == check.kind
+            && matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
+    };
+    check.kind == CheckKind::Inventory
+        || check.state == CheckState::Unconfirmed && plan.import_notes.iter().any(is_gap)
+}
+
 /// The findings that only a better import can resolve.
-pub fn import_problems(summary: &Summary) -> impl Iterator<Item = String> {
+pub fn import_problems(plan: &Plan, summary: &Summary) -> Vec<String> {
     summary
         .concerns()
-        .filter(|check| check.kind == CheckKind::Inventory)
+        .filter(|check| is_import_problem(plan, check))
         .map(Check::reason)
+        .collect()
 }
 
 /// Shows the problems of an import to the author of a report. It is not printed.

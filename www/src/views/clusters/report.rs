@@ -1,6 +1,6 @@
 //! The client report: the fleet, each cluster at risk with its fix, the replacement options and the assumptions.
 
-use crate::views::report_layout::{PROVISIONAL, author_note, import_problems};
+use crate::views::report_layout::{PROVISIONAL, author_note, import_problems, is_import_problem};
 use headroom::base::words::counted;
 use headroom::model::CheckKind;
 use yew::prelude::*;
@@ -208,10 +208,10 @@ fn risk_card(entry: &ClusterEntry) -> Option<Html> {
         .any(|check| matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
     let other_concerns = summary
         .concerns()
-        .filter(|check| check.kind != CheckKind::Inventory);
+        .filter(|check| !is_import_problem(plan, check));
     entry.needs_fix().then(|| html! {
         <Card title={entry.name.clone()} actions={status_pill(summary)} class="cluster-risk">
-            if import_problems(summary).next().is_some() {
+            if !import_problems(plan, summary).is_empty() {
                 <p><b>{ PROVISIONAL }</b>{ for other_concerns.map(|check| format!(" {}", check.finding)) }</p>
             } else {
                 <p><b>{ &row.verdict }</b>{ " " }{ &row.reason }</p>
@@ -250,8 +250,10 @@ fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
 /// The import problems of a cluster, each with its name.
 fn problems_of(entry: &ClusterEntry) -> impl Iterator<Item = String> {
     let summary = entry.row().and_then(|row| row.summary.as_ref());
-    summary
-        .into_iter()
-        .flat_map(import_problems)
+    entry
+        .plan
+        .iter()
+        .zip(summary)
+        .flat_map(|(plan, summary)| import_problems(plan, summary))
         .map(|text| format!("{}: {text}", entry.name))
 }

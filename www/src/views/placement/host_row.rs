@@ -9,7 +9,7 @@ use crate::report::board::Board;
 use crate::shared::Shared;
 
 /// Narrower blocks are drawn as one, in percent of the bar.
-const MIN_BLOCK_WIDTH: f64 = 0.25;
+const MIN_BLOCK_WIDTH: f64 = 0.4;
 
 /// The narrowest block with a label, in percent of the bar.
 const MIN_LABELED_WIDTH: f64 = 3.5;
