@@ -23,9 +23,9 @@ pub struct Arguments {
     /// Inventories; “-” reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// An earlier inventory to report changes against
+    /// An earlier inventory to report changes against; repeat it for each file
     #[arg(long, value_name = "FILE")]
-    before: Option<PathBuf>,
+    before: Vec<PathBuf>,
     /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -44,9 +44,9 @@ enum Format {
 /// Lists the clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let selection = clusters::find(&arguments.files, None, &arguments.overrides)?;
-    let find =
-        |file: &PathBuf| clusters::find(std::slice::from_ref(file), None, &arguments.overrides);
-    let before = arguments.before.as_ref().map(find).transpose()?;
+    let before = (!arguments.before.is_empty())
+        .then(|| clusters::find(&arguments.before, None, &arguments.overrides))
+        .transpose()?;
     let messages = messages(match &selection {
         Selection::One(opened) => &opened.problems,
         Selection::Several(imported) => &imported.problems,

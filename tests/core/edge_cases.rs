@@ -101,3 +101,40 @@ fn the_json_has_the_moves_of_the_text() {
     }
     assert!(beyond_capacity > 0);
 }
+
+#[test]
+fn a_few_large_vms_leave_many_failures_decided() {
+    let hosts: Vec<String> = (0..2_400).map(|vm| format!("n{}", 1 + vm % 60)).collect();
+    let plan = plan(
+        "hyper-v-2022",
+        json!({
+            "policy": { "tolerate": 6 },
+            "hosts": [{ "name": "n1", "count": 60, "memoryMib": 524_288, "cores": 64 }],
+            "vms": [
+                { "name": "web1", "count": 2_400, "memoryMib": 6144, "vcpus": 1, "currentHosts": hosts },
+                { "name": "db1", "count": 9, "memoryMib": 98_304, "vcpus": 8, "currentHosts": hosts[..9] },
+            ],
+        }),
+    );
+    let summary = Analysis::new(&plan, Effort::THOROUGH)
+        .answers()
+        .unwrap()
+        .summary();
+    assert!(summary.status.recovers(), "{summary:?}");
+}
+
+#[test]
+fn a_target_for_racks_is_not_met_without_racks() {
+    let vms = json!([{ "name": "app1", "count": 3, "memoryMib": 4096, "vcpus": 1 }]);
+    for (unit, unmet) in [("host", 0), ("fault-domain", 1)] {
+        let plan = plan(
+            "proxmox-ve",
+            json!({ "vms": vms, "policy": { "failureUnit": unit } }),
+        );
+        let summary = Analysis::new(&plan, Effort::THOROUGH)
+            .answers()
+            .unwrap()
+            .summary();
+        assert_eq!(summary.unmet(false).count(), unmet, "{unit}");
+    }
+}

@@ -75,3 +75,32 @@ fn set_names_one_host_and_takes_a_time_with_its_unit() {
         [4, 8, 240]
     );
 }
+
+#[test]
+fn an_update_names_the_vms_that_it_removes() {
+    let (plan, vms) = (
+        write_file("removal.json", PLAN),
+        write_file("removal.csv", &VMS.replace("dc2,4,2,n1\n", "")),
+    );
+    let output = run_assess(&[&plan, &vms], "");
+    assert!(output.stderr.contains("Removed dc2."), "{output:?}");
+}
+
+#[test]
+fn an_earlier_inventory_may_have_several_files() {
+    let hosts = write_file(
+        "earlier-hosts.csv",
+        "Host,Memory GiB,Cores\nn1,64,8\nn2,64,8\n",
+    );
+    let earlier = write_file("earlier-vms.csv", VMS);
+    let later = write_file("later-vms.csv", &format!("{VMS}dc3,4,2,n2\n"));
+    let output = super::support::run(
+        "fleet",
+        &["--before", &hosts, "--before", &earlier, &hosts, &later],
+        "",
+    );
+    assert!(
+        output.stdout.contains("dc3") && !output.stdout.contains("dc1"),
+        "{output:?}"
+    );
+}

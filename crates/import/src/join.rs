@@ -4,7 +4,8 @@
 
 use headroom_document::code;
 use headroom_document::plans::{StoredCluster, check_count};
-use headroom_model::update::{Match, Stated, best_matches, update};
+use headroom_model::base::words::list;
+use headroom_model::update::{ChangeKind, Match, Stated, Subject, best_matches, update};
 
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters, assemble_each};
 use crate::assemble::selection::multiple_clusters_error;
@@ -99,12 +100,24 @@ fn update_entry(entry: &mut ClusterOpened, mut opened: Opened, stated: &Stated, 
     let Ok(stored) = &entry.opened else { return };
     let result = update(&stored.plan, &opened.plan, stated);
     result.revise_warnings(&mut opened.problems);
-    let cause = format!(
+    let mut cause = format!(
         "Updated {}. {} {}.",
         excerpt(&entry.cluster.label),
         found.sentence(),
         result.summary()
     );
+    let removed = result
+        .changes
+        .iter()
+        .filter(|change| change.kind == ChangeKind::Removed && change.subject != Subject::Cluster);
+    let removed: Vec<_> = removed
+        .flat_map(|change| &change.names)
+        .map(|name| excerpt(name))
+        .collect();
+    if !removed.is_empty() {
+        cause += &format!(" Removed {}.", list(removed, 6));
+    }
+
     let action = if found.is_certain() || found.is_complementary() {
         "Settings that the input does not state are kept."
     } else {

@@ -37,6 +37,14 @@ pub fn what_if_script(result: &WhatIf) -> Option<String> {
             .tasks
             .insert(0, commands::Task::Manual(prerequisite.to_owned()));
     }
+    if result.after.cluster.hosts.len() + result.request().retired.len()
+        > result.before.cluster.hosts.len()
+    {
+        script.notes.push(
+            "New hosts have placeholder names. Replace them in the steps with the real ones."
+                .to_owned(),
+        );
+    }
     for host in &result.request().retired_monitors {
         script.notes.push(format!("Before you remove {host}, create a Ceph monitor on a remaining host, and then destroy the one on {host}."));
     }

@@ -483,7 +483,9 @@ impl<'a> Analysis<'a> {
     /// Planned and unplanned downtime in a year.
     pub fn year(&self) -> Option<&Year> {
         let answers = self.answers()?;
-        let compute = || availability::year(&self.plan, answers, self.timelines());
+        let tolerated = self.tolerance()?.count();
+        let compute =
+            || availability::year_tolerating(&self.plan, answers, self.timelines(), tolerated);
         Some(self.cached("year", &self.results.year, compute))
     }
 

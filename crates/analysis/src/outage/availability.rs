@@ -15,11 +15,12 @@
 
 use std::time::Duration;
 
+use super::binomial_tail::exceedance_probability;
 pub use super::binomial_tail::{chance, mean_excess_share};
-use super::binomial_tail::{exceedance_probability, tolerated};
 use super::interruptions::{Event, Interruption, VmAverages, format_likely};
 pub use super::interruptions::{Method, NoEstimate};
 use crate::assess::Answers;
+use crate::assess::tolerance::Tolerance;
 use crate::base::explain::{Explanation, Input};
 use crate::model::Plan;
 use crate::outage::Timeline;
@@ -93,10 +94,25 @@ pub struct Year {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Year {
+    year_tolerating(
+        plan,
+        answers,
+        timelines,
+        Tolerance::new(plan, answers).count(),
+    )
+}
+
+/// Like [`year`], if the number of tolerated failures is already known.
+pub(crate) fn year_tolerating(
+    plan: &Plan,
+    answers: &Answers,
+    timelines: &[Timeline],
+    tolerated: Option<u32>,
+) -> Year {
     let means = VmAverages::new(plan, answers, timelines);
     let methods = [Method::Alone, Method::Quick, Method::Live, Method::Guests];
     let units = answers.cluster.failure_units.len() as u32;
-    let tolerated = tolerated(answers);
+
     let operations = means.operations;
     let probability_in = |case: &Case| match tolerated {
         Some(tolerated) => {

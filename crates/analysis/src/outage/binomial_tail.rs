@@ -11,22 +11,6 @@
 //!
 //! MTBF is the mean time between failures, and MTTR the mean time to repair.
 
-use crate::assess::Answers;
-use crate::settings::Effort;
-use crate::survival;
-
-/// The number of tolerated failures. If the assessment covered only one failure level, this
-/// calculates all levels, so that the result does not depend on the requested level.
-pub(super) fn tolerated(answers: &Answers) -> Option<u32> {
-    match answers.levels.first() {
-        Some(first) if first.failures > 0 => {
-            let levels = survival::levels(&answers.placement_state(), Effort::INTERACTIVE);
-            answers.failures_tolerated(&levels, &answers.summary())
-        }
-        _ => answers.failures_tolerated(&answers.levels, &answers.summary()),
-    }
-}
-
 /// The probability that more than `tolerated` of `hosts` are down simultaneously. `mtbf` and `mttr`
 /// are in hours. Returns `None` if both are zero.
 pub fn exceedance_probability(hosts: u32, tolerated: u32, mtbf: f64, mttr: f64) -> Option<f64> {

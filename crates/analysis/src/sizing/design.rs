@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use super::breakdown::{Line, breakdown};
 use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
-use super::needs::Need;
+use super::needs::{Constraint, Need};
 use super::request::Request;
 use super::search::ClusterSize;
 use super::split::size_clusters;
@@ -102,6 +102,19 @@ pub struct StorageDesign {
 }
 
 impl Design {
+    /// The label of the row in `needs` that sets the host count, or else of the limiting resource.
+    #[doc(hidden)]
+    pub fn limit_label(&self) -> &'static str {
+        let is_placement = |need: &Need| {
+            need.constraint == Constraint::Placement && need.resource == Resource::Memory
+        };
+        if self.limit.resource == Resource::Memory && self.needs.iter().any(is_placement) {
+            Constraint::Placement.label()
+        } else {
+            self.limit.resource.label()
+        }
+    }
+
     /// The total number of hosts.
     pub fn hosts(&self) -> u64 {
         self.clusters.iter().map(Plan::host_count).sum()

@@ -171,7 +171,7 @@ impl Matrix {
             row
         };
         let default_caption = "The diagonal shows single failures, and the other cells show pairs. \
-         Columns are in the same order as rows.";
+         Columns are in the same order as rows. Pairs assume ideal restarts, unless the restart check names them.";
         Drawing {
             title: TITLE.to_owned(),
             caption: self

@@ -268,7 +268,7 @@ fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
 
 fn problems(assessment: &Assessment) -> Vec<Block> {
     if assessment.problems.is_empty() {
-        return notes(["No problems were found.".to_owned()]);
+        return notes(["The input has no errors or warnings.".to_owned()]);
     }
     let rows = assessment.problems.iter().map(|problem| {
         let (label, tone) = match problem.severity {

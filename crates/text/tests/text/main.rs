@@ -75,7 +75,7 @@ fn cluster_without_headroom_is_tight() {
         &simple_plan(&[16, 16, 16], &[(8, 0), (8, 0), (8, 1), (8, 1)]),
         Status::Tight,
         [
-            "Any 1 of 3 hosts can fail, but no further VM fits.",
+            "Any 1 of 3 hosts can fail, but no further VM of typical size fits.",
             "All protected VMs fit if any 1 of 3 hosts fails.",
             "",
             "",

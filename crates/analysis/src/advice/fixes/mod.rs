@@ -174,6 +174,8 @@ impl RecommendedActions {
                 deficiencies,
             )
         });
+        // Growth may call for the same purchase as one more failure.
+        actions.dedup_by(|later, earlier| later.changes == earlier.changes);
         actions.truncate(MAX_ACTIONS);
         actions
     }

@@ -243,7 +243,12 @@ fn scheduler_finding(
         .scheduler_matters()
         .then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
-        let missing = memory_rounded_up(missing_memory(worst));
+        // The scheduler may choose a worse host than the closest fit.
+        let excess = predicted
+            .overcommitted
+            .first()
+            .map_or(0, |host| host.excess_kib);
+        let missing = memory_rounded_up(missing_memory(worst).max(excess));
         let risk = if answers.simulator.admits_below_demand() {
             "slow down"
         } else {

@@ -9,6 +9,13 @@ use crate::model::{CheckKind, ImportNote, NoteResult, Plan};
 use crate::settings::EffectivePolicy;
 
 pub(super) fn check(answers: &Answers) -> Check {
+    if answers.findings.has_warning(code::NO_FAULT_DOMAINS) && answers.target() > 0 {
+        let finding = "The target counts fault domains or sites, but no host has one.";
+        return Check::new(CheckKind::Inventory, CheckState::Unconfirmed, finding)
+            .and("Enter the location of each host, or count host failures.")
+            .blocking();
+    }
+
     let hosts = counted(answers.cluster.hosts.len() as u64, "host", "hosts");
     let vms = vms(answers.cluster.vms.len() as u64);
     let notes = &answers.findings.notes;

@@ -330,7 +330,7 @@ impl Answers {
         } else if self.findings.exceeds_target {
             Some("memory use is above the plan's target")
         } else if self.findings.is_full || self.headroom.base_fits && self.headroom.at_most == 0 {
-            Some("no further VM fits")
+            Some("no further VM of typical size fits")
         } else {
             None
         }

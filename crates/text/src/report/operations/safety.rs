@@ -96,23 +96,27 @@ fn tolerance_sentence(cluster: &Cluster, update: &RollingUpdate) -> String {
     let refuted_at = refuted_at.filter(|_| unproved.iter().all(is_refuted));
     let tolerance = match (update.tolerates(), refuted_at) {
         (None, Some(0)) => "the remaining hosts cannot run all VMs.".to_owned(),
-        (None, _) => "the remaining hosts are not proved to have capacity for all VMs.".to_owned(),
+        (None, _) => "the remaining hosts may lack the capacity for all VMs.".to_owned(),
         (Some(0), Some(1)) => format!("the failure of 1 {} can leave VMs down.", other_units(1)),
-        (Some(0), _) => format!(
-            "the cluster is not proved to survive the failure of 1 {}.",
-            other_units(1)
-        ),
+        (Some(0), _) => format!("the failure of 1 {} may leave VMs down.", other_units(1)),
         (Some(tolerated), Some(refuted_at)) => format!(
             "any {} can fail, but not {}.",
             other_units(tolerated),
             count(refuted_at.into())
         ),
         (Some(tolerated), None) => format!(
-            "any {} can fail, but more is not proved.",
+            "any {} can fail, but more failures are unconfirmed.",
             other_units(tolerated)
         ),
     };
     format!("{when}, {tolerance}{other_waves_note}")
+}
+
+/// The check that does not pass during a wave, after the wave's hosts.
+pub(super) fn wave_concern(cluster: &Cluster, wave: &Wave) -> Option<String> {
+    let finding = &wave.concern.as_ref()?.finding;
+    let hosts = wave.hosts.iter().map(|host| cluster.host_label(*host));
+    Some(format!("With {} in maintenance: {finding}", list(hosts, 4)))
 }
 
 /// Whether a wave leaves no host in service, so that quorum is irrelevant.
@@ -128,6 +132,9 @@ fn maintenance_clause(cluster: &Cluster, waves: &[&Wave], wave_count: usize) -> 
     }
     let hosts = waves.iter().flat_map(|wave| &wave.hosts);
     let names: Vec<String> = hosts.map(|host| cluster.host_label(*host)).collect();
+    if waves.len() > 1 {
+        return (format!("During the waves of {}", list(&names, 4)), false);
+    }
     let are = are(names.len() as u64);
     (
         format!("While {} {are} in maintenance", list(&names, 4)),

@@ -14,7 +14,7 @@ use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::refutation_reason;
 use super::drains::{drain_table, longest_downtime_table};
-use super::safety::{safety_summary, shortfall};
+use super::safety::{safety_summary, shortfall, wave_concern};
 use super::steps::{MAX_DRAWN_MOVES, clock, is_shutdown, method_label, span};
 use super::tolerance::{WaveTolerance, wave_tolerances};
 use super::{derivation, drain_chart, ranges, window};
@@ -153,7 +153,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
         update
             .waves
             .iter()
-            .find_map(|wave| Some(wave.concern.as_ref()?.finding.clone())),
+            .find_map(|wave| wave_concern(cluster, wave)),
         effects::update_warning(analysis),
         stopped_services(plan, service_outages),
     ];

@@ -92,7 +92,7 @@ pub fn table(sizing: &Sizing) -> Table {
                     clusters => format!("{} in {clusters} clusters", count(design.hosts())),
                 },
                 optional(design.bare_minimum),
-                design.limit.resource.label().to_owned(),
+                design.limit_label().to_owned(),
                 design.summary.label.clone(),
                 count(design.licensed_cores),
                 // The cost excludes external storage.

@@ -70,7 +70,11 @@ fn instruction(result: &WhatIf, host: &str) -> Instruction {
         .iter()
         .flat_map(|steps| steps.single_and_automatic().1);
     let saves_vms = automatic.any(|step| step.time.way == MoveMethod::Quick);
+    let is_retired = result.plan.host_index(host).is_none();
     let mut note = match commands(&result.plan, host, saves_vms) {
+        Some([start, _]) if is_retired => {
+            format!("Run “{start}”. Then remove it from the cluster.")
+        }
         Some([start, end]) => format!("Run “{start}”. To return it to service, run “{end}”."),
         None => "Use the cluster manager's maintenance mode.".to_owned(),
     };
