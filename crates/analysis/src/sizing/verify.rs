@@ -30,7 +30,10 @@ pub(super) fn verify(
     let can_grow = size.trial.outcome == TrialOutcome::Passes
         && hosts > 1
         && hosts < max_hosts(initial.plan());
-    let Some(resource) = exhausted_resource(initial.answers()).filter(|_| can_grow) else {
+    if !can_grow {
+        return Ok(initial);
+    }
+    let Some(resource) = exhausted_in_either(&size.trial, &initial, effort)? else {
         return Ok(initial);
     };
     let mut plan = size.trial.checked.plan().clone();
@@ -42,7 +45,8 @@ pub(super) fn verify(
         plan.policy.scheduler = Some(mode);
         let trial = Trial::new(&plan, hosts, &template.goal, effort)?;
         let assessed = assess_fully(&trial)?;
-        if trial.outcome == TrialOutcome::Passes && exhausted_resource(assessed.answers()).is_none()
+        if trial.outcome == TrialOutcome::Passes
+            && exhausted_in_either(&trial, &assessed, effort)?.is_none()
         {
             size.trial = trial;
             return Ok(assessed);
@@ -65,6 +69,25 @@ pub(super) fn verify(
         is_undecided: false,
     });
     Ok(enlarged)
+}
+
+/// Like [`exhausted_resource`], for the saved placement or for an even spread that includes the further VM.
+fn exhausted_in_either(
+    trial: &Trial,
+    placed: &Assessed,
+    effort: Effort,
+) -> Result<Option<Resource>, Problem> {
+    if let Some(resource) = exhausted_resource(placed.answers()) {
+        return Ok(Some(resource));
+    }
+    let mut unplaced = placed.plan().clone();
+    unplaced
+        .vms
+        .iter_mut()
+        .for_each(|vm| vm.current_hosts.clear());
+    Ok(exhausted_resource(
+        trial.checked.completed(&unplaced, effort)?.answers(),
+    ))
 }
 
 /// The resource that rules out one more VM of ordinary size.

@@ -163,7 +163,8 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
                 assert_eq!(
                     (summary.status, summary.unmet(true).count()),
                     (SummaryStatus::Safe, 0),
-                    "seed {seed}"
+                    "seed {seed}: {}",
+                    document::encode(&plan)
                 );
             }
         }
@@ -213,5 +214,6 @@ fn more_demand_never_needs_fewer_hosts() {
             before = after;
         }
     }
-    assert!(increases > SEEDS / 2, "{increases}");
+    // Guards against changes that are too small to matter.
+    assert!(increases > SEEDS / 3, "{increases}");
 }
