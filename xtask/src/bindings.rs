@@ -111,7 +111,9 @@ impl Module {
         let artifact = artifact.join(file + ".wasm");
         let folder = target_folder().join("bindings").join(self.name);
         let (main_part, lazy_parts) = match self.target {
-            CargoTarget::SplitBinary(_) => split::split_module(&artifact, &folder, self.name)?,
+            CargoTarget::SplitBinary(_) => {
+                split::split_module(&artifact, &folder, self.name, &target_folder())?
+            }
             CargoTarget::Library(_) | CargoTarget::Binary(_) => (artifact, Files::new()),
         };
         bind(&main_part, lazy_parts, &folder, self.name)

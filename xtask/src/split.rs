@@ -7,15 +7,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use crate::failure::{Failure, TaskResult};
+use crate::process;
 use crate::site::Files;
-use crate::{bindings, process};
 
 /// The script that the main part imports to load the others.
 const LOADER: &str = "./parts.js";
 
 /// Splits a module that was linked with relocations. Returns the path of the main part in `folder`,
-/// and the lazy parts as files whose names start with `name`, together with their loader.
-pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(PathBuf, Files)> {
+/// and the lazy parts as files whose names start with `name`, together with their loader. `target` is
+/// Cargo's target directory.
+pub fn split_module(
+    module: &Path,
+    folder: &Path,
+    name: &str,
+    target: &Path,
+) -> TaskResult<(PathBuf, Files)> {
     let to_failure = |error: &dyn std::fmt::Display| {
         Failure::new(format!("{} cannot be split: {error:#}.", module.display()))
     };
@@ -29,7 +35,7 @@ pub fn split_module(module: &Path, folder: &Path, name: &str) -> TaskResult<(Pat
         "--bin",
         "split-module",
     ]))?;
-    let mut splitter = process::program(bindings::target_folder().join("debug/split-module"));
+    let mut splitter = process::program(target.join("debug/split-module"));
     process::run(splitter.args([module, folder, &main_part, Path::new(LOADER), &index]))?;
     let index = std::fs::read(&index).map_err(Failure::for_path(&index))?;
     let (paths, stems_by_part): (Vec<PathBuf>, BTreeMap<String, Vec<String>>) =

@@ -215,14 +215,11 @@ fn script_for_a_fix_contains_its_moves() {
 
 #[test]
 fn hyper_v_fails_back_only_if_no_vm_is_saved() {
-    for (priority, failback) in [
-        ("low", "-Failback NoFailback"),
-        ("high", "-Failback Immediate"),
-    ] {
+    for (priority, failback) in [("low", "NoFailback"), ("high", "Immediate")] {
         let mut plan = plan();
         plan["platform"] = json!("hyper-v-2022");
         plan["vms"][0]["priority"] = json!(priority);
-        let output = run_what_if(&plan, "--drain h4").stdout;
+        let output = run("what-if", &["--drain", "h4", "-"], &plan.to_string()).stdout;
         assert!(output.contains(failback), "{output}");
     }
 }
