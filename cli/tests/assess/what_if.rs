@@ -223,3 +223,19 @@ fn hyper_v_fails_back_only_if_no_vm_is_saved() {
         assert!(output.contains(failback), "{output}");
     }
 }
+
+#[test]
+fn waves_of_several_hosts_depend_on_the_scheduled_hosts() {
+    for hosts_at_once in [1, 2] {
+        let mut plan = plan();
+        plan["hosts"][0]["count"] = json!(9);
+        plan["operations"] = json!({"hostsAtOnce": hosts_at_once});
+        let output = run("assess", &["--schedule", "-"], &plan.to_string()).stdout;
+        let text = Vec::from_iter(output.split_whitespace()).join(" ");
+        assert_eq!(
+            text.contains("this holds only if"),
+            hosts_at_once > 1,
+            "{output}"
+        );
+    }
+}

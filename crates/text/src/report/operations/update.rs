@@ -150,6 +150,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
             .as_ref()
             .map(|moves| window::preparation(cluster, moves)),
         (!update.waves.is_empty()).then(|| safety_summary(cluster, update)),
+        window::required_destinations(update),
         update
             .waves
             .iter()

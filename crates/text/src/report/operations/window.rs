@@ -29,7 +29,7 @@ pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
         });
     let parallel = maintenance.parallel.as_ref().map(|update| {
         format!(
-            "If your update tool allows it, patching {} hosts per wave takes about {} and meets the target too.",
+            "If your update tool allows it, patching {} hosts per wave takes about {}. That meets the target if each VM moves to its scheduled host.",
             update.hosts_at_once,
             rounded_time(update.schedule.total)
         )
@@ -76,6 +76,18 @@ pub(super) fn single_moves(cluster: &Cluster, update: &RollingUpdate) -> Option<
         text += &format!(" Such moves also precede the drain of {others}.");
     }
     Some(text)
+}
+
+/// The platform's choice of hosts is predicted only for the drain of a single host.
+pub(super) fn required_destinations(update: &RollingUpdate) -> Option<String> {
+    let applies = update
+        .waves
+        .iter()
+        .any(|wave| wave.hosts.len() > 1 && wave.tolerates > Some(0));
+    applies.then(|| {
+        "In waves of several hosts, this holds only if each VM moves to its scheduled host."
+            .to_owned()
+    })
 }
 
 /// Names the VMs that the cluster manager reboots during a drain.
