@@ -106,7 +106,6 @@ impl Fix {
             | Fix::LimitCpu(_)
             | Fix::LimitCpuByLoad(_)
             | Fix::RemoveOvercommit
-            | Fix::HardenRules(_)
             | Fix::ConfirmSiteStorage
             | Fix::LeaveDown { .. }
             | Fix::AddMonitors(_)
@@ -120,7 +119,8 @@ impl Fix {
             Fix::SetScheduler(_)
             | Fix::InstallPreferences(_)
             | Fix::RestrictToDisks(_)
-            | Fix::RaisePriority(_) => Traits {
+            | Fix::RaisePriority(_)
+            | Fix::HardenRules(_) => Traits {
                 comes_last: true,
                 ..setting
             },
