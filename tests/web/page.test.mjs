@@ -357,7 +357,7 @@ test('what-if controls open a preview and leave the plan unchanged', async (t) =
   await side('After this change').getByText('Any 1 of 15 hosts can fail').waitFor();
   await page.getByRole('heading', { name: 'Add 3 hosts of 160 GiB' }).waitFor();
   await page.getByRole('button', { name: 'Discard' }).click();
-  await page.locator('#view.is-overview').getByText('Any 1 of 12 hosts can fail').waitFor();
+  await page.locator('#view.is-overview output.verdict').getByText('Any 1 of 12 hosts can fail').waitFor();
   assert.equal(await side('Proposed change').count(), 0);
   assert.equal(await saved(page), null);
   assert.deepEqual(problems, []);
