@@ -15,7 +15,7 @@ use crate::scheduler::Preferences;
 /// The changes that set the fields in which two plans differ, add hosts and remove rules. Both plans
 /// must have the same VM groups.
 pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
-    debug_assert_eq!(before.vms.len(), after.vms.len());
+    assert_eq!(before.vms.len(), after.vms.len());
     let mut changes = setting_changes(from_ref(before), from_ref(after));
     changes.extend(setting_changes(&before.pools, &after.pools));
     changes.extend(setting_changes(&before.import_notes, &after.import_notes));
