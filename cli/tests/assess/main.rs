@@ -259,7 +259,7 @@ fn respects_search_budget_of_the_plan() {
             r#"{{"format":"headroom-plan","version":1,"platform":"proxmox-ve",
             "hosts":[{{"name":"h1","count":40,"memoryMib":131072,"cores":32}}],
             "vms":[{{"name":"v1","count":240,"memoryMib":16384,"vcpus":2}},{{"name":"large","memoryMib":61440,"vcpus":2}},
-            {{"name":"dc1","count":2,"memoryMib":1024,"vcpus":1,"antiAffinity":"dc"}}],
+            {{"name":"dc1","count":20,"memoryMib":1024,"vcpus":1,"antiAffinity":"dc"}}],
             "policy":{{"tolerate":3,"searchBudget":"{budget}"}}}}"#
         )
     };

@@ -110,10 +110,11 @@ fn an_option_without_its_price_is_not_ranked() {
 fn exhausted_search_budget_adds_no_hosts() {
     // There are millions of ways in which 6 of 43 hosts can fail.
     let (mut plan, mut request) = (
-        workload(Proxmox, &[(1030, 4, 1), (2, 4, 1)]),
+        workload(Proxmox, &[(1008, 4, 1), (24, 4, 1)]),
         host_request(128, 32),
     );
-    plan.vms[1].anti_affinity = Some("pair".to_owned());
+    // The group is too large for a proof by slot counting.
+    plan.vms[1].anti_affinity = Some("apart".to_owned());
     plan.policy.scheduler = Some(headroom::model::Scheduler::ProxmoxStatic);
     request.tolerate = Some(6);
     let result = sizing(&plan, &request).options.remove(0).design.unwrap();

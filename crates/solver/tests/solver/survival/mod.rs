@@ -9,6 +9,7 @@ mod many_sets;
 pub(crate) mod quorum;
 mod quorum_and_storage;
 mod resource_limits;
+mod slots;
 mod storage;
 mod vm_outcome;
 mod witness;
