@@ -413,6 +413,23 @@ impl HeaderRow {
             && !self.has(ONLY_HOSTS)
     }
 
+    /// The host column, if the rows could be either hosts or VMs without names.
+    pub(crate) fn host_of_unnamed_vms(&self) -> Option<usize> {
+        let is_ambiguous = self.recognize() == Recognized::As(RowKind::Hosts)
+            && self.has("vcpu")
+            && !self.has("count")
+            && !self.has(ONLY_HOSTS)
+            && !self.may_be_vms;
+        self.find_phrase(HOST_NAMES).filter(|_| is_ambiguous)
+    }
+
+    /// Reads “Memory” as “VM memory”.
+    pub(crate) fn attribute_memory_to_vms(&mut self) {
+        if let Some(index) = self.find_phrase("memory") {
+            self.headers[index].add_word("vm");
+        }
+    }
+
     /// Whether the table has a vCPU column and no count column.
     pub(crate) fn lists_single_vms(&self) -> bool {
         self.has("vcpu, vcpu vm, configured vcpu, assigned vcpu") && !self.has("vm count, count")

@@ -44,6 +44,9 @@ pub(crate) fn classify_tables<'a>(
         if let Some(index) = table.not_with_column() {
             table.header.set_meaning(index, "notwith");
         }
+        if table.repeats_hosts_of_unnamed_vms() {
+            table.header.attribute_memory_to_vms();
+        }
     }
     skip_planned_tables(&mut tables, problems);
     skip_device_tables(&mut tables, problems);
@@ -148,6 +151,19 @@ impl Table<'_> {
             .indexes_where(is_name_or_count)
             .into_iter()
             .find(contains_names)
+    }
+
+    /// Whether a table with vCPUs and no VM names lists a host more than once.
+    fn repeats_hosts_of_unnamed_vms(&self) -> bool {
+        let Some(index) = self.header.host_of_unnamed_vms() else {
+            return false;
+        };
+        let cells = self.rows.iter().map(|row| row.cell(index).trim());
+        let mut seen = BTreeSet::new();
+        !self.has_vendor_format()
+            && cells
+                .filter(|cell| !cell.is_empty())
+                .any(|cell| !seen.insert(cell))
     }
 
     /// The lowercase names of the hosts on which this table's VMs run.

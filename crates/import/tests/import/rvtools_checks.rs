@@ -191,6 +191,20 @@ fn vms_without_names_are_numbered() {
 }
 
 #[test]
+fn repeated_hosts_with_vcpus_are_vms_without_names() {
+    let hosts = "Host,Cores,Memory (GiB)\na,16,128\nb,16,128";
+    for vms in [
+        "Memory (GiB),vCPUs,Host\n8,2,a\n8,2,b\n8,2,b",
+        "Node,vCPU,RAM GB\na,2,4\nb,2,8\nb,4,16",
+    ] {
+        let plan = open_with_form(&[("one", hosts), ("two", vms)], "").plan;
+        assert_eq!((plan.host_count(), plan.vm_count()), (2, 3), "{vms}");
+        assert_eq!(plan.hosts[1].memory, headroom::units::Memory::from_gib(128));
+        assert_eq!(plan.vms[2].current_hosts, ["b"]);
+    }
+}
+
+#[test]
 fn cpu_load_is_a_snapshot_or_a_peak() {
     let load = |plan: &Plan| {
         (
