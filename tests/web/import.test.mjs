@@ -202,7 +202,6 @@ test('an export of 20,000 VMs can be combined into one cluster', async (t) => {
   await page.getByRole('button', { name: 'Import options' }).click({ timeout: 60_000 });
   await dialog(page).getByLabel('Clusters to import').selectOption({ label: 'All clusters, combined into one' }, { timeout: 60_000 });
   await dialog(page).getByRole('button', { name: 'Import' }).click();
-  await page.getByText(/Opened “export.xlsx”/).waitFor({ timeout: 60_000 });
-  assert.match(await page.locator('.top .summary').innerText(), /500 hosts · 19,600 VMs/);
+  await page.locator('.top .summary', { hasText: '500 hosts · 19,600 VMs' }).waitFor({ timeout: 60_000 });
   assert.deepEqual(problems, []);
 });
