@@ -40,10 +40,12 @@ impl ProposalText {
 
     fn changed(answers: &Answers, change: &Checked) -> ProposalText {
         let (cluster, proposed) = (&answers.cluster, change.placement_in(&answers.cluster));
+        // An even spread is already assumed, so only its exact hosts can change the status.
+        let is_as_assumed = answers.basis == Basis::Planned
+            && change.is_even_spread()
+            && change.before().status == change.after().status;
         let title = match moves_to(cluster, &proposed).as_slice() {
-            [] if answers.basis == Basis::Planned && change.is_even_spread() => {
-                "Spread the VMs evenly".to_owned()
-            }
+            [] if is_as_assumed => "Spread the VMs evenly".to_owned(),
             [] => "Run the VMs on their proposed hosts".to_owned(),
             [only] => format!(
                 "Move {} to {}",

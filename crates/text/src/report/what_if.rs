@@ -207,12 +207,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
             excerpt(vm)
         )));
     }
-    if !result.is_placement_known() {
-        blocks.push(Block::Note(
-            "The plan does not specify the host of every VM, so this assumes an even spread."
-                .to_owned(),
-        ));
-    }
+    blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
     TextSection {
         headline: headline(result),
         blocks,

@@ -87,8 +87,14 @@ pub fn move_instructions(result: &WhatIf) -> Vec<Instruction> {
 
 /// The note for a result that does not start from the real placement.
 pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
-    let text = "This assumes that VMs are spread evenly. Enter or import the host of each VM to get steps for your cluster.";
-    (!result.is_placement_known()).then(|| text.to_owned())
+    let assumption = if result.added.is_empty() {
+        "This assumes that VMs are spread evenly."
+    } else {
+        "This assumes an even spread that includes the new VMs, so others may have to move."
+    };
+    (!result.is_placement_known()).then(|| {
+        format!("{assumption} Enter or import the host of each VM to get steps for your cluster.")
+    })
 }
 
 /// The steps to take when hosts leave the cluster.
