@@ -45,6 +45,10 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
             setting_link("Check the load and the limit", "policy.cpuLoadMhz")
         }
         CheckKind::Cpu => setting_link("Set a limit", "policy.vcpusPerCore"),
+        // Without an import note, only a target that counts missing locations is unconfirmed.
+        CheckKind::Inventory if !is_assumed => {
+            setting_link("Review the target", "policy.failureUnit")
+        }
         CheckKind::Inventory if !plan.import_notes.is_empty() => ("Review the import", NOTES),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
