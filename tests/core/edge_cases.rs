@@ -33,6 +33,20 @@ fn a_soft_rule_on_pacemaker_has_a_fix() {
 }
 
 #[test]
+fn vms_move_before_their_rule_becomes_mandatory() {
+    let vms = json!([{ "name": "app1", "count": 2, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["n1", "n2"], "rules": ["together"] }]);
+    let rules = json!([{ "name": "together", "kind": "affinity", "hard": false }]);
+    let plan = plan("kvm-pacemaker", json!({ "vms": vms, "rules": rules }));
+    let analysis = Analysis::new(&plan, Effort::THOROUGH);
+    let fix = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
+    let steps = headroom::report::advice::action_sentences(fix).join(" ");
+    assert!(
+        steps.find("Move app").unwrap() < steps.find("mandatory").unwrap(),
+        "{steps}"
+    );
+}
+
+#[test]
 fn bound_vms_without_ha_have_a_fix() {
     let vms = json!([{ "name": "lab1", "count": 3, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["n3"], "hostBound": true, "highlyAvailable": false }]);
     assert_has_fix(&plan("vsphere-8", json!({ "vms": vms })));
