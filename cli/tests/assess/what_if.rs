@@ -225,17 +225,35 @@ fn hyper_v_fails_back_only_if_no_vm_is_saved() {
 }
 
 #[test]
-fn waves_of_several_hosts_depend_on_the_scheduled_hosts() {
-    for hosts_at_once in [1, 2] {
-        let mut plan = plan();
-        plan["hosts"][0]["count"] = json!(9);
-        plan["operations"] = json!({"hostsAtOnce": hosts_at_once});
-        let output = run("assess", &["--schedule", "-"], &plan.to_string()).stdout;
-        let text = Vec::from_iter(output.split_whitespace()).join(" ");
+fn larger_waves_are_suggested_only_if_the_platforms_targets_pass() {
+    for (gib, platform_passes) in [(4, true), (24, false)] {
+        let plan = json!({
+            "format": "headroom-plan", "version": 1, "platform": "proxmox-ve",
+            "hosts": [{"name": "h1", "count": 7, "memoryMib": 65_536, "cores": 32}],
+            "vms": [
+                {"name": "a1", "count": 5, "memoryMib": gib * 1024, "vcpus": 1},
+                {"name": "b1", "count": 7, "memoryMib": 4096, "vcpus": 1}
+            ]
+        });
+        let text = |setting| {
+            let output = run(
+                "assess",
+                &["--schedule", "--set", setting, "-"],
+                &plan.to_string(),
+            )
+            .stdout;
+            Vec::from_iter(output.split_whitespace()).join(" ")
+        };
+        let [serial, parallel] = ["operations.hostsAtOnce=1", "operations.hostsAtOnce=2"].map(text);
         assert_eq!(
-            text.contains("this holds only if"),
-            hosts_at_once > 1,
-            "{output}"
+            serial.contains("hosts per wave"),
+            platform_passes,
+            "{serial}"
+        );
+        assert_eq!(
+            parallel.contains("this holds only if"),
+            !platform_passes,
+            "{parallel}"
         );
     }
 }

@@ -12,7 +12,8 @@ use crate::assess::Answers;
 use crate::audit;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::migration::schedule::{
-    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveConcern, platform_update,
+    DrainPlatform, HostSchedule, RollingUpdate, UnitMove, WaveConcern, parallel_update,
+    platform_update,
 };
 use crate::model::{CheckKind, Plan};
 use crate::packing::budget;
@@ -27,6 +28,18 @@ pub(crate) fn schedule(
 ) -> RollingUpdate {
     with_platform(plan, answers, effort, |platform| {
         platform_update(platform, max_hosts, &checker(plan, answers, effort))
+    })
+}
+
+/// A faster update than `serial` that meets the target too.
+pub(crate) fn parallel(
+    plan: &Plan,
+    answers: &Answers,
+    serial: &RollingUpdate,
+    effort: Effort,
+) -> Option<RollingUpdate> {
+    with_platform(plan, answers, effort, |platform| {
+        parallel_update(platform, serial, &checker(plan, answers, effort))
     })
 }
 

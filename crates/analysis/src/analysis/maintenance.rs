@@ -10,8 +10,8 @@ use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
 use crate::migration::schedule::{
-    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, parallel_update,
-    service_outages, survives_one_more,
+    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, explain_waves, service_outages,
+    survives_one_more,
 };
 use crate::model::{FailureUnit, Plan};
 use crate::settings::ranges::UncertainInput;
@@ -80,14 +80,7 @@ impl Maintenance {
         let ranges = time_ranges::update(plan, cluster, placement, update);
         Maintenance {
             window: WindowFit::new(plan, update, &ranges.total),
-            parallel: parallel_update(
-                plan,
-                cluster,
-                placement,
-                update,
-                &drains::checker(plan, answers, effort),
-                effort,
-            ),
+            parallel: drains::parallel(plan, answers, update, effort),
             preparation: waves::preparation(analysis, update),
             ranges,
             main_uncertainty: time_ranges::most_influential_input(plan, cluster, placement, update),

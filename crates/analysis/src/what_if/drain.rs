@@ -173,7 +173,7 @@ pub(super) fn reboots(plan: &Plan, hosts: &[String], effort: Effort) -> Option<V
                 .predict(
                     &answers.cluster,
                     &answers.placement,
-                    HostIndex(plan.host_index(host)?),
+                    &[HostIndex(plan.host_index(host)?)],
                 )?
                 .rebooted,
         );

@@ -34,14 +34,14 @@ impl DrainScheduler for DrainSimulator {
         &self,
         cluster: &Cluster,
         placement: &Placement,
-        host: HostIndex,
+        hosts: &[HostIndex],
     ) -> Option<PredictedDrain> {
         let engine = Engine::new(Layout::new(&self.0, cluster, placement, placement));
         let budget = &mut Budget::new(self.0.has_long_budget);
-        let prediction = engine.predict(&[host], budget)?;
+        let prediction = engine.predict(hosts, budget)?;
         let succeeds = prediction.succeeds()
             && matches!(
-                engine.judge(&[host], false, budget),
+                engine.judge(hosts, false, budget),
                 Judgment::Succeeds | Judgment::NotModeled
             );
         Some(PredictedDrain {

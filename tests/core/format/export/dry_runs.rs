@@ -159,6 +159,16 @@ fn pacemaker_cluster(
     stickiness: &str,
     constraints: &str,
 ) -> Option<Lab> {
+    pacemaker_cluster_of(&HOSTS, guests, strategy, stickiness, constraints)
+}
+
+fn pacemaker_cluster_of(
+    hosts: &[&str],
+    guests: &[Guest],
+    strategy: &str,
+    stickiness: &str,
+    constraints: &str,
+) -> Option<Lab> {
     let size = |id: String, gib: u64, cpus| {
         pairs(
             "utilization",
@@ -166,18 +176,20 @@ fn pacemaker_cluster(
             &[("hv_memory", &(gib << 10).to_string()), ("cpu", cpus)],
         )
     };
-    let nodes = HOSTS
+    let nodes = hosts
+        .iter()
         .map(|host| {
             format!(
                 r#"<node id="{host}" uname="{host}">{}</node>"#,
                 size(format!("u{host}"), HOST_GIB, "32")
             )
         })
+        .collect::<Vec<_>>()
         .concat();
     let fence_hosts = pairs(
         "instance_attributes",
         "f",
-        &[("pcmk_host_list", "h1 h2 h3")],
+        &[("pcmk_host_list", &hosts.join(" "))],
     );
     let mut resources = format!(
         r#"<primitive id="fence" class="stonith" type="fence_ipmilan">{fence_hosts}</primitive>"#
@@ -215,9 +227,12 @@ fn pacemaker_cluster(
             <rsc_defaults>{defaults}</rsc_defaults><op_defaults>{timeouts}</op_defaults></configuration><status/></cib>"#
         )
     })?;
-    let setup = r#"crm_simulate -x cib.xml -S -X -u h1 -u h2 -u h3 &&
-        cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id,'start')]" && crm_resource --wait"#;
-    let run = lab.run(setup, "");
+    let online = hosts.join(" -u ");
+    let setup = format!(
+        r#"crm_simulate -x cib.xml -S -X -u {online} &&
+        cibadmin --delete-all --force --xpath "//rsc_location[starts-with(@id,'start')]" && crm_resource --wait"#
+    );
+    let run = lab.run(&setup, "");
     assert!(run.succeeded, "{run:#?}");
     Some(lab)
 }
@@ -355,5 +370,44 @@ fn a_script_announces_the_reboots_that_follow_a_restart() {
             .assert_stopped("restart v101 and v102", 0);
         let run = lab.run(&script, "--confirm 1");
         assert!(run.succeeded, "{run:#?}");
+    }
+}
+
+#[test]
+fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
+    let nodes = ["h1", "h2", "h3", "h4", "h5", "h6", "h7"];
+    let guests = Vec::from_iter((0..14).map(|index| Guest {
+        id: 101 + index,
+        gib: 1 + index * 5 % 7,
+        host: nodes[index as usize * index as usize % 11 % 7],
+    }));
+    for strategy in ["default", "balanced"] {
+        let Some(lab) = pacemaker_cluster_of(&nodes, &guests, strategy, "100", "") else {
+            return;
+        };
+        let mut plan = collect(&lab);
+        plan.operations.hosts_at_once = Some(2);
+        let analysis = headroom::Analysis::new(&plan, Effort::THOROUGH);
+        let (cluster, wave) = (
+            &analysis.answers().unwrap().cluster,
+            &analysis.rolling_update().unwrap().waves[0],
+        );
+        assert!(wave.hosts.len() == 2 && !wave.drain.needs_planned_targets);
+        let standby = wave.hosts.iter().map(|host| {
+            format!(
+                "crm_attribute -t nodes -N {} -n standby -v on && ",
+                cluster.host_name(*host)
+            )
+        });
+        let run = lab.run(&(String::from_iter(standby) + "crm_resource --wait"), "");
+        assert!(run.succeeded, "{run:#?}");
+        let predicted = headroom::advice::change::placed(&plan, cluster, &wave.placement);
+        for (actual, predicted) in collect(&lab).vms.iter().zip(&predicted.vms) {
+            assert_eq!(
+                actual.current_hosts, predicted.current_hosts,
+                "{strategy}: {}",
+                actual.name
+            );
+        }
     }
 }

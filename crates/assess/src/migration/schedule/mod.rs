@@ -106,6 +106,8 @@ pub struct WaveDrain {
     pub is_by_platform: bool,
     /// The VMs that the cluster manager stops and boots again.
     pub rebooted: Vec<VmIndex>,
+    /// Whether a wave of several hosts would fail or tolerate less with the platform's own targets.
+    pub needs_planned_targets: bool,
 }
 
 impl WaveDrain {

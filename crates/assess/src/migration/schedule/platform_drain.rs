@@ -1,4 +1,4 @@
-//! Drains one host with the platform's maintenance command.
+//! Drains hosts with the platform's maintenance command.
 //!
 //! The platform chooses the targets. *Single moves*, which the administrator makes one at a time,
 //! come first for VMs that the command leaves behind, and where it would fail or overfill a host.
@@ -29,12 +29,12 @@ const MAX_PRUNED_MOVES: usize = 16;
 
 /// A scheduler whose choices in a drain are known.
 pub trait DrainScheduler {
-    /// The likely result of putting a host into maintenance. `None` if the simulation takes too long.
+    /// The likely result of putting hosts into maintenance. `None` if the simulation takes too long.
     fn predict(
         &self,
         cluster: &Cluster,
         placement: &Placement,
-        host: HostIndex,
+        hosts: &[HostIndex],
     ) -> Option<PredictedDrain>;
 }
 
@@ -93,7 +93,7 @@ impl<'a> DrainPlatform<'a> {
     /// The drain of one host, as in its wave of the rolling update.
     pub fn drain(&self, host: HostIndex, concurrency: u32, check: WaveCheck) -> HostSchedule {
         let planner = WavePlanner::new(self.cluster, self.placement, self.effort);
-        let mut wave = planner.confirm(self.apply(&planner, planner.wave(&[host])), check);
+        let mut wave = self.confirm(&planner, planner.wave(&[host]), check);
         planner.explain(&mut wave);
         drain(
             &planner,
@@ -104,15 +104,38 @@ impl<'a> DrainPlatform<'a> {
         )
     }
 
-    /// Replaces the planner's targets with those of the platform. A wave of several hosts keeps
-    /// them, because the first host's command would send VMs to the next.
-    pub(super) fn apply(&self, planner: &WavePlanner, wave: Wave) -> Wave {
-        let [host] = wave.hosts[..] else { return wave };
+    /// The wave as the platform drains it, with the tolerance that `check` confirms.
+    ///
+    /// Several hosts enter maintenance together. If the platform's targets are then worse than the
+    /// planner's, the wave keeps the planner's.
+    pub(super) fn confirm(&self, planner: &WavePlanner, wave: Wave, check: WaveCheck) -> Wave {
+        let actual = planner.confirm(self.apply(planner, wave.clone()), check);
+        if wave.hosts.len() == 1 || !self.has_drain_command() {
+            return actual;
+        }
+        let is_unaided = actual.drain.is_by_platform;
+        let actual = Wave {
+            drain: WaveDrain::default(),
+            ..actual
+        };
+        if is_unaided && actual.tolerates >= wave.tolerates {
+            return actual;
+        }
+        let mut planned = planner.confirm(wave, check);
+        if is_unaided && actual.tolerates >= planned.tolerates {
+            return actual;
+        }
+        planned.drain.needs_planned_targets = true;
+        planned
+    }
+
+    /// Replaces the planner's targets with those of the platform.
+    fn apply(&self, planner: &WavePlanner, wave: Wave) -> Wave {
         let (remaining, down) = planner.without(&wave.hosts);
         let search = DrainSearch {
             platform: self,
             planner,
-            host,
+            hosts: &wave.hosts,
             remaining: &remaining,
             down: &down,
         };
@@ -166,18 +189,19 @@ impl<'a> DrainPlatform<'a> {
     }
 }
 
-/// Chooses the single moves for one host.
+/// Chooses the single moves for one wave.
 struct DrainSearch<'a> {
     platform: &'a DrainPlatform<'a>,
     planner: &'a WavePlanner<'a>,
-    host: HostIndex,
+    hosts: &'a [HostIndex],
     remaining: &'a Cluster,
     /// The units that no other host may run.
     down: &'a [UnitIndex],
 }
 
 impl DrainSearch<'_> {
-    /// The placement after the drain, and its steps. `None` if some VM fits nowhere.
+    /// The placement after the drain, and its steps. `None` if some VM fits nowhere, or if the
+    /// command cannot empty several hosts without help.
     fn run(&self, wave: &Wave) -> Option<(Placement, WaveDrain)> {
         let lacks_capacity = wave
             .down
@@ -186,7 +210,8 @@ impl DrainSearch<'_> {
         let is_by_platform = self.platform.has_drain_command();
         let assumed = self.assumed_placement().filter(|_| is_by_platform);
         let moves = if lacks_capacity {
-            (self.platform.make_space)(self.host)?
+            let [host] = self.hosts else { return None };
+            (self.platform.make_space)(*host)?
         } else {
             self.moves_to(assumed.as_ref().unwrap_or(&wave.placement))
         };
@@ -197,7 +222,7 @@ impl DrainSearch<'_> {
         // After the last move from another host, capacity only shrinks, so any order fits.
         let is_from_elsewhere = |position: &usize| {
             let unit = moves[*position].0;
-            !self.planner.is_on(unit, &[self.host])
+            !self.planner.is_on(unit, self.hosts)
                 || moves[..*position].iter().any(|(other, _)| *other == unit)
         };
         let (ordered, others) = moves.split_at(
@@ -208,7 +233,7 @@ impl DrainSearch<'_> {
         let mut drain = WaveDrain {
             single_moves: ordered.to_vec(),
             is_by_platform,
-            rebooted: Vec::new(),
+            ..WaveDrain::default()
         };
         if !is_by_platform {
             return Some((planned, drain));
@@ -224,6 +249,9 @@ impl DrainSearch<'_> {
         drain.single_moves.extend(required);
         if assumed.is_some() {
             return Some((planned, drain));
+        }
+        if self.hosts.len() > 1 {
+            return Some((self.outcome(&drain.single_moves)?.placement, drain));
         }
         let (needed, outcome) = self
             .fewest_single_moves(&drain.single_moves, &optional)
@@ -241,7 +269,7 @@ impl DrainSearch<'_> {
             && let Some(unaided) = scheduler.predict(
                 self.platform.cluster,
                 &self.after(&drain.single_moves),
-                self.host,
+                self.hosts,
             )
         {
             drain.rebooted.extend(unaided.rebooted);
@@ -259,18 +287,22 @@ impl DrainSearch<'_> {
         }
         let first = self
             .planner
-            .attempts(&[self.host], self.remaining, self.down)
+            .attempts(self.hosts, self.remaining, self.down)
             .into_iter()
             .next()?;
         first.unplaced.is_empty().then_some(first.placement)
     }
 
-    /// The units that are on the host in a placement, the largest first.
+    /// The units that are on the hosts in a placement, the largest first.
     fn occupants(&self, placement: &Placement) -> Vec<UnitIndex> {
         let mut units: Vec<UnitIndex> = self
             .remaining
             .unit_indices()
-            .filter(|unit| placement.host_of(*unit) == Some(self.host))
+            .filter(|unit| {
+                placement
+                    .host_of(*unit)
+                    .is_some_and(|host| self.hosts.contains(&host))
+            })
             .collect();
         sort_by_key(&mut units, |unit| {
             Reverse(self.remaining.kind_of(*unit).running.demand[Dimension::Memory])
@@ -297,7 +329,7 @@ impl DrainSearch<'_> {
         placement
     }
 
-    /// Whether the host is empty, and every moved unit fits and keeps running.
+    /// Whether the hosts are empty, and every moved unit fits and keeps running.
     fn is_valid(&self, placement: &Placement) -> bool {
         let before = self.platform.placement;
         let unmoved = before
@@ -305,7 +337,7 @@ impl DrainSearch<'_> {
             .iter()
             .zip(&placement.0)
             .map(|(old, new)| old.filter(|_| old == new));
-        !placement.0.contains(&Some(self.host))
+        self.occupants(placement).is_empty()
             && crossing_units(self.platform.cluster, before, placement).is_empty()
             && audit::completed(self.remaining, &Placement(unmoved.collect()), placement).is_empty()
     }
@@ -340,7 +372,7 @@ impl DrainSearch<'_> {
         let mut rebooted = Vec::new();
         if let Some(scheduler) = &self.platform.scheduler {
             let prediction = scheduler
-                .predict(cluster, &placement, self.host)
+                .predict(cluster, &placement, self.hosts)
                 .filter(|prediction| prediction.succeeds)?;
             for (vm, host) in &prediction.targets {
                 let unit = cluster.vms[*vm].unit?;
@@ -362,7 +394,7 @@ impl DrainSearch<'_> {
         })
     }
 
-    /// Moves the host's units as an unknown scheduler is assumed to.
+    /// Moves the hosts' units as an unknown scheduler is assumed to.
     fn spread(&self, placement: &mut Placement) -> Option<()> {
         let mut others = placement.clone();
         let units = self.occupants(placement);

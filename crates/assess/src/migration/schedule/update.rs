@@ -3,8 +3,9 @@
 //! Among the candidate groupings, the highest tolerance wins, then the least downtime, then the
 //! shortest time.
 //!
-//! Invariant: a parallel update is offered as an alternative only if every wave meets the target,
-//! it shuts down no more units than the serial one, and it ends sooner.
+//! Invariant: a parallel update is offered as an alternative only if every wave meets the target
+//! on the hosts that the platform chooses, it shuts down no more units than the serial one, and
+//! it ends sooner.
 
 use std::cmp::Reverse;
 
@@ -35,7 +36,7 @@ pub fn rolling_update(
     })
 }
 
-/// Like [`rolling_update`], but the platform's maintenance command drains each wave of one host.
+/// Like [`rolling_update`], but the platform's maintenance command drains each wave.
 pub fn platform_update(
     platform: &DrainPlatform,
     max_wave_size: Option<u32>,
@@ -53,13 +54,17 @@ pub fn platform_update(
 
 /// A faster update than `serial` that also meets the target throughout, and shuts down no more VMs.
 pub fn parallel_update(
-    plan: &Plan,
-    cluster: &Cluster,
-    placement: &Placement,
+    platform: &DrainPlatform,
     serial: &RollingUpdate,
     check: WaveCheck,
-    effort: Effort,
 ) -> Option<RollingUpdate> {
+    let DrainPlatform {
+        plan,
+        cluster,
+        placement,
+        effort,
+        ..
+    } = *platform;
     if serial.hosts_at_once > 1 || !serial.is_proved() {
         return None;
     }
@@ -71,14 +76,18 @@ pub fn parallel_update(
             .iter()
             .find(|waves| largest_wave_size(waves) > 1)?;
         loop {
-            let (mut candidates, are_fewest) = search.candidates(&safe_groupings, limit, None);
+            let (mut candidates, are_fewest) =
+                search.candidates(&safe_groupings, limit, Some(platform));
             let size = candidates
                 .iter()
                 .map(|waves| largest_wave_size(waves))
                 .max()
                 .filter(|size| *size > 1)?;
             candidates.retain(|waves| {
-                waves.iter().all(Wave::is_proved) && shutdowns(waves) <= shutdowns(&serial.waves)
+                waves
+                    .iter()
+                    .all(|wave| wave.is_proved() && !wave.drain.needs_planned_targets)
+                    && shutdowns(waves) <= shutdowns(&serial.waves)
             });
             if !candidates.is_empty() {
                 let update = search.best(candidates, are_fewest);
@@ -174,10 +183,9 @@ impl UpdateSearch<'_> {
             waves
                 .into_iter()
                 .map(|wave| match platform {
-                    Some(platform) => platform.apply(self.planner, wave),
-                    None => wave,
+                    Some(platform) => platform.confirm(self.planner, wave, self.check),
+                    None => self.planner.confirm(wave, self.check),
                 })
-                .map(|wave| self.planner.confirm(wave, self.check))
                 .collect()
         };
         let matching = safe_groupings

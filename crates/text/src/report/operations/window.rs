@@ -29,7 +29,7 @@ pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
         });
     let parallel = maintenance.parallel.as_ref().map(|update| {
         format!(
-            "If your update tool allows it, patching {} hosts per wave takes about {}. That meets the target if each VM moves to its scheduled host.",
+            "If your update tool allows it, patching {} hosts per wave takes about {} and meets the target too.",
             update.hosts_at_once,
             rounded_time(update.schedule.total)
         )
@@ -78,14 +78,14 @@ pub(super) fn single_moves(cluster: &Cluster, update: &RollingUpdate) -> Option<
     Some(text)
 }
 
-/// The platform's choice of hosts is predicted only for the drain of a single host.
+/// Warns if the platform's own choice of hosts would not give the stated tolerance.
 pub(super) fn required_destinations(update: &RollingUpdate) -> Option<String> {
     let applies = update
         .waves
         .iter()
-        .any(|wave| wave.hosts.len() > 1 && wave.tolerates > Some(0));
+        .any(|wave| wave.drain.needs_planned_targets && wave.tolerates > Some(0));
     applies.then(|| {
-        "In waves of several hosts, this holds only if each VM moves to its scheduled host."
+        "In waves of several hosts, this holds only if each VM moves to its scheduled host. The platform would choose worse hosts."
             .to_owned()
     })
 }
