@@ -98,7 +98,7 @@ test('an even load is optional, and states its status', async (t) => {
 async function openBoard(t, plan) {
   const opened = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/placement' });
   await opened.page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
-  await opened.page.getByText('Opened “plan.json”').waitFor();
+  await opened.page.locator('.top .summary', { hasText: `${plan.hosts.length} hosts` }).waitFor();
   await settled(opened.page);
   return opened;
 }
@@ -154,5 +154,17 @@ test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed
   t.diagnostic(`drawn after ${drawn} ms, status after ${Date.now() - start} ms`);
   await button(page, 'Preview this change').click();
   await page.locator('#view.is-preview').getByText('h1 → h60').first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('a VM that moves to its replica leaves a copy behind, and stays safe', async (t) => {
+  const plan = { ...plain([64, 64, 64], [[12, 0]]), version: 4, platform: 'proxmox-ve', storage: { kind: 'replicated' } };
+  Object.assign(plan.vms[0], { localDisks: true, copiesOn: ['h1'], possibleOwners: ['h0', 'h1'] });
+  const { page, problems } = await openBoard(t, plan);
+  await page.locator('#board-bar-0').press('ArrowLeft');
+  await page.keyboard.press('ArrowDown');
+  await page.locator('#board-bar-1 .vm').waitFor();
+  await button(page, 'Preview this change').click();
+  await page.getByRole('region', { name: 'After this change', exact: true }).getByText('Any 1 of 3 hosts can fail').waitFor();
   assert.deepEqual(problems, []);
 });
