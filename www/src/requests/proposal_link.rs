@@ -9,8 +9,11 @@
 //! | `RUNS` | Numbers joined by `-`, in threes: keep this many of the current VM groups, skip this many, and take this many from `PLAN` |
 //! | `PLAN` | The link payload of the proposed plan, without the kept groups. Its remaining groups follow the runs |
 
+use std::collections::BTreeSet;
+
 use headroom::format::link;
 use headroom::model::{HostGroup, PlacementRule, Plan, VmGroup};
+use headroom::units::Memory;
 use headroom_text::report::change::hosts_of;
 use serde::{Deserialize, Serialize};
 
@@ -86,7 +89,7 @@ impl WorkerRequest for ToSharedLink {
 }
 
 /// Hides the names of a plan, and numbers them as if it also had the hosts, VMs and rules of
-/// `other`. A host then has the same number in both plans.
+/// `other`. A host or VM then has the same number in both plans.
 fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     if std::ptr::eq(plan, other) {
         return link::anonymized(plan);
@@ -100,12 +103,12 @@ fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     });
     combined.hosts.extend(missing);
     let extra_hosts = combined.hosts.len() - plan.hosts.len();
-    let extra_vms = other.vm_count().saturating_sub(plan.vm_count());
-    combined.vms.extend(other.vms.last().map(|group| VmGroup {
-        name: String::new(),
-        count: u32::try_from(extra_vms).unwrap_or(u32::MAX),
-        ..group.clone()
-    }));
+    let names: BTreeSet<String> = plan.vms.iter().flat_map(VmGroup::member_names).collect();
+    let other_names = other.vms.iter().flat_map(VmGroup::member_names);
+    for name in other_names.filter(|name| !names.contains(name)) {
+        combined.vms.push(VmGroup::new(&name, Memory::ZERO, 1));
+    }
+    let extra_vms = combined.vms.len() - plan.vms.len();
     let vm_rule_names = other.vms.iter();
     let vm_rule_names = vm_rule_names.flat_map(|vm| vm.anti_affinity.iter().chain(&vm.affinity));
     let rules = vm_rule_names.chain(other.rules.iter().map(|rule| &rule.name));
@@ -117,7 +120,7 @@ fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     anonymized
         .hosts
         .truncate(anonymized.hosts.len() - extra_hosts);
-    anonymized.vms.truncate(plan.vms.len());
+    anonymized.vms.truncate(anonymized.vms.len() - extra_vms);
     anonymized.rules.truncate(plan.rules.len());
     anonymized
 }
@@ -229,7 +232,6 @@ fn apply_runs(
 mod tests {
     use headroom::assess::assess;
     use headroom::settings::Effort;
-    use headroom::units::Memory;
 
     use super::*;
     use crate::requests::run_sync;
@@ -325,6 +327,14 @@ mod tests {
         for name in ["Secret", "pve", "app1", "db1"] {
             assert!(!debug_text.contains(name), "{name}");
         }
+    }
+
+    #[test]
+    fn a_new_vm_does_not_shift_the_hidden_names_of_a_proposal() {
+        let mut proposed = cluster();
+        proposed.vms.push(VmGroup::new("a", Memory::from_gib(1), 1));
+        let (current, proposed) = open_fragment(&shared_fragment(&cluster(), &proposed, false));
+        assert_eq!(current.vms, proposed.vms[..proposed.vms.len() - 1]);
     }
 
     #[test]

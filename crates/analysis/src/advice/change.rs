@@ -12,12 +12,10 @@ use crate::cluster::{Cluster, Placement};
 use crate::edit::BuiltStorage;
 use crate::edit::{mean_disks, move_to};
 use crate::model::{
-    Disk, FailureUnit, HostGroup, HostState, PlacementRule, Plan, ProbeVm, RuleKind, VmGroup,
+    Disk, FailureUnit, HostGroup, HostState, NEW_HOST_PREFIX, PlacementRule, Plan, ProbeVm,
+    RuleKind, VmGroup,
 };
 use crate::settings::EffectivePolicy;
-
-/// The start of the name of every added host.
-const NEW_HOST_PREFIX: &str = "new-host";
 
 /// The plan with `count` more hosts like `template`. They are not added to the possible owners of
 /// any VM.

@@ -4,33 +4,13 @@
 //! three start orders are simulated: by name, smallest first and largest first.
 //!
 //! Invariant: the order of rows only breaks ties between entries that have the same name.
+//! A link without names keeps both orders of names, so no result may depend on another one.
 
 use std::cmp::Reverse;
 
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
-use crate::model::{Plan, PlatformId, Scheduler};
-
-/// Sorts `web2` before `web10`.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct NameKey {
-    stem: String,
-    number: u64,
-}
-
-impl NameKey {
-    fn new(mut name: String) -> NameKey {
-        let end = name.trim_end_matches(|c: char| c.is_ascii_digit()).len();
-        let Ok(number) = name[end..].parse() else {
-            return NameKey {
-                stem: name,
-                number: 0,
-            };
-        };
-        name.truncate(end);
-        NameKey { stem: name, number }
-    }
-}
+use crate::model::{NameKey, Plan, PlatformId, Scheduler, host_key};
 
 /// Sorts by a key that is computed once for each item.
 fn sorted<T: Copy, K: Ord>(items: &[T], key: impl Fn(T) -> K) -> Vec<T> {
@@ -46,7 +26,12 @@ fn sorted<T: Copy, K: Ord>(items: &[T], key: impl Fn(T) -> K) -> Vec<T> {
 /// The hosts in service, by name.
 pub(super) fn hosts_by_name(cluster: &Cluster) -> Vec<HostIndex> {
     let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
-    sorted(&hosts, |host| NameKey::new(cluster.host_name(host)))
+    sorted_hosts(cluster, &hosts)
+}
+
+/// These hosts, by name.
+pub(super) fn sorted_hosts(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<HostIndex> {
+    sorted(hosts, |host| host_key(cluster.host_name(host)))
 }
 
 /// These units from the largest to the smallest, and then by name.

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::order::{StartOrder, start_orders};
+use super::order::{StartOrder, sorted_hosts, start_orders};
 use super::pacemaker::imported::ImportedConfig;
 use crate::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
 use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};
@@ -144,7 +144,8 @@ impl Simulator {
             }
         };
         let mut nodes: Vec<Node> = cluster.hosts.iter().map(|host| node(host.group)).collect();
-        for (host, rank) in names.values().zip(0..) {
+        let hosts = Vec::from_iter(cluster.host_indices());
+        for (host, rank) in sorted_hosts(cluster, &hosts).iter().zip(0..) {
             nodes[*host].name_rank = rank;
         }
         let affinity = match plan.platform {

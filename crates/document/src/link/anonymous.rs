@@ -1,7 +1,8 @@
 //! Replaces every name in a plan, and keeps everything that the verdict depends on.
 //!
 //! Hosts and VMs keep their positions. Hosts are numbered in the byte order of their names,
-//! because schedulers break ties by that order.
+//! because schedulers break ties by that order. VMs are numbered by [`NameKey`], which is one of the
+//! simulated start orders.
 //! Numbers are padded with zeros, so that `host02` sorts before `host10`.
 //!
 //! Hosts and VMs are renamed first. Each other kind of name gets a `NameMap` from the original
@@ -10,21 +11,29 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::sorting::sort_by;
+use headroom_model::update::groups;
+
+use crate::base::sorting::sort_by_key;
 use crate::edit::references;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
-use crate::model::{HostGroup, Plan, PlatformId, member_name, parse_accepted_risk};
+use crate::model::{
+    HostGroup, NameKey, Plan, PlatformId, host_key, member_name, parse_accepted_risk,
+};
 use crate::settings::host::hosts_for_renaming;
+
+pub(super) const VM_PREFIX: &str = "vm";
 
 /// Returns the plan with numbered names such as `host1`, and without contacts or other free text.
 /// Its status and the states of its checks are those of the original.
 pub fn anonymized(plan: &Plan) -> Plan {
-    anonymized_with_prefix(plan, "vm")
+    anonymized_with_prefix(plan, VM_PREFIX)
 }
 
 /// Like [`anonymized`], with a prefix that distinguishes the VMs of several clusters.
 pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
+    let singles = has_interleaved_vms(plan).then(|| groups::split(plan));
+    let plan = singles.as_ref().unwrap_or(plan);
     let mut result = plan.clone();
     result.name.clear();
     result.hosts = hosts_for_renaming(plan);
@@ -212,7 +221,7 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
             .collect()
     };
     let mut sorted: Vec<String> = plan.hosts.iter().flat_map(members).collect();
-    sort_by(&mut sorted, Ord::cmp);
+    sort_by_key(&mut sorted, |name| host_key(name.clone()));
     sorted.dedup();
     let width = digit_count(sorted.len() as u64);
     let numbered = (1..).zip(sorted);
@@ -237,15 +246,46 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
     name_map
 }
 
-/// Numbers the VMs by position, and updates the services that name them.
+fn vm_key(plan: &Plan, row: usize, member: u32) -> NameKey {
+    let vm = &plan.vms[row];
+    NameKey::new(member_name(&vm.name, vm.count, member))
+}
+
+/// The rows of the VMs, by the name of their first member.
+fn rows_by_name(plan: &Plan) -> Vec<usize> {
+    let mut rows = Vec::from_iter(0..plan.vms.len());
+    let keys = Vec::from_iter(rows.iter().map(|row| vm_key(plan, *row, 0)));
+    sort_by_key(&mut rows, |row| &keys[*row]);
+    rows
+}
+
+/// Whether a VM sorts between the members of a group, as `web02` does between `web1` and `web3`.
+fn has_interleaved_vms(plan: &Plan) -> bool {
+    rows_by_name(plan).windows(2).any(|rows| {
+        let count = plan.vms[rows[0]].count;
+        count > 1 && vm_key(plan, rows[0], count - 1) >= vm_key(plan, rows[1], 0)
+    })
+}
+
+/// The name of each row of VMs, if the rows are numbered in this order.
+pub(super) fn numbered_vm_names(plan: &Plan, prefix: &str, order: &[usize]) -> Vec<String> {
+    let width = digit_count(plan.vm_count());
+    let mut names = vec![String::new(); plan.vms.len()];
+    let mut next = 1u64;
+    for row in order {
+        names[*row] = format!("{prefix}{next:0width$}");
+        // A group is named after its first member and uses one number per member.
+        next += u64::from(plan.vms[*row].count.max(1));
+    }
+    names
+}
+
+/// Numbers the VMs in the order of their names, and updates the services that name them.
 fn rename_vms(plan: &mut Plan, prefix: &str) {
     let old_vms = plan.vms.clone();
-    let width = digit_count(plan.vm_count());
-    let mut next = 1u64;
-    for vm in &mut plan.vms {
-        vm.name = format!("{prefix}{next:0width$}");
-        // A group is named after its first member and uses one number per member.
-        next += u64::from(vm.count.max(1));
+    let names = numbered_vm_names(plan, prefix, &rows_by_name(plan));
+    for (vm, name) in plan.vms.iter_mut().zip(names) {
+        vm.name = name;
     }
     let is_within_limit = plan.vm_count() <= MAX_VMS;
     for (number, service) in (1u32..).zip(&mut plan.services) {

@@ -2,10 +2,10 @@
 
 use headroom_model::update::groups;
 
-use super::anonymous::anonymized;
+use super::anonymous::{VM_PREFIX, anonymized, numbered_vm_names};
 use crate::base::Lookup;
 use crate::edit::references::{self, rename};
-use crate::model::{Plan, VmGroup};
+use crate::model::{Numbering, Plan, VmGroup};
 
 type Names = Lookup<String, String>;
 
@@ -15,7 +15,7 @@ pub fn restore_names(returned: &Plan, original: &Plan) -> Option<Plan> {
     if !returned.name.is_empty() {
         return None;
     }
-    let sent = anonymized(original);
+    let sent = numbered_like(anonymized(original), returned);
     if !is_edited_copy(returned, &sent) {
         return None;
     }
@@ -49,14 +49,44 @@ pub fn restore_names(returned: &Plan, original: &Plan) -> Option<Plan> {
     Some(plan)
 }
 
-/// Whether at least half of the rows are unchanged, and the numbers still mean the same machines.
-fn is_edited_copy(returned: &Plan, sent: &Plan) -> bool {
+/// Gives the VMs of `sent` the numbers that match `returned` best. Release 0.2.0 numbered them by
+/// position, and hiding the names again after adding a VM shifts the numbers.
+fn numbered_like(sent: Plan, returned: &Plan) -> Plan {
+    let rows = Vec::from_iter(0..sent.vms.len());
+    let mut numberings = vec![numbered_vm_names(&sent, VM_PREFIX, &rows)];
+    let is_numbered = |vm: &VmGroup| Numbering::from_name(&vm.name).stem == VM_PREFIX;
+    if returned.vms.len() >= sent.vms.len() && returned.vms.iter().all(is_numbered) {
+        numberings.push(returned.vms.iter().map(|vm| vm.name.clone()).collect());
+    }
+    let score = |plan: &Plan| {
+        let in_place = plan.vms.iter().zip(&returned.vms).filter(|(a, b)| a == b);
+        (unchanged_vm_rows(returned, plan), in_place.count())
+    };
+    let mut best = sent;
+    for names in numberings {
+        let mut candidate = best.clone();
+        for (vm, name) in candidate.vms.iter_mut().zip(names) {
+            vm.name = name;
+        }
+        if score(&candidate) > score(&best) {
+            best = candidate;
+        }
+    }
+    best
+}
+
+fn unchanged_vm_rows(returned: &Plan, sent: &Plan) -> usize {
     let sent_vms: Lookup<&String, &VmGroup> = sent.vms.iter().map(|vm| (&vm.name, vm)).collect();
-    let same_vms = returned
+    returned
         .vms
         .iter()
         .filter(|vm| sent_vms.get(&vm.name) == Some(vm))
-        .count();
+        .count()
+}
+
+/// Whether at least half of the rows are unchanged, and the numbers still mean the same machines.
+fn is_edited_copy(returned: &Plan, sent: &Plan) -> bool {
+    let same_vms = unchanged_vm_rows(returned, sent);
     let same_hosts = returned
         .hosts
         .iter()

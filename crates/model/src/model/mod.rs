@@ -34,7 +34,10 @@ pub use disk_space::DiskBudget;
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult, PlanPart};
 pub use label_style::HostLabels;
-pub use names::{Numbering, fresh_name, member_index, member_name, short_name};
+pub use names::{
+    NEW_HOST_PREFIX, NameKey, Numbering, fresh_name, host_key, member_index, member_name,
+    short_name,
+};
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
 pub use operations::{Operations, Resiliency};
 pub use plan::{Plan, ProbeVm};

@@ -35,6 +35,42 @@ pub fn short_name(name: &str) -> String {
     short.trim().to_lowercase()
 }
 
+/// The start of the name of every added host.
+pub const NEW_HOST_PREFIX: &str = "new-host";
+
+/// The stems of the placeholder names of added VMs.
+const NEW_VM_STEMS: [&str; 3] = ["new-vm", "further", "growth"];
+
+/// Sorts hosts by the bytes of their names, as schedulers do to break ties. Added hosts are last,
+/// because their real names are unknown.
+pub fn host_key(name: String) -> (bool, String) {
+    (name.starts_with(NEW_HOST_PREFIX), name)
+}
+
+/// Sorts VMs, with `web2` before `web10`. Added VMs are last, whatever the others are named.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct NameKey {
+    is_new: bool,
+    stem: String,
+    number: u64,
+}
+
+impl NameKey {
+    /// The key of a name.
+    pub fn new(mut name: String) -> NameKey {
+        let end = name.trim_end_matches(|c: char| c.is_ascii_digit()).len();
+        let number = name[end..].parse().ok();
+        if number.is_some() {
+            name.truncate(end);
+        }
+        NameKey {
+            is_new: NEW_VM_STEMS.contains(&name.as_str()),
+            stem: name,
+            number: number.unwrap_or(0),
+        }
+    }
+}
+
 /// The naming pattern of a group: a stem and an increasing number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Numbering<'a> {
