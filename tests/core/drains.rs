@@ -135,3 +135,35 @@ fn both_shut_down_a_vm_that_no_other_cpu_type_can_take() {
             .contains("Shut down vm2")
     );
 }
+
+/// Proxmox VE would drain the large VM of `h1` to a host that is too small for it.
+fn uneven_proxmox_plan() -> Plan {
+    let mut plan = Plan::empty("Uneven", PlatformId::Proxmox);
+    for (name, gib) in [("h1", 256), ("h2", 64), ("h3", 256), ("h4", 256)] {
+        plan.hosts
+            .push(HostGroup::new(name, Memory::from_gib(gib), 16));
+    }
+    for (name, gib, host) in [("db", 96, "h1"), ("app", 8, "h3"), ("web", 8, "h4")] {
+        let mut vm = VmGroup::new(name, Memory::from_gib(gib), 2);
+        vm.current_hosts = vec![host.to_owned()];
+        plan.vms.push(vm);
+    }
+    plan
+}
+
+#[test]
+fn the_headline_names_the_moves_that_precede_the_maintenance_command() {
+    let drain = [Change::Drain { host: "h1".into() }];
+    let result = what_if(&uneven_proxmox_plan(), &drain, Effort::THOROUGH).unwrap();
+    let headline = headroom_text::report::what_if::headline(&result);
+    assert!(headline.starts_with("Yes, if you move db."), "{headline}");
+}
+
+#[test]
+fn the_script_of_a_retirement_asks_to_remove_the_host() {
+    let retire = [Change::Retire { host: "h2".into() }];
+    let result = what_if(&uneven_proxmox_plan(), &retire, Effort::THOROUGH).unwrap();
+    let script = headroom::format::export::what_if_script(&result).unwrap();
+    assert!(script.contains("remove h2 from the cluster"), "{script}");
+    assert!(!script.contains("After the maintenance"), "{script}");
+}

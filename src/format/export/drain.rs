@@ -13,11 +13,8 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
         .steps
         .as_ref()
         .map_or(0, |steps| steps.single_and_automatic().1.len());
-    let purpose = format!(
-        "This script empties {} for maintenance.",
-        list(hosts.iter().cloned(), usize::MAX)
-    );
-    let mut runbook = steps::runbook(result.checked(), vec![purpose], automatic_count);
+    let mut runbook = steps::runbook(result.checked(), purpose(result), automatic_count);
+    runbook.retires_hosts = !result.request().retired.is_empty();
     runbook.rebooted = result
         .rebooted()
         .iter()
@@ -33,6 +30,19 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
     runbook.tasks.extend(single.into_iter().chain(automatic));
     runbook.tasks.extend(hosts.iter().cloned().map(Task::Drain));
     runbook
+}
+
+fn purpose(result: &WhatIf) -> Vec<String> {
+    let request = result.request();
+    let [emptied, retired] =
+        [&request.emptied, &request.retired].map(|hosts| list(hosts.iter().cloned(), usize::MAX));
+    if retired.is_empty() {
+        return vec![format!("This script empties {emptied} for maintenance.")];
+    }
+    vec![
+        format!("This script empties {emptied}."),
+        format!("Afterward, remove {retired} from the cluster yourself."),
+    ]
 }
 
 /// The step that names every VM that is stopped, saved or rebooted.

@@ -115,6 +115,7 @@ impl ScheduledDrain {
             .all(|target| target.is_some_and(|target| target != host));
         is_complete.then(|| Proposal {
             placement,
+            is_by_platform: drain.wave.drain.is_by_platform,
             automatic_count: Some(if drain.wave.drain.is_by_platform {
                 steps.len().saturating_sub(single_moves.len())
             } else {

@@ -112,6 +112,9 @@ pub struct Steps {
     pub moves_others: bool,
     /// Whether they may rely on capacity that other changes add or free.
     pub follow_other_changes: bool,
+    /// Whether the maintenance command is left every move that it can make safely.
+    #[doc(hidden)]
+    pub is_by_platform: bool,
     /// For a scheduled drain, the number of moves at the end that the maintenance command makes.
     automatic_count: Option<usize>,
 }

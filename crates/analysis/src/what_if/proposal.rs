@@ -9,4 +9,6 @@ pub(super) struct Proposal {
     pub(super) moves: Moves,
     /// See `Steps::single_and_automatic`.
     pub(super) automatic_count: Option<usize>,
+    /// See `Steps::is_by_platform`.
+    pub(super) is_by_platform: bool,
 }

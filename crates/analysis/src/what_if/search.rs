@@ -8,7 +8,7 @@ use super::proposal::Proposal;
 use super::relocate::requested_placement;
 use super::{Obstacle, Request, Steps, WhatIf, assess_briefly, new_vm_hosts};
 use crate::advice::change::placed;
-use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
+use crate::advice::moves::{Move, MoveMethod, MoveTime};
 use crate::advice::recommendation::Baseline;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
 use crate::advice::relocation::{NoRelocation, moves_of_existing, relocate};
@@ -160,6 +160,7 @@ impl<'a> ChangeSearch<'a> {
             placement,
             moves,
             automatic_count: None,
+            is_by_platform: false,
         })
     }
 
@@ -173,6 +174,7 @@ impl<'a> ChangeSearch<'a> {
             placement: found.placement,
             moves: found.moves.ok_or(NoRelocation::NoMoves)?,
             automatic_count: None,
+            is_by_platform: false,
         })
     }
 
@@ -274,12 +276,13 @@ impl<'a> ChangeSearch<'a> {
         // No VM moves in the exact plan, even if its host was already out of service.
         let steps = proposal
             .filter(|_| exact_plan.is_none())
-            .and_then(|proposal| self.steps(proposal.moves, proposal.automatic_count));
+            .and_then(|proposal| self.steps(proposal));
         Ok(result.with_steps(steps))
     }
 
     /// The steps of a proposal, or `None` if there are none.
-    fn steps(&self, mut moves: Moves, automatic_count: Option<usize>) -> Option<Steps> {
+    fn steps(&self, proposal: Proposal) -> Option<Steps> {
+        let (mut moves, automatic_count) = (proposal.moves, proposal.automatic_count);
         let cluster = &self.answers.cluster;
         let placement = moves.leads_to(cluster);
         // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
@@ -322,6 +325,7 @@ impl<'a> ChangeSearch<'a> {
             plan: self.start.clone(),
             answers: self.answers.clone(),
             automatic_count,
+            is_by_platform: proposal.is_by_platform,
             follow_other_changes: self.edited.changes_capacity,
             moves_others: moves_others && self.edited.targets.is_empty(),
             moves,

@@ -54,9 +54,9 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
         add(
             "move",
             &moved_vms(steps, |step| {
-                steps.moves_others
-                    && cluster.unit(step.unit).home == Some(step.from)
-                    && single_moves.contains(step)
+                let is_other =
+                    steps.moves_others && cluster.unit(step.unit).home == Some(step.from);
+                (is_other || steps.is_by_platform) && single_moves.contains(step)
             }),
         );
         add(

@@ -85,6 +85,7 @@ pub fn commands(platform: PlatformId, script: &Script) -> String {
     let runbook = Runbook {
         assumption: None,
         rebooted: Vec::new(),
+        retires_hosts: false,
         notes: script.remarks.clone(),
         tasks: moves.chain(script.stuck.iter().map(Task::stuck)).collect(),
     };

@@ -19,6 +19,8 @@ pub(in crate::format::export) struct Runbook {
     pub tasks: Vec<Task>,
     /// The VMs that Pacemaker may reboot, because a manual step has announced it.
     pub rebooted: Vec<VmName>,
+    /// Whether an emptied host leaves the cluster instead of returning to service.
+    pub retires_hosts: bool,
 }
 
 /// What a script needs to look up a VM.
@@ -214,8 +216,13 @@ impl Runbook {
             } else {
                 "--undo"
             };
+            let occasion = if self.retires_hosts {
+                "If you cancel the retirement"
+            } else {
+                "After the maintenance"
+            };
             text += &dialect.comment(&format!(
-                "After the maintenance, run it with {option} to return the host to service."
+                "{occasion}, run it with {option} to return the host to service."
             ));
             parameters += ", [switch] $Undo";
             templates.extend(dialect.drain_templates());

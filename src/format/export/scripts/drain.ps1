@@ -34,7 +34,7 @@ function Invoke-Drain([hashtable] $Step) {
 
 function Write-DrainResult([object[]] $Drains) {
   $names = @($Drains | ForEach-Object { $_.Drain }) -join ', '
-  Write-Host "Done. Now empty and in maintenance: $names. Afterward, run this script with -Undo."
+  Write-Host "Done. Now empty and in maintenance: $names. For a return to service, run this script with -Undo."
 }
 
 function Undo-Drain([object[]] $Drains) {

@@ -81,7 +81,7 @@ drain() {
 }
 
 report_drain() {
-  echo "Done. Now $outcome:$leaving. Afterward, run this script with --undo."
+  echo "Done. Now $outcome:$leaving. For a return to service, run this script with --undo."
 }
 
 undo_drain() {
