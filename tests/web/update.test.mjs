@@ -1,7 +1,7 @@
 // Updates from exports and returned links, and the figures that the recipient of a link sees.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, loadCore, openPage, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, loadCore, openPage, servePage, settled, verdictOf } from './harness.mjs';
 
 const vm = (name, gib, host, more) => ({ name, memoryMib: gib * 1024, vcpus: 2, currentHosts: [host], ...more });
 const depot = {
@@ -95,6 +95,18 @@ test('one edit in a returned link is one change, with and without names', async 
   await page.reload();
   await button(page, 'Share').click();
   await page.getByText('Hosts and VMs are numbered').waitFor();
+});
+
+test('a plan from a link can be updated from a file', async (t) => {
+  const [{ page }, core] = [await start(t), await loadCore()];
+  await paste(page.locator('body'), `https://example.org/#${core.encodeLink(depot)}`);
+  await page.locator('.menu > summary', { hasText: 'Depot' }).waitFor();
+  await chooseFromMenu(page, 'Update from a file…');
+  await page.getByText('Update your plan', { exact: true }).waitFor();
+  await importTable(page, `${HOSTS}\n${VMS}`);
+  await button(page, 'Update Depot').click();
+  await page.waitForFunction(() => globalThis.storedPlan()?.includes('trialb') === false);
+  assert.deepEqual((await storedWith(page, 'Depot')).vms[1].currentHosts, ['hall1']);
 });
 
 test('a table that is pasted into the import dialog joins the import', async (t) => {

@@ -61,6 +61,12 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
         dispatch.reform(move |_: MouseEvent| Action::open(make_plan(), description))
     };
     let plan_items = |plan: &Rc<Plan>| {
+        // Only a saved plan can be updated, so one from a link is saved first.
+        let (keep_copy, open_view) = (sends(dispatch, Action::KeepCopy), navigate_to("compare"));
+        let update = Callback::from(move |event: MouseEvent| {
+            keep_copy.emit(event.clone());
+            open_view.emit(event);
+        });
         let original = plan.clone();
         let copy = move || Plan {
             name: unused_name(&format!("{} (copy)", original.name.trim())),
@@ -70,7 +76,7 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
             <ul>
                 { item("Save as a file", save(plan, "plan", dispatch)) }
                 { item("Export…", sends(&props.open, Opened::Exports)) }
-                { item("Update from a file…", navigate_to("compare")) }
+                { item("Update from a file…", update) }
                 { item("Copy to a new plan", open_plan(Rc::new(copy), "a copy (the original stays in this browser)")) }
             </ul>
         }
