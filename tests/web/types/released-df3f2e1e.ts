@@ -114,14 +114,14 @@ interface Pacemaker { colocations?: Array<PacemakerColocation>; consensusMillise
   stickiness?: number; tokenMilliseconds?: number | null }
 interface PacemakerColocation { dependent?: string; noncritical?: boolean; primary?: string; promoted?: boolean; rule?:
   string | null; score?: number }
-interface PacemakerNode { fencedBy?: Array<string>; fencingDelayMilliseconds?: number; name?: string; utilization?: { }
+interface PacemakerNode { fencedBy?: Array<string>; fencingDelayMilliseconds?: number; name?: string; utilization?: Record<string, number>
   }
 interface PacemakerOrder { asymmetrical?: boolean; first?: string; optional?: boolean; promoted?: boolean; then?: string
   }
 interface PacemakerResource { cloneMax?: number | null; disabled?: boolean; group?: string | null; hosts?:
   Array<string>; indirectBans?: Array<string>; kind?: PacemakerResourceKind; name?: string; noncritical?: boolean;
   primitives?: number | null; priority?: number; promotedHosts?: Array<string>; promotedMax?: number; promotionScores?:
-  { }; rank?: number; scores?: { }; stickiness?: number; unmanaged?: boolean; utilization?: { } }
+  Record<string, number>; rank?: number; scores?: Record<string, number>; stickiness?: number; unmanaged?: boolean; utilization?: Record<string, number> }
 type PacemakerResourceKind = 'vm' | 'primitive' | 'group' | 'clone';
 type Pattern = 'sequential' | 'random' | 'skewed';
 interface PlacementRule { name: string; kind: RuleKind; by?: FailureUnit | null; hard?: boolean | null }
