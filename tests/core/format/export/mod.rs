@@ -87,7 +87,8 @@ proptest! {
         prop_assert_eq!(rows.len(), 1);
         for (cell, parsed) in cells.iter().zip(&rows[0]) {
             prop_assert!(!parsed.starts_with(['=', '+', '-', '@', '\t', '\r']), "{}", parsed);
-            // A cell is unchanged, except for an apostrophe that disables a formula.
+            // A cell is unchanged, except for line separators and an apostrophe that disables a formula.
+            let cell = &cell.replace(['\u{2028}', '\u{2029}'], "\u{fffd}");
             prop_assert_eq!(parsed.strip_prefix('\'').filter(|rest| rest == cell).unwrap_or(parsed), cell);
         }
         prop_assert_eq!(rows[0].len(), cells.len());
@@ -116,6 +117,7 @@ proptest! {
 fn cells_are_escaped() {
     let check = |cell: &str, expected: &str| assert_eq!(csv_row([cell]), format!("{expected}\r\n"));
     check("web 1", "web 1");
+    check("a\u{2028}b\u{2029}", "a\u{fffd}b\u{fffd}");
     check("=1+1", "'=1+1");
     check("@x", "'@x");
     check("-x", "'-x");
