@@ -424,3 +424,32 @@ proptest! {
         check_actions(&plan)?;
     }
 }
+
+#[test]
+fn actions_give_predicted_result_for_an_overloaded_cluster_in_maintenance() {
+    let mut plan = Plan::empty("law", PlatformId::HyperV2022);
+    for (index, gib) in [10, 8, 6].into_iter().enumerate() {
+        let mut host = HostGroup::new(&format!("host{index}x"), Memory::from_gib(gib), 4);
+        (host.reserve, host.site) = (Some(Memory::ZERO), Some(format!("site{index}")));
+        host.clock = headroom::units::Megahertz::new(2500);
+        plan.hosts.push(host);
+    }
+    plan.hosts[2].state = headroom::model::HostState::Maintenance;
+    let vms: [(u64, u32, &[u8]); 5] = [
+        (2, 2, &[0]),
+        (3, 1, &[0]),
+        (2, 1, &[0, 1, 0]),
+        (4, 2, &[1]),
+        (4, 2, &[0; 3]),
+    ];
+    for (index, (gib, vcpus, hosts)) in vms.into_iter().enumerate() {
+        let mut vm = VmGroup::new(&format!("vm{index}x"), Memory::from_gib(gib), vcpus);
+        (vm.count, vm.highly_available) = (hosts.len() as u32, index % 2 == 1);
+        vm.current_hosts = hosts.iter().map(|host| format!("host{host}x")).collect();
+        plan.vms.push(vm);
+    }
+    plan.policy.tolerate = Some(1);
+    plan.policy.vm_overhead = Some(headroom::model::VmOverhead::Fixed(Memory::ZERO));
+    plan.policy.anti_affinity_is_hard = Some(true);
+    check_actions(&plan).unwrap();
+}
