@@ -13,4 +13,5 @@ mod macros;
 mod v343ecd58;
 mod v6b20559e;
 mod vc3877343;
+mod vdf3f2e1e;
 mod ve9c5a737;

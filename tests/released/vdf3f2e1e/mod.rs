@@ -1,0 +1,5 @@
+//! Release 0.3.0. The modules of earlier releases cover the rest of its API.
+
+mod functions;
+mod paths;
+mod types;
