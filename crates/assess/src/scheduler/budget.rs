@@ -64,11 +64,14 @@ impl Budget {
 
     /// Grants the extension if it covers the steps that are still expected. Early estimates are ignored.
     pub(super) fn extend_for(&mut self, steps: u64) {
-        if (self.limit / 2..=self.limit).contains(&self.used)
-            && self.used.saturating_add(steps) <= self.extended_limit
-        {
+        if (self.limit / 2..=self.limit).contains(&self.used) && self.can_cover(steps) {
             self.limit = self.extended_limit;
         }
+    }
+
+    /// Whether this many more steps fit, with the extension.
+    pub(super) fn can_cover(&self, steps: u64) -> bool {
+        self.used.saturating_add(steps) <= self.extended_limit
     }
 
     /// Counts steps. Returns `None` if the budget is exhausted.

@@ -175,7 +175,9 @@ impl Simulator {
     ) -> u32 {
         let mut budget = Budget::new(self.has_long_budget);
         let engine = Engine::new(Layout::new(self, cluster, placement, placement));
-        CheckRun::new(&mut budget, 0).check_all_failures(&engine, max_failures as usize) as u32
+        let mut run = CheckRun::new(&mut budget, 0);
+        run.needs_finding = false;
+        run.check_all_failures(&engine, max_failures as usize) as u32
     }
 
     /// Whether [`Simulator::check`] passes. This is faster if it does not.
@@ -233,6 +235,8 @@ impl Simulator {
 struct CheckRun<'a> {
     budget: &'a mut Budget,
     steps_for_worst: u64,
+    /// Whether to look for an unsuccessful recovery among more failures than the budget can confirm.
+    needs_finding: bool,
     evidence: Evidence,
     finding: Option<Prediction>,
     earlier: Vec<HostIndex>,
@@ -243,6 +247,7 @@ impl CheckRun<'_> {
         CheckRun {
             budget,
             steps_for_worst,
+            needs_finding: true,
             evidence: Evidence::NothingToRestart,
             finding: None,
             earlier: Vec::new(),
@@ -294,6 +299,11 @@ impl CheckRun<'_> {
             .flatten();
         let sets = Sets::new(units, size);
         let (total, used_before) = (sets.total(), self.budget.used);
+        let min_steps = total.saturating_mul(layout.cluster.hosts.len() as u64);
+        if !self.needs_finding && !self.budget.can_cover(min_steps) {
+            self.record(Judgment::OverBudget, &[]);
+            return;
+        }
         for (failed, checked_count) in sets.zip(1_u64..) {
             // Symmetry replaces only the guarantee. The bound must still cover Pacemaker's
             // simulations.

@@ -119,6 +119,17 @@ pub(super) fn decide(
     is_sequence: bool,
     budget: &mut Budget,
 ) -> Guarantee {
+    // Sorting the batches of several hosts takes longer than the sum test, which needs no order.
+    let batches = failed.iter().flat_map(|host| &layout.batches[*host]);
+    if failed.len() > 1
+        && batches.clone().all(|batch| batch.preferred.is_empty())
+        && holds_by_sums(layout, failed)
+    {
+        let steps = layout.cluster.hosts.len() + batches.filter(|batch| batch.competes).count();
+        return budget
+            .spend(steps)
+            .map_or(Guarantee::Undecided, |()| Guarantee::Holds);
+    }
     let by_priority = layout.simulator.orders_by_priority && !is_sequence;
     let mut pending = layout.restart_batches(failed);
     let pinned = (!is_sequence).then(|| start_pinned(layout, failed, &mut pending));
