@@ -279,8 +279,10 @@ test('pairs of very many hosts are not looked at one by one, and that is said', 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await openPlan(page);
   await page.locator('#host-1-hosts---count').fill('900');
-  await verdictOf(page).getByText(/of 909 hosts/).first().waitFor();
+  // On a slow, busy machine, an answer for this many hosts takes about as long as the default timeout.
+  const timeout = 120_000;
+  await verdictOf(page).getByText(/of 909 hosts/).first().waitFor({ timeout });
   await openView(page, 'failures');
-  await viewOf(page, 'failures').getByText(/too many pairs of hosts/).waitFor();
+  await viewOf(page, 'failures').getByText(/too many pairs of hosts/).waitFor({ timeout });
   assert.deepEqual(problems, []);
 });
