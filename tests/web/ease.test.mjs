@@ -4,7 +4,6 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
-const memory = (page) => page.locator('#host-0-hosts---memoryMib');
 const saved = (page) => page.evaluate(() => storedPlan());
 const press = async (page, ...keys) => { for (const key of keys) await page.keyboard.press(key); };
 
@@ -146,7 +145,7 @@ test('without a mouse one gets to everything in a few steps', async (t) => {
   await press(page, 'ArrowRight', 'ArrowRight');
   await page.keyboard.type('64');
   await press(page, 'Enter');
-  assert.equal(await memory(page).inputValue(), '64 GiB');
+  await page.waitForFunction(() => document.querySelector('#host-0-hosts---memoryMib').value === '64 GiB');
   await press(page, 'Control+z');
   await page.waitForFunction(() => document.querySelector('#host-0-hosts---memoryMib').value === '96 GiB');
   // Past the rows, where a letter is no text.
