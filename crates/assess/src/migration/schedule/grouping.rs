@@ -2,7 +2,7 @@
 //!
 //! A *grouping* is a partition of the hosts into waves. The first goal is to shut down no VM that
 //! another grouping would keep running, and the second is to have few waves. The caller simulates
-//! tied groupings and picks the least downtime.
+//! tied groupings and picks the best.
 //!
 //! Invariant: no wave loses quorum or storage, unless a wave of one host does. Hosts that together
 //! would stop a service or an anti-affinity group are in different waves.
@@ -128,18 +128,11 @@ impl<'a> Grouping<'a> {
         waves.collect()
     }
 
-    /// Records that the target is already proved for each host alone.
-    pub(super) fn assume_single_hosts_pass(&mut self) {
-        let target = Some(Tolerance::uniform(self.planner.cluster.failures));
-        self.single_host_targets = self.hosts.iter().map(|host| (*host, target)).collect();
-    }
-
     /// The groupings with the fewest waves that are proved as safe as patching one host at a time.
     pub(super) fn safe_groupings(&mut self) -> Vec<Vec<Wave>> {
         for host in &self.hosts {
-            self.single_host_targets
-                .entry(*host)
-                .or_insert_with(|| self.planner.single_host_tolerance(*host));
+            let tolerance = self.planner.single_host_tolerance(*host);
+            self.single_host_targets.insert(*host, tolerance);
         }
         let Some(initial) = self.bisect_wave_size() else {
             return vec![self.waves_of_at_most(1)];

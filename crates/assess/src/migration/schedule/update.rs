@@ -1,11 +1,11 @@
 //! Builds a rolling update: groups the hosts, confirms each wave, and simulates the migrations.
 //!
-//! Among the candidate groupings, the highest tolerance wins, then the least downtime, then the
+//! Among the candidate groupings, the lowest [`Risk`] wins, then the least downtime, then the
 //! shortest time.
 //!
 //! Invariant: a parallel update is offered as an alternative only if every wave meets the target
 //! on the hosts that the platform chooses, it shuts down no more units than the serial one, and
-//! it ends sooner.
+//! it ends sooner. It is the update that the plan gets when its wave size is set to that of the offer.
 
 use std::cmp::Reverse;
 
@@ -68,28 +68,27 @@ pub fn parallel_update(
     if serial.hosts_at_once > 1 || !serial.is_proved() {
         return None;
     }
-    let shutdowns = |waves: &[Wave]| waves.iter().map(|wave| wave.down.len()).sum::<usize>();
+    let serial_risk = Risk::of(&serial.waves);
     with_search(plan, cluster, placement, check, effort, |search| {
-        search.grouping.assume_single_hosts_pass();
         let (safe_groupings, mut limit) = (search.grouping.safe_groupings(), None);
         safe_groupings
             .iter()
             .find(|waves| largest_wave_size(waves) > 1)?;
         loop {
-            let (mut candidates, are_fewest) =
+            let (candidates, are_fewest) =
                 search.candidates(&safe_groupings, limit, Some(platform));
             let size = candidates
                 .iter()
                 .map(|waves| largest_wave_size(waves))
                 .max()
                 .filter(|size| *size > 1)?;
-            candidates.retain(|waves| {
-                waves
-                    .iter()
-                    .all(|wave| wave.is_proved() && !wave.drain.needs_planned_targets)
-                    && shutdowns(waves) <= shutdowns(&serial.waves)
-            });
-            if !candidates.is_empty() {
+            if limit.is_some_and(|limit| size < limit) {
+                // The offer names its largest wave, and that setting may give another grouping.
+                limit = Some(size);
+                continue;
+            }
+            let lowest_risk = candidates.iter().map(|waves| Risk::of(waves)).min()?;
+            if lowest_risk.is_acceptable_instead_of(serial_risk) {
                 let update = search.best(candidates, are_fewest);
                 return (update.schedule.total < serial.schedule.total).then_some(update);
             }
@@ -117,6 +116,30 @@ pub fn explain_waves(
 /// The number of hosts in the largest wave.
 fn largest_wave_size(waves: &[Wave]) -> u32 {
     waves.iter().map(|wave| wave.hosts.len()).max().unwrap_or(0) as u32
+}
+
+/// The drawbacks of a grouping other than its times, in order of importance. Less is better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Risk {
+    tolerates: Reverse<Option<u32>>,
+    misses_target: bool,
+    shutdowns: usize,
+    needs_planned_targets: bool,
+}
+
+impl Risk {
+    fn of(waves: &[Wave]) -> Risk {
+        Risk {
+            tolerates: Reverse(waves.iter().map(|wave| wave.tolerates).min().flatten()),
+            misses_target: !waves.iter().all(Wave::is_proved),
+            shutdowns: waves.iter().map(|wave| wave.down.len()).sum(),
+            needs_planned_targets: waves.iter().any(|wave| wave.drain.needs_planned_targets),
+        }
+    }
+
+    fn is_acceptable_instead_of(self, serial: Risk) -> bool {
+        !self.misses_target && !self.needs_planned_targets && self.shutdowns <= serial.shutdowns
+    }
 }
 
 /// The state that all candidate updates of one placement share.
@@ -200,14 +223,14 @@ impl UpdateSearch<'_> {
         }
     }
 
-    /// The candidate that tolerates the most failures, then has the least downtime, then ends first.
+    /// The candidate with the lowest risk, then the least downtime, then the shortest time.
     fn best(&self, candidates: Vec<Vec<Wave>>, are_fewest: bool) -> RollingUpdate {
         let updates = candidates
             .into_iter()
             .map(|waves| self.simulate(waves, are_fewest));
         let best = updates.min_by_key(|update| {
             (
-                Reverse(update.tolerates()),
+                Risk::of(&update.waves),
                 update.schedule.downtime(),
                 update.schedule.total,
             )
