@@ -10,8 +10,8 @@
 #[macro_use]
 mod macros;
 
+mod v2b050f4d;
 mod v343ecd58;
 mod v6b20559e;
 mod vc3877343;
-mod ve3acf115;
 mod ve9c5a737;
