@@ -87,21 +87,14 @@ fn execute(
     if arguments.contains(&"--help") || arguments.contains(&"-h") {
         return Ok((HELP.to_owned(), 0));
     }
-    let Request {
-        file,
-        json,
-        require,
-        options,
-    } = parse(&arguments)?;
+    let Request { file, json, require, options } = parse(&arguments)?;
     let file = file.ok_or("Name a file, or \"-\" for standard input. See --help.")?;
     let content = read(file, input).map_err(|error| format!("Cannot read {file}: {error}."))?;
     let opened = headroom::read_plan(content).map_err(|problem| text::problem(&problem))?;
 
     let (plan, mut assessment) = report::assessment(&opened.plan, &options);
     assessment.problems.splice(0..0, opened.problems);
-    assessment
-        .problems
-        .sort_by_key(|problem| std::cmp::Reverse(problem.severity));
+    assessment.problems.sort_by_key(|problem| std::cmp::Reverse(problem.severity));
     messages.extend(assessment.problems.iter().map(text::problem));
 
     let status = match require {
@@ -123,10 +116,7 @@ fn execute(
 
 /// Whether capacity, quorum and storage are proved to survive any `failures` host failures.
 fn survives(plan: &Plan, failures: u32) -> bool {
-    let options = Options {
-        failures: Some(failures),
-        ..Options::default()
-    };
+    let options = Options { failures: Some(failures), ..Options::default() };
     let answers = report::assessment(plan, &options).1.answers;
     answers.is_some_and(|answers| {
         let level = answers.levels.first();
@@ -140,9 +130,7 @@ fn parse<'a>(arguments: &[&'a str]) -> Result<Request<'a>, String> {
     while let Some(argument) = arguments.next() {
         let mut number = || {
             let number = arguments.next().and_then(|text| text.parse().ok());
-            number.ok_or(format!(
-                "{argument} needs a number of hosts, such as {argument} 1."
-            ))
+            number.ok_or(format!("{argument} needs a number of hosts, such as {argument} 1."))
         };
         match argument {
             "--json" => request.json = true,

@@ -11,13 +11,7 @@ use crate::table::Table;
 pub fn run() {
     let table = Table::new(
         "Demanding plans: the whole assessment with thorough effort",
-        &[
-            ("plan", 14),
-            ("hosts", 7),
-            ("VMs", 8),
-            ("survives", 10),
-            ("ms", 10),
-        ],
+        &[("plan", 14), ("hosts", 7), ("VMs", 8), ("survives", 10), ("ms", 10)],
     );
     for demanding in Demanding::ALL {
         let plan = demanding.plan();

@@ -58,12 +58,7 @@ impl Bench {
 
     /// Compares each vendor rule with the proved result, and counts the wrong ones.
     pub fn rules(&self) -> String {
-        let wrong = self
-            .0
-            .compare_rules()
-            .iter()
-            .filter(|rule| rule.is_wrong())
-            .count();
+        let wrong = self.0.compare_rules().iter().filter(|rule| rule.is_wrong()).count();
         format!("{wrong} wrong")
     }
 
@@ -79,11 +74,7 @@ impl Bench {
 
     /// The lower and upper bound on how many more probe VMs fit.
     pub fn headroom(&self, thorough: bool) -> Vec<u32> {
-        let effort = if thorough {
-            Effort::THOROUGH
-        } else {
-            Effort::INTERACTIVE
-        };
+        let effort = if thorough { Effort::THOROUGH } else { Effort::INTERACTIVE };
         let headroom = self.0.headroom(effort);
         vec![headroom.at_least, headroom.at_most]
     }

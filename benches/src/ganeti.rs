@@ -64,11 +64,8 @@ fn compare_headroom(full: bool) {
         headroom_row(&table, &name, &text, &simulated, 8);
         headroom_row(&table, &name, &text, &Request::from_text(&text), 48);
     }
-    let sizes: &[(u32, u32)] = if full {
-        &[(8, 100), (16, 400), (32, 2_000)]
-    } else {
-        &[(8, 100), (16, 400)]
-    };
+    let sizes: &[(u32, u32)] =
+        if full { &[(8, 100), (16, 400), (32, 2_000)] } else { &[(8, 100), (16, 400)] };
     for (hosts, vms) in sizes {
         for hardware in Hardware::ALL {
             let Some(text) = generate_text(*hosts, *vms, hardware, 100) else {
@@ -108,10 +105,7 @@ fn headroom_row(table: &Table, name: &str, text: &str, request: &Request, gib: u
 /// of `gib` fit.
 fn headroom_bounds(text: &str, gib: u64) -> Option<(u32, u32)> {
     let mut plan = ganeti::open(text).ok()?.plan;
-    plan.probe = Some(ProbeVm {
-        memory: Memory::from_gib(gib),
-        vcpus: tools::VCPUS,
-    });
+    plan.probe = Some(ProbeVm { memory: Memory::from_gib(gib), vcpus: tools::VCPUS });
     let cluster = validate::check(&plan).cluster?;
     let planned = placement::plan(&cluster, 1, Effort::INTERACTIVE);
     let headroom = placement::headroom(&cluster, 1, &planned, Effort::INTERACTIVE);
@@ -142,10 +136,7 @@ fn compare_verdicts(full: bool) {
                 let Some(text) = generate_text(hosts, vms, hardware, free_percent) else {
                     continue;
                 };
-                let name = format!(
-                    "{hosts} × {vms}, {}, {free_percent} % free",
-                    hardware.name()
-                );
+                let name = format!("{hosts} × {vms}, {}, {free_percent} % free", hardware.name());
                 verdict_row(&table, &name, &text);
             }
         }
@@ -189,8 +180,5 @@ fn generate_text(hosts: u32, vms: u32, hardware: Hardware, free_percent: u64) ->
 }
 
 fn ratio(their_time: Duration, our_time: Duration) -> String {
-    format!(
-        "{:.0}",
-        their_time.as_secs_f64() / our_time.as_secs_f64().max(1e-9)
-    )
+    format!("{:.0}", their_time.as_secs_f64() / our_time.as_secs_f64().max(1e-9))
 }

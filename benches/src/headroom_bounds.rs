@@ -38,10 +38,9 @@ pub fn run() {
         let Some(assessed) = plan_by_name(name).and_then(AssessedPlan::new) else {
             continue;
         };
-        for (label, effort) in [
-            ("interactive", Effort::INTERACTIVE),
-            ("thorough", Effort::THOROUGH),
-        ] {
+        for (label, effort) in
+            [("interactive", Effort::INTERACTIVE), ("thorough", Effort::THOROUGH)]
+        {
             let (headroom, time) = timed(|| assessed.headroom(effort));
             table.row(&[
                 name.to_owned(),

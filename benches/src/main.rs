@@ -93,11 +93,9 @@ fn run(arguments: &Arguments) -> Result<(), String> {
         Some(Command::AnswerOnce) => scaling::assess_once(),
         Some(Command::Verdict) => verdict::run()?,
         #[cfg(unix)]
-        Some(Command::Hypervisor {
-            links,
-            disks,
-            write,
-        }) => hypervisor::run(*links, *disks, write.as_deref())?,
+        Some(Command::Hypervisor { links, disks, write }) => {
+            hypervisor::run(*links, *disks, write.as_deref())?
+        }
         None => {
             let is_selected =
                 |suite: &&Suite| arguments.parts.is_empty() || arguments.parts.contains(suite);

@@ -18,12 +18,7 @@ const PLATFORMS: [PlatformId; 5] = [
 pub fn run() {
     let table = Table::new(
         "10,000 live migrations: sizes of VMs, speeds of links, dirty rates",
-        &[
-            ("platform", 24),
-            ("converge", 10),
-            ("ms", 10),
-            ("with ranges, ms", 16),
-        ],
+        &[("platform", 24), ("converge", 10), ("ms", 10), ("with ranges, ms", 16)],
     );
     for platform in PLATFORMS {
         let (converge, time) = timed(|| sweep_migrations(platform));

@@ -31,12 +31,8 @@ struct Selection {
 }
 
 /// A selection that takes a few minutes.
-const QUICK: Selection = Selection {
-    dimensions: &[2, 3],
-    sizes: &[20, 40, 60, 120],
-    triplets: &[60, 120],
-    seeds: 5,
-};
+const QUICK: Selection =
+    Selection { dimensions: &[2, 3], sizes: &[20, 40, 60, 120], triplets: &[60, 120], seeds: 5 };
 /// The published instance sizes, also in two dimensions.
 const FULL: Selection = Selection {
     dimensions: &[2, 3],
@@ -133,9 +129,7 @@ impl Total {
             mean(self.bins),
             mean(self.bound),
             self.closed.to_string(),
-            class
-                .optimum(items)
-                .map_or(String::new(), |bins| bins.to_string()),
+            class.optimum(items).map_or(String::new(), |bins| bins.to_string()),
             milliseconds(self.time / self.instances.max(1) as u32),
         ]
     }

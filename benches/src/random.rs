@@ -61,17 +61,12 @@ mod tests {
     fn sequence_is_deterministic_and_in_range() {
         let numbers = |seed| {
             let mut random = Random::new(seed);
-            (0..1_000)
-                .map(|_| random.between(-3, 12))
-                .collect::<Vec<_>>()
+            (0..1_000).map(|_| random.between(-3, 12)).collect::<Vec<_>>()
         };
         assert_eq!(numbers(1), numbers(1));
         assert_ne!(numbers(1), numbers(2));
         let samples = numbers(1);
-        assert_eq!(
-            (samples.iter().min(), samples.iter().max()),
-            (Some(&-3), Some(&12))
-        );
+        assert_eq!((samples.iter().min(), samples.iter().max()), (Some(&-3), Some(&12)));
     }
 
     #[test]

@@ -17,40 +17,20 @@ use crate::measure::{milliseconds, timed};
 use crate::table::Table;
 
 /// `(hosts, VMs)` pairs in which both counts grow.
-const GROWING_BOTH: [(u32, u32); 6] = [
-    (4, 20),
-    (8, 100),
-    (16, 400),
-    (32, 2_000),
-    (64, 8_000),
-    (96, 10_000),
-];
+const GROWING_BOTH: [(u32, u32); 6] =
+    [(4, 20), (8, 100), (16, 400), (32, 2_000), (64, 8_000), (96, 10_000)];
 /// The same VMs on a growing number of smaller hosts.
-const GROWING_HOSTS: [(u32, u32); 6] = [
-    (4, 2_000),
-    (8, 2_000),
-    (16, 2_000),
-    (32, 2_000),
-    (64, 2_000),
-    (96, 2_000),
-];
+const GROWING_HOSTS: [(u32, u32); 6] =
+    [(4, 2_000), (8, 2_000), (16, 2_000), (32, 2_000), (64, 2_000), (96, 2_000)];
 /// A growing number of VMs on 64 hosts, which are sized to match.
-const GROWING_VMS: [(u32, u32); 6] = [
-    (64, 500),
-    (64, 1_000),
-    (64, 2_000),
-    (64, 4_000),
-    (64, 8_000),
-    (64, 16_000),
-];
+const GROWING_VMS: [(u32, u32); 6] =
+    [(64, 500), (64, 1_000), (64, 2_000), (64, 4_000), (64, 8_000), (64, 16_000)];
 
 /// Prints a table for each growth series and kind of hardware, followed by a breakdown by step.
 pub fn run() {
-    for (axis, sizes) in [
-        ("hosts and VMs", GROWING_BOTH),
-        ("hosts", GROWING_HOSTS),
-        ("VMs", GROWING_VMS),
-    ] {
+    for (axis, sizes) in
+        [("hosts and VMs", GROWING_BOTH), ("hosts", GROWING_HOSTS), ("VMs", GROWING_VMS)]
+    {
         for hardware in Hardware::ALL {
             print_scaling(axis, &sizes, hardware);
         }
@@ -117,11 +97,7 @@ impl Row {
             assess::assess(&assessed.plan, Effort::INTERACTIVE)
         });
         Some(Row {
-            verdicts: format!(
-                "{}/{}",
-                given.map_or("-", verdict_label),
-                answer_label(&planned)
-            ),
+            verdicts: format!("{}/{}", given.map_or("-", verdict_label), answer_label(&planned)),
             headroom_gap: (headroom.at_most - headroom.at_least).to_string(),
             times: [given_time, planned_time, headroom_time, cold, edit],
         })

@@ -9,9 +9,7 @@ impl Table {
     /// Prints the title and the headers. `columns` contains `(header, width)` pairs. The first
     /// column is left-aligned, and the others are right-aligned.
     pub fn new(title: &str, columns: &[(&str, usize)]) -> Table {
-        let table = Table {
-            widths: columns.iter().map(|(_, width)| *width).collect(),
-        };
+        let table = Table { widths: columns.iter().map(|(_, width)| *width).collect() };
         println!("\n{title}\n");
         table.row(&columns.iter().map(|(name, _)| *name).collect::<Vec<_>>());
         table

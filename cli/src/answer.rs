@@ -37,20 +37,12 @@ pub type Refusal = Vec<Message>;
 impl Answer {
     /// A result without messages.
     pub fn new(output: Output) -> Answer {
-        Answer {
-            output,
-            messages: Vec::new(),
-            status: 0,
-        }
+        Answer { output, messages: Vec::new(), status: 0 }
     }
 
     /// A failure, with error messages and no output.
     pub fn refused(messages: Refusal) -> Answer {
-        Answer {
-            output: Output::File(String::new()),
-            messages,
-            status: ERROR_STATUS,
-        }
+        Answer { output: Output::File(String::new()), messages, status: ERROR_STATUS }
     }
 }
 
@@ -73,14 +65,7 @@ pub struct Message {
 
 impl Message {
     fn new(label: &'static str, is_error: bool, text: String) -> Message {
-        Message {
-            clusters: None,
-            kind: None,
-            is_detail: false,
-            label,
-            is_error,
-            text,
-        }
+        Message { clusters: None, kind: None, is_detail: false, label, is_error, text }
     }
 
     /// An error that has no problem code.
@@ -138,9 +123,7 @@ pub fn refusal(problem: Problem) -> Refusal {
 pub fn condense(messages: Vec<Message>) -> Vec<Message> {
     let mut kept: Vec<(Message, usize)> = Vec::new();
     for message in messages.into_iter().filter(|message| !message.is_detail) {
-        match kept
-            .iter_mut()
-            .find(|(first, _)| first.kind.is_some() && first.kind == message.kind)
+        match kept.iter_mut().find(|(first, _)| first.kind.is_some() && first.kind == message.kind)
         {
             Some((_, repeats)) => *repeats += 1,
             None => kept.push((message, 0)),

@@ -50,10 +50,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         (Selection::One(before), Selection::One(after)) => {
             progress::stage("Assessing both plans");
             let titles = input::names([&arguments.before, &arguments.now]);
-            let plans = [
-                (titles[0].as_str(), &before.plan),
-                (titles[1].as_str(), &after.plan),
-            ];
+            let plans = [(titles[0].as_str(), &before.plan), (titles[1].as_str(), &after.plan)];
             outline.text(0, &compare(plans, Effort::THOROUGH));
             outline.mention_details();
             let has_errors = plans.iter().any(|(_, plan)| check(plan).cluster.is_none());
@@ -67,8 +64,5 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             fleet::status(&before).max(fleet::status(&after))
         }
     };
-    Ok(Answer {
-        status,
-        ..Answer::new(Output::Text(outline))
-    })
+    Ok(Answer { status, ..Answer::new(Output::Text(outline)) })
 }

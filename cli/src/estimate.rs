@@ -97,9 +97,7 @@ fn parse_workload(name: &str) -> Result<WorkloadProfile, String> {
         "typical" => Ok(WorkloadProfile::General),
         "busy" => Ok(WorkloadProfile::DatabaseWrite),
         key => WorkloadProfile::of_key(key).ok_or_else(|| {
-            let keys = WorkloadProfile::ALL
-                .iter()
-                .map(|profile| profile.word().key);
+            let keys = WorkloadProfile::ALL.iter().map(|profile| profile.word().key);
             let keys = keys.collect::<Vec<_>>().join(", ");
             format!("Use one of: {keys}, typical, busy.")
         }),

@@ -46,11 +46,8 @@ pub struct Arguments {
 
 /// Writes the file.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::find_one(
-        &arguments.files,
-        arguments.cluster.as_deref(),
-        &arguments.overrides,
-    )?;
+    let opened =
+        clusters::find_one(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
     let (plan, kind) = (&opened.plan, arguments.kind.as_str());
     progress::stage("Preparing the export");
     let effort = Effort::thorough(plan);

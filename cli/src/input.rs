@@ -17,12 +17,8 @@ pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
         [_] => vec![String::new()],
         _ => names(files),
     };
-    let read = |(name, file): (String, &PathBuf)| {
-        Ok(File {
-            name,
-            content: unpack(read_bytes(file)?)?,
-        })
-    };
+    let read =
+        |(name, file): (String, &PathBuf)| Ok(File { name, content: unpack(read_bytes(file)?)? });
     names.into_iter().zip(files).map(read).collect()
 }
 
@@ -82,8 +78,6 @@ fn unpack(bytes: Vec<u8>) -> Result<Content, Refusal> {
 /// Reads at most one byte over the size limit, so that the importer can report the excess.
 fn read_limited(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    source
-        .take(limits::IMPORT_BYTES as u64 + 1)
-        .read_to_end(&mut bytes)?;
+    source.take(limits::IMPORT_BYTES as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
 }

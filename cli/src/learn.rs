@@ -39,11 +39,8 @@ pub struct Arguments {
 
 /// Reads the logs, and calibrates the plan.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let Selection::One(opened) = clusters::find(
-        std::slice::from_ref(&arguments.plan),
-        None,
-        &arguments.overrides,
-    )?
+    let Selection::One(opened) =
+        clusters::find(std::slice::from_ref(&arguments.plan), None, &arguments.overrides)?
     else {
         return Err(Message::error(
             "The inventory has several clusters. Save one with “headroom export plan --cluster NAME” first.",
@@ -51,14 +48,15 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         .into());
     };
     let files = input::read(&arguments.logs)?;
-    let texts = files.iter().filter_map(|file| match &file.content {
-        // Windows PowerShell writes UTF-16.
-        Content::Bytes(bytes) => Some(decode_text(bytes).map_or_else(
-            |_| String::from_utf8_lossy(bytes).into_owned(),
-            |decoded| decoded.text,
-        )),
-        _ => None,
-    });
+    let texts =
+        files.iter().filter_map(|file| match &file.content {
+            // Windows PowerShell writes UTF-16.
+            Content::Bytes(bytes) => Some(decode_text(bytes).map_or_else(
+                |_| String::from_utf8_lossy(bytes).into_owned(),
+                |decoded| decoded.text,
+            )),
+            _ => None,
+        });
     // The logs are read as one text, because one may contain the VM names for another.
     let logged = logs::migrations(&texts.collect::<Vec<_>>().join("\n"));
     let output = match learned(&opened.plan, &logged) {

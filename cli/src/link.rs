@@ -43,11 +43,8 @@ pub struct Arguments {
 
 /// Prints the link.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::find_one(
-        &arguments.files,
-        arguments.cluster.as_deref(),
-        &arguments.overrides,
-    )?;
+    let opened =
+        clusters::find_one(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
     let mut messages = messages(&opened.problems);
     let plan = if arguments.short {
         let short = link::without_names(&opened.plan);
@@ -63,11 +60,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         messages.push(Message::warning(format!("The link has {} characters, and chat or mail programs may truncate it. “headroom export plan” writes a file instead.", count(payload.len() as u64))));
     }
     let base_url = arguments.page.trim_end_matches('#');
-    Ok(Answer {
-        output: Output::File(format!("{base_url}#{payload}\n")),
-        messages,
-        status: 0,
-    })
+    Ok(Answer { output: Output::File(format!("{base_url}#{payload}\n")), messages, status: 0 })
 }
 
 /// Returns a warning if shortening the plan changes its status or the result of a check.
@@ -79,17 +72,9 @@ fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
             original.state != shortened.state
                 && !(original.state.is_acceptable() && shortened.state.is_acceptable())
         })?;
-        (
-            format!("{} check", original.key()),
-            original.state.label(),
-            shortened.state.label(),
-        )
+        (format!("{} check", original.key()), original.state.label(), shortened.state.label())
     } else {
-        (
-            "status".to_owned(),
-            original.label.as_str(),
-            shortened.label.as_str(),
-        )
+        ("status".to_owned(), original.label.as_str(), shortened.label.as_str())
     };
     let warning = format!(
         "The short link changes the {subject} from “{from}” to “{to}”, because it omits the current \

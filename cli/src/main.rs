@@ -103,10 +103,8 @@ fn main() -> ExitCode {
         Ok(Command::Assess(arguments)) if arguments.details => {
             progress::during(|| assess::run(&arguments))
         }
-        Ok(command) => progress::during(|| command.run()).map(|answer| Answer {
-            messages: answer::condense(answer.messages),
-            ..answer
-        }),
+        Ok(command) => progress::during(|| command.run())
+            .map(|answer| Answer { messages: answer::condense(answer.messages), ..answer }),
     };
     terminal::print(result.unwrap_or_else(Answer::refused))
 }

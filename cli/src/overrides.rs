@@ -25,14 +25,8 @@ pub struct Overrides {
 /// Parses `KEY=VALUE`. A time may have any unit, as in `operations.windowMinutes=4h`.
 pub fn assignment(text: &str) -> Result<Assignment, String> {
     let (key, value) = text.split_once('=').unwrap_or_default();
-    let units = [
-        ("Seconds", 1_000),
-        ("Minutes", 60_000),
-        ("Hours", 3_600_000),
-    ];
-    let unit = units
-        .into_iter()
-        .find(|(suffix, _)| key.trim().ends_with(suffix));
+    let units = [("Seconds", 1_000), ("Minutes", 60_000), ("Hours", 3_600_000)];
+    let unit = units.into_iter().find(|(suffix, _)| key.trim().ends_with(suffix));
     match (unit, crate::quantity::duration(value)) {
         (Some((_, unit)), Ok(time)) if time.as_millis() % unit == 0 => {
             Assignment::parse(&format!("{key}={}", time.as_millis() / unit))
@@ -51,12 +45,10 @@ pub fn platform_or_version(key: &str) -> Result<(&'static str, PlatformId), Stri
     if let Some(version) = PlatformVersion::from_key(key) {
         return Ok((version.key(), version.base()));
     }
-    platform(key)
-        .map(|id| (id.facts().key, id))
-        .map_err(|error| {
-            let versions: Vec<&str> = PlatformVersion::all().map(PlatformVersion::key).collect();
-            format!("{error} Further versions: {}.", versions.join(", "))
-        })
+    platform(key).map(|id| (id.facts().key, id)).map_err(|error| {
+        let versions: Vec<&str> = PlatformVersion::all().map(PlatformVersion::key).collect();
+        format!("{error} Further versions: {}.", versions.join(", "))
+    })
 }
 
 impl Overrides {

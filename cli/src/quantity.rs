@@ -85,9 +85,7 @@ fn check_sign_and_unit(text: &str, [unit, other_unit]: [&str; 2]) -> Result<(), 
         return Err(NOT_POSITIVE.to_owned());
     }
     if is_bare {
-        return Err(format!(
-            "The unit is missing. Enter {text}{unit} or {text}{other_unit}."
-        ));
+        return Err(format!("The unit is missing. Enter {text}{unit} or {text}{other_unit}."));
     }
     Ok(())
 }

@@ -66,10 +66,7 @@ fn render_reference() -> String {
 
 /// The example commands in the help of a subcommand.
 fn examples(command: &clap::Command) -> String {
-    let help = command
-        .get_after_help()
-        .expect("a command has examples")
-        .to_string();
+    let help = command.get_after_help().expect("a command has examples").to_string();
     let lines = help.lines().map(str::trim);
     let examples = lines.filter(|line| line.starts_with("headroom "));
     examples.map(|line| format!("{line}\n")).collect()
@@ -81,10 +78,8 @@ fn description(argument: &Arg) -> String {
     let mut sentences = vec![help.to_string()];
     if argument.get_action().takes_values() {
         let values = argument.get_possible_values();
-        let values: Vec<String> = values
-            .iter()
-            .map(|value| format!("`{}`", value.get_name()))
-            .collect();
+        let values: Vec<String> =
+            values.iter().map(|value| format!("`{}`", value.get_name())).collect();
         if !values.is_empty() {
             sentences.push(format!("Values: {}", values.join(", ")));
         }

@@ -93,11 +93,7 @@ fn create(path: &Path, old: Option<&Metadata>) -> io::Result<File> {
     let Some(old) = old else {
         return File::create_new(path);
     };
-    let file = File::options()
-        .write(true)
-        .create_new(true)
-        .mode(0o600)
-        .open(path)?;
+    let file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
     // Only root can change the owner, and some file systems have neither owners nor modes.
     let _ = fchown(&file, None, Some(old.gid()));
     let _ = fchown(&file, Some(old.uid()), None);
@@ -114,10 +110,7 @@ fn create(path: &Path, _old: Option<&Metadata>) -> io::Result<File> {
 /// Whether writing to `path` would replace one of the input files.
 pub fn is_input(path: &Path, inputs: &[PathBuf]) -> bool {
     let target = path.canonicalize().ok().filter(|target| target.is_file());
-    target.is_some()
-        && inputs
-            .iter()
-            .any(|input| input.canonicalize().ok() == target)
+    target.is_some() && inputs.iter().any(|input| input.canonicalize().ok() == target)
 }
 
 /// Fails if writing to `path` would replace one of the input files.
@@ -142,9 +135,6 @@ pub fn protect_inputs_except_plan(path: &Path, inputs: &[PathBuf]) -> Result<(),
 
 /// The decoded content of a regular file.
 pub fn read_text(path: &Path) -> Option<String> {
-    let bytes = path
-        .is_file()
-        .then(|| crate::input::read_bytes(path))?
-        .ok()?;
+    let bytes = path.is_file().then(|| crate::input::read_bytes(path))?.ok()?;
     Some(decode_text(&bytes).ok()?.text)
 }

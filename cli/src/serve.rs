@@ -104,12 +104,7 @@ mod page {
                     header("X-Content-Type-Options", "nosniff"),
                 ];
                 let response = Response::from_data(file.data);
-                request.respond(
-                    headers
-                        .into_iter()
-                        .flatten()
-                        .fold(response, Response::with_header),
-                )
+                request.respond(headers.into_iter().flatten().fold(response, Response::with_header))
             }
         };
     }

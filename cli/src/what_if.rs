@@ -89,47 +89,27 @@ fn parse_size_triple<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, 
         return Err(format!("Enter three values, such as {example}."));
     };
     let mib = u32::try_from(quantity::memory(memory)?.kib().div_ceil(1024));
-    Ok((
-        subject,
-        mib.map_err(|_| "The memory is too large.")?,
-        quantity::count(cpus)?,
-    ))
+    Ok((subject, mib.map_err(|_| "The memory is too large.")?, quantity::count(cpus)?))
 }
 
 fn parse_add_vms(text: &str) -> Result<Change, String> {
     let (count, memory_mib, vcpus) = parse_size_triple(text, "5,16GiB,4")?;
-    Ok(Change::AddVms {
-        count: quantity::count(count)?,
-        memory_mib,
-        vcpus,
-    })
+    Ok(Change::AddVms { count: quantity::count(count)?, memory_mib, vcpus })
 }
 
 fn parse_resize_vm(text: &str) -> Result<Change, String> {
     let (vm, memory_mib, vcpus) = parse_size_triple(text, "db1,64GiB,8")?;
-    Ok(Change::ResizeVm {
-        vm: vm.to_owned(),
-        memory_mib,
-        vcpus,
-    })
+    Ok(Change::ResizeVm { vm: vm.to_owned(), memory_mib, vcpus })
 }
 
 fn parse_add_hosts(text: &str) -> Result<Change, String> {
     let (count, memory_mib, cores) = parse_size_triple(text, "1,512GiB,32")?;
-    Ok(Change::AddHosts {
-        count: quantity::count(count)?,
-        memory_mib,
-        cores,
-    })
+    Ok(Change::AddHosts { count: quantity::count(count)?, memory_mib, cores })
 }
 
 fn parse_resize_host(text: &str) -> Result<Change, String> {
     let (host, memory_mib, cores) = parse_size_triple(text, "node1,1TiB,32")?;
-    Ok(Change::ResizeHost {
-        host: host.to_owned(),
-        memory_mib,
-        cores,
-    })
+    Ok(Change::ResizeHost { host: host.to_owned(), memory_mib, cores })
 }
 
 impl Arguments {
@@ -137,40 +117,19 @@ impl Arguments {
     fn all_changes(&self) -> Result<Vec<Change>, Refusal> {
         let mut changes = Vec::new();
         for file in &self.changes {
-            let text = format::import::decode_text(&input::read_bytes(file)?)
-                .map_err(refusal)?
-                .text;
+            let text =
+                format::import::decode_text(&input::read_bytes(file)?).map_err(refusal)?.text;
             changes.extend(format::what_if::changes(&text).map_err(refusal)?);
         }
         changes.extend(
-            [
-                &self.add_hosts,
-                &self.resize_host,
-                &self.resize_vm,
-                &self.add_vms,
-            ]
-            .into_iter()
-            .flatten()
-            .cloned(),
+            [&self.add_hosts, &self.resize_host, &self.resize_vm, &self.add_vms]
+                .into_iter()
+                .flatten()
+                .cloned(),
         );
-        changes.extend(
-            self.remove_vm
-                .iter()
-                .cloned()
-                .map(|vm| Change::RemoveVm { vm }),
-        );
-        changes.extend(
-            self.drain
-                .iter()
-                .cloned()
-                .map(|host| Change::Drain { host }),
-        );
-        changes.extend(
-            self.retire
-                .iter()
-                .cloned()
-                .map(|host| Change::Retire { host }),
-        );
+        changes.extend(self.remove_vm.iter().cloned().map(|vm| Change::RemoveVm { vm }));
+        changes.extend(self.drain.iter().cloned().map(|host| Change::Drain { host }));
+        changes.extend(self.retire.iter().cloned().map(|host| Change::Retire { host }));
         changes.extend(self.fail.iter().cloned().map(|host| Change::Fail { host }));
         if changes.is_empty() && self.changes.is_empty() {
             return Err(Message::error(
@@ -194,14 +153,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     }
     if arguments.script.is_some() && arguments.script == arguments.save {
         return Err(
-            Message::error("--save and --script name the same file. Choose two files.").into(),
+            Message::error("--save and --script name the same file. Choose two files.").into()
         );
     }
-    let opened = clusters::find_one(
-        &arguments.files,
-        arguments.cluster.as_deref(),
-        &arguments.overrides,
-    )?;
+    let opened =
+        clusters::find_one(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
     let result = what_if(&opened.plan, &changes, Effort::thorough(&opened.plan));
@@ -223,9 +179,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         }
     }
     let mut unmet = None;
-    if let Some(failures) = arguments
-        .require
-        .or(arguments.strict.then_some(result.after.cluster.failures))
+    if let Some(failures) =
+        arguments.require.or(arguments.strict.then_some(result.after.cluster.failures))
     {
         if result.is_possible() {
             let requirement =
@@ -233,10 +188,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             messages.extend(requirement.caveat());
             unmet = requirement.unmet();
         } else {
-            unmet = Some(Message::requirement(
-                false,
-                "not met. No way to make the changes was found.",
-            ));
+            unmet =
+                Some(Message::requirement(false, "not met. No way to make the changes was found."));
         }
     }
     let status = match &unmet {
@@ -250,11 +203,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     } else {
         Output::Text(build_outline(&result, arguments))
     };
-    Ok(Answer {
-        output,
-        messages,
-        status,
-    })
+    Ok(Answer { output, messages, status })
 }
 
 fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {

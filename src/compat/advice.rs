@@ -14,10 +14,7 @@ pub mod change {
     #[doc(hidden)]
     #[deprecated = "use `headroom::advice::change::with_hosts`"]
     pub fn with_host_of(plan: &Plan, template: &HostGroup, memory: Memory) -> Plan {
-        let host = HostGroup {
-            memory,
-            ..template.clone()
-        };
+        let host = HostGroup { memory, ..template.clone() };
         with_hosts(plan, &host, 1)
     }
 }

@@ -77,10 +77,7 @@ pub fn words<T>(options: &[(T, Choice)]) -> Vec<Choice> {
 
 /// Looks up the key of a value.
 pub fn key_of<T: PartialEq>(value: T, options: &[(T, Choice)]) -> &'static str {
-    options
-        .iter()
-        .find(|(candidate, _)| *candidate == value)
-        .map_or("", |(_, (key, _))| key)
+    options.iter().find(|(candidate, _)| *candidate == value).map_or("", |(_, (key, _))| key)
 }
 
 /// Reads the key of a yes-or-no field.

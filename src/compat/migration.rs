@@ -64,11 +64,7 @@ pub mod band {
     #[deprecated = "use `headroom::migration::ranges::RangeSampler`"]
     pub fn of(plan: &Plan, group: &VmGroup) -> (Option<MigrationRanges>, Option<Range>, Range) {
         let environment = Environment::from_plan(plan);
-        (
-            live(&environment, group),
-            quick(&environment, group),
-            range(plan, group),
-        )
+        (live(&environment, group), quick(&environment, group), range(plan, group))
     }
 }
 
@@ -178,10 +174,7 @@ pub mod workload {
     });
 
     fn profile(id: WorkloadProfile) -> Profile {
-        let workload = Workload {
-            profile: id,
-            ..Workload::default()
-        };
+        let workload = Workload { profile: id, ..Workload::default() };
         // With 10,000 KiB in use, the working set in KiB equals its share in hundredths of a
         // percent.
         let defaults = WorkloadInForce::of(&workload, Memory::from_kib(10_000));
@@ -190,11 +183,7 @@ pub mod workload {
             name: id.word().label,
             pattern: defaults.pattern,
             dirty_rate: fact(defaults.dirty_rate),
-            working_set: fact(
-                defaults
-                    .working_set
-                    .map(|set| Percent::from_hundredths(set.kib())),
-            ),
+            working_set: fact(defaults.working_set.map(|set| Percent::from_hundredths(set.kib()))),
             boot: fact(defaults.boot),
         }
     }
@@ -204,11 +193,7 @@ pub mod workload {
             Origin::Default { source, verified } => (source, verified),
             Origin::Pinned => ("specified in the plan", true),
         };
-        Fact {
-            value,
-            source,
-            verified,
-        }
+        Fact { value, source, verified }
     }
 
     impl Profile {

@@ -29,22 +29,18 @@ impl Voting {
     /// Whether quorum survives `failures` simultaneous host failures that follow `earlier_failures`
     /// sequential ones.
     pub fn survives(self, earlier_failures: u32, failures: u32) -> bool {
-        self.to_inner().survives(
-            LostVotes::from_hosts(earlier_failures),
-            LostVotes::from_hosts(failures),
-        )
+        self.to_inner()
+            .survives(LostVotes::from_hosts(earlier_failures), LostVotes::from_hosts(failures))
     }
 
     /// Like [`Voting::survives`], but distinguishes the case in which quorum has an even chance.
     pub fn chance(self, earlier_failures: u32, failures: u32) -> Chance {
-        self.to_inner()
-            .chance(LostVotes::from_hosts(earlier_failures), failures)
+        self.to_inner().chance(LostVotes::from_hosts(earlier_failures), failures)
     }
 
     /// Whether quorum survives if the witness fails together with `failures` hosts.
     pub fn survives_without_witness(self, failures: u32) -> bool {
-        self.to_inner()
-            .survives_without_witness(LostVotes::from_hosts(0), failures)
+        self.to_inner().survives_without_witness(LostVotes::from_hosts(0), failures)
     }
 
     fn to_inner(self) -> quorum::Voting {
@@ -99,19 +95,7 @@ impl Quorum {
     }
 
     fn wrap(inner: quorum::Quorum) -> Quorum {
-        let quorum::Voting {
-            hosts,
-            rule,
-            witness,
-            ..
-        } = inner.voting;
-        Quorum {
-            voting: Voting {
-                hosts,
-                rule,
-                witness,
-            },
-            inner,
-        }
+        let quorum::Voting { hosts, rule, witness, .. } = inner.voting;
+        Quorum { voting: Voting { hosts, rule, witness }, inner }
     }
 }

@@ -44,9 +44,7 @@ pub mod levels {
     #[doc(hidden)]
     #[deprecated = "use `headroom::assess::Answers::tolerated`"]
     pub fn tolerated(levels: &[Level]) -> Option<u32> {
-        let survived = levels
-            .iter()
-            .take_while(|level| level.verdict == Verdict::Survives);
+        let survived = levels.iter().take_while(|level| level.verdict == Verdict::Survives);
         survived.last().map(|level| level.failures)
     }
 }

@@ -94,10 +94,7 @@ fn finish_preview(draft: Draft) -> Preview {
     if let Some(slots) = draft.slots {
         add_slot_comparison(&mut preview.outcome, &slots);
     }
-    preview
-        .outcome
-        .blocks
-        .splice(..0, draft.note.map(Block::Note));
+    preview.outcome.blocks.splice(..0, draft.note.map(Block::Note));
     preview
 }
 
@@ -111,9 +108,7 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
         return;
     };
     let comparisons = compare(&reported.plan, &answers);
-    let Some(slots) = comparisons
-        .iter()
-        .find(|comparison| comparison.rule.key == "vsphere-slots")
+    let Some(slots) = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots")
     else {
         return;
     };
@@ -124,18 +119,11 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
     let table = Table::new(
         "vSphere HA slots according to vCenter and Headroom",
         ["Cluster", "vCenter", "Headroom, same rule"],
-        [vec![
-            reported.cluster.clone(),
-            reported.figures.clone(),
-            computed_level,
-        ]],
+        [vec![reported.cluster.clone(), reported.figures.clone(), computed_level]],
     );
     let tables = calculation_tables(&answers.cluster, slots);
     let details = tables.into_iter().map(Block::Table).collect();
-    let blocks = [
-        Block::Table(table),
-        Block::details("Slot calculation for this plan", details),
-    ];
+    let blocks = [Block::Table(table), Block::details("Slot calculation for this plan", details)];
     let position = reported.position.min(outcome.blocks.len());
     outcome.blocks.splice(position..position, blocks);
 }

@@ -57,11 +57,7 @@ pub fn migrations(text: &str) -> Vec<LoggedMigration> {
     }
     parser.finish_migration();
     parser.pair_events();
-    let LogParser {
-        mut completed,
-        names,
-        ..
-    } = parser;
+    let LogParser { mut completed, names, .. } = parser;
     for migration in &mut completed {
         if let Some((_, name)) = names.iter().find(|(id, _)| *id == migration.vm) {
             migration.vm.clone_from(name);
@@ -173,17 +169,10 @@ impl LogParser {
         if std::mem::take(&mut self.has_untimed_disks) {
             (migration.total, migration.setup, migration.copying) = (None, None, None);
         }
-        (
-            self.copy_start,
-            self.task_start,
-            self.disk_start,
-            self.is_in_vmotion,
-        ) = (None, None, None, false);
+        (self.copy_start, self.task_start, self.disk_start, self.is_in_vmotion) =
+            (None, None, None, false);
         let LoggedMigration { vm, .. } = &migration;
-        let empty = LoggedMigration {
-            vm: vm.clone(),
-            ..LoggedMigration::default()
-        };
+        let empty = LoggedMigration { vm: vm.clone(), ..LoggedMigration::default() };
         if std::mem::take(&mut self.is_complete) && migration != empty {
             self.completed.push(migration);
         }
@@ -236,10 +225,7 @@ impl LogParser {
         } else if PROXMOX_FAILURES.iter().any(|marker| line.contains(marker)) {
             self.is_complete = false;
             self.finish_migration();
-        } else if COPY_START_MARKERS
-            .iter()
-            .any(|marker| line.contains(marker))
-        {
+        } else if COPY_START_MARKERS.iter().any(|marker| line.contains(marker)) {
             self.copy_start = times_of_day(line).next();
         } else if line.contains("migration status: active (") {
             // Up to version 6: “(transferred 238587094, remaining 4045824000), total 4312604672)”.
@@ -252,9 +238,7 @@ impl LogParser {
             // Progress lines have “4.4 GiB of 8.0 GiB VM-state”. The final line has only the amount
             // sent.
             let sizes = rest.split(" VM-state").next().unwrap_or_default();
-            let mut sizes = sizes
-                .split(" of ")
-                .map(|size| parse_memory(size, Memory::ZERO).ok());
+            let mut sizes = sizes.split(" of ").map(|size| parse_memory(size, Memory::ZERO).ok());
             self.current.sent = sizes.next().flatten().or(self.current.sent);
             self.current.memory = sizes.next().flatten().or(self.current.memory);
             self.update_copy_time(times_of_day(line).next());
@@ -264,12 +248,8 @@ impl LogParser {
             self.is_complete = true;
         } else if let Some(rest) = text_after(line, "migration finished successfully (duration ") {
             // `rest` has hours, minutes and seconds, as in “00:00:18)”.
-            let parts = rest
-                .split([':', ')'])
-                .map_while(|part| part.parse::<u64>().ok());
-            let total = parts.fold(0u64, |sum, part| {
-                sum.saturating_mul(60).saturating_add(part)
-            });
+            let parts = rest.split([':', ')']).map_while(|part| part.parse::<u64>().ok());
+            let total = parts.fold(0u64, |sum, part| sum.saturating_mul(60).saturating_add(part));
             self.current.total = Some(Duration::from_secs(total));
             self.is_complete = true;
             self.finish_migration();
@@ -278,13 +258,8 @@ impl LogParser {
 
     /// Extends the copy time to `now`, the time of day of a progress line.
     fn update_copy_time(&mut self, now: Option<f64>) {
-        let copying = self
-            .copy_start
-            .zip(now)
-            .map(|(copy_start, now)| elapsed(copy_start, now));
-        self.current.copying = copying
-            .filter(|time| !time.is_zero())
-            .or(self.current.copying);
+        let copying = self.copy_start.zip(now).map(|(copy_start, now)| elapsed(copy_start, now));
+        self.current.copying = copying.filter(|time| !time.is_zero()).or(self.current.copying);
     }
 
     fn read_libvirt(&mut self, line: &str) {
@@ -314,10 +289,7 @@ impl LogParser {
                 // replaces this estimate if the job has a plausible bandwidth.
                 let [setup, downtime] =
                     [self.current.setup, self.current.downtime].map(Option::unwrap_or_default);
-                let copying = self
-                    .current
-                    .total
-                    .and_then(|total| total.checked_sub(setup));
+                let copying = self.current.total.and_then(|total| total.checked_sub(setup));
                 self.current.copying = copying.and_then(|time| time.checked_sub(downtime));
             }
             _ => {}
@@ -361,10 +333,7 @@ impl LogParser {
                 > Some(Memory::ZERO);
         } else if line.contains("Migration operation has completed") && self.current.vm == instance
         {
-            self.current.total = self
-                .task_start
-                .zip(now)
-                .map(|(start, end)| elapsed(start, end));
+            self.current.total = self.task_start.zip(now).map(|(start, end)| elapsed(start, end));
             self.is_complete = true;
             self.finish_migration();
         }
@@ -420,12 +389,7 @@ impl LogParser {
     }
 
     fn push_completed(&mut self, vm: String, total: Option<Duration>, downtime: Option<Duration>) {
-        self.completed.push(LoggedMigration {
-            vm,
-            total,
-            downtime,
-            ..LoggedMigration::default()
-        });
+        self.completed.push(LoggedMigration { vm, total, downtime, ..LoggedMigration::default() });
     }
 }
 
@@ -446,15 +410,10 @@ fn find_pairs(
     newest_first: bool,
 ) -> Vec<(usize, Option<Duration>)> {
     let pair = |window: &[usize]| {
-        let (start_index, end_index) = (
-            window[usize::from(newest_first)],
-            window[usize::from(!newest_first)],
-        );
+        let (start_index, end_index) =
+            (window[usize::from(newest_first)], window[usize::from(!newest_first)]);
         let (begin, end) = (&events[start_index], &events[end_index]);
-        let total = begin
-            .time
-            .zip(end.time)
-            .map(|(begin, end)| elapsed(begin, end));
+        let total = begin.time.zip(end.time).map(|(begin, end)| elapsed(begin, end));
         let is_pair = !begin.is_end && end.is_end && total.is_none_or(|total| total < MAX_DURATION);
         is_pair.then_some((end_index, total))
     };
@@ -466,13 +425,7 @@ fn find_pairs(
 fn parse_vm_name(line: &str) -> Option<(String, String)> {
     let is_table = line.starts_with('|');
     let mut cells = line
-        .split(|c: char| {
-            if is_table {
-                c == '|'
-            } else {
-                c.is_whitespace()
-            }
-        })
+        .split(|c: char| if is_table { c == '|' } else { c.is_whitespace() })
         .map(str::trim)
         .filter(|cell| !cell.is_empty());
     let (id, name, state) = (cells.next()?, cells.next()?, cells.next()?);
@@ -493,11 +446,7 @@ type ParsedEvent<'a> = (&'a str, bool, Option<Duration>);
 fn parse_hyper_v_event(line: &str) -> Option<ParsedEvent<'_>> {
     let quotes = ['\'', '"', '‘', '’', '“', '”'];
     let (before, rest) = line.split_once(" the live migration of virtual machine ")?;
-    let vm = rest
-        .trim_start()
-        .trim_start_matches(quotes)
-        .split(quotes)
-        .next()?;
+    let vm = rest.trim_start().trim_start_matches(quotes).split(quotes).next()?;
     let downtime = text_after(rest, "blackout time of ").and_then(parse_duration);
     let is_begin = before.ends_with("initiated");
     (is_begin || downtime.is_some()).then_some((vm, !is_begin, downtime))
@@ -514,16 +463,8 @@ fn parse_vcenter_event(line: &str) -> Option<ParsedEvent<'_>> {
     ];
     let vm_name =
         |(prefix, suffix): &(&str, &str)| Some(text_after(line, prefix)?.split_once(suffix)?.0);
-    let begin = start_patterns
-        .iter()
-        .find_map(vm_name)
-        .map(|vm| (vm, false, None));
-    begin.or_else(|| {
-        end_patterns
-            .iter()
-            .find_map(vm_name)
-            .map(|vm| (vm, true, None))
-    })
+    let begin = start_patterns.iter().find_map(vm_name).map(|vm| (vm, false, None));
+    begin.or_else(|| end_patterns.iter().find_map(vm_name).map(|vm| (vm, true, None)))
 }
 
 /// The VM and the duration of a completed migration in vCenter's list of tasks.
@@ -552,9 +493,7 @@ fn elapsed(begin: f64, end: f64) -> Duration {
 /// Every time in a line, such as “10:00:04” or “10:00:04 PM”, in seconds since midnight.
 fn times_of_day(line: &str) -> impl Iterator<Item = f64> {
     // `T` and `Z` delimit an ISO 8601 time. U+202F is a narrow space that may precede AM or PM.
-    let mut words = line
-        .split([' ', ',', '"', 'T', 'Z', '\t', ';', '\u{202f}'])
-        .peekable();
+    let mut words = line.split([' ', ',', '"', 'T', 'Z', '\t', ';', '\u{202f}']).peekable();
     std::iter::from_fn(move || {
         loop {
             let time = words.next()?.split(':').map(str::parse::<f64>);
@@ -595,9 +534,5 @@ fn parse_duration(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(end.unwrap_or(text.len()));
     let number = read_decimal(number.trim_end_matches(['.', ',']))?.to_f64();
     let is_milliseconds = first_word(unit).to_ascii_lowercase().starts_with('m');
-    Some(seconds(if is_milliseconds {
-        number / 1e3
-    } else {
-        number
-    }))
+    Some(seconds(if is_milliseconds { number / 1e3 } else { number }))
 }

@@ -61,10 +61,7 @@ impl JsonSchema for ExportKind {
 
 /// What the functions throw when an input cannot be read: an `Error` with a code.
 #[derive(JsonSchema)]
-#[allow(
-    dead_code,
-    reason = "only its schema is read: what is thrown is made by JavaScript"
-)]
+#[allow(dead_code, reason = "only its schema is read: what is thrown is made by JavaScript")]
 struct HeadroomError {
     /// Always `Error`.
     name: String,

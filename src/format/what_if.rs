@@ -26,12 +26,8 @@ pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
     let json = json.trim_start_matches('\u{feff}');
     // Only the first attempt's error has a line and column.
     let parsed = serde_json::from_str(json).or_else(|error| with_whole_numbers(json).ok_or(error));
-    let changes = parsed.map(|changes| {
-        changes
-            .into_iter()
-            .map(ClusterChange::into_change)
-            .collect()
-    });
+    let changes =
+        parsed.map(|changes| changes.into_iter().map(ClusterChange::into_change).collect());
     changes.map_err(|error| {
         Problem::error(
             code::INVALID_CHANGE,
@@ -46,10 +42,7 @@ pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
 fn with_whole_numbers(json: &str) -> Option<Vec<ClusterChange>> {
     let mut changes: Vec<Map<String, Value>> = serde_json::from_str(json).ok()?;
     for value in changes.iter_mut().flat_map(Map::values_mut) {
-        if let Some(number) = value
-            .as_f64()
-            .filter(|number| f64::from(*number as u32) == *number)
-        {
+        if let Some(number) = value.as_f64().filter(|number| f64::from(*number as u32) == *number) {
             *value = (number as u32).into();
         }
     }
@@ -58,11 +51,7 @@ fn with_whole_numbers(json: &str) -> Option<Vec<ClusterChange>> {
 
 /// The result of some changes.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "WhatIfResult")
-)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "WhatIfResult"))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct WhatIfResult<Plan> {
@@ -124,37 +113,24 @@ pub struct WhatIfStep {
 
 fn steps(steps: &Steps) -> impl Iterator<Item = WhatIfStep> {
     let cluster = &steps.answers.cluster;
-    steps
-        .moves
-        .steps
-        .iter()
-        .enumerate()
-        .map(|(position, step)| WhatIfStep {
-            automatic: position >= steps.single_and_automatic().0.len(),
-            action: match step.time.way {
-                MoveMethod::Live => "migrate",
-                MoveMethod::Start => "start",
-                _ => "move-with-downtime",
-            },
-            vms: cluster
-                .unit(step.unit)
-                .vms
-                .iter()
-                .map(|vm| cluster.vm_name(*vm))
-                .collect(),
-            from: (step.time.way != MoveMethod::Start).then(|| cluster.host_name(step.from)),
-            to: cluster.host_name(step.to),
-            seconds: step.time.total.map(Number::seconds),
-        })
+    steps.moves.steps.iter().enumerate().map(|(position, step)| WhatIfStep {
+        automatic: position >= steps.single_and_automatic().0.len(),
+        action: match step.time.way {
+            MoveMethod::Live => "migrate",
+            MoveMethod::Start => "start",
+            _ => "move-with-downtime",
+        },
+        vms: cluster.unit(step.unit).vms.iter().map(|vm| cluster.vm_name(*vm)).collect(),
+        from: (step.time.way != MoveMethod::Start).then(|| cluster.host_name(step.from)),
+        to: cluster.host_name(step.to),
+        seconds: step.time.total.map(Number::seconds),
+    })
 }
 
 /// Converts the result of a what-if to its serializable form.
 pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
     let placed = |vms: &[(String, String)]| {
-        vms.iter()
-            .cloned()
-            .map(|(vm, host)| PlacedVm { vm, host })
-            .collect()
+        vms.iter().cloned().map(|(vm, host)| PlacedVm { vm, host }).collect()
     };
     let [before, after] = result.tolerances();
     WhatIfResult {
@@ -171,10 +147,7 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
         headline: headline(result),
         before: Summary::with_tolerance(&result.before, &before),
         after: Summary::with_tolerance(&result.after, &after),
-        status_during_reboot: result
-            .during_reboot
-            .as_ref()
-            .map(|summary| summary.status.key()),
+        status_during_reboot: result.during_reboot.as_ref().map(|summary| summary.status.key()),
         restarted: placed(&result.restarted),
         rebooted: rebooted_vms(result),
         steps: result.steps.iter().flat_map(steps).collect(),

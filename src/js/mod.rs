@@ -111,9 +111,7 @@ pub fn what_if(
 ) -> Result<JsValue, JsValue> {
     let (plan, changes) = (values::plan(plan)?, values::changes(changes)?);
     let result = crate::what_if::what_if(&plan, &changes, Effort::thorough(&plan));
-    values::object(&crate::format::what_if::serializable(
-        &result.map_err(values::error)?,
-    ))
+    values::object(&crate::format::what_if::serializable(&result.map_err(values::error)?))
 }
 
 /// Counts the hosts that a new cluster needs for the VMs of one or more plans.

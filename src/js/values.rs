@@ -64,10 +64,7 @@ pub fn text(value: &JsValue) -> Result<String, JsValue> {
 
 /// One file, or an array of files and plans.
 pub fn files(value: &JsValue) -> Result<Vec<File>, JsValue> {
-    let file = |name, bytes| File {
-        name,
-        content: Content::Bytes(bytes),
-    };
+    let file = |name, bytes| File { name, content: Content::Bytes(bytes) };
     let Some(array) = value.dyn_ref::<js_sys::Array>() else {
         return Ok(vec![file(String::new(), bytes(value)?)]);
     };
@@ -154,10 +151,5 @@ fn reject_non_json(key: JsValue, value: JsValue) -> Result<JsValue, JsValue> {
 }
 
 fn conversion_error(cause: &str, action: &str) -> JsValue {
-    error(Problem::error(
-        code::UNREADABLE_DOCUMENT,
-        Place::Text,
-        cause.to_owned(),
-        action,
-    ))
+    error(Problem::error(code::UNREADABLE_DOCUMENT, Place::Text, cause.to_owned(), action))
 }

@@ -67,12 +67,10 @@ fn stated_tolerances(text: &str) -> Vec<(u32, bool)> {
 
 /// The numbers in a text that contradict `tolerated`.
 fn incorrect_tolerances(text: &str, tolerated: Option<u32>) -> impl Iterator<Item = u32> {
-    let incorrect = stated_tolerances(text)
-        .into_iter()
-        .filter(move |(stated, may_exceed)| {
-            let is_correct = Some(*stated) == tolerated || *may_exceed && Some(*stated) > tolerated;
-            !is_correct
-        });
+    let incorrect = stated_tolerances(text).into_iter().filter(move |(stated, may_exceed)| {
+        let is_correct = Some(*stated) == tolerated || *may_exceed && Some(*stated) > tolerated;
+        !is_correct
+    });
     incorrect.map(|(stated, _)| stated)
 }
 
@@ -106,12 +104,8 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
         let file = exported(plan, kind, EFFORT)?;
         Some((*kind, file.text))
     });
-    for (output_name, text) in [
-        ("the command", cli_text),
-        ("the comparison", comparison_text),
-    ]
-    .into_iter()
-    .chain(files)
+    for (output_name, text) in
+        [("the command", cli_text), ("the comparison", comparison_text)].into_iter().chain(files)
     {
         let incorrect = incorrect_tolerances(&text, tolerated);
         violations.extend(incorrect.map(|stated| {
@@ -119,9 +113,8 @@ fn inconsistencies(name: &str, plan: &Plan, kinds: &[(&str, &str)]) -> Vec<Strin
         }));
     }
     let headline = answers.summary().headline;
-    let promised = headline
-        .strip_prefix("Any ")
-        .and_then(|rest| rest.split(' ').next()?.parse::<u32>().ok());
+    let promised =
+        headline.strip_prefix("Any ").and_then(|rest| rest.split(' ').next()?.parse::<u32>().ok());
     if promised > tolerated {
         violations.push(format!("{name}: “{headline}”, the answer is {tolerated:?}"));
     }
@@ -135,12 +128,8 @@ fn json_inconsistency(name: &str, answers: &Answers) -> Option<String> {
     let capacity = FailoverCapacity::from_answers(answers, &Options::default(), EFFORT);
     let json = serde_json::to_value(capacity).unwrap();
     let levels = json["levels"].as_array().unwrap();
-    let survived = levels
-        .iter()
-        .take_while(|level| level["verdict"] == "survives");
-    let max_survived = survived
-        .last()
-        .map_or(Value::Null, |level| level["failures"].clone());
+    let survived = levels.iter().take_while(|level| level["verdict"] == "survives");
+    let max_survived = survived.last().map_or(Value::Null, |level| level["failures"].clone());
     let levels_agree = levels.iter().all(|level| {
         // These JSON fields are the results for capacity, quorum and storage.
         let results = ["room", "votes", "data"].map(|field| level[field].as_str().unwrap());
@@ -153,9 +142,7 @@ fn json_inconsistency(name: &str, answers: &Answers) -> Option<String> {
 /// The plans of all scenarios, with their names.
 fn scenarios() -> Vec<(String, Plan)> {
     let scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scenarios");
-    let folders = fs::read_dir(scenarios)
-        .unwrap()
-        .map(|entry| entry.unwrap().path());
+    let folders = fs::read_dir(scenarios).unwrap().map(|entry| entry.unwrap().path());
     let plans = folders.filter_map(|folder| {
         let text = fs::read_to_string(folder.join("plan.json")).unwrap_or_default();
         let name = folder.file_name()?.to_string_lossy().into_owned();
@@ -173,10 +160,8 @@ fn edge_case_plans(count: u64) -> impl Iterator<Item = (String, Plan)> {
 #[test]
 fn all_outputs_agree_on_tolerated_failures() {
     // The first 40 random plans are checked with every export, and the other 260 with the report.
-    let fully_checked = scenarios()
-        .into_iter()
-        .chain(edge_case_plans(40))
-        .chain(quorum_or_storage_failures());
+    let fully_checked =
+        scenarios().into_iter().chain(edge_case_plans(40)).chain(quorum_or_storage_failures());
     let in_all_files =
         fully_checked.flat_map(|(name, plan)| inconsistencies(&name, &plan, kinds()));
     let report_only = edge_case_plans(300).skip(40);
@@ -283,10 +268,7 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let update = plan_rolling_update(plan, cluster, &answers.placement, EFFORT);
     for wave in &update.waves {
         let stays_up = quorum_and_storage.is_available_without(&wave.hosts);
-        check(
-            stays_up || wave.tolerates.is_none(),
-            "a patch stops the cluster",
-        );
+        check(stays_up || wave.tolerates.is_none(), "a patch stops the cluster");
         check(
             !(stops_at_target && cluster.failures > 0 && wave.is_proved()),
             "more failures are tolerated during a wave than with all hosts",
@@ -301,16 +283,12 @@ fn false_promises(plan: &Plan) -> Vec<String> {
             takeover: Some(takeover),
             ..Service::default()
         }];
-        for times in services(&with_service, answers, EFFORT)
-            .into_iter()
-            .flat_map(|service| service.times)
+        for times in
+            services(&with_service, answers, EFFORT).into_iter().flat_map(|service| service.times)
         {
             let mut hosts = cluster.hosts_in_service();
             let patch_stops = hosts.any(|host| !quorum_and_storage.is_available_without(&[host]));
-            check(
-                times.host_failure.is_err() || !has_fatal_host,
-                "a service outlives its cluster",
-            );
+            check(times.host_failure.is_err() || !has_fatal_host, "a service outlives its cluster");
             check(
                 times.stops_for_patch == patch_stops,
                 "a service does not notice a patch that stops its cluster",
@@ -322,12 +300,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     let row = FleetCluster::from_assessment("", plan, &assessment);
     let has_capacity = !matches!(answers.planned, Answer::Impossible(_));
     // The row counts the failures with which every check passes, so quorum and storage bound it.
-    let recovers = |failures| {
-        answers
-            .summary_for(plan, failures, Effort::thorough(plan))
-            .status
-            .recovers()
-    };
+    let recovers =
+        |failures| answers.summary_for(plan, failures, Effort::thorough(plan)).status.recovers();
     let count = row.survives.unwrap_or(0);
     check(
         (1..=count).all(|failures| {
@@ -341,15 +315,11 @@ fn false_promises(plan: &Plan) -> Vec<String> {
     );
     // The restart table.
     let is_fatal = |unit: &&headroom::cluster::FailureUnit| {
-        answers
-            .fail_unit_in(&answers.placement, unit, EFFORT)
-            .stops()
+        answers.fail_unit_in(&answers.placement, unit, EFFORT).stops()
     };
     let fatal_units = cluster.failure_units.iter().filter(is_fatal).count();
     let restart_rows = restarts::table(answers, &answers.placement, EFFORT);
-    let stopped_rows = restart_rows
-        .iter()
-        .filter(|row| row.what.ends_with("the cluster stops"));
+    let stopped_rows = restart_rows.iter().filter(|row| row.what.ends_with("the cluster stops"));
     check(
         (stopped_rows.count() > 0) == (fatal_units > 0 && !cluster.units.is_empty()),
         "the restart table omits that the cluster stops",
@@ -377,10 +347,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
 
 #[test]
 fn no_result_ignores_quorum_or_storage_failure() {
-    let plans = quorum_or_storage_failures()
-        .into_iter()
-        .chain(scenarios())
-        .chain(edge_case_plans(60));
+    let plans =
+        quorum_or_storage_failures().into_iter().chain(scenarios()).chain(edge_case_plans(60));
     let violations = plans.flat_map(|(name, plan)| {
         let messages = false_promises(&plan).into_iter();
         messages.map(move |message| format!("{name}: {message}"))
@@ -389,15 +357,7 @@ fn no_result_ignores_quorum_or_storage_failure() {
     assert!(violations.is_empty(), "{violations:#?}");
     // The search for fixes starts from the same result as the assessment.
     for (name, plan) in quorum_or_storage_failures() {
-        let baseline = recommend_actions(&plan, EFFORT)
-            .unwrap()
-            .now
-            .answers
-            .tolerated();
-        assert_eq!(
-            baseline,
-            assess(&plan, EFFORT).answers.unwrap().tolerated(),
-            "{name}"
-        );
+        let baseline = recommend_actions(&plan, EFFORT).unwrap().now.answers.tolerated();
+        assert_eq!(baseline, assess(&plan, EFFORT).answers.unwrap().tolerated(), "{name}");
     }
 }

@@ -17,24 +17,15 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
         let (wave, lane) = (&update.waves[0], update.schedule.lanes[0]);
         let result = what_if(
             &plan,
-            &[Change::Drain {
-                host: answers.cluster.host_name(lane.host),
-            }],
+            &[Change::Drain { host: answers.cluster.host_name(lane.host) }],
             Effort::THOROUGH,
         )
         .unwrap();
         let is_legal = answers.verdict_on(0) == headroom::survival::Verdict::Survives;
-        let Some(steps) = result
-            .steps
-            .filter(|_| answers.is_placement_known() && is_legal)
-        else {
+        let Some(steps) = result.steps.filter(|_| answers.is_placement_known() && is_legal) else {
             continue;
         };
-        assert_eq!(
-            steps.moves.leads_to(&steps.answers.cluster),
-            wave.placement,
-            "seed {seed}"
-        );
+        assert_eq!(steps.moves.leads_to(&steps.answers.cluster), wave.placement, "seed {seed}");
         assert_eq!(steps.moves.total, lane.empty, "seed {seed}");
     }
 }
@@ -42,10 +33,7 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
 #[test]
 fn the_window_moves_other_vms_instead_of_shutting_one_down() {
     let mut plan = Plan::empty("Fragmented", PlatformId::HyperV2022);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("h1", Memory::from_gib(128), 16)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(128), 16) });
     for (name, gib, host) in [("db", 96, "h1"), ("app", 40, "h2"), ("web", 40, "h3")] {
         let mut vm = VmGroup::new(name, Memory::from_gib(gib), 2);
         vm.current_hosts = vec![host.to_owned()];
@@ -53,21 +41,8 @@ fn the_window_moves_other_vms_instead_of_shutting_one_down() {
     }
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     let update = analysis.rolling_update().unwrap();
-    assert!(
-        update
-            .schedule
-            .steps
-            .iter()
-            .all(|step| step.way == MoveKind::Live)
-    );
-    assert_eq!(
-        update
-            .waves
-            .iter()
-            .map(|wave| wave.drain.single_moves.len())
-            .sum::<usize>(),
-        1
-    );
+    assert!(update.schedule.steps.iter().all(|step| step.way == MoveKind::Live));
+    assert_eq!(update.waves.iter().map(|wave| wave.drain.single_moves.len()).sum::<usize>(), 1);
 }
 
 #[test]
@@ -78,29 +53,19 @@ fn a_wave_across_many_fault_domains_keeps_quorum() {
         host.fault_domain = Some(format!("r{rack}"));
         plan.hosts.push(host);
     }
-    plan.vms.push(VmGroup {
-        count: 40,
-        ..VmGroup::new("vm1", Memory::from_gib(4), 1)
-    });
+    plan.vms.push(VmGroup { count: 40, ..VmGroup::new("vm1", Memory::from_gib(4), 1) });
     (plan.policy.failure_unit, plan.policy.witness) =
         (Some(FailureUnit::FaultDomain), Some(Witness::FileShare));
     plan.operations.hosts_at_once = Some(14);
-    assert!(
-        Analysis::new(&plan, Effort::THOROUGH)
-            .rolling_update()
-            .unwrap()
-            .is_proved()
-    );
+    assert!(Analysis::new(&plan, Effort::THOROUGH).rolling_update().unwrap().is_proved());
 }
 
 #[test]
 fn both_shut_down_a_vm_that_no_other_cpu_type_can_take() {
     let mut plan = Plan::empty("Mixed", PlatformId::HyperV2022);
-    for (name, processor) in [
-        ("h1", "AMD EPYC 7443"),
-        ("h2", "Intel Xeon 6338"),
-        ("h3", "Intel Xeon 6338"),
-    ] {
+    for (name, processor) in
+        [("h1", "AMD EPYC 7443"), ("h2", "Intel Xeon 6338"), ("h3", "Intel Xeon 6338")]
+    {
         let mut host = HostGroup::new(name, Memory::from_gib(128), 16);
         host.processor = Some(processor.to_owned());
         plan.hosts.push(host);
@@ -113,35 +78,19 @@ fn both_shut_down_a_vm_that_no_other_cpu_type_can_take() {
 
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     let steps = &analysis.rolling_update().unwrap().schedule.steps;
-    assert_eq!(
-        steps
-            .iter()
-            .filter(|step| matches!(step.way, MoveKind::ShutDown(_)))
-            .count(),
-        1
-    );
+    assert_eq!(steps.iter().filter(|step| matches!(step.way, MoveKind::ShutDown(_))).count(), 1);
 
-    let result = what_if(
-        &plan,
-        &[Change::Drain { host: "h1".into() }],
-        Effort::THOROUGH,
-    )
-    .unwrap();
+    let result = what_if(&plan, &[Change::Drain { host: "h1".into() }], Effort::THOROUGH).unwrap();
     assert!(result.is_possible() && result.steps.is_none());
     assert_eq!(result.shut_down, ["vm2"]);
-    assert!(
-        headroom::format::export::what_if_script(&result)
-            .unwrap()
-            .contains("Shut down vm2")
-    );
+    assert!(headroom::format::export::what_if_script(&result).unwrap().contains("Shut down vm2"));
 }
 
 /// Proxmox VE would drain the large VM of `h1` to a host that is too small for it.
 fn uneven_proxmox_plan() -> Plan {
     let mut plan = Plan::empty("Uneven", PlatformId::Proxmox);
     for (name, gib) in [("h1", 256), ("h2", 64), ("h3", 256), ("h4", 256)] {
-        plan.hosts
-            .push(HostGroup::new(name, Memory::from_gib(gib), 16));
+        plan.hosts.push(HostGroup::new(name, Memory::from_gib(gib), 16));
     }
     for (name, gib, host) in [("db", 96, "h1"), ("app", 8, "h3"), ("web", 8, "h4")] {
         let mut vm = VmGroup::new(name, Memory::from_gib(gib), 2);

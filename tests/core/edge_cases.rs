@@ -8,10 +8,7 @@ use serde_json::{Value, json};
 /// Three hosts of 96 GiB, with these further fields.
 fn plan(platform: &str, fields: Value) -> Plan {
     let mut value = json!({ "format": "headroom-plan", "version": 4, "platform": platform, "hosts": [{ "name": "n1", "count": 3, "memoryMib": 98_304, "cores": 24 }] });
-    value
-        .as_object_mut()
-        .unwrap()
-        .extend(fields.as_object().unwrap().clone());
+    value.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
     document::decode(&value.to_string()).unwrap()
 }
 
@@ -26,10 +23,7 @@ fn assert_has_fix(plan: &Plan) {
 fn a_soft_rule_on_pacemaker_has_a_fix() {
     let vms = json!([{ "name": "app1", "count": 3, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["n2"], "rules": ["together"] }]);
     let rules = json!([{ "name": "together", "kind": "affinity", "hard": false }]);
-    assert_has_fix(&plan(
-        "kvm-pacemaker",
-        json!({ "vms": vms, "rules": rules }),
-    ));
+    assert_has_fix(&plan("kvm-pacemaker", json!({ "vms": vms, "rules": rules })));
 }
 
 #[test]
@@ -40,10 +34,7 @@ fn vms_move_before_their_rule_becomes_mandatory() {
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     let fix = &analysis.next_actions(&mut |_| {}).unwrap().actions[0];
     let steps = headroom::report::advice::action_sentences(fix).join(" ");
-    assert!(
-        steps.find("Move app").unwrap() < steps.find("mandatory").unwrap(),
-        "{steps}"
-    );
+    assert!(steps.find("Move app").unwrap() < steps.find("mandatory").unwrap(), "{steps}");
 }
 
 #[test]
@@ -56,13 +47,8 @@ fn bound_vms_without_ha_have_a_fix() {
 fn a_report_mentions_omitted_migrations_only_if_there_are_some() {
     for (step_mib, is_truncated) in [(0, false), (64, true)] {
         let vm = |number: u32| json!({ "name": format!("s{number}-a"), "memoryMib": 512 + number * step_mib, "vcpus": 1 });
-        let plan = plan(
-            "hyper-v-2025",
-            json!({ "vms": Vec::from_iter((0..60).map(vm)) }),
-        );
-        let text = export::exported(&plan, "report", Effort::QUICK)
-            .unwrap()
-            .text;
+        let plan = plan("hyper-v-2025", json!({ "vms": Vec::from_iter((0..60).map(vm)) }));
+        let text = export::exported(&plan, "report", Effort::QUICK).unwrap().text;
         assert_eq!(text.contains("faster are not listed"), is_truncated);
     }
 }
@@ -103,10 +89,7 @@ fn the_json_has_the_moves_of_the_text() {
         ))
         .unwrap();
         assert_eq!(
-            json["answers"]["checkedMoves"]["steps"]
-                .as_array()
-                .unwrap()
-                .len(),
+            json["answers"]["checkedMoves"]["steps"].as_array().unwrap().len(),
             text.rows.len(),
             "seed {seed}"
         );
@@ -130,10 +113,7 @@ fn a_few_large_vms_leave_many_failures_decided() {
             ],
         }),
     );
-    let summary = Analysis::new(&plan, Effort::THOROUGH)
-        .answers()
-        .unwrap()
-        .summary();
+    let summary = Analysis::new(&plan, Effort::THOROUGH).answers().unwrap().summary();
     assert!(summary.status.recovers(), "{summary:?}");
 }
 
@@ -141,14 +121,8 @@ fn a_few_large_vms_leave_many_failures_decided() {
 fn a_target_for_racks_is_not_met_without_racks() {
     let vms = json!([{ "name": "app1", "count": 3, "memoryMib": 4096, "vcpus": 1 }]);
     for (unit, unmet) in [("host", 0), ("fault-domain", 1)] {
-        let plan = plan(
-            "proxmox-ve",
-            json!({ "vms": vms, "policy": { "failureUnit": unit } }),
-        );
-        let summary = Analysis::new(&plan, Effort::THOROUGH)
-            .answers()
-            .unwrap()
-            .summary();
+        let plan = plan("proxmox-ve", json!({ "vms": vms, "policy": { "failureUnit": unit } }));
+        let summary = Analysis::new(&plan, Effort::THOROUGH).answers().unwrap().summary();
         assert_eq!(summary.unmet(false).count(), unmet, "{unit}");
     }
 }

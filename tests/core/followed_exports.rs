@@ -16,14 +16,10 @@ fn vm<'a>(plan: &'a mut Plan, name: &str) -> &'a mut VmGroup {
 /// The VM and the two hosts of each step, in a shell or in PowerShell.
 fn steps(script: &str) -> Vec<[&str; 3]> {
     let is_step = |line: &&str| {
-        ["  move '", "  prefer '", "  @{ "]
-            .iter()
-            .any(|start| line.starts_with(start))
+        ["  move '", "  prefer '", "  @{ "].iter().any(|start| line.starts_with(start))
     };
-    let is_name = |word: &&str| {
-        word.strip_prefix("vm")
-            .is_some_and(|number| number.parse::<u32>().is_ok())
-    };
+    let is_name =
+        |word: &&str| word.strip_prefix("vm").is_some_and(|number| number.parse::<u32>().is_ok());
     let steps = script.lines().filter(is_step).filter_map(|line| {
         let mut words = line.split('\'').skip(1).step_by(2);
         Some([words.find(is_name)?, words.next()?, words.next()?])
@@ -46,11 +42,7 @@ fn follow_preferences(plan: &mut Plan, script: &str) {
 
 /// Returns the status that the CSV states for its placement.
 fn follow_csv(plan: &mut Plan, csv: &str) -> String {
-    let rows: Vec<Vec<&str>> = csv
-        .lines()
-        .skip(1)
-        .map(|line| line.split(',').collect())
-        .collect();
+    let rows: Vec<Vec<&str>> = csv.lines().skip(1).map(|line| line.split(',').collect()).collect();
     for row in &rows {
         assert_eq!(vm(plan, row[0]).current_hosts.concat(), row[1]);
         vm(plan, row[0]).current_hosts = vec![row[2].to_owned()];
@@ -60,11 +52,7 @@ fn follow_csv(plan: &mut Plan, csv: &str) -> String {
 
 fn stated(script: &str, when: &str) -> String {
     let (_, rest) = script.split_once(&format!("Status {when}: ")).unwrap();
-    rest.split('.')
-        .next()
-        .unwrap()
-        .to_lowercase()
-        .replace(' ', "-")
+    rest.split('.').next().unwrap().to_lowercase().replace(' ', "-")
 }
 
 #[derive(Default)]
@@ -115,12 +103,7 @@ impl Case<'_> {
             self.check(kind, &followed, &stated(&script, "after"));
         }
         if let Some(script) = export("restart-preferences") {
-            let mut followed = if steps(&script).is_empty() {
-                self.plan
-            } else {
-                start
-            }
-            .clone();
+            let mut followed = if steps(&script).is_empty() { self.plan } else { start }.clone();
             follow_preferences(&mut followed, &script);
             self.check("restart-preferences", &followed, &stated(&script, "after"));
         }
@@ -142,17 +125,9 @@ impl Case<'_> {
             } else if followed.vms[0].current_hosts.is_empty()
                 && !fix.plan.vms[0].current_hosts.is_empty()
             {
-                assert_eq!(
-                    follow_csv(&mut followed, &export("placement").unwrap()),
-                    status
-                );
+                assert_eq!(follow_csv(&mut followed, &export("placement").unwrap()), status);
             }
-            if fix
-                .plan
-                .vms
-                .iter()
-                .any(|vm| !vm.preferred_owners.is_empty())
-            {
+            if fix.plan.vms.iter().any(|vm| !vm.preferred_owners.is_empty()) {
                 follow_preferences(&mut followed, &export("restart-preferences").unwrap());
             }
             self.check("fix", &followed, status);
@@ -160,13 +135,8 @@ impl Case<'_> {
     }
 
     fn follow_retirement(&mut self) {
-        let result = what_if(
-            self.plan,
-            &[Change::Retire {
-                host: "h1".to_owned(),
-            }],
-            Effort::THOROUGH,
-        );
+        let result =
+            what_if(self.plan, &[Change::Retire { host: "h1".to_owned() }], Effort::THOROUGH);
         if let Some(script) = result.ok().as_ref().and_then(what_if_script) {
             let mut followed = self.plan.clone();
             follow_moves(&mut followed, &script);
@@ -182,12 +152,7 @@ fn every_export_leads_to_its_stated_status_and_does_no_harm() {
     for seed in seeds(&FAILED_SEEDS, 40) {
         let plan = varied_plan(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
-        let mut case = Case {
-            seed,
-            plan: &plan,
-            before: reassess(&plan),
-            log: &mut log,
-        };
+        let mut case = Case { seed, plan: &plan, before: reassess(&plan), log: &mut log };
         case.follow_exports(&analysis);
         case.follow_fixes(&analysis);
         case.follow_retirement();

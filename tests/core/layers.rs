@@ -14,33 +14,13 @@ use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 const LAYERS: [(&str, &[&str]); 7] = [
     (
         "crates/model/src",
-        &[
-            "units",
-            "model",
-            "base",
-            "settings",
-            "edit",
-            "update",
-            "presentation",
-            "compat",
-        ],
+        &["units", "model", "base", "settings", "edit", "update", "presentation", "compat"],
     ),
     (
         "crates/solver/src",
-        &[
-            "cluster",
-            "audit",
-            "packing",
-            "survival",
-            "placement",
-            "validate",
-            "compat",
-        ],
+        &["cluster", "audit", "packing", "survival", "placement", "validate", "compat"],
     ),
-    (
-        "crates/assess/src",
-        &["migration", "scheduler", "assess", "compat"],
-    ),
+    ("crates/assess/src", &["migration", "scheduler", "assess", "compat"]),
     (
         "crates/analysis/src",
         &[
@@ -117,9 +97,7 @@ struct FileImports {
 /// The code of a file, without comments and tests.
 fn production_code(text: &str) -> String {
     let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or("");
-    let lines = code
-        .lines()
-        .map(|line| line.split("//").next().unwrap_or(""));
+    let lines = code.lines().map(|line| line.split("//").next().unwrap_or(""));
     lines.collect::<Vec<_>>().join(" ")
 }
 
@@ -136,9 +114,7 @@ fn expand_use_tree(tree: &str) -> Vec<String> {
     });
     let parts = parts.filter(|part| !part.trim().is_empty());
     let suffixes = parts.flat_map(|part| expand_use_tree(part.trim()));
-    suffixes
-        .map(|path| format!("{}{path}", prefix.trim()))
-        .collect()
+    suffixes.map(|path| format!("{}{path}", prefix.trim())).collect()
 }
 
 /// Resolves a path that is written in `module`. A path into another crate resolves to an unknown
@@ -176,9 +152,7 @@ fn scan_imports(module: &[String], text: &str) -> FileImports {
             };
             let resolved = absolute_path(module, path);
             if is_reexport {
-                let name = name
-                    .or_else(|| resolved.last().cloned())
-                    .unwrap_or_default();
+                let name = name.or_else(|| resolved.last().cloned()).unwrap_or_default();
                 file.reexports.insert(name, resolved);
             } else {
                 file.used.push(resolved);
@@ -194,8 +168,7 @@ fn scan_imports(module: &[String], text: &str) -> FileImports {
     let words = body.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':'));
     // The prefix of `a::{b, c}` is not a use of `a`.
     let paths = words.filter(|word| word.contains("::") && !word.ends_with(':'));
-    file.used
-        .extend(paths.map(|path| absolute_path(module, path)));
+    file.used.extend(paths.map(|path| absolute_path(module, path)));
     file
 }
 
@@ -230,14 +203,10 @@ fn defining_module(modules: &BTreeMap<Module, FileImports>, mut path: Module) ->
     // Chains of re-exports are short, and the limit prevents an endless loop.
     for _ in 0..8 {
         // The longest prefix of the path that is a module.
-        let length = (1..=path.len())
-            .rev()
-            .find(|length| modules.contains_key(&path[..*length]))?;
+        let length =
+            (1..=path.len()).rev().find(|length| modules.contains_key(&path[..*length]))?;
         let (module, rest) = path.split_at(length);
-        match rest
-            .first()
-            .and_then(|name| modules[module].reexports.get(name))
-        {
+        match rest.first().and_then(|name| modules[module].reexports.get(name)) {
             Some(target) => path = [target, &rest[1..]].concat(),
             None => return Some(module.to_vec()),
         }
@@ -248,14 +217,9 @@ fn defining_module(modules: &BTreeMap<Module, FileImports>, mut path: Module) ->
 /// Which files each file uses, including its parent and its children.
 fn dependency_graph(modules: &BTreeMap<Module, FileImports>) -> Graph {
     let uses = modules.iter().map(|(module, file)| {
-        let dependencies = file
-            .used
-            .iter()
-            .filter_map(|path| defining_module(modules, path.clone()));
-        (
-            module.clone(),
-            dependencies.filter(|other| other != module).collect(),
-        )
+        let dependencies =
+            file.used.iter().filter_map(|path| defining_module(modules, path.clone()));
+        (module.clone(), dependencies.filter(|other| other != module).collect())
     });
     uses.collect()
 }
@@ -277,15 +241,9 @@ fn reachable<'g>(graph: &'g Graph, start: &Module) -> BTreeSet<&'g Module> {
 
 /// The strongly connected components that contain a cycle, each sorted.
 fn components(graph: &Graph) -> BTreeSet<Vec<Module>> {
-    let reach: BTreeMap<_, _> = graph
-        .keys()
-        .map(|from| (from, reachable(graph, from)))
-        .collect();
+    let reach: BTreeMap<_, _> = graph.keys().map(|from| (from, reachable(graph, from))).collect();
     let components = reach.iter().map(|(from, reached)| {
-        let members = reached
-            .iter()
-            .copied()
-            .filter(|to| reach[to].contains(from));
+        let members = reached.iter().copied().filter(|to| reach[to].contains(from));
         members.cloned().collect::<Vec<_>>()
     });
     components.filter(|members| !members.is_empty()).collect()
@@ -318,11 +276,7 @@ fn each_module_uses_only_lower_layers() {
     let mut violations = Vec::new();
     for (sources, layers) in LAYERS {
         let modules = scan_crate(sources);
-        assert!(
-            modules.len() > 20,
-            "only {} files in {sources}",
-            modules.len()
-        );
+        assert!(modules.len() > 20, "only {} files in {sources}", modules.len());
         let layer_index = |module: &Module| layers.iter().position(|layer| *layer == module[0]);
         for (module, used) in dependency_graph(&modules) {
             let (own_layer, name) = (layer_index(&module), module.join("::"));
@@ -357,11 +311,7 @@ fn files_form_no_cycles() {
     for sources in CORE.into_iter().chain(PROGRAMS) {
         let graph = dependency_graph(&scan_crate(sources));
         assert!(!graph.is_empty(), "no file in {sources}");
-        violations.extend(
-            cycles(graph)
-                .iter()
-                .map(|cycle| format!("{sources}: {cycle}")),
-        );
+        violations.extend(cycles(graph).iter().map(|cycle| format!("{sources}: {cycle}")));
     }
     expect_none("These modules use each other", &violations);
 }
@@ -370,27 +320,14 @@ fn files_form_no_cycles() {
 fn cycles_through_parents_and_children_are_found() {
     // `texts` has the source of the modules `a`, `a::x`, `a::y` and `b`.
     let find_cycles = |texts: [&str; 4]| {
-        let files = ["a", "a::x", "a::y", "b"]
-            .map(module)
-            .into_iter()
-            .zip(texts);
+        let files = ["a", "a::x", "a::y", "b"].map(module).into_iter().zip(texts);
         cycles(dependency_graph(
-            &files
-                .map(|(name, text)| (name.clone(), scan_imports(&name, text)))
-                .collect(),
+            &files.map(|(name, text)| (name.clone(), scan_imports(&name, text))).collect(),
         ))
     };
+    assert_eq!(find_cycles(["x::f()", "use crate::b::B;", "", "use crate::a::A;"]), ["a, a::x, b"]);
     assert_eq!(
-        find_cycles(["x::f()", "use crate::b::B;", "", "use crate::a::A;"]),
-        ["a, a::x, b"]
-    );
-    assert_eq!(
-        find_cycles([
-            "crate::b::f::<u8>()",
-            "use super::A;",
-            "",
-            "use crate::a::x::{X, Y};"
-        ]),
+        find_cycles(["crate::b::f::<u8>()", "use super::A;", "", "use crate::a::x::{X, Y};"]),
         ["a, a::x, b"]
     );
     assert_eq!(

@@ -25,28 +25,21 @@ fn runs(megabits: u64) -> Vec<Run> {
         if row["activity"] == "idle" {
             vm.workload.profile = WorkloadProfile::Idle;
         } else {
-            vm.workload.dirty_rate = Some(ByteRate::from_bytes_per_second(number(
-                "requested_write_bytes_per_s",
-            )));
+            vm.workload.dirty_rate =
+                Some(ByteRate::from_bytes_per_second(number("requested_write_bytes_per_s")));
         }
-        Run {
-            vm,
-            logged: migrations(row["log"].as_str().unwrap()).remove(0),
-        }
+        Run { vm, logged: migrations(row["log"].as_str().unwrap()).remove(0) }
     };
-    rows.filter(|row| row["link_mbit_per_s"] == megabits)
-        .map(run)
-        .collect()
+    rows.filter(|row| row["link_mbit_per_s"] == megabits).map(run).collect()
 }
 
 /// The factor by which the predicted total differs from the logged one.
 fn error(plan: &Plan, run: &Run) -> f64 {
-    let migration = Environment::from_plan(plan)
-        .live(&VmInputs::from_group(&run.vm, plan.platform))
-        .unwrap();
-    let ratio = outcome(&migration).times().map_or(f64::INFINITY, |times| {
-        times.total.div_duration_f64(run.logged.total.unwrap())
-    });
+    let migration =
+        Environment::from_plan(plan).live(&VmInputs::from_group(&run.vm, plan.platform)).unwrap();
+    let ratio = outcome(&migration)
+        .times()
+        .map_or(f64::INFINITY, |times| times.total.div_duration_f64(run.logged.total.unwrap()));
     ratio.max(1.0 / ratio)
 }
 
@@ -54,29 +47,20 @@ fn error(plan: &Plan, run: &Run) -> f64 {
 fn errors(plan: &Plan, runs: &[Run], only_idle: bool) -> [Vec<f64>; 2] {
     let mut errors = [Vec::new(), Vec::new()];
     for choice in (0_u32..1 << runs.len()).filter(|choice| choice.count_ones() == 3) {
-        let (seen, unseen): (Vec<_>, Vec<_>) = runs
-            .iter()
-            .enumerate()
-            .partition(|(position, _)| choice >> position & 1 == 1);
-        if only_idle
-            && seen
-                .iter()
-                .any(|(_, run)| run.vm.workload.profile != WorkloadProfile::Idle)
+        let (seen, unseen): (Vec<_>, Vec<_>) =
+            runs.iter().enumerate().partition(|(position, _)| choice >> position & 1 == 1);
+        if only_idle && seen.iter().any(|(_, run)| run.vm.workload.profile != WorkloadProfile::Idle)
         {
             continue;
         }
-        let (learned, _) = learn(
-            plan,
-            &Vec::from_iter(seen.iter().map(|(_, run)| run.logged.clone())),
-        )
-        .apply_to(plan);
+        let (learned, _) =
+            learn(plan, &Vec::from_iter(seen.iter().map(|(_, run)| run.logged.clone())))
+                .apply_to(plan);
         for (errors, plan) in errors.iter_mut().zip([plan, &learned]) {
             errors.extend(unseen.iter().map(|(_, run)| error(plan, run)));
         }
     }
-    errors
-        .iter_mut()
-        .for_each(|errors| errors.sort_by(f64::total_cmp));
+    errors.iter_mut().for_each(|errors| errors.sort_by(f64::total_cmp));
     errors
 }
 

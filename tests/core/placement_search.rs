@@ -41,9 +41,7 @@ fn passes(plan: &Plan) -> bool {
 }
 
 fn uses_all_hosts(plan: &Plan) -> bool {
-    plan.hosts
-        .iter()
-        .all(|host| plan.vms.iter().any(|vm| vm.current_hosts[0] == host.name))
+    plan.hosts.iter().all(|host| plan.vms.iter().any(|vm| vm.current_hosts[0] == host.name))
 }
 
 fn all_placements(plan: &Plan) -> impl Iterator<Item = Plan> {
@@ -79,17 +77,12 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
         {
             continue;
         }
-        let starts = [
-            plan.clone(),
-            placed(&plan, &spread.cluster, &spread.placement),
-        ];
+        let starts = [plan.clone(), placed(&plan, &spread.cluster, &spread.placement)];
         for (start, tally) in starts.iter().zip(&mut tallies) {
             let analysis = Analysis::new(start, Effort::THOROUGH);
             let change = analysis.placement_change(PlacementGoal::Fewest).unwrap();
-            let Some(proposed) = change
-                .ok()
-                .map(|change| change.plan())
-                .filter(|plan| passes(plan))
+            let Some(proposed) =
+                change.ok().map(|change| change.plan()).filter(|plan| passes(plan))
             else {
                 println!("seed {seed}: no placement was found");
                 continue;
@@ -97,9 +90,7 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
             tally.found += 1;
             tally.needlessly_empty += u64::from(
                 !uses_all_hosts(proposed)
-                    && all_placements(&plan)
-                        .filter(uses_all_hosts)
-                        .any(|plan| passes(&plan)),
+                    && all_placements(&plan).filter(uses_all_hosts).any(|plan| passes(&plan)),
             );
         }
         clusters += 1;

@@ -94,11 +94,8 @@ fn severities_in_source() -> Severities {
     for (_, text) in &sources {
         for function in text.split("fn ") {
             let tokens = tokens(function);
-            let nearby: Vec<Severity> = tokens
-                .iter()
-                .copied()
-                .filter_map(constructor_severity)
-                .collect();
+            let nearby: Vec<Severity> =
+                tokens.iter().copied().filter_map(constructor_severity).collect();
             for window in tokens.windows(3) {
                 let [caller, "code", name] = *window else {
                     continue;
@@ -158,9 +155,8 @@ fn import_problems(texts: &[&str]) -> Vec<Problem> {
 #[test]
 fn the_catalog_has_exactly_the_codes_and_severities_of_the_source() {
     let entries = CATALOG.iter();
-    let catalog: Severities = entries
-        .map(|entry| (entry.code.0, entry.severities.iter().copied().collect()))
-        .collect();
+    let catalog: Severities =
+        entries.map(|entry| (entry.code.0, entry.severities.iter().copied().collect())).collect();
     assert_eq!(catalog.len(), CATALOG.len(), "a number is used twice");
     let mut source = severities_in_source();
     for problem in reclassified_problems() {

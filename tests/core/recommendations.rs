@@ -19,17 +19,9 @@ const MANUAL_STEPS: [(u64, &str); 2] = [(700, "crm_simulate"), (780, "service")]
 
 /// The verdict after some changes, which must not need further moves.
 fn summary_after(plan: &Plan, change_list: &Value) -> Result<Summary, String> {
-    let result = what_if(
-        plan,
-        &changes(&change_list.to_string()).unwrap(),
-        Effort::thorough(plan),
-    )
-    .map_err(|problem| problem.cause)?;
-    if result
-        .steps
-        .as_ref()
-        .is_some_and(|steps| steps.moves_others)
-    {
+    let result = what_if(plan, &changes(&change_list.to_string()).unwrap(), Effort::thorough(plan))
+        .map_err(|problem| problem.cause)?;
+    if result.steps.as_ref().is_some_and(|steps| steps.moves_others) {
         return Err("other VMs had to move".to_owned());
     }
     Ok(reassess(&result.plan))
@@ -39,10 +31,8 @@ fn summary_after(plan: &Plan, change_list: &Value) -> Result<Summary, String> {
 /// from the schedule's steps, independently of Headroom's code for applying changes.
 fn plan_during_wave(plan: &Plan, update: &Value, index: usize) -> Plan {
     let (mut plan, wave) = (plan.clone(), &update["waves"][index]);
-    let first_host = items(&update["hosts"])
-        .iter()
-        .find(|host| host["host"] == wave["hosts"][0])
-        .unwrap();
+    let first_host =
+        items(&update["hosts"]).iter().find(|host| host["host"] == wave["hosts"][0]).unwrap();
     for step in items(&update["steps"])
         .iter()
         .filter(|step| step["wave"] == first_host["wave"] && step["back"] == false)
@@ -55,9 +45,8 @@ fn plan_during_wave(plan: &Plan, update: &Value, index: usize) -> Plan {
                     vm.current_host(member)
                 }
             };
-            vm.current_hosts = (0..vm.count)
-                .map(|member| host(member).unwrap_or_default().to_owned())
-                .collect();
+            vm.current_hosts =
+                (0..vm.count).map(|member| host(member).unwrap_or_default().to_owned()).collect();
         }
     }
     let hosts = plan.hosts.iter().flat_map(|group| {
@@ -68,18 +57,11 @@ fn plan_during_wave(plan: &Plan, update: &Value, index: usize) -> Plan {
             } else {
                 group.state
             };
-            HostGroup {
-                name,
-                count: 1,
-                state,
-                ..group.clone()
-            }
+            HostGroup { name, count: 1, state, ..group.clone() }
         })
     });
     plan.hosts = hosts.collect();
-    plan.policy.tolerate = wave["toleratedMeanwhile"]
-        .as_u64()
-        .map(|failures| failures as u32);
+    plan.policy.tolerate = wave["toleratedMeanwhile"].as_u64().map(|failures| failures as u32);
     plan
 }
 
@@ -88,11 +70,7 @@ fn items(array: &Value) -> &[Value] {
 }
 
 fn answers(plan: &Plan, advice: bool) -> Value {
-    let options = Options {
-        advice,
-        schedule: true,
-        ..Options::default()
-    };
+    let options = Options { advice, schedule: true, ..Options::default() };
     serde_json::to_value(report::assess(plan, &options)).unwrap()["answers"].take()
 }
 
@@ -111,9 +89,7 @@ fn every_recommendation_gives_the_promised_status() {
         let mut check = |topic, result: Result<Summary, String>, promised: Option<&str>| {
             *counts.entry(topic).or_default() += 1;
             let matches_promise = |summary: &Summary| {
-                promised.map_or(summary.status.recovers(), |status| {
-                    summary.status.key() == status
-                })
+                promised.map_or(summary.status.recovers(), |status| summary.status.key() == status)
             };
             if !result.as_ref().is_ok_and(matches_promise) {
                 std::fs::write(
@@ -129,17 +105,11 @@ fn every_recommendation_gives_the_promised_status() {
         };
         let (summary, advice) = (&report["summary"], &report["advice"]);
         for action in items(&advice["actions"]) {
-            check(
-                "action",
-                summary_after(&plan, &action["changes"]),
-                action["status"].as_str(),
-            );
+            check("action", summary_after(&plan, &action["changes"]), action["status"].as_str());
         }
         if let Some((_, step)) = MANUAL_STEPS.iter().find(|(other, _)| *other == seed) {
             assert!(
-                reassess(&plan)
-                    .concerns()
-                    .any(|check| check.detail.contains(step)),
+                reassess(&plan).concerns().any(|check| check.detail.contains(step)),
                 "seed {seed}: {summary}"
             );
         } else if summary["status"] == "unconfirmed" {
@@ -153,11 +123,7 @@ fn every_recommendation_gives_the_promised_status() {
             );
         }
         if summary["headroom"]["vms"] != 0 {
-            check(
-                "headroom",
-                summary_after(&plan, &summary["headroom"]["changes"]),
-                None,
-            );
+            check("headroom", summary_after(&plan, &summary["headroom"]["changes"]), None);
         }
         if let power_off @ Value::Object(_) = &advice["powerOff"] {
             check(
@@ -189,10 +155,7 @@ fn every_recommendation_gives_the_promised_status() {
         let assessed = assess(&plan, Effort::thorough(&plan)).answers.unwrap();
         let placed_plan =
             headroom::advice::change::placed(&plan, &assessed.cluster, &assessed.placement);
-        for update in updates
-            .iter()
-            .filter(|_| summary["status"] != "not-applicable")
-        {
+        for update in updates.iter().filter(|_| summary["status"] != "not-applicable") {
             for (index, wave) in items(&update["waves"]).iter().enumerate() {
                 if wave["toleratedMeanwhile"].as_u64() > Some(0) {
                     check(

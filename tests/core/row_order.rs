@@ -21,10 +21,7 @@ fn shuffled_hosts_and_vms_keep_the_status() {
             shuffle(&mut plan.vms, &mut random);
             let shuffled = reassess(&plan);
             if shuffled.status != expected.status {
-                faults.push(format!(
-                    "seed {seed}: {} {}",
-                    expected.headline, shuffled.headline
-                ));
+                faults.push(format!("seed {seed}: {} {}", expected.headline, shuffled.headline));
             }
         }
     }

@@ -18,11 +18,7 @@ fn every_scenario_has_the_expected_results() {
     let bless = std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1");
     let mut failures = String::new();
     let folders = folders();
-    assert!(
-        folders.len() >= 20,
-        "only {} scenarios found",
-        folders.len()
-    );
+    assert!(folders.len() >= 20, "only {} scenarios found", folders.len());
     for folder in &folders {
         let name = folder.file_name().unwrap().to_string_lossy();
         let text = fs::read_to_string(folder.join("plan.json")).unwrap();

@@ -65,9 +65,7 @@ fn all_sentences_are_well_formed() {
             ..Options::default()
         };
         let analysis = Analysis::from_assessment(&plan, &assessment, options.effort.steps(&plan));
-        let cli_text = text::outline(&analysis, &options, None, true)
-            .texts()
-            .join("\n");
+        let cli_text = text::outline(&analysis, &options, None, true).texts().join("\n");
         check_text(&mut errors, seed, &cli_text);
         check_text(&mut errors, seed, &describe_failures(answers));
         if seed % 16 == 5 {
@@ -76,11 +74,7 @@ fn all_sentences_are_well_formed() {
         }
     }
     let examples: Vec<&String> = errors.iter().take(60).collect();
-    assert!(
-        errors.is_empty(),
-        "{} lines, such as {examples:#?}",
-        errors.len()
-    );
+    assert!(errors.is_empty(), "{} lines, such as {examples:#?}", errors.len());
 }
 
 /// The text for every failure of one or two hosts.
@@ -94,11 +88,7 @@ fn describe_failures(answers: &Answers) -> String {
             failed.dedup();
             let outcome = answers.fail(&failed, EFFORT);
             let description = failure::failure(cluster, &answers.placement, &outcome);
-            let details = [
-                description.why,
-                description.room_made,
-                description.not_restarted,
-            ];
+            let details = [description.why, description.room_made, description.not_restarted];
             for sentence in
                 std::iter::once(description.sentence).chain(details.into_iter().flatten())
             {
@@ -170,11 +160,7 @@ fn infeasible_target_fails_in_every_output() {
         let report = FailoverCapacity::from_answers(&answers, &Options::default(), EFFORT);
         let reported = report.levels.iter().find(|level| level.failures == target);
         assert_eq!(reported.unwrap().verdict, "fails", "{context}");
-        let chip = text
-            .chips
-            .iter()
-            .find(|chip| chip.failures == target)
-            .unwrap();
+        let chip = text.chips.iter().find(|chip| chip.failures == target).unwrap();
         assert_ne!(chip.survived, Survived::Unknown, "{context}");
     }
     assert!(undecided_levels > 0, "no level was undecided");
@@ -189,18 +175,12 @@ fn check_reason(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -
     };
     // An affinity group that is split across hosts forms a unit only when all VMs are placed from
     // scratch.
-    if cluster
-        .unit_indices()
-        .all(|unit| cluster.unit(unit).kind != *kind)
-    {
+    if cluster.unit_indices().all(|unit| cluster.unit(unit).kind != *kind) {
         return false;
     }
     let down = levels::down(answers, worst);
     let reason_text = reason(cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
-    let context = format!(
-        "plan {seed}: {reason_text} {}",
-        levels::worst_set(answers, worst)
-    );
+    let context = format!("plan {seed}: {reason_text} {}", levels::worst_set(answers, worst));
     let first_unplaced = worst.left_over.first();
     assert!(first_unplaced.is_some(), "{context} of {plan:?}");
     let first_unplaced = first_unplaced.unwrap();
@@ -213,10 +193,8 @@ fn check_reason(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -
     }
     assert!(reason_text.contains(&name), "{context}");
     let shortfall = |text: &str| -> Option<String> {
-        let (_, amount) = text
-            .trim_end_matches('.')
-            .strip_suffix(" short")?
-            .rsplit_once(", is ")?;
+        let (_, amount) =
+            text.trim_end_matches('.').strip_suffix(" short")?.rsplit_once(", is ")?;
         Some(amount.to_owned())
     };
     let worst_set = levels::worst_set(answers, worst);

@@ -17,11 +17,7 @@ fn cluster(kind: StorageKind, protection: Option<Protection>, hosts: u32) -> Pla
     };
     let mut plan = Plan::empty("", platform);
     for host in 0..hosts {
-        plan.hosts.push(HostGroup::new(
-            &format!("n{host}"),
-            Memory::from_gib(384),
-            32,
-        ));
+        plan.hosts.push(HostGroup::new(&format!("n{host}"), Memory::from_gib(384), 32));
     }
     plan.vms.push(VmGroup::new("db", Memory::from_gib(16), 4));
     (plan.storage.kind, plan.storage.protection) = (Some(kind), protection);
@@ -30,12 +26,7 @@ fn cluster(kind: StorageKind, protection: Option<Protection>, hosts: u32) -> Pla
 }
 
 fn retire(plan: &Plan, host: &str) -> WhatIf {
-    what_if(
-        plan,
-        &[Change::Retire { host: host.into() }],
-        Effort::THOROUGH,
-    )
-    .unwrap()
+    what_if(plan, &[Change::Retire { host: host.into() }], Effort::THOROUGH).unwrap()
 }
 
 fn storage_state(plan: &Plan, failures: u32) -> CheckState {
@@ -55,30 +46,16 @@ fn retirement_stops_at_the_minimum_and_names_the_conversion() {
         (Ceph, None, 3, "add a host."),
     ] {
         let text = headline(&retire(&cluster(kind, protection, minimum), "n1"));
-        assert!(
-            text.starts_with("No, you cannot") && text.contains(remedy),
-            "{kind:?}: {text}"
-        );
-        assert!(
-            retire(&cluster(kind, protection, minimum + 1), "n1").is_possible(),
-            "{kind:?}"
-        );
+        assert!(text.starts_with("No, you cannot") && text.contains(remedy), "{kind:?}: {text}");
+        assert!(retire(&cluster(kind, protection, minimum + 1), "n1").is_possible(), "{kind:?}");
     }
 }
 
 #[test]
 fn new_hosts_add_no_copy() {
-    let change = Change::AddHosts {
-        count: 3,
-        memory_mib: 393_216,
-        cores: 32,
-    };
-    let result = what_if(
-        &cluster(StorageSpacesDirect, None, 2),
-        &[change],
-        Effort::THOROUGH,
-    )
-    .unwrap();
+    let change = Change::AddHosts { count: 3, memory_mib: 393_216, cores: 32 };
+    let result =
+        what_if(&cluster(StorageSpacesDirect, None, 2), &[change], Effort::THOROUGH).unwrap();
     assert_eq!(result.plan.storage.protection, Some(TwoCopies));
     assert_eq!(storage_state(&result.plan, 2), CheckState::Fail);
 }
@@ -100,16 +77,10 @@ fn ceph_needs_a_majority_of_its_actual_monitors() {
     for monitors in 1..=5 {
         plan.hosts[monitors as usize - 1].ceph_monitor = Some(true);
         for failures in 1..=2 {
-            assert_eq!(
-                storage_state(&plan, failures) == CheckState::Pass,
-                monitors > 2 * failures
-            );
+            assert_eq!(storage_state(&plan, failures) == CheckState::Pass, monitors > 2 * failures);
         }
         let recovers_without = |host| retire(&plan, host).after.summary().status.recovers();
-        assert_eq!(
-            ["n0", "n6"].map(recovers_without),
-            [monitors > 3, monitors > 2]
-        );
+        assert_eq!(["n0", "n6"].map(recovers_without), [monitors > 3, monitors > 2]);
     }
     assert!(headline(&retire(&plan, "n0")).contains("replace the Ceph monitor on n0"));
 }

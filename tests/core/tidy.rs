@@ -21,13 +21,7 @@ pub const CORE: [&str; 8] = [
     "crates/text/src",
 ];
 /// The sources of the programs.
-pub const PROGRAMS: [&str; 5] = [
-    "cli/src",
-    "www/src",
-    "workbook/src",
-    "xtask/src",
-    "benches/src",
-];
+pub const PROGRAMS: [&str; 5] = ["cli/src", "www/src", "workbook/src", "xtask/src", "benches/src"];
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -68,11 +62,7 @@ fn text_files() -> Vec<(String, String)> {
 
 /// Fails if there are violations of `rule`, and lists one per line.
 pub fn expect_none(rule: &str, violations: &[String]) {
-    assert!(
-        violations.is_empty(),
-        "{rule}:\n  {}",
-        violations.join("\n  ")
-    );
+    assert!(violations.is_empty(), "{rule}:\n  {}", violations.join("\n  "));
 }
 
 /// The lines that match `predicate`, formatted as `path:line: text`.
@@ -108,14 +98,7 @@ fn every_file_starts_with_a_module_doc() {
 fn core_uses_no_browser_apis() {
     let mut core = files(&CORE, &[".rs"]);
     core.retain(|(path, _)| !path.starts_with("src/js"));
-    let web_crates = [
-        "web_sys",
-        "js_sys",
-        "gloo",
-        "yew::",
-        "use yew",
-        "wasm_bindgen",
-    ];
+    let web_crates = ["web_sys", "js_sys", "gloo", "yew::", "use yew", "wasm_bindgen"];
     let violations = lines_where(&core, |line| {
         web_crates.iter().any(|name| line.contains(name)) && !line.trim_start().starts_with("//")
     });
@@ -128,16 +111,8 @@ fn only_one_function_writes_to_browser_storage() {
     let before = web_files.len();
     web_files.retain(|(path, _)| path != "www/src/browser/storage.rs");
     assert_eq!(web_files.len() + 1, before, "the function has moved");
-    let calls = [
-        "set_item(",
-        "remove_item(",
-        "setItem(",
-        "removeItem(",
-        "localStorage[",
-    ];
-    let violations = lines_where(&web_files, |line| {
-        calls.iter().any(|call| line.contains(call))
-    });
+    let calls = ["set_item(", "remove_item(", "setItem(", "removeItem(", "localStorage["];
+    let violations = lines_where(&web_files, |line| calls.iter().any(|call| line.contains(call)));
     expect_none("Only `storage::write` may write to storage", &violations);
 }
 
@@ -169,12 +144,7 @@ fn core_is_deterministic_and_does_no_io() {
 #[test]
 fn only_format_modules_define_persistent_formats() {
     let mut core = files(&CORE, &[".rs"]);
-    let formats = [
-        "src/format",
-        "src/compat/format",
-        "crates/document/",
-        "crates/import/",
-    ];
+    let formats = ["src/format", "src/compat/format", "crates/document/", "crates/import/"];
     core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
     let violations = lines_where(&core, |line| {
         (line.contains("serde_json") || line.contains("#[serde("))
@@ -205,21 +175,11 @@ fn nothing_is_left_unfinished() {
         concat!("XX", "X:"),
     ];
     let sources = files(
-        &[
-            "src",
-            "crates",
-            "workbook",
-            "cli",
-            "www/src",
-            "xtask/src",
-            "tests",
-            "benches",
-        ],
+        &["src", "crates", "workbook", "cli", "www/src", "xtask/src", "tests", "benches"],
         &[".rs"],
     );
-    let violations = lines_where(&sources, |line| {
-        markers.iter().any(|marker| line.contains(marker))
-    });
+    let violations =
+        lines_where(&sources, |line| markers.iter().any(|marker| line.contains(marker)));
     expect_none("Unfinished", &violations);
 }
 
@@ -247,9 +207,8 @@ fn no_machine_specific_paths() {
         concat!("/Us", "ers/"),
         concat!("C:\\", "Users"),
     ];
-    let violations = lines_where(&text_files(), |line| {
-        local_paths.iter().any(|folder| line.contains(folder))
-    });
+    let violations =
+        lines_where(&text_files(), |line| local_paths.iter().any(|folder| line.contains(folder)));
     expect_none("Machine-specific paths", &violations);
 }
 
@@ -281,8 +240,5 @@ fn every_dependency_has_a_comment() {
             }
         }
     }
-    expect_none(
-        "Each dependency needs a comment on its purpose and cost",
-        &violations,
-    );
+    expect_none("Each dependency needs a comment on its purpose and cost", &violations);
 }

@@ -40,10 +40,8 @@ const PHRASES: [(&str, &str); 28] = [
 ];
 
 /// The sections whose tables list the phrases to avoid, each with its page.
-const GLOSSARIES: [(&str, &str); 2] = [
-    ("docs/reference/model.md", "## Glossary"),
-    ("CONTRIBUTING.md", "## Style guide"),
-];
+const GLOSSARIES: [(&str, &str); 2] =
+    [("docs/reference/model.md", "## Glossary"), ("CONTRIBUTING.md", "## Style guide")];
 
 /// Released values of the restart table's CSV, which programs may compare.
 const CSV_VALUES: [&str; 4] = [
@@ -67,9 +65,7 @@ fn hint(text: &str) -> Option<String> {
 
 /// The string literals of Rust code, each with its line.
 fn literals(code: &str) -> Vec<(usize, &str)> {
-    let strings = tokens(code)
-        .into_iter()
-        .filter(|token| token.kind == Kind::String);
+    let strings = tokens(code).into_iter().filter(|token| token.kind == Kind::String);
     strings.map(|token| (token.line, token.text)).collect()
 }
 
@@ -91,19 +87,13 @@ fn the_product_uses_standard_terms() {
             }
         }
     }
-    expect_none(
-        "Text for users has the terms of docs/reference/model.md",
-        &violations,
-    );
+    expect_none("Text for users has the terms of docs/reference/model.md", &violations);
 }
 
 #[test]
 fn the_manual_uses_standard_terms() {
     let mut violations = Vec::new();
-    for (path, text) in files(
-        &["docs", "README.md", "CONTRIBUTING.md", "src/js"],
-        &[".md"],
-    ) {
+    for (path, text) in files(&["docs", "README.md", "CONTRIBUTING.md", "src/js"], &[".md"]) {
         let mut is_glossary = false;
         for (index, line) in text.lines().enumerate() {
             if line.starts_with('#') {
@@ -118,10 +108,7 @@ fn the_manual_uses_standard_terms() {
             violations.extend(hint.map(|hint| format!("{path}:{}: {hint}", index + 1)));
         }
     }
-    expect_none(
-        "The manual has the terms of docs/reference/model.md",
-        &violations,
-    );
+    expect_none("The manual has the terms of docs/reference/model.md", &violations);
 }
 
 #[test]

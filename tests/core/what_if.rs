@@ -13,10 +13,7 @@ use test_support::valid_plans::valid_plan;
 
 /// Maps each VM's name to its current host, or to an empty string if that is unknown.
 fn host_by_vm(plan: &Plan) -> BTreeMap<String, String> {
-    let members = plan
-        .vms
-        .iter()
-        .flat_map(|vm| (0..vm.count).map(move |member| (vm, member)));
+    let members = plan.vms.iter().flat_map(|vm| (0..vm.count).map(move |member| (vm, member)));
     members
         .map(|(vm, member)| {
             (
@@ -29,33 +26,15 @@ fn host_by_vm(plan: &Plan) -> BTreeMap<String, String> {
 
 fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
     let host = plan.host_name(random.below(plan.host_count().max(1)) as u32)?;
-    let vm = host_by_vm(plan)
-        .into_keys()
-        .nth(random.below(plan.vm_count().max(1)) as usize)?;
+    let vm = host_by_vm(plan).into_keys().nth(random.below(plan.vm_count().max(1)) as usize)?;
     let (count, memory_mib) = (1 + random.below(3) as u32, 1024 << random.below(7));
     Some(match random.below(9) {
-        0 => Change::AddVms {
-            count,
-            memory_mib,
-            vcpus: 2,
-        },
+        0 => Change::AddVms { count, memory_mib, vcpus: 2 },
         1 => Change::RemoveVm { vm },
-        2 => Change::ResizeVm {
-            vm,
-            memory_mib,
-            vcpus: 1,
-        },
+        2 => Change::ResizeVm { vm, memory_mib, vcpus: 1 },
         3 => Change::MoveVm { vm, host },
-        4 => Change::AddHosts {
-            count,
-            memory_mib: 262_144,
-            cores: 32,
-        },
-        5 => Change::ResizeHost {
-            host,
-            memory_mib: 131_072,
-            cores: 32,
-        },
+        4 => Change::AddHosts { count, memory_mib: 262_144, cores: 32 },
+        5 => Change::ResizeHost { host, memory_mib: 131_072, cores: 32 },
         6 => Change::Drain { host },
         7 => Change::Retire { host },
         _ => Change::Fail { host },
@@ -68,9 +47,8 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
     let (mut possible, mut impossible, mut undecided) = (0, 0, 0);
     for seed in test_support::oracle::rotating(cases) {
         let (plan, mut random) = (valid_plan(seed), Random::new(seed + 1));
-        let changes: Vec<Change> = (0..=seed % 2)
-            .filter_map(|_| random_change(&plan, &mut random))
-            .collect();
+        let changes: Vec<Change> =
+            (0..=seed % 2).filter_map(|_| random_change(&plan, &mut random)).collect();
         let context = format!("seed {seed}, {changes:?}");
         let result = match what_if(&plan, &changes, Effort::THOROUGH) {
             Ok(result) => result,
@@ -81,11 +59,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
         };
         let saved = document::decode(&document::encode(&result.plan)).unwrap();
         let reassessed = assess(&saved, Effort::THOROUGH).answers.unwrap();
-        assert_eq!(
-            reassessed.summary().status,
-            result.after.summary().status,
-            "{context}"
-        );
+        assert_eq!(reassessed.summary().status, result.after.summary().status, "{context}");
         if !result.is_possible() {
             impossible += 1;
             undecided += u64::from(result.obstacle == Some(Obstacle::OverBudget));
@@ -115,11 +89,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             reassessed.assumed_placement(),
         ));
         for (vm, host) in host_by_vm(&saved) {
-            let host = if host.is_empty() {
-                assumed[&vm].clone()
-            } else {
-                host
-            };
+            let host = if host.is_empty() { assumed[&vm].clone() } else { host };
             let is_known =
                 plan.host_index(&hosts[&vm]).is_some() && !result.left_behind.contains(&vm);
             assert!(

@@ -71,10 +71,6 @@ pub fn check(name: &str, valid_inputs: &[Vec<u8>], read: impl Fn(&mut Random, Ve
         read(&mut random, bytes);
         peak_bytes = peak_bytes.max(MEMORY.peak_usage().saturating_sub(before));
     }
-    println!(
-        "{name}: {} cases, {} KiB at most",
-        cases.len(),
-        peak_bytes >> 10
-    );
+    println!("{name}: {} cases, {} KiB at most", cases.len(), peak_bytes >> 10);
     assert!(peak_bytes < MAX_BYTES, "{name}: {peak_bytes} bytes");
 }

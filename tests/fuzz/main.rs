@@ -54,9 +54,7 @@ fn import(bytes: &[u8], random: &mut Random) {
     let Ok(DecodedInput::Sources(sources)) = decode_files(split_files(bytes)) else {
         return;
     };
-    let mut form = PREVIEW_FORMS[random.below(PREVIEW_FORMS.len())]
-        .as_bytes()
-        .to_vec();
+    let mut form = PREVIEW_FORMS[random.below(PREVIEW_FORMS.len())].as_bytes().to_vec();
     if random.below(2) == 0 {
         random.mutate(&mut form);
     }
@@ -91,10 +89,7 @@ fn readers_handle_mutated_input_in_bounded_memory() {
         for text in &valid_inputs {
             let imported = detect_and_open_each(text);
             let all_opened = |imported: ImportedClusters| {
-                imported
-                    .clusters
-                    .iter()
-                    .all(|cluster| cluster.opened.is_ok())
+                imported.clusters.iter().all(|cluster| cluster.opened.is_ok())
             };
             assert!(imported.is_ok_and(all_opened), "{name}");
         }
@@ -110,27 +105,17 @@ fn readers_handle_mutated_input_in_bounded_memory() {
                 .is_ok_and(|imported| imported.clusters[0].opened.is_ok())
         );
     }
-    check("collectors", &valid_inputs, |random, bytes| {
-        import(&bytes, random)
-    });
+    check("collectors", &valid_inputs, |random, bytes| import(&bytes, random));
 
     for (name, samples) in platforms::PLATFORMS {
-        let joined = samples
-            .iter()
-            .map(|files| files.join(FILE_SEPARATOR).into_bytes());
+        let joined = samples.iter().map(|files| files.join(FILE_SEPARATOR).into_bytes());
         let valid_inputs: Vec<Vec<u8>> = joined.collect();
         for sample in &valid_inputs {
             let has_vm = |cluster: &ClusterOpened| {
-                cluster
-                    .opened
-                    .as_ref()
-                    .is_ok_and(|opened| opened.plan.vm_count() > 0)
+                cluster.opened.as_ref().is_ok_and(|opened| opened.plan.vm_count() > 0)
             };
             let imported = open_each_in_files(split_files(sample));
-            assert!(
-                imported.is_ok_and(|imported| imported.clusters.iter().any(has_vm)),
-                "{name}"
-            );
+            assert!(imported.is_ok_and(|imported| imported.clusters.iter().any(has_vm)), "{name}");
         }
         check(name, &valid_inputs, |random, bytes| import(&bytes, random));
     }
@@ -142,31 +127,22 @@ fn readers_handle_mutated_input_in_bounded_memory() {
     });
 
     let plans = DOCUMENTS.map(|text| document::decode(text).unwrap());
-    let links: Vec<Vec<u8>> = plans
-        .iter()
-        .map(|plan| link::encode(plan).into_bytes())
-        .collect();
+    let links: Vec<Vec<u8>> = plans.iter().map(|plan| link::encode(plan).into_bytes()).collect();
     check("links", &links, |_, bytes| {
         let _ = link::decode(&String::from_utf8_lossy(&bytes));
     });
 
     // Strip the version and the checksum, leaving the bytes that the checksum covers.
-    let bodies = links
-        .iter()
-        .map(|link| URL_SAFE_NO_PAD.decode(&link[1..]).unwrap()[3..].to_vec());
-    check(
-        "links with a right checksum",
-        &bodies.collect::<Vec<_>>(),
-        |random, body| {
-            // Rewrite the length prefix, a two-byte varint of up to 16,383, so that it is correct
-            // or one too large.
-            let packed = body.get(2..).unwrap_or_default();
-            let length = packed.len() + random.below(2);
-            let mut body = vec![(length & 0x7f) as u8 | 0x80, (length >> 7) as u8];
-            body.extend_from_slice(packed);
-            let mut bytes = crc32(&body).to_le_bytes()[..3].to_vec();
-            bytes.extend(body);
-            let _ = link::decode(&format!("2{}", URL_SAFE_NO_PAD.encode(bytes)));
-        },
-    );
+    let bodies = links.iter().map(|link| URL_SAFE_NO_PAD.decode(&link[1..]).unwrap()[3..].to_vec());
+    check("links with a right checksum", &bodies.collect::<Vec<_>>(), |random, body| {
+        // Rewrite the length prefix, a two-byte varint of up to 16,383, so that it is correct
+        // or one too large.
+        let packed = body.get(2..).unwrap_or_default();
+        let length = packed.len() + random.below(2);
+        let mut body = vec![(length & 0x7f) as u8 | 0x80, (length >> 7) as u8];
+        body.extend_from_slice(packed);
+        let mut bytes = crc32(&body).to_le_bytes()[..3].to_vec();
+        bytes.extend(body);
+        let _ = link::decode(&format!("2{}", URL_SAFE_NO_PAD.encode(bytes)));
+    });
 }

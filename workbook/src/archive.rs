@@ -25,11 +25,7 @@ pub(crate) fn read_csv_files(bytes: &[u8]) -> Result<Option<Vec<Sheet>>, Problem
         let part = archive.by_index(index).map_err(|_| unreadable())?;
         let path = part.name().map_err(|_| unreadable())?.to_string();
         let file_name = path.rsplit('/').next().unwrap_or_default().to_owned();
-        let extension = file_name
-            .rsplit('.')
-            .next()
-            .unwrap_or_default()
-            .to_ascii_lowercase();
+        let extension = file_name.rsplit('.').next().unwrap_or_default().to_ascii_lowercase();
         // Skip the hidden metadata files that macOS adds.
         if file_name.starts_with('.') || !["csv", "tsv", "txt"].contains(&extension.as_str()) {
             continue;

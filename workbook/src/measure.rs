@@ -63,11 +63,8 @@ pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Unpac
             continue;
         }
         let is_sheet = name.contains("worksheets/");
-        let max_bytes = if is_sheet {
-            remaining_bytes
-        } else {
-            remaining_bytes.min(limits::SHARED_TEXT_BYTES)
-        };
+        let max_bytes =
+            if is_sheet { remaining_bytes } else { remaining_bytes.min(limits::SHARED_TEXT_BYTES) };
         let length = measure_part(part, max_bytes, || position.report(progress))?;
         remaining_bytes -= length;
         if is_sheet {
@@ -163,11 +160,8 @@ impl UniqueCountScanner {
     fn scan_byte(&mut self, byte: u8) -> u64 {
         if self.matched < UNIQUE_COUNT.len() {
             let expected = UNIQUE_COUNT.get(self.matched);
-            self.matched = if Some(&byte) == expected {
-                self.matched + 1
-            } else {
-                usize::from(byte == b'u')
-            };
+            self.matched =
+                if Some(&byte) == expected { self.matched + 1 } else { usize::from(byte == b'u') };
             return 0;
         }
         match byte {
@@ -214,11 +208,7 @@ mod tests {
         for split in 0..text.len() {
             let (before, after) = text.split_at(split);
             let mut scanner = UniqueCountScanner::default();
-            assert_eq!(
-                scanner.scan(before).max(scanner.scan(after)),
-                4711,
-                "{split}"
-            );
+            assert_eq!(scanner.scan(before).max(scanner.scan(after)), 4711, "{split}");
         }
     }
 }

@@ -41,11 +41,7 @@ pub(crate) fn run<T: Send>(
         let mut results = main(&queue);
         // If no thread could be started, `main` has taken every sheet.
         if let Ok(helper) = helper {
-            results.extend(
-                helper
-                    .join()
-                    .unwrap_or_else(|error| panic::resume_unwind(error)),
-            );
+            results.extend(helper.join().unwrap_or_else(|error| panic::resume_unwind(error)));
         }
         results.sort_unstable_by_key(|(index, _)| *index);
         results

@@ -60,22 +60,14 @@ pub fn read_with_progress(
         let results = parallel::run(
             sizes,
             |queue| {
-                read_queued(
-                    &mut workbook,
-                    queue,
-                    skip_unrecognized,
-                    remaining_bytes,
-                    &mut || position.report(progress),
-                )
+                read_queued(&mut workbook, queue, skip_unrecognized, remaining_bytes, &mut || {
+                    position.report(progress)
+                })
             },
             |queue| match Xlsx::new(TrackingReader::new(bytes).0) {
-                Ok(mut copy) => read_queued(
-                    &mut copy,
-                    queue,
-                    skip_unrecognized,
-                    remaining_bytes,
-                    &mut || {},
-                ),
+                Ok(mut copy) => {
+                    read_queued(&mut copy, queue, skip_unrecognized, remaining_bytes, &mut || {})
+                }
                 Err(_) => Vec::new(),
             },
         );
@@ -116,10 +108,7 @@ fn read_queued(
             &mut *report_progress,
         );
         // `None` if the sheet could not be read.
-        let size = sheet
-            .as_ref()
-            .ok()
-            .map(|sheet| sheet.as_ref().map_or(0, Sheet::size));
+        let size = sheet.as_ref().ok().map(|sheet| sheet.as_ref().map_or(0, Sheet::size));
         results.push((index, sheet));
         match size.and_then(|size| remaining_bytes.checked_sub(size)) {
             Some(rest) => remaining_bytes = rest,
@@ -205,11 +194,7 @@ fn read_sheet(
     // The last row is still in the buffer.
     let is_wanted =
         builder.add_row(&buffer)? && (builder.is_recognized || !builder.skip_unrecognized);
-    Ok(Some(if is_wanted {
-        builder.sheet
-    } else {
-        builder.header_only()
-    }))
+    Ok(Some(if is_wanted { builder.sheet } else { builder.header_only() }))
 }
 
 /// Reads the rest of a row into `buffer`. Returns the first cell of the next row, or `None` at the
@@ -273,8 +258,7 @@ impl SheetBuilder {
 
     /// Whether a row follows a blank one, and so may start another table.
     fn follows_blank_row(&self, row: u32) -> bool {
-        self.last_row
-            .is_some_and(|last_row| row > last_row.saturating_add(1))
+        self.last_row.is_some_and(|last_row| row > last_row.saturating_add(1))
     }
 
     /// Adds a row, unless it is blank. Returns `false` if the sheet is unrecognized and should be
@@ -289,8 +273,7 @@ impl SheetBuilder {
             && self.detect_header(buffer);
         for (column, cell) in buffer.cells.iter().enumerate() {
             let is_read = self.reads_column(column);
-            self.sheet
-                .push(if is_read || is_header { cell } else { "" });
+            self.sheet.push(if is_read || is_header { cell } else { "" });
         }
         self.sheet.end_row(buffer.row_index as usize + 1);
         self.last_row = Some(buffer.row_index);
@@ -327,11 +310,7 @@ impl SheetBuilder {
         if is_header {
             self.column_mask = used_columns.and_then(|columns| {
                 let last_column = *columns.iter().max()?;
-                Some(
-                    (0..=last_column)
-                        .map(|column| columns.contains(&column))
-                        .collect(),
-                )
+                Some((0..=last_column).map(|column| columns.contains(&column)).collect())
             });
         }
         is_header
@@ -344,11 +323,7 @@ impl SheetBuilder {
         let first = rows.next();
         let width = |row: &Row<'_>| row.cells().filter(|cell| !cell.is_empty()).count();
         let wider = |best, candidate| {
-            if width(&candidate) > width(&best) {
-                candidate
-            } else {
-                best
-            }
+            if width(&candidate) > width(&best) { candidate } else { best }
         };
         if let Some(widest) = first.map(|first| rows.fold(first, wider)) {
             widest.cells().for_each(|cell| sheet.push(cell));

@@ -21,10 +21,7 @@ pub(crate) struct ReadPosition {
 impl<'a> TrackingReader<'a> {
     pub(crate) fn new(bytes: &'a [u8]) -> (TrackingReader<'a>, ReadPosition) {
         let offset = Rc::new(Cell::new(0));
-        let reader = TrackingReader {
-            cursor: Cursor::new(bytes),
-            offset: Rc::clone(&offset),
-        };
+        let reader = TrackingReader { cursor: Cursor::new(bytes), offset: Rc::clone(&offset) };
         let length = bytes.len() as u64;
         (reader, ReadPosition { offset, length })
     }

@@ -16,14 +16,7 @@ use support::{shared_strings, workbook_parts, zip_parts};
 const V_INFO: &[&[&str]] = &[
     &["VM", "Powerstate", "Template", "CPUs", "Memory", "Host"],
     &["web", "poweredOn", "False", "2", "4096", "esx1"],
-    &[
-        "<c t=\"s\"><v>0</v></c>",
-        "poweredOff",
-        "False",
-        "4",
-        "8192",
-        "esx1",
-    ],
+    &["<c t=\"s\"><v>0</v></c>", "poweredOff", "False", "4", "8192", "esx1"],
 ];
 const V_HOST: &[&[&str]] = &[
     &["Host", "Cluster", "Speed", "# CPU", "# Cores", "# Memory"],
@@ -37,9 +30,7 @@ fn mutated_workbooks_never_panic() {
     parts.push(shared_strings("1", "<si><t>db</t></si>"));
     let valid_workbook = zip_parts(&parts);
     assert_eq!(read(&valid_workbook).unwrap().len(), 2);
-    check("workbooks", &[valid_workbook], |_, bytes| {
-        drop(read(&bytes))
-    });
+    check("workbooks", &[valid_workbook], |_, bytes| drop(read(&bytes)));
     for (index, (name, text)) in parts.iter().enumerate() {
         check(name, std::slice::from_ref(text), |_, mutated| {
             let mut parts = parts.clone();

@@ -20,10 +20,7 @@ fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
 #[test]
 fn reports_skipped_sheets_with_reason() {
     let _wording = wording::snapshot!();
-    let v_memory: &[&[&str]] = &[
-        &["VM", "Size MiB", "Overhead", "Max"],
-        &["web", "1", "1", "1"],
-    ];
+    let v_memory: &[&[&str]] = &[&["VM", "Size MiB", "Overhead", "Max"], &["web", "1", "1", "1"]];
     let bytes = workbook(&[
         ("vInfo", V_INFO),
         ("vDisk", V_DISK),
@@ -41,29 +38,21 @@ fn reports_skipped_sheets_with_reason() {
 fn vm_sheet_without_memory_makes_inventory_incomplete() {
     let _wording = wording::snapshot!();
     let extra_vms: &[&[&str]] = &[&["VM", "vCPU", "Host"], &["more", "4", "esx1"]];
-    let opened = import_workbook(&workbook(&[
-        ("vInfo", V_INFO),
-        ("vHost", V_HOST),
-        ("More", extra_vms),
-    ]));
+    let opened =
+        import_workbook(&workbook(&[("vInfo", V_INFO), ("vHost", V_HOST), ("More", extra_vms)]));
     assert_problem(&opened, 3427, &[]);
 }
 
 #[test]
 fn host_sheet_without_memory_supplies_names_and_cores() {
     let _wording = wording::snapshot!();
-    let v_host: &[&[&str]] = &[
-        &["Host", "Datacenter", "Speed", "# Cores"],
-        &["esx1", "D", "2600", "32"],
-    ];
+    let v_host: &[&[&str]] =
+        &[&["Host", "Datacenter", "Speed", "# Cores"], &["esx1", "D", "2600", "32"]];
     let opened = import_workbook(&workbook(&[("vInfo", V_INFO), ("vHost", v_host)]));
     let [host] = opened.plan.hosts.as_slice() else {
         unreachable!("one host: {:#?}", opened.plan.hosts)
     };
-    assert_eq!(
-        (host.name.as_str(), host.cores, host.memory.kib()),
-        ("esx1", 32, 0)
-    );
+    assert_eq!((host.name.as_str(), host.cores, host.memory.kib()), ("esx1", 32, 0));
     assert_problem(&opened, 3403, &[]);
     assert_problem(&opened, 3423, &["esx1"]);
 }
@@ -74,15 +63,7 @@ fn splits_tables_and_captions_on_one_sheet() {
     let rows: &[&[&str]] = &[
         &["Cluster North"],
         &[],
-        &[
-            "Host",
-            "# CPU",
-            "Cores per CPU",
-            "# Cores",
-            "# Memory",
-            "Owner",
-            "Room",
-        ],
+        &["Host", "# CPU", "Cores per CPU", "# Cores", "# Memory", "Owner", "Room"],
         &["e1", "2", "8", "16", "131072", "me", "1"],
         &[],
         &["e2", "2", "8", "16", "131072", "me", "1"],
@@ -91,34 +72,15 @@ fn splits_tables_and_captions_on_one_sheet() {
         &["LUN", "Paths", "Size", "Used", "Free", "Tier", "Kind"],
         &["l1", "2", "8", "16", "131072", "gold", "flash"],
         &[],
-        &[
-            "Owner",
-            "VM",
-            "vCPU",
-            "Memory (GB)",
-            "State",
-            "Note",
-            "Host",
-        ],
+        &["Owner", "VM", "vCPU", "Memory (GB)", "State", "Note", "Host"],
         &["me", "web", "2", "8", "on", "", "e1"],
     ];
     let opened = import_workbook(&workbook(&[("all", rows)]));
-    let hosts: Vec<&str> = opened
-        .plan
-        .hosts
-        .iter()
-        .map(|host| host.name.as_str())
-        .collect();
+    let hosts: Vec<&str> = opened.plan.hosts.iter().map(|host| host.name.as_str()).collect();
     assert_eq!(hosts, ["e1", "e2"]);
-    let [web] = opened.plan.vms.as_slice() else {
-        unreachable!("one VM: {:#?}", opened.plan.vms)
-    };
+    let [web] = opened.plan.vms.as_slice() else { unreachable!("one VM: {:#?}", opened.plan.vms) };
     assert_eq!(
-        (
-            web.name.as_str(),
-            web.vcpus,
-            web.current_hosts.concat().as_str()
-        ),
+        (web.name.as_str(), web.vcpus, web.current_hosts.concat().as_str()),
         ("web", 2, "e1")
     );
     assert_problem(&opened, 3409, &["1", "North"]);
@@ -140,22 +102,10 @@ fn keeps_only_relevant_columns() {
             "Cluster rule name(s)",
             "Host",
         ],
-        &[
-            "web",
-            "poweredOn",
-            "False",
-            "2",
-            "4096",
-            "secret",
-            "apart-web",
-            "e1",
-        ],
+        &["web", "poweredOn", "False", "2", "4096", "secret", "apart-web", "e1"],
     ];
     let bytes = workbook(&[("vInfo", rows)]);
-    assert_eq!(
-        row_texts(&read(&bytes).unwrap()[0])[1],
-        "web|poweredOn|False|2|4096||apart-web|e1"
-    );
+    assert_eq!(row_texts(&read(&bytes).unwrap()[0])[1], "web|poweredOn|False|2|4096||apart-web|e1");
     assert_problem(&import_workbook(&bytes), 3418, &[]);
 }
 
@@ -164,9 +114,7 @@ fn keeps_only_relevant_columns() {
 #[test]
 fn each_cluster_becomes_a_separate_plan() {
     let host = |name, datacenter, server| {
-        [
-            name, datacenter, "Prod", "2600", "2", "16", "32", "524288", server,
-        ]
+        [name, datacenter, "Prod", "2600", "2", "16", "32", "524288", server]
     };
     let host_headers = [
         "Host",
@@ -179,24 +127,10 @@ fn each_cluster_becomes_a_separate_plan() {
         "# Memory",
         "VI SDK Server",
     ];
-    let (a, b, c) = (
-        host("esx1", "Bonn", "vc1"),
-        host("esx1", "Kiel", "vc1"),
-        host("esx1", "Kiel", "vc2"),
-    );
+    let (a, b, c) =
+        (host("esx1", "Bonn", "vc1"), host("esx1", "Kiel", "vc1"), host("esx1", "Kiel", "vc2"));
     let vm = |name, datacenter, server| {
-        [
-            name,
-            "poweredOn",
-            "False",
-            "2",
-            "4096",
-            datacenter,
-            "Prod",
-            "esx1",
-            "vm-1",
-            server,
-        ]
+        [name, "poweredOn", "False", "2", "4096", datacenter, "Prod", "esx1", "vm-1", server]
     };
     let vm_headers = [
         "VM",
@@ -210,19 +144,11 @@ fn each_cluster_becomes_a_separate_plan() {
         "VM ID",
         "VI SDK Server",
     ];
-    let (x, y, z) = (
-        vm("x", "Bonn", "vc1"),
-        vm("y", "Kiel", "vc1"),
-        vm("y", "Kiel", "vc2"),
-    );
-    let bytes = workbook(&[
-        ("vInfo", &[&vm_headers, &x, &y, &z]),
-        ("vHost", &[&host_headers, &a, &b, &c]),
-    ]);
-    let file = File {
-        name: "all.xlsx".to_owned(),
-        content: Content::Sheets(read(&bytes).unwrap()),
-    };
+    let (x, y, z) = (vm("x", "Bonn", "vc1"), vm("y", "Kiel", "vc1"), vm("y", "Kiel", "vc2"));
+    let bytes =
+        workbook(&[("vInfo", &[&vm_headers, &x, &y, &z]), ("vHost", &[&host_headers, &a, &b, &c])]);
+    let file =
+        File { name: "all.xlsx".to_owned(), content: Content::Sheets(read(&bytes).unwrap()) };
     let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };

@@ -29,34 +29,19 @@ fn assert_rejected(bytes: &[u8], code: &str, values: &[&str]) {
 
 #[test]
 fn reads_only_used_sheets_and_columns() {
-    let bytes = workbook(&[
-        ("vInfo", V_INFO),
-        ("vDisk", V_DISK),
-        ("hosts of mine", V_HOST),
-    ]);
+    let bytes = workbook(&[("vInfo", V_INFO), ("vDisk", V_DISK), ("hosts of mine", V_HOST)]);
     let sheets = read(&bytes).unwrap();
     // A skipped sheet keeps its header row, so that it can be reported.
-    let names: Vec<(&str, bool)> = sheets
-        .iter()
-        .map(|sheet| (sheet.name.as_str(), sheet.is_unread))
-        .collect();
-    assert_eq!(
-        names,
-        [("vInfo", false), ("vDisk", true), ("hosts of mine", false)]
-    );
+    let names: Vec<(&str, bool)> =
+        sheets.iter().map(|sheet| (sheet.name.as_str(), sheet.is_unread)).collect();
+    assert_eq!(names, [("vInfo", false), ("vDisk", true), ("hosts of mine", false)]);
     assert_eq!(row_texts(&sheets[1]), ["VM|Disk|Capacity MiB"]);
     assert_eq!(
         row_texts(&sheets[0])[1..],
-        [
-            "web|poweredOn|False|False|2|4096||C|esx1",
-            "db|poweredOff|False|False|4|8192||C|esx1"
-        ]
+        ["web|poweredOn|False|False|2|4096||C|esx1", "db|poweredOff|False|False|4|8192||C|esx1"]
     );
     let plan = import_workbook(&bytes).plan;
-    assert_eq!(
-        (plan.hosts.len(), plan.vms.len(), plan.name.as_str()),
-        (1, 2, "C")
-    );
+    assert_eq!((plan.hosts.len(), plan.vms.len(), plan.name.as_str()), (1, 2, "C"));
 }
 
 #[test]
@@ -76,10 +61,7 @@ fn uses_cached_formula_values_and_rejects_out_of_range_cells() {
         &["b", "1", "<c t=\"e\"><v>#REF!</v></c>"],
     ];
     let sheets = read(&workbook(&[("s", rows)])).unwrap();
-    assert_eq!(
-        row_texts(&sheets[0]),
-        ["VM|vCPUs|Memory (GiB)", "a|2|16", "b|1|#REF!"]
-    );
+    assert_eq!(row_texts(&sheets[0]), ["VM|vCPUs|Memory (GiB)", "a|2|16", "b|1|#REF!"]);
     // If all columns may be read, a cell beyond the column limit is an error. It is neither dropped
     // nor allocated.
     for headers in [&["VM", "Speicher"][..], &["VM", "vCPUs", "Memory (GiB)"]] {
@@ -114,25 +96,16 @@ fn rejects_workbook_beyond_limits() {
     sheets.push(("more", empty));
     assert_rejected(&workbook(&sheets), "E3502", &["200"]);
     // The cell length limit does not apply to ignored columns.
-    let notes = format!(
-        "<c t=\"inlineStr\"><is><t>{}</t></is></c>",
-        "n".repeat(200_000)
-    );
-    let rows: &[&[&str]] = &[
-        V_INFO[0],
-        &["web", "on", "", "", "1", "1", &notes, "C", "h"],
-    ];
+    let notes = format!("<c t=\"inlineStr\"><is><t>{}</t></is></c>", "n".repeat(200_000));
+    let rows: &[&[&str]] = &[V_INFO[0], &["web", "on", "", "", "1", "1", &notes, "C", "h"]];
     assert_eq!(read(&workbook(&[("vInfo", rows)])).unwrap().len(), 1);
 }
 
 #[test]
 fn long_names_are_shortened_by_the_importer() {
     let name = "n".repeat(5_000);
-    let rows: &[&[&str]] = &[
-        &["VM", "vCPUs", "Memory (GiB)"],
-        &[&name, "1", "1"],
-        &["b", "1", "1"],
-    ];
+    let rows: &[&[&str]] =
+        &[&["VM", "vCPUs", "Memory (GiB)"], &[&name, "1", "1"], &["b", "1", "1"]];
     let bytes = workbook(&[("s", rows)]);
     assert!(row_texts(&read(&bytes).unwrap()[0])[1].starts_with(&name));
     let opened = import_workbook(&bytes);
@@ -151,28 +124,14 @@ fn rejects_zip_bombs() {
     };
     // 2,500,000 strings with 17 bytes of XML each unpack to about 40 MiB.
     let strings = "<si><t>a</t></si>".repeat(2_500_000);
-    assert_rejected(
-        &with_part(shared_strings("2500000", &strings)),
-        "E3502",
-        &["32 MiB"],
-    );
+    assert_rejected(&with_part(shared_strings("2500000", &strings)), "E3502", &["32 MiB"]);
     let long_string = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
-    assert_rejected(
-        &with_part(shared_strings("1", &long_string)),
-        "E3502",
-        &["1 MiB"],
-    );
-    assert_rejected(
-        &with_part(shared_strings("999999999999", "<si><t>a</t></si>")),
-        "E3502",
-        &[],
-    );
+    assert_rejected(&with_part(shared_strings("1", &long_string)), "E3502", &["1 MiB"]);
+    assert_rejected(&with_part(shared_strings("999999999999", "<si><t>a</t></si>")), "E3502", &[]);
     // An excessive string count is found even if it is far from the start of the part.
     let padding = format!("<!-- {} -->", "x".repeat(100_000));
-    let late_count = part(
-        "xl/sharedStrings.xml",
-        &format!("{padding}<sst uniqueCount=\"4000000000\"></sst>"),
-    );
+    let late_count =
+        part("xl/sharedStrings.xml", &format!("{padding}<sst uniqueCount=\"4000000000\"></sst>"));
     assert_rejected(&with_part(late_count), "E3502", &[]);
     let rows = "<row><c><v>1</v></c></row>".repeat(250_100);
     let sheet = part("xl/worksheets/sheet1.xml", &worksheet(&rows));
@@ -188,14 +147,11 @@ fn false_declared_sizes_do_not_bypass_limits() {
     let mut entries = workbook_parts(&[("vInfo", V_INFO)]);
     entries.push(shared_strings("1", &long_string));
     let mut bytes = zip_parts(&entries);
-    let size = u32::try_from(entries.last().unwrap().1.len())
-        .unwrap()
-        .to_le_bytes();
+    let size = u32::try_from(entries.last().unwrap().1.len()).unwrap().to_le_bytes();
     // Overwrite the part's unpacked size wherever the ZIP headers declare it.
     let false_size = 10_u32.to_le_bytes();
-    let offsets: Vec<usize> = (0..bytes.len() - 4)
-        .filter(|&offset| bytes[offset..offset + 4] == size)
-        .collect();
+    let offsets: Vec<usize> =
+        (0..bytes.len() - 4).filter(|&offset| bytes[offset..offset + 4] == size).collect();
     assert!(!offsets.is_empty());
     for offset in offsets {
         bytes[offset..offset + 4].copy_from_slice(&false_size);
@@ -250,9 +206,7 @@ fn malformed_sheet_xml_never_panics() {
     for _ in 0..2_000 {
         let mut text = String::new();
         for _ in 0..8 {
-            rng_state = rng_state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1);
+            rng_state = rng_state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
             text += fragments[(rng_state >> 33) as usize % fragments.len()];
         }
         let mut entries = workbook_parts(&[("vInfo", V_INFO)]);
@@ -266,14 +220,10 @@ fn malformed_sheet_xml_never_panics() {
 #[test]
 fn an_export_with_gaps_is_read() {
     let v_info = [V_INFO, &[&["ghost"]]].concat();
-    let v_cpu: &[&[&str]] = &[
-        &["VM", "Sockets", "Cores p/s", "Reservation"],
-        &["web", "1", "2", "0"],
-    ];
-    let v_memory: &[&[&str]] = &[
-        &["VM", "Size MiB", "Overhead", "Consumed"],
-        &["web", "4096", "60", "2048"],
-    ];
+    let v_cpu: &[&[&str]] =
+        &[&["VM", "Sockets", "Cores p/s", "Reservation"], &["web", "1", "2", "0"]];
+    let v_memory: &[&[&str]] =
+        &[&["VM", "Size MiB", "Overhead", "Consumed"], &["web", "4096", "60", "2048"]];
     let other_host: &[&str] = &["esx9", "C", "2600", "2", "16", "32", "524288"];
     check_export(
         &workbook(&[
@@ -299,18 +249,13 @@ fn check_export(bytes: &[u8], expected: &[&str]) {
     let read_sheets = sheets.iter().filter(|sheet| !sheet.is_unread);
     let names: Vec<&str> = read_sheets.map(|sheet| sheet.name.as_str()).collect();
     assert_eq!(names, expected);
-    let file = File {
-        name: "a.xlsx".to_owned(),
-        content: Content::Sheets(sheets),
-    };
+    let file = File { name: "a.xlsx".to_owned(), content: Content::Sheets(sheets) };
     let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };
     let imported = open_each(&sources, &Options::default()).unwrap();
     // VMs on unlisted hosts must not create additional clusters.
-    let [entry] = imported.clusters.as_slice() else {
-        unreachable!("one cluster")
-    };
+    let [entry] = imported.clusters.as_slice() else { unreachable!("one cluster") };
     assert!(entry.cluster.hosts > 0 && entry.cluster.vms > 0);
     assert!(!entry.opened.as_ref().unwrap().problems.is_empty());
 }
@@ -319,10 +264,7 @@ fn check_export(bytes: &[u8], expected: &[&str]) {
 #[test]
 fn empty_rows_do_not_count_toward_limits() {
     let mut parts = workbook_parts(&[("vInfo", V_INFO)]);
-    let sheet = parts
-        .iter_mut()
-        .find(|(name, _)| name.contains("sheet1"))
-        .unwrap();
+    let sheet = parts.iter_mut().find(|(name, _)| name.contains("sheet1")).unwrap();
     // Rows 1 to 3 are the header and the two VMs.
     let rows: String = (4..=1_048_576)
         .map(|row| match row % 2 {
@@ -331,9 +273,7 @@ fn empty_rows_do_not_count_toward_limits() {
         })
         .collect();
     let text = String::from_utf8(sheet.1.clone()).unwrap();
-    sheet.1 = text
-        .replace("</sheetData>", &format!("{rows}</sheetData>"))
-        .into_bytes();
+    sheet.1 = text.replace("</sheetData>", &format!("{rows}</sheetData>")).into_bytes();
     let sheets = read(&zip_parts(&parts)).unwrap();
     assert_eq!(row_texts(&sheets[0]).len(), 3);
 }
@@ -353,19 +293,9 @@ fn reports_date_and_error_cells() {
     let opened = import_workbook(&workbook(&[("vInfo", rows)]));
     let names: Vec<&str> = opened.plan.vms.iter().map(|vm| vm.name.as_str()).collect();
     assert_eq!(names, ["c"]);
-    let causes: String = opened
-        .problems
-        .iter()
-        .map(|problem| problem.cause.clone())
-        .collect();
-    assert!(
-        causes.contains("vInfo, row 2 (a): ") && causes.contains("#N/A"),
-        "{causes}"
-    );
-    assert!(
-        causes.contains("vInfo, row 3 (b): ") && causes.contains("2024-05-01"),
-        "{causes}"
-    );
+    let causes: String = opened.problems.iter().map(|problem| problem.cause.clone()).collect();
+    assert!(causes.contains("vInfo, row 2 (a): ") && causes.contains("#N/A"), "{causes}");
+    assert!(causes.contains("vInfo, row 3 (b): ") && causes.contains("2024-05-01"), "{causes}");
 }
 
 #[test]
@@ -389,9 +319,7 @@ fn reports_monotonic_progress() {
             ]
         })
         .collect();
-    let header = ["VM", "Powerstate", "Template", "CPUs", "Memory"]
-        .map(str::to_owned)
-        .to_vec();
+    let header = ["VM", "Powerstate", "Template", "CPUs", "Memory"].map(str::to_owned).to_vec();
     let table: Vec<Vec<&str>> = std::iter::once(&header)
         .chain(&rows)
         .map(|row| row.iter().map(String::as_str).collect())
@@ -403,10 +331,7 @@ fn reports_monotonic_progress() {
         &mut Progress::new(&mut |fraction| fractions.push(fraction)),
     );
     assert_eq!(result.unwrap()[0].row_count(), 20_001);
-    assert!(
-        fractions.len() > 5 && fractions.len() <= 100,
-        "{fractions:?}"
-    );
+    assert!(fractions.len() > 5 && fractions.len() <= 100, "{fractions:?}");
     assert!(
         fractions.is_sorted() && fractions.iter().all(|fraction| *fraction <= 1.0),
         "{fractions:?}"
@@ -421,14 +346,8 @@ fn the_sheets_of_a_large_workbook_keep_their_order() {
     let mut rows = vec![row; 900];
     rows[0] = &["VM", "vCPUs", "Memory (GiB)"];
     let expected = [("a", 900), ("b", 5), ("c", 400), ("d", 700), ("e", 2)];
-    let sheets = read(&workbook(
-        &expected.map(|(name, count)| (name, &rows[..count])),
-    ))
-    .unwrap();
-    let actual: Vec<_> = sheets
-        .iter()
-        .map(|sheet| (&*sheet.name, sheet.row_count()))
-        .collect();
+    let sheets = read(&workbook(&expected.map(|(name, count)| (name, &rows[..count])))).unwrap();
+    let actual: Vec<_> = sheets.iter().map(|sheet| (&*sheet.name, sheet.row_count())).collect();
     assert_eq!(actual, expected);
 }
 

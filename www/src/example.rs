@@ -103,10 +103,7 @@ pub fn by_name(name: &str) -> Option<Plan> {
 
 /// The plans of all examples.
 pub fn all() -> Vec<Plan> {
-    EXAMPLES
-        .iter()
-        .filter_map(|example| by_name(example.name))
-        .collect()
+    EXAMPLES.iter().filter_map(|example| by_name(example.name)).collect()
 }
 
 #[cfg(test)]
@@ -119,11 +116,7 @@ mod tests {
     fn every_example_opens_without_errors() {
         for example in &super::EXAMPLES {
             let plan = super::by_name(example.name).expect(example.name);
-            assert!(
-                headroom::validate::check(&plan).cluster.is_some(),
-                "{}",
-                example.name
-            );
+            assert!(headroom::validate::check(&plan).cluster.is_some(), "{}", example.name);
         }
         assert_eq!(super::all().len(), super::EXAMPLES.len());
     }
@@ -132,10 +125,7 @@ mod tests {
     fn survives_any_one_host_and_most_pairs() {
         let plan = super::plan();
         assert_eq!((plan.host_count(), plan.vm_count()), (12, 120));
-        let effort = Effort {
-            failures: 2,
-            ..Effort::INTERACTIVE
-        };
+        let effort = Effort { failures: 2, ..Effort::INTERACTIVE };
         let assessment = assess(&plan, effort);
         assert_eq!(assessment.problems, []);
         let answers = assessment.answers.expect("no errors");

@@ -64,13 +64,7 @@ struct StagedWrite {
 impl<S: KeyValueStore + Clone> Library<S> {
     /// Creates the library for one browser tab.
     pub fn new(storage: S, tab_id: String) -> Library<S> {
-        Library {
-            storage,
-            tab_id,
-            sessions: Vec::new(),
-            unsaved: Vec::new(),
-            unmigrated: None,
-        }
+        Library { storage, tab_id, sessions: Vec::new(), unsaved: Vec::new(), unmigrated: None }
     }
 
     /// Reads a value, preferring a staged one to the stored one.
@@ -133,11 +127,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let text = self.read(PLAN_PREFIX, id)?;
         if !self.unsaved.iter().any(|staged| staged.id == *id) {
             let writer = self.read(WRITER_PREFIX, id).unwrap_or_default();
-            let merge_state = MergeState::new(
-                &self.tab_id,
-                &text,
-                versions::timestamps_for(&text, &writer),
-            );
+            let merge_state =
+                MergeState::new(&self.tab_id, &text, versions::timestamps_for(&text, &writer));
             let session = self.session(id, None);
             session.merge_state = merge_state;
             session.store.mark_opened(text.clone());
@@ -151,10 +142,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let edited = self.edited_clusters(id).into_iter();
         let edits =
             edited.filter_map(|index| Some((index, self.open_plan(&cluster_id(id, index))?)));
-        Some(ResumeFleet {
-            text,
-            edits: edits.collect(),
-        })
+        Some(ResumeFleet { text, edits: edits.collect() })
     }
 
     /// The indices of the fleet's clusters that have an edited plan.
@@ -171,8 +159,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
     }
 
     fn stage(&mut self, prefix: &'static str, id: &Id, text: String) {
-        self.unsaved
-            .retain(|staged| staged.prefix != prefix || staged.id != *id);
+        self.unsaved.retain(|staged| staged.prefix != prefix || staged.id != *id);
         let id = id.clone();
         self.unsaved.push(StagedWrite { prefix, id, text });
     }
@@ -193,10 +180,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
 
     /// Stages a new fleet, or appends the clusters of a fleet file to a saved one.
     pub fn stage_clusters(&mut self, id: &Id, mut text: String) {
-        if let Some(mut fleet) = self
-            .read(FLEET_PREFIX, id)
-            .as_deref()
-            .and_then(FleetFile::parse)
+        if let Some(mut fleet) = self.read(FLEET_PREFIX, id).as_deref().and_then(FleetFile::parse)
             && let Some(added) = FleetFile::parse(&text)
         {
             fleet.source = added.source;
@@ -209,11 +193,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
 
     /// Stages the report inputs of a fleet.
     pub fn stage_report(&mut self, fleet: &Id, report: &[(String, String)]) {
-        self.stage(
-            REPORT_PREFIX,
-            fleet,
-            serde_json::to_string(report).unwrap_or_default(),
-        );
+        self.stage(REPORT_PREFIX, fleet, serde_json::to_string(report).unwrap_or_default());
     }
 
     /// Writes all staged values. Those that fail stay staged.
@@ -224,9 +204,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
                 let session = self.session(&staged.id, None);
                 session.store.replace(&staged.text, &session.changes, now)
             } else {
-                let is_written = self
-                    .storage
-                    .write(&key(staged.prefix, &staged.id), Some(&staged.text));
+                let is_written =
+                    self.storage.write(&key(staged.prefix, &staged.id), Some(&staged.text));
                 is_written.then_some(()).ok_or(SaveError::WriteFailed)
             };
             if written.is_ok() {
@@ -241,8 +220,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
 
     fn set_saved_at(&self, id: &str, time: u64) {
         // A failure is harmless, because an entry without a time is merely listed last.
-        self.storage
-            .write(&key(SAVED_AT_PREFIX, id), Some(&time.to_string()));
+        self.storage.write(&key(SAVED_AT_PREFIX, id), Some(&time.to_string()));
     }
 
     /// The number of staged values, which exist only in memory.
@@ -264,12 +242,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
 
     /// The ID and the document of every plan that is in no fleet.
     pub fn single_plans(&self) -> Vec<(String, String)> {
-        let ids = self
-            .ids(PLAN_PREFIX)
-            .into_iter()
-            .filter(|id| split_cluster_id(id).is_none());
-        ids.filter_map(|id| Some((id.to_string(), self.read(PLAN_PREFIX, &id)?)))
-            .collect()
+        let ids = self.ids(PLAN_PREFIX).into_iter().filter(|id| split_cluster_id(id).is_none());
+        ids.filter_map(|id| Some((id.to_string(), self.read(PLAN_PREFIX, &id)?))).collect()
     }
 
     /// Merges another tab's stored plan into `mine`, which was `base` when it was opened.
@@ -281,9 +255,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         theirs: &RemoteWrite,
         now: u64,
     ) -> Result<MergeResult, SaveError> {
-        let EditSession {
-            store, merge_state, ..
-        } = self.session(id, Some(base));
+        let EditSession { store, merge_state, .. } = self.session(id, Some(base));
         let result = tabs::merge_remote_write(store, merge_state, Some(mine), theirs, now)?;
         if matches!(result, MergeResult::Merged(_)) {
             // The merged plan supersedes a staged write that has failed.
@@ -298,10 +270,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let (plan, fleet) = text.split_once(' ').unwrap_or_default();
         let plan = Some(plan.into()).filter(|id| self.has_plan(id));
         let fleet = Some(fleet.into()).filter(|id| self.ids(FLEET_PREFIX).contains(id));
-        let unsaved = self
-            .unsaved
-            .iter()
-            .find(|staged| staged.prefix == FLEET_PREFIX);
+        let unsaved = self.unsaved.iter().find(|staged| staged.prefix == FLEET_PREFIX);
         Place {
             plan: plan.or_else(|| self.unmigrated.clone()),
             fleet: unsaved.map(|staged| staged.id.clone()).or(fleet),

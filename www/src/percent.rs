@@ -28,9 +28,7 @@ pub fn unescape_cells<'a, const N: usize>(mut cells: impl Iterator<Item = &'a st
 /// Splits a stored option, `name=value;name=value`, into the calculator's parameters.
 pub fn parse_option(text: &str) -> Vec<(String, String)> {
     let pairs = text.split(';').filter_map(|pair| pair.split_once('='));
-    pairs
-        .map(|(name, value)| (name.to_owned(), value.to_owned()))
-        .collect()
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
 #[cfg(test)]

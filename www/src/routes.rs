@@ -48,9 +48,7 @@ impl Section {
 
     /// The tabs of the section. The first one is its default.
     pub fn routes(self) -> impl Iterator<Item = &'static Route> {
-        ROUTES
-            .iter()
-            .filter(move |route| route.section == self && route.key != CALCULATOR)
+        ROUTES.iter().filter(move |route| route.section == self && route.key != CALCULATOR)
     }
 }
 
@@ -79,11 +77,7 @@ impl Route {
 
     /// Identifies the view's elements. A new cluster's form keeps them, and so its focus, when it becomes the overview.
     pub fn screen(&self) -> &'static str {
-        if self.is_first_screen() {
-            "overview"
-        } else {
-            self.key
-        }
+        if self.is_first_screen() { "overview" } else { self.key }
     }
 
     const fn new(key: &'static str, section: Section, title: &'static str) -> Route {
@@ -157,16 +151,10 @@ pub static ROUTES: &[Route] = {
     &[
         Route::new("overview", Overview, "Overview").letter('o'),
         Route::new("down", Failover, "A host is down")
-            .heading(
-                "A host is down. What now?",
-                "Nothing here changes your inventory.",
-            )
+            .heading("A host is down. What now?", "Nothing here changes your inventory.")
             .letter('x'),
         Route::new("add", Failover, "Add VMs")
-            .heading(
-                "Can I add these VMs?",
-                "Nothing changes until you add them to the inventory.",
-            )
+            .heading("Can I add these VMs?", "Nothing changes until you add them to the inventory.")
             .letter('i')
             .appendix("Headroom and growth"),
         Route::new("size", Section::Sizing, "Size new hosts")
@@ -177,10 +165,7 @@ pub static ROUTES: &[Route] = {
             .letter('n')
             .standalone(),
         Route::new("checks", Failover, "Checks")
-            .heading(
-                "What was checked?",
-                "The status is the worst result of these checks.",
-            )
+            .heading("What was checked?", "The status is the worst result of these checks.")
             .letter('y'),
         Route::new("migration", Migration, "Downtime")
             .heading(
@@ -210,10 +195,8 @@ pub static ROUTES: &[Route] = {
             )
             .letter('l')
             .appendix("Placement"),
-        Route::new("affinity", Placement, "Affinity rules").heading(
-            "Which VMs run together or apart?",
-            "Hard rules also apply after a failure.",
-        ),
+        Route::new("affinity", Placement, "Affinity rules")
+            .heading("Which VMs run together or apart?", "Hard rules also apply after a failure."),
         Route::new("plan", Inventory, "Hosts")
             .heading(
                 "Which hosts does the cluster have?",
@@ -236,13 +219,9 @@ pub static ROUTES: &[Route] = {
             "What must the cluster survive?",
             "Fields that you leave empty use the default shown in gray.",
         ),
-        Route::new("plan/notes", Inventory, "Import notes").heading(
-            "What did the import find?",
-            "What could not be read, and what was assumed.",
-        ),
-        Route::new("clusters", Fleet, "All clusters")
-            .letter('k')
-            .standalone(),
+        Route::new("plan/notes", Inventory, "Import notes")
+            .heading("What did the import find?", "What could not be read, and what was assumed."),
+        Route::new("clusters", Fleet, "All clusters").letter('k').standalone(),
         Route::new("compare", Update, "Update")
             .heading(
                 "What has changed?",
@@ -255,10 +234,7 @@ pub static ROUTES: &[Route] = {
             "Your inventory stays as it is until you mark a previewed change as done.",
         ),
         Route::new("short", Report, "Report")
-            .heading(
-                "Report",
-                "One page for a manager, with the details that you select.",
-            )
+            .heading("Report", "One page for a manager, with the details that you select.")
             .letter('s'),
         Route::new("new", Start, "Check my cluster").standalone(),
     ]
@@ -277,10 +253,7 @@ pub fn find(key: &str) -> Option<&'static Route> {
 /// Every route key and alias, with its shortcut.
 fn keys() -> impl Iterator<Item = (&'static str, Option<char>)> {
     let aliases = ALIASES.iter().map(|(key, _, letter)| (*key, *letter));
-    ROUTES
-        .iter()
-        .map(|route| (route.key, route.letter))
-        .chain(aliases)
+    ROUTES.iter().map(|route| (route.key, route.letter)).chain(aliases)
 }
 
 /// The key of the view that opens when the user presses G and then `letter`.

@@ -46,15 +46,11 @@ impl Timestamps {
     fn newest(&self, path: &str) -> Timestamp {
         let ancestor_ends = path.match_indices('\n').map(|(end, _)| end);
         let ancestors = ancestor_ends.filter_map(|end| self.0.get(&path[..end]));
-        let from_path = self
-            .0
-            .range::<str, _>((Bound::Included(path), Bound::Unbounded));
+        let from_path = self.0.range::<str, _>((Bound::Included(path), Bound::Unbounded));
         let subtree = from_path.take_while(|(key, _)| key.starts_with(path));
         let subtree =
             subtree.filter(|(key, _)| matches!(key.as_bytes().get(path.len()), None | Some(b'\n')));
-        let newest = ancestors
-            .chain(subtree.map(|(_, timestamp)| timestamp))
-            .max();
+        let newest = ancestors.chain(subtree.map(|(_, timestamp)| timestamp)).max();
         newest.cloned().unwrap_or_default()
     }
 
@@ -77,11 +73,7 @@ impl Timestamps {
 
     /// Enforces [`MAX_TIMESTAMPS`] by folding the oldest entries into one for the whole plan.
     fn compact(&mut self) {
-        let Some(surplus) = self
-            .0
-            .len()
-            .checked_sub(MAX_TIMESTAMPS)
-            .filter(|surplus| *surplus > 0)
+        let Some(surplus) = self.0.len().checked_sub(MAX_TIMESTAMPS).filter(|surplus| *surplus > 0)
         else {
             return;
         };
@@ -172,11 +164,7 @@ pub fn merge_remote_write<S: KeyValueStore>(
     let Some(merged) = merged else {
         store.preserve_if_overwritten(text, now)?;
         let is_known = store.is_known(text);
-        return Ok(if is_known {
-            MergeResult::AlreadyKnown
-        } else {
-            MergeResult::Unmergeable
-        });
+        return Ok(if is_known { MergeResult::AlreadyKnown } else { MergeResult::Unmergeable });
     };
     if merged.conflict == Some(ConflictWinner::Local) {
         store.save_version(text, VersionReason::OtherTab, now)?;
@@ -222,9 +210,7 @@ impl Snapshot {
         };
         // Ignore the format version, which is derived from the content.
         for document in &mut documents {
-            document
-                .as_object_mut()
-                .map(|fields| fields.remove("version"));
+            document.as_object_mut().map(|fields| fields.remove("version"));
         }
         documents
     }
@@ -299,10 +285,7 @@ impl MergeState {
     /// Stamps the edits since the baseline, and makes `plan` the new baseline. Returns the
     /// serialized timestamps to store with the plan.
     pub fn record_edits(&mut self, plan: &Plan, now: u64) -> String {
-        let Baseline {
-            snapshot,
-            timestamps,
-        } = &mut self.baseline;
+        let Baseline { snapshot, timestamps } = &mut self.baseline;
         let previous = std::mem::replace(snapshot, Snapshot::Stored(Box::new(plan.clone())));
         let [before, after] = previous.diff_inputs(plan.clone());
         timestamps.record_edits(&before, &after, &self.tab, now);
@@ -325,11 +308,8 @@ impl MergeState {
             return None;
         }
         self.record_edits(plan, now);
-        let mut merger = Merger {
-            local: &self.baseline.timestamps,
-            remote: &remote_timestamps,
-            conflict: None,
-        };
+        let mut merger =
+            Merger { local: &self.baseline.timestamps, remote: &remote_timestamps, conflict: None };
         let document = merger.merge("", &document::to_value(plan), &remote);
         let merged = MergedPlan {
             equals_remote: document == remote,
@@ -369,10 +349,7 @@ impl Merger<'_> {
         let children: Vec<(&str, Value)> = names
             .map(|name| {
                 let path = format!("{path}\n{name}");
-                (
-                    name,
-                    self.merge(&path, local_children.get(name), remote_children.get(name)),
-                )
+                (name, self.merge(&path, local_children.get(name), remote_children.get(name)))
             })
             .collect();
         // The row order has its own timestamp. Put the newer order first.

@@ -87,9 +87,7 @@ impl VersionReason {
 
     /// The reason's name in a storage key.
     pub fn key(self) -> &'static str {
-        let entry = VersionReason::ALL
-            .iter()
-            .find(|(reason, _)| *reason == self);
+        let entry = VersionReason::ALL.iter().find(|(reason, _)| *reason == self);
         entry.map_or("", |(_, key)| key)
     }
 }
@@ -129,13 +127,7 @@ impl Version {
         let reason = parts.next()?;
         let reason = VersionReason::ALL.iter().find(|(_, key)| *key == reason)?.0;
         let writer = parts.next()?.to_owned();
-        Some(Version {
-            key,
-            reason,
-            time,
-            plan_id,
-            writer,
-        })
+        Some(Version { key, reason, time, plan_id, writer })
     }
 }
 
@@ -201,12 +193,8 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
             }
         }
         let record = format!("{} {:016x} {timestamps}", self.tab, hash(document));
-        self.storage
-            .write(&key(WRITER_PREFIX, &self.id), Some(&record));
-        if !self
-            .storage
-            .write(&key(PLAN_PREFIX, &self.id), Some(document))
-        {
+        self.storage.write(&key(WRITER_PREFIX, &self.id), Some(&record));
+        if !self.storage.write(&key(PLAN_PREFIX, &self.id), Some(document)) {
             return Err(SaveError::WriteFailed);
         }
         self.known_document = Some(document.to_owned());
@@ -254,9 +242,7 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
     #[cfg(test)]
     pub fn all_documents(&self) -> Vec<String> {
         let versions = self.versions();
-        let versions = versions
-            .iter()
-            .filter_map(|version| self.text(&version.key));
+        let versions = versions.iter().filter_map(|version| self.text(&version.key));
         self.stored().into_iter().chain(versions).collect()
     }
 
@@ -299,11 +285,7 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
         let key = self.unused_key(now, reason, &writer);
         if !self.storage.write(&key, Some(text)) {
             // The failed write is harmless if an identical version already exists.
-            return if already_saved {
-                Ok(())
-            } else {
-                Err(SaveError::WriteFailed)
-            };
+            return if already_saved { Ok(()) } else { Err(SaveError::WriteFailed) };
         }
         for version in superseded {
             self.discard(&version.key);
@@ -313,13 +295,8 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
     }
 
     fn unused_key(&self, now: u64, reason: VersionReason, writer: &str) -> String {
-        let key = |time: u64| {
-            format!(
-                "{VERSION_PREFIX}{}.{time:013}.{}.{writer}",
-                self.id,
-                reason.key()
-            )
-        };
+        let key =
+            |time: u64| format!("{VERSION_PREFIX}{}.{time:013}.{}.{writer}", self.id, reason.key());
         let mut time = now;
         while self.text(&key(time)).is_some() {
             time += 1;
@@ -347,10 +324,7 @@ impl<S: KeyValueStore> VersionedPlanStore<S> {
     /// The name of the tab that wrote `text`, or an empty string if the writer record does not
     /// match it.
     fn writer_of(&self, text: &str) -> String {
-        let record = self
-            .storage
-            .read(&key(WRITER_PREFIX, &self.id))
-            .unwrap_or_default();
+        let record = self.storage.read(&key(WRITER_PREFIX, &self.id)).unwrap_or_default();
         parse_writer_record(text, &record)
             .map_or_else(String::new, |[writer, _]| writer.replace('.', ""))
     }
@@ -389,9 +363,7 @@ pub fn all_versions(storage: &impl KeyValueStore) -> Vec<Version> {
 /// Extracts the plan name without parsing the whole document. It is the first `name` field.
 pub fn extract_plan_name(document: &str) -> Option<String> {
     let (_, name) = document.split_once("\"name\":")?;
-    let name = serde_json::Deserializer::from_str(name)
-        .into_iter::<String>()
-        .next();
+    let name = serde_json::Deserializer::from_str(name).into_iter::<String>().next();
     name?.ok().filter(|name| !name.trim().is_empty())
 }
 

@@ -56,9 +56,7 @@ impl Options {
 
 /// Runs the benchmarks.
 pub fn run(options: &Options) -> TaskResult {
-    let selected = NATIVE_SUITES
-        .iter()
-        .filter(|(suite, _)| options.includes(*suite));
+    let selected = NATIVE_SUITES.iter().filter(|(suite, _)| options.includes(*suite));
     let native: Vec<&str> = selected.map(|(_, name)| *name).collect();
     if !native.is_empty() {
         println!("== Native ==");
@@ -84,15 +82,7 @@ pub fn run(options: &Options) -> TaskResult {
 
 fn measure_natively(suites: &[&str], full: bool) -> TaskResult {
     let mut cargo = cargo();
-    cargo.args([
-        "run",
-        "--quiet",
-        "--profile",
-        "bench",
-        "--package",
-        PACKAGE,
-        "--",
-    ]);
+    cargo.args(["run", "--quiet", "--profile", "bench", "--package", PACKAGE, "--"]);
     cargo.args(suites);
     if full {
         cargo.arg("--full");

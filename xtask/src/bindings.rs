@@ -167,17 +167,11 @@ pub fn target_folder() -> PathBuf {
 
 /// Runs wasm-bindgen with `folder` as its output directory, and returns the generated files.
 pub fn bind(module: &Path, lazy_parts: Files, folder: &Path, name: &str) -> TaskResult<Bindings> {
-    let to_failure = |error| {
-        Failure::new(format!(
-            "wasm-bindgen failed on {}: {error:#}.",
-            module.display()
-        ))
-    };
+    let to_failure =
+        |error| Failure::new(format!("wasm-bindgen failed on {}: {error:#}.", module.display()));
     let mut bindgen = Bindgen::new();
     bindgen.input_path(module).out_name(name).typescript(true);
-    bindgen
-        .remove_name_section(true)
-        .remove_producers_section(true);
+    bindgen.remove_name_section(true).remove_producers_section(true);
     // The lazy parts import the main part's exports.
     bindgen.keep_lld_exports(!lazy_parts.is_empty());
     // Let `init()` find the WebAssembly file next to the JavaScript, as the wasm-bindgen CLI does.
@@ -206,13 +200,8 @@ pub fn bind(module: &Path, lazy_parts: Files, folder: &Path, name: &str) -> Task
 /// that builds are reproducible across machines.
 fn rustflags(goal: BuildGoal) -> OsString {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home
-        .or_else(|| Some(std::env::home_dir()?.join(".cargo")))
-        .unwrap_or_default();
-    let registries = std::fs::read_dir(home.join("registry/src"))
-        .into_iter()
-        .flatten()
-        .flatten();
+    let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();
+    let registries = std::fs::read_dir(home.join("registry/src")).into_iter().flatten().flatten();
     let mut folders: Vec<PathBuf> = registries.map(|entry| entry.path()).collect();
     folders.sort();
     folders.push(crate::root());
@@ -276,9 +265,7 @@ mod tests {
     #[test]
     fn rejects_mismatched_versions() {
         check_bindgen_versions(&lock("0.2.130", "0.2.130")).unwrap();
-        let failure = check_bindgen_versions(&lock("0.2.131", "0.2.130"))
-            .unwrap_err()
-            .to_string();
+        let failure = check_bindgen_versions(&lock("0.2.131", "0.2.130")).unwrap_err().to_string();
         assert!(
             failure.contains("wasm-bindgen 0.2.131 but wasm-bindgen-cli-support 0.2.130"),
             "{failure}"

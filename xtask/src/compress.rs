@@ -33,14 +33,10 @@ mod tests {
     fn brotli_and_gzip_round_trip() {
         let text = "Headroom ".repeat(1000).into_bytes();
         let mut unpacked = Vec::new();
-        brotli::Decompressor::new(&brotli(&text)[..], 4096)
-            .read_to_end(&mut unpacked)
-            .unwrap();
+        brotli::Decompressor::new(&brotli(&text)[..], 4096).read_to_end(&mut unpacked).unwrap();
         assert_eq!(unpacked, text);
         unpacked.clear();
-        flate2::read::GzDecoder::new(&gzip(&text)[..])
-            .read_to_end(&mut unpacked)
-            .unwrap();
+        flate2::read::GzDecoder::new(&gzip(&text)[..]).read_to_end(&mut unpacked).unwrap();
         assert_eq!(unpacked, text);
         assert!(brotli(&text).len() < 100 && gzip(&text).len() < 200);
     }

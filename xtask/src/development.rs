@@ -13,15 +13,9 @@ use crate::{process, web_app};
 
 /// Scripts that replace those of the release build.
 const SCRIPTS: [(&str, &str); 2] = [
-    (
-        "parts.js",
-        "export function joinTo() {}\nexport async function prefetch() {}\n",
-    ),
+    ("parts.js", "export function joinTo() {}\nexport async function prefetch() {}\n"),
     // It replaces the service worker of a release build at the same address, and caches nothing.
-    (
-        "service-worker.js",
-        "addEventListener('install', () => skipWaiting());\n",
-    ),
+    ("service-worker.js", "addEventListener('install', () => skipWaiting());\n"),
 ];
 
 /// Builds the site.
@@ -37,9 +31,7 @@ pub fn build() -> TaskResult<Files> {
         // The document must not wait for the prerendered view.
         let text = String::from_utf8_lossy(document);
         let lines = text.split_inclusive('\n');
-        let filtered: String = lines
-            .filter(|line| !line.contains("rel=\"expect\""))
-            .collect();
+        let filtered: String = lines.filter(|line| !line.contains("rel=\"expect\"")).collect();
         *document = filtered.into_bytes();
     }
     let modules = std::thread::scope(|scope| {
@@ -68,10 +60,7 @@ fn generate_bindings(module: bindings::Module) -> TaskResult<Files> {
     }
     let read = |output: String| {
         let path = folder.join(&output);
-        Ok((
-            output,
-            std::fs::read(&path).map_err(Failure::for_path(&path))?,
-        ))
+        Ok((output, std::fs::read(&path).map_err(Failure::for_path(&path))?))
     };
     outputs.into_iter().map(read).collect()
 }

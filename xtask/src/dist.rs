@@ -54,10 +54,8 @@ fn write(site: &Files, folder: &Path) -> TaskResult<Vec<Size>> {
     };
     // Brotli takes many seconds for each module.
     std::thread::scope(|scope| {
-        let threads: Vec<_> = site
-            .iter()
-            .map(|(name, content)| scope.spawn(|| write_file(name, content)))
-            .collect();
+        let threads: Vec<_> =
+            site.iter().map(|(name, content)| scope.spawn(|| write_file(name, content))).collect();
         let results = threads.into_iter().map(|thread| thread.join());
         results
             .map(|result| result.map_err(|_| Failure::new("the compression crashed."))?)
@@ -79,20 +77,12 @@ fn table(sizes: &[Size]) -> String {
     let row = |name: &str, raw: usize, gzip: usize, brotli: usize| {
         format!("{name:<40}{raw:>10}{gzip:>10}{brotli:>10}\n")
     };
-    let mut table = format!(
-        "{:<40}{:>10}{:>10}{:>10}\n",
-        "dist/ (bytes)", "raw", "gzip", "brotli"
-    );
+    let mut table = format!("{:<40}{:>10}{:>10}{:>10}\n", "dist/ (bytes)", "raw", "gzip", "brotli");
     for size in sizes {
         table += &row(&size.name, size.raw, size.gzip, size.brotli);
     }
     table
-        + &row(
-            "all files",
-            sum(|s| s.raw),
-            sum(|s| s.gzip),
-            sum(|s| s.brotli),
-        )
+        + &row("all files", sum(|s| s.raw), sum(|s| s.gzip), sum(|s| s.brotli))
         + &row(
             "first visit",
             first_visit(|s| s.raw),
@@ -107,12 +97,8 @@ mod tests {
 
     #[test]
     fn first_visit_total_excludes_lazy_files() {
-        let size = |name: &str, raw| Size {
-            name: name.into(),
-            raw,
-            gzip: raw / 2,
-            brotli: raw / 4,
-        };
+        let size =
+            |name: &str, raw| Size { name: name.into(), raw, gzip: raw / 2, brotli: raw / 4 };
         let files = [
             size("headroom_inventory_bg-0123456789ab.wasm", 4000),
             size("index.html", 400),

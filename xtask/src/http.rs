@@ -35,10 +35,8 @@ impl StaticSite {
     pub fn new(site: Files) -> Self {
         let mut static_site = Self::uncompressed(site);
         for file in static_site.0.values_mut() {
-            file.compressed = vec![
-                ("br", compress::brotli(&file.raw)),
-                ("gzip", compress::gzip(&file.raw)),
-            ];
+            file.compressed =
+                vec![("br", compress::brotli(&file.raw)), ("gzip", compress::gzip(&file.raw))];
         }
         static_site
     }
@@ -62,11 +60,7 @@ impl StaticSite {
         if *method != Method::Get && *method != Method::Head {
             return Reply::error(405, b"Only GET and HEAD.\n");
         }
-        let path = target
-            .split(['?', '#'])
-            .next()
-            .unwrap_or_default()
-            .trim_start_matches('/');
+        let path = target.split(['?', '#']).next().unwrap_or_default().trim_start_matches('/');
         let name = if path.is_empty() { "index.html" } else { path };
         let Some(file) = self.0.get(name) else {
             return Reply::error(404, b"There is no such file.\n");
@@ -82,18 +76,10 @@ impl StaticSite {
             ("X-Content-Type-Options", "nosniff".to_owned()),
         ];
         if request_header("If-None-Match").is_some_and(|cached_tags| cached_tags.contains(&etag)) {
-            return Reply {
-                status: 304,
-                headers,
-                body: b"",
-            };
+            return Reply { status: 304, headers, body: b"" };
         }
         headers.extend(encoding.map(|encoding| ("Content-Encoding", encoding.to_owned())));
-        Reply {
-            status: 200,
-            headers,
-            body,
-        }
+        Reply { status: 200, headers, body }
     }
 }
 
@@ -127,12 +113,9 @@ impl File {
 fn accepts(header: &str, coding: &str) -> bool {
     header.split(',').any(|item| {
         let mut parts = item.split(';').map(str::trim);
-        let is_listed = parts
-            .next()
-            .is_some_and(|name| name.eq_ignore_ascii_case(coding));
-        let weight = parts
-            .find_map(|part| part.strip_prefix("q="))
-            .map_or(Ok(1.0), str::parse::<f32>);
+        let is_listed = parts.next().is_some_and(|name| name.eq_ignore_ascii_case(coding));
+        let weight =
+            parts.find_map(|part| part.strip_prefix("q=")).map_or(Ok(1.0), str::parse::<f32>);
         is_listed && weight.is_ok_and(|weight| weight > 0.0)
     })
 }
@@ -143,11 +126,7 @@ impl Reply<'_> {
             ("Content-Type", "text/plain; charset=utf-8".to_owned()),
             ("Allow", "GET, HEAD".to_owned()),
         ];
-        Reply {
-            status,
-            headers,
-            body: message,
-        }
+        Reply { status, headers, body: message }
     }
 }
 
@@ -168,10 +147,7 @@ where
 
 fn respond(request: Request, site: &StaticSite) {
     let request_header = |name: &'static str| {
-        let entry = request
-            .headers()
-            .iter()
-            .find(|header| header.field.equiv(name));
+        let entry = request.headers().iter().find(|header| header.field.equiv(name));
         entry.map(|header| header.value.to_string())
     };
     let reply = site.reply(request.method(), request.url(), request_header);
@@ -179,15 +155,9 @@ fn respond(request: Request, site: &StaticSite) {
     let headers =
         headers.filter_map(|(name, value)| Header::from_bytes(*name, value.as_str()).ok());
     let length = Some(reply.body.len());
-    let response = Response::new(
-        reply.status.into(),
-        headers.collect(),
-        reply.body,
-        length,
-        None,
-    )
-    // Always send `Content-Length`, so that browsers can show progress.
-    .with_chunked_threshold(usize::MAX);
+    let response = Response::new(reply.status.into(), headers.collect(), reply.body, length, None)
+        // Always send `Content-Length`, so that browsers can show progress.
+        .with_chunked_threshold(usize::MAX);
     // Browsers often drop connections, which does not affect other requests.
     request.respond(response).ok();
 }
@@ -213,10 +183,7 @@ mod tests {
             ("x.wasm".to_owned(), "\0asm"),
         ];
         StaticSite::new(
-            files
-                .into_iter()
-                .map(|(name, text)| (name, text.as_bytes().to_vec()))
-                .collect(),
+            files.into_iter().map(|(name, text)| (name, text.as_bytes().to_vec())).collect(),
         )
     }
 
@@ -240,11 +207,7 @@ mod tests {
     /// is absent.
     fn check_header(target: &str, request_headers: &[(&str, &str)], name: &str, expected: &str) {
         let site = site();
-        assert_eq!(
-            header(&get(&site, target, request_headers), name),
-            expected,
-            "{target} {name}"
-        );
+        assert_eq!(header(&get(&site, target, request_headers), name), expected, "{target} {name}");
     }
 
     #[test]
@@ -254,18 +217,8 @@ mod tests {
         check_header("/x.wasm", &[], "Content-Type", "application/wasm");
         check_header("/x.wasm", &[], "Cache-Control", "no-cache");
         let script = format!("/{}", script_name());
-        check_header(
-            &script,
-            &[],
-            "Content-Type",
-            "text/javascript; charset=utf-8",
-        );
-        check_header(
-            &script,
-            &[],
-            "Cache-Control",
-            "public, max-age=31536000, immutable",
-        );
+        check_header(&script, &[], "Content-Type", "text/javascript; charset=utf-8");
+        check_header(&script, &[], "Cache-Control", "public, max-age=31536000, immutable");
     }
 
     #[test]
@@ -277,12 +230,7 @@ mod tests {
             ("", ""),
             ("identity", ""),
         ] {
-            check_header(
-                "/",
-                &[("Accept-Encoding", accepted)],
-                "Content-Encoding",
-                expected,
-            );
+            check_header("/", &[("Accept-Encoding", accepted)], "Content-Encoding", expected);
         }
     }
 
@@ -316,13 +264,7 @@ mod tests {
         let mut responses = String::new();
         client.read_to_string(&mut responses).unwrap();
         assert!(responses.starts_with("HTTP/1.1 200 OK\r\n"), "{responses}");
-        assert!(
-            responses.contains("\r\n\r\nHTTP/1.1 404 Not Found\r\n"),
-            "{responses}"
-        );
-        assert!(
-            responses.ends_with("There is no such file.\n"),
-            "{responses}"
-        );
+        assert!(responses.contains("\r\n\r\nHTTP/1.1 404 Not Found\r\n"), "{responses}");
+        assert!(responses.ends_with("There is no such file.\n"), "{responses}");
     }
 }

@@ -12,18 +12,8 @@ use crate::failure::{Failure, TaskResult};
 /// For each file: its name, the tag that references it, the inline element that replaces the tag,
 /// and the placeholder for its hash in the content security policy.
 const INLINED: [(&str, &str, &str, &str); 2] = [
-    (
-        "before.js",
-        r#"<script src="./before.js"></script>"#,
-        "script",
-        "'sha256-script'",
-    ),
-    (
-        "styles.css",
-        r#"<link rel="stylesheet" href="./styles.css">"#,
-        "style",
-        "'sha256-style'",
-    ),
+    ("before.js", r#"<script src="./before.js"></script>"#, "script", "'sha256-script'"),
+    ("styles.css", r#"<link rel="stylesheet" href="./styles.css">"#, "style", "'sha256-style'"),
 ];
 
 /// Moves the render-blocking files from `files` into the HTML file named `document`.
@@ -49,9 +39,7 @@ pub fn insert_csp_hashes(html: &str) -> String {
     let mut output = html.to_owned();
     for (_, _, element, placeholder) in INLINED {
         let (open, close) = (format!("<{element}>"), format!("</{element}>"));
-        let content = html
-            .split_once(&open)
-            .and_then(|(_, rest)| rest.split_once(&close));
+        let content = html.split_once(&open).and_then(|(_, rest)| rest.split_once(&close));
         if let Some((content, _)) = content {
             let hash = STANDARD.encode(Sha256::digest(content));
             output = output.replace(placeholder, &format!("'sha256-{hash}'"));
@@ -65,14 +53,8 @@ mod tests {
     use super::*;
 
     fn files(document: &str) -> BTreeMap<String, Vec<u8>> {
-        let files = [
-            ("index.html", document),
-            ("before.js", "go()"),
-            ("styles.css", "a{}"),
-        ];
-        files
-            .map(|(name, text)| (name.to_owned(), text.as_bytes().to_vec()))
-            .into()
+        let files = [("index.html", document), ("before.js", "go()"), ("styles.css", "a{}")];
+        files.map(|(name, text)| (name.to_owned(), text.as_bytes().to_vec())).into()
     }
 
     #[test]
@@ -84,10 +66,7 @@ mod tests {
         assert_eq!(site.len(), 1);
         // openssl dgst -sha256 -binary | base64
         let expected = "'sha256-5KYv+PUboo5h+0+YAtGRPbwv5d/QxzHslP4YGnUaxRw=' 'sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk='<script>go()</script><style>a{}</style>";
-        assert_eq!(
-            insert_csp_hashes(&String::from_utf8_lossy(&site["index.html"])),
-            expected
-        );
+        assert_eq!(insert_csp_hashes(&String::from_utf8_lossy(&site["index.html"])), expected);
     }
 
     #[test]

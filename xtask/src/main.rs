@@ -90,9 +90,7 @@ fn run(command: Command) -> TaskResult {
 /// The repository root, which is the parent of this package's folder.
 fn root() -> PathBuf {
     let package = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    package
-        .parent()
-        .map_or_else(|| package.clone(), PathBuf::from)
+    package.parent().map_or_else(|| package.clone(), PathBuf::from)
 }
 
 #[cfg(test)]
@@ -120,33 +118,15 @@ mod tests {
         check_rejected(&[], "Usage: cargo xtask");
         check_rejected(&["--help"], "validate-migration");
         check(&["dist"], Command::Dist);
-        check(
-            &["serve"],
-            Command::Serve(serve::Options {
-                port: 8080,
-                no_build: false,
-            }),
-        );
+        check(&["serve"], Command::Serve(serve::Options { port: 8080, no_build: false }));
         check(
             &["serve", "--port", "9000", "--no-build"],
-            Command::Serve(serve::Options {
-                port: 9000,
-                no_build: true,
-            }),
+            Command::Serve(serve::Options { port: 9000, no_build: true }),
         );
-        check(
-            &["test", "--fast"],
-            Command::Test(test::Options {
-                fast: true,
-                skip_native: false,
-            }),
-        );
+        check(&["test", "--fast"], Command::Test(test::Options { fast: true, skip_native: false }));
         check(
             &["bench", "packing", "--full"],
-            Command::Bench(bench::Options {
-                parts: vec![bench::Suite::Packing],
-                full: true,
-            }),
+            Command::Bench(bench::Options { parts: vec![bench::Suite::Packing], full: true }),
         );
     }
 

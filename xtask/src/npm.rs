@@ -28,10 +28,7 @@ export default async function init() {}
 const COPIES: [(&str, &str); 6] = [
     ("src/js/README.md", "README.md"),
     ("docs/schema/report-v1.schema.json", "report-v1.schema.json"),
-    (
-        "docs/schema/clusters-v1.schema.json",
-        "clusters-v1.schema.json",
-    ),
+    ("docs/schema/clusters-v1.schema.json", "clusters-v1.schema.json"),
     ("docs/schema/module-v1.schema.json", "module-v1.schema.json"),
     ("LICENSE-APACHE", "LICENSE-APACHE"),
     ("LICENSE-MIT", "LICENSE-MIT"),
@@ -59,15 +56,9 @@ pub fn write(module: &Bindings, goal: BuildGoal) -> TaskResult {
         write_file(to, &read(&crate::root().join(from))?)?;
     }
     for name in plan_schemas() {
-        write_file(
-            &name,
-            &read(&crate::root().join("docs/schema").join(&name))?,
-        )?;
+        write_file(&name, &read(&crate::root().join("docs/schema").join(&name))?)?;
     }
-    println!(
-        "The npm package, version {VERSION}, is in {}.",
-        folder.display()
-    );
+    println!("The npm package, version {VERSION}, is in {}.", folder.display());
     Ok(())
 }
 
@@ -129,18 +120,10 @@ mod tests {
         assert_eq!(parsed["version"], "1.2.3");
         assert_eq!(parsed["private"], false);
         assert!(parsed["exports"]["./plan-v3.schema.json"].is_string());
-        let written = [
-            "headroom.js",
-            "headroom.d.ts",
-            "headroom_bg.wasm",
-            "node.js",
-            "package.json",
-        ];
+        let written =
+            ["headroom.js", "headroom.d.ts", "headroom_bg.wasm", "node.js", "package.json"];
         let copied = COPIES.map(|(_, to)| to);
-        for file in manifest
-            .split('"')
-            .filter_map(|word| word.strip_prefix("./"))
-        {
+        for file in manifest.split('"').filter_map(|word| word.strip_prefix("./")) {
             assert!(
                 written.contains(&file)
                     || copied.contains(&file)

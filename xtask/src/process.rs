@@ -23,32 +23,22 @@ pub fn cargo() -> Command {
 /// rerun it.
 pub fn run(command: &mut Command) -> TaskResult {
     join_streams(command);
-    let status = command
-        .status()
-        .map_err(|error| spawn_failure(command, &error))?;
+    let status = command.status().map_err(|error| spawn_failure(command, &error))?;
     if status.success() {
         return Ok(());
     }
-    Err(Failure::new(format!(
-        "`{}` failed ({status}).",
-        command_line(command)
-    )))
+    Err(Failure::new(format!("`{}` failed ({status}).", command_line(command))))
 }
 
 /// Runs a command and returns its trimmed output, or `None` if it fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
-    output
-        .status
-        .success()
-        .then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// Formats a command for a shell, preceded by its environment variables.
 pub fn command_line(command: &Command) -> String {
-    let variables = command
-        .get_envs()
-        .filter_map(|(name, value)| Some((name, value?)));
+    let variables = command.get_envs().filter_map(|(name, value)| Some((name, value?)));
     let mut words: Vec<String> = variables
         .filter(|(name, _)| *name != "CARGO_ENCODED_RUSTFLAGS")
         .map(|(name, value)| format!("{}={}", name.to_string_lossy(), quoted(value)))
@@ -61,11 +51,7 @@ pub fn command_line(command: &Command) -> String {
 
 fn quoted(word: &OsStr) -> String {
     let word = word.to_string_lossy();
-    if word.contains(' ') {
-        format!("'{word}'")
-    } else {
-        word.into_owned()
-    }
+    if word.contains(' ') { format!("'{word}'") } else { word.into_owned() }
 }
 
 fn spawn_failure(command: &Command, error: &io::Error) -> Failure {
@@ -95,13 +81,8 @@ mod tests {
     #[test]
     fn formats_command_with_environment_and_quotes() {
         let mut command = program("/usr/bin/node");
-        command
-            .args(["--test", "a b.mjs"])
-            .env("CHROMIUM", "/usr/bin/chromium");
-        assert_eq!(
-            command_line(&command),
-            "CHROMIUM=/usr/bin/chromium node --test 'a b.mjs'"
-        );
+        command.args(["--test", "a b.mjs"]).env("CHROMIUM", "/usr/bin/chromium");
+        assert_eq!(command_line(&command), "CHROMIUM=/usr/bin/chromium node --test 'a b.mjs'");
     }
 
     #[test]

@@ -70,10 +70,7 @@ fn rebuild_on_change(site: &SharedSite, mut sources: SourceSnapshot) {
         match development::build() {
             Ok(files) => {
                 site.replace(files);
-                println!(
-                    "Built in {:.1} s. Reload the page.",
-                    start.elapsed().as_secs_f32()
-                );
+                println!("Built in {:.1} s. Reload the page.", start.elapsed().as_secs_f32());
             }
             Err(failure) => {
                 println!("error: {failure}\nThe last good build is served until this is fixed.")
@@ -87,9 +84,7 @@ fn read_dist() -> TaskResult<crate::site::Files> {
     if folder.join("index.html").is_file() {
         return web_app::static_files(&folder);
     }
-    Err(Failure::new(
-        "dist/ is empty. Run `cargo xtask dist` first, or omit --no-build.",
-    ))
+    Err(Failure::new("dist/ is empty. Run `cargo xtask dist` first, or omit --no-build."))
 }
 
 /// Listens on the loopback address. Falls back to any free port if `port` is in use.

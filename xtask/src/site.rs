@@ -61,19 +61,12 @@ pub fn hash(content: &[u8]) -> String {
 }
 
 fn short_hex(digest: &[u8]) -> String {
-    digest
-        .iter()
-        .take(6)
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
+    digest.iter().take(6).map(|byte| format!("{byte:02x}")).collect()
 }
 
 /// Hashes the file names and rewrites the references to them.
 pub fn assemble(sources: Files) -> TaskResult<Files> {
-    let mut assembly = Assembly {
-        sources,
-        ..Assembly::default()
-    };
+    let mut assembly = Assembly { sources, ..Assembly::default() };
     let names: Vec<String> = assembly.sources.keys().cloned().collect();
     for name in names.iter().filter(|name| *name != SERVICE_WORKER) {
         assembly.add_file(name)?;
@@ -162,8 +155,7 @@ impl Assembly {
         let text = String::from_utf8_lossy(source)
             .replace("['@files@']", &format!("[{}]", files.join(", ")))
             .replace("@version@", &version);
-        self.site
-            .insert(SERVICE_WORKER.to_owned(), text.into_bytes());
+        self.site.insert(SERVICE_WORKER.to_owned(), text.into_bytes());
     }
 }
 
@@ -185,9 +177,7 @@ fn served_name(name: &str, content: &[u8]) -> String {
 
 fn file_type(name: &str) -> Option<(&'static str, &'static str, bool)> {
     let (_, extension) = name.rsplit_once('.')?;
-    FILE_TYPES
-        .into_iter()
-        .find(|(supported, _, _)| *supported == extension)
+    FILE_TYPES.into_iter().find(|(supported, _, _)| *supported == extension)
 }
 
 #[cfg(test)]
@@ -195,10 +185,7 @@ mod tests {
     use super::*;
 
     fn files(contents: &[(&str, &str)]) -> Files {
-        contents
-            .iter()
-            .map(|(name, text)| ((*name).to_owned(), text.as_bytes().to_vec()))
-            .collect()
+        contents.iter().map(|(name, text)| ((*name).to_owned(), text.as_bytes().to_vec())).collect()
     }
 
     fn text(site: &Files, name: &str) -> String {
@@ -213,10 +200,7 @@ mod tests {
     #[test]
     fn rewrites_references_to_hashed_names() {
         let site = assemble(files(&[
-            (
-                "index.html",
-                "<script type=\"module\" src=\"./main.js\"></script>",
-            ),
+            ("index.html", "<script type=\"module\" src=\"./main.js\"></script>"),
             (
                 "main.js",
                 "import init from './headroom.js'; new URL('./worker.js', import.meta.url)",
@@ -238,10 +222,7 @@ mod tests {
         let main = site.keys().find(|name| name.starts_with("main-")).unwrap();
         assert!(text(&site, main).contains(&format!("from './{script_name}'")));
         assert!(text(&site, "index.html").contains(&format!("src=\"./{main}\"")));
-        let styles = site
-            .keys()
-            .find(|name| name.starts_with("styles-"))
-            .unwrap();
+        let styles = site.keys().find(|name| name.starts_with("styles-")).unwrap();
         assert!(text(&site, styles).contains(&format!("url(./dot-{}.svg)", hash(b"<svg/>"))));
     }
 
@@ -254,21 +235,14 @@ mod tests {
                 ("x.wasm", wasm),
             ])
         };
-        let (first, second) = (
-            assemble(sources("1")).unwrap(),
-            assemble(sources("2")).unwrap(),
-        );
+        let (first, second) = (assemble(sources("1")).unwrap(), assemble(sources("2")).unwrap());
         assert!(
             first.keys().all(|name| !second.contains_key(name)),
             "{:?} {:?}",
             first.keys(),
             second.keys()
         );
-        assert!(
-            first
-                .iter()
-                .all(|(name, content)| is_immutable(name, content))
-        );
+        assert!(first.iter().all(|(name, content)| is_immutable(name, content)));
     }
 
     #[test]
@@ -282,25 +256,17 @@ mod tests {
     #[test]
     fn service_worker_lists_all_other_files() {
         let worker = "const files = ['@files@'], version = '@version@'; './index.html'";
-        let site = assemble(files(&[
-            ("service-worker.js", worker),
-            ("a.css", "a{}"),
-            ("index.html", ""),
-        ]))
-        .unwrap();
-        let expected = format!(
-            "const files = ['./a-{}.css', './index.html'], version = '",
-            hash(b"a{}")
-        );
+        let site =
+            assemble(files(&[("service-worker.js", worker), ("a.css", "a{}"), ("index.html", "")]))
+                .unwrap();
+        let expected =
+            format!("const files = ['./a-{}.css', './index.html'], version = '", hash(b"a{}"));
         assert!(text(&site, "service-worker.js").starts_with(&expected));
     }
 
     #[test]
     fn rejects_missing_files_and_cycles() {
-        check_rejected(
-            &[("main.js", "import './gone.js'")],
-            "main.js refers to `./gone.js`",
-        );
+        check_rejected(&[("main.js", "import './gone.js'")], "main.js refers to `./gone.js`");
         check_rejected(
             &[("a.js", "'./b.js'"), ("b.js", "'./a.js'")],
             "the files a.js, b.js refer to each other",

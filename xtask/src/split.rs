@@ -45,10 +45,8 @@ pub fn split_module(
     let mut lazy_parts = Files::new();
     for path in paths {
         let bytes = compact(&path).map_err(|error| to_failure(&error))?;
-        lazy_parts.insert(
-            file_name(&path.file_stem().unwrap_or_default().to_string_lossy()),
-            bytes,
-        );
+        lazy_parts
+            .insert(file_name(&path.file_stem().unwrap_or_default().to_string_lossy()), bytes);
     }
 
     let mut entries = Vec::new();
@@ -60,10 +58,7 @@ pub fn split_module(
     let path = crate::root().join("www").join(LOADER);
     let loader = std::fs::read_to_string(&path).map_err(Failure::for_path(&path))?;
     let loader = loader.replace("'@parts@'", &format!("{{ {} }}", entries.join(", ")));
-    lazy_parts.insert(
-        LOADER.trim_start_matches("./").to_owned(),
-        loader.into_bytes(),
-    );
+    lazy_parts.insert(LOADER.trim_start_matches("./").to_owned(), loader.into_bytes());
     Ok((main_part, lazy_parts))
 }
 

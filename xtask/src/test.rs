@@ -46,9 +46,7 @@ const PACKAGES: Step = ("Packages of the CLI", package::create);
 const INSTALL: Step = ("Installation from the packages", package::install);
 const BROWSER_TOOLS: Step = ("Tools of the browser tests", require_browser_tools);
 const DEVELOPMENT: Step = ("Development build and server", development_server);
-const DEBUG_MODULE: Step = ("npm package, debug build", || {
-    build_npm_package(js::DEBUG_MODULE)
-});
+const DEBUG_MODULE: Step = ("npm package, debug build", || build_npm_package(js::DEBUG_MODULE));
 const RELEASE_MODULE: Step = ("npm package", || build_npm_package(js::MODULE));
 const SITE: Step = ("Optimized site", dist::run);
 const BROWSER_TESTS: Step = ("Tests in browsers and in Node.js", browser_tests);
@@ -85,21 +83,16 @@ pub fn run(options: &Options) -> TaskResult {
 fn artifact_steps(is_full: bool) -> Vec<Step> {
     let changes = Changes::new();
     let mut steps = vec![BROWSER_TOOLS, PACKAGES];
-    for (step @ (title, _), is_affected) in [
-        (INSTALL, changes.affect_packages()),
-        (DEVELOPMENT, changes.affect_development_build()),
-    ] {
+    for (step @ (title, _), is_affected) in
+        [(INSTALL, changes.affect_packages()), (DEVELOPMENT, changes.affect_development_build())]
+    {
         if is_full || is_affected {
             steps.push(step);
         } else {
             println!("Skipped, because its inputs are unchanged: {title}");
         }
     }
-    let module = if is_full {
-        RELEASE_MODULE
-    } else {
-        DEBUG_MODULE
-    };
+    let module = if is_full { RELEASE_MODULE } else { DEBUG_MODULE };
     // The site is the last build, because it compiles in the background until then.
     steps.extend([module, SITE, BROWSER_TESTS]);
     steps
@@ -115,12 +108,7 @@ fn format() -> TaskResult {
 }
 
 fn clippy_native() -> TaskResult {
-    clippy(&[
-        "--workspace",
-        "--all-targets",
-        "--features",
-        "xtask/split,headroom-www/prerender",
-    ])
+    clippy(&["--workspace", "--all-targets", "--features", "xtask/split,headroom-www/prerender"])
 }
 
 /// Lints the web app, the benchmarks and the JavaScript bindings together, so that the core is
@@ -128,10 +116,7 @@ fn clippy_native() -> TaskResult {
 fn clippy_wasm() -> TaskResult {
     tools::require_target(WASM)?;
     let packages = ["headroom", "headroom-www", "headroom-bench"];
-    let mut selection: Vec<&str> = packages
-        .iter()
-        .flat_map(|name| ["--package", name])
-        .collect();
+    let mut selection: Vec<&str> = packages.iter().flat_map(|name| ["--package", name]).collect();
     selection.extend(["--lib", "--bin", "page", "--bin", "inventory"]);
     selection.extend(["--features", "headroom/js", "--target", WASM]);
     clippy(&selection)?;
@@ -142,12 +127,7 @@ fn clippy_wasm() -> TaskResult {
 
 fn clippy(selection: &[&str]) -> TaskResult {
     tools::require_component("clippy", "clippy")?;
-    process::run(
-        cargo()
-            .arg("clippy")
-            .args(selection)
-            .args(["--", "--deny", "warnings"]),
-    )
+    process::run(cargo().arg("clippy").args(selection).args(["--", "--deny", "warnings"]))
 }
 
 fn native_tests() -> TaskResult {
@@ -159,13 +139,8 @@ fn native_tests() -> TaskResult {
 fn wasm_tests() -> TaskResult {
     tools::require_target(WASI)?;
     tools::require_node(false)?;
-    let native_only = [
-        "headroom-cli",
-        "headroom-www",
-        "headroom-workbook",
-        "headroom-bench",
-        "xtask",
-    ];
+    let native_only =
+        ["headroom-cli", "headroom-www", "headroom-workbook", "headroom-bench", "xtask"];
     let mut test = cargo();
     test.args(["test", "--target", WASI, "--workspace", "--lib", "--tests"]);
     process::run(test.args(native_only.iter().flat_map(|name| ["--exclude", name])))
@@ -214,9 +189,7 @@ fn node_tests(files: &[PathBuf]) -> TaskResult<Command> {
 fn browser_test_files() -> TaskResult<Vec<PathBuf>> {
     let folder = crate::root().join("tests/web");
     let entries = std::fs::read_dir(&folder).map_err(Failure::for_path(&folder))?;
-    let names = entries
-        .flatten()
-        .map(|entry| entry.file_name().to_string_lossy().into_owned());
+    let names = entries.flatten().map(|entry| entry.file_name().to_string_lossy().into_owned());
     let mut tests: Vec<String> = names.filter(|name| name.ends_with(".test.mjs")).collect();
     tests.sort();
     Ok(tests

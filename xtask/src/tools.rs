@@ -14,12 +14,7 @@ const MIN_NODE_MAJOR: u32 = 18;
 pub fn require_target(target: &str) -> TaskResult {
     let sysroot =
         process::output(program("rustc").args(["--print", "sysroot"])).unwrap_or_default();
-    if Path::new(&sysroot)
-        .join("lib/rustlib")
-        .join(target)
-        .join("lib")
-        .is_dir()
-    {
+    if Path::new(&sysroot).join("lib/rustlib").join(target).join("lib").is_dir() {
         return Ok(());
     }
     process::run(program("rustup").args(["target", "add", target])).map_err(|failure| {
@@ -106,31 +101,18 @@ pub fn require_npm_packages() -> TaskResult {
     }) {
         return Ok(());
     }
-    process::run(
-        program("npm")
-            .current_dir(folder)
-            .args(["ci", "--no-audit", "--no-fund"]),
-    )
+    process::run(program("npm").current_dir(folder).args(["ci", "--no-audit", "--no-fund"]))
 }
 
 /// The major version of the Node.js on the PATH.
 pub fn node_version() -> Option<u32> {
     let version = process::output(program("node").arg("--version"))?;
-    version
-        .trim_start_matches('v')
-        .split('.')
-        .next()?
-        .parse()
-        .ok()
+    version.trim_start_matches('v').split('.').next()?.parse().ok()
 }
 
 fn find_chromium() -> Option<PathBuf> {
-    const NAMES: [&str; 4] = [
-        "chromium",
-        "chromium-browser",
-        "google-chrome-stable",
-        "google-chrome",
-    ];
+    const NAMES: [&str; 4] =
+        ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
     let mac = ["Google Chrome", "Chromium"]
         .map(|name| format!("/Applications/{name}.app/Contents/MacOS/{name}"));
     find_program(&NAMES, &mac)
@@ -146,12 +128,8 @@ fn find_program(names: &[&str], fallbacks: &[String]) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut folders: Vec<PathBuf> = std::env::split_paths(&path).collect();
     folders.push("/usr/bin".into());
-    let on_path = names
-        .iter()
-        .flat_map(|name| folders.iter().map(move |folder| folder.join(name)));
-    on_path
-        .chain(fallbacks.iter().map(PathBuf::from))
-        .find(|candidate| candidate.is_file())
+    let on_path = names.iter().flat_map(|name| folders.iter().map(move |folder| folder.join(name)));
+    on_path.chain(fallbacks.iter().map(PathBuf::from)).find(|candidate| candidate.is_file())
 }
 
 /// Ensures that QEMU, `nasm` and `tc` are on the PATH.
@@ -188,8 +166,6 @@ fn install(packages: &[&str]) -> TaskResult {
     // If the update fails, the cached package lists may still work.
     process::run(apt().args(["update", "--quiet"])).ok();
     process::run(
-        apt()
-            .args(["install", "--quiet", "--yes", "--no-install-recommends"])
-            .args(packages),
+        apt().args(["install", "--quiet", "--yes", "--no-install-recommends"]).args(packages),
     )
 }

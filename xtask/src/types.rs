@@ -64,11 +64,8 @@ pub fn plan_versions() -> impl Iterator<Item = u32> {
 pub fn declarations() -> TaskResult<String> {
     let newest = plan_schema(plan_versions().last().unwrap_or(1));
     let plan = std::fs::read_to_string(&newest).map_err(Failure::for_path(&newest))?;
-    let (mut plan, report, module) = (
-        parse_schema(&plan)?,
-        parse_schema(REPORT)?,
-        parse_schema(MODULE)?,
-    );
+    let (mut plan, report, module) =
+        (parse_schema(&plan)?, parse_schema(REPORT)?, parse_schema(MODULE)?);
     // Each version only adds fields, so one type describes all of them.
     plan["properties"]["version"] = json!({ "enum": Vec::from_iter(plan_versions()) });
     let schemas = [("Plan", &plan), ("Report", &report), ("Module", &module)];
@@ -106,10 +103,7 @@ fn type_names(schemas: &[(&str, &Value)]) -> TypeNames {
             // `InForce_uint32` is `InForceUint32`.
             let pascal_case: String = name.split('_').map(capitalize).collect();
             let prefix = if is_shared { schema_name } else { "" };
-            names.insert(
-                definition_uri(schema, name),
-                format!("{prefix}{pascal_case}"),
-            );
+            names.insert(definition_uri(schema, name), format!("{prefix}{pascal_case}"));
         }
     }
     names
@@ -144,11 +138,9 @@ fn type_expression(schema: &Value, names: &TypeNames) -> String {
     }
     let alternatives = schema["oneOf"].as_array().or(schema["anyOf"].as_array());
     match (&schema["type"], alternatives) {
-        (Value::Null, Some(alternatives)) => union(
-            alternatives
-                .iter()
-                .map(|alternative| type_expression(alternative, names)),
-        ),
+        (Value::Null, Some(alternatives)) => {
+            union(alternatives.iter().map(|alternative| type_expression(alternative, names)))
+        }
         (Value::Array(kinds), _) => {
             union(kinds.iter().map(|kind| single_type(kind, schema, names)))
         }
@@ -190,16 +182,9 @@ fn object_type(schema: &Value, names: &TypeNames) -> String {
     fields.sort_by_key(|(name, _)| required_index(name).unwrap_or(usize::MAX));
     let mut text = "{\n".to_owned();
     for (name, field) in fields {
-        let optional_mark = if required_index(name).is_some() {
-            ""
-        } else {
-            "?"
-        };
-        let line = format!(
-            "{}{name}{optional_mark}: {};",
-            comment(field),
-            type_expression(field, names)
-        );
+        let optional_mark = if required_index(name).is_some() { "" } else { "?" };
+        let line =
+            format!("{}{name}{optional_mark}: {};", comment(field), type_expression(field, names));
         text += &format!("  {}\n", line.replace('\n', "\n  "));
     }
     text + "}"

@@ -40,13 +40,7 @@ fn parse_output_path(path: &str) -> Result<PathBuf, String> {
 /// Installs the tools, builds the benchmark and runs the measurements.
 pub fn run(options: &Options) -> TaskResult {
     tools::require_qemu()?;
-    process::run(cargo().args([
-        "build",
-        "--quiet",
-        "--release",
-        "--package",
-        "headroom-bench",
-    ]))?;
+    process::run(cargo().args(["build", "--quiet", "--release", "--package", "headroom-bench"]))?;
     let bench = bindings::target_folder().join("release/headroom-bench");
     let use_namespace = can_limit_link();
     if !use_namespace {

@@ -6,14 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
 /// The paths that the web app is built from.
-const WATCHED: [&str; 6] = [
-    "crates",
-    "src",
-    "workbook",
-    "www",
-    "examples/plans",
-    "Cargo.toml",
-];
+const WATCHED: [&str; 6] = ["crates", "src", "workbook", "www", "examples/plans", "Cargo.toml"];
 
 const INTERVAL: Duration = Duration::from_millis(300);
 
@@ -53,8 +46,7 @@ impl SourceSnapshot {
             return;
         };
         if metadata.is_file() {
-            self.0
-                .insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
+            self.0.insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
         } else if let Ok(entries) = std::fs::read_dir(path) {
             entries.flatten().for_each(|entry| self.add(&entry.path()));
         }

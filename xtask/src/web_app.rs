@@ -93,10 +93,7 @@ pub fn static_files(folder: &Path) -> TaskResult<Files> {
             continue;
         };
         if path.is_file() && site::media_type(name).is_some() {
-            files.insert(
-                name.to_owned(),
-                std::fs::read(&path).map_err(Failure::for_path(&path))?,
-            );
+            files.insert(name.to_owned(), std::fs::read(&path).map_err(Failure::for_path(&path))?);
         }
     }
     Ok(files)

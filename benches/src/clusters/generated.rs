@@ -19,11 +19,8 @@ pub enum Hardware {
 
 impl Hardware {
     /// All variants.
-    pub const ALL: [Hardware; 3] = [
-        Hardware::Identical,
-        Hardware::Generations,
-        Hardware::Heterogeneous,
-    ];
+    pub const ALL: [Hardware; 3] =
+        [Hardware::Identical, Hardware::Generations, Hardware::Heterogeneous];
 
     /// The name on the command line and in tables.
     pub fn name(self) -> &'static str {
@@ -36,9 +33,7 @@ impl Hardware {
 
     /// The inverse of [`Self::name`].
     pub fn from_name(name: &str) -> Option<Hardware> {
-        Hardware::ALL
-            .into_iter()
-            .find(|hardware| hardware.name() == name)
+        Hardware::ALL.into_iter().find(|hardware| hardware.name() == name)
     }
 }
 
@@ -78,11 +73,7 @@ pub(super) fn unplaced_cluster(hosts: u32, vms: u32, hardware: Hardware) -> Plan
         ));
     }
     for (index, (gib, vcpus)) in vm_sizes.into_iter().enumerate() {
-        plan.vms.push(VmGroup::new(
-            &format!("vm{:05}", index + 1),
-            Memory::from_gib(gib),
-            vcpus,
-        ));
+        plan.vms.push(VmGroup::new(&format!("vm{:05}", index + 1), Memory::from_gib(gib), vcpus));
     }
     plan
 }

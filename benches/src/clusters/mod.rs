@@ -25,11 +25,7 @@ pub struct Flavor {
 }
 
 const fn flavor(gib: u64, vcpus: u32, frequency: u64) -> Flavor {
-    Flavor {
-        gib,
-        vcpus,
-        frequency,
-    }
+    Flavor { gib, vcpus, frequency }
 }
 
 /// The VM sizes of a typical cluster.
@@ -76,10 +72,7 @@ fn place_vms(plan: &mut Plan) {
     for (index, vm) in plan.vms.iter_mut().enumerate() {
         let unit = answers.cluster.vms[index].unit;
         let host = unit.and_then(|unit| placement.host_of(unit));
-        vm.current_hosts = host
-            .map(|host| answers.cluster.host_name(host))
-            .into_iter()
-            .collect();
+        vm.current_hosts = host.map(|host| answers.cluster.host_name(host)).into_iter().collect();
     }
 }
 
@@ -137,19 +130,12 @@ mod tests {
         for size in ["4x20", "8x100", "16x400", "64x1000"] {
             for hardware in Hardware::ALL {
                 let name = format!("{size}-{}", hardware.name());
-                let assessed = plan_by_name(&name)
-                    .and_then(AssessedPlan::new)
-                    .expect("a cluster");
+                let assessed = plan_by_name(&name).and_then(AssessedPlan::new).expect("a cluster");
                 assert_eq!(assessed.verdict(), Some(Verdict::Survives), "{name}");
-                assert!(
-                    matches!(assessed.answers.planned, Answer::Placed(_)),
-                    "{name}"
-                );
+                assert!(matches!(assessed.answers.planned, Answer::Placed(_)), "{name}");
             }
         }
-        let assessed = plan_by_name("few-large")
-            .and_then(AssessedPlan::new)
-            .expect("a cluster");
+        let assessed = plan_by_name("few-large").and_then(AssessedPlan::new).expect("a cluster");
         assert_eq!(assessed.verdict(), Some(Verdict::Survives));
     }
 

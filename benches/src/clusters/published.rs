@@ -56,9 +56,7 @@ impl Published {
 
     /// The inverse of [`Self::name`].
     pub fn from_name(name: &str) -> Option<Published> {
-        Published::ALL
-            .into_iter()
-            .find(|cluster| cluster.name() == name)
+        Published::ALL.into_iter().find(|cluster| cluster.name() == name)
     }
 
     fn host_specs(self) -> &'static [HostSpec] {
@@ -91,10 +89,7 @@ impl Published {
         let mut plan = Plan::empty("Benchmark", PlatformId::KvmPacemaker);
         plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
         plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
-        plan.probe = Some(ProbeVm {
-            memory: vm_memory(32, 8),
-            vcpus: 8,
-        });
+        plan.probe = Some(ProbeVm { memory: vm_memory(32, 8), vcpus: 8 });
         let specs = self.host_specs();
         for host in 0..HOSTS {
             let (gib, threads) = specs[host as usize % specs.len()];

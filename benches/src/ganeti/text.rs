@@ -18,11 +18,7 @@ const POLICY: &str = "|128,1,1024,1,1,1|128,1,1,0,0,1;1048576,512,1048576,16,8,1
 
 /// A cluster of identical nodes without instances.
 pub fn empty(nodes: usize, mib: u64) -> String {
-    let node = |number| Node {
-        name: format!("node{number:03}"),
-        memory: mib,
-        free: mib,
-    };
+    let node = |number| Node { name: format!("node{number:03}"), memory: mib, free: mib };
     write(&(0..nodes).map(node).collect::<Vec<_>>(), &[])
 }
 
@@ -42,11 +38,7 @@ pub fn from_answers(answers: &Answers, free_percent: u64) -> Option<String> {
     let nodes = cluster.host_indices().zip(&used).map(|(host, used)| {
         let mib = cluster.host(host).capacity[Dimension::Memory] as u64 / 1024;
         let free = mib.saturating_sub(*used) * free_percent / 100;
-        Node {
-            name: node_name(host),
-            memory: used + free,
-            free,
-        }
+        Node { name: node_name(host), memory: used + free, free }
     });
     Some(write(&nodes.collect::<Vec<_>>(), &instances))
 }
@@ -95,9 +87,8 @@ mod tests {
 
     #[test]
     fn cluster_round_trips_through_the_importer() {
-        let assessed = plan_by_name("8x100-generations")
-            .and_then(AssessedPlan::new)
-            .expect("a cluster");
+        let assessed =
+            plan_by_name("8x100-generations").and_then(AssessedPlan::new).expect("a cluster");
         let text = super::from_answers(&assessed.answers, 100).expect("all VMs have hosts");
         let opened = ganeti::open(&text).expect("Ganeti's format");
         let imported = AssessedPlan::new(opened.plan).expect("no errors");

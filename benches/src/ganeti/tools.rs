@@ -42,10 +42,7 @@ impl Request {
     /// Identical nodes without instances, and with ample disk space and spindles.
     pub fn simulated(nodes: usize, mib: u64) -> Request {
         Request {
-            arguments: [
-                "--simulate".to_owned(),
-                format!("p,{nodes},1000t,{mib}m,128,100000"),
-            ],
+            arguments: ["--simulate".to_owned(), format!("p,{nodes},1000t,{mib}m,128,100000")],
             text: String::new(),
         }
     }
@@ -85,12 +82,8 @@ pub fn hcheck(text: &str) -> Option<(u64, Duration)> {
 /// Runs a command with `text` as its input. Returns its output and run time.
 fn run(command: &mut Command, text: &str) -> Option<(String, Duration)> {
     let start = Instant::now();
-    let mut child = command
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .spawn()
-        .ok()?;
+    let mut child =
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().ok()?;
     child.stdin.take()?.write_all(text.as_bytes()).ok()?;
     let output = child.wait_with_output().ok()?;
     let time = start.elapsed();
@@ -100,13 +93,7 @@ fn run(command: &mut Command, text: &str) -> Option<(String, Duration)> {
 /// The number after `key=` on a line of its own.
 fn parse_value(output: &str, key: &str) -> Option<u64> {
     let mut lines = output.lines();
-    lines.find_map(|line| {
-        line.strip_prefix(key)?
-            .strip_prefix('=')?
-            .trim()
-            .parse()
-            .ok()
-    })
+    lines.find_map(|line| line.strip_prefix(key)?.strip_prefix('=')?.trim().parse().ok())
 }
 
 #[cfg(test)]

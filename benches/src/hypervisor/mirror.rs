@@ -186,14 +186,7 @@ fn measure(case: &DiskCase, folder: &Path) -> QemuResult<DiskMeasurement> {
         let (disk, serial) = (folder.join(format!("{name}.raw")), folder.join(name));
         fs::write(&disk, &content).map_err(|error| error.to_string())?;
         let _ = fs::remove_file(&serial);
-        qemu::start(
-            &memory,
-            folder,
-            name,
-            [&guest, &serial],
-            Some(&disk),
-            is_incoming,
-        )
+        qemu::start(&memory, folder, name, [&guest, &serial], Some(&disk), is_incoming)
     };
     let (mut target, mut source) = (start("target", true)?, start("source", false)?);
     qemu::wait_until_filled(&folder.join("source"))?;

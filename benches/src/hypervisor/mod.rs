@@ -34,11 +34,7 @@ pub fn run(links: bool, disks: bool, file: Option<&Path>) -> Result<(), String> 
     }
     let folder = std::env::temp_dir().join(format!("headroom-qemu-{}", std::process::id()));
     fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
-    let csv = if disks {
-        mirror::run(&folder)
-    } else {
-        Ok(measure_memory(links, &folder))
-    };
+    let csv = if disks { mirror::run(&folder) } else { Ok(measure_memory(links, &folder)) };
     let _ = fs::remove_dir_all(&folder);
     let csv = csv?;
     match file {
@@ -67,10 +63,7 @@ fn measure_memory(links: bool, folder: &Path) -> String {
     );
     let mut csv = format!("{COLUMNS}\n");
     let mut errors = ModelErrors::default();
-    for case in GRID
-        .iter()
-        .filter(|case| links || case.bottleneck == Bottleneck::Cap)
-    {
+    for case in GRID.iter().filter(|case| links || case.bottleneck == Bottleneck::Cap) {
         let measured = match qemu::measure(case, folder, links) {
             Ok(measured) => measured,
             Err(error) => {
@@ -101,11 +94,8 @@ impl ModelErrors {
     /// Records the errors of one case, and returns its table cells.
     fn record(&mut self, case: &Case, measured: &Measurement) -> Vec<String> {
         // Auto-converge throttles the guest, and the model needs the unthrottled rate.
-        let dirty_rate = if case.auto_converge {
-            case.nominal_dirty_rate()
-        } else {
-            measured.dirty_rate
-        };
+        let dirty_rate =
+            if case.auto_converge { case.nominal_dirty_rate() } else { measured.dirty_rate };
         let outcome = case.predicted(dirty_rate);
         let converges = !matches!(outcome, Outcome::DoesNotConverge(_));
         self.cases += 1;
@@ -194,11 +184,7 @@ fn write_row(csv: &mut String, case: &Case, measured: &Measurement) {
         case.memory_mib(),
         case.fill_mib,
         case.window_mib,
-        if case.auto_converge {
-            case.nominal_dirty_rate()
-        } else {
-            measured.dirty_rate
-        },
+        if case.auto_converge { case.nominal_dirty_rate() } else { measured.dirty_rate },
         case.bandwidth,
         case.downtime_ms,
         case.auto_converge,

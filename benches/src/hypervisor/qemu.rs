@@ -44,11 +44,7 @@ pub fn measure(case: &Case, folder: &Path, links: bool) -> QemuResult<Measuremen
     wait_until_filled(&serial)?;
     let mut target = start(case, folder, "target", [&guest, &target_serial], None, true)?;
     let (dirty_rate, times_ms) = migrate(case, &mut source.qmp, &mut target.qmp)?;
-    Ok(Measurement {
-        dirty_rate,
-        times_ms,
-        load,
-    })
+    Ok(Measurement { dirty_rate, times_ms, load })
 }
 
 /// The machine's load average.
@@ -68,10 +64,7 @@ fn migrate(case: &Case, source: &mut Qmp, target: &mut Qmp) -> QemuResult<(f64, 
         Bottleneck::Link => 100_000_000_000,
         Bottleneck::Cap => case.bandwidth * 1_000_000,
     };
-    source.execute(
-        "migrate-set-capabilities",
-        json!({"capabilities": capabilities}),
-    )?;
+    source.execute("migrate-set-capabilities", json!({"capabilities": capabilities}))?;
     source.execute(
         "migrate-set-parameters",
         json!({"downtime-limit": case.downtime_ms, "max-bandwidth": bandwidth}),
@@ -118,10 +111,7 @@ fn read_results(
     let pages = dirtied_pages(source)? - initial_pages;
     let running_seconds = ((total - downtime) / 1e3).max(1e-3);
     let blackout = (resume - stop) * 1e3;
-    Ok((
-        pages * 4096.0 / 1e6 / running_seconds,
-        Some([total, downtime, blackout]),
-    ))
+    Ok((pages * 4096.0 / 1e6 / running_seconds, Some([total, downtime, blackout])))
 }
 
 fn dirtied_pages(qmp: &mut Qmp) -> QemuResult<f64> {
@@ -150,11 +140,7 @@ pub fn assemble(case: &Case, folder: &Path, extra_defines: &[(&str, u64)]) -> Qe
         .arg(define("WINDOW_MIB", case.window_mib))
         .arg(define("PAGES_PER_TICK", case.pages_per_tick))
         .arg(define("RANDOM", u64::from(case.pattern == Pattern::Random)))
-        .args(
-            extra_defines
-                .iter()
-                .map(|(name, value)| define(name, *value)),
-        )
+        .args(extra_defines.iter().map(|(name, value)| define(name, *value)))
         .arg(&source))?;
     Ok(image)
 }
@@ -169,9 +155,7 @@ pub fn claim_loopback() -> QemuResult<()> {
         .map_err(|error| format!("`ip` could not be started: {error}."))?;
     let is_down = listing.status.success() && listing.stdout.trim_ascii().is_empty();
     if !is_down {
-        return Err(
-            "`--links` needs a new network namespace. Run it with `unshare -n`.".to_owned(),
-        );
+        return Err("`--links` needs a new network namespace. Run it with `unshare -n`.".to_owned());
     }
     run(Command::new("ip").args(["link", "set", "lo", "up"]))
 }
@@ -212,20 +196,10 @@ pub fn start(
     command
         .args(["-accel", "tcg,thread=multi", "-smp", "1", "-m"])
         .arg(case.memory_mib().to_string())
-        .args([
-            "-nodefaults",
-            "-display",
-            "none",
-            "-monitor",
-            "none",
-            "-serial",
-        ])
+        .args(["-nodefaults", "-display", "none", "-monitor", "none", "-serial"])
         .arg(format!("file:{}", serial.display()))
         .arg("-drive")
-        .arg(format!(
-            "file={},format=raw,if=ide,snapshot=on",
-            guest.display()
-        ))
+        .arg(format!("file={},format=raw,if=ide,snapshot=on", guest.display()))
         .arg("-qmp")
         .arg(format!("unix:{},server=on,wait=off", socket.display()))
         .stdin(Stdio::null())
@@ -238,9 +212,7 @@ pub fn start(
     if is_incoming {
         command.args(["-incoming", "defer"]);
     }
-    let process = command
-        .spawn()
-        .map_err(|error| format!("qemu-system-x86_64: {error}"))?;
+    let process = command.spawn().map_err(|error| format!("qemu-system-x86_64: {error}"))?;
     match Qmp::connect(&socket) {
         Ok(qmp) => Ok(Machine { process, qmp }),
         Err(error) => {

@@ -32,11 +32,7 @@ impl Qmp {
                 Err(error) => return Err(format!("{}: {error}", path.display())),
             }
         };
-        let mut qmp = Qmp {
-            reader: BufReader::new(stream),
-            line: Vec::new(),
-            events: Vec::new(),
-        };
+        let mut qmp = Qmp { reader: BufReader::new(stream), line: Vec::new(), events: Vec::new() };
         // Skip the greeting.
         qmp.read_message(Duration::from_secs(10))?;
         qmp.execute("qmp_capabilities", json!({}))?;
@@ -47,9 +43,7 @@ impl Qmp {
     pub fn execute(&mut self, command: &str, arguments: Value) -> QemuResult<Value> {
         let line = json!({"execute": command, "arguments": arguments}).to_string() + "\n";
         let stream = self.reader.get_mut();
-        stream
-            .write_all(line.as_bytes())
-            .map_err(|error| format!("{command}: {error}"))?;
+        stream.write_all(line.as_bytes()).map_err(|error| format!("{command}: {error}"))?;
         loop {
             let message = self
                 .read_message(Duration::from_secs(60))?
@@ -85,9 +79,7 @@ impl Qmp {
     fn read_message(&mut self, timeout: Duration) -> QemuResult<Option<Value>> {
         let socket_error = |error: std::io::Error| format!("QEMU's socket: {error}");
         let stream = self.reader.get_ref();
-        stream
-            .set_read_timeout(Some(timeout))
-            .map_err(socket_error)?;
+        stream.set_read_timeout(Some(timeout)).map_err(socket_error)?;
         match self.reader.read_until(b'\n', &mut self.line) {
             Ok(0) => Err("QEMU has ended.".to_owned()),
             Ok(_) => {

@@ -16,12 +16,7 @@ use super::instance::{Instance, MAX_DIMENSIONS, Sizes};
 #[derive(Debug, Clone, Copy)]
 pub enum Class {
     /// Classes 1 to 6: sizes uniform in each dimension.
-    Uniform {
-        number: u8,
-        capacity: i64,
-        min: i64,
-        max: i64,
-    },
+    Uniform { number: u8, capacity: i64, min: i64, max: i64 },
     /// Class 7: sizes are positively correlated between dimensions.
     Correlated,
     /// Class 8: sizes are negatively correlated between dimensions.
@@ -34,18 +29,9 @@ pub enum Class {
     /// New class 1: each item is large in one dimension.
     LargeInOne,
     /// New classes 2 and 3: normally distributed sizes.
-    Normal {
-        number: u8,
-        mean: f64,
-        deviation: f64,
-    },
+    Normal { number: u8, mean: f64, deviation: f64 },
     /// New classes 4 to 6: mostly small, some large.
-    Bimodal {
-        number: u8,
-        large: f64,
-        small: f64,
-        deviation: f64,
-    },
+    Bimodal { number: u8, large: f64, small: f64, deviation: f64 },
 }
 
 /// How the three items of a bin are drawn.
@@ -58,29 +44,15 @@ pub enum Triplets {
 }
 
 const fn uniform(number: u8, capacity: i64, min: i64, max: i64) -> Class {
-    Class::Uniform {
-        number,
-        capacity,
-        min,
-        max,
-    }
+    Class::Uniform { number, capacity, min, max }
 }
 
 const fn normal(number: u8, mean: f64, deviation: f64) -> Class {
-    Class::Normal {
-        number,
-        mean,
-        deviation,
-    }
+    Class::Normal { number, mean, deviation }
 }
 
 const fn bimodal(number: u8, large: f64, small: f64, deviation: f64) -> Class {
-    Class::Bimodal {
-        number,
-        large,
-        small,
-        deviation,
-    }
+    Class::Bimodal { number, large, small, deviation }
 }
 
 /// The first argument of each constructor is the published class number. Except in classes 1 to 8,
@@ -134,47 +106,29 @@ impl Class {
     pub fn generate(self, dimensions: usize, items: usize, random: &mut Random) -> Instance {
         let dimensions = dimensions.min(MAX_DIMENSIONS);
         let (capacity, sizes) = match self {
-            Class::Uniform {
-                capacity, min, max, ..
-            } => {
+            Class::Uniform { capacity, min, max, .. } => {
                 let item =
                     |random: &mut Random| sizes_from_fn(dimensions, |_| random.between(min, max));
                 (capacity, repeat(items, || item(random)))
             }
-            Class::Correlated => (
-                150,
-                repeat(items, || {
-                    correlated_sizes(dimensions, random, |x| (x - 10, x + 10))
-                }),
-            ),
+            Class::Correlated => {
+                (150, repeat(items, || correlated_sizes(dimensions, random, |x| (x - 10, x + 10))))
+            }
             Class::AntiCorrelated => (
                 150,
-                repeat(items, || {
-                    correlated_sizes(dimensions, random, |x| (110 - x, 130 - x))
-                }),
+                repeat(items, || correlated_sizes(dimensions, random, |x| (110 - x, 130 - x))),
             ),
             // The published generator also creates one extra item.
             Class::Balls => (100, repeat(items + 1, || balls(dimensions, random))),
             Class::Triplets(kind) => (100, triplets(kind, dimensions, items / 3, random)),
             Class::LargeInOne => (100, large_in_one(dimensions, items, random)),
-            Class::Normal {
-                mean, deviation, ..
-            } => {
+            Class::Normal { mean, deviation, .. } => {
                 let size = |random: &mut Random| bounded_normal(mean, deviation, random);
-                (
-                    100,
-                    repeat(items, || sizes_from_fn(dimensions, |_| size(random))),
-                )
+                (100, repeat(items, || sizes_from_fn(dimensions, |_| size(random))))
             }
-            Class::Bimodal {
-                large,
-                small,
-                deviation,
-                ..
-            } => (
-                100,
-                bimodal_items((large, small), deviation, dimensions, items, random),
-            ),
+            Class::Bimodal { large, small, deviation, .. } => {
+                (100, bimodal_items((large, small), deviation, dimensions, items, random))
+            }
         };
         Instance { capacity, sizes }
     }
@@ -246,18 +200,10 @@ fn large_in_one(dimensions: usize, items: usize, random: &mut Random) -> Vec<Siz
     let mut sizes = Vec::new();
     for large in 0..dimensions {
         // The last dimension gets the remainder.
-        let count = if large + 1 == dimensions {
-            items - sizes.len()
-        } else {
-            items / dimensions
-        };
+        let count = if large + 1 == dimensions { items - sizes.len() } else { items / dimensions };
         sizes.extend(repeat(count, || {
             sizes_from_fn(dimensions, |d| {
-                if d == large {
-                    random.between(50, 100)
-                } else {
-                    random.between(0, 25)
-                }
+                if d == large { random.between(50, 100) } else { random.between(0, 25) }
             })
         }));
     }
@@ -286,11 +232,7 @@ fn bimodal_items(
     let large: [Vec<bool>; MAX_DIMENSIONS] = std::array::from_fn(|_| about_a_tenth(items, random));
     let item = |number: usize| {
         sizes_from_fn(dimensions, |d| {
-            let mean = if large[d][number] {
-                large_mean
-            } else {
-                small_mean
-            };
+            let mean = if large[d][number] { large_mean } else { small_mean };
             bounded_normal(mean, deviation, random)
         })
     };

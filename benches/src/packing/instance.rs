@@ -33,10 +33,7 @@ impl Instance {
             amounts[..MAX_DIMENSIONS] == sizes
         };
         let capacity = [self.memory_of_bin(), self.capacity * 1_000, self.capacity];
-        let hosts_are_bins = cluster
-            .hosts
-            .iter()
-            .all(|host| exact(host.capacity.0, capacity));
+        let hosts_are_bins = cluster.hosts.iter().all(|host| exact(host.capacity.0, capacity));
         let vms_are_items = cluster.vms.iter().zip(&self.sizes).all(|(vm, sizes)| {
             let demand = [memory_of_item(sizes), sizes[1] * 1_000, sizes[2]];
             exact(vm.claim.demand.0, demand)

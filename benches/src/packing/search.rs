@@ -48,16 +48,9 @@ mod tests {
     use headroom::settings::Effort;
 
     fn check(sizes: &[[i64; 3]], expected: usize) {
-        let instance = Instance {
-            capacity: 100,
-            sizes: sizes.to_vec(),
-        };
+        let instance = Instance { capacity: 100, sizes: sizes.to_vec() };
         let bounds = pack(&instance, Effort::THOROUGH).expect("a cluster");
-        assert_eq!(
-            (bounds.bins, bounds.bound),
-            (expected, expected),
-            "{sizes:?}"
-        );
+        assert_eq!((bounds.bins, bounds.bound), (expected, expected), "{sizes:?}");
     }
 
     #[test]

@@ -20,10 +20,7 @@ const CLASSES: [&str; 3] = ["2", "3", "6"];
 
 /// Prints a row for each of 36 instances, if VPSolver is installed.
 pub fn run() {
-    let one_item = Instance {
-        capacity: 1,
-        sizes: vec![[1, 0, 0]],
-    };
+    let one_item = Instance { capacity: 1, sizes: vec![[1, 0, 0]] };
     if run_vpsolver(&one_item, 1).is_none() {
         println!("\nVPSolver is not installed: see benches/compare/vpsolver.py.");
         return;

@@ -16,9 +16,8 @@ const PROCESSES: usize = 5;
 /// The median assessment time over several new processes, or `None` if none could be started.
 pub fn cold_start_time(plan: &Plan) -> Option<Duration> {
     let document = document::encode_compact(plan);
-    let times: Vec<Duration> = (0..PROCESSES)
-        .map_while(|_| time_in_new_process(&document))
-        .collect();
+    let times: Vec<Duration> =
+        (0..PROCESSES).map_while(|_| time_in_new_process(&document)).collect();
     (!times.is_empty()).then(|| median(times))
 }
 

@@ -58,11 +58,9 @@ pub fn find_in(
     let mut selection = open(files, names, &options)?;
     overrides.apply(match &mut selection {
         Selection::One(opened) => vec![opened],
-        Selection::Several(imported) => imported
-            .clusters
-            .iter_mut()
-            .flat_map(|entry| &mut entry.opened)
-            .collect(),
+        Selection::Several(imported) => {
+            imported.clusters.iter_mut().flat_map(|entry| &mut entry.opened).collect()
+        }
     })?;
     Ok(selection)
 }
@@ -86,11 +84,7 @@ fn select(mut imported: ImportedClusters, names: &[String]) -> Result<Selection,
         let selected = names.iter().map(|name| index_by_name(&imported, name));
         let selected: BTreeSet<usize> = selected.collect::<Result<_, _>>()?;
         let mut indices = 0..;
-        imported.clusters.retain(|_| {
-            indices
-                .next()
-                .is_some_and(|index| selected.contains(&index))
-        });
+        imported.clusters.retain(|_| indices.next().is_some_and(|index| selected.contains(&index)));
     }
     match imported.clusters.len() {
         0 => {
@@ -110,16 +104,9 @@ fn select(mut imported: ImportedClusters, names: &[String]) -> Result<Selection,
 
 /// The index of the cluster that a name matches. An exact match wins.
 fn index_by_name(imported: &ImportedClusters, name: &str) -> Result<usize, Message> {
-    let clusters = || {
-        imported
-            .clusters
-            .iter()
-            .map(|entry| &entry.cluster)
-            .enumerate()
-    };
-    let mut matches: Vec<(usize, &Cluster)> = clusters()
-        .filter(|(_, cluster)| cluster.matches_name(name))
-        .collect();
+    let clusters = || imported.clusters.iter().map(|entry| &entry.cluster).enumerate();
+    let mut matches: Vec<(usize, &Cluster)> =
+        clusters().filter(|(_, cluster)| cluster.matches_name(name)).collect();
     if matches.len() > 1 {
         let is_exact = |cluster: &Cluster| cluster.label == name;
         if let Some(&exact) = matches.iter().find(|(_, cluster)| is_exact(cluster)) {
@@ -140,8 +127,5 @@ fn index_by_name(imported: &ImportedClusters, name: &str) -> Result<usize, Messa
 }
 
 fn labels<'a>(clusters: impl Iterator<Item = &'a Cluster>) -> String {
-    clusters
-        .map(Cluster::display_label)
-        .collect::<Vec<_>>()
-        .join(", ")
+    clusters.map(Cluster::display_label).collect::<Vec<_>>().join(", ")
 }

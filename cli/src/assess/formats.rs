@@ -33,12 +33,8 @@ pub fn render(format: Format, clusters: &[ClusterResult]) -> String {
 
 /// A test case for each cluster. It fails if a requirement is not met, and is an error without a result.
 fn junit(clusters: &[ClusterResult]) -> String {
-    let count_with_status = |status: u8| {
-        clusters
-            .iter()
-            .filter(|cluster| cluster.status == status)
-            .count()
-    };
+    let count_with_status =
+        |status: u8| clusters.iter().filter(|cluster| cluster.status == status).count();
     let mut text = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"headroom\" \
          tests=\"{}\" failures=\"{}\" errors=\"{}\">\n",
@@ -72,9 +68,8 @@ fn junit(clusters: &[ClusterResult]) -> String {
 /// fail. Otherwise it is skipped, unless the check passes or is assumed to pass.
 fn check_suite(cluster: &ClusterResult) -> Option<String> {
     let requirement = cluster.requirement.as_ref();
-    let summary = requirement
-        .map(|requirement| &requirement.summary)
-        .or(cluster.row.summary.as_ref())?;
+    let summary =
+        requirement.map(|requirement| &requirement.summary).or(cluster.row.summary.as_ref())?;
     let fails =
         |check: &Check| requirement.is_some_and(|requirement| requirement.is_failed_by(check));
     let is_skipped = |check: &Check| {
@@ -85,11 +80,7 @@ fn check_suite(cluster: &ClusterResult) -> Option<String> {
         "<testsuite name=\"{suite}\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\">\n",
         summary.checks.len(),
         summary.checks.iter().filter(|check| fails(check)).count(),
-        summary
-            .checks
-            .iter()
-            .filter(|check| is_skipped(check))
-            .count(),
+        summary.checks.iter().filter(|check| is_skipped(check)).count(),
     );
     for check in &summary.checks {
         let reason = escape_xml(&format!("{}: {}", check.state.key(), check.reason()));
@@ -116,28 +107,19 @@ fn prometheus(clusters: &[ClusterResult]) -> String {
     type Metric = fn(&ClusterResult) -> Option<i64>;
     // Each gauge as `(name, help text, value)`. A value of `None` omits the sample.
     const METRICS: [(&str, &str, Metric); 5] = [
-        (
-            "headroom_answered",
-            "1 if the cluster could be assessed, and 0 otherwise.",
-            |cluster| Some(i64::from(cluster.status != 2)),
-        ),
+        ("headroom_answered", "1 if the cluster could be assessed, and 0 otherwise.", |cluster| {
+            Some(i64::from(cluster.status != 2))
+        }),
         (
             "headroom_failures_survived",
             "How many hosts, fault domains or sites can fail. -1 if the cluster is over capacity or down \
              before any fails.",
             |cluster| {
-                let capacity = cluster
-                    .row
-                    .summary
-                    .as_ref()
-                    .map(|summary| summary.state(CheckKind::Capacity));
+                let capacity =
+                    cluster.row.summary.as_ref().map(|summary| summary.state(CheckKind::Capacity));
                 let is_over_capacity =
                     cluster.row.status == Status::Broken || capacity == Some(CheckState::Fail);
-                cluster
-                    .row
-                    .survives
-                    .map(i64::from)
-                    .or(is_over_capacity.then_some(-1))
+                cluster.row.survives.map(i64::from).or(is_over_capacity.then_some(-1))
             },
         ),
         (
@@ -148,9 +130,7 @@ fn prometheus(clusters: &[ClusterResult]) -> String {
         ("headroom_hosts", "Number of hosts.", |cluster| {
             i64::try_from(cluster.row.host_count).ok()
         }),
-        ("headroom_vms", "Number of VMs.", |cluster| {
-            i64::try_from(cluster.row.vm_count).ok()
-        }),
+        ("headroom_vms", "Number of VMs.", |cluster| i64::try_from(cluster.row.vm_count).ok()),
     ];
     let mut text = String::new();
     for (name, help, metric) in METRICS {
@@ -196,7 +176,5 @@ fn summary_metrics(clusters: &[ClusterResult]) -> String {
 
 /// The name of a cluster as the value of a label.
 fn cluster_label(cluster: &ClusterResult) -> String {
-    printable(&cluster.row.name)
-        .replace('\\', "\\\\")
-        .replace('"', "\\\"")
+    printable(&cluster.row.name).replace('\\', "\\\\").replace('"', "\\\"")
 }

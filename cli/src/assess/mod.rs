@@ -123,8 +123,7 @@ fn parse_minutes(text: &str) -> Result<u32, String> {
 
 /// Reads a number of hosts.
 fn parse_host_count(text: &str) -> Result<u32, &'static str> {
-    text.parse()
-        .map_err(|_| "Enter a number of hosts, such as 1.")
+    text.parse().map_err(|_| "Enter a number of hosts, such as 1.")
 }
 
 /// The values of `--format`.
@@ -181,11 +180,8 @@ impl Arguments {
 
 /// Assesses the selected clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let selection = clusters::find(
-        &arguments.files,
-        arguments.cluster.as_deref(),
-        &arguments.overrides,
-    )?;
+    let selection =
+        clusters::find(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
     if let Some(path) = &arguments.save {
         saving::save(&selection, path, arguments)?;
     }
@@ -244,25 +240,15 @@ impl AssessedPlan {
 
     /// Assesses one of many plans with a quick search, and repeats it in full if that is undecided.
     fn quick_first(opened: Opened, arguments: &Arguments) -> AssessedPlan {
-        let options = Options {
-            effort: report::Effort::Interactive,
-            ..arguments.options()
-        };
+        let options = Options { effort: report::Effort::Interactive, ..arguments.options() };
         let quick = AssessedPlan::with_options(opened.clone(), arguments, options);
         let is_undecided = quick.assessment.answers.as_ref().is_some_and(|answers| {
             let target = arguments.require.unwrap_or(answers.cluster.failures);
-            let mut levels = answers
-                .levels
-                .iter()
-                .filter(|level| level.failures <= target);
+            let mut levels = answers.levels.iter().filter(|level| level.failures <= target);
             needs_longer_search(answers)
                 || levels.any(|level| answers.verdict(level) == Verdict::Undecided)
         });
-        if is_undecided {
-            AssessedPlan::new(opened, arguments)
-        } else {
-            quick
-        }
+        if is_undecided { AssessedPlan::new(opened, arguments) } else { quick }
     }
 
     /// Applies `--window` and `--memory`, assesses the plan, and evaluates `--require`.
@@ -283,9 +269,7 @@ impl AssessedPlan {
         }
         // The import's problems come before those of the plan.
         assessment.problems.splice(0..0, opened.problems);
-        assessment
-            .problems
-            .sort_by_key(|problem| Reverse(problem.severity));
+        assessment.problems.sort_by_key(|problem| Reverse(problem.severity));
         let required = arguments.require.zip(assessment.answers.as_ref());
         let requirement = required.map(|(failures, answers)| {
             Requirement::new(&plan, answers, failures, arguments.strict)
@@ -293,17 +277,10 @@ impl AssessedPlan {
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {
-            messages: messages(&assessment.problems)
-                .into_iter()
-                .chain(caveat)
-                .collect(),
+            messages: messages(&assessment.problems).into_iter().chain(caveat).collect(),
             requirement,
             unmet: None,
-            status: if assessment.answers.is_some() {
-                0
-            } else {
-                ERROR_STATUS
-            },
+            status: if assessment.answers.is_some() { 0 } else { ERROR_STATUS },
             plan,
             assessment,
             options,
@@ -342,9 +319,8 @@ impl AssessedPlan {
 
     /// The content of the text output.
     fn outline(&self, details: bool) -> Outline {
-        let platforms = self
-            .compares_platforms
-            .then(|| Analysis::new(&self.plan, Effort::THOROUGH));
+        let platforms =
+            self.compares_platforms.then(|| Analysis::new(&self.plan, Effort::THOROUGH));
         text::outline(&self.analysis(), &self.options, platforms.as_ref(), details)
     }
 

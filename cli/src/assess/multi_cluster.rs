@@ -24,11 +24,7 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
     let (mut status, mut has_vms) = (0, false);
     let (format, cluster_count) = (arguments.format(), imported.clusters.len());
     let is_table = !arguments.needs_sections();
-    let assess = if is_table {
-        AssessedPlan::quick_first
-    } else {
-        AssessedPlan::new
-    };
+    let assess = if is_table { AssessedPlan::quick_first } else { AssessedPlan::new };
     let results = in_parallel(imported.clusters, |ClusterOpened { cluster, opened }| {
         (cluster, opened.map(|opened| assess(opened, arguments)))
     });
@@ -38,15 +34,10 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
             Ok(assessed) => (assessed.status, assessed.messages.clone()),
             Err(problem) => (ERROR_STATUS, vec![Message::problem(problem)]),
         };
-        has_vms |= assessed
-            .as_ref()
-            .is_ok_and(|assessed| !assessed.plan.vms.is_empty());
+        has_vms |= assessed.as_ref().is_ok_and(|assessed| !assessed.plan.vms.is_empty());
         let label = cluster.display_label();
-        labeled_messages.extend(
-            cluster_messages
-                .into_iter()
-                .map(|message| (label.clone(), message)),
-        );
+        labeled_messages
+            .extend(cluster_messages.into_iter().map(|message| (label.clone(), message)));
         match cluster_status {
             0 => {}
             1 => failing.push(label),
@@ -74,12 +65,7 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
         }
     }
     let fleet = |cluster_results: Vec<ClusterResult>| {
-        Fleet::new(
-            cluster_results
-                .into_iter()
-                .map(|result| result.row)
-                .collect(),
-        )
+        Fleet::new(cluster_results.into_iter().map(|result| result.row).collect())
     };
     let output = match format {
         Format::Json => Output::Json(Clusters::new(&imported.problems, reports).to_json()),
@@ -90,21 +76,12 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
     };
     let mut messages = messages(&imported.problems);
     messages.extend(merge_messages(&labeled_messages));
-    messages.extend(summary_messages(
-        arguments,
-        cluster_count,
-        &failing,
-        &unassessed,
-    ));
+    messages.extend(summary_messages(arguments, cluster_count, &failing, &unassessed));
     if arguments.require.is_some() && status == 0 && !has_vms {
         status = 1;
         messages.push(requirement::no_vms());
     }
-    Answer {
-        output,
-        messages,
-        status,
-    }
+    Answer { output, messages, status }
 }
 
 /// Deduplicates `(cluster name, message)` pairs, and attaches the names to the messages. A message
@@ -113,10 +90,7 @@ fn merge_messages(labeled_messages: &[(String, Message)]) -> Vec<Message> {
     const MAX_NAMED: usize = 3;
     let mut clusters: BTreeMap<&Message, Vec<&str>> = BTreeMap::new();
     let mut seen = BTreeSet::new();
-    let distinct: Vec<_> = labeled_messages
-        .iter()
-        .filter(|entry| seen.insert(*entry))
-        .collect();
+    let distinct: Vec<_> = labeled_messages.iter().filter(|entry| seen.insert(*entry)).collect();
     for (cluster, message) in &distinct {
         clusters.entry(message).or_default().push(cluster);
     }
@@ -126,10 +100,7 @@ fn merge_messages(labeled_messages: &[(String, Message)]) -> Vec<Message> {
             // Removing the entry suppresses later copies of the message.
             _ => list(clusters.remove(message)?, MAX_NAMED),
         };
-        Some(Message {
-            clusters: Some(names),
-            ..message.clone()
-        })
+        Some(Message { clusters: Some(names), ..message.clone() })
     };
     distinct.into_iter().filter_map(attach_names).collect()
 }
@@ -142,10 +113,7 @@ fn add_section(outline: &mut Outline, cluster: &Cluster, content: Outline) {
     };
     outline.heading(&format!("# {kind}{}", cluster.summary()));
     if content.items().is_empty() {
-        outline.paragraphs(
-            0,
-            ["This cluster could not be assessed. See the errors below."],
-        );
+        outline.paragraphs(0, ["This cluster could not be assessed. See the errors below."]);
     } else {
         outline.append(content);
     }

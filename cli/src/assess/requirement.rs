@@ -20,31 +20,19 @@ impl Requirement {
     /// Evaluates the checks for `failures`. If `answers` does not cover that number, the plan is
     /// assessed again, so that a plan without a current placement gets one for that target.
     pub fn new(plan: &Plan, answers: &Answers, failures: u32, is_strict: bool) -> Requirement {
-        let is_covered = answers
-            .levels
-            .iter()
-            .any(|level| level.failures == failures);
-        let options = Options {
-            failures: Some(failures),
-            ..Options::default()
-        };
+        let is_covered = answers.levels.iter().any(|level| level.failures == failures);
+        let options = Options { failures: Some(failures), ..Options::default() };
         let reassessed = (!is_covered).then(|| report::assessment(plan, &options).1.answers);
         let summary = match reassessed.flatten() {
             Some(reassessed) => reassessed.summary(),
             None => answers.summary_for(plan, failures, Effort::thorough(plan)),
         };
-        Requirement {
-            failures,
-            is_strict,
-            summary,
-        }
+        Requirement { failures, is_strict, summary }
     }
 
     /// Whether this check makes the requirement fail.
     pub fn is_failed_by(&self, check: &Check) -> bool {
-        self.summary
-            .unmet(self.is_strict)
-            .any(|unmet| unmet == check)
+        self.summary.unmet(self.is_strict).any(|unmet| unmet == check)
     }
 
     /// Explains why the requirement is not met, or returns `None` if it is met.
@@ -57,31 +45,19 @@ impl Requirement {
     /// The message about unconfirmed checks that only `--strict` would fail on.
     pub fn caveat(&self) -> Option<Message> {
         let reasons = reasons(self.summary.concerns()).filter(|_| self.unmet().is_none())?;
-        let text = format!(
-            "met for k = {}, but not with --strict. {reasons}",
-            self.failures
-        );
+        let text = format!("met for k = {}, but not with --strict. {reasons}", self.failures);
         Some(Message::requirement(true, text))
     }
 }
 
 /// The message for an input without VMs, which meets no requirement.
 pub fn no_vms() -> Message {
-    Message::requirement(
-        false,
-        "not met. The input has no VMs, so nothing was checked.",
-    )
+    Message::requirement(false, "not met. The input has no VMs, so nothing was checked.")
 }
 
 fn reasons<'a>(checks: impl Iterator<Item = &'a Check>) -> Option<String> {
-    let reason = |check: &Check| {
-        format!(
-            "[{}: {}] {}",
-            check.key(),
-            check.state.key(),
-            check.reason()
-        )
-    };
+    let reason =
+        |check: &Check| format!("[{}: {}] {}", check.key(), check.state.key(), check.reason());
     let reasons: Vec<String> = checks.map(reason).collect();
     (!reasons.is_empty()).then(|| reasons.join(" "))
 }

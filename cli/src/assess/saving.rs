@@ -13,16 +13,9 @@ use crate::save;
 /// Writes a plan file or a fleet file. An input is replaced only by a file of its own kind with all of its clusters.
 pub fn save(selection: &Selection, path: &Path, arguments: &Arguments) -> Result<(), Message> {
     let is_whole_input = arguments.cluster.is_none() && save::is_input(path, &arguments.files);
-    let fleet = is_whole_input
-        .then(|| FleetFile::parse(&save::read_text(path)?))
-        .flatten();
+    let fleet = is_whole_input.then(|| FleetFile::parse(&save::read_text(path)?)).flatten();
     // A plan that this release cannot read would be lost.
-    let fleet = fleet.filter(|fleet| {
-        fleet
-            .plans
-            .iter()
-            .all(|text| document::decode(text).is_ok())
-    });
+    let fleet = fleet.filter(|fleet| fleet.plans.iter().all(|text| document::decode(text).is_ok()));
     let text = match (selection, fleet) {
         (_, Some(fleet)) => fleet_text(fleet, selection),
         (Selection::One(opened), None) => {
@@ -48,20 +41,14 @@ fn fleet_text(mut fleet: FleetFile, selection: &Selection) -> String {
         Selection::Several(imported) => {
             for entry in &imported.clusters {
                 fleet.plans.extend(
-                    entry
-                        .opened
-                        .iter()
-                        .map(|opened| document::encode_compact(&opened.plan)),
+                    entry.opened.iter().map(|opened| document::encode_compact(&opened.plan)),
                 );
                 let error = entry
                     .opened
                     .as_ref()
                     .err()
                     .map(|problem| (entry.cluster.label.clone(), problem.cause.clone()));
-                fleet.clusters.push(ClusterRecord {
-                    error,
-                    ..ClusterRecord::default()
-                });
+                fleet.clusters.push(ClusterRecord { error, ..ClusterRecord::default() });
             }
         }
     }

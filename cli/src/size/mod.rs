@@ -73,9 +73,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     }
     for mut opened in open_inputs(arguments)? {
         if arguments.options.platform().is_some() {
-            opened
-                .problems
-                .retain(|problem| problem.code.0 != code::ASSUMED_PLATFORM);
+            opened.problems.retain(|problem| problem.code.0 != code::ASSUMED_PLATFORM);
         }
         for message in messages(&opened.problems) {
             if !warnings.contains(&message) {
@@ -89,10 +87,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let mut on_progress = |done, total| progress::advance("Sizing each option", done, total);
     let sizing = size_with_progress(&sources, &request, effort, &mut on_progress);
     let mut sizing = sizing.map_err(|problem| [warnings.clone(), refusal(problem)].concat())?;
-    for assignment in arguments
-        .set
-        .iter()
-        .filter(|assignment| assignment.path.starts_with("hosts[]"))
+    for assignment in
+        arguments.set.iter().filter(|assignment| assignment.path.starts_with("hosts[]"))
     {
         let path = &assignment.path;
         sizing.warnings.push(format!("--set {path} describes the present hosts. The new ones have options of their own, such as --host-reserve."));
@@ -105,30 +101,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     } else {
         Output::Text(build_outline(&sizing, arguments.link))
     };
-    Ok(Answer {
-        output,
-        messages: warnings,
-        status: 0,
-    })
+    Ok(Answer { output, messages: warnings, status: 0 })
 }
 
 /// Opens the selected clusters.  Without files, returns an empty plan to which `--set` applies.
 fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     // Here, --platform names the new cluster's platform.
-    let overrides = Overrides {
-        platform: None,
-        set: arguments.set.clone(),
-    };
-    if let Some(platform) = arguments
-        .options
-        .platform()
-        .filter(|_| arguments.files.is_empty())
-    {
-        let mut empty = Opened {
-            plan: Plan::empty("", platform),
-            problems: Vec::new(),
-            kind: Kind::Document,
-        };
+    let overrides = Overrides { platform: None, set: arguments.set.clone() };
+    if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {
+        let mut empty =
+            Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
         overrides.apply(vec![&mut empty])?;
         return Ok(vec![empty]);
     }
@@ -140,9 +122,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         Selection::Several(imported) => {
             let clusters = imported.clusters.into_iter().map(|cluster| {
                 let mut opened = cluster.opened.map_err(refusal)?;
-                opened
-                    .problems
-                    .splice(0..0, imported.problems.iter().cloned());
+                opened.problems.splice(0..0, imported.problems.iter().cloned());
                 Ok(opened)
             });
             clusters.collect()
@@ -152,19 +132,13 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
 
 /// Saves a single cluster as a plan file, or several as a fleet file.
 fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
-    let designs = sizing
-        .options
-        .iter()
-        .filter_map(|option| option.design.as_ref().ok());
+    let designs = sizing.options.iter().filter_map(|option| option.design.as_ref().ok());
     let clusters: Vec<&Plan> = designs.flat_map(|design| &design.clusters).collect();
     let text = match clusters.as_slice() {
         [plan] => document::encode(plan),
         fleet => plans::encode(
             plans::Kind::Fleet,
-            fleet
-                .iter()
-                .map(|plan| document::encode_compact(plan))
-                .collect(),
+            fleet.iter().map(|plan| document::encode_compact(plan)).collect(),
         ),
     };
     save::write(path, &text)
@@ -190,12 +164,7 @@ fn build_outline(sizing: &Sizing, with_links: bool) -> Outline {
         outline.table(1, &breakdown_table(design));
         outline.table(
             1,
-            &parameters_table(
-                design
-                    .parameters
-                    .iter()
-                    .filter(|parameter| !is_common(parameter)),
-            ),
+            &parameters_table(design.parameters.iter().filter(|parameter| !is_common(parameter))),
         );
         for plan in design.clusters.iter().filter(|_| with_links) {
             outline.verbatim(&format!("  {}", crate::link::fragment_or_reason(plan)));
@@ -206,10 +175,7 @@ fn build_outline(sizing: &Sizing, with_links: bool) -> Outline {
     outline.table(
         1,
         &parameters_table(
-            designs()
-                .take(1)
-                .flat_map(|design| &design.parameters)
-                .filter(is_common),
+            designs().take(1).flat_map(|design| &design.parameters).filter(is_common),
         ),
     );
     outline.paragraphs(1, ["To change a setting, see “headroom size --help”."]);

@@ -188,10 +188,7 @@ fn parse_host(text: &str) -> Result<HostModel, String> {
     let parts = text.rsplit_once(',');
     let (memory, cores) = parts.ok_or("Enter the memory and the cores, such as 512GiB,32.")?;
     let cores = cores.trim().trim_end_matches("cores").trim_end_matches('c');
-    Ok(HostModel {
-        memory: quantity::memory(memory)?,
-        cores: quantity::count(cores)?,
-    })
+    Ok(HostModel { memory: quantity::memory(memory)?, cores: quantity::count(cores)? })
 }
 
 /// Parses `VMS,MEMORY,VCPUS[,DISK]`.
@@ -203,18 +200,14 @@ fn parse_totals(text: &str) -> Result<Totals, String> {
     };
     let count = |text| quantity::count(text).map_err(|_| USAGE);
     let mut totals = Totals::new(count(vms)?, count(vcpus)?, quantity::memory(memory)?);
-    totals.storage = parts
-        .get(3)
-        .map(|disk| quantity::disk_space(disk))
-        .transpose()?;
+    totals.storage = parts.get(3).map(|disk| quantity::disk_space(disk)).transpose()?;
     Ok(totals)
 }
 
 /// Parses `COUNT[,SIZE]`.
 fn parse_drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
-    let (count, size) = text
-        .split_once([',', 'x', '×'])
-        .map_or((text, None), |(count, size)| (count, Some(size)));
+    let (count, size) =
+        text.split_once([',', 'x', '×']).map_or((text, None), |(count, size)| (count, Some(size)));
     let count = quantity::count(count)
         .map_err(|_| "Enter the number of drives and their size, such as 8,3.84TB.")?;
     Ok((count, size.map(quantity::disk_space).transpose()?))
@@ -222,9 +215,7 @@ fn parse_drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
 
 /// Parses a whole number, which may be zero.
 fn parse_whole(text: &str) -> Result<u32, &'static str> {
-    let number = parse_count(text)
-        .ok()
-        .and_then(|number| number.try_into().ok());
+    let number = parse_count(text).ok().and_then(|number| number.try_into().ok());
     number.ok_or("Enter a whole number from 0 to 4,294,967,295.")
 }
 
@@ -236,9 +227,7 @@ fn parse_reduction(text: &str) -> Result<Percent, &'static str> {
 
 /// Parses a percentage greater than zero.
 fn parse_positive_percent(text: &str) -> Result<Percent, &'static str> {
-    let share = parse_percent(text)
-        .ok()
-        .filter(|share| *share > Percent::default());
+    let share = parse_percent(text).ok().filter(|share| *share > Percent::default());
     share.ok_or("Enter a percentage greater than zero, such as 20.")
 }
 

@@ -32,11 +32,7 @@ pub fn file(text: &str) -> Option<String> {
     };
     text.char_indices().find(needs_replacement)?;
     let sanitize = |entry: (usize, char)| {
-        if needs_replacement(&entry) {
-            '\u{fffd}'
-        } else {
-            entry.1
-        }
+        if needs_replacement(&entry) { '\u{fffd}' } else { entry.1 }
     };
     Some(text.char_indices().map(sanitize).collect())
 }

@@ -31,11 +31,7 @@ pub fn print(mut answer: Answer) -> ExitCode {
             }
         },
     };
-    write_streams(
-        &output,
-        text::messages(&answer.messages, Screen::stderr()),
-        answer.status,
-    )
+    write_streams(&output, text::messages(&answer.messages, Screen::stderr()), answer.status)
 }
 
 /// Writes to standard output immediately.
@@ -62,10 +58,7 @@ fn write_streams(output: &str, mut errors: String, mut status: u8) -> ExitCode {
 
 /// Writes and flushes. A reader that closes the pipe early, as `head` does, is not an error.
 fn write(mut stream: impl Write, text: &str) -> io::Result<()> {
-    match stream
-        .write_all(text.as_bytes())
-        .and_then(|()| stream.flush())
-    {
+    match stream.write_all(text.as_bytes()).and_then(|()| stream.flush()) {
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(()),
         result => result,
     }

@@ -19,14 +19,9 @@ const MAX_WORD_WIDTH: usize = 32;
 /// headers, the grid is preferred.
 pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
     let column_count = rows.iter().map(Vec::len).fold(headers.len(), usize::max);
-    let available = screen
-        .width
-        .saturating_sub(2 * depth + GAP * column_count.saturating_sub(1));
+    let available = screen.width.saturating_sub(2 * depth + GAP * column_count.saturating_sub(1));
     let measure = |index| {
-        ColumnWidths::measure(
-            headers.get(index),
-            rows.iter().filter_map(|row| row.get(index)),
-        )
+        ColumnWidths::measure(headers.get(index), rows.iter().filter_map(|row| row.get(index)))
     };
     let columns: Vec<ColumnWidths> = (0..column_count).map(measure).collect();
     let natural: Vec<usize> = columns.iter().map(|column| column.natural).collect();
@@ -68,11 +63,7 @@ impl ColumnWidths {
             body = body.max(display_width(&cell.full_text()));
             minimum = minimum.max(value_width).max(range_width);
         }
-        ColumnWidths {
-            natural: body.max(display_width(header)),
-            body,
-            minimum,
-        }
+        ColumnWidths { natural: body.max(display_width(header)), body, minimum }
     }
 }
 
@@ -113,10 +104,7 @@ fn render_grid(
         table.set_header(headers.iter().map(bold).collect::<Vec<_>>());
     }
     for row in rows {
-        let cells = row
-            .iter()
-            .zip(widths)
-            .map(|(cell, width)| style_cell(cell, *width));
+        let cells = row.iter().zip(widths).map(|(cell, width)| style_cell(cell, *width));
         table.add_row(cells.collect::<Vec<_>>());
     }
     for (column, width) in table.column_iter_mut().zip(widths) {
@@ -125,9 +113,7 @@ fn render_grid(
         column.set_constraint(ColumnConstraint::Absolute(Width::Fixed(width)));
     }
     let indent = "  ".repeat(depth);
-    let lines = table
-        .lines()
-        .map(|line| format!("{indent}{line}").trim_end().to_owned() + "\n");
+    let lines = table.lines().map(|line| format!("{indent}{line}").trim_end().to_owned() + "\n");
     lines.collect()
 }
 
@@ -189,24 +175,15 @@ mod tests {
     fn tables_fit_every_width_and_lose_nothing() {
         for width in 40..=120 {
             let text = render_sample(width, false);
-            assert!(
-                text.lines().all(|line| display_width(line) <= width),
-                "{text}"
-            );
-            assert_eq!(
-                (text.matches("word").count(), text.matches('x').count()),
-                (20, 200)
-            );
+            assert!(text.lines().all(|line| display_width(line) <= width), "{text}");
+            assert_eq!((text.matches("word").count(), text.matches('x').count()), (20, 200));
         }
     }
 
     #[test]
     fn columns_are_aligned_by_display_width() {
         let text = render_sample(120, false);
-        assert!(
-            text.contains("\n  Fail  Pass ") && text.contains("\n  東京  N/A "),
-            "{text}"
-        );
+        assert!(text.contains("\n  Fail  Pass ") && text.contains("\n  東京  N/A "), "{text}");
     }
 
     #[test]

@@ -22,11 +22,7 @@ pub fn outline(outline: &Outline, screen: Screen) -> String {
                 screen.wrapped(&format!("{label} {text}"), *depth, depth + 1)
             }
         },
-        Item::Table {
-            depth,
-            heads: headers,
-            rows,
-        } => table::render(*depth, headers, rows, screen),
+        Item::Table { depth, heads: headers, rows } => table::render(*depth, headers, rows, screen),
     });
     lines.collect()
 }
@@ -34,19 +30,11 @@ pub fn outline(outline: &Outline, screen: Screen) -> String {
 /// Renders each message as a paragraph with a hanging indent.
 pub fn messages(messages: &[Message], screen: Screen) -> String {
     let paragraphs = messages.iter().map(|message| {
-        let tone = if message.is_error {
-            Status::Broken
-        } else {
-            Status::Tight
-        };
+        let tone = if message.is_error { Status::Broken } else { Status::Tight };
         let label = screen.emphasized(message.label, Some(tone));
         let clusters = message.clusters.as_deref();
         let clusters = clusters.map_or(String::new(), |names| printable(names) + ": ");
-        screen.wrapped(
-            &format!("{clusters}{label} {}", printable(&message.text)),
-            0,
-            1,
-        )
+        screen.wrapped(&format!("{clusters}{label} {}", printable(&message.text)), 0, 1)
     });
     paragraphs.collect()
 }

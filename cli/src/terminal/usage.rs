@@ -15,11 +15,7 @@ use crate::answer::ERROR_STATUS;
 pub fn print<P: Parser>(error: clap::Error) -> ExitCode {
     let error = with_printable_arguments::<P>(error);
     let is_error = error.use_stderr();
-    let screen = if is_error {
-        Screen::stderr()
-    } else {
-        Screen::stdout()
-    };
+    let screen = if is_error { Screen::stderr() } else { Screen::stdout() };
     let text = if screen.has_colors {
         error.render().ansi().to_string()
     } else {
@@ -41,7 +37,5 @@ fn with_printable_arguments<P: Parser>(error: clap::Error) -> clap::Error {
         return error;
     }
     let reparsed = P::try_parse_from(arguments().map(|argument| printable(&argument)));
-    reparsed
-        .err()
-        .unwrap_or_else(|| clap::Error::new(error.kind()))
+    reparsed.err().unwrap_or_else(|| clap::Error::new(error.kind()))
 }

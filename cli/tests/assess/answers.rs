@@ -48,36 +48,20 @@ fn shrinking_a_vm_keeps_its_memory_in_use() {
 #[test]
 fn override_changes_one_member_of_a_group() {
     let plan = cluster("hyper-v-2022", 100, &[(10, 1), (10, 2)]);
-    assert_prints(
-        &plan,
-        "assess --set hosts[n3].state=maintenance",
-        "of 2 hosts",
-    );
-    assert_prints(
-        &plan,
-        "assess --set hosts[n1].state=maintenance",
-        "of 2 hosts",
-    );
+    assert_prints(&plan, "assess --set hosts[n3].state=maintenance", "of 2 hosts");
+    assert_prints(&plan, "assess --set hosts[n1].state=maintenance", "of 2 hosts");
 }
 
 #[test]
 fn low_priority_vms_compete_unless_the_platform_starts_by_priority() {
     // Both survivors have 60 GiB free. A small VM on each leaves 45 GiB for the one of 50 GiB.
     for (platform, recovers) in [("nutanix-ahv", false), ("hyper-v-2022", true)] {
-        let mut plan = cluster(
-            platform,
-            100,
-            &[(15, 1), (15, 1), (50, 1), (40, 2), (40, 3)],
-        );
+        let mut plan = cluster(platform, 100, &[(15, 1), (15, 1), (50, 1), (40, 2), (40, 3)]);
         plan["policy"]["shed"] = json!("low");
         for (index, priority) in ["low", "low", "high"].into_iter().enumerate() {
             plan["vms"][index]["priority"] = json!(priority);
         }
-        assert_eq!(
-            summary(&plan)["failuresTolerated"] == 1,
-            recovers,
-            "{platform}"
-        );
+        assert_eq!(summary(&plan)["failuresTolerated"] == 1, recovers, "{platform}");
     }
 }
 
@@ -98,11 +82,7 @@ fn headroom_names_a_free_change_that_raises_it() {
 
 #[test]
 fn one_move_frees_a_host_for_a_new_vm() {
-    let plan = cluster(
-        "hyper-v-2022",
-        100,
-        &[(35, 1), (40, 1), (45, 2), (45, 2), (65, 3)],
-    );
+    let plan = cluster("hyper-v-2022", 100, &[(35, 1), (40, 1), (45, 2), (45, 2), (65, 3)]);
     assert_prints(&plan, "what-if --add-vms 1,60GiB,1", "move v0");
 }
 
@@ -120,10 +100,7 @@ fn memory_target_limits_headroom_and_what_if() {
     let mut plan = cluster("hyper-v-2022", 100, &[(10, 1), (10, 2), (10, 3)]);
     plan["policy"]["targetPercent"] = json!(50);
     let headroom = summary(&plan)["headroom"].take();
-    assert_eq!(
-        (&headroom["vms"], &headroom["limitedBy"]),
-        (&json!(7), &json!("memory-target"))
-    );
+    assert_eq!((&headroom["vms"], &headroom["limitedBy"]), (&json!(7), &json!("memory-target")));
     assert_prints(&plan, "what-if --add-vms 7,10GiB,1", "Yes, you can add");
     assert_prints(&plan, "what-if --add-vms 8,10GiB,1", "50%");
 }

@@ -8,11 +8,7 @@ fn rejects_invalid_input_with_a_reason() {
     let _wording = wording::snapshot!();
     let assert_rejected = |arguments: &[&str], input: &str, values: &[&str]| {
         let output = run_assess(arguments, input);
-        assert_eq!(
-            (output.status, output.stdout.as_str()),
-            (2, ""),
-            "{arguments:?}"
-        );
+        assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{arguments:?}");
         wording::check(&output.stderr, values);
     };
     assert_rejected(&[], "", &[]);
@@ -21,11 +17,7 @@ fn rejects_invalid_input_with_a_reason() {
     assert_rejected(&["-", "other"], "", &["other"]);
     assert_rejected(&["no/such/file.json"], "", &["no/such/file.json"]);
     assert_rejected(&["--wrong", "-"], "", &["--wrong"]);
-    assert_rejected(
-        &["--failures", "many", "-"],
-        "",
-        &["--failures <K>", "many"],
-    );
+    assert_rejected(&["--failures", "many", "-"], "", &["--failures <K>", "many"]);
     assert_rejected(&["--failures"], "", &["--failures <K>"]);
 }
 
@@ -33,15 +25,9 @@ fn rejects_invalid_input_with_a_reason() {
 fn help_names_every_option_and_the_exit_statuses() {
     let help = run_assess(&["--help"], "");
     assert_eq!(help.status, 0);
-    for option in [
-        "--json",
-        "--failures",
-        "--require",
-        "--restarts",
-        "--moves",
-        "--help",
-        "Exit status",
-    ] {
+    for option in
+        ["--json", "--failures", "--require", "--restarts", "--moves", "--help", "Exit status"]
+    {
         assert!(help.stdout.contains(option), "{option}");
     }
 }

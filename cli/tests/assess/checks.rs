@@ -17,8 +17,7 @@ fn healthy_plan() -> Plan {
 /// A healthy plan with an import note that gives `check` this result.
 fn plan_with_note(check: CheckKind, result: NoteResult) -> Plan {
     let mut plan = healthy_plan();
-    plan.import_notes
-        .push(ImportNote::new(check, result, "The finding."));
+    plan.import_notes.push(ImportNote::new(check, result, "The finding."));
     plan
 }
 
@@ -40,31 +39,16 @@ fn exit_codes_follow_the_states_of_the_checks() {
         (healthy_plan(), "safe", [0, 0]),
         (ha_off, "not-safe", [1, 1]),
         (busy, "unconfirmed", [0, 1]),
-        (
-            plan_with_note(CheckKind::Rules, NoteResult::NotExported),
-            "unconfirmed",
-            [0, 1],
-        ),
-        (
-            plan_with_note(CheckKind::Inventory, NoteResult::Unread),
-            "unconfirmed",
-            [1, 1],
-        ),
-        (
-            plan_with_note(CheckKind::Storage, NoteResult::Failed),
-            "not-safe",
-            [1, 1],
-        ),
+        (plan_with_note(CheckKind::Rules, NoteResult::NotExported), "unconfirmed", [0, 1]),
+        (plan_with_note(CheckKind::Inventory, NoteResult::Unread), "unconfirmed", [1, 1]),
+        (plan_with_note(CheckKind::Storage, NoteResult::Failed), "not-safe", [1, 1]),
     ];
     for (plan, status, [lenient_code, strict_code]) in cases {
         let output = assess(&plan, &["--json", "--require", "1"]);
         assert_eq!(json(&output)["answers"]["summary"]["status"], status);
         assert_eq!(output.status, lenient_code, "{}", output.stderr);
         assert_eq!(output.stderr.contains("required: "), status != "safe");
-        assert_eq!(
-            assess(&plan, &["--require", "1", "--strict"]).status,
-            strict_code
-        );
+        assert_eq!(assess(&plan, &["--require", "1", "--strict"]).status, strict_code);
         assert_eq!(assess(&plan, &[]).status, 0);
     }
     // `--strict` without `--require` is a usage error, which has exit code 2.
@@ -77,10 +61,7 @@ fn a_junit_case_fails_if_its_check_fails_the_requirement() {
     let junit_case = |arguments: &[&str], check: &str| {
         let xml = assess(&plan, &[&["--format", "junit"], arguments].concat()).stdout;
         let name = format!("name=\"{check}\"");
-        xml.lines()
-            .find(|line| line.contains(&name))
-            .unwrap()
-            .to_owned()
+        xml.lines().find(|line| line.contains(&name)).unwrap().to_owned()
     };
     assert!(junit_case(&["--require", "1"], "rules").contains("<skipped"));
     assert!(junit_case(&["--require", "1", "--strict"], "rules").contains("<failure"));
@@ -108,10 +89,8 @@ fn all_outputs_state_the_same_status() {
         }
         let metrics = assess(&plan, &["--format", "prometheus"]).stdout;
         // The sample of the status or state that applies has the value 1.
-        let active_samples: Vec<&str> = metrics
-            .lines()
-            .filter(|line| line.ends_with("} 1"))
-            .collect();
+        let active_samples: Vec<&str> =
+            metrics.lines().filter(|line| line.ends_with("} 1")).collect();
         let has_labels = |labels: String| active_samples.iter().any(|line| line.contains(&labels));
         assert!(has_labels(format!("status=\"{status}\"")), "seed {seed}");
         let mut cells = vec![status];
@@ -125,11 +104,7 @@ fn all_outputs_state_the_same_status() {
         // The row ends with the status, the check states and "Verified headroom", which is cut off.
         let fleet = run("fleet", &["--format", "csv", "-"], &document::encode(&plan)).stdout;
         assert!(
-            fleet
-                .rsplit_once(',')
-                .unwrap()
-                .0
-                .ends_with(&cells.join(",")),
+            fleet.rsplit_once(',').unwrap().0.ends_with(&cells.join(",")),
             "seed {seed}: {fleet}"
         );
     }
@@ -144,14 +119,9 @@ fn one_option_switches_to_consumed_memory() {
         vm.memory_in_use = Some(Memory::from_gib(10));
     }
     let summary = |arguments| json(&assess(&plan, arguments))["answers"]["summary"].take();
-    let (configured, consumed) = (
-        summary(&["--json"]),
-        summary(&["--json", "--memory", "consumed"]),
-    );
-    assert_eq!(
-        (&configured["status"], &consumed["status"]),
-        (&"not-safe".into(), &"safe".into())
-    );
+    let (configured, consumed) =
+        (summary(&["--json"]), summary(&["--json", "--memory", "consumed"]));
+    assert_eq!((&configured["status"], &consumed["status"]), (&"not-safe".into(), &"safe".into()));
     for (summary, basis) in [(configured, "configured"), (consumed, "consumed")] {
         let expected =
             serde_json::json!({"basis": basis, "configured": "fail", "consumed": "pass"});
@@ -161,11 +131,7 @@ fn one_option_switches_to_consumed_memory() {
     // Hyper-V allocates all configured memory. Warning E2015 reports that the option is ignored.
     plan.platform = headroom::PlatformId::HyperV2022;
     let output = assess(&plan, &["--memory", "consumed", "--require", "1"]);
-    assert!(
-        output.status == 1 && output.stderr.contains("E2015"),
-        "{}",
-        output.stderr
-    );
+    assert!(output.status == 1 && output.stderr.contains("E2015"), "{}", output.stderr);
 }
 
 #[test]
@@ -176,10 +142,7 @@ fn a_short_link_warns_if_it_changes_the_verdict() {
     assert!(share(&crowded, "--short").stderr.contains("--hide-names"));
     assert_eq!(share(&healthy_plan(), "--short").stderr, "");
     let shared = link::decode(&share(&crowded, "--hide-names").stdout).unwrap();
-    assert_eq!(
-        json(&assess(&shared, &["--json"]))["answers"]["summary"]["status"],
-        "not-safe"
-    );
+    assert_eq!(json(&assess(&shared, &["--json"]))["answers"]["summary"]["status"], "not-safe");
 }
 
 #[test]
@@ -190,10 +153,7 @@ fn the_reports_of_several_clusters_follow_their_schema() {
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
         std::fs::write(&path, &text).unwrap();
     }
-    assert!(
-        std::fs::read_to_string(&path).unwrap() == text,
-        "HEADROOM_BLESS=1 rewrites {path}"
-    );
+    assert!(std::fs::read_to_string(&path).unwrap() == text, "HEADROOM_BLESS=1 rewrites {path}");
     let inventory = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,8\nA,a2,64,8\nB,b1,64,8\n\n\
                      Cluster,VM,Memory (GiB),vCPUs,Host\nA,web,8,2,a1\n";
     let mut reports = json(&run_assess(&["--json", "-"], inventory));
@@ -213,13 +173,8 @@ fn metrics_and_exit_codes_agree_whichever_check_fails() {
                 .any(|line| line.starts_with("headroom_failures_survived") && line.ends_with(" 0"))
         );
         assert!(lines().any(|line| line.ends_with("status=\"not-safe\"} 1")));
-        let failed: Vec<_> = lines()
-            .filter(|line| line.ends_with("state=\"fail\"} 1"))
-            .collect();
+        let failed: Vec<_> = lines().filter(|line| line.ends_with("state=\"fail\"} 1")).collect();
         let label = format!("check=\"{:?}\"", case.kind).to_lowercase();
-        assert!(
-            matches!(failed[..], [line] if line.contains(&label)),
-            "{failed:?}"
-        );
+        assert!(matches!(failed[..], [line] if line.contains(&label)), "{failed:?}");
     }
 }

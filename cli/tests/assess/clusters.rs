@@ -22,31 +22,15 @@ fn assesses_each_cluster_separately() {
     let _wording = wording::snapshot!();
     let output = run_assess(&["--details", "-"], TWO_CLUSTERS);
     assert_eq!(output.status, 0, "{}", output.stderr);
-    let (free, full) = output
-        .stdout
-        .split_once("\n# Cluster Full: 2 hosts, 3 VMs\n")
-        .unwrap();
-    assert!(
-        free.starts_with("# Cluster Free: 2 hosts, 1 VM\n"),
-        "{free}"
-    );
+    let (free, full) = output.stdout.split_once("\n# Cluster Full: 2 hosts, 3 VMs\n").unwrap();
+    assert!(free.starts_with("# Cluster Free: 2 hosts, 1 VM\n"), "{free}");
     wording::check(free, &["2"]);
     wording::check(full, &["1"]);
-    assert!(
-        !full.contains("e1") && !free.contains("f1"),
-        "VMs stay in their cluster"
-    );
+    assert!(!full.contains("e1") && !free.contains("f1"), "VMs stay in their cluster");
 
     let reports = json(&run_assess(&["--json", "-"], TWO_CLUSTERS));
-    assert_eq!(
-        (&reports["format"], &reports["version"]),
-        (&"headroom-clusters".into(), &1.into())
-    );
-    let names = reports["clusters"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|entry| &entry["cluster"]);
+    assert_eq!((&reports["format"], &reports["version"]), (&"headroom-clusters".into(), &1.into()));
+    let names = reports["clusters"].as_array().unwrap().iter().map(|entry| &entry["cluster"]);
     assert_eq!(names.collect::<Vec<_>>(), ["Free", "Full"]);
     assert_eq!(reports["clusters"][1]["kind"], "cluster");
     assert_eq!(reports["clusters"][1]["hosts"], 2);
@@ -62,13 +46,9 @@ fn prints_one_row_per_cluster_by_default() {
     let _wording = wording::snapshot!();
     let overview = run_assess(&["-"], TWO_CLUSTERS).stdout;
     wording::check(&overview, &["2"]);
-    let rows = overview
-        .lines()
-        .filter(|line| line.starts_with("Full ") || line.starts_with("Free "));
-    assert!(
-        rows.count() == 2 && !overview.contains("# Cluster"),
-        "{overview}"
-    );
+    let rows =
+        overview.lines().filter(|line| line.starts_with("Full ") || line.starts_with("Free "));
+    assert!(rows.count() == 2 && !overview.contains("# Cluster"), "{overview}");
     let moves = run_assess(&["--moves", "-"], TWO_CLUSTERS).stdout;
     assert_eq!(moves.matches("\nMoves\n").count(), 2, "{moves}");
 }
@@ -81,20 +61,11 @@ fn requirement_applies_to_every_cluster() {
     let errors = &output.stderr;
     wording::check(errors, &["Full", "1", "2"]);
     assert_eq!(run_assess(&["--require", "0", "-"], TWO_CLUSTERS).status, 0);
-    assert_eq!(
-        run_assess(&["--require", "1", "--cluster", "Free", "-"], TWO_CLUSTERS).status,
-        0
-    );
-    assert_eq!(
-        run_assess(&["--require", "1", "--cluster", "full", "-"], TWO_CLUSTERS).status,
-        1
-    );
+    assert_eq!(run_assess(&["--require", "1", "--cluster", "Free", "-"], TWO_CLUSTERS).status, 0);
+    assert_eq!(run_assess(&["--require", "1", "--cluster", "full", "-"], TWO_CLUSTERS).status, 1);
     let as_json = run_assess(&["--json", "--require", "1", "-"], TWO_CLUSTERS);
     assert_eq!(
-        (
-            as_json.status,
-            json(&as_json)["clusters"][1]["cluster"].clone()
-        ),
+        (as_json.status, json(&as_json)["clusters"][1]["cluster"].clone()),
         (1, "Full".into())
     );
 }
@@ -128,11 +99,7 @@ fn selects_cluster_by_name() {
         &[],
     );
     let missing_name = run_assess(&["-", "--cluster"], TWO_CLUSTERS);
-    assert!(
-        missing_name.stderr.contains("'--cluster <NAME>'"),
-        "{}",
-        missing_name.stderr
-    );
+    assert!(missing_name.stderr.contains("'--cluster <NAME>'"), "{}", missing_name.stderr);
     assert_eq!(missing_name.status, 2);
 }
 
@@ -142,17 +109,9 @@ fn reports_invalid_cluster_and_assesses_the_others() {
     let inventory = format!("{TWO_CLUSTERS}x,4,2,,Elsewhere\n");
     let output = run_assess(&["--require", "0", "-"], &inventory);
     assert_eq!(output.status, 2, "{}", output.stderr);
-    assert!(
-        output.stderr.contains("Elsewhere: error E1001: "),
-        "{}",
-        output.stderr
-    );
+    assert!(output.stderr.contains("Elsewhere: error E1001: "), "{}", output.stderr);
     wording::check_line(&output.stderr, &["3", "Elsewhere"]);
-    assert!(
-        output.stdout.contains("\nFree       Safe "),
-        "{}",
-        output.stdout
-    );
+    assert!(output.stdout.contains("\nFree       Safe "), "{}", output.stdout);
     let reports = json(&run_assess(&["--json", "-"], &inventory));
     assert!(reports["clusters"][0]["report"]["answers"].is_null());
 }
@@ -167,20 +126,11 @@ fn standalone_host_tolerates_no_failure() {
          a,poweredOn,False,2,4096,C,c1\nb,poweredOn,False,2,4096,,lab\n";
     let output = run_assess(&["--details", "--require", "1", "-"], text);
     assert_eq!(output.status, 1, "{}", output.stderr);
-    assert!(
-        output
-            .stdout
-            .contains("# Standalone host lab: 1 host, 1 VM\n"),
-        "{}",
-        output.stdout
-    );
+    assert!(output.stdout.contains("# Standalone host lab: 1 host, 1 VM\n"), "{}", output.stdout);
     wording::check_line(&output.stderr, &["3", "lab"]);
     let reports = json(&run_assess(&["--json", "-"], text));
     assert_eq!(reports["clusters"][1]["kind"], "standAloneHost");
-    assert_eq!(
-        run_assess(&["--require", "1", "--cluster", "lab", "-"], text).status,
-        1
-    );
+    assert_eq!(run_assess(&["--require", "1", "--cluster", "lab", "-"], text).status, 1);
 }
 
 /// Truncating a large file could turn a failure into a pass.

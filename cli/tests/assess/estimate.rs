@@ -11,17 +11,8 @@ fn estimate(arguments: &[&str]) -> CliOutput {
 #[test]
 fn accepts_common_unit_spellings() {
     let estimate_with = |memory, link, max_duration| {
-        let values = [
-            "--memory",
-            memory,
-            "--link",
-            link,
-            "--max-duration",
-            max_duration,
-        ];
-        json(&estimate(
-            &[&values[..], &["--workload", "busy", "--json"]].concat(),
-        ))
+        let values = ["--memory", memory, "--link", link, "--max-duration", max_duration];
+        json(&estimate(&[&values[..], &["--workload", "busy", "--json"]].concat()))
     };
     let expected = estimate_with("64GiB", "25G", "90s");
     assert_eq!(expected["memoryMib"], 65_536);
@@ -38,9 +29,7 @@ fn accepts_common_unit_spellings() {
     ] {
         let range_fields = ["lowSeconds", "likelySeconds", "highSeconds"];
         assert!(
-            range_fields
-                .map(|field| expected[part][time][field].as_f64().unwrap())
-                .is_sorted()
+            range_fields.map(|field| expected[part][time][field].as_f64().unwrap()).is_sorted()
         );
     }
 }
@@ -88,14 +77,7 @@ fn the_text_starts_with_the_answer() {
     let arguments =
         "--memory 32G --link 1G --workload busy --disk 500GB --max-duration 30min --details";
     let with_limit = estimate(&arguments.split(' ').collect::<Vec<_>>());
-    assert!(
-        with_limit
-            .stdout
-            .lines()
-            .next()
-            .unwrap()
-            .contains("10 Gbit/s")
-    );
+    assert!(with_limit.stdout.lines().next().unwrap().contains("10 Gbit/s"));
     wording::check(&with_limit.stdout, &["500 GB"]);
 }
 
@@ -108,30 +90,16 @@ fn entering_the_suggested_measurement_gives_the_predicted_range() {
     let (before, after) = (estimate_with(""), estimate_with("--throughput 11Gbit/s"));
     let suggestion = &before["live"]["measureNext"];
     assert_eq!(suggestion["input"], "throughputMegabytesPerSecond");
-    assert!(
-        suggestion["how"]
-            .as_str()
-            .unwrap()
-            .contains("virsh domjobinfo")
-    );
+    assert!(suggestion["how"].as_str().unwrap().contains("virsh domjobinfo"));
     assert_eq!(suggestion["total"], after["live"]["total"]);
     assert_ne!(after["live"]["measureNext"]["input"], suggestion["input"]);
-    assert_eq!(
-        [&before["basis"], &after["basis"]],
-        ["measurements", "ownValues"]
-    );
+    assert_eq!([&before["basis"], &after["basis"]], ["measurements", "ownValues"]);
     let suggestion = &estimate_with("--platform vsphere-8 --disk 1TB")["live"]["measureNext"];
     let measured = estimate_with("--platform vsphere-8 --disk 1TB --storage-throughput 1000MB/s");
     assert_eq!(suggestion["input"], "storageMegabytesPerSecond");
     assert_eq!(suggestion["total"], measured["live"]["total"]);
-    assert_eq!(
-        estimate_with("--platform vsphere-8")["basis"],
-        "documentation"
-    );
-    assert_eq!(
-        estimate_with("--platform xenserver-9")["platformVersion"],
-        "xenserver-9"
-    );
+    assert_eq!(estimate_with("--platform vsphere-8")["basis"], "documentation");
+    assert_eq!(estimate_with("--platform xenserver-9")["platformVersion"], "xenserver-9");
 }
 
 #[test]
@@ -147,11 +115,7 @@ fn the_effect_follows_the_upper_end_of_the_pause() {
             "--workload",
             "busy",
         ]);
-        assert!(
-            output.stdout.replace('\n', " ").contains(effect),
-            "{}",
-            output.stdout
-        );
+        assert!(output.stdout.replace('\n', " ").contains(effect), "{}", output.stdout);
     }
 }
 

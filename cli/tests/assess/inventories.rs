@@ -30,11 +30,7 @@ fn names_come_from_the_column_with_unique_values() {
 fn changes_may_be_in_utf_16() {
     let path = write_file("utf-16-changes.json", "");
     let text = "\u{feff}[{\"type\": \"drain\", \"host\": \"e1\"}, {\"type\": \"add-hosts\", \"count\": 1.0, \"memoryMib\": 65536.0, \"cores\": 8}]";
-    std::fs::write(
-        &path,
-        Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes)),
-    )
-    .unwrap();
+    std::fs::write(&path, Vec::from_iter(text.encode_utf16().flat_map(u16::to_le_bytes))).unwrap();
     let output = run(
         "what-if",
         &["--changes", &path, "-"],
@@ -45,16 +41,9 @@ fn changes_may_be_in_utf_16() {
 
 #[test]
 fn the_only_table_of_a_sizing_lists_vms() {
-    for header in [
-        "Hostname,vCPU,RAM (GB)",
-        "Server,CPU,RAM (GB)",
-        "Name,Cores,Memory (GiB)",
-    ] {
-        let output = run(
-            "size",
-            &["--host", "256GiB,16", "-"],
-            &format!("{header}\nerp,8,64\nmail,4,32\n"),
-        );
+    for header in ["Hostname,vCPU,RAM (GB)", "Server,CPU,RAM (GB)", "Name,Cores,Memory (GiB)"] {
+        let output =
+            run("size", &["--host", "256GiB,16", "-"], &format!("{header}\nerp,8,64\nmail,4,32\n"));
         assert!(
             output.stdout.contains("2 VMs with 96 GiB and 12 vCPUs"),
             "{header}: {}",

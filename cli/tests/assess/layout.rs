@@ -56,23 +56,13 @@ fn every_option_fits_the_width() {
     let mut long_names = plan();
     long_names.name = "cluster ".repeat(12);
     long_names.vms[0].name = "a".repeat(130);
-    let mut plans = vec![write_file(
-        "long-names.json",
-        &document::encode(&long_names),
-    )];
-    plans.extend(
-        env::var_os("HEADROOM_ALL_OPTIONS")
-            .map(|_| examples())
-            .unwrap_or_default(),
-    );
+    let mut plans = vec![write_file("long-names.json", &document::encode(&long_names))];
+    plans.extend(env::var_os("HEADROOM_ALL_OPTIONS").map(|_| examples()).unwrap_or_default());
     for path in &plans {
         let arguments = [&["assess", path.as_str()][..], &SECTIONS].concat();
         let concise = run_within_width(&arguments, 0);
         let full = run_within_width(&[&arguments[..], &["--details"]].concat(), 0);
-        assert!(
-            2 * concise.lines().count() < full.lines().count(),
-            "{concise}"
-        );
+        assert!(2 * concise.lines().count() < full.lines().count(), "{concise}");
     }
 }
 
@@ -85,10 +75,8 @@ fn every_subcommand_fits_the_width() {
              Cluster,VM,Memory (GiB),vCPUs,Host\n{name},web,{memory},2,a1\n{name},db,30,2,a2\n"
         )
     };
-    let (old, new) = (
-        write_file("wide-old.csv", &inventory(8)),
-        write_file("wide-new.csv", &inventory(50)),
-    );
+    let (old, new) =
+        (write_file("wide-old.csv", &inventory(8)), write_file("wide-new.csv", &inventory(50)));
     let small = write_file("wide-small.json", &document::encode(&plan()));
     let large = write_file(
         "wide-large.json",
@@ -105,26 +93,17 @@ fn every_subcommand_fits_the_width() {
     run_within_width(&["fleet", "--before", &old, &new], 0);
     run_within_width(&["compare", &old, &new], 0);
     run_within_width(&["compare", "--details", &small, &large], 0);
-    run_within_width(
-        &["size", "--host", "128GiB,32", "--host", "1TiB,64", &large],
-        0,
-    );
+    run_within_width(&["size", "--host", "128GiB,32", "--host", "1TiB,64", &large], 0);
     run_within_width(&["learn", "--details", &small, &log], 0);
     run_within_width(&["export", "unknown", &small], 2);
-    run_within_width(
-        &["estimate", "--memory", "8GiB", "--platform", "unknown"],
-        2,
-    );
+    run_within_width(&["estimate", "--memory", "8GiB", "--platform", "unknown"], 2);
     run_within_width(&["explain", "E3412"], 0);
     for (index, platform) in headroom::PlatformId::all().enumerate() {
         let (key, memory) = (platform.facts().key, 1 << (index % 15));
         let link = ["100Mbit/s", "1G", "25G"][index % 3];
-        let extra_flags = [
-            "",
-            " --disk 2TB --max-duration 1h",
-            " --dirty-rate 110MB/s",
-            " --disk 2TB",
-        ][index % 4];
+        let extra_flags =
+            ["", " --disk 2TB --max-duration 1h", " --dirty-rate 110MB/s", " --disk 2TB"]
+                [index % 4];
         let command = format!(
             "estimate --details --platform {key} --memory {memory}GiB --link {link}{extra_flags}"
         );
@@ -132,10 +111,7 @@ fn every_subcommand_fits_the_width() {
     }
     let names = "assess estimate size compare fleet export learn link serve explain completions";
     for command in names.split(' ') {
-        assert!(
-            run_within_width(&[command, "--help"], 0).contains("\nExamples:\n"),
-            "{command}"
-        );
+        assert!(run_within_width(&[command, "--help"], 0).contains("\nExamples:\n"), "{command}");
     }
 }
 
@@ -145,9 +121,7 @@ fn the_chart_shows_the_load_after_the_worst_failure() {
     let plan = simple_plan(&[64, 64, 64], &[(8, 0), (48, 0), (32, 1), (24, 2)]);
     let text = run_assess(&["-"], &document::encode(&plan)).stdout;
     let bars = text.lines().filter(|line| line.contains('█'));
-    let mut hosts: Vec<&str> = bars
-        .filter_map(|line| line.split_whitespace().next())
-        .collect();
+    let mut hosts: Vec<&str> = bars.filter_map(|line| line.split_whitespace().next()).collect();
     hosts.sort_unstable();
     assert_eq!(hosts, [&plan.hosts[1].name, &plan.hosts[2].name], "{text}");
     let summary = headroom::analyze(&plan).answers().unwrap().summary();
@@ -157,8 +131,5 @@ fn the_chart_shows_the_load_after_the_worst_failure() {
 #[test]
 fn a_plan_without_vms_has_no_list_of_checks() {
     let text = run_assess(&["-"], &document::encode(&simple_plan(&[64, 64], &[]))).stdout;
-    assert!(
-        text.contains("\nNo VMs: ") && text.lines().count() <= 5,
-        "{text}"
-    );
+    assert!(text.contains("\nNo VMs: ") && text.lines().count() <= 5, "{text}");
 }

@@ -33,10 +33,7 @@ fn plan_file_and_link_give_the_same_report() {
     let capacity = &report["answers"]["failoverCapacity"];
     assert_eq!(capacity["basis"], "given");
     assert_eq!(capacity["levels"][0]["verdict"], "survives");
-    assert_eq!(
-        capacity["placement"][4],
-        serde_json::json!({"vm": "e", "host": "h3"})
-    );
+    assert_eq!(capacity["placement"][4], serde_json::json!({"vm": "e", "host": "h3"}));
 }
 
 #[test]
@@ -72,10 +69,7 @@ fn text_lists_failure_levels_only_with_details() {
     let _wording = wording::snapshot!();
     let text = document::encode(&plan());
     let overview = run_assess(&["-"], &text).stdout;
-    assert!(
-        overview.contains("\nUnconfirmed: ") && overview.lines().count() <= 30,
-        "{overview}"
-    );
+    assert!(overview.contains("\nUnconfirmed: ") && overview.lines().count() <= 30, "{overview}");
     assert!(!overview.contains("k = 0"), "{overview}");
     let output = run_assess(&["--details", "-"], &text);
     assert_eq!(output.status, 0);
@@ -111,10 +105,7 @@ fn schedule_outage_and_year_flags_add_their_sections() {
     let document = document::encode(&plan());
     let text = run_assess(&["--schedule", "--outage", "--year", "-"], &document).stdout;
     wording::record(&text);
-    let report = json(&run_assess(
-        &["--json", "--schedule", "--outage", "--year", "-"],
-        &document,
-    ));
+    let report = json(&run_assess(&["--json", "--schedule", "--outage", "--year", "-"], &document));
     let answers = &report["answers"];
     assert_eq!(answers["patchNight"]["hosts"][0]["host"], "h1");
     assert_eq!(answers["outages"]["worstHost"], "h1");
@@ -126,20 +117,14 @@ fn schedule_outage_and_year_flags_add_their_sections() {
 #[test]
 fn failures_flag_limits_text_to_one_level() {
     let _wording = wording::snapshot!();
-    let output = run_assess(
-        &["--failures", "2", "--details", "-"],
-        &document::encode(&plan()),
-    );
+    let output = run_assess(&["--failures", "2", "--details", "-"], &document::encode(&plan()));
     wording::check(&output.stdout, &["k = 2"]);
     assert!(!output.stdout.contains("k = 0"), "{}", output.stdout);
 }
 
 #[test]
 fn failures_flag_limits_json_to_one_level() {
-    let output = run_assess(
-        &["--json", "--failures", "2", "-"],
-        &document::encode(&plan()),
-    );
+    let output = run_assess(&["--json", "--failures", "2", "-"], &document::encode(&plan()));
     assert_eq!(output.status, 0, "{}", output.stderr);
     let report = json(&output);
     let levels = &report["answers"]["failoverCapacity"]["levels"];
@@ -159,10 +144,7 @@ fn more_failures_than_hosts_are_not_survived() {
         assert!(output.stderr.contains("E1016: "), "{}", output.stderr);
         let report = json(&output);
         let level = &report["answers"]["failoverCapacity"]["levels"][0];
-        assert_eq!(
-            (&level["failures"], &level["verdict"]),
-            (&3.into(), &"fails".into())
-        );
+        assert_eq!((&level["failures"], &level["verdict"]), (&3.into(), &"fails".into()));
         assert_eq!(report["answers"]["placement"]["verdict"], "impossible");
     }
 }
@@ -212,10 +194,7 @@ fn moves_flag_lists_moves() {
     let default_report = json(&run_assess(&["--json", "-"], &text));
     assert!(default_report["answers"]["moves"].is_null());
     let moves = &json(&run_assess(&["--json", "--moves", "-"], &text))["answers"]["moves"];
-    assert_eq!(
-        (&moves["verdict"], &moves["movesAtLeast"]),
-        (&"found".into(), &1.into())
-    );
+    assert_eq!((&moves["verdict"], &moves["movesAtLeast"]), (&"found".into(), &1.into()));
     assert_eq!(moves["steps"][0]["from"], "h1");
     let output = run_assess(&["--moves", "-"], &text);
     wording::record(&output.stdout);
@@ -234,10 +213,7 @@ fn a_plan_with_errors_is_reported_as_json_too() {
     let report = json(&output);
     assert!(report["answers"].is_null());
     let first = &report["problems"][0];
-    assert_eq!(
-        (&first["code"], &first["severity"]),
-        (&"E1001".into(), &"error".into())
-    );
+    assert_eq!((&first["code"], &first["severity"]), (&"E1001".into(), &"error".into()));
 }
 
 #[test]
@@ -269,8 +245,5 @@ fn respects_search_budget_of_the_plan() {
         level["tested"].as_u64().unwrap()
     };
     let (short_sets, default_sets) = (tested_sets("short"), tested_sets("usual"));
-    assert!(
-        short_sets < default_sets,
-        "{short_sets} of {default_sets} sets"
-    );
+    assert!(short_sets < default_sets, "{short_sets} of {default_sets} sets");
 }

@@ -11,10 +11,7 @@ fn platform_flag_replaces_the_assumed_platform() {
     let saved = run("export", &["plan", "-"], TABLES).stdout;
     for command in ["assess", "fleet"] {
         for input in [TABLES, &saved] {
-            assert!(
-                run(command, &["-"], input).stdout.contains("platform"),
-                "{command}"
-            );
+            assert!(run(command, &["-"], input).stdout.contains("platform"), "{command}");
             let chosen = run(command, &["--platform", "vsphere-7", "-"], input);
             assert_eq!((chosen.status, &*chosen.stderr), (0, ""));
             assert!(!chosen.stdout.contains("platform"), "{}", chosen.stdout);
@@ -25,11 +22,7 @@ fn platform_flag_replaces_the_assumed_platform() {
 #[test]
 fn values_have_the_units_of_the_plan_file() {
     let arguments = "plan - --set hosts[].reserveMib=4096 --set hosts[h2].reserveMib=8GiB --set policy.haEnabled=false";
-    let plan = json(&run(
-        "export",
-        &arguments.split(' ').collect::<Vec<_>>(),
-        TABLES,
-    ));
+    let plan = json(&run("export", &arguments.split(' ').collect::<Vec<_>>(), TABLES));
     assert_eq!(plan["hosts"][0]["reserveMib"], 4096);
     assert_eq!(plan["hosts"][1]["reserveMib"], 8192);
     assert_eq!(plan["policy"]["haEnabled"], false);
@@ -38,13 +31,7 @@ fn values_have_the_units_of_the_plan_file() {
 #[test]
 fn set_can_resolve_an_import_note() {
     let input = format!("{TABLES}web,4,2,retired\n");
-    let arguments = [
-        "-",
-        "--require",
-        "1",
-        "--set",
-        "importNotes[inventory].result=read",
-    ];
+    let arguments = ["-", "--require", "1", "--set", "importNotes[inventory].result=read"];
     assert_eq!(run_assess(&arguments[..3], &input).status, 1);
     assert_eq!(run_assess(&arguments, &input).status, 0);
 }
@@ -59,10 +46,6 @@ fn invalid_assignment_is_rejected_with_a_hint() {
         ("policy.tolerate=many", "policy.tolerate"),
     ] {
         let output = run_assess(&["-", "--set", assignment], TABLES);
-        assert!(
-            output.status == 2 && output.stderr.contains(hint),
-            "{}",
-            output.stderr
-        );
+        assert!(output.status == 2 && output.stderr.contains(hint), "{}", output.stderr);
     }
 }

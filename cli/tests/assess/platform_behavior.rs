@@ -28,17 +28,9 @@ fn a_vm_that_needs_its_host_is_unsafe_or_counted_as_unprotected() {
     for field in ["hostBound", "localDisks"] {
         let mut plan = plan("xcp-ng", 3, 8);
         plan["vms"][0][field] = true.into();
-        assert_eq!(
-            summary(&plan)["headline"],
-            "If h1 fails, db cannot restart."
-        );
+        assert_eq!(summary(&plan)["headline"], "If h1 fails, db cannot restart.");
         plan["vms"][0]["highlyAvailable"] = false.into();
-        assert!(
-            summary(&plan)["headline"]
-                .as_str()
-                .unwrap()
-                .contains("only 2 of 3 VMs")
-        );
+        assert!(summary(&plan)["headline"].as_str().unwrap().contains("only 2 of 3 VMs"));
     }
 }
 
@@ -54,20 +46,14 @@ fn a_bound_vm_on_a_host_in_maintenance_does_not_fail_the_ha_check() {
 
 #[test]
 fn only_some_platforms_stop_vms_of_a_lower_priority() {
-    for (platform, state) in [
-        ("xcp-ng", "unconfirmed"),
-        ("proxmox-ve", "unconfirmed"),
-        ("hyper-v-2022", "pass"),
-    ] {
+    for (platform, state) in
+        [("xcp-ng", "unconfirmed"), ("proxmox-ve", "unconfirmed"), ("hyper-v-2022", "pass")]
+    {
         let mut plan = plan(platform, 3, 70);
         plan["policy"]["shed"] = "low".into();
         (plan["vms"][1]["priority"], plan["vms"][2]["priority"]) = ("low".into(), "low".into());
         let checks = &summary(&plan)["checks"];
-        assert_eq!(
-            [&checks[0]["state"], &checks[1]["state"]],
-            ["pass", state],
-            "{platform}"
-        );
+        assert_eq!([&checks[0]["state"], &checks[1]["state"]], ["pass", state], "{platform}");
     }
 }
 
@@ -81,19 +67,14 @@ fn vsphere_overcommits_unless_memory_is_reserved() {
     for vm in plan["vms"].as_array_mut().unwrap() {
         vm["memoryReservationMib"] = vm["memoryMib"].clone();
     }
-    assert_eq!(
-        summary(&plan)["headline"],
-        "If h1 fails, db cannot restart."
-    );
+    assert_eq!(summary(&plan)["headline"], "If h1 fails, db cannot restart.");
 }
 
 #[test]
 fn power_off_is_not_advised_for_unsafe_cluster() {
     for (gib, is_advised) in [(8, true), (70, false)] {
-        let output = run_assess(
-            &["--advice", "--details", "-"],
-            &plan("xcp-ng", 7, gib).to_string(),
-        );
+        let output =
+            run_assess(&["--advice", "--details", "-"], &plan("xcp-ng", 7, gib).to_string());
         assert_eq!(
             output.stdout.contains("can be powered off at night"),
             is_advised,
@@ -111,32 +92,17 @@ web,poweredOn,False,2,12288,[san] b.vmx,A,e1
 mail,poweredOn,False,2,12288,[san] c.vmx,A,e1";
     let hosts = "Host,Cluster,# Cores,Cores per CPU,# Memory\ne1,A,16,8,65536\ne2,A,16,8,65536\ne3,A,16,8,65536";
     let datastores = "Name,Accessible,Capacity MiB,# Hosts,Hosts\nsan,True,9000,3,\"e1, e2, e3\"\nlun,True,9000,2,\"e1, x9\"";
-    let files = [
-        ("lun-vms.csv", vms),
-        ("lun-hosts.csv", hosts),
-        ("lun-stores.csv", datastores),
-    ]
-    .map(|(name, text)| crate::support::write_file(name, text));
-    let advice = crate::support::run_assess(
-        &["--advice", "--details", &files[0], &files[1], &files[2]],
-        "",
-    )
-    .stdout;
-    assert!(
-        advice.contains("Move the disks of lonely from datastore lun"),
-        "{advice}"
-    );
+    let files = [("lun-vms.csv", vms), ("lun-hosts.csv", hosts), ("lun-stores.csv", datastores)]
+        .map(|(name, text)| crate::support::write_file(name, text));
+    let advice =
+        crate::support::run_assess(&["--advice", "--details", &files[0], &files[1], &files[2]], "")
+            .stdout;
+    assert!(advice.contains("Move the disks of lonely from datastore lun"), "{advice}");
     let is_moved = |vm: &str| {
         advice.lines().any(|line| {
             let words: Vec<&str> = line.split_whitespace().collect();
-            words.contains(&vm)
-                && words
-                    .windows(2)
-                    .any(|pair| matches!(pair, ["e1", "e2" | "e3"]))
+            words.contains(&vm) && words.windows(2).any(|pair| matches!(pair, ["e1", "e2" | "e3"]))
         })
     };
-    assert!(
-        (is_moved("web") || is_moved("mail")) && !is_moved("lonely"),
-        "{advice}"
-    );
+    assert!((is_moved("web") || is_moved("mail")) && !is_moved("lonely"), "{advice}");
 }

@@ -15,10 +15,7 @@ fn inventory_with_skipped_rows_fails_requirement() {
              VM,Memory,vCPUs\na,8 GB,2\nb,{memory},2\n"
         )
     };
-    assert_eq!(
-        run_assess(&["--require", "1", "-"], &inventory("8 GB")).status,
-        0
-    );
+    assert_eq!(run_assess(&["--require", "1", "-"], &inventory("8 GB")).status, 0);
     let incomplete = run_assess(&["--require", "1", "-"], &inventory("plenty"));
     assert_eq!(incomplete.status, 1, "{}", incomplete.stderr);
     wording::record(&incomplete.stderr);
@@ -60,11 +57,7 @@ fn requirement_sets_exit_status() {
     for arguments in [&["--require", "many", "-"][..], &["--require"]] {
         let output = run_assess(arguments, "");
         assert_eq!(output.status, 2);
-        assert!(
-            output.stderr.contains("'--require <K>'"),
-            "{}",
-            output.stderr
-        );
+        assert!(output.stderr.contains("'--require <K>'"), "{}", output.stderr);
     }
 }
 

@@ -19,44 +19,26 @@ fn clusters_are_merged_unless_some_are_chosen() {
     let report = json(&size(
         "--json|--host|512 GB,32|--host|1T,64|--platform|vsphere-8|--platform|azure-local",
     ));
-    assert_eq!(
-        (&report["vms"], &report["memoryMib"]),
-        (&50.into(), &(1280 * 1024).into())
-    );
+    assert_eq!((&report["vms"], &report["memoryMib"]), (&50.into(), &(1280 * 1024).into()));
     // Two host models on each of two platforms.
     assert_eq!(report["results"].as_array().unwrap().len(), 4);
     // After one failure, three hosts of 512 GiB remain for 1,280 GiB of VMs.
     assert_eq!(
-        (
-            &report["results"][0]["hosts"],
-            &report["results"][0]["limitedBy"]
-        ),
+        (&report["results"][0]["hosts"], &report["results"][0]["limitedBy"]),
         (&4.into(), &"memory".into())
     );
     assert_eq!(report["results"][0]["licensedCores"], 128);
     assert_eq!(json(&size("--json|--host|512G,32|--cluster|B"))["vms"], 10);
-    assert_eq!(
-        json(&size("--json|--host|512G,32|--cluster|B|--cluster|A"))["vms"],
-        50
-    );
+    assert_eq!(json(&size("--json|--host|512G,32|--cluster|B|--cluster|A"))["vms"], 50);
 }
 
 #[test]
 fn the_result_opens_as_a_link_or_a_file_and_passes_every_check() {
     let path = format!("{}/sized.json", env!("CARGO_TARGET_TMPDIR"));
-    let output = size(&format!(
-        "--host|512GiB,32|--platform|proxmox-ve|--link|--save|{path}"
-    ));
-    let share_link = output
-        .stdout
-        .lines()
-        .find(|line| line.trim().starts_with('#'))
-        .unwrap();
+    let output = size(&format!("--host|512GiB,32|--platform|proxmox-ve|--link|--save|{path}"));
+    let share_link = output.stdout.lines().find(|line| line.trim().starts_with('#')).unwrap();
     let saved = std::fs::read_to_string(&path).unwrap();
-    assert_eq!(
-        link::decode(share_link),
-        headroom::format::document::decode(&saved)
-    );
+    assert_eq!(link::decode(share_link), headroom::format::document::decode(&saved));
     let assessment = run_assess(&["--require", "1", "--strict", &path], "");
     assert_eq!(assessment.status, 0, "{}", assessment.stderr);
 }
@@ -71,14 +53,8 @@ fn totals_need_no_file_and_options_are_ranked_by_cost() {
     let hosts_and_cost = |index: usize| {
         ["hosts", "cost"].map(|field| report["results"][index][field].as_u64().unwrap())
     };
-    assert_eq!(
-        [hosts_and_cost(0), hosts_and_cost(1)],
-        [[6, 6 * 26_960], [10, 10 * 20_960]]
-    );
-    assert_eq!(
-        report["results"][0]["plans"][0]["platformVersion"],
-        "proxmox-ve-9.2"
-    );
+    assert_eq!([hosts_and_cost(0), hosts_and_cost(1)], [[6, 6 * 26_960], [10, 10 * 20_960]]);
+    assert_eq!(report["results"][0]["plans"][0]["platformVersion"], "proxmox-ve-9.2");
     assert_eq!(report["results"][0]["summary"]["status"], "safe");
 }
 
@@ -101,27 +77,15 @@ fn the_javascript_options_mean_the_same_as_the_flags() {
     let sizing = headroom::sizing::size(&[], &request, headroom::Effort::THOROUGH).unwrap();
     let expected: serde_json::Value =
         serde_json::from_str(&headroom::format::sizing::to_json(&sizing)).unwrap();
-    assert_eq!(
-        json(&run("size", &flags.split(' ').collect::<Vec<_>>(), "")),
-        expected
-    );
+    assert_eq!(json(&run("size", &flags.split(' ').collect::<Vec<_>>(), "")), expected);
 }
 
 /// The memory of the added row is not a number.
 #[test]
 fn an_incomplete_inventory_is_stated_above_the_result() {
-    let output = run(
-        "size",
-        &["--host", "512GiB,32", "-"],
-        &format!("{INVENTORY}B,lost,lots,2,1\n"),
-    );
-    assert!(
-        output
-            .stdout
-            .starts_with("Warning: The inventory is incomplete"),
-        "{}",
-        output.stdout
-    );
+    let output =
+        run("size", &["--host", "512GiB,32", "-"], &format!("{INVENTORY}B,lost,lots,2,1\n"));
+    assert!(output.stdout.starts_with("Warning: The inventory is incomplete"), "{}", output.stdout);
 }
 
 #[test]
@@ -141,31 +105,17 @@ fn errors_name_the_invalid_option_or_vm() {
         ("--host|512GiB,32|--max-utilization|120", "E1095"),
         ("--host|512GiB,32|--clock|2.5", "2.5GHz"),
         ("--host|512GiB,32|--drives|3.84TB", "8,3.84TB"),
-        (
-            "--host|512GiB,32|--drives|4|--drives|6",
-            "once for each --host",
-        ),
+        ("--host|512GiB,32|--drives|4|--drives|6", "once for each --host"),
         ("--host|512GiB,32|--storage|tape", "hyperconverged"),
         ("--host|512GiB,32|--totals|10,40,160GiB", "120,960GiB,480"),
         ("--host|512GiB,32|--data-reduction|0.5", "data reduction"),
         ("--host|512GiB,32|--exclude|mail*", "mail*"),
-        (
-            "--host|512GiB,32|--core-price|1|--core-price|2",
-            "--core-price",
-        ),
+        ("--host|512GiB,32|--core-price|1|--core-price|2", "--core-price"),
         ("--host|512GiB,32|--host|1TiB,32|--save|x.json", "--save"),
     ];
     for (arguments, expected) in cases {
         let output = size(arguments);
-        assert_eq!(
-            (output.status, output.stdout.as_str()),
-            (2, ""),
-            "{arguments}"
-        );
-        assert!(
-            output.stderr.contains(expected),
-            "{arguments}: {}",
-            output.stderr
-        );
+        assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{arguments}");
+        assert!(output.stderr.contains(expected), "{arguments}: {}", output.stderr);
     }
 }

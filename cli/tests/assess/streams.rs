@@ -12,25 +12,12 @@ const HOSTILE_NAME: &str = "a\u{1b}[2J\u{9b}\u{202e}\u{200f}\u{7f}\nforged";
 #[test]
 fn a_failed_write_is_an_error() {
     let path = write_file("full-device.json", &document::encode(&plan()));
-    for arguments in [
-        &["export", "plan", &path][..],
-        &["assess", &path],
-        &["--help"],
-    ] {
+    for arguments in [&["export", "plan", &path][..], &["assess", &path], &["--help"]] {
         let mut command = cli_command(arguments);
-        command.stdout(
-            std::fs::File::options()
-                .write(true)
-                .open("/dev/full")
-                .unwrap(),
-        );
+        command.stdout(std::fs::File::options().write(true).open("/dev/full").unwrap());
         let output = run_command(command, "");
         assert_eq!(output.status, 2, "{arguments:?}");
-        assert!(
-            output.stderr.contains("could not be written"),
-            "{}",
-            output.stderr
-        );
+        assert!(output.stderr.contains("could not be written"), "{}", output.stderr);
     }
 }
 
@@ -49,9 +36,7 @@ fn colors_follow_the_environment() {
     let is_colored = |variables: &[&str]| {
         let mut command = cli_command(&["assess", "-"]);
         command.envs(variables.iter().map(|name| (name, "1")));
-        run_command(command, &document::encode(&plan()))
-            .stdout
-            .contains('\u{1b}')
+        run_command(command, &document::encode(&plan())).stdout.contains('\u{1b}')
     };
     assert!(!is_colored(&[]));
     assert!(is_colored(&["CLICOLOR_FORCE"]));
@@ -68,20 +53,11 @@ fn control_characters_in_names_and_arguments_are_sanitized() {
         let output = run_command(cli_command(arguments), &inventory);
         let text = (output.stdout + &output.stderr).replace("\r\n", "\n");
         let is_raw = |character| character != '\n' && is_unprintable(character);
-        assert!(
-            !text.is_empty() && !text.contains(is_raw),
-            "{arguments:?}: {text:?}"
-        );
-        assert!(
-            keeps_line_ends || !text.contains("\nforged"),
-            "{arguments:?}: {text:?}"
-        );
+        assert!(!text.is_empty() && !text.contains(is_raw), "{arguments:?}: {text:?}");
+        assert!(keeps_line_ends || !text.contains("\nforged"), "{arguments:?}: {text:?}");
     };
     for format in ["text", "json", "junit", "prometheus", "markdown"] {
-        check(
-            &["assess", "--require", "2", "--format", format, "-"],
-            false,
-        );
+        check(&["assess", "--require", "2", "--format", format, "-"], false);
     }
     check(&["assess", "--restarts", "-"], false);
     check(&["assess", "--cluster", HOSTILE_NAME, "-"], false);
@@ -92,10 +68,7 @@ fn control_characters_in_names_and_arguments_are_sanitized() {
     check(&["link", "-"], false);
     check(&["fleet", "-"], false);
     check(&["fleet", "--format", "csv", "-"], true);
-    check(
-        &["estimate", "--memory", "8GiB", "--platform", HOSTILE_NAME],
-        false,
-    );
+    check(&["estimate", "--memory", "8GiB", "--platform", HOSTILE_NAME], false);
 }
 
 #[test]

@@ -21,10 +21,7 @@ fn has_columns(text: &str, left: &str, right: &str) -> bool {
 fn merges_host_and_vm_files() {
     let _wording = wording::snapshot!();
     let (hosts, vms) = TWO_CLUSTERS.split_once("\n\n").unwrap();
-    let (hosts, vms) = (
-        write_file("joined-hosts.csv", hosts),
-        write_file("joined-vms.csv", vms),
-    );
+    let (hosts, vms) = (write_file("joined-hosts.csv", hosts), write_file("joined-vms.csv", vms));
     let output = run_assess(&["--require", "1", &hosts, &vms], "");
     assert_eq!(output.status, 1, "{}", output.stderr);
     wording::check_line(&output.stderr, &["2", "Full"]);
@@ -37,19 +34,11 @@ fn fleet_sorts_clusters_by_risk_and_lists_changes() {
     assert_eq!(fleet.status, 0, "{}", fleet.stderr);
     let lines: Vec<&str> = fleet.stdout.lines().collect();
     wording::check(lines[0], &["2"]);
-    let row_index = |name| {
-        lines
-            .iter()
-            .position(|line| line.starts_with(name))
-            .unwrap()
-    };
+    let row_index = |name| lines.iter().position(|line| line.starts_with(name)).unwrap();
     assert!(row_index("Full ") < row_index("Free "), "{lines:?}");
     let csv = run("fleet", &["--format", "csv", "-"], TWO_CLUSTERS).stdout;
     wording::check_line(&csv, &["Full", "0"]);
-    let before = write_file(
-        "fleet-before.csv",
-        &TWO_CLUSTERS.replace("c,25,2,f2,Full\n", ""),
-    );
+    let before = write_file("fleet-before.csv", &TWO_CLUSTERS.replace("c,25,2,f2,Full\n", ""));
     let changed = run("fleet", &["--before", &before, "-"], TWO_CLUSTERS).stdout;
     wording::check(&changed, &["25 GiB"]);
     // The table has a row for each current cluster and each removed one.
@@ -58,19 +47,11 @@ fn fleet_sorts_clusters_by_risk_and_lists_changes() {
         TWO_CLUSTERS.replace("c,25,2,f2,Full\n", "")
     );
     let earlier = write_file("fleet-earlier.csv", &earlier);
-    let csv = run(
-        "fleet",
-        &["--before", &earlier, "--format", "csv", "-"],
-        TWO_CLUSTERS,
-    )
-    .stdout;
+    let csv = run("fleet", &["--before", &earlier, "--format", "csv", "-"], TWO_CLUSTERS).stdout;
     let rows: Vec<&str> = csv.lines().collect();
     assert!(rows[0].contains(",Why,Changed,"), "{csv}");
     wording::check(rows[1], &["25 GiB"]);
-    assert!(
-        rows[2].starts_with("Free,") && rows[2].contains(",,safe,"),
-        "{csv}"
-    );
+    assert!(rows[2].starts_with("Free,") && rows[2].contains(",,safe,"), "{csv}");
     wording::check(rows[3], &["Old,,,,,,,,,"]);
     let current = write_file("fleet-now.csv", TWO_CLUSTERS);
     let compared = run("compare", &[&before, &current], "");
@@ -82,10 +63,8 @@ fn invalid_cluster_exits_with_status_2() {
     let incomplete = TWO_CLUSTERS.replace("e1,512,16,Free\ne2,512,16,Free\n", "");
     let fleet = run("fleet", &["-"], &incomplete);
     assert_eq!(fleet.status, 2, "{}", fleet.stdout);
-    let (incomplete, complete) = (
-        write_file("open.csv", &incomplete),
-        write_file("whole.csv", TWO_CLUSTERS),
-    );
+    let (incomplete, complete) =
+        (write_file("open.csv", &incomplete), write_file("whole.csv", TWO_CLUSTERS));
     assert_eq!(run("compare", &[&incomplete, &complete], "").status, 2);
     assert_eq!(run("compare", &[&complete, &complete], "").status, 0);
     let mut empty = plan();
@@ -104,16 +83,10 @@ fn links_are_labeled_by_position() {
         let row = format!(
             r#"[{{"type":"node","node":"{name}","maxmem":68719476736,"maxcpu":16,"status":"online"}}]"#
         );
-        format!(
-            "https://example.org/#{}",
-            link::inventory::encode(row.as_bytes())
-        )
+        format!("https://example.org/#{}", link::inventory::encode(row.as_bytes()))
     };
     let fleet = run("fleet", &[&inventory_link("a"), &inventory_link("b")], "").stdout;
-    assert!(
-        fleet.contains("\nlink 1 ") && fleet.contains("\nlink 2 "),
-        "{fleet}"
-    );
+    assert!(fleet.contains("\nlink 1 ") && fleet.contains("\nlink 2 "), "{fleet}");
     let mut larger = plan();
     larger.hosts[0].memory = headroom::units::Memory::from_gib(64);
     let links = [plan(), larger].map(|plan| format!("#{}", link::encode(&plan)));
@@ -141,10 +114,7 @@ fn links_and_files_are_written() {
     let from_link = run_assess(&["--json", stdout.trim()], "");
     assert_eq!(from_link.stdout, run_assess(&["--json", "-"], &text).stdout);
     let placement = run("export", &["placement", "-"], &text).stdout;
-    assert!(
-        placement.contains("VM,Host now,Host planned"),
-        "{placement}"
-    );
+    assert!(placement.contains("VM,Host now,Host planned"), "{placement}");
     assert_eq!(run("export", &["placement", "-"], TWO_CLUSTERS).status, 2);
 }
 
@@ -158,11 +128,7 @@ fn prints_junit_prometheus_and_markdown() {
         "name=\"Full\"><failure message=\"",
         "name=\"Free\"><system-out>",
     ] {
-        assert!(
-            junit.stdout.contains(expected),
-            "{expected}: {}",
-            junit.stdout
-        );
+        assert!(junit.stdout.contains(expected), "{expected}: {}", junit.stdout);
     }
     let metrics = run_assess(&["--format", "prometheus", "-"], TWO_CLUSTERS).stdout;
     wording::check_line(&metrics, &["HELP", "headroom_failures_survived"]);
@@ -189,11 +155,7 @@ fn quorum_loss_appears_in_junit_and_prometheus() {
         "vms":[{"name":"v","count":2,"memoryMib":4096,"vcpus":2}]}"#;
     let junit = run_assess(&["--format", "junit", "--require", "1", "-"], TWO_VOTES);
     assert_eq!(junit.status, 1);
-    assert!(
-        junit.stdout.contains("<failure message="),
-        "{}",
-        junit.stdout
-    );
+    assert!(junit.stdout.contains("<failure message="), "{}", junit.stdout);
     let metrics = run_assess(&["--format", "prometheus", "-"], TWO_VOTES).stdout;
     for expected in [
         "headroom_failures_survived{cluster=\"two\"} 0\n",
@@ -215,14 +177,8 @@ fn plan_with_only_host_models_reports_hosts_needed() {
     let output = run_assess(&["-"], HOST_MODELS_ONLY);
     assert_eq!(output.status, 0, "{}", output.stderr);
     wording::check(&output.stdout, &["64 GiB", "128 GiB", "16"]);
-    assert_eq!(
-        run_assess(&["--require", "1", "-"], HOST_MODELS_ONLY).status,
-        2
-    );
-    assert_eq!(
-        run_assess(&["--format", "junit", "-"], HOST_MODELS_ONLY).status,
-        2
-    );
+    assert_eq!(run_assess(&["--require", "1", "-"], HOST_MODELS_ONLY).status, 2);
+    assert_eq!(run_assess(&["--format", "junit", "-"], HOST_MODELS_ONLY).status, 2);
 }
 
 /// The overview fits a screen, and `--details` lists every VM.
@@ -230,16 +186,11 @@ fn plan_with_only_host_models_reports_hosts_needed() {
 fn a_large_cluster_has_a_short_summary() {
     let _wording = wording::snapshot!();
     let hosts: String = (0..12).map(|host| format!("h{host},256,32\n")).collect();
-    let vms: String = (0..200)
-        .map(|vm| format!("v{vm},4,8,h{}\n", vm % 12))
-        .collect();
+    let vms: String = (0..200).map(|vm| format!("v{vm},4,8,h{}\n", vm % 12)).collect();
     let text = format!("Host,Memory (GB),Cores\n{hosts}\nVM,vCPU,Memory (GB),Host\n{vms}");
     let overview = run_assess(&["-"], &text).stdout;
     assert!(overview.lines().count() <= 30, "{overview}");
     wording::check(&overview, &["12", "--advice"]);
     let details = run_assess(&["--details", "-"], &text).stdout;
-    assert!(
-        (0..200).all(|vm| details.contains(&format!(" v{vm} "))),
-        "{details}"
-    );
+    assert!((0..200).all(|vm| details.contains(&format!(" v{vm} "))), "{details}");
 }

@@ -11,16 +11,10 @@ const VMS: &str = "VM,Memory GiB,vCPUs,Host\ndc1,4,2,n1\ndc2,4,2,n1\n";
 
 #[test]
 fn nightly_check_keeps_the_rules_and_saves_the_plan() {
-    let (plan, vms) = (
-        write_file("nightly.json", PLAN),
-        write_file("nightly.csv", VMS),
-    );
+    let (plan, vms) = (write_file("nightly.json", PLAN), write_file("nightly.csv", VMS));
     assert_eq!(run_assess(&[&plan, "--require", "1"], "").status, 0);
     let output = run_assess(&[&plan, &vms, "--require", "1", "--save", &plan], "");
-    assert!(
-        output.status == 1 && output.stderr.contains("1 VM changed"),
-        "{output:?}"
-    );
+    assert!(output.status == 1 && output.stderr.contains("1 VM changed"), "{output:?}");
     assert_eq!(run_assess(&[&plan, "--require", "1"], "").status, 1);
 }
 
@@ -28,26 +22,15 @@ fn nightly_check_keeps_the_rules_and_saves_the_plan() {
 fn no_input_is_overwritten_with_another_kind_of_file() {
     let (plan, vms) = (write_file("kept.json", PLAN), write_file("kept.csv", VMS));
     assert_eq!(run_assess(&[&plan, &vms, "--save", &vms], "").status, 2);
-    assert_eq!(
-        run("what-if", &[&plan, "--drain", "n1", "--script", &plan], "").status,
-        2
-    );
-    assert_eq!(
-        [plan, vms].map(|path| read_to_string(path).unwrap()),
-        [PLAN, VMS]
-    );
+    assert_eq!(run("what-if", &[&plan, "--drain", "n1", "--script", &plan], "").status, 2);
+    assert_eq!([plan, vms].map(|path| read_to_string(path).unwrap()), [PLAN, VMS]);
 }
 
 #[test]
 fn missing_script_is_an_error() {
     let script = write_file("earlier.ps1", "");
     assert_eq!(
-        run(
-            "what-if",
-            &["-", "--fail", "n1", "--fail", "n2", "--script", &script],
-            PLAN
-        )
-        .status,
+        run("what-if", &["-", "--fail", "n1", "--fail", "n2", "--script", &script], PLAN).status,
         2
     );
 }
@@ -56,14 +39,7 @@ fn missing_script_is_an_error() {
 fn set_names_one_host_and_takes_a_time_with_its_unit() {
     let plan = json(&run(
         "export",
-        &[
-            "plan",
-            "-",
-            "--set",
-            "hosts[n1].cores=4",
-            "--set",
-            "operations.windowMinutes=4h",
-        ],
+        &["plan", "-", "--set", "hosts[n1].cores=4", "--set", "operations.windowMinutes=4h"],
         PLAN,
     ));
     assert_eq!(
@@ -88,10 +64,7 @@ fn an_update_names_the_vms_that_it_removes() {
 
 #[test]
 fn an_earlier_inventory_may_have_several_files() {
-    let hosts = write_file(
-        "earlier-hosts.csv",
-        "Host,Memory GiB,Cores\nn1,64,8\nn2,64,8\n",
-    );
+    let hosts = write_file("earlier-hosts.csv", "Host,Memory GiB,Cores\nn1,64,8\nn2,64,8\n");
     let earlier = write_file("earlier-vms.csv", VMS);
     let later = write_file("later-vms.csv", &format!("{VMS}dc3,4,2,n2\n"));
     let output = super::support::run(
@@ -99,8 +72,5 @@ fn an_earlier_inventory_may_have_several_files() {
         &["--before", &hosts, "--before", &earlier, &hosts, &later],
         "",
     );
-    assert!(
-        output.stdout.contains("dc3") && !output.stdout.contains("dc1"),
-        "{output:?}"
-    );
+    assert!(output.stdout.contains("dc3") && !output.stdout.contains("dc1"), "{output:?}");
 }

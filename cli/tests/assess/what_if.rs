@@ -15,11 +15,7 @@ fn plan() -> Value {
 }
 
 fn run_what_if(plan: &Value, options: &str) -> support::CliOutput {
-    run(
-        "what-if",
-        &Vec::from_iter(options.split(' ').chain(["--json", "-"])),
-        &plan.to_string(),
-    )
+    run("what-if", &Vec::from_iter(options.split(' ').chain(["--json", "-"])), &plan.to_string())
 }
 
 #[test]
@@ -28,28 +24,10 @@ fn each_change_has_an_answer_steps_and_a_status() {
     // headline.
     for (options, answer, steps, status, expected_text) in [
         ("--add-vms 3,12GiB,2", "yes", 0, "tight", "Tight"),
-        (
-            "--add-vms 4,12GiB,2",
-            "yes",
-            0,
-            "not-safe",
-            "No, not safely.",
-        ),
-        (
-            "--add-vms 1,40GiB,2",
-            "yes-if",
-            2,
-            "unconfirmed",
-            "You must move",
-        ),
+        ("--add-vms 4,12GiB,2", "yes", 0, "not-safe", "No, not safely."),
+        ("--add-vms 1,40GiB,2", "yes-if", 2, "unconfirmed", "You must move"),
         ("--add-vms 9,12GiB,2", "no", 0, "not-safe", "8 GiB short"),
-        (
-            "--drain h4",
-            "yes",
-            3,
-            "not-safe",
-            "a further failure is not covered",
-        ),
+        ("--drain h4", "yes", 3, "not-safe", "a further failure is not covered"),
         ("--drain h3 --drain h4", "no", 0, "not-safe", "16 GiB"),
         (
             "--fail h4",
@@ -58,28 +36,10 @@ fn each_change_has_an_answer_steps_and_a_status() {
             "not-safe",
             "HA restarts every VM. No step is needed. A further failure is not covered.",
         ),
-        (
-            "--fail h4 --set policy.haEnabled=false",
-            "yes-if",
-            3,
-            "not-safe",
-            "You must start",
-        ),
+        ("--fail h4 --set policy.haEnabled=false", "yes-if", 3, "not-safe", "You must start"),
         ("--fail h3 --fail h4", "no", 0, "not-safe", "quorum"),
-        (
-            "--retire h4 --remove-vm vm10 --remove-vm vm11",
-            "yes",
-            1,
-            "tight",
-            "Tight",
-        ),
-        (
-            "--retire h4 --add-hosts 1,64GiB,32",
-            "yes",
-            3,
-            "safe",
-            "stays Safe",
-        ),
+        ("--retire h4 --remove-vm vm10 --remove-vm vm11", "yes", 1, "tight", "Tight"),
+        ("--retire h4 --add-hosts 1,64GiB,32", "yes", 3, "safe", "stays Safe"),
         (
             "--resize-host h1,128GiB,32 --drain h3 --drain h4",
             "yes-if",
@@ -96,11 +56,7 @@ fn each_change_has_an_answer_steps_and_a_status() {
             result["steps"].as_array().unwrap().len(),
             result["after"]["status"]
         ]);
-        assert_eq!(
-            actual,
-            json!([answer, answer != "no", steps, status]),
-            "{options}"
-        );
+        assert_eq!(actual, json!([answer, answer != "no", steps, status]), "{options}");
         assert!(
             result["headline"].as_str().unwrap().contains(expected_text),
             "{options}: {}",
@@ -115,10 +71,7 @@ fn a_bound_vm_is_shut_down_by_a_drain_and_prevents_retirement() {
     let mut plan = plan();
     let bound = json!({"name": "tape", "memoryMib": 1024, "vcpus": 1, "currentHosts": ["h4"], "hostBound": true, "highlyAvailable": false});
     plan["vms"].as_array_mut().unwrap().push(bound);
-    assert_eq!(
-        support::json(&run_what_if(&plan, "--drain h4"))["shutDown"],
-        json!(["tape"])
-    );
+    assert_eq!(support::json(&run_what_if(&plan, "--drain h4"))["shutDown"], json!(["tape"]));
     assert_eq!(
         support::json(&run_what_if(&plan, "--retire h4"))["headline"],
         "No, you cannot retire h4. No remaining host can run tape."
@@ -127,21 +80,11 @@ fn a_bound_vm_is_shut_down_by_a_drain_and_prevents_retirement() {
 
 #[test]
 fn requirements_and_errors_set_the_exit_status() {
-    let changes = write_file(
-        "what-if.json",
-        r#"[{"type": "move-vm", "vm": "vm1", "host": "h2"}]"#,
-    );
-    let misspelled = write_file(
-        "what-if-damaged.json",
-        r#"[{"type": "drain", "hots": "h2"}]"#,
-    );
+    let changes = write_file("what-if.json", r#"[{"type": "move-vm", "vm": "vm1", "host": "h2"}]"#);
+    let misspelled = write_file("what-if-damaged.json", r#"[{"type": "drain", "hots": "h2"}]"#);
     for (options, status, expected_text) in [
         ("--add-vms 3,12GiB,2 --require 1 --strict", 0, ""),
-        (
-            "--add-vms 4,12GiB,2 --require 1",
-            1,
-            "overcommitted by 8 GiB",
-        ),
+        ("--add-vms 4,12GiB,2 --require 1", 1, "overcommitted by 8 GiB"),
         ("--add-vms 4,12GiB,2 --require 0", 0, ""),
         ("--add-vms 9,12GiB,2 --require 0", 1, "not met"),
         (&format!("--changes {changes} --require 1"), 0, ""),
@@ -153,11 +96,7 @@ fn requirements_and_errors_set_the_exit_status() {
     ] {
         let output = run_what_if(&plan(), options);
         assert_eq!(output.status, status, "{options}: {}", output.stderr);
-        assert!(
-            output.stderr.contains(expected_text),
-            "{options}: {}",
-            output.stderr
-        );
+        assert!(output.stderr.contains(expected_text), "{options}: {}", output.stderr);
     }
 }
 
@@ -171,16 +110,10 @@ fn draining_every_host_is_not_possible() {
 #[test]
 fn rolling_update_is_checked_against_maintenance_window() {
     // Each of the four hosts takes a little more than 30 minutes.
-    for (window, fits, needed) in [
-        ("4h", true, json!(1)),
-        ("90min", false, json!(2)),
-        ("10min", false, Value::Null),
-    ] {
-        let output = run(
-            "assess",
-            &["--window", window, "--json", "-"],
-            &plan().to_string(),
-        );
+    for (window, fits, needed) in
+        [("4h", true, json!(1)), ("90min", false, json!(2)), ("10min", false, Value::Null)]
+    {
+        let output = run("assess", &["--window", window, "--json", "-"], &plan().to_string());
         let report: Value = serde_json::from_str(&output.stdout).unwrap();
         let actual = &report["answers"]["patchNight"]["window"];
         assert_eq!(
@@ -196,18 +129,10 @@ fn script_for_a_fix_contains_its_moves() {
     let vm = |name: &str, gib: u32, host: &str| json!({"name": name, "memoryMib": gib * 1024, "vcpus": 2, "currentHosts": [host]});
     let mut plan = plan();
     plan["platform"] = json!("nutanix-ahv");
-    plan["vms"] = json!([
-        vm("large", 44, "h1"),
-        vm("a", 24, "h2"),
-        vm("b", 24, "h3"),
-        vm("c", 24, "h4")
-    ]);
+    plan["vms"] =
+        json!([vm("large", 44, "h1"), vm("a", 24, "h2"), vm("b", 24, "h3"), vm("c", 24, "h4")]);
     let script = run("export", &["--fix", "1", "moves", "-"], &plan.to_string());
-    assert!(
-        script.stdout.contains("# 1 of 1: live migration"),
-        "{}",
-        script.stderr
-    );
+    assert!(script.stdout.contains("# 1 of 1: live migration"), "{}", script.stderr);
     let unknown = run("export", &["--fix", "9", "moves", "-"], &plan.to_string());
     assert_eq!(unknown.status, 2);
     assert!(unknown.stderr.contains("no fix 9"), "{}", unknown.stderr);
@@ -236,24 +161,12 @@ fn larger_waves_are_suggested_only_if_the_platforms_targets_pass() {
             ]
         });
         let text = |setting| {
-            let output = run(
-                "assess",
-                &["--schedule", "--set", setting, "-"],
-                &plan.to_string(),
-            )
-            .stdout;
+            let output =
+                run("assess", &["--schedule", "--set", setting, "-"], &plan.to_string()).stdout;
             Vec::from_iter(output.split_whitespace()).join(" ")
         };
         let [serial, parallel] = ["operations.hostsAtOnce=1", "operations.hostsAtOnce=2"].map(text);
-        assert_eq!(
-            serial.contains("hosts per wave"),
-            platform_passes,
-            "{serial}"
-        );
-        assert_eq!(
-            parallel.contains("this holds only if"),
-            !platform_passes,
-            "{parallel}"
-        );
+        assert_eq!(serial.contains("hosts per wave"), platform_passes, "{serial}");
+        assert_eq!(parallel.contains("this holds only if"), !platform_passes, "{parallel}");
     }
 }

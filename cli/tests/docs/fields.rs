@@ -8,9 +8,8 @@ use crate::read;
 use crate::references::{assert_none, entries, pages};
 
 /// Extensions that distinguish a file name, such as `hosts.csv`, from a field path.
-const FILE_EXTENSIONS: [&str; 10] = [
-    ".cfg", ".csv", ".json", ".log", ".md", ".rs", ".sh", ".svg", ".txt", ".xml",
-];
+const FILE_EXTENSIONS: [&str; 10] =
+    [".cfg", ".csv", ".json", ".log", ".md", ".rs", ".sh", ".svg", ".txt", ".xml"];
 
 #[test]
 fn field_paths_exist() {
@@ -54,9 +53,7 @@ fn schema() -> Value {
 /// Whether the path at the start of a code span exists. `None` if it is not a path into a plan.
 fn exists(schema: &Value, span: &str) -> Option<bool> {
     let path = span.split([' ', ':', '=']).next()?;
-    let is_file = FILE_EXTENSIONS
-        .iter()
-        .any(|extension| path.ends_with(extension));
+    let is_file = FILE_EXTENSIONS.iter().any(|extension| path.ends_with(extension));
     let expanded = path.replace("[]", ".[]");
     let segments: Vec<&str> = expanded.split('.').collect();
     let is_field = path.contains('.') && !is_file && resolves(schema, schema, &segments[..1]);
@@ -72,9 +69,7 @@ fn resolves(schema: &Value, node: &Value, segments: &[&str]) -> bool {
         "[]" => node.get("items"),
         name => node["properties"].get(name),
     };
-    let referenced = node["$ref"]
-        .as_str()
-        .and_then(|reference| schema.pointer(&reference[1..]));
+    let referenced = node["$ref"].as_str().and_then(|reference| schema.pointer(&reference[1..]));
     let lists = ["anyOf", "oneOf", "allOf"].map(|key| node[key].as_array());
     let mut alternatives = lists.into_iter().flatten().flatten().chain(referenced);
     child.is_some_and(|child| resolves(schema, child, rest))

@@ -18,6 +18,5 @@ fn repository() -> &'static Path {
 /// The text of a file, by its path from the root, with LF line endings.
 fn read(path: &str) -> String {
     let text = std::fs::read_to_string(repository().join(path));
-    text.unwrap_or_else(|error| panic!("{path}: {error}"))
-        .replace("\r\n", "\n")
+    text.unwrap_or_else(|error| panic!("{path}: {error}")).replace("\r\n", "\n")
 }

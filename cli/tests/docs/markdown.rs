@@ -55,9 +55,7 @@ pub fn anchors(page: &str) -> BTreeSet<String> {
             continue;
         }
         let title = line.trim_start_matches('#').trim().to_lowercase();
-        let slug_chars = title
-            .chars()
-            .filter(|&c| c.is_alphanumeric() || " -_".contains(c));
+        let slug_chars = title.chars().filter(|&c| c.is_alphanumeric() || " -_".contains(c));
         let slug = slug_chars.collect::<String>().replace(' ', "-");
         let (mut anchor, mut repeats) = (slug.clone(), 0);
         while !anchors.insert(anchor) {

@@ -6,12 +6,7 @@ use crate::markdown::{self, LineKind};
 use crate::{read, repository};
 
 /// The pages of the manual outside `docs/`.
-const OTHER_PAGES: [&str; 4] = [
-    "README.md",
-    "CONTRIBUTING.md",
-    "CHANGELOG.md",
-    "src/js/README.md",
-];
+const OTHER_PAGES: [&str; 4] = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "src/js/README.md"];
 /// Directories that a fresh checkout lacks, or whose content is not the project's.
 const UNTRACKED: [&str; 5] = [".git", "target", "dist", "node_modules", "__pycache__"];
 /// Extensions that mark a word with a slash as a source file, whichever directory it starts with.
@@ -64,14 +59,9 @@ fn file_paths_exist() {
 
 #[test]
 fn only_repository_paths_are_checked() {
-    let entries = ["cli", "cli/src", "cli/src/main.rs"]
-        .map(str::to_owned)
-        .into();
+    let entries = ["cli", "cli/src", "cli/src/main.rs"].map(str::to_owned).into();
     let check = |code| -> Vec<_> { paths(code).map(|path| exists(path, &entries)).collect() };
-    assert_eq!(
-        check("cli/src/main.rs:12 cli/src/*.rs src/main.rs"),
-        [Some(true); 3]
-    );
+    assert_eq!(check("cli/src/main.rs:12 cli/src/*.rs src/main.rs"), [Some(true); 3]);
     assert_eq!(check("cli/gone/<name>.rs gone/main.rs"), [Some(false); 2]);
     assert_eq!(check("MB/s target/doc/a.md /cluster/ha"), [None; 3]);
 }
@@ -147,9 +137,7 @@ fn exists(path: &str, entries: &BTreeSet<String>) -> Option<bool> {
     if entries.contains(first) {
         return Some(entries.contains(path));
     }
-    let is_source = SOURCE_EXTENSIONS
-        .iter()
-        .any(|extension| path.ends_with(extension));
+    let is_source = SOURCE_EXTENSIONS.iter().any(|extension| path.ends_with(extension));
     let is_outside = ["", ".", ".."].contains(&first) || UNTRACKED.contains(&first);
     let suffix = format!("/{path}");
     (is_source && !is_outside).then(|| entries.iter().any(|entry| entry.ends_with(&suffix)))
@@ -158,9 +146,7 @@ fn exists(path: &str, entries: &BTreeSet<String>) -> Option<bool> {
 /// The paths of all pages of the manual.
 pub fn pages(entries: &BTreeSet<String>) -> impl Iterator<Item = &str> {
     let paths = entries.iter().map(String::as_str);
-    paths
-        .filter(|path| path.starts_with("docs/") && path.ends_with(".md"))
-        .chain(OTHER_PAGES)
+    paths.filter(|path| path.starts_with("docs/") && path.ends_with(".md")).chain(OTHER_PAGES)
 }
 
 /// Every file and directory of the repository, by its path from the root.

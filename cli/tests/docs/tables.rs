@@ -16,10 +16,7 @@ const SETTING_PREFIX: &str = "InForce_";
 #[test]
 fn the_plan_file_tables_are_current() {
     let version = |number: u32| schema(&format!("plan-v{number}"));
-    let tables = Tables {
-        schema: version(VERSION),
-        earlier: (1..VERSION).map(version).collect(),
-    };
+    let tables = Tables { schema: version(VERSION), earlier: (1..VERSION).map(version).collect() };
     check_page("plan-file", &tables.all("Plan"));
 }
 
@@ -50,10 +47,7 @@ fn fields_and_keywords_name_the_version_that_added_them() {
         earlier: vec![json!({"properties": {"a": {"enum": ["x"]}}})],
     };
     let text = tables.all("Plan");
-    assert!(
-        text.contains("| `a` (required) | `x`, `y` (v2) |"),
-        "{text}"
-    );
+    assert!(text.contains("| `a` (required) | `x`, `y` (v2) |"), "{text}");
     assert!(text.contains("| `b` (v2) | integer |"), "{text}");
 }
 
@@ -72,11 +66,7 @@ fn check_page(name: &str, tables: &str) {
         env::var_os("HEADROOM_BLESS").is_some(),
         "{path} differs from the schemas; HEADROOM_BLESS=1 regenerates it"
     );
-    fs::write(
-        repository().join(path),
-        [introduction, MARKER, tables].concat(),
-    )
-    .unwrap();
+    fs::write(repository().join(path), [introduction, MARKER, tables].concat()).unwrap();
 }
 
 /// Renders the types of one schema, which it addresses by JSON pointer.
@@ -88,10 +78,7 @@ struct Tables {
 
 impl Tables {
     fn new(schema: Value) -> Self {
-        Self {
-            schema,
-            earlier: Vec::new(),
-        }
+        Self { schema, earlier: Vec::new() }
     }
 
     fn node(&self, pointer: &str) -> &Value {
@@ -156,11 +143,7 @@ impl Tables {
                     tag = format!("`{name}`: {kind}");
                 }
             }
-            text += &format!(
-                "| {tag} | {} | {} |\n",
-                fields.join("<br>"),
-                description(variant)
-            );
+            text += &format!("| {tag} | {} | {} |\n", fields.join("<br>"), description(variant));
         }
         text
     }
@@ -210,22 +193,13 @@ impl Tables {
 
     fn keywords(&self, pointer: &str) -> String {
         let mut keywords = Vec::new();
-        for value in items(self.node(pointer))
-            .iter()
-            .filter(|value| !value.is_null())
-        {
+        for value in items(self.node(pointer)).iter().filter(|value| !value.is_null()) {
             // A keyword that is as old as its list needs no mark.
             let list_version = self.since(|schema| schema.pointer(pointer).is_some());
             let version = self.since(|schema| {
-                schema
-                    .pointer(pointer)
-                    .is_some_and(|list| items(list).contains(value))
+                schema.pointer(pointer).is_some_and(|list| items(list).contains(value))
             });
-            let mark = if version == list_version {
-                ""
-            } else {
-                version.as_str()
-            };
+            let mark = if version == list_version { "" } else { version.as_str() };
             keywords.push(literal(value) + mark);
         }
         keywords.join(", ")
@@ -233,12 +207,7 @@ impl Tables {
 
     /// The mark for the first version that has something. Empty for version 1.
     fn since(&self, is_in: impl Fn(&Value) -> bool) -> String {
-        match self
-            .earlier
-            .iter()
-            .position(is_in)
-            .unwrap_or(self.earlier.len())
-        {
+        match self.earlier.iter().position(is_in).unwrap_or(self.earlier.len()) {
             0 => String::new(),
             index => format!(" (v{})", index + 1),
         }
@@ -260,7 +229,5 @@ fn literal(value: &Value) -> String {
 /// A doc comment as one table cell, in the terms of JSON.
 fn description(node: &Value) -> String {
     let text = node["description"].as_str().unwrap_or_default();
-    text.replace('\n', " ")
-        .replace('|', "\\|")
-        .replace("`None`", "`null`")
+    text.replace('\n', " ").replace('|', "\\|").replace("`None`", "`null`")
 }

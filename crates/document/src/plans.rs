@@ -35,11 +35,7 @@ struct Plans {
 
 /// Writes a file that contains the given plan texts.
 pub fn encode(kind: Kind, texts: Vec<String>) -> String {
-    let plans = Plans {
-        format: kind,
-        version: 1,
-        plans: texts,
-    };
+    let plans = Plans { format: kind, version: 1, plans: texts };
     // Serializing strings and a number cannot fail.
     serde_json::to_string_pretty(&plans).unwrap_or_default()
 }
@@ -64,9 +60,7 @@ fn read_clusters(file: FleetFile) -> Result<Collection, Problem> {
             match FleetFile::read(text) {
                 Some(Ok(fleet)) => collection.append(fleet.into_collection(document::decode)),
                 Some(Err(problem)) => collection.clusters.push(StoredCluster::new(Err(problem))),
-                None => collection
-                    .clusters
-                    .push(StoredCluster::new(document::decode(text))),
+                None => collection.clusters.push(StoredCluster::new(document::decode(text))),
             }
             check_count(collection.clusters.len())?;
         }
@@ -90,31 +84,16 @@ pub fn read_link(fragment: &str) -> Result<Collection, Problem> {
             "Copy the whole link, or ask the sender to save the clusters as a file.",
         )
     };
-    let mut parts = fragment
-        .strip_prefix(FLEET_PREFIX)
-        .ok_or_else(incomplete)?
-        .split(['.', '&']);
-    let head = parts
-        .next()
-        .and_then(framing::decode_base64_text)
-        .ok_or_else(incomplete)?;
+    let mut parts = fragment.strip_prefix(FLEET_PREFIX).ok_or_else(incomplete)?.split(['.', '&']);
+    let head = parts.next().and_then(framing::decode_base64_text).ok_or_else(incomplete)?;
     let mut file = FleetFile::read(&head).ok_or_else(incomplete)??;
-    let is_expected: Vec<bool> = file
-        .clusters
-        .iter()
-        .map(|cluster| cluster.error.is_none())
-        .collect();
+    let is_expected: Vec<bool> =
+        file.clusters.iter().map(|cluster| cluster.error.is_none()).collect();
     // Any further parts are text that was copied along with the link.
-    file.plans = parts
-        .take(count_plans(&file.clusters))
-        .map(str::to_owned)
-        .collect();
+    file.plans = parts.take(count_plans(&file.clusters)).map(str::to_owned).collect();
     let collection = file.into_collection(link::decode);
-    let mut plans = collection
-        .clusters
-        .iter()
-        .zip(is_expected)
-        .filter(|(_, is_expected)| *is_expected);
+    let mut plans =
+        collection.clusters.iter().zip(is_expected).filter(|(_, is_expected)| *is_expected);
     match plans.find_map(|(cluster, _)| cluster.plan.as_ref().err()) {
         Some(problem) if problem.code.0 == code::NEWER_LINK => Err(problem.clone()),
         None if !collection.clusters.is_empty() => Ok(collection),
@@ -184,12 +163,7 @@ impl StoredCluster {
             Ok(plan) => &plan.name,
             Err(_) => "Damaged plan",
         };
-        StoredCluster {
-            name: name.to_owned(),
-            plan,
-            remarks: Vec::new(),
-            is_edited: false,
-        }
+        StoredCluster { name: name.to_owned(), plan, remarks: Vec::new(), is_edited: false }
     }
 }
 
@@ -288,9 +262,7 @@ impl FleetFile {
 
     /// Parses a fleet file, or returns `None` for any other format or version.
     pub fn parse(text: &str) -> Option<FleetFile> {
-        FleetFile::read(text)?
-            .ok()
-            .filter(|file| file.format == Kind::Fleet)
+        FleetFile::read(text)?.ok().filter(|file| file.format == Kind::Fleet)
     }
 
     /// The fragment of a link. The plans must be link payloads.
@@ -309,10 +281,8 @@ impl FleetFile {
     /// Replaces the plan of a cluster with its edited document.
     pub fn set_plan(&mut self, index: usize, document: String) {
         let plan_index = count_plans(self.clusters.get(..index).unwrap_or_default());
-        if let Some((cluster, plan)) = self
-            .clusters
-            .get_mut(index)
-            .zip(self.plans.get_mut(plan_index))
+        if let Some((cluster, plan)) =
+            self.clusters.get_mut(index).zip(self.plans.get_mut(plan_index))
         {
             cluster.edited |= *plan != document;
             *plan = document;
@@ -322,8 +292,7 @@ impl FleetFile {
     /// Gives every plan a record. Files from the CLI and earlier releases have none.
     pub fn add_missing_records(&mut self) {
         let missing = self.plans.len().saturating_sub(count_plans(&self.clusters));
-        self.clusters
-            .extend(vec![ClusterRecord::default(); missing]);
+        self.clusters.extend(vec![ClusterRecord::default(); missing]);
     }
 
     /// Decodes the plans. One that cannot be read becomes a cluster with an error.
@@ -348,19 +317,12 @@ impl FleetFile {
                 ..cluster
             });
         }
-        Collection {
-            clusters,
-            remarks: self.remarks,
-            report: self.report,
-        }
+        Collection { clusters, remarks: self.remarks, report: self.report }
     }
 }
 
 fn count_plans(clusters: &[ClusterRecord]) -> usize {
-    clusters
-        .iter()
-        .filter(|cluster| cluster.error.is_none())
-        .count()
+    clusters.iter().filter(|cluster| cluster.error.is_none()).count()
 }
 
 #[cfg(test)]
@@ -369,21 +331,13 @@ mod tests {
 
     #[test]
     fn round_trips_exactly_and_rejects_other_formats() {
-        let texts = vec![
-            "{\"name\":\"Größe\"}".to_owned(),
-            "damaged \u{1}".to_owned(),
-        ];
+        let texts = vec!["{\"name\":\"Größe\"}".to_owned(), "damaged \u{1}".to_owned()];
         for kind in [Kind::Stored, Kind::Fleet] {
             for texts in [texts.clone(), Vec::new()] {
                 assert_eq!(decode(&encode(kind, texts.clone())), Some((kind, texts)));
             }
         }
-        for other in [
-            "",
-            "{}",
-            "{\"format\":\"headroom-plan\",\"version\":1}",
-            "headroom-plans",
-        ] {
+        for other in ["", "{}", "{\"format\":\"headroom-plan\",\"version\":1}", "headroom-plans"] {
             assert_eq!(decode(other), None, "{other}");
         }
     }

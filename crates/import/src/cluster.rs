@@ -18,10 +18,7 @@ pub(crate) struct ClusterName {
 
 impl ClusterName {
     pub(crate) fn new(name: &str) -> ClusterName {
-        ClusterName {
-            name: name.to_owned(),
-            ..ClusterName::default()
-        }
+        ClusterName { name: name.to_owned(), ..ClusterName::default() }
     }
 
     /// The name with all parts trimmed and lowercased, for comparison.
@@ -41,11 +38,7 @@ impl ClusterName {
             datacenter: datacenter.to_owned(),
             source: source.to_owned(),
         };
-        [
-            qualified("", &self.source),
-            qualified(&self.datacenter, ""),
-            qualified("", ""),
-        ]
+        [qualified("", &self.source), qualified(&self.datacenter, ""), qualified("", "")]
     }
 }
 

@@ -30,11 +30,7 @@ pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
     for format in formats {
         let (mapping, _) = header_row.map_by_keys(format.rows, format.reads);
         indexes.extend(mapping.into_iter().map(|(_, index)| index));
-        indexes.extend(
-            format
-                .row_filter()
-                .and_then(|(key, _)| header_row.find_key(key)),
-        );
+        indexes.extend(format.row_filter().and_then(|(key, _)| header_row.find_key(key)));
     }
     Some(indexes)
 }

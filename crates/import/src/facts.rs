@@ -116,10 +116,7 @@ impl FreeSpace {
     }
 
     pub(crate) fn apply(self, plan: &mut Plan) {
-        plan.set_free_space(
-            self.external.plus(self.on_hosts),
-            self.on_hosts > self.external,
-        );
+        plan.set_free_space(self.external.plus(self.on_hosts), self.on_hosts > self.external);
     }
 }
 
@@ -127,9 +124,7 @@ impl FreeSpace {
 /// provisioned space to capacity is assumed to be the number of copies.
 pub(crate) fn remove_vsan_copies(vm: &mut VmGroup, capacity: DiskSpace) {
     if let Some(provisioned) = vm.disk.filter(|provisioned| *provisioned > capacity) {
-        vm.disk_used = vm
-            .disk_used
-            .map(|used| used.mul_div(capacity.bytes(), provisioned.bytes()));
+        vm.disk_used = vm.disk_used.map(|used| used.mul_div(capacity.bytes(), provisioned.bytes()));
         vm.disk = Some(capacity);
     }
     vm.disk_used = vm.disk_used.min(Some(capacity));

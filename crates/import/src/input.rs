@@ -64,10 +64,7 @@ impl Content {
 
 /// The result of decoding the input files.
 #[derive(Debug)]
-#[allow(
-    clippy::large_enum_variant,
-    reason = "the variants are released, so none can be boxed"
-)]
+#[allow(clippy::large_enum_variant, reason = "the variants are released, so none can be boxed")]
 pub enum DecodedInput {
     /// A plan document or a link.
     Plan(Box<Opened>),
@@ -107,9 +104,7 @@ pub fn decode_files_with_progress(
     if let [file] = files.as_slice()
         && let Content::Bytes(bytes) = &file.content
     {
-        return decode_file(&file.name, bytes, &mut |done| {
-            progress.report(done, total_bytes)
-        });
+        return decode_file(&file.name, bytes, &mut |done| progress.report(done, total_bytes));
     }
     let mut sources = Sources::default();
     let mut bytes_done = 0;
@@ -145,11 +140,7 @@ pub fn decode_files_with_progress(
         bytes_done += size;
         sources.add(input)?;
     }
-    if let Some(problem) = sources
-        .unread_files
-        .first()
-        .filter(|_| !sources.has_inventory())
-    {
+    if let Some(problem) = sources.unread_files.first().filter(|_| !sources.has_inventory()) {
         return Err(problem.clone());
     }
     sources.check_size()?;
@@ -208,9 +199,7 @@ impl Sources {
             DecodedInput::Sources(other) => self.merge(other)?,
             DecodedInput::Plan(opened) => {
                 self.problems.extend(opened.problems);
-                self.stored
-                    .clusters
-                    .push(StoredCluster::new(Ok(opened.plan)));
+                self.stored.clusters.push(StoredCluster::new(Ok(opened.plan)));
             }
         }
         plans::check_count(self.stored.clusters.len())
@@ -247,10 +236,7 @@ fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
         decimal: DecimalSeparator::Point,
         layout: Layout::Workbook,
     });
-    DecodedInput::Sources(Sources {
-        sheets: sources.collect(),
-        ..Sources::default()
-    })
+    DecodedInput::Sources(Sources { sheets: sources.collect(), ..Sources::default() })
 }
 
 fn decode_file(
@@ -391,10 +377,7 @@ fn decode_link(
 }
 
 fn from_collection(stored: Collection) -> DecodedInput {
-    DecodedInput::Sources(Sources {
-        stored,
-        ..Sources::default()
-    })
+    DecodedInput::Sources(Sources { stored, ..Sources::default() })
 }
 
 /// Decodes the plan, the fleet or the inventory in a link.
@@ -587,20 +570,11 @@ fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) 
         separator,
         layout,
     });
-    DecodedInput::Sources(Sources {
-        sheets: sources.collect(),
-        ..Sources::default()
-    })
+    DecodedInput::Sources(Sources { sheets: sources.collect(), ..Sources::default() })
 }
 
 fn plan(plan: Result<crate::model::Plan, Problem>, kind: Kind) -> Result<DecodedInput, Problem> {
-    plan.map(|plan| {
-        DecodedInput::Plan(Box::new(Opened {
-            plan,
-            problems: Vec::new(),
-            kind,
-        }))
-    })
+    plan.map(|plan| DecodedInput::Plan(Box::new(Opened { plan, problems: Vec::new(), kind })))
 }
 
 fn multiple_ganeti_error() -> Problem {
@@ -622,9 +596,7 @@ fn describe_binary(bytes: &[u8]) -> Option<&'static str> {
         (b"\x1f\x8b", "a gzip archive"),
         (b"\0asm", "a WebAssembly module"),
     ];
-    let matched = MAGIC_NUMBERS
-        .iter()
-        .find(|(magic, _)| bytes.starts_with(magic));
+    let matched = MAGIC_NUMBERS.iter().find(|(magic, _)| bytes.starts_with(magic));
     matched.map(|&(_, description)| description)
 }
 

@@ -204,9 +204,7 @@ pub(crate) struct Inventory {
 impl Inventory {
     /// The file and sheet of the table with this number, for messages.
     pub(crate) fn table_location(&self, table_number: usize) -> String {
-        let table = table_number
-            .checked_sub(1)
-            .and_then(|index| self.tables.get(index));
+        let table = table_number.checked_sub(1).and_then(|index| self.tables.get(index));
         let table = table.filter(|table| !table.location.is_empty());
         table.map_or_else(
             || format!("table {}", table_number.max(1)),

@@ -32,10 +32,8 @@ pub(crate) fn join(sources: &Sources, options: &Options) -> Result<ImportedClust
         return Ok(imported);
     }
     joined.problems = imported.problems;
-    let (matches, plan_count) = (
-        likely_matches(&joined.clusters, &imported.clusters, &extents),
-        joined.clusters.len(),
-    );
+    let (matches, plan_count) =
+        (likely_matches(&joined.clusters, &imported.clusters, &extents), joined.clusters.len());
     for ((entry, stated), found) in imported.clusters.into_iter().zip(&extents).zip(&matches) {
         match (found, entry.opened) {
             (Some((position, found)), Ok(opened)) => {
@@ -44,12 +42,9 @@ pub(crate) fn join(sources: &Sources, options: &Options) -> Result<ImportedClust
             (_, opened) => joined.clusters.push(ClusterOpened { opened, ..entry }),
         }
     }
-    for position in (0..plan_count).filter(|position| {
-        matches
-            .iter()
-            .flatten()
-            .all(|(matched, _)| matched != position)
-    }) {
+    for position in (0..plan_count)
+        .filter(|position| matches.iter().flatten().all(|(matched, _)| matched != position))
+    {
         let cause = format!(
             "The inventory does not describe {}, so that plan is unchanged.",
             joined.clusters[position].cluster.display_label()
@@ -76,12 +71,7 @@ fn likely_matches(
     let plans: Vec<&Plan> = stored
         .iter()
         .chain(imported)
-        .map(|entry| {
-            entry
-                .opened
-                .as_ref()
-                .map_or(&unreadable, |opened| &opened.plan)
-        })
+        .map(|entry| entry.opened.as_ref().map_or(&unreadable, |opened| &opened.plan))
         .collect();
     let (plans, inputs) = plans.split_at(stored.len());
     if let ([plan], [input], [stated]) = (plans, inputs, extents) {
@@ -110,10 +100,8 @@ fn update_entry(entry: &mut ClusterOpened, mut opened: Opened, stated: &Stated, 
         .changes
         .iter()
         .filter(|change| change.kind == ChangeKind::Removed && change.subject != Subject::Cluster);
-    let removed: Vec<_> = removed
-        .flat_map(|change| &change.names)
-        .map(|name| excerpt(name))
-        .collect();
+    let removed: Vec<_> =
+        removed.flat_map(|change| &change.names).map(|name| excerpt(name)).collect();
     if !removed.is_empty() {
         cause += &format!(" Removed {}.", list(removed, 6));
     }
@@ -123,37 +111,21 @@ fn update_entry(entry: &mut ClusterOpened, mut opened: Opened, stated: &Stated, 
     } else {
         "If it is another cluster, open it without the plan."
     };
-    opened.problems.insert(
-        0,
-        Problem::warning(code::UPDATED, Place::Text, cause, action),
-    );
+    opened.problems.insert(0, Problem::warning(code::UPDATED, Place::Text, cause, action));
     opened.plan = result.plan;
-    *entry = ClusterOpened {
-        cluster: Cluster::from_plan(&opened.plan),
-        opened: Ok(opened),
-    };
+    *entry = ClusterOpened { cluster: Cluster::from_plan(&opened.plan), opened: Ok(opened) };
 }
 
 pub(crate) fn from_stored(stored: Vec<StoredCluster>) -> ImportedClusters {
     let open = |stored: StoredCluster| ClusterOpened {
         cluster: Cluster::from_plan(
-            stored
-                .plan
-                .as_ref()
-                .unwrap_or(&Plan::empty(&stored.name, PlatformId::HyperV2022)),
+            stored.plan.as_ref().unwrap_or(&Plan::empty(&stored.name, PlatformId::HyperV2022)),
         ),
-        opened: stored.plan.map(|plan| Opened {
-            plan,
-            problems: Vec::new(),
-            kind: Kind::Document,
-        }),
+        opened: stored.plan.map(|plan| Opened { plan, problems: Vec::new(), kind: Kind::Document }),
     };
     let mut clusters: Vec<ClusterOpened> = stored.into_iter().map(open).collect();
     number_labels(&mut clusters);
-    ImportedClusters {
-        problems: Vec::new(),
-        clusters,
-    }
+    ImportedClusters { problems: Vec::new(), clusters }
 }
 
 /// Makes the labels unique, and the keys of the clusters whose labels change.
@@ -182,11 +154,8 @@ pub(crate) fn only_cluster(
             || options.cluster == ClusterSelection::One(entry.cluster.key.clone())
     };
     let Some(position) = imported.clusters.iter().position(is_selected) else {
-        let clusters: Vec<Cluster> = imported
-            .clusters
-            .into_iter()
-            .map(|entry| entry.cluster)
-            .collect();
+        let clusters: Vec<Cluster> =
+            imported.clusters.into_iter().map(|entry| entry.cluster).collect();
         return Err(multiple_clusters_error(&clusters));
     };
     let mut opened = imported.clusters.swap_remove(position).opened?;

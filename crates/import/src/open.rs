@@ -20,10 +20,7 @@ use headroom_document::plans::StoredCluster;
 ///
 /// An inventory of the same cluster updates `current`, as does a table of only hosts or only VMs.
 pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, Problem> {
-    let file = File {
-        name: String::new(),
-        content: Content::Bytes(bytes.to_vec()),
-    };
+    let file = File { name: String::new(), content: Content::Bytes(bytes.to_vec()) };
     open_decoded(decode_files(vec![file])?, current)
 }
 
@@ -76,10 +73,7 @@ pub fn open_with_progress(
 /// Opens each cluster in the content of a file, with the default options. A plan file counts as one
 /// cluster.
 pub fn detect_and_open_each(bytes: &[u8]) -> Result<ImportedClusters, Problem> {
-    open_each_in_files(vec![File {
-        name: String::new(),
-        content: Content::Bytes(bytes.to_vec()),
-    }])
+    open_each_in_files(vec![File { name: String::new(), content: Content::Bytes(bytes.to_vec()) }])
 }
 
 /// Opens each cluster in these files, with the default options.

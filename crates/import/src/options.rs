@@ -175,10 +175,7 @@ impl Options {
 
     /// These options for one cluster of an inventory.
     pub fn for_cluster(&self, cluster: &Cluster) -> Options {
-        Options {
-            cluster: ClusterSelection::One(cluster.key.clone()),
-            ..self.clone()
-        }
+        Options { cluster: ClusterSelection::One(cluster.key.clone()), ..self.clone() }
     }
 
     pub(crate) fn table_mapping(&self, fingerprint: &str) -> Option<&TableMapping> {
@@ -197,9 +194,8 @@ impl Options {
                     columns: Vec::new(),
                 });
             }
-        } else if let Some((fingerprint, index)) = name
-            .strip_prefix("column-")
-            .and_then(|rest| rest.split_once('-'))
+        } else if let Some((fingerprint, index)) =
+            name.strip_prefix("column-").and_then(|rest| rest.split_once('-'))
         {
             let column = CHOICES.iter().find(|(_, key, _)| *key == value);
             let mut tables = self.tables.iter_mut();
@@ -233,16 +229,12 @@ fn parse_row_kind(value: &str) -> Option<RowKind> {
 /// The fields of a form: `name=value`, separated by `&`, percent-encoded.
 fn parse_form(form: &str) -> Vec<(String, String)> {
     let pairs = form.split('&').filter_map(|field| field.split_once('='));
-    pairs
-        .map(|(name, value)| (percent_decode(name), percent_decode(value)))
-        .collect()
+    pairs.map(|(name, value)| (percent_decode(name), percent_decode(value))).collect()
 }
 
 /// Decodes `+` and `%XX`. Invalid escapes are kept unchanged.
 fn percent_decode(text: &str) -> String {
-    percent_encoding::percent_decode_str(&text.replace('+', " "))
-        .decode_utf8_lossy()
-        .into_owned()
+    percent_encoding::percent_decode_str(&text.replace('+', " ")).decode_utf8_lossy().into_owned()
 }
 
 #[cfg(test)]
@@ -273,10 +265,7 @@ mod tests {
         let table = options.table_mapping("ab").expect("kept");
         assert_eq!(table.kind, Some(RowKind::Vms));
         assert_eq!(table.columns, [(Column::Name, 0), (Column::Memory, 2)]);
-        assert_eq!(
-            options.table_mapping("cd").map(|table| table.kind),
-            Some(None)
-        );
+        assert_eq!(options.table_mapping("cd").map(|table| table.kind), Some(None));
         assert_eq!(Options::merge_mappings(&saved, ""), saved);
     }
 }

@@ -36,9 +36,7 @@ struct PipelineInput<'a, 'p> {
 
 impl<'a> PipelineInput<'a, '_> {
     fn of_kind(&self, kind: RowKind) -> impl Iterator<Item = &'a MappedTable<'a>> {
-        self.mapped_tables
-            .iter()
-            .filter(move |table| table.kind == kind)
+        self.mapped_tables.iter().filter(move |table| table.kind == kind)
     }
 }
 
@@ -69,10 +67,7 @@ const TRANSFORMS: &[Transform] = &[
     // Before the join, which reports rows about unknown VMs.
     |inventory, input| kubevirt::add_bare_instances(inventory, input.mapped_tables),
     |inventory, input| {
-        inventory.join_vms(
-            input.of_kind(RowKind::VmFacts),
-            &mut input.steps.borrow_mut(),
-        )
+        inventory.join_vms(input.of_kind(RowKind::VmFacts), &mut input.steps.borrow_mut())
     },
     |inventory, input| inventory.flag_local_storage(input.of_kind(RowKind::Storage)),
     // After the join, since a running instance has a size. Removes the VMs that still lack one.
@@ -82,10 +77,7 @@ const TRANSFORMS: &[Transform] = &[
         inventory.add_referenced_hosts(input.of_kind(RowKind::HostFacts), input.options)
     },
     |inventory, input| {
-        inventory.join_hosts(
-            input.of_kind(RowKind::HostFacts),
-            &mut input.steps.borrow_mut(),
-        )
+        inventory.join_hosts(input.of_kind(RowKind::HostFacts), &mut input.steps.borrow_mut())
     },
     |inventory, input| inventory.flag_nonmembers(input.of_kind(RowKind::HostFacts)),
     |inventory, _| inventory.apply_host_notes(),
@@ -187,15 +179,11 @@ fn collect_tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Tabl
         );
     }
     let sheets = sources.sheets.iter();
-    let sheets: Vec<_> = sheets
-        .map(|source| (&*source.file, &source.sheet))
-        .collect();
+    let sheets: Vec<_> = sheets.map(|source| (&*source.file, &source.sheet)).collect();
     paging::report_missing(&sources.pages, &sheets, problems);
     let sheets = sources.sheets.iter().filter(|source| {
         !source.is_unread() && !nutanix_collector::is_summary(source, &sources.sheets)
     });
-    let tables = sheets
-        .flat_map(|source| split::find_tables(source, problems))
-        .collect();
+    let tables = sheets.flat_map(|source| split::find_tables(source, problems)).collect();
     mixed::classify_tables(tables, problems)
 }

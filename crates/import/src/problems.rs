@@ -174,11 +174,7 @@ impl Problems {
     pub(crate) fn for_clusters(&self, clusters: &[u32]) -> Problems {
         let entries = self.entries.iter();
         let entries = entries.filter(|entry| entry.scope.includes_any(clusters));
-        Problems {
-            entries: entries.cloned().collect(),
-            dropped: self.dropped,
-            refusal: None,
-        }
+        Problems { entries: entries.cloned().collect(), dropped: self.dropped, refusal: None }
     }
 
     /// Removes the problems that are common to all clusters and were reported before `mark`.
@@ -192,21 +188,17 @@ impl Problems {
     }
 
     pub(crate) fn has(&self, code: u16) -> bool {
-        self.entries
-            .iter()
-            .any(|entry| entry.problem.code.0 == code)
+        self.entries.iter().any(|entry| entry.problem.code.0 == code)
     }
 
     /// Withdraws the problems with these codes, for example after a table is reinterpreted.
     pub(crate) fn withdraw(&mut self, codes: &[u16]) {
-        self.entries
-            .retain(|entry| !codes.contains(&entry.problem.code.0));
+        self.entries.retain(|entry| !codes.contains(&entry.problem.code.0));
     }
 
     /// Withdraws the problems with this code that concern `part`.
     pub(crate) fn withdraw_for_part(&mut self, part: PlanPart, code: u16) {
-        self.entries
-            .retain(|entry| entry.problem.code.0 != code || entry.part != Some(part));
+        self.entries.retain(|entry| entry.problem.code.0 != code || entry.part != Some(part));
     }
 
     /// Records a fatal error. Only the first one is kept.
@@ -234,10 +226,7 @@ impl Problems {
                 group.push(entry);
             }
         }
-        groups
-            .iter()
-            .filter_map(|group| merge_group(group))
-            .collect()
+        groups.iter().filter_map(|group| merge_group(group)).collect()
     }
 
     /// The problems to show. Those past the limit are counted in one line.

@@ -16,12 +16,7 @@ pub struct Progress<'a> {
 impl<'a> Progress<'a> {
     /// Starts at zero. `callback` is called with increasing fractions.
     pub fn new(callback: &'a mut dyn FnMut(f64)) -> Progress<'a> {
-        Progress {
-            callback,
-            reported_percent: 0,
-            step_start: 0.0,
-            step_end: None,
-        }
+        Progress { callback, reported_percent: 0, step_start: 0.0, step_end: None }
     }
 
     /// Finishes the current step and starts one that ends at the fraction `step_end` of the task.

@@ -59,10 +59,7 @@ pub(crate) fn refusal(code: u16, cause: String, action: &str) -> Problem {
 
 /// Downgrades an error to a warning, for data that is skipped while the rest is imported.
 pub(crate) fn into_warning(problem: Problem) -> Problem {
-    Problem {
-        severity: Severity::Warning,
-        ..problem
-    }
+    Problem { severity: Severity::Warning, ..problem }
 }
 
 /// The maximum number of names in one message.
@@ -105,10 +102,7 @@ pub(crate) fn unknown_format_error(description: &str) -> Problem {
 pub(crate) fn too_large_error(limit: usize) -> Problem {
     refusal(
         code::TOO_LARGE,
-        format!(
-            "The input exceeds the limit of {limit} bytes ({} MiB).",
-            limit >> 20
-        ),
+        format!("The input exceeds the limit of {limit} bytes ({} MiB).", limit >> 20),
         "Import one cluster at a time.",
     )
 }

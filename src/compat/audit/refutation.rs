@@ -46,9 +46,7 @@ pub fn refutation(cluster: &Cluster, probe_vms: u32, refutation: &Refutation) ->
     });
     match &refutation.reason {
         Reason::FitsNowhere { kind, .. } => checker.check_fits_nowhere(*kind),
-        Reason::Sum {
-            dimension, hosts, ..
-        } => checker.check_total_demand(*dimension, *hosts),
+        Reason::Sum { dimension, hosts, .. } => checker.check_total_demand(*dimension, *hosts),
         Reason::Exclusion { group, .. } => checker.check_anti_affinity(*group),
         Reason::Prices(proof) => checker.check_prices(proof),
         // Verifying these would mean repeating the solver's search.
@@ -100,11 +98,7 @@ impl Checker<'_> {
     /// have. `set` indexes `allowed_sets`, and `None` means all hosts.
     fn check_total_demand(&self, dimension: Dimension, set: Option<usize>) -> Check {
         let is_in_set = |host: HostIndex| {
-            set.is_none_or(|set| {
-                self.cluster.allowed_sets[set]
-                    .iter()
-                    .any(|member| member == host)
-            })
+            set.is_none_or(|set| self.cluster.allowed_sets[set].iter().any(|member| member == host))
         };
         let all_hosts = (0..self.cluster.hosts.len() as u32).map(HostIndex);
         let other_hosts: Vec<HostIndex> = all_hosts.filter(|host| !is_in_set(*host)).collect();
@@ -162,18 +156,10 @@ impl Checker<'_> {
             return invalid("points or their unit are negative");
         }
         let counts = self.counts();
-        let needed: i128 = counts
-            .iter()
-            .map(|(kind, count)| points_of(proof, *kind) * count)
-            .sum();
+        let needed: i128 = counts.iter().map(|(kind, count)| points_of(proof, *kind) * count).sum();
         let mut total_limit: i128 = 0;
         for host in self.hosts() {
-            let classes = || {
-                proof
-                    .classes
-                    .iter()
-                    .filter(|class| class.hosts.contains(&host))
-            };
+            let classes = || proof.classes.iter().filter(|class| class.hosts.contains(&host));
             let Some(class) = classes().next() else {
                 return invalid(&format!("host {} is in no class", host.0));
             };
@@ -212,11 +198,7 @@ impl Checker<'_> {
         let items: Vec<Item> = counts
             .iter()
             .filter(|(kind, _)| fits_any_host(*kind))
-            .map(|&(kind, count)| Item {
-                kind,
-                count,
-                points: points_of(proof, kind),
-            })
+            .map(|&(kind, count)| Item { kind, count, points: points_of(proof, kind) })
             .collect();
         match &class.ground {
             BoundReason::Rows(rows) => self.check_constraints(proof, class, rows, &items),
@@ -252,24 +234,18 @@ impl Checker<'_> {
         if rows.iter().any(|(_, multiplier)| *multiplier < 0) {
             return invalid("a multiplier is negative");
         }
-        if rows
-            .iter()
-            .any(|(row, _)| matches!(row, Row::Count(_, ..0)))
-        {
+        if rows.iter().any(|(row, _)| matches!(row, Row::Count(_, ..0))) {
             return invalid("a count row has a negative parameter");
         }
-        let bound: i128 = rows
-            .iter()
-            .map(|(row, multiplier)| multiplier * self.row_limit(*row, class))
-            .sum();
+        let bound: i128 =
+            rows.iter().map(|(row, multiplier)| multiplier * self.row_limit(*row, class)).sum();
         // Points are integers, so the bound may be rounded down.
         if bound / proof.unit > class.most {
             return invalid("the rows allow more points");
         }
         for Item { kind, points, .. } in items {
-            let weights = rows
-                .iter()
-                .map(|(row, multiplier)| multiplier * self.weight(*row, *kind, class));
+            let weights =
+                rows.iter().map(|(row, multiplier)| multiplier * self.weight(*row, *kind, class));
             if *points > weights.sum::<i128>() / proof.unit {
                 return invalid("a VM has more points than its weights give");
             }
@@ -351,11 +327,7 @@ impl KnapsackSearch<'_> {
         {
             return false;
         }
-        let Item {
-            kind,
-            count,
-            points,
-        } = self.items[index];
+        let Item { kind, count, points } = self.items[index];
         let size = self.checker.size(kind);
         let kind_groups = self.checker.groups(kind).to_vec();
         let mut max_copies = (0..Dimension::COUNT)
@@ -392,22 +364,15 @@ impl KnapsackSearch<'_> {
     /// An upper bound on the points that the items from `index` on can add within `free`. Relaxes
     /// each dimension to a fractional knapsack, and takes the tightest result.
     fn upper_bound(&self, index: usize, free: &Size) -> i128 {
-        let total_points: i128 = self.items[index..]
-            .iter()
-            .map(|item| item.count * item.points)
-            .sum();
+        let total_points: i128 =
+            self.items[index..].iter().map(|item| item.count * item.points).sum();
         (0..Dimension::COUNT)
             .map(|d| {
                 // Fill the dimension at the best ratio of points to size. Items of size zero count
                 // in full.
                 let mut zero_size_points = 0;
                 let (mut best_points, mut best_size) = (0i128, 1i128);
-                for Item {
-                    kind,
-                    count,
-                    points,
-                } in &self.items[index..]
-                {
+                for Item { kind, count, points } in &self.items[index..] {
                     let size = i128::from(self.checker.size(*kind).0[d]);
                     if size == 0 {
                         zero_size_points += count * points;

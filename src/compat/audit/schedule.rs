@@ -90,11 +90,7 @@ pub fn schedule(
     rules: &Rules,
 ) -> Vec<Flaw> {
     let mut flaws = Vec::new();
-    let moves: Vec<&Step> = schedule
-        .steps
-        .iter()
-        .filter(|step| is_migration(step))
-        .collect();
+    let moves: Vec<&Step> = schedule.steps.iter().filter(|step| is_migration(step)).collect();
     check_paths(cluster, initial, &moves, rules, &mut flaws);
     check_times(schedule, &mut flaws);
     check_capacity_and_anti_affinity(cluster, initial, &moves, &mut flaws);
@@ -137,9 +133,7 @@ fn check_paths(
         let owners = claim.allowed.map(|set| &cluster.allowed_sets[set]);
         let is_allowed = owners.is_none_or(|set| set.iter().any(|host| host == step.to));
         // A VM may return to its original host even if that is not a possible owner.
-        let is_home = homes
-            .get(&step.vm)
-            .is_some_and(|(home, _)| *home == step.to);
+        let is_home = homes.get(&step.vm).is_some_and(|(home, _)| *home == step.to);
         // CPUs must match only if the VM keeps its running state and both are known.
         let processors = [step.from, step.to].map(|host| cluster.hosts[host].processor);
         let is_cpu_compatible = !cluster.vms[step.vm].moves_running
@@ -150,9 +144,7 @@ fn check_paths(
         }
         locations.insert(step.vm, (step.to, step.end));
     }
-    let displaced = locations
-        .iter()
-        .filter(|(vm, (final_host, _))| homes[vm].0 != *final_host);
+    let displaced = locations.iter().filter(|(vm, (final_host, _))| homes[vm].0 != *final_host);
     if rules.all_return {
         flaws.extend(displaced.map(|(vm, _)| Flaw::NotBack(*vm)));
     }
@@ -199,15 +191,13 @@ struct UnitMove {
 fn unit_moves(moves: &[&Step]) -> BTreeMap<(u32, bool, UnitIndex), UnitMove> {
     let mut by_unit: BTreeMap<(u32, bool, UnitIndex), UnitMove> = BTreeMap::new();
     for step in moves {
-        let unit_move = by_unit
-            .entry((step.wave, step.back, step.unit))
-            .or_insert(UnitMove {
-                unit: step.unit,
-                start: step.start,
-                end: step.end,
-                from: step.from,
-                to: step.to,
-            });
+        let unit_move = by_unit.entry((step.wave, step.back, step.unit)).or_insert(UnitMove {
+            unit: step.unit,
+            start: step.start,
+            end: step.end,
+            from: step.from,
+            to: step.to,
+        });
         (unit_move.start, unit_move.end) =
             (unit_move.start.min(step.start), unit_move.end.max(step.end));
     }
@@ -232,18 +222,10 @@ fn check_capacity_and_anti_affinity(
             (unit_move.start, true, unit_move.to, unit_move.from),
             (unit_move.end, false, unit_move.from, unit_move.to),
         ] {
-            events.push(LoadEvent {
-                time,
-                is_arrival,
-                host,
-                peer,
-                unit,
-            });
+            events.push(LoadEvent { time, is_arrival, host, peer, unit });
         }
     }
-    sort_by_key(&mut events, |event| {
-        (event.time, event.is_arrival, event.unit)
-    });
+    sort_by_key(&mut events, |event| (event.time, event.is_arrival, event.unit));
     let host_count = cluster.hosts.len();
     let mut used = vec![[0i128; Dimension::COUNT]; host_count];
     // Member counts by `(location, anti-affinity group)`. A location is a host, or the first host
@@ -259,14 +241,7 @@ fn check_capacity_and_anti_affinity(
         let sign = if event.is_arrival { 1 } else { -1 };
         let (host, index) = (event.host, event.host.position());
         let endpoints = (host, Some(event.peer));
-        update_load(
-            cluster,
-            event.unit,
-            endpoints,
-            sign,
-            &mut used,
-            &mut members,
-        );
+        update_load(cluster, event.unit, endpoints, sign, &mut used, &mut members);
         if !event.is_arrival {
             continue;
         }
@@ -282,10 +257,7 @@ fn check_capacity_and_anti_affinity(
                 let key = (cluster.group_location(*group, host), *group);
                 // A violation in the initial placement is accepted, but must not grow.
                 let max_members = initial_members.get(&key).copied().unwrap_or(0).max(1);
-                if members
-                    .get(&key)
-                    .is_some_and(|members| *members > max_members)
-                {
+                if members.get(&key).is_some_and(|members| *members > max_members) {
                     let name = cluster.exclusion_groups[*group as usize].name.clone();
                     flaws.push(Flaw::Together(host, name));
                 }
@@ -337,11 +309,8 @@ fn check_concurrency(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mu
     let mut active = [0i64; 2];
     for (_, delta, is_outgoing) in events {
         active[usize::from(is_outgoing)] += delta;
-        let concurrent = if rules.each_way {
-            active[0].max(active[1])
-        } else {
-            active[0] + active[1]
-        };
+        let concurrent =
+            if rules.each_way { active[0].max(active[1]) } else { active[0] + active[1] };
         if concurrent > i64::from(rules.at_once) {
             flaws.push(Flaw::TooMany(host));
             return;

@@ -23,7 +23,5 @@ pub fn preview_telling(
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Preview {
-    finish_preview(headroom_import::preview_with_progress(
-        sources, options, current, progress,
-    ))
+    finish_preview(headroom_import::preview_with_progress(sources, options, current, progress))
 }

@@ -55,10 +55,9 @@ impl Answer {
     pub fn of(opened: Result<Opened, Problem>, is_link: bool) -> Answer {
         Answer {
             is_link: is_link || matches!(&opened, Ok(opened) if opened.kind == Kind::Link),
-            outcome: opened.map(summarize_import).map_err(|problem| Refusal {
-                cause: problem.cause,
-                action: problem.action,
-            }),
+            outcome: opened
+                .map(summarize_import)
+                .map_err(|problem| Refusal { cause: problem.cause, action: problem.action }),
         }
     }
 

@@ -243,12 +243,7 @@ fn convert_workload(scenario: &Scenario, tool: MoveTool) -> EstimateWorkload {
                 how: evidence::how_to_measure(tool, narrowing.input),
                 total: narrowing.total.map(Band::from_range),
             }),
-            helps: scenario
-                .helps
-                .iter()
-                .copied()
-                .map(Help::from_change)
-                .collect(),
+            helps: scenario.helps.iter().copied().map(Help::from_change).collect(),
         },
         quick: EstimateQuick {
             downtime: ranges.quick.map(Band::from_range),

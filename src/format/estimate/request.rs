@@ -99,9 +99,7 @@ pub fn request_from_json(text: &str) -> Result<EstimateRequest, Problem> {
     request.max_duration = input.max_duration_seconds.map(seconds);
     request.throughput = input.throughput_megabytes_per_second.map(rate);
     request.working_set = input.working_set_mib.map(memory);
-    request.setup = input
-        .setup_milliseconds
-        .map(|milliseconds| seconds(milliseconds / 1e3));
+    request.setup = input.setup_milliseconds.map(|milliseconds| seconds(milliseconds / 1e3));
     request.storage = input.storage_megabytes_per_second.map(rate);
     if let Some(key) = &input.transport {
         let unknown = || invalid_input(&format!("the transport “{}” is unknown", excerpt(key)));

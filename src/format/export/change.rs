@@ -22,20 +22,11 @@ pub fn what_if_script(result: &WhatIf) -> Option<String> {
     if !result.is_placement_known() || result.steps.is_none() && !has_drain {
         return None;
     }
-    let mut script = if has_drain {
-        drain::runbook(result)
-    } else {
-        steps::for_request(result.checked())
-    };
-    if result
-        .steps
-        .as_ref()
-        .is_some_and(|steps| steps.follow_other_changes)
-    {
+    let mut script =
+        if has_drain { drain::runbook(result) } else { steps::for_request(result.checked()) };
+    if result.steps.as_ref().is_some_and(|steps| steps.follow_other_changes) {
         let prerequisite = "First add or enlarge the hosts, and remove or shrink the VMs. Enlarge VMs and shrink hosts only after the moves.";
-        script
-            .tasks
-            .insert(0, commands::Task::Manual(prerequisite.to_owned()));
+        script.tasks.insert(0, commands::Task::Manual(prerequisite.to_owned()));
     }
     if result.after.cluster.hosts.len() + result.request().retired.len()
         > result.before.cluster.hosts.len()
@@ -112,10 +103,7 @@ fn move_script(
         let prerequisite = "Add the new hosts first, and put their real names in the steps below.";
         script.notes.push(prerequisite.to_owned());
     }
-    let suffix = format!(
-        "-proposed-moves.{}",
-        commands::file_extension(current.platform)
-    );
+    let suffix = format!("-proposed-moves.{}", commands::file_extension(current.platform));
     Some(Exported {
         name: file_name(&current.name, &suffix),
         media_type: "text/plain;charset=utf-8",
@@ -133,13 +121,9 @@ pub fn preferences_between(current: &Plan, proposed: &Plan, effort: Effort) -> O
     let mut to_skip = 0;
     for group in start.vms.iter_mut().filter(|group| group.count > 0) {
         if let Some((current_group, _)) = current_vms.nth(to_skip) {
-            group
-                .preferred_owners
-                .clone_from(&current_group.preferred_owners);
+            group.preferred_owners.clone_from(&current_group.preferred_owners);
             if !group.possible_owners.is_empty() {
-                group
-                    .possible_owners
-                    .clone_from(&current_group.possible_owners);
+                group.possible_owners.clone_from(&current_group.possible_owners);
             }
         } else {
             // A new VM is created without preferences.

@@ -14,19 +14,14 @@ pub fn placement_csv(rows: &[PlacementRow]) -> String {
     let headers = ["VM", "Host now", "Host planned", "Restarts on"];
     csv(
         headers,
-        rows.iter()
-            .map(|row| [&*row.vm, &row.host_now, &row.host_planned, &row.restarts_on]),
+        rows.iter().map(|row| [&*row.vm, &row.host_now, &row.host_planned, &row.restarts_on]),
     )
 }
 
 /// Where each VM restarts after each failure, with a header row.
 pub fn restarts_csv(rows: &[RestartRow]) -> String {
     let headers = ["Lost", "VM", "Ran on", "Runs on", "What happens"];
-    csv(
-        headers,
-        rows.iter()
-            .map(|row| [&*row.lost, &row.vm, &row.ran_on, &row.runs_on, row.what]),
-    )
+    csv(headers, rows.iter().map(|row| [&*row.lost, &row.vm, &row.ran_on, &row.runs_on, row.what]))
 }
 
 /// The steps of a maintenance schedule. The last column repeats `Downtime` under its former name.
@@ -35,9 +30,7 @@ pub(super) fn schedule_csv(rows: impl Iterator<Item = [String; 9]>) -> String {
         [wave, vm, from, to, method, starts, ends, downtime, sent]: [T; 9],
         legacy: T,
     ) -> [T; 10] {
-        [
-            wave, vm, from, to, method, starts, ends, downtime, sent, legacy,
-        ]
+        [wave, vm, from, to, method, starts, ends, downtime, sent, legacy]
     }
     let rows = rows.map(|row| {
         let [.., downtime, _] = &row;
@@ -66,16 +59,10 @@ pub fn csv_row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
 }
 
 fn escape_cell(text: &str) -> String {
-    let text = &text.replace(
-        |c| is_unprintable(c) && !matches!(c, '\t' | '\r' | '\n'),
-        "\u{fffd}",
-    );
+    let text = &text.replace(|c| is_unprintable(c) && !matches!(c, '\t' | '\r' | '\n'), "\u{fffd}");
     let formula_prefixes = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];
-    let text = if text.starts_with(formula_prefixes) {
-        format!("'{text}")
-    } else {
-        text.to_owned()
-    };
+    let text =
+        if text.starts_with(formula_prefixes) { format!("'{text}") } else { text.to_owned() };
     if text.contains([',', ';', '"', '\r', '\n', '\t']) {
         format!("\"{}\"", text.replace('"', "\"\""))
     } else {

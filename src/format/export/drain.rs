@@ -9,10 +9,8 @@ use headroom_text::report::what_if::interrupted_vms;
 /// The steps are the user's consent to each interruption, the single moves, and the maintenance command.
 pub(super) fn runbook(result: &WhatIf) -> Runbook {
     let hosts = &result.request().emptied;
-    let automatic_count = result
-        .steps
-        .as_ref()
-        .map_or(0, |steps| steps.single_and_automatic().1.len());
+    let automatic_count =
+        result.steps.as_ref().map_or(0, |steps| steps.single_and_automatic().1.len());
     let mut runbook = steps::runbook(result.checked(), purpose(result), automatic_count);
     runbook.retires_hosts = !result.request().retired.is_empty();
     runbook.rebooted = result
@@ -21,9 +19,7 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
         .map(|vm| VmName::new(&result.plan, &result.after.cluster, *vm))
         .collect();
     // The platform would attempt a move that is predicted to fail, and might then stop the VM.
-    let moves = std::mem::take(&mut runbook.tasks)
-        .into_iter()
-        .map(Task::manual_if_refused);
+    let moves = std::mem::take(&mut runbook.tasks).into_iter().map(Task::manual_if_refused);
     let (automatic, single): (Vec<Task>, Vec<Task>) =
         moves.partition(|task| matches!(task, Task::Move(step) if step.is_automatic));
     runbook.tasks.extend(interruptions(result));

@@ -35,14 +35,9 @@ const CHANGED_COLUMN: usize = CSV_HEADERS.len();
 /// the changes, and removed clusters get a row too.
 pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     let Some(before) = before else {
-        let rows = fleet
-            .clusters
-            .iter()
-            .map(|cluster| padded_row::<COLUMNS, _>(cells(cluster, None)));
-        return csv(
-            padded_row(CSV_HEADERS.into_iter().chain(SUMMARY_HEADERS)),
-            rows,
-        );
+        let rows =
+            fleet.clusters.iter().map(|cluster| padded_row::<COLUMNS, _>(cells(cluster, None)));
+        return csv(padded_row(CSV_HEADERS.into_iter().chain(SUMMARY_HEADERS)), rows);
     };
     let mut changes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (name, sentence) in fleet.changes_by_cluster(before) {
@@ -60,10 +55,7 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
         (row[NAME_COLUMN], row[CHANGED_COLUMN]) = (name, changed.join(" "));
         row
     }));
-    let headers = CSV_HEADERS
-        .into_iter()
-        .chain(["Changed"])
-        .chain(SUMMARY_HEADERS);
+    let headers = CSV_HEADERS.into_iter().chain(["Changed"]).chain(SUMMARY_HEADERS);
     csv(padded_row(headers), rows.into_iter())
 }
 
@@ -95,9 +87,7 @@ fn padded_row<const N: usize, T: Default>(mut cells: impl Iterator<Item = T>) ->
 pub fn fleet_markdown(fleet: &Fleet, changes: &[String]) -> String {
     let text = fleet.text();
     let notes = [text.headline].into_iter().chain(changes.iter().cloned());
-    let section = Section {
-        title: "Clusters",
-        blocks: notes.map(Block::Note).chain(text.blocks).collect(),
-    };
+    let section =
+        Section { title: "Clusters", blocks: notes.map(Block::Note).chain(text.blocks).collect() };
     markdown("clusters", &[section])
 }

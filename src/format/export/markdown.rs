@@ -45,10 +45,7 @@ fn write_table(text: &mut String, table: &Table) {
 }
 
 fn cells(row: &Row) -> Vec<String> {
-    row.cells
-        .iter()
-        .map(|cell| escape(&cell.full_text()))
-        .collect()
+    row.cells.iter().map(|cell| escape(&cell.full_text())).collect()
 }
 
 fn table_row(cells: &[String]) -> String {
@@ -66,11 +63,7 @@ fn escape_paragraph(text: &str) -> String {
         let (number, rest) = escaped.split_at(digit_count);
         return format!("{number}\\{rest}");
     }
-    if escaped.starts_with(['-', '+', '=']) {
-        format!("\\{escaped}")
-    } else {
-        escaped
-    }
+    if escaped.starts_with(['-', '+', '=']) { format!("\\{escaped}") } else { escaped }
 }
 
 /// Escapes Markdown syntax. A `_` inside a word needs no escape.
@@ -91,10 +84,7 @@ fn escape(text: &str) -> String {
         }
         let is_preceded_by = |prefix: &str| {
             index.checked_sub(prefix.len()).is_some_and(|from| {
-                characters[from..index]
-                    .iter()
-                    .map(char::to_ascii_lowercase)
-                    .eq(prefix.chars())
+                characters[from..index].iter().map(char::to_ascii_lowercase).eq(prefix.chars())
             })
         };
         // An invisible character in `://`, in `www.` or after `@` prevents an automatic link.
@@ -122,10 +112,7 @@ mod tests {
         check("web_01", "web_01");
         check("_a_ *b*", "\\_a\\_ \\*b\\*");
         check("a|b\n# c", "a\\|b \\# c");
-        check(
-            "![x](y) <b> `c` &amp;",
-            "\\!\\[x\\](y) \\<b\\> \\`c\\` \\&amp;",
-        );
+        check("![x](y) <b> `c` &amp;", "\\!\\[x\\](y) \\<b\\> \\`c\\` \\&amp;");
         check("a\\|b", "a\\\\\\|b");
         check("HTTPS://a.b", "HTTPS:\u{2060}//a.b");
         check("www.a.b", "www\u{2060}.a.b");

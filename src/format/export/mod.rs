@@ -72,24 +72,15 @@ pub const KINDS: [(&str, &str); 22] = [
     ("proof", "Proof of infeasibility, VeriPB"),
     ("schedule", "Maintenance window schedule, CSV"),
     ("moves", "Moves to the proposed placement, script"),
-    (
-        "fewest-moves",
-        "Fewest moves that make the cluster safe, script",
-    ),
+    ("fewest-moves", "Fewest moves that make the cluster safe, script"),
     ("hosts", "Chart of host load, SVG or PNG"),
     ("levels", "Chart of failures survived, SVG or PNG"),
-    (
-        "pairs",
-        "Chart of single and double host failures, SVG or PNG",
-    ),
+    ("pairs", "Chart of single and double host failures, SVG or PNG"),
     ("times", "Chart of downtime per VM, SVG or PNG"),
     ("migration", "Chart of live migrations, SVG or PNG"),
     ("night", "Chart of the maintenance window, SVG or PNG"),
     ("drain", "Chart of the slowest host drain, SVG or PNG"),
-    (
-        "outage",
-        "Chart of recovery from a host failure, SVG or PNG",
-    ),
+    ("outage", "Chart of recovery from a host failure, SVG or PNG"),
     ("year", "Chart of yearly downtime, SVG or PNG"),
     ("growth", "Chart of the capacity forecast, SVG or PNG"),
     ("frontier", "Chart of headroom for two VM sizes, SVG or PNG"),
@@ -148,11 +139,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     let chart_suffix = format!("-{kind}.svg");
     if let Some((.., topic, index)) = TOPIC_CHARTS.iter().find(|(key, ..)| *key == kind) {
         let drawing = nth_chart(describe(analysis, topic)?, *index)?;
-        return Some(file(
-            &chart_suffix,
-            "image/svg+xml",
-            svg(&drawing, &title(plan)),
-        ));
+        return Some(file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan))));
     }
     let analysis = refined_analysis(analysis, kind);
     let assessment = analysis.assessment();
@@ -184,11 +171,8 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         }
         "schedule" => file("-schedule.csv", CSV, update_schedule_csv(&analysis)?),
         "moves" | "fewest-moves" => {
-            let goal = if kind == "moves" {
-                PlacementGoal::Rebalance
-            } else {
-                PlacementGoal::Fewest
-            };
+            let goal =
+                if kind == "moves" { PlacementGoal::Rebalance } else { PlacementGoal::Fewest };
             let script = steps::for_placement(&analysis, goal)?;
             let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, script.text_for(plan))
@@ -200,11 +184,8 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         }
         "levels" => {
             let mut drawing = levels::drawing(answers, &answers.levels);
-            drawing.caption = format!(
-                "{} {}",
-                ToleranceText::new(&analysis)?.text(),
-                drawing.caption
-            );
+            drawing.caption =
+                format!("{} {}", ToleranceText::new(&analysis)?.text(), drawing.caption);
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
         _ => {
@@ -239,10 +220,8 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
     let Some(answers) = analysis.answers() else {
         return "The plan has errors. Run “headroom assess” to list them.".to_owned();
     };
-    let explanation = match (
-        kind,
-        proof::refutation(answers).map(|explanation| explanation.reason),
-    ) {
+    let explanation = match (kind, proof::refutation(answers).map(|explanation| explanation.reason))
+    {
         ("formula" | "proof", None) => {
             "No number of failures was proved infeasible, so there is nothing to prove."
         }
@@ -279,9 +258,7 @@ fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
         }
         row
     });
-    Some(schedule_csv(
-        operations::cluster_stop_rows(cluster, update).chain(rows),
-    ))
+    Some(schedule_csv(operations::cluster_stop_rows(cluster, update).chain(rows)))
 }
 
 /// Draws a chart that is not in [`TOPIC_CHARTS`].
@@ -325,15 +302,9 @@ fn nth_chart(section: TextSection, index: usize) -> Option<Drawing> {
 
 /// Builds a file name from the first words of the plan's name, in lowercase and joined by `-`.
 fn file_name(plan_name: &str, suffix: &str) -> String {
-    let words: String = plan_name
-        .chars()
-        .map(|c| if c.is_alphanumeric() { c } else { ' ' })
-        .collect();
+    let words: String =
+        plan_name.chars().map(|c| if c.is_alphanumeric() { c } else { ' ' }).collect();
     let words: Vec<&str> = words.split_whitespace().take(8).collect();
     let name: String = words.join("-").chars().take(80).collect();
-    if name.is_empty() {
-        format!("plan{suffix}")
-    } else {
-        name.to_lowercase() + suffix
-    }
+    if name.is_empty() { format!("plan{suffix}") } else { name.to_lowercase() + suffix }
 }

@@ -64,13 +64,11 @@ impl<'a> MoveBuilder<'a> {
             },
             id: group.id(member.member).map(str::to_owned),
             is_automatic: false,
-            failback: cluster
-                .fails_back(vm, from, to)
-                .then_some(if group.failback.is_some() {
-                    "failback"
-                } else {
-                    "failback-unknown"
-                }),
+            failback: cluster.fails_back(vm, from, to).then_some(if group.failback.is_some() {
+                "failback"
+            } else {
+                "failback-unknown"
+            }),
             max_duration: checks_timeout.then(|| self.max_duration(group, concurrent as u32)),
             method,
         }
@@ -78,10 +76,7 @@ impl<'a> MoveBuilder<'a> {
 
     /// The migration mode for a VM of this group, and its likely duration if there is an estimate.
     fn mode_and_time(&self, group_index: usize, unit_time: MoveTime) -> (Mode, Option<Duration>) {
-        let (group, times) = (
-            &self.plan.vms[group_index],
-            &self.answers.migration[group_index],
-        );
+        let (group, times) = (&self.plan.vms[group_index], &self.answers.migration[group_index]);
         let quick = times.quick.ok().map(|quick| quick.downtime());
         match times.live.and_then(|live| live.times()) {
             _ if group.power == Power::Stopped => (Mode::Stopped, None),
@@ -109,10 +104,7 @@ impl<'a> MoveBuilder<'a> {
         // A cluster manager on libvirt migrates only live.
         let is_managed = has_foreign_manager
             || (tool == MoveTool::Libvirt && group.migration_timeout_seconds.is_some());
-        let overrun = self
-            .overruns
-            .iter()
-            .find(|overrun| overrun.group == group_index);
+        let overrun = self.overruns.iter().find(|overrun| overrun.group == group_index);
         match (Method::new(mode, tool), overrun) {
             (Method::Paused, _) if is_managed || self.paused_time(group).is_none() => {
                 Method::not_converging()
@@ -131,10 +123,7 @@ impl<'a> MoveBuilder<'a> {
 
     /// The kind of live migration that the predicted time assumes.
     fn live_method(&self, group: &VmGroup) -> Method {
-        let (network, tool) = (
-            &self.environment.network,
-            self.environment.platform.move_tool,
-        );
+        let (network, tool) = (&self.environment.network, self.environment.platform.move_tool);
         let has_local_disks = group.local_disks
             || !group.copies_on.is_empty()
             || self.plan.storage.kind == Some(StorageKind::Replicated);
@@ -160,9 +149,7 @@ impl<'a> MoveBuilder<'a> {
     fn paused_time(&self, group: &VmGroup) -> Option<Duration> {
         let paused = Migration {
             method: MigrationMethod::StopAndCopy,
-            ..self
-                .environment
-                .live(&VmInputs::from_group(group, self.plan.platform))?
+            ..self.environment.live(&VmInputs::from_group(group, self.plan.platform))?
         };
         Some(outcome(&paused).times()?.total)
     }
@@ -174,8 +161,6 @@ impl<'a> MoveBuilder<'a> {
         let shared = self.environment.live_among(&inputs, concurrent);
         let converges = shared.is_some_and(|shared| outcome(&shared).times().is_some());
         let range = self.ranges.downtime(group).live.filter(|_| converges);
-        range
-            .and_then(|range| range.total.high)
-            .unwrap_or(Duration::MAX)
+        range.and_then(|range| range.total.high).unwrap_or(Duration::MAX)
     }
 }

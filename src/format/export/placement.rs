@@ -12,14 +12,8 @@ use crate::report::placement::table;
 use crate::settings::Effort;
 use crate::survival::Verdict;
 
-const HEADERS: [&str; 6] = [
-    "VM",
-    "Host now",
-    "Host planned",
-    "Restarts on",
-    "Status now",
-    "Status planned",
-];
+const HEADERS: [&str; 6] =
+    ["VM", "Host now", "Host planned", "Restarts on", "Status now", "Status planned"];
 
 /// The proposed placement, or else the current one. `None` if it lacks the capacity for the target.
 pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
@@ -43,9 +37,7 @@ fn write(plan: &Plan, before: &Summary, after: &Answers) -> String {
         [before.status, after.summary().status].map(|status| status.key());
     let rows = table(after, &after.placement, Effort::INTERACTIVE);
     // The table has a row for each VM that is part of the placement.
-    let placed = members(plan)
-        .zip(&after.cluster.vms)
-        .filter(|(_, vm)| vm.unit.is_some());
+    let placed = members(plan).zip(&after.cluster.vms).filter(|(_, vm)| vm.unit.is_some());
     let rows = rows.iter().zip(placed).map(|(row, ((group, member), _))| {
         [
             &*row.vm,

@@ -17,17 +17,12 @@ use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, st
 
 /// The moves to the proposed placement. Without any, the header gives the reason.
 pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {
-    let (answers, purpose) = (
-        analysis.answers()?,
-        ProposalText::new(analysis, goal)?.text(),
-    );
+    let (answers, purpose) = (analysis.answers()?, ProposalText::new(analysis, goal)?.text());
     let Ok(change) = analysis.placement_change(goal)? else {
         let summary = answers.summary();
         return Some(empty_runbook(
             analysis.plan(),
-            [purpose]
-                .into_iter()
-                .chain(status_lines(&summary, &summary)),
+            [purpose].into_iter().chain(status_lines(&summary, &summary)),
         ));
     };
     let mut runbook = for_advice(change, vec![purpose]);
@@ -35,9 +30,7 @@ pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<
         runbook.notes.push(UNKNOWN_HOSTS.to_owned());
         if !runbook.tasks.is_empty() {
             let instruction = "Check that each target has capacity for its VM, because the current placement is incomplete.";
-            runbook
-                .tasks
-                .insert(0, Task::Manual(instruction.to_owned()));
+            runbook.tasks.insert(0, Task::Manual(instruction.to_owned()));
         }
     }
     Some(runbook)
@@ -54,11 +47,7 @@ pub(super) fn for_request(change: &Checked) -> Runbook {
         "These are the moves of a proposed change. The status after it includes all its parts."
             .to_owned(),
     ];
-    purpose.extend(
-        change
-            .rejection()
-            .map(|reason| format!("Warning: {}", rejection(&reason))),
-    );
+    purpose.extend(change.rejection().map(|reason| format!("Warning: {}", rejection(&reason))));
     runbook(change, purpose, 0)
 }
 
@@ -66,27 +55,13 @@ pub(super) fn for_request(change: &Checked) -> Runbook {
 pub(super) fn runbook(change: &Checked, purpose: Vec<String>, automatic_count: usize) -> Runbook {
     let mut runbook = empty_runbook(
         change.plan(),
-        purpose
-            .into_iter()
-            .chain(status_lines(change.before(), change.after())),
+        purpose.into_iter().chain(status_lines(change.before(), change.after())),
     );
-    if let Some(Route {
-        plan,
-        answers,
-        moves,
-        ..
-    }) = change.route()
-    {
+    if let Some(Route { plan, answers, moves, .. }) = change.route() {
         let mut single = moves.clone();
         single.steps.truncate(moves.steps.len() - automatic_count);
-        runbook.tasks.extend(pacemaker_prerequisite(
-            change,
-            &answers.cluster,
-            &single.steps,
-        ));
-        runbook
-            .tasks
-            .extend(ordered_tasks(plan, answers, moves, single.steps.len()));
+        runbook.tasks.extend(pacemaker_prerequisite(change, &answers.cluster, &single.steps));
+        runbook.tasks.extend(ordered_tasks(plan, answers, moves, single.steps.len()));
         let text = report::moves::moves(&answers.cluster, &Advice::Moves(single));
         let time = match automatic_count {
             0 => text.times,
@@ -132,10 +107,8 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, moves: &Moves, single_count: us
         for vm in &cluster.unit(step.unit).vms {
             if is_start(step.time) {
                 let [from, to] = [step.from, step.to].map(|host| cluster.host_name(host));
-                let instruction = format!(
-                    "Start {} on {to}, because {from} is off.",
-                    cluster.vm_name(*vm)
-                );
+                let instruction =
+                    format!("Start {} on {to}, because {from} is off.", cluster.vm_name(*vm));
                 tasks.push(Task::Start(VmName::new(plan, cluster, *vm), instruction));
                 continue;
             }
@@ -143,11 +116,7 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, moves: &Moves, single_count: us
             tasks.push(if position >= moves.steps.len() {
                 Task::stuck(&vm_move.step)
             } else if position >= single_count {
-                Task::Move(ScriptedMove {
-                    is_automatic: true,
-                    failback: None,
-                    ..vm_move
-                })
+                Task::Move(ScriptedMove { is_automatic: true, failback: None, ..vm_move })
             } else if plan.platform.is_windows()
                 && !plan.vms[cluster.vms[*vm].group].highly_available
             {

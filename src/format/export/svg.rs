@@ -45,10 +45,7 @@ impl PlotArea {
         let label_lengths = drawing.rows.iter().map(|row| row.name.chars().count());
         let label_width = label_lengths.max().unwrap_or(0) as f64 * CHAR_WIDTH;
         let left = MARGIN + label_width.clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH) + TEXT_GAP;
-        PlotArea {
-            left,
-            width: WIDTH - VALUE_WIDTH - left,
-        }
+        PlotArea { left, width: WIDTH - VALUE_WIDTH - left }
     }
 
     /// Converts a position on the chart's axis to a pixel coordinate.
@@ -62,17 +59,12 @@ pub(crate) fn svg(drawing: &Drawing, subject: &str) -> String {
     let plot = PlotArea::for_drawing(drawing);
     let title = format!("{} – {subject}", drawing.title);
     let title_lines = wrap(&title, MAX_TITLE_LINE_CHARS);
-    let caption = wrap(
-        &drawing.caption,
-        ((WIDTH - 2.0 * MARGIN) / CHAR_WIDTH) as usize,
-    );
+    let caption = wrap(&drawing.caption, ((WIDTH - 2.0 * MARGIN) / CHAR_WIDTH) as usize);
     let legend = Legend::new(&drawing.legend, plot);
     let rows_top = MARGIN + LINE_HEIGHT * (title_lines.len() + caption.len()) as f64 + 24.0;
     let legend_top = rows_top + drawing.rows.iter().map(row_height).sum::<f64>() + 8.0;
-    let (width, total_height) = (
-        format_position(WIDTH),
-        format_position(legend_top + legend.height() + MARGIN),
-    );
+    let (width, total_height) =
+        (format_position(WIDTH), format_position(legend_top + legend.height() + MARGIN));
     let view_box = format!("0 0 {width} {total_height}");
     let mut out = Writer::default();
     let attributes = [
@@ -88,11 +80,7 @@ pub(crate) fn svg(drawing: &Drawing, subject: &str) -> String {
     out.element("title", &[], &sanitize(&title));
     out.element("desc", &[], &sanitize(&drawing.caption));
     write_hatch_patterns(&mut out);
-    let background = [
-        ("width", &*width),
-        ("height", &total_height),
-        ("fill", "#ffffff"),
-    ];
+    let background = [("width", &*width), ("height", &total_height), ("fill", "#ffffff")];
     out.element("rect", &background, "");
     let mut y = MARGIN;
     out.open("g", &[("font-size", "15"), ("font-weight", "600")]);
@@ -135,12 +123,8 @@ fn write_hatch_patterns(out: &mut Writer) {
             Tone::Kept => (MUTED_COLOR, "0.6"),
             _ => ("#ffffff", "0.35"),
         };
-        let attributes = [
-            ("d", lines),
-            ("fill", "none"),
-            ("stroke", stroke),
-            ("stroke-opacity", opacity),
-        ];
+        let attributes =
+            [("d", lines), ("fill", "none"), ("stroke", stroke), ("stroke-opacity", opacity)];
         out.element("path", &attributes, "");
         out.close("pattern");
     }
@@ -158,32 +142,19 @@ fn fill(tone: Tone) -> String {
 }
 
 fn row_height(row: &Row) -> f64 {
-    let note = if row.note.is_empty() {
-        0.0
-    } else {
-        NOTE_HEIGHT
-    };
+    let note = if row.note.is_empty() { 0.0 } else { NOTE_HEIGHT };
     row.height + note + ROW_GAP
 }
 
 /// Draws a row's label, value, note and marks, with its upper edge at `top`.
 fn draw_row(out: &mut Writer, row: &Row, plot: PlotArea, top: f64) {
     let (left, right) = (plot.left, plot.pixel_x(AXIS_LENGTH));
-    let name = truncate(
-        &row.name,
-        ((left - TEXT_GAP - MARGIN) / CHAR_WIDTH) as usize,
-    );
+    let name = truncate(&row.name, ((left - TEXT_GAP - MARGIN) / CHAR_WIDTH) as usize);
     // Centered in a bar or cell, and at the top of taller shapes.
     let baseline = top + row.height.min(20.0) / 2.0 + 4.0;
     draw_text(out, (left - TEXT_GAP, baseline), "end", TEXT_COLOR, &name);
     let value = truncate(&row.figure, MAX_VALUE_CHARS);
-    draw_text(
-        out,
-        (right + TEXT_GAP, baseline),
-        "start",
-        MUTED_COLOR,
-        &value,
-    );
+    draw_text(out, (right + TEXT_GAP, baseline), "start", MUTED_COLOR, &value);
     let note = truncate(&row.note, MAX_NOTE_CHARS);
     let note_baseline = top + row.height + NOTE_HEIGHT - 2.0;
     draw_text(out, (left, note_baseline), "start", MUTED_COLOR, &note);
@@ -198,12 +169,7 @@ fn draw_mark(out: &mut Writer, row: &Row, mark: &Mark, plot: PlotArea, top: f64)
     let (_, color) = mark.tone.style();
     let tooltip = row.tooltip(mark).unwrap_or_default();
     match &mark.shape {
-        Shape::Area {
-            x,
-            width,
-            y,
-            height,
-        } => {
+        Shape::Area { x, width, y, height } => {
             let size = (width.max(MIN_WIDTH) / AXIS_LENGTH * plot.width, *height);
             draw_rectangle(out, to_pixels(*x, *y), size, mark.tone, &tooltip);
         }
@@ -227,12 +193,7 @@ fn draw_mark(out: &mut Writer, row: &Row, mark: &Mark, plot: PlotArea, top: f64)
             ];
             draw_with_tooltip(out, "circle", &dot, &tooltip);
         }
-        Shape::Text {
-            x,
-            y,
-            aside: offset,
-            text,
-        } => {
+        Shape::Text { x, y, aside: offset, text } => {
             let (x, y) = to_pixels(*x, *y);
             draw_text(out, (x + offset, y), Shape::anchor(*offset), color, text);
         }
@@ -258,15 +219,11 @@ impl Legend<'_> {
             x += width;
             positioned
         });
-        Legend {
-            entries: entries.collect(),
-        }
+        Legend { entries: entries.collect() }
     }
 
     fn height(&self) -> f64 {
-        self.entries
-            .last()
-            .map_or(0.0, |(_, line, _)| (line + 1) as f64 * LINE_HEIGHT)
+        self.entries.last().map_or(0.0, |(_, line, _)| (line + 1) as f64 * LINE_HEIGHT)
     }
 
     fn draw(&self, out: &mut Writer, top: f64) {
@@ -313,12 +270,7 @@ fn draw_with_tooltip(
 fn draw_text(out: &mut Writer, (x, y): (f64, f64), anchor: &str, color: &str, text: &str) {
     if !text.is_empty() {
         let (x, y) = (format_position(x), format_position(y));
-        let attributes = [
-            ("x", &*x),
-            ("y", &y),
-            ("text-anchor", anchor),
-            ("fill", color),
-        ];
+        let attributes = [("x", &*x), ("y", &y), ("text-anchor", anchor), ("fill", color)];
         out.element("text", &attributes, &sanitize(text));
     }
 }
@@ -326,9 +278,7 @@ fn draw_text(out: &mut Writer, (x, y): (f64, f64), anchor: &str, color: &str, te
 /// Replaces control characters and others that XML forbids with U+FFFD.
 fn sanitize(text: &str) -> String {
     let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
-    text.chars()
-        .map(|c| if is_forbidden(c) { '\u{fffd}' } else { c })
-        .collect()
+    text.chars().map(|c| if is_forbidden(c) { '\u{fffd}' } else { c }).collect()
 }
 
 /// Wraps text at whitespace to lines of at most `max_chars` characters. Longer words are truncated.

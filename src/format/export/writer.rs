@@ -68,9 +68,6 @@ mod tests {
         let text = "<b>\"&\"</b>'";
         out.element("p", &[("title", text), ("class", "")], text);
         let escaped = "&lt;b&gt;&quot;&amp;&quot;&lt;/b&gt;'";
-        assert_eq!(
-            out.finish(),
-            format!("<p title=\"{escaped}\">{escaped}</p>")
-        );
+        assert_eq!(out.finish(), format!("<p title=\"{escaped}\">{escaped}</p>"));
     }
 }

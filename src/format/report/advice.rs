@@ -241,17 +241,10 @@ impl Advice {
         Advice {
             power_off,
             actions: actions.collect(),
-            hosts_to_buy: analysis
-                .hosts_to_buy()
-                .iter()
-                .map(HostsToBuy::new)
-                .collect(),
+            hosts_to_buy: analysis.hosts_to_buy().iter().map(HostsToBuy::new).collect(),
             frontier: analysis.frontier().map(Frontier::new),
             growth: analysis.growth().map(Growth::new),
-            answers: describe_all(analysis)
-                .into_iter()
-                .map(Answered::new)
-                .collect(),
+            answers: describe_all(analysis).into_iter().map(Answered::new).collect(),
         }
     }
 }
@@ -313,28 +306,19 @@ fn loses_quorum(bound: &Option<BracketEnd>) -> bool {
 fn hosts_by_domain(bound: &Option<BracketEnd>) -> Vec<HostsForDomain> {
     let domains = bound.as_ref().map_or(&[][..], |bound| &bound.tried.domains);
     let nonempty = domains.iter().filter(|(_, hosts)| *hosts > 0);
-    let entries = nonempty.map(|(name, hosts)| HostsForDomain {
-        fault_domain: name.clone(),
-        hosts: *hosts,
-    });
+    let entries =
+        nonempty.map(|(name, hosts)| HostsForDomain { fault_domain: name.clone(), hosts: *hosts });
     entries.collect()
 }
 
 fn vm_size(size: ProbeVm) -> VmSize {
-    VmSize {
-        memory_mib: Number::mib(size.memory),
-        vcpus: size.vcpus,
-    }
+    VmSize { memory_mib: Number::mib(size.memory), vcpus: size.vcpus }
 }
 
 impl HostsToBuy {
     /// The hosts to buy for a plan that has no host in service.
     pub(super) fn needed(analysis: &Analysis) -> Vec<HostsToBuy> {
-        analysis
-            .hosts_needed()
-            .iter()
-            .map(HostsToBuy::new)
-            .collect()
+        analysis.hosts_needed().iter().map(HostsToBuy::new).collect()
     }
 
     fn new(purchases: &advice::Purchases) -> HostsToBuy {
@@ -362,10 +346,7 @@ impl HostsToBuy {
             cheapest: purchases.cheapest.as_ref().map(CheapestHosts::new),
             other_classes: Number::count(purchases.other_classes as u64),
             smallest_host: purchases.smallest.as_ref().map(SmallestHost::new),
-            status: purchases
-                .outcome
-                .as_ref()
-                .map(|outcome| outcome.summary.status.key()),
+            status: purchases.outcome.as_ref().map(|outcome| outcome.summary.status.key()),
         }
     }
 }
@@ -426,10 +407,7 @@ impl Growth {
     fn new(growth: &advice::Growth) -> Growth {
         let month = |bound: &Option<BracketEnd>| {
             let month = bound_value(bound)?;
-            Some(Month {
-                month,
-                vms: Number::count(growth.vms_in(month)),
-            })
+            Some(Month { month, vms: Number::count(growth.vms_in(month)) })
         };
         Growth {
             failures: growth.failures,
@@ -442,10 +420,7 @@ impl Growth {
                 month: *month,
                 vms: Number::count(growth.vms_in(*month)),
             }),
-            status: growth
-                .verified
-                .as_ref()
-                .map(|(_, outcome)| outcome.summary.status.key()),
+            status: growth.verified.as_ref().map(|(_, outcome)| outcome.summary.status.key()),
         }
     }
 }

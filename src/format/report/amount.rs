@@ -41,10 +41,7 @@ pub(super) fn host_names(
     cluster: &Cluster,
     hosts: impl IntoIterator<Item = HostIndex>,
 ) -> Vec<String> {
-    hosts
-        .into_iter()
-        .map(|host| cluster.host_name(host))
-        .collect()
+    hosts.into_iter().map(|host| cluster.host_name(host)).collect()
 }
 
 /// The name of an anti-affinity group.

@@ -219,11 +219,7 @@ impl FailoverCapacity {
                 Reason::new(cluster, reason, &unplaced)
             }),
             tolerated: answers.tolerated(),
-            levels: answers
-                .levels
-                .iter()
-                .map(|level| Level::new(answers, level))
-                .collect(),
+            levels: answers.levels.iter().map(|level| Level::new(answers, level)).collect(),
             counted_otherwise: answers
                 .variants
                 .iter()
@@ -289,10 +285,7 @@ impl Level {
             survived: Number::count(level.survived),
             failed: Number::count(level.failed),
             breaks_anti_affinity: level.breaks_soft_exclusion,
-            worst: level
-                .worst
-                .as_ref()
-                .map(|set| FailingSet::new(answers, set)),
+            worst: level.worst.as_ref().map(|set| FailingSet::new(answers, set)),
         }
     }
 }
@@ -309,14 +302,8 @@ impl FailingSet {
             first_left_over: left_over.first().cloned(),
             left_over,
             left_over_memory_mib: Number::mib_of_kib(set.left_over_memory),
-            shortage: set
-                .shortage
-                .as_ref()
-                .map(|shortage| Shortage::new(cluster, shortage)),
-            reason: set
-                .reason
-                .as_ref()
-                .map(|reason| Reason::new(cluster, reason, &down)),
+            shortage: set.shortage.as_ref().map(|shortage| Shortage::new(cluster, shortage)),
+            reason: set.reason.as_ref().map(|reason| Reason::new(cluster, reason, &down)),
         }
     }
 }
@@ -326,10 +313,8 @@ impl AfterFailure {
     fn new(answers: &Answers, failed: &FailureUnit, effort: Effort) -> AfterFailure {
         let cluster = &answers.cluster;
         let name = |vm| cluster.vm_name(vm);
-        let vm_host = |(vm, host)| Home {
-            vm: cluster.vm_name(vm),
-            host: Some(cluster.host_name(host)),
-        };
+        let vm_host =
+            |(vm, host)| Home { vm: cluster.vm_name(vm), host: Some(cluster.host_name(host)) };
         let result = answers.tested_failures().evaluate_unit(failed, effort);
         let (outcome, verdict) = match result.blocker {
             Some(_) => (&result.expected, result.verdict),
@@ -337,11 +322,7 @@ impl AfterFailure {
         };
         let prediction = result.predicted;
         AfterFailure {
-            expected_down: result
-                .expected
-                .vms(VmOutcome::FindsNoRoom)
-                .map(name)
-                .collect(),
+            expected_down: result.expected.vms(VmOutcome::FindsNoRoom).map(name).collect(),
             predicted: predicted_hosts(cluster, prediction.as_ref()),
             predicted_by: prediction.map(|prediction| match prediction.kind {
                 PredictionKind::Simulated => "simulated",
@@ -383,10 +364,7 @@ pub(super) fn vm_hosts(cluster: &Cluster, placement: &Placement) -> Vec<Home> {
     let vms = (0..).map(VmIndex).zip(&cluster.vms);
     vms.filter_map(|(index, vm)| {
         let host = placement.host_of(vm.unit?);
-        Some(Home {
-            vm: cluster.vm_name(index),
-            host: host.map(|host| cluster.host_name(host)),
-        })
+        Some(Home { vm: cluster.vm_name(index), host: host.map(|host| cluster.host_name(host)) })
     })
     .collect()
 }

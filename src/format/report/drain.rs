@@ -50,10 +50,7 @@ pub fn estimate_each(plan: &Plan, answers: &Answers) -> Vec<(String, Drains)> {
     // The running VMs of each host, as `(group index, count)`.
     let mut running: Vec<Vec<(usize, u64)>> = vec![Vec::new(); cluster.hosts.len()];
     for vm in &cluster.vms {
-        let is_running = plan
-            .vms
-            .get(vm.group)
-            .is_some_and(|group| group.power == Power::Running);
+        let is_running = plan.vms.get(vm.group).is_some_and(|group| group.power == Power::Running);
         let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
         let Some(host) = host.filter(|_| is_running) else {
             continue;
@@ -139,13 +136,7 @@ pub fn estimate_quick(vms: &[(Option<Quick>, u64)], max_concurrent: u32) -> Drai
         match quick {
             Some(quick) => {
                 let transfer_seconds = quick.transfer().as_secs_f64();
-                totals.add(
-                    *count,
-                    quick.state,
-                    transfer_seconds,
-                    quick.fixed,
-                    quick.downtime(),
-                );
+                totals.add(*count, quick.state, transfer_seconds, quick.fixed, quick.downtime());
             }
             None => totals.drain.stay = totals.drain.stay.saturating_add(*count),
         }
@@ -185,9 +176,6 @@ impl DrainTotals {
     fn finish(self, concurrent: u64) -> Drain {
         let waves = self.drain.moved.div_ceil(concurrent.max(1));
         let fixed = waves as f64 * self.fixed.as_secs_f64();
-        Drain {
-            time: seconds(self.transfer_seconds + fixed),
-            ..self.drain
-        }
+        Drain { time: seconds(self.transfer_seconds + fixed), ..self.drain }
     }
 }

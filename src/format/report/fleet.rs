@@ -21,19 +21,13 @@ pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {
 /// The row for a plan. Fleets are large, so the longer search runs only if the quick one is undecided.
 pub fn row(name: &str, plan: &Plan) -> FleetCluster {
     let assess_with = |effort| {
-        let options = Options {
-            effort,
-            ..Options::default()
-        };
+        let options = Options { effort, ..Options::default() };
         let (plan, mut assessment) = assessment(plan, &options);
         if let Some(answers) = &mut assessment.answers {
             answers.refine_levels(settings::Effort::BRIEF);
         }
         let is_undecided = assessment.answers.as_ref().is_some_and(needs_longer_search);
-        (
-            FleetCluster::from_assessment(name, &plan, &assessment),
-            is_undecided,
-        )
+        (FleetCluster::from_assessment(name, &plan, &assessment), is_undecided)
     };
     match assess_with(Effort::Interactive) {
         (_, true) => assess_with(Effort::Thorough).0,

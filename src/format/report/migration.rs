@@ -127,10 +127,7 @@ impl Migration {
             live: drains.live.map(Evacuation::new),
             quick: Evacuation::new(drains.quick),
         });
-        Migration {
-            hosts: hosts.collect(),
-            ..Migration::from_times(plan, &answers.migration)
-        }
+        Migration { hosts: hosts.collect(), ..Migration::from_times(plan, &answers.migration) }
     }
 
     /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].

@@ -168,10 +168,7 @@ pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
 /// Builds a report from an existing assessment of `plan`.
 pub fn from_assessment(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
     let effort = options.effort.steps(plan);
-    from_analysis(
-        &Analysis::from_assessment(plan, assessment, effort),
-        options,
-    )
+    from_analysis(&Analysis::from_assessment(plan, assessment, effort), options)
 }
 
 /// The report of an analysis. `options` selects the sections; the analysis has its own effort.
@@ -185,11 +182,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         policy: Policy::new(plan, plan),
         network: Network::new(plan, plan),
         storage: Storage::new(plan, plan),
-        pools: plan
-            .pools
-            .iter()
-            .map(|pool| PoolSettings::new(pool, plan))
-            .collect(),
+        pools: plan.pools.iter().map(|pool| PoolSettings::new(pool, plan)).collect(),
         operations: Operations::new(plan, plan),
         hosts: HostMemory::from_plan(plan),
         problems: problems(&assessment.problems, Some(plan)),
@@ -235,18 +228,9 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
         advice: options.advice.then(|| Advice::new(analysis)),
         readiness: options.advice.then(|| Readiness::new(analysis)),
         rules: options.rules.then(|| Rules::new(analysis, answers)),
-        patch_night: options
-            .schedule
-            .then(|| PatchNight::new(analysis))
-            .flatten(),
-        outages: options
-            .outage
-            .then(|| Outages::new(plan, answers, analysis.timelines())),
-        year: options
-            .year
-            .then(|| analysis.year())
-            .flatten()
-            .map(Year::new),
+        patch_night: options.schedule.then(|| PatchNight::new(analysis)).flatten(),
+        outages: options.outage.then(|| Outages::new(plan, answers, analysis.timelines())),
+        year: options.year.then(|| analysis.year()).flatten().map(Year::new),
     })
 }
 

@@ -95,10 +95,7 @@ impl Moves {
         };
         match advice.clone() {
             Advice::Safe => empty,
-            Advice::NotKnown { .. } => Moves {
-                verdict: "unknownHosts",
-                ..empty
-            },
+            Advice::NotKnown { .. } => Moves { verdict: "unknownHosts", ..empty },
             Advice::Impossible(refutation) => Moves {
                 verdict: "impossible",
                 refutation: Some(Impossible::new(cluster, &refutation)),
@@ -164,13 +161,12 @@ impl MovesProof {
             Proof::Nothing => None,
             Proof::NotSafe => Some(MovesProof::NotSafe),
             Proof::Mending => Some(MovesProof::Mending),
-            Proof::Room { unit, places } => Some(MovesProof::Room {
-                vm: cluster.unit_name(unit),
-                places,
-            }),
-            Proof::Tried { placements } => Some(MovesProof::Tried {
-                placements: Number::count(placements),
-            }),
+            Proof::Room { unit, places } => {
+                Some(MovesProof::Room { vm: cluster.unit_name(unit), places })
+            }
+            Proof::Tried { placements } => {
+                Some(MovesProof::Tried { placements: Number::count(placements) })
+            }
         }
     }
 }
@@ -188,10 +184,8 @@ pub struct CheckedMoves {
 
 impl CheckedMoves {
     pub(super) fn new(analysis: &Analysis) -> Option<CheckedMoves> {
-        let mut result = CheckedMoves {
-            status: analysis.answers()?.summary().status.key(),
-            steps: Vec::new(),
-        };
+        let mut result =
+            CheckedMoves { status: analysis.answers()?.summary().status.key(), steps: Vec::new() };
         if let Ok(change) = analysis.placement_change(PlacementGoal::Fewest)?
             && let Some(route) = change.route()
         {

@@ -30,26 +30,17 @@ impl Number {
 
     /// Memory in KiB, shown in MiB.
     pub fn mib_of_kib(kib: i64) -> Number {
-        Number {
-            numerator: kib,
-            denominator: 1024,
-        }
+        Number { numerator: kib, denominator: 1024 }
     }
 
     /// A value given in thousandths, so that 1500 is serialized as 1.5.
     pub fn from_thousandths(thousandths: i64) -> Number {
-        Number {
-            numerator: thousandths,
-            denominator: 1000,
-        }
+        Number { numerator: thousandths, denominator: 1000 }
     }
 
     /// A signed integer.
     pub fn whole(value: i64) -> Number {
-        Number {
-            numerator: value,
-            denominator: 1,
-        }
+        Number { numerator: value, denominator: 1 }
     }
 
     /// A weight in a weighted-sum proof. It is serialized as `null` if it is too large.
@@ -86,10 +77,7 @@ impl Number {
     /// The value `numerator / denominator`. Both saturate at `i64::MAX`.
     pub(super) fn from_fraction(numerator: u64, denominator: u64) -> Number {
         let saturate = |amount| i64::try_from(amount).unwrap_or(i64::MAX);
-        Number {
-            numerator: saturate(numerator),
-            denominator: saturate(denominator),
-        }
+        Number { numerator: saturate(numerator), denominator: saturate(denominator) }
     }
 }
 

@@ -61,10 +61,7 @@ pub fn opened_clusters(imported: &ImportedClusters) -> OpenedClusters<impl Seria
             plan: plan.map(document::serializable),
         }
     });
-    OpenedClusters {
-        problems: problems(&imported.problems, None),
-        clusters: clusters.collect(),
-    }
+    OpenedClusters { problems: problems(&imported.problems, None), clusters: clusters.collect() }
 }
 
 /// Converts the result of an import to its JSON form, with the plan as a document.

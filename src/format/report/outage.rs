@@ -212,14 +212,8 @@ impl Outages {
         let cluster = &answers.cluster;
         let detection = Detection::from_plan(plan);
         let guest_failover = GuestFailover::from_plan(plan).total();
-        let host_timelines = || {
-            timelines
-                .iter()
-                .filter(|timeline| timeline.is_host_failure())
-        };
-        let domain_timelines = timelines
-            .iter()
-            .filter(|timeline| !timeline.is_host_failure());
+        let host_timelines = || timelines.iter().filter(|timeline| timeline.is_host_failure());
+        let domain_timelines = timelines.iter().filter(|timeline| !timeline.is_host_failure());
         let worst = outage::worst(host_timelines());
         Outages {
             detection: DetectionTimes {
@@ -274,12 +268,7 @@ impl Restarts {
             shed: timeline.shed.all().map(|vm| cluster.vm_name(vm)).collect(),
             not_restarted: vm_names(&timeline.not_restarted),
             predicted: predicted_hosts(cluster, timeline.predicted.as_ref()),
-            never_starts: timeline
-                .restarts
-                .as_ref()
-                .err()
-                .copied()
-                .map(never_starts_key),
+            never_starts: timeline.restarts.as_ref().err().copied().map(never_starts_key),
         }
     }
 }
@@ -329,10 +318,7 @@ impl Year {
 fn year_by_method((method, result): &(Method, Result<MethodYear, NoEstimate>)) -> YearByMethod {
     let year = result.as_ref().ok();
     let range = year.map(MethodYear::downtime);
-    let [low, likely] = [
-        range.map(|range| range.low),
-        range.map(|range| range.likely),
-    ];
+    let [low, likely] = [range.map(|range| range.low), range.map(|range| range.likely)];
     let high = range.and_then(|range| range.high);
     let availability_percent = |downtime: Option<Duration>| {
         downtime.map(|downtime| 100.0 * availability::availability(downtime))

@@ -85,10 +85,7 @@ pub enum StallCause {
     /// Link speed, links, share or MTU leave no goodput.
     NoGoodput,
     /// The guest changes memory at least as fast as the last round could send it.
-    ChangesFasterThanSent {
-        changed_mib: Number,
-        permitted_mib: Number,
-    },
+    ChangesFasterThanSent { changed_mib: Number, permitted_mib: Number },
     /// The number of rounds after which too much memory still remains.
     TooSlow { rounds: u32, rest_mib: Number },
 }
@@ -168,10 +165,9 @@ impl StallCause {
                     permitted_mib: Number::mib(permitted),
                 }
             }
-            StallReason::TooSlow { rounds, rest } => StallCause::TooSlow {
-                rounds,
-                rest_mib: Number::mib(rest),
-            },
+            StallReason::TooSlow { rounds, rest } => {
+                StallCause::TooSlow { rounds, rest_mib: Number::mib(rest) }
+            }
         }
     }
 }

@@ -34,22 +34,14 @@ pub fn migration_times(plan: &Plan, options: &Options) -> Part<Migration> {
     let (plan, assessment) = super::assessment(plan, options);
     Part {
         problems: problems(&assessment.problems, Some(&plan)),
-        answer: assessment
-            .answers
-            .map(|answers| Migration::from_answers(&plan, &answers)),
+        answer: assessment.answers.map(|answers| Migration::from_answers(&plan, &answers)),
     }
 }
 
 /// The proposed placement.
 pub fn placement(plan: &Plan, options: &Options) -> Part<Placement> {
     // Uses the full assessment, because a tested placement that survives also proves that one is possible.
-    let options = Options {
-        advice: false,
-        ..*options
-    };
+    let options = Options { advice: false, ..*options };
     let report = super::assess(plan, &options);
-    Part {
-        problems: report.problems,
-        answer: report.answers.map(|answers| answers.placement),
-    }
+    Part { problems: report.problems, answer: report.answers.map(|answers| answers.placement) }
 }

@@ -132,22 +132,15 @@ impl Headroom {
     ) -> Headroom {
         let probe = probe_vm(plan, policy);
         Headroom {
-            vm: VmSize {
-                memory_mib: Number::mib(probe.memory),
-                vcpus: probe.vcpus,
-            },
+            vm: VmSize { memory_mib: Number::mib(probe.memory), vcpus: probe.vcpus },
             at_least: headroom.at_least,
             at_most: headroom.at_most,
             all_present_fit: headroom.base_fits,
             with_restart_check: None,
-            reason: headroom
-                .limit
-                .as_ref()
-                .map(|refutation| Impossible::new(cluster, refutation)),
-            platform_limit: headroom.platform_limit.map(|limit| PlatformLimit {
-                kind: limit.key(),
-                text: limit.phrase(),
-            }),
+            reason: headroom.limit.as_ref().map(|refutation| Impossible::new(cluster, refutation)),
+            platform_limit: headroom
+                .platform_limit
+                .map(|limit| PlatformLimit { kind: limit.key(), text: limit.phrase() }),
         }
     }
 }

@@ -9,9 +9,7 @@ use serde_json::ser::{Formatter, PrettyFormatter, Serializer};
 pub(super) fn to_string(value: &impl Serialize) -> String {
     let mut serializer =
         Serializer::with_formatter(Vec::new(), JavaScriptFormatter(PrettyFormatter::new()));
-    let bytes = value
-        .serialize(&mut serializer)
-        .map(|()| serializer.into_inner());
+    let bytes = value.serialize(&mut serializer).map(|()| serializer.into_inner());
     String::from_utf8(bytes.unwrap_or_default()).unwrap_or_default() + "\n"
 }
 

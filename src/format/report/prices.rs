@@ -47,16 +47,9 @@ pub enum PriceRow {
     /// The capacity in a dimension.
     Room { room: Amount, multiplier: String },
     /// How many large units fit.
-    Count {
-        room: Amount,
-        q: i64,
-        multiplier: String,
-    },
+    Count { room: Amount, q: i64, multiplier: String },
     /// Members of an anti-affinity group.
-    Exclusion {
-        anti_affinity: String,
-        multiplier: String,
-    },
+    Exclusion { anti_affinity: String, multiplier: String },
 }
 
 /// The weight, in points, of each kind of VM. Example VMs are taken from the `preferred` units if
@@ -94,18 +87,14 @@ pub(super) fn host_classes(cluster: &Cluster, proof: &PriceProof) -> Vec<PricedH
 
 fn price_row(cluster: &Cluster, class: &PricedClass, row: Row, multiplier: String) -> PriceRow {
     match row {
-        Row::Room(dimension) => PriceRow::Room {
-            room: Amount::new(dimension, class.room[dimension]),
-            multiplier,
-        },
-        Row::Count(dimension, q) => PriceRow::Count {
-            room: Amount::new(dimension, class.room[dimension]),
-            q,
-            multiplier,
-        },
-        Row::Exclusion(group) => PriceRow::Exclusion {
-            anti_affinity: group_name(cluster, group),
-            multiplier,
-        },
+        Row::Room(dimension) => {
+            PriceRow::Room { room: Amount::new(dimension, class.room[dimension]), multiplier }
+        }
+        Row::Count(dimension, q) => {
+            PriceRow::Count { room: Amount::new(dimension, class.room[dimension]), q, multiplier }
+        }
+        Row::Exclusion(group) => {
+            PriceRow::Exclusion { anti_affinity: group_name(cluster, group), multiplier }
+        }
     }
 }

@@ -34,38 +34,15 @@ pub enum ProblemPlace {
     /// The plan as a whole.
     Plan,
     /// A field of the plan.
-    Field {
-        field: &'static str,
-        label: &'static str,
-    },
+    Field { field: &'static str, label: &'static str },
     /// A host group.
-    Host {
-        index: usize,
-        name: Option<String>,
-        field: &'static str,
-        label: &'static str,
-    },
+    Host { index: usize, name: Option<String>, field: &'static str, label: &'static str },
     /// A VM group.
-    Vm {
-        index: usize,
-        name: Option<String>,
-        field: &'static str,
-        label: &'static str,
-    },
+    Vm { index: usize, name: Option<String>, field: &'static str, label: &'static str },
     /// An additional storage pool.
-    Pool {
-        index: usize,
-        name: Option<String>,
-        field: &'static str,
-        label: &'static str,
-    },
+    Pool { index: usize, name: Option<String>, field: &'static str, label: &'static str },
     /// A service.
-    Service {
-        index: usize,
-        name: Option<String>,
-        field: &'static str,
-        label: &'static str,
-    },
+    Service { index: usize, name: Option<String>, field: &'static str, label: &'static str },
     /// A row of an imported text, from 1.
     Row { row: usize },
     /// The text of a link or a file.
@@ -93,31 +70,22 @@ pub fn problems(problems: &[problem::Problem], plan: Option<&Plan>) -> Vec<Probl
 pub(super) fn place(place: &Place, plan: Option<&Plan>) -> ProblemPlace {
     match *place {
         Place::Plan => ProblemPlace::Plan,
-        Place::Field(field) => ProblemPlace::Field {
-            field,
-            label: label(field),
-        },
+        Place::Field(field) => ProblemPlace::Field { field, label: label(field) },
         Place::Host(index, field) => ProblemPlace::Host {
             index,
-            name: plan
-                .and_then(|plan| plan.hosts.get(index))
-                .map(|host| host.name.clone()),
+            name: plan.and_then(|plan| plan.hosts.get(index)).map(|host| host.name.clone()),
             field,
             label: label(field),
         },
         Place::Vm(index, field) => ProblemPlace::Vm {
             index,
-            name: plan
-                .and_then(|plan| plan.vms.get(index))
-                .map(|vm| vm.name.clone()),
+            name: plan.and_then(|plan| plan.vms.get(index)).map(|vm| vm.name.clone()),
             field,
             label: label(field),
         },
         Place::Pool(index, field) => ProblemPlace::Pool {
             index,
-            name: plan
-                .and_then(|plan| plan.pools.get(index))
-                .map(|pool| pool.name.clone()),
+            name: plan.and_then(|plan| plan.pools.get(index)).map(|pool| pool.name.clone()),
             field,
             label: label(field),
         },

@@ -49,22 +49,11 @@ pub struct Band {
 #[serde(tag = "kind")]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
 pub enum Help {
-    FasterLinks {
-        from_gigabits_per_second: Number,
-    },
-    LongerDowntime {
-        from_seconds: Number,
-    },
-    Compression {
-        from_ratio_percent: Number,
-    },
-    SlowerGuest {
-        to_percent: Number,
-    },
-    PostCopy {
-        downtime_seconds: Number,
-        at_risk_seconds: Number,
-    },
+    FasterLinks { from_gigabits_per_second: Number },
+    LongerDowntime { from_seconds: Number },
+    Compression { from_ratio_percent: Number },
+    SlowerGuest { to_percent: Number },
+    PostCopy { downtime_seconds: Number, at_risk_seconds: Number },
 }
 
 impl Bands {
@@ -78,10 +67,7 @@ impl Bands {
             live_downtime: live.map(|live| Band::from_range(live.downtime)),
             quick_downtime: band::quick(environment, group).map(Band::from_range),
             matters_most: band::most_influential_input(environment, group).map(UncertainInput::key),
-            helps: help::changes(environment, &vm)
-                .into_iter()
-                .map(Help::from_change)
-                .collect(),
+            helps: help::changes(environment, &vm).into_iter().map(Help::from_change).collect(),
         }
     }
 }
@@ -99,18 +85,16 @@ impl Band {
 impl Help {
     pub(crate) fn from_change(change: Change) -> Help {
         match change {
-            Change::FasterLinks(speed) => Help::FasterLinks {
-                from_gigabits_per_second: Number::gigabits(speed),
-            },
-            Change::LongerDowntime(limit) => Help::LongerDowntime {
-                from_seconds: Number::seconds(limit),
-            },
-            Change::Compression(ratio) => Help::Compression {
-                from_ratio_percent: Number::percent(ratio),
-            },
-            Change::SlowerGuest(share) => Help::SlowerGuest {
-                to_percent: Number::percent(share),
-            },
+            Change::FasterLinks(speed) => {
+                Help::FasterLinks { from_gigabits_per_second: Number::gigabits(speed) }
+            }
+            Change::LongerDowntime(limit) => {
+                Help::LongerDowntime { from_seconds: Number::seconds(limit) }
+            }
+            Change::Compression(ratio) => {
+                Help::Compression { from_ratio_percent: Number::percent(ratio) }
+            }
+            Change::SlowerGuest(share) => Help::SlowerGuest { to_percent: Number::percent(share) },
             Change::PostCopy { downtime, at_risk } => Help::PostCopy {
                 downtime_seconds: Number::seconds(downtime),
                 at_risk_seconds: Number::seconds(at_risk),

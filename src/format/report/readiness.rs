@@ -107,9 +107,7 @@ impl Readiness {
     pub(super) fn new(analysis: &Analysis) -> Readiness {
         let (plan, findings) = (analysis.plan(), analysis.readiness().iter().cloned());
         Readiness {
-            checks: findings
-                .map(|finding| CheckResult::new(plan, finding))
-                .collect(),
+            checks: findings.map(|finding| CheckResult::new(plan, finding)).collect(),
             services: plan
                 .services
                 .iter()
@@ -192,16 +190,9 @@ fn site_failure_fields(
         SiteFailureOutcome::GoesOn(time) => ("goesOn", Some(Band::from_range(time)), None),
         SiteFailureOutcome::Elsewhere(time) => ("elsewhere", Some(Band::from_range(time)), None),
         SiteFailureOutcome::Restarts(time) => ("restarts", Some(Band::from_range(time)), None),
-        SiteFailureOutcome::Replica {
-            lost: lost_time,
-            back: recovery_time,
-        } => {
+        SiteFailureOutcome::Replica { lost: lost_time, back: recovery_time } => {
             let lost_seconds = Some(Number::seconds(lost_time));
-            (
-                "replica",
-                Some(Band::from_range(recovery_time)),
-                lost_seconds,
-            )
+            ("replica", Some(Band::from_range(recovery_time)), lost_seconds)
         }
         SiteFailureOutcome::Down => ("down", None, None),
     }

@@ -112,27 +112,16 @@ impl Reason {
         match reason {
             bounds::Reason::FitsNowhere { kind, shortage } => Reason::FitsNowhere {
                 vm: example_vm(cluster, *kind, preferred),
-                shortage: shortage
-                    .as_ref()
-                    .map(|shortage| Shortage::new(cluster, shortage)),
+                shortage: shortage.as_ref().map(|shortage| Shortage::new(cluster, shortage)),
             },
-            bounds::Reason::Sum {
-                dimension,
-                needed,
-                room,
-                hosts,
-            } => Reason::Sum {
+            bounds::Reason::Sum { dimension, needed, room, hosts } => Reason::Sum {
                 needed: Amount::new(*dimension, *needed),
                 room: Amount::new(*dimension, *room),
                 hosts: hosts
                     .and_then(|set| cluster.allowed_sets.get(set))
                     .map(|set| host_names(cluster, set.iter())),
             },
-            bounds::Reason::Exclusion {
-                group,
-                members,
-                hosts,
-            } => Reason::Exclusion {
+            bounds::Reason::Exclusion { group, members, hosts } => Reason::Exclusion {
                 anti_affinity: group_name(cluster, *group),
                 members: *members,
                 possible_hosts: *hosts,
@@ -144,15 +133,15 @@ impl Reason {
                 sizes: prices::sizes(cluster, proof, preferred),
                 host_classes: prices::host_classes(cluster, proof),
             },
-            bounds::Reason::NoPlacement { steps } => Reason::NoPlacement {
-                steps: Number::count(*steps),
-            },
-            bounds::Reason::NoRestart { steps } => Reason::NoRestart {
-                steps: Number::count(*steps),
-            },
-            bounds::Reason::Exhausted { steps } => Reason::Exhausted {
-                steps: Number::count(*steps),
-            },
+            bounds::Reason::NoPlacement { steps } => {
+                Reason::NoPlacement { steps: Number::count(*steps) }
+            }
+            bounds::Reason::NoRestart { steps } => {
+                Reason::NoRestart { steps: Number::count(*steps) }
+            }
+            bounds::Reason::Exhausted { steps } => {
+                Reason::Exhausted { steps: Number::count(*steps) }
+            }
         }
     }
 }

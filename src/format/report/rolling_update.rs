@@ -236,11 +236,7 @@ impl PatchNight {
             longest_downtime_seconds: Number::seconds(ranges.longest().likely),
             longest_downtime_band: Band::from_range(ranges.longest()),
             away: vm_downtimes(cluster, ranges),
-            fall_back: ranges
-                .fall_back
-                .iter()
-                .map(|vm| cluster.vm_name(*vm))
-                .collect(),
+            fall_back: ranges.fall_back.iter().map(|vm| cluster.vm_name(*vm)).collect(),
             sent_mib: mib(schedule.bytes()),
             concurrency: Concurrency {
                 best: schedule.at_once,
@@ -270,18 +266,10 @@ impl PatchNight {
             hosts: schedule
                 .lanes
                 .iter()
-                .zip(time_ranges::drain_times(
-                    update,
-                    ranges,
-                    (drains, drain_ranges),
-                ))
+                .zip(time_ranges::drain_times(update, ranges, (drains, drain_ranges)))
                 .map(|(lane, emptying)| convert_lane(cluster, lane, emptying))
                 .collect(),
-            steps: schedule
-                .steps
-                .iter()
-                .map(|step| convert_step(cluster, step))
-                .collect(),
+            steps: schedule.steps.iter().map(|step| convert_step(cluster, step)).collect(),
             drains: drains
                 .iter()
                 .zip(drain_ranges)

@@ -62,10 +62,7 @@ pub struct FigureTable {
 impl Rules {
     /// Evaluates every vendor rule with its documented defaults.
     pub fn from_answers(plan: &Plan, answers: &Answers) -> Rules {
-        Rules::new(
-            &Analysis::from_answers(plan, answers, Effort::QUICK),
-            answers,
-        )
+        Rules::new(&Analysis::from_answers(plan, answers, Effort::QUICK), answers)
     }
 
     pub(super) fn new(analysis: &Analysis, answers: &Answers) -> Rules {

@@ -35,10 +35,7 @@ pub fn schema() -> Value {
 /// The published schema of the reports of several clusters. It contains that of a report, so that a
 /// validator needs only one file.
 pub fn clusters_schema() -> Value {
-    root_schema::<Clusters>(
-        "clusters",
-        "Headroom reports of several clusters, version 1",
-    )
+    root_schema::<Clusters>("clusters", "Headroom reports of several clusters, version 1")
 }
 
 fn root_schema<Root: JsonSchema>(name: &str, title: &str) -> Value {

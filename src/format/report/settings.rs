@@ -116,10 +116,7 @@ parts! {
 impl Platform {
     pub(super) fn from_plan(plan: &Plan) -> Platform {
         let facts = plan.platform_facts();
-        Platform {
-            key: facts.key,
-            name: facts.name,
-        }
+        Platform { key: facts.key, name: facts.name }
     }
 }
 
@@ -161,25 +158,20 @@ fn implied_default<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Se
         ("policy.scheduler", _) => {
             let effective = scheduler::effective(plan);
             match effective.scheduler.value() {
-                Value::Number(position) if !effective.is_stated => (
-                    Value::Number(position),
-                    "assumption: the platform's default scheduler",
-                ),
+                Value::Number(position) if !effective.is_stated => {
+                    (Value::Number(position), "assumption: the platform's default scheduler")
+                }
                 _ => return None,
             }
         }
-        ("policy.manager", Value::None) if plan.platform == PlatformId::KvmPacemaker => (
-            ClusterManager::Pacemaker.value(),
-            "assumption: Pacemaker manages the cluster",
-        ),
+        ("policy.manager", Value::None) if plan.platform == PlatformId::KvmPacemaker => {
+            (ClusterManager::Pacemaker.value(), "assumption: Pacemaker manages the cluster")
+        }
         ("policy.twoNode", Value::None) => (false.value(), "assumption: two_node is not set"),
         (_, Value::None | Value::Names([]) | Value::Ports([])) => (entered, "not specified"),
         _ => return None,
     };
-    let origin = Origin::Default {
-        source,
-        verified: false,
-    };
+    let origin = Origin::Default { source, verified: false };
     Some(Setting { value, origin })
 }
 
@@ -195,12 +187,7 @@ impl<T> EffectiveValue<T> {
                 (Decided::Default, Some(source), Some(verified))
             }
         };
-        EffectiveValue {
-            value: convert(setting.value),
-            origin,
-            source,
-            verified,
-        }
+        EffectiveValue { value: convert(setting.value), origin, source, verified }
     }
 }
 
@@ -245,10 +232,7 @@ fn schema<Owner: crate::settings::HasSettings>(
             (_, true) => generator.subschema_for::<EffectiveValue<Option<Number>>>(),
         };
         if !field.null.is_empty() {
-            value.insert(
-                "description".to_owned(),
-                format!("`None`: {}.", field.null).into(),
-            );
+            value.insert("description".to_owned(), format!("`None`: {}.", field.null).into());
         }
         names.push(json_key(field));
         properties.insert(json_key(field), value.to_value());

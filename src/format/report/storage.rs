@@ -52,9 +52,7 @@ impl Data {
             return Vec::new();
         };
         let pools = model.pools.iter();
-        pools
-            .map(|pool| Data::from_pool(answers, model, pool))
-            .collect()
+        pools.map(|pool| Data::from_pool(answers, model, pool)).collect()
     }
 
     fn from_pool(answers: &Answers, model: &storage::StorageModel, pool: &storage::Pool) -> Data {

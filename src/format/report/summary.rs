@@ -84,10 +84,8 @@ fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
 
 impl SummaryHeadroom {
     pub(super) fn new(analysis: &Analysis) -> SummaryHeadroom {
-        let (headroom, size) = (
-            analysis.headroom(),
-            probe(analysis.plan(), &analysis.assessment().policy),
-        );
+        let (headroom, size) =
+            (analysis.headroom(), probe(analysis.plan(), &analysis.assessment().policy));
         SummaryHeadroom {
             vms: headroom.map_or(0, |headroom| headroom.vms),
             memory_mib: Number::mib(size.memory),
@@ -96,9 +94,7 @@ impl SummaryHeadroom {
             disk_space_checked: analysis
                 .answers()
                 .is_some_and(|answers| answers.checks_disk_space()),
-            vms_when_settled: analysis
-                .pending_headroom()
-                .map(|pending| pending.headroom.vms),
+            vms_when_settled: analysis.pending_headroom().map(|pending| pending.headroom.vms),
             memory_full_percent: headroom
                 .and_then(|headroom| headroom.memory_percent)
                 .map(Number::count),
@@ -210,10 +206,6 @@ impl MemoryResults {
             MemoryBasis::Configured => (selected, other),
             MemoryBasis::Consumed => (other, selected),
         };
-        Some(MemoryResults {
-            basis: comparison.basis.word().key,
-            configured,
-            consumed,
-        })
+        Some(MemoryResults { basis: comparison.basis.word().key, configured, consumed })
     }
 }

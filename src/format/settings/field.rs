@@ -38,9 +38,7 @@ pub(super) fn input<'a, Owner: Clone + 'a>(
     owners: impl Iterator<Item = &'a Owner>,
     plan: &Plan,
 ) -> Input {
-    let values: Vec<FieldText> = owners
-        .map(|owner| FieldText::new(field, owner, plan))
-        .collect();
+    let values: Vec<FieldText> = owners.map(|owner| FieldText::new(field, owner, plan)).collect();
     let common_text = |select: fn(&FieldText) -> &str| {
         let first = values.first().map(select)?;
         let is_same = |value| select(value) == first;

@@ -130,9 +130,7 @@ pub fn submit_form(base: &Plan, values: &[(String, String)]) -> NextForm {
     let mut plan = base.clone();
     let groups = current_scope.map_or_else(Vec::new, |scope| scope.groups(base));
     let input_problems = apply_edits(&mut plan, &groups, &submitted);
-    let has_errors = input_problems
-        .iter()
-        .any(|problem| problem.severity == Severity::Error);
+    let has_errors = input_problems.iter().any(|problem| problem.severity == Severity::Error);
     let requested_scope = submitted(VMS).and_then(|key| Scope::from_key(&plan, key));
     // The scope stays the same until all values are valid, so that errors remain visible.
     let changes_scope =
@@ -231,12 +229,7 @@ fn apply_edits<'a>(
 /// Parses `text` into a field of `owner`. Returns the error if it is invalid.
 fn apply_value<Owner>(field: &Field<Owner>, owner: &mut Owner, text: &str) -> Option<InputProblem> {
     let cause = field.read(owner, text).err()?;
-    Some(InputProblem {
-        name: field.path,
-        text: text.to_owned(),
-        cause,
-        severity: Severity::Error,
-    })
+    Some(InputProblem { name: field.path, text: text.to_owned(), cause, severity: Severity::Error })
 }
 
 impl Input {
@@ -305,16 +298,9 @@ fn group_by_title(
 ) -> Vec<Fieldset> {
     let mut fieldsets: Vec<Fieldset> = Vec::new();
     for (title, input) in inputs {
-        match fieldsets
-            .last_mut()
-            .filter(|fieldset| fieldset.title == title)
-        {
+        match fieldsets.last_mut().filter(|fieldset| fieldset.title == title) {
             Some(fieldset) => fieldset.inputs.push(input),
-            None => fieldsets.push(Fieldset {
-                title,
-                inputs: vec![input],
-                is_about_vms,
-            }),
+            None => fieldsets.push(Fieldset { title, inputs: vec![input], is_about_vms }),
         }
     }
     fieldsets
@@ -330,9 +316,7 @@ impl Input {
     ) -> Input {
         self.problem = validation.cloned();
         let is_error = validation.is_some_and(|problem| problem.severity == Severity::Error);
-        let problem = input_problems
-            .iter()
-            .find(|problem| problem.name == self.name);
+        let problem = input_problems.iter().find(|problem| problem.name == self.name);
         match problem.map(|problem| (problem, problem.severity)) {
             Some((problem, Severity::Error)) => {
                 self.value.clone_from(&problem.text);
@@ -360,12 +344,8 @@ impl Input {
 impl Chooser {
     fn new(plan: &Plan, scope: Scope, filter: &str, note: &str) -> Chooser {
         let (options, omitted) = scope::options(plan, scope, filter);
-        let filter_hint = || {
-            format!(
-                "Enter part of a name to find {} more.",
-                count(omitted as u64)
-            )
-        };
+        let filter_hint =
+            || format!("Enter part of a name to find {} more.", count(omitted as u64));
         Chooser {
             options,
             chosen: scope.key(),

@@ -62,10 +62,7 @@ impl Scope {
             Scope::All => Some(format!("All {group_count}: {}", vms(vm_count))),
             Scope::Profile(profile) => {
                 let name = profile.word().label;
-                Some(format!(
-                    "Workload “{name}”, {group_count}: {}",
-                    vms(vm_count)
-                ))
+                Some(format!("Workload “{name}”, {group_count}: {}", vms(vm_count)))
             }
             Scope::Group(index) => {
                 let group = plan.vms.get(index)?;
@@ -109,10 +106,6 @@ pub(super) fn options(plan: &Plan, current: Scope, filter: &str) -> (Vec<(String
     {
         groups.insert(0, index);
     }
-    options.extend(
-        groups
-            .iter()
-            .filter_map(|index| Scope::Group(*index).option(plan)),
-    );
+    options.extend(groups.iter().filter_map(|index| Scope::Group(*index).option(plan)));
     (options, omitted)
 }

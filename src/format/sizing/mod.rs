@@ -21,11 +21,7 @@ pub const FORMAT: &str = "headroom-sizing";
 
 /// The hosts that a set of VMs needs.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "Sizing")
-)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Sizing"))]
 #[serde(rename_all = "camelCase")]
 pub struct Sizing<Document> {
     #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
@@ -47,11 +43,7 @@ pub struct Sizing<Document> {
 
 /// The result for one platform and host model. Without a design, `problem` explains why.
 #[derive(Debug, Clone, PartialEq, Serialize)]
-#[cfg_attr(
-    feature = "schema",
-    derive(schemars::JsonSchema),
-    schemars(rename = "SizingResult")
-)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "SizingResult"))]
 #[serde(rename_all = "camelCase")]
 pub struct SizingResult<Document> {
     pub platform: Platform,
@@ -108,20 +100,12 @@ fn resource_keys() -> Vec<Option<&'static str>> {
 /// Converts a sizing to its serializable form.
 pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
     let results = sizing.options.iter().map(|option| {
-        let sizing::SizingOption {
-            platform,
-            host,
-            design,
-            ..
-        } = option;
+        let sizing::SizingOption { platform, host, design, .. } = option;
         let problem = design.as_ref().err().map(std::slice::from_ref);
         let design = design.as_ref().ok();
         let plans = design.iter().flat_map(|design| &design.clusters);
         SizingResult {
-            platform: Platform {
-                key: platform.facts().key,
-                name: option.platform_facts().name,
-            },
+            platform: Platform { key: platform.facts().key, name: option.platform_facts().name },
             host_memory_mib: Number::mib(host.memory),
             host_cores: host.cores,
             hosts: design.map(|design| design.hosts() as u32),
@@ -132,9 +116,7 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             memory_utilization_percent: design.map(|design| Number::percent(design.utilization)),
             vcpus_per_core: design.map(|design| Number::ratio(design.vcpus_per_core)),
             licensed_cores: design.map(|design| Number::count(design.licensed_cores)),
-            scheduler: design
-                .and_then(|design| design.scheduler)
-                .map(|mode| mode.word().key),
+            scheduler: design.and_then(|design| design.scheduler).map(|mode| mode.word().key),
             needs_witness: design.is_some_and(|design| design.needs_witness),
             platform_version: option.version.map(|version| version.key()),
             host_clock_mhz: option.details.clock.map(|clock| Number::count(clock.mhz())),
@@ -143,16 +125,10 @@ pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
             summary: design.map(|design| parts::summary(&design.summary)),
             undecided: design.is_some_and(|design| design.is_undecided),
             bare_minimum_hosts: design.and_then(|design| Some(design.bare_minimum? as u32)),
-            cpu_load_percent: design
-                .and_then(|design| design.cpu_load)
-                .map(Number::percent),
+            cpu_load_percent: design.and_then(|design| design.cpu_load).map(Number::percent),
             storage: design.map(|design| parts::storage(&design.storage)),
             cost: design.and_then(|design| design.cost).map(Number::count),
-            needs: design
-                .iter()
-                .flat_map(|design| &design.needs)
-                .map(parts::need)
-                .collect(),
+            needs: design.iter().flat_map(|design| &design.needs).map(parts::need).collect(),
             breakdown: design
                 .iter()
                 .flat_map(|design| &design.breakdown)

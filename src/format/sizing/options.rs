@@ -113,9 +113,7 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     let options: SizingOptions =
         serde_json::from_str(json).map_err(|error| invalid_options(&error.to_string()))?;
     if options.growth_percent.is_some() != options.years.is_some() {
-        return Err(invalid_options(
-            "growthPercent and years are required together",
-        ));
+        return Err(invalid_options("growthPercent and years are required together"));
     }
     let mut request = Request::default();
     for host in &options.hosts {
@@ -134,11 +132,8 @@ pub fn request(json: &str) -> Result<Request, Problem> {
         request.add_platform(key);
     }
     if let Some(input) = options.totals {
-        let mut totals = Totals::new(
-            input.vms,
-            input.vcpus,
-            Memory::from_mib(input.memory_mib.into()),
-        );
+        let mut totals =
+            Totals::new(input.vms, input.vcpus, Memory::from_mib(input.memory_mib.into()));
         totals.storage = disk_space("diskGigabytes", input.disk_gigabytes)?;
         totals.cpu_load = input.cpu_load_mhz.map(|mhz| Megahertz::new(mhz.into()));
         request.totals = Some(totals);
@@ -159,17 +154,13 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     request.memory_target = percent("memoryTargetPercent", options.memory_target_percent)?;
     request.cpu_target = percent("cpuTargetPercent", options.cpu_target_percent)?;
     request.storage_target = percent("storageTargetPercent", options.storage_target_percent)?;
-    request.host_reserve = options
-        .host_reserve_mib
-        .map(|mib| Memory::from_mib(mib.into()));
+    request.host_reserve = options.host_reserve_mib.map(|mib| Memory::from_mib(mib.into()));
     request.vcpus_per_core =
         scaled("vcpusPerCore", options.vcpus_per_core, 1e3)?.map(CpuRatio::from_thousandths);
     (request.reserved_cores, request.min_hosts) = (options.reserved_cores, options.min_hosts);
     (request.core_price, request.license_years) = (options.core_price, options.license_years);
     for entry in options.core_prices {
-        request
-            .core_prices
-            .push((parse_platform(&entry.platform)?, entry.price));
+        request.core_prices.push((parse_platform(&entry.platform)?, entry.price));
     }
     Ok(request)
 }
@@ -189,10 +180,7 @@ fn parse_platform(key: &str) -> Result<PlatformId, Problem> {
 }
 
 fn protection_keys() -> Vec<&'static str> {
-    Protection::ALL
-        .iter()
-        .map(|protection| protection.word().key)
-        .collect()
+    Protection::ALL.iter().map(|protection| protection.word().key).collect()
 }
 
 /// Checks that an optional value is one of `keys`. `field` names it in the error.
@@ -211,9 +199,7 @@ fn parse_keyword(
 /// Multiplies an optional value by `scale` and rounds it. Fails unless the value is positive.
 fn scaled(field: &str, value: Option<f64>, scale: f64) -> Result<Option<u64>, Problem> {
     if value.is_some_and(|value| value <= 0.0) {
-        return Err(invalid_options(&format!(
-            "{field} must be greater than zero"
-        )));
+        return Err(invalid_options(&format!("{field} must be greater than zero")));
     }
     Ok(value.map(|value| (value * scale).round() as u64))
 }

@@ -27,10 +27,8 @@ pub(super) fn answers(
     failover_capacity(outline, answers, verdict);
 
     outline.heading("Headroom");
-    let (text, probe) = (
-        headroom_answer(analysis),
-        report::probe(plan, &analysis.assessment().policy),
-    );
+    let (text, probe) =
+        (headroom_answer(analysis), report::probe(plan, &analysis.assessment().policy));
     let sentences = [
         Some(text.sentence),
         text.limit,
@@ -60,11 +58,7 @@ fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &Verdict
     let is_trivial = |failures: u32| {
         failures > answers.target() && failures as usize >= cluster.failure_units.len()
     };
-    for level in answers
-        .levels
-        .iter()
-        .filter(|level| !is_trivial(level.failures))
-    {
+    for level in answers.levels.iter().filter(|level| !is_trivial(level.failures)) {
         let sentence = levels::sentence(answers, level);
         outline.paragraphs(1, [format!("k = {}: {sentence}", level.failures)]);
         let Some(worst) = &level.worst else { continue };
@@ -80,10 +74,8 @@ fn failover_capacity(outline: &mut Outline, answers: &Answers, verdict: &Verdict
 
 fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     outline.heading("Placement");
-    outline.paragraphs(
-        1,
-        ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()),
-    );
+    outline
+        .paragraphs(1, ProposalText::new(analysis, PlacementGoal::Fewest).map(|text| text.text()));
     if answers.refuted().is_some() {
         outline.paragraphs(1, [crate::report::placement::placement(answers).sentence]);
     }
@@ -93,18 +85,9 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
         Some(Err(Unchanged::NotNeeded)) => Some(("Current placement", answers)),
         _ => None,
     };
-    if let Some((
-        caption,
-        Answers {
-            cluster, placement, ..
-        },
-    )) = shown
-    {
+    if let Some((caption, Answers { cluster, placement, .. })) = shown {
         let rows = cluster.unit_indices().filter_map(|unit| {
-            Some(vec![
-                cluster.unit_name(unit),
-                cluster.host_name(placement.host_of(unit)?),
-            ])
+            Some(vec![cluster.unit_name(unit), cluster.host_name(placement.host_of(unit)?)])
         });
         outline.table(1, &Table::new(caption, ["VM", "Host"], rows));
     }

@@ -39,10 +39,8 @@ pub(super) fn add(
     outline.blank();
     outline.labeled("Next step:".into(), step);
     if answers.fits_only_by_consumed_memory() {
-        outline.paragraphs(
-            0,
-            ["To assess this cluster by consumed memory, add --memory consumed."],
-        );
+        outline
+            .paragraphs(0, ["To assess this cluster by consumed memory, add --memory consumed."]);
     }
 }
 
@@ -92,16 +90,11 @@ fn remedy(answers: &Answers, check: &Check) -> &'static str {
 }
 
 fn is_fixed_by_moves(analysis: &Analysis) -> bool {
-    let change = analysis
-        .placement_change(PlacementGoal::Fewest)
-        .and_then(Result::ok);
+    let change = analysis.placement_change(PlacementGoal::Fewest).and_then(Result::ok);
     change.is_some_and(|change| change.route().is_some() && change.answers().placement_passes())
 }
 
 fn has_failed_witness(plan: &Plan) -> bool {
     plan.policy.witness == Some(Witness::None)
-        && plan
-            .import_notes
-            .iter()
-            .any(ImportNote::is_about_failed_witness)
+        && plan.import_notes.iter().any(ImportNote::is_about_failed_witness)
 }

@@ -50,10 +50,7 @@ pub enum Item {
 impl Outline {
     /// An empty outline. Without `details`, it omits detail blocks and cuts long tables.
     pub fn new(details: bool) -> Outline {
-        Outline {
-            has_details: details,
-            ..Outline::default()
-        }
+        Outline { has_details: details, ..Outline::default() }
     }
 
     /// The parts, in order.
@@ -93,11 +90,7 @@ impl Outline {
     pub fn paragraphs(&mut self, depth: usize, texts: impl IntoIterator<Item: AsRef<str>>) {
         let texts = texts.into_iter().map(|text| printable(text.as_ref()));
         let texts = texts.filter(|text| !text.is_empty());
-        self.items.extend(texts.map(|text| Item::Paragraph {
-            depth,
-            label: None,
-            text,
-        }));
+        self.items.extend(texts.map(|text| Item::Paragraph { depth, label: None, text }));
     }
 
     /// Adds a paragraph that starts with an emphasized label.
@@ -201,11 +194,7 @@ impl Outline {
     /// The number of entries to show out of `total`. A list that exceeds `limit` by only one or two
     /// is shown in full.
     pub(super) fn visible_count(&self, total: usize, limit: usize) -> usize {
-        if self.has_details || total <= limit + 2 {
-            total
-        } else {
-            limit
-        }
+        if self.has_details || total <= limit + 2 { total } else { limit }
     }
 
     /// Adds the number of omitted entries, if there are any.
@@ -217,11 +206,8 @@ impl Outline {
         plural: &str,
     ) {
         if omitted > 0 {
-            let omitted = counted(
-                omitted as u64,
-                &format!("more {singular}"),
-                &format!("more {plural}"),
-            );
+            let omitted =
+                counted(omitted as u64, &format!("more {singular}"), &format!("more {plural}"));
             self.paragraphs(depth, [format!("… and {omitted}")]);
             self.mark_shortened();
         }
@@ -241,9 +227,5 @@ impl Outline {
 }
 
 fn printable_cell(cell: &Cell) -> Cell {
-    Cell {
-        text: printable(&cell.text),
-        between: printable(&cell.between),
-        tone: cell.tone,
-    }
+    Cell { text: printable(&cell.text), between: printable(&cell.between), tone: cell.tone }
 }

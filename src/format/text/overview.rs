@@ -69,10 +69,7 @@ pub(super) fn answers(outline: &mut Outline, analysis: &Analysis, answers: &Answ
             "Headroom",
             Vec::from_iter([headroom.sentence].into_iter().chain(headroom.limit)).join(" "),
         ),
-        (
-            "Placement",
-            placement.map(|text| text.text()).unwrap_or_default(),
-        ),
+        ("Placement", placement.map(|text| text.text()).unwrap_or_default()),
         ("Migration", migration::takeaway(plan, &answers.migration)),
     ];
     outline.blank();
@@ -102,14 +99,7 @@ pub(super) fn host_load(outline: &mut Outline, analysis: &Analysis, answers: &An
         return;
     }
     let (plan, policy) = (analysis.plan(), &analysis.assessment().policy);
-    let mut bars = hosts(
-        plan,
-        policy,
-        answers,
-        answers.assumed_placement(),
-        Some(outcome),
-    )
-    .bars;
+    let mut bars = hosts(plan, policy, answers, answers.assumed_placement(), Some(outcome)).bars;
     bars.retain(|bar| bar.state == BarState::Serving);
     if bars.is_empty() {
         return;
@@ -132,11 +122,7 @@ pub(super) fn host_load(outline: &mut Outline, analysis: &Analysis, answers: &An
         None => ", with one possible choice of hosts",
     };
     if bars.len() < host_count {
-        caption += &format!(
-            " (fullest {} of {} hosts)",
-            bars.len(),
-            count(host_count as u64)
-        );
+        caption += &format!(" (fullest {} of {} hosts)", bars.len(), count(host_count as u64));
     }
     let row = |bar: &HostBar| {
         let (used, capacity) = (significant(bar.used.gib()), significant(bar.room.gib()));

@@ -32,9 +32,7 @@ fn write_table(
 ) -> fmt::Result {
     /// A longer cell shifts the rest of its own row instead of widening all rows.
     const MAX_WIDTH: usize = 60;
-    let body = rows
-        .iter()
-        .map(|row| row.iter().map(Cell::full_text).collect());
+    let body = rows.iter().map(|row| row.iter().map(Cell::full_text).collect());
     let header_row = (!headers.is_empty()).then(|| headers.to_vec());
     let rows: Vec<Vec<String>> = header_row.into_iter().chain(body).collect();
     let width = |column: usize| {

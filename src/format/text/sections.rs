@@ -42,29 +42,17 @@ pub(super) fn selected(
         );
     }
     if options.outage {
-        section(
-            &mut outline,
-            "Outage after a host failure",
-            operations::describe_outage(analysis),
-        );
+        section(&mut outline, "Outage after a host failure", operations::describe_outage(analysis));
     }
     if options.year {
-        section(
-            &mut outline,
-            "Yearly downtime",
-            operations::describe_year(analysis),
-        );
+        section(&mut outline, "Yearly downtime", operations::describe_year(analysis));
     }
     outline
 }
 
 /// Adds the comparison of the plan on every platform.
 pub(super) fn platforms(outline: &mut Outline, analysis: &Analysis) {
-    section(
-        outline,
-        "Other platforms",
-        advice::describe(analysis, "platforms"),
-    );
+    section(outline, "Other platforms", advice::describe(analysis, "platforms"));
 }
 
 fn section(outline: &mut Outline, title: &str, text: Option<TextSection>) {
@@ -85,16 +73,8 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
 
     let headroom = report::headroom_answer(analysis);
     section(outline, "Next steps", advice::describe(analysis, "next"));
-    section(
-        outline,
-        "Headroom",
-        Some(TextSection::new(headroom.sentence, headroom.limit)),
-    );
-    section(
-        outline,
-        "Capacity forecast",
-        advice::describe_runway(analysis),
-    );
+    section(outline, "Headroom", Some(TextSection::new(headroom.sentence, headroom.limit)));
+    section(outline, "Capacity forecast", advice::describe_runway(analysis));
     outline.mark_shortened();
 }
 
@@ -114,15 +94,9 @@ fn restarts(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let failures = answers.failures();
     let evaluator = failures.evaluator(analysis.effort());
     let evaluate = |unit| evaluator(&unit);
-    let mut outcomes: Vec<_> = answers
-        .cluster
-        .single_failures()
-        .map(evaluate)
-        .enumerate()
-        .collect();
-    sort_by_key(&mut outcomes, |(position, result)| {
-        (std::cmp::Reverse(result.rank), *position)
-    });
+    let mut outcomes: Vec<_> =
+        answers.cluster.single_failures().map(evaluate).enumerate().collect();
+    sort_by_key(&mut outcomes, |(position, result)| (std::cmp::Reverse(result.rank), *position));
     outline.heading("Restarts");
     let visible = outline.visible_count(outcomes.len(), MAX_ROWS);
     for (_, outcome) in &outcomes[..visible] {
@@ -139,25 +113,12 @@ fn restarts_after(outline: &mut Outline, answers: &Answers, result: &FailureResu
     outline.paragraphs(1, [text.sentence]);
     outline.paragraphs(2, text.why.into_iter().chain(text.room_made));
     outline.paragraphs(2, text.not_restarted);
-    let describe_restart = |(vm, host)| {
-        format!(
-            "{} on {}",
-            named(&cluster.vm_name(vm)),
-            cluster.host_name(host)
-        )
-    };
+    let describe_restart =
+        |(vm, host)| format!("{} on {}", named(&cluster.vm_name(vm)), cluster.host_name(host));
     let restarts: Vec<String> = result.expected.restarted().map(describe_restart).collect();
-    let limit = if outline.has_details() {
-        usize::MAX
-    } else {
-        MAX_ROWS
-    };
+    let limit = if outline.has_details() { usize::MAX } else { MAX_ROWS };
     if !restarts.is_empty() {
-        let label = if result.follows_scheduler {
-            "Restarts"
-        } else {
-            "Restart plan"
-        };
+        let label = if result.follows_scheduler { "Restarts" } else { "Restart plan" };
         outline.paragraphs(2, [format!("{label}: {}.", list(&restarts, limit))]);
     }
     if restarts.len() > limit {

@@ -44,32 +44,18 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
     let position = random.below(site.hosts.len() as u64) as usize;
     let host = site.hosts[position].name.clone();
     match random.below(7) {
-        0 => Change::RemoveVm {
-            vm: site.vms.remove(0).name,
-        },
+        0 => Change::RemoveVm { vm: site.vms.remove(0).name },
         1 => {
             site.vms[1].gib = 48;
-            Change::ResizeVm {
-                vm: site.vms[1].name.clone(),
-                memory_mib: 48 << 10,
-                vcpus: 2,
-            }
+            Change::ResizeVm { vm: site.vms[1].name.clone(), memory_mib: 48 << 10, vcpus: 2 }
         }
         2 => {
             site.add_vm("new-vm1", 16, "");
-            Change::AddVms {
-                count: 1,
-                memory_mib: 16 << 10,
-                vcpus: 2,
-            }
+            Change::AddVms { count: 1, memory_mib: 16 << 10, vcpus: 2 }
         }
         3 => {
             site.hosts[position].gib = 192;
-            Change::ResizeHost {
-                host,
-                memory_mib: 192 << 10,
-                cores: 32,
-            }
+            Change::ResizeHost { host, memory_mib: 192 << 10, cores: 32 }
         }
         4 => {
             let has_rare = site.hosts.iter().all(|host| host.has_rare);
@@ -79,11 +65,7 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
                 has_rare,
                 ..Host::default()
             });
-            Change::AddHosts {
-                count: 1,
-                memory_mib: 128 << 10,
-                cores: 32,
-            }
+            Change::AddHosts { count: 1, memory_mib: 128 << 10, cores: 32 }
         }
         5 => {
             site.hosts[position].is_drained = true;
@@ -98,12 +80,7 @@ fn change(site: &mut Site, random: &mut Random) -> Change {
 
 fn follow_steps(site: &mut Site, result: &WhatIf) {
     for vm in &mut site.vms {
-        let moved = result
-            .plan
-            .vms
-            .iter()
-            .find(|moved| moved.name == vm.name)
-            .unwrap();
+        let moved = result.plan.vms.iter().find(|moved| moved.name == vm.name).unwrap();
         vm.host.clone_from(&moved.current_hosts[0]);
     }
 }

@@ -21,24 +21,13 @@ fn try_change(plan: &Plan, change: Change) -> WhatIf {
 }
 
 fn add_vms(plan: &Plan, count: u32) -> WhatIf {
-    try_change(
-        plan,
-        Change::AddVms {
-            count,
-            memory_mib: 8192,
-            vcpus: 2,
-        },
-    )
+    try_change(plan, Change::AddVms { count, memory_mib: 8192, vcpus: 2 })
 }
 
 fn fixes(plan: &Plan) -> Vec<String> {
     let advice = recommend_actions(plan, Effort::THOROUGH).unwrap();
     assert!(advice.actions[0].then.summary.status.recovers());
-    advice
-        .actions
-        .iter()
-        .map(|action| action_sentences(action).join(" "))
-        .collect()
+    advice.actions.iter().map(|action| action_sentences(action).join(" ")).collect()
 }
 
 fn headroom(plan: &Plan) -> String {
@@ -55,11 +44,7 @@ fn separate(plan: &mut Plan, vms: usize) {
 #[test]
 fn free_space_limits_the_headroom_and_new_vms() {
     for collector in [HyperV, PowerCli, Govc, Proxmox, Xapi] {
-        let mut plan = Site {
-            max_disks: 9,
-            ..Site::new(3, 6)
-        }
-        .collect(collector);
+        let mut plan = Site { max_disks: 9, ..Site::new(3, 6) }.collect(collector);
         assert_eq!(
             headroom(&plan),
             "3 more VMs of 8 GiB and 2 vCPUs can be added with no other change."
@@ -77,38 +62,19 @@ fn the_first_fix_names_the_missing_object() {
         (PowerCli, CheckKind::Rules, "Add port group rare to h3."),
         (HyperV, CheckKind::Rules, "Add virtual switch rare to h3."),
         (Govc, CheckKind::Storage, "Attach datastore rare to h3."),
-        (
-            Xapi,
-            CheckKind::Storage,
-            "Attach storage repository rare to h3.",
-        ),
+        (Xapi, CheckKind::Storage, "Attach storage repository rare to h3."),
     ] {
         let mut site = Site::new(3, 6);
         for (host, vm) in site.hosts.iter_mut().zip(&mut site.vms).take(2) {
             host.has_rare = true;
-            *(if kind == CheckKind::Rules {
-                &mut vm.network
-            } else {
-                &mut vm.datastore
-            }) = "rare";
+            *(if kind == CheckKind::Rules { &mut vm.network } else { &mut vm.datastore }) = "rare";
         }
         let mut plan = site.collect(collector);
         separate(&mut plan, 2);
-        assert!(
-            reassess(&plan)
-                .check(kind)
-                .unwrap()
-                .reason()
-                .contains("rare, which h3 lacks")
-        );
+        assert!(reassess(&plan).check(kind).unwrap().reason().contains("rare, which h3 lacks"));
         let fixes = fixes(&plan);
         assert_eq!(fixes[0], fix);
-        assert!(
-            fixes[1..]
-                .iter()
-                .all(|fix| fix.contains("removes redundancy")),
-            "{fixes:?}"
-        );
+        assert!(fixes[1..].iter().all(|fix| fix.contains("removes redundancy")), "{fixes:?}");
         assert!(!document::encode(&link::anonymized(&plan)).contains("rare"));
     }
 }
@@ -121,14 +87,8 @@ fn one_local_image_delays_the_headroom_until_it_is_ejected() {
         site.vms[1].has_local_image = true;
         let plan = site.collect(collector);
         assert_eq!(reassess(&plan).status, SummaryStatus::Unconfirmed);
-        assert_eq!(
-            headroom(&plan),
-            format!("Once the findings about app2 are settled: {settled}")
-        );
-        assert_eq!(
-            fixes(&plan)[0],
-            format!("Eject the ISO image on {storage} from app2.")
-        );
+        assert_eq!(headroom(&plan), format!("Once the findings about app2 are settled: {settled}"));
+        assert_eq!(fixes(&plan)[0], format!("Eject the ISO image on {storage} from app2."));
     }
 }
 
@@ -138,59 +98,31 @@ fn a_rule_with_one_vm_per_host_needs_no_purchase() {
     separate(&mut plan, 4);
     assert!(fixes(&plan)[0].starts_with("Turn off the HA restart of app1"));
     let mut request = Request::default();
-    request.hosts.push(HostModel {
-        memory: Memory::from_gib(512),
-        cores: 32,
-    });
-    let design = size(&[plan], &request, Effort::THOROUGH)
-        .unwrap()
-        .options
-        .remove(0)
-        .design
-        .unwrap();
+    request.hosts.push(HostModel { memory: Memory::from_gib(512), cores: 32 });
+    let design =
+        size(&[plan], &request, Effort::THOROUGH).unwrap().options.remove(0).design.unwrap();
     assert_eq!(design.hosts(), 5);
-    assert!(
-        design.notes.concat().contains("you need 2 hosts"),
-        "{:?}",
-        design.notes
-    );
+    assert!(design.notes.concat().contains("you need 2 hosts"), "{:?}", design.notes);
 }
 
 #[test]
 fn a_failover_host_takes_only_restarts() {
     for collector in [PowerCli, Govc] {
-        let mut site = Site {
-            vms: Site::new(2, 8).vms,
-            ..Site::new(3, 0)
-        };
+        let mut site = Site { vms: Site::new(2, 8).vms, ..Site::new(3, 0) };
         site.hosts[2].is_failover_host = true;
         let plan = site.collect(collector);
         let full = add_vms(&plan, 20);
-        for result in [
-            &full,
-            &try_change(&plan, Change::Drain { host: "h1".into() }),
-        ] {
+        for result in [&full, &try_change(&plan, Change::Drain { host: "h1".into() })] {
             assert!(result.is_possible() && result.after.summary().status.recovers());
             assert!(
-                result
-                    .plan
-                    .vms
-                    .iter()
-                    .flat_map(|vm| &vm.current_hosts)
-                    .all(|host| host != "h3")
+                result.plan.vms.iter().flat_map(|vm| &vm.current_hosts).all(|host| host != "h3")
             );
         }
         assert!(!add_vms(&plan, 30).is_possible());
         assert!(!try_change(&full.plan, Change::Drain { host: "h1".into() }).is_possible());
         assert!(
-            !try_change(
-                &plan,
-                Change::MoveVm {
-                    vm: "app1".into(),
-                    host: "h3".into()
-                }
-            )
-            .is_possible()
+            !try_change(&plan, Change::MoveVm { vm: "app1".into(), host: "h3".into() })
+                .is_possible()
         );
         let failure = try_change(&full.plan, Change::Fail { host: "h1".into() });
         assert!(failure.is_possible() && failure.restarted.iter().any(|(_, host)| host == "h3"));
@@ -202,15 +134,9 @@ fn nodes_of_equal_priority_share_the_restarts() {
     let mut site = Site::new(4, 8);
     site.proxmox_rules.push(json!({"rule": "home", "type": "node-affinity", "resources": "vm:100,vm:104", "nodes": "h1:5,h2:1,h3:3,h4:3"}));
     let plan = site.collect(Proxmox);
-    assert_eq!(
-        (reassess(&plan).status, plan.vms[0].failback),
-        (SummaryStatus::Safe, Some(true))
-    );
+    assert_eq!((reassess(&plan).status, plan.vms[0].failback), (SummaryStatus::Safe, Some(true)));
     let restarts = try_change(&plan, Change::Fail { host: "h1".into() }).restarted;
-    assert_eq!(
-        Vec::from_iter(restarts.iter().map(|(_, host)| host)),
-        ["h3", "h4"]
-    );
+    assert_eq!(Vec::from_iter(restarts.iter().map(|(_, host)| host)), ["h3", "h4"]);
     let retired = try_change(&plan, Change::Retire { host: "h3".into() }).plan;
     assert_eq!(retired.vms[0].owner_priorities, ["5", "3", "1"]);
 }
@@ -218,47 +144,29 @@ fn nodes_of_equal_priority_share_the_restarts() {
 #[test]
 fn a_finding_that_a_new_import_would_repeat_is_to_be_inspected() {
     let mut site = Site::new(3, 6);
-    site.proxmox_rules
-        .push(json!({"rule": "novel", "type": "future-affinity"}));
+    site.proxmox_rules.push(json!({"rule": "novel", "type": "future-affinity"}));
     assert!(fixes(&site.collect(Proxmox))[0].starts_with("Check this on the cluster"));
 }
 
 #[test]
 fn missing_monitors_are_added() {
-    let mut site = Site {
-        is_hyperconverged: true,
-        ..Site::new(4, 8)
-    };
+    let mut site = Site { is_hyperconverged: true, ..Site::new(4, 8) };
     site.hosts[1].has_monitor = false;
-    assert_eq!(
-        fixes(&site.collect(Proxmox))[0],
-        "Run a Ceph monitor on h2."
-    );
+    assert_eq!(fixes(&site.collect(Proxmox))[0], "Run a Ceph monitor on h2.");
 }
 
 #[test]
 fn dynamic_memory_restarts_with_its_startup_size() {
     let mut plan = Site::new(2, 2).collect(HyperV);
     assert_eq!(Detection::from_plan(&plan).silence.value.as_secs(), 20);
-    for (startup, effect) in [
-        (4, RestartEffect::Overcommitted),
-        (60, RestartEffect::VmsDown),
-    ] {
+    for (startup, effect) in [(4, RestartEffect::Overcommitted), (60, RestartEffect::VmsDown)] {
         let [startup, minimum, maximum, assigned] = [startup, 2, 96, 62].map(Memory::from_gib);
         for vm in &mut plan.vms {
-            vm.memory = VmMemory::Dynamic {
-                startup,
-                minimum,
-                maximum,
-                assigned: Some(assigned),
-            };
+            vm.memory = VmMemory::Dynamic { startup, minimum, maximum, assigned: Some(assigned) };
         }
         let summary = reassess(&plan);
         let capacity = summary.check(CheckKind::Capacity).unwrap();
-        assert_eq!(
-            (capacity.state, capacity.effect),
-            (CheckState::Fail, Some(effect))
-        );
+        assert_eq!((capacity.state, capacity.effect), (CheckState::Fail, Some(effect)));
         assert!(
             capacity.detail.contains("as it is assigned")
                 && capacity.detail.contains("default host reserve"),
@@ -272,10 +180,7 @@ fn an_earlier_collectors_output_names_what_it_lacks() {
     for collector in [HyperV, PowerCli, Govc, Proxmox, Xapi] {
         let current = Site::new(3, 3).inventory(collector);
         let warns = |text: &str| {
-            open(text)
-                .problems
-                .iter()
-                .any(|problem| problem.cause.contains("The current one adds"))
+            open(text).problems.iter().any(|problem| problem.cause.contains("The current one adds"))
         };
         assert!(!warns(&current) && warns(&current.replace("#section revision\n2\n", "")));
     }

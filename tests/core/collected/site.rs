@@ -52,23 +52,14 @@ const DISK: u64 = 100 << 30;
 
 impl Host {
     fn objects(&self) -> Vec<&str> {
-        if self.has_rare {
-            vec!["main", "rare"]
-        } else {
-            vec!["main"]
-        }
+        if self.has_rare { vec!["main", "rare"] } else { vec!["main"] }
     }
 }
 
 fn envelope(kind: &str, sections: &[(&str, String)]) -> String {
-    let sections: Vec<_> = sections
-        .iter()
-        .map(|(name, text)| format!("#section {name}\n{text}\n"))
-        .collect();
-    format!(
-        "#headroom-inventory 1 {kind}\n#section revision\n2\n{}#end\n",
-        sections.concat()
-    )
+    let sections: Vec<_> =
+        sections.iter().map(|(name, text)| format!("#section {name}\n{text}\n")).collect();
+    format!("#headroom-inventory 1 {kind}\n#section revision\n2\n{}#end\n", sections.concat())
 }
 
 fn each<T>(items: &[T], record: impl Fn(&T) -> Value) -> Value {
@@ -98,12 +89,7 @@ fn listing(records: Value) -> String {
     let mut text = String::new();
     for record in records.as_array().unwrap() {
         text += &format!("uuid ( RO): {}\n", record["uuid"]);
-        for (key, value) in record
-            .as_object()
-            .unwrap()
-            .iter()
-            .filter(|(key, _)| *key != "uuid")
-        {
+        for (key, value) in record.as_object().unwrap().iter().filter(|(key, _)| *key != "uuid") {
             text += &format!("{key} ( RO): {value}\n");
         }
     }
@@ -113,10 +99,7 @@ fn listing(records: Value) -> String {
 impl Site {
     /// Hosts of 128 GiB, over which VMs of 8 GiB are spread.
     pub fn new(hosts: u64, vms: u64) -> Site {
-        let mut site = Site {
-            max_disks: 1000,
-            ..Site::default()
-        };
+        let mut site = Site { max_disks: 1000, ..Site::default() };
         for number in 1..=hosts {
             site.hosts.push(Host {
                 name: format!("h{number}"),
@@ -126,11 +109,7 @@ impl Site {
             });
         }
         for number in 0..vms {
-            site.add_vm(
-                &format!("app{}", number + 1),
-                8,
-                &format!("h{}", number % hosts + 1),
-            );
+            site.add_vm(&format!("app{}", number + 1), 8, &format!("h{}", number % hosts + 1));
         }
         site
     }
@@ -181,11 +160,7 @@ impl Site {
     }
 
     fn failover_hosts(&self) -> Vec<&str> {
-        self.hosts
-            .iter()
-            .filter(|host| host.is_failover_host)
-            .map(|host| &*host.name)
-            .collect()
+        self.hosts.iter().filter(|host| host.is_failover_host).map(|host| &*host.name).collect()
     }
 
     fn hyper_v(&self) -> String {
@@ -254,10 +229,7 @@ impl Site {
             })
         });
         let mut sections = vec![
-            (
-                "clusters",
-                updates(json!([{"name": "lab", "configurationEx": {"dasConfig": ha}}])),
-            ),
+            ("clusters", updates(json!([{"name": "lab", "configurationEx": {"dasConfig": ha}}]))),
             ("hosts", updates(hosts)),
             ("vms", updates(vms)),
             ("datastores", updates(datastores)),
@@ -270,11 +242,8 @@ impl Site {
     }
 
     fn corosync(&self) -> String {
-        let nodes: Vec<_> = self
-            .hosts
-            .iter()
-            .map(|host| format!("node {{\nname: {}\n}}\n", host.name))
-            .collect();
+        let nodes: Vec<_> =
+            self.hosts.iter().map(|host| format!("node {{\nname: {}\n}}\n", host.name)).collect();
         nodes.concat()
     }
 
@@ -312,22 +281,13 @@ impl Site {
             ),
             ("ha-rules", json!(self.proxmox_rules).to_string()),
             ("corosync", self.corosync()),
-            (
-                "ceph-pools",
-                json!([{"pool_name": "main", "size": 3, "min_size": 2}]).to_string(),
-            ),
+            ("ceph-pools", json!([{"pool_name": "main", "size": 3, "min_size": 2}]).to_string()),
             ("ceph-monitors", json!(monitors).to_string()),
             ("devices", devices),
         ];
         sections.extend(
-            [
-                "ha-status",
-                "ha-groups",
-                "scheduler",
-                "replication",
-                "qdevice",
-            ]
-            .map(|name| (name, String::new())),
+            ["ha-status", "ha-groups", "scheduler", "replication", "qdevice"]
+                .map(|name| (name, String::new())),
         );
         envelope("proxmox-ve", &sections)
     }
@@ -362,10 +322,7 @@ impl Site {
             ("vms", vms),
             (
                 "vbds",
-                each(
-                    &self.vms,
-                    |vm| json!({"uuid": "b", "vm-uuid": vm.name, "vdi-uuid": vm.name}),
-                ),
+                each(&self.vms, |vm| json!({"uuid": "b", "vm-uuid": vm.name, "vdi-uuid": vm.name})),
             ),
             (
                 "vdis",
@@ -379,10 +336,7 @@ impl Site {
             ("groups", json!([])),
             ("vgpus", json!([])),
         ];
-        envelope(
-            "xapi",
-            &sections.map(|(name, records)| (name, listing(records))),
-        )
+        envelope("xapi", &sections.map(|(name, records)| (name, listing(records))))
     }
 
     fn pacemaker(&self) -> String {
@@ -397,13 +351,7 @@ impl Site {
             )
         };
         let [mut nodes, mut resources, mut status] = [const { String::new() }; 3];
-        for Host {
-            name,
-            gib,
-            is_drained,
-            ..
-        } in &self.hosts
-        {
+        for Host { name, gib, is_drained, .. } in &self.hosts {
             nodes += &format!(
                 r#"<node id="{name}" uname="{name}"><instance_attributes>{}</instance_attributes>{}</node>"#,
                 pair("standby", is_drained),

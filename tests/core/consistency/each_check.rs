@@ -17,12 +17,7 @@ use test_support::simple::{answers, simple_plan};
 use super::EFFORT;
 
 fn options() -> Options {
-    Options {
-        outage: true,
-        year: true,
-        restart_plans: true,
-        ..Options::default()
-    }
+    Options { outage: true, year: true, restart_plans: true, ..Options::default() }
 }
 
 fn json(plan: &Plan) -> Value {
@@ -36,13 +31,7 @@ fn one_line(text: &str) -> String {
 /// The text of an export, without any markup.
 fn export(plan: &Plan, kind: &str) -> Option<String> {
     let text = exported(plan, kind, EFFORT)?.text;
-    Some(one_line(
-        &text
-            .split(['<', '>'])
-            .step_by(2)
-            .collect::<Vec<_>>()
-            .join(" "),
-    ))
+    Some(one_line(&text.split(['<', '>']).step_by(2).collect::<Vec<_>>().join(" ")))
 }
 
 /// The yearly unplanned downtime with live migration.
@@ -63,10 +52,7 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
         let json = json(plan);
         assert_eq!(json["summary"]["headline"], summary.headline);
         assert_eq!(
-            [
-                &json["summary"]["failuresTolerated"],
-                &json["year"]["tolerated"]
-            ],
+            [&json["summary"]["failuresTolerated"], &json["year"]["tolerated"]],
             [0, 0],
             "{kind:?}"
         );
@@ -75,17 +61,11 @@ fn every_output_has_the_same_verdict_and_tolerates_no_failure() {
         let terminal = one_line(&text::from_analysis(&analysis, &options(), true));
         let markdown = exported(plan, "report", EFFORT).unwrap().text;
         for text in [&terminal, &markdown] {
-            assert!(
-                text.contains(&format!("Not safe: {}", summary.headline)),
-                "{text}"
-            );
+            assert!(text.contains(&format!("Not safe: {}", summary.headline)), "{text}");
         }
         for text in [terminal, markdown, export(plan, "levels").unwrap()] {
             if let Some((before, _)) = text.split_once("Capacity, quorum and storage tolerate") {
-                assert!(
-                    before.contains("The cluster tolerates no host failure"),
-                    "{text}"
-                );
+                assert!(before.contains("The cluster tolerates no host failure"), "{text}");
             }
         }
     }
@@ -96,10 +76,8 @@ fn every_output_has_the_same_worst_failure_and_restarts() {
     for case in failing_checks() {
         let (plan, kind) = (&case.plan, case.kind);
         let analysis = Analysis::new(plan, EFFORT);
-        let (cluster, worst) = (
-            &analysis.answers().unwrap().cluster,
-            analysis.worst_failure_result().unwrap(),
-        );
+        let (cluster, worst) =
+            (&analysis.answers().unwrap().cluster, analysis.worst_failure_result().unwrap());
         let host = worst.expected.failed[0];
         assert_eq!(cluster.host_name(host), case.worst, "{kind:?}");
         let restarts = worst
@@ -107,20 +85,12 @@ fn every_output_has_the_same_worst_failure_and_restarts() {
             .restarted()
             .map(|(vm, host)| [cluster.vm_name(vm), cluster.host_name(host)]);
         let restarts: Vec<_> = restarts.collect();
-        assert_eq!(
-            Vec::from_iter(restarts.iter().map(|[vm, _]| vm)),
-            case.restarted,
-            "{kind:?}"
-        );
+        assert_eq!(Vec::from_iter(restarts.iter().map(|[vm, _]| vm)), case.restarted, "{kind:?}");
 
         let outages = &json(plan)["outages"];
         assert_eq!(outages["worstHost"], case.worst, "{kind:?}");
         let outage = &outages["losses"][host.position()];
-        assert_eq!(
-            outage["verdict"] == "fails",
-            case.problem.is_some(),
-            "{kind:?}"
-        );
+        assert_eq!(outage["verdict"] == "fails", case.problem.is_some(), "{kind:?}");
         let timed_restarts = outage["restarts"].as_array().unwrap().iter();
         assert_eq!(
             restarts,
@@ -133,16 +103,8 @@ fn every_output_has_the_same_worst_failure_and_restarts() {
         let csv = exported(plan, "restarts", EFFORT).unwrap().text;
         let rows = csv.lines().map(|line| Vec::from_iter(line.split(',')));
         let rows = rows.filter(|row| row[0] == case.worst && row[4] == "restarts");
-        assert_eq!(
-            restarts,
-            Vec::from_iter(rows.map(|row| [row[1], row[3]])),
-            "{csv}"
-        );
-        assert_eq!(
-            export(plan, "outage").is_none(),
-            restarts.is_empty(),
-            "{kind:?}"
-        );
+        assert_eq!(restarts, Vec::from_iter(rows.map(|row| [row[1], row[3]])), "{csv}");
+        assert_eq!(export(plan, "outage").is_none(), restarts.is_empty(), "{kind:?}");
     }
 }
 
@@ -158,10 +120,7 @@ fn outage_and_year_name_the_problem_in_text_and_charts() {
                     case.problem.is_some(),
                     "{text}"
                 );
-                assert!(
-                    case.problem.is_none_or(|problem| text.contains(problem)),
-                    "{text}"
-                );
+                assert!(case.problem.is_none_or(|problem| text.contains(problem)), "{text}");
             }
         }
     }
@@ -174,10 +133,7 @@ fn vms_that_stay_down_count_in_the_yearly_downtime() {
     let mut unprotected = ha_off.clone();
     unprotected.policy.ha_enabled = None;
     assert!(unplanned_seconds(&ha_off) > unplanned_seconds(&unprotected));
-    unprotected
-        .vms
-        .iter_mut()
-        .for_each(|vm| vm.highly_available = false);
+    unprotected.vms.iter_mut().for_each(|vm| vm.highly_available = false);
     assert_eq!(unplanned_seconds(&ha_off), unplanned_seconds(&unprotected));
     // Pacemaker starts all VMs if the large one comes first.
     let mut reordered = stranded.clone();
@@ -189,29 +145,16 @@ fn vms_that_stay_down_count_in_the_yearly_downtime() {
 fn the_headline_and_the_restart_check_state_what_the_platform_does() {
     let overcommits = "If h1 fails, HA restarts v2, but memory is overcommitted by 8 GiB.";
     for (platform, is_ha_on, headline, restart) in [
-        (
-            PlatformId::Vsphere8,
-            false,
-            "HA is off, so no VM restarts after a host failure.",
-            "N/A",
-        ),
+        (PlatformId::Vsphere8, false, "HA is off, so no VM restarts after a host failure.", "N/A"),
         (PlatformId::Vsphere8, true, overcommits, "Overcommitted"),
         (PlatformId::Proxmox, true, overcommits, "Overcommitted"),
-        (
-            PlatformId::HyperV2022,
-            true,
-            "If h1 fails, v2 cannot restart.",
-            "Fail",
-        ),
+        (PlatformId::HyperV2022, true, "If h1 fails, v2 cannot restart.", "Fail"),
     ] {
         let mut plan = simple_plan(&[64; 3], &[(12, 0), (12, 0), (48, 1), (12, 2), (12, 2)]);
         (plan.platform, plan.policy.ha_enabled) = (platform, Some(is_ha_on));
         let summary = answers(&plan).summary();
         assert_eq!(summary.headline, headline);
-        assert_eq!(
-            summary.check(CheckKind::Restart).unwrap().state_label(),
-            restart
-        );
+        assert_eq!(summary.check(CheckKind::Restart).unwrap().state_label(), restart);
     }
 }
 
@@ -222,10 +165,7 @@ fn a_host_bound_vm_does_not_keep_the_others_from_restarting() {
     let analysis = Analysis::new(&plan, EFFORT);
     let worst = analysis.worst_failure_result().unwrap();
     assert_eq!((worst.blocker, worst.verdict), (None, Verdict::Fails));
-    assert_eq!(
-        (worst.down.len(), worst.expected.restarted().count()),
-        (1, 1)
-    );
+    assert_eq!((worst.down.len(), worst.expected.restarted().count()), (1, 1));
 }
 
 #[test]
@@ -258,19 +198,12 @@ fn the_ranking_agrees_with_the_verdict_and_the_outages_on_random_plans() {
 #[test]
 fn worst_failure_assumes_even_spread_if_placement_is_unknown() {
     // Each host has 10 GiB free in an even spread, but all VMs also fit on two hosts.
-    let mut plan = simple_plan(
-        &[30; 3],
-        &[12, 12, 12, 4, 4, 4, 4, 2, 2, 2, 2].map(|gib| (gib, 0)),
-    );
+    let mut plan = simple_plan(&[30; 3], &[12, 12, 12, 4, 4, 4, 4, 2, 2, 2, 2].map(|gib| (gib, 0)));
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let analysis = Analysis::new(&plan, EFFORT);
     let headline = analysis.answers().unwrap().summary().headline;
     let worst = analysis.worst_failure_result().unwrap();
-    assert_eq!(
-        (worst.verdict, worst.down.len()),
-        (Verdict::Undecided, 1),
-        "{headline}"
-    );
+    assert_eq!((worst.verdict, worst.down.len()), (Verdict::Undecided, 1), "{headline}");
     let host = format!("h{}", worst.expected.failed[0].0);
     assert!(headline.contains(&format!("If {host} fails")), "{headline}");
     assert_eq!(json(&plan)["outages"]["worstHost"], host);

@@ -28,10 +28,7 @@ fn each_field_of_the_document_is_documented() {
     for name in fields {
         count += 1;
         let field = format!("`{}`", camel_case(name));
-        assert!(
-            documentation.contains(&field),
-            "{field} is not in docs/reference/plan-file.md"
-        );
+        assert!(documentation.contains(&field), "{field} is not in docs/reference/plan-file.md");
         // A field that is missing from the key table would be spelled out in every link.
         let key_entry = format!("    \"{}\",", camel_case(name));
         assert!(
@@ -47,9 +44,6 @@ fn each_platform_is_documented() {
     let documentation = DOCUMENTATION;
     for platform in PlatformId::all() {
         let key = format!("`{}`", platform.facts().key);
-        assert!(
-            documentation.contains(&key),
-            "{key} is not in docs/reference/plan-file.md"
-        );
+        assert!(documentation.contains(&key), "{key} is not in docs/reference/plan-file.md");
     }
 }

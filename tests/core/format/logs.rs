@@ -79,10 +79,7 @@ fn libvirt_time_outside_the_transfer_is_setup_time() {
     };
     // At 100 MiB/s the transfers take 2 s and 8 s. That leaves 2 s and 3 s, with a median of 2.5 s.
     let log = [(200, 4_000), (800, 11_000)].map(job).concat();
-    let calibration = learn(
-        &Plan::empty("", PlatformId::KvmPacemaker),
-        &migrations(&log),
-    );
+    let calibration = learn(&Plan::empty("", PlatformId::KvmPacemaker), &migrations(&log));
     assert_eq!(calibration.rate.unwrap().bytes_per_second(), 100 << 20);
     assert_eq!(calibration.setup, Some(Duration::from_millis(2_500)));
 }
@@ -100,10 +97,7 @@ fn an_impossible_libvirt_bandwidth_is_ignored() {
 #[test]
 fn parses_all_fields_of_proxmox_task() {
     let task = parse_single(PROXMOX);
-    assert_eq!(
-        (task.vm.as_str(), task.memory),
-        ("201", Some(Memory::from_gib(8)))
-    );
+    assert_eq!((task.vm.as_str(), task.memory), ("201", Some(Memory::from_gib(8))));
     // Ten seconds pass between the migrate command and the last progress line, across midnight.
     assert_eq!(task.copying, Some(Duration::from_secs(10)));
     assert_eq!(task.total, Some(Duration::from_secs(19)));
@@ -122,24 +116,14 @@ fn parses_libvirt_nova_and_hyper_v_logs() {
     assert_eq!(job.copying.unwrap().as_millis(), 8_999);
     assert_eq!(job.setup().unwrap().as_millis(), 100);
     let nova = parse_single(NOVA);
-    assert_eq!(
-        (nova.vm.as_str(), nova.sent),
-        ("7c1e", Some(Memory::from_gib(4)))
-    );
+    assert_eq!((nova.vm.as_str(), nova.sent), ("7c1e", Some(Memory::from_gib(4))));
     assert_eq!(nova.copying, Some(Duration::from_secs(10)));
     let event = parse_single(HYPER_V);
     assert_eq!(
         (event.vm.as_str(), event.downtime, event.total),
-        (
-            "web01",
-            Some(Duration::from_millis(600)),
-            Some(Duration::from_secs(15))
-        )
+        ("web01", Some(Duration::from_millis(600)), Some(Duration::from_secs(15)))
     );
-    assert_eq!(
-        migrations(&[PROXMOX, LIBVIRT, HYPER_V, NOVA].join("\n")).len(),
-        4
-    );
+    assert_eq!(migrations(&[PROXMOX, LIBVIRT, HYPER_V, NOVA].join("\n")).len(), 4);
     assert_eq!(migrations("VM,Memory\nweb01,4096"), []);
 }
 
@@ -180,10 +164,7 @@ fn migrations_that_did_not_complete_are_ignored() {
     ];
     for log in incomplete {
         assert_eq!(migrations(&log), [], "{log}");
-        assert_eq!(
-            parse_single(&format!("{log}\n{PROXMOX}\n{log}")),
-            parse_single(PROXMOX)
-        );
+        assert_eq!(parse_single(&format!("{log}\n{PROXMOX}\n{log}")), parse_single(PROXMOX));
     }
 }
 
@@ -203,10 +184,7 @@ fn the_start_of_a_failed_migration_is_not_paired_with_another_end() {
     ];
     // Oldest first, then newest first. Only the starts at 9:00 and 10:00 have an end.
     for _ in 0..2 {
-        assert_eq!(
-            migrations(&events.join("\n")),
-            [parse_single(HYPER_V), parse_single(HYPER_V)]
-        );
+        assert_eq!(migrations(&events.join("\n")), [parse_single(HYPER_V), parse_single(HYPER_V)]);
         events.reverse();
     }
 }
@@ -215,17 +193,11 @@ fn the_start_of_a_failed_migration_is_not_paired_with_another_end() {
 /// downtime.
 #[test]
 fn parses_hyper_v_format_list_output() {
-    let records: Vec<String> = HYPER_V
-        .lines()
-        .skip(1)
-        .map(|line| line.replacen("\",", "\nMessage : ", 1))
-        .collect();
+    let records: Vec<String> =
+        HYPER_V.lines().skip(1).map(|line| line.replacen("\",", "\nMessage : ", 1)).collect();
     assert_eq!(parse_single(&records.join("\n\n")), parse_single(HYPER_V));
     let end = parse_single(&records[0]);
-    assert_eq!(
-        (end.downtime, end.total),
-        (Some(Duration::from_millis(600)), None)
-    );
+    assert_eq!((end.downtime, end.total), (Some(Duration::from_millis(600)), None));
 }
 
 /// Up to version 6, Proxmox VE logs sizes in bytes. Some versions do not log the migrate command.
@@ -239,13 +211,7 @@ fn parses_byte_counts_of_older_proxmox_tasks() {
 2020-04-01 00:00:09 migration finished successfully (duration 00:00:19)",
     );
     let sent = Some(Memory::from_gib(4));
-    assert_eq!(
-        older,
-        LoggedMigration {
-            sent,
-            ..parse_single(PROXMOX)
-        }
-    );
+    assert_eq!(older, LoggedMigration { sent, ..parse_single(PROXMOX) });
 }
 
 /// Since version 9, Proxmox VE logs the total transferred when the migration completes.
@@ -321,9 +287,7 @@ fn saturated_link_sets_no_stream_limit() {
 fn parses_vcenter_migration_durations() {
     let durations = |text: &str| -> Vec<(String, u64)> {
         let parsed = migrations(text).into_iter();
-        parsed
-            .map(|migration| (migration.vm, migration.total.unwrap().as_secs()))
-            .collect()
+        parsed.map(|migration| (migration.vm, migration.total.unwrap().as_secs())).collect()
     };
     let expected = [("db01".to_owned(), 60), ("web01".to_owned(), 15)];
     assert_eq!(durations(VCENTER), expected);
@@ -343,29 +307,18 @@ fn fits_rate_and_setup_time_to_vms_of_different_sizes() {
         memory_in_use: Some(Memory::from_gib(gib)),
         ..VmGroup::new(&format!("vm{gib}"), Memory::from_gib(gib), 2)
     };
-    let plan = Plan {
-        vms: sizes.map(vm).to_vec(),
-        ..Plan::empty("test", PlatformId::Vsphere8)
-    };
+    let plan = Plan { vms: sizes.map(vm).to_vec(), ..Plan::empty("test", PlatformId::Vsphere8) };
     let log_entry = |gib: u64, extra_seconds: u64| LoggedMigration {
         vm: format!("vm{gib}"),
         total: Some(Duration::from_secs(5 + 2 * gib + extra_seconds)),
         ..LoggedMigration::default()
     };
-    let logged = [
-        log_entry(4, 0),
-        log_entry(8, 0),
-        log_entry(16, 30),
-        log_entry(32, 0),
-        log_entry(32, 0),
-    ];
+    let logged =
+        [log_entry(4, 0), log_entry(8, 0), log_entry(16, 30), log_entry(32, 0), log_entry(32, 0)];
     let calibration = learn(&plan, &logged);
     let rate = calibration.rate.unwrap().bytes_per_second();
     assert!(rate.abs_diff(512 * 1_048_576) < 10, "{rate}");
-    assert_eq!(
-        calibration.setup.map(|time| time.as_secs_f64().round()),
-        Some(5.0)
-    );
+    assert_eq!(calibration.setup.map(|time| time.as_secs_f64().round()), Some(5.0));
     // No line can be fitted to VMs of one size. The headline explains which logs are needed.
     let same_size = [log_entry(8, 0), log_entry(8, 1), log_entry(8, 2)];
     assert_eq!(learn(&plan, &same_size), Calibration::default());
@@ -375,10 +328,7 @@ fn fits_rate_and_setup_time_to_vms_of_different_sizes() {
     assert!(learned(&plan, &logged).0.blocks.len() == 2);
     // The fit depends on the assumed memory in use, so that is also stored in the plan.
     let mut without_usage = plan.clone();
-    without_usage
-        .vms
-        .iter_mut()
-        .for_each(|vm| vm.memory_in_use = None);
+    without_usage.vms.iter_mut().for_each(|vm| vm.memory_in_use = None);
     let calibrated = learned(&without_usage, &logged).1.unwrap();
     assert!(calibrated.vms.iter().all(|vm| vm.memory_in_use.is_some()));
 }
@@ -393,22 +343,12 @@ fn outlier_does_not_affect_the_rate() {
         copying: Some(Duration::from_secs(copy_seconds)),
         ..LoggedMigration::default()
     };
-    let logged = [
-        log_entry("a", 1000, 10),
-        log_entry("b", 2000, 10),
-        log_entry("a", 30_000, 10),
-    ];
+    let logged = [log_entry("a", 1000, 10), log_entry("b", 2000, 10), log_entry("a", 30_000, 10)];
     // The rates are 100, 200 and 3,000 MiB/s.
     let calibration = learn(&Plan::empty("any", PlatformId::Proxmox), &logged);
-    assert_eq!(
-        calibration.rate,
-        Some(ByteRate::from_bytes_per_second(200 * 1_048_576))
-    );
+    assert_eq!(calibration.rate, Some(ByteRate::from_bytes_per_second(200 * 1_048_576)));
     let in_use = [("a".to_owned(), 30_000), ("b".to_owned(), 2000)];
-    assert_eq!(
-        calibration.in_use,
-        in_use.map(|(vm, mib)| (vm, Memory::from_mib(mib)))
-    );
+    assert_eq!(calibration.in_use, in_use.map(|(vm, mib)| (vm, Memory::from_mib(mib))));
 }
 
 #[test]
@@ -458,18 +398,12 @@ fn a_disk_copy_is_not_setup_time() {
 #[test]
 fn a_mostly_empty_guest_does_not_lower_the_rate() {
     let logged = migrations(&PROXMOX.replace("4.4 GiB of 8.0 GiB", "0.9 GiB of 64.0 GiB"));
-    assert_eq!(
-        learn(&Plan::empty("any", PlatformId::Proxmox), &logged).rate,
-        None
-    );
+    assert_eq!(learn(&Plan::empty("any", PlatformId::Proxmox), &logged).rate, None);
 }
 
 #[test]
 fn an_early_progress_line_is_not_the_amount_sent() {
-    assert_eq!(
-        parse_single(&NOVA.replace("memory 2%", "memory 45%")).sent,
-        None
-    );
+    assert_eq!(parse_single(&NOVA.replace("memory 2%", "memory 45%")).sent, None);
 }
 
 #[test]
@@ -492,14 +426,9 @@ fn a_value_that_fits_worse_is_rejected() {
 #[test]
 fn reads_each_vmotion_result() {
     let result = "Hostd[7]: Vmotion task succeeded with result: (vim.host.VMotionManager.SrcVMotionResult) {\n--> vmDowntime = 45000,\n--> vmPrecopyBandwidth = 524288000,\n--> memPrecopyTime = 12000000,\n--> }\n";
-    let calibration = learn(
-        &Plan::empty("any", PlatformId::Vsphere8),
-        &migrations(&result.repeat(3)),
-    );
-    assert_eq!(
-        calibration.rate,
-        Some(ByteRate::from_bytes_per_second(500 << 20))
-    );
+    let calibration =
+        learn(&Plan::empty("any", PlatformId::Vsphere8), &migrations(&result.repeat(3)));
+    assert_eq!(calibration.rate, Some(ByteRate::from_bytes_per_second(500 << 20)));
     assert_eq!(
         (calibration.pauses, calibration.setup),
         (Some([Duration::from_millis(45); 3]), None)
@@ -510,21 +439,14 @@ fn reads_each_vmotion_result() {
 fn applying_calibration_narrows_the_range() {
     let _wording = wording::snapshot!();
     let vm = VmGroup::new("201", Memory::from_gib(8), 2);
-    let plan = Plan {
-        vms: vec![vm],
-        ..Plan::empty("test", PlatformId::Proxmox)
-    };
+    let plan = Plan { vms: vec![vm], ..Plan::empty("test", PlatformId::Proxmox) };
     let (text, calibrated) = learned(&plan, &migrations(PROXMOX));
     let calibrated = calibrated.unwrap();
     wording::record(&text.headline);
     assert_eq!(calibrated.network.setup, Some(Duration::from_millis(8_939)));
     assert!(calibrated.vms[0].memory_in_use.is_some());
     let range_ratio = |plan: &Plan| {
-        let total = RangeSampler::from_plan(plan)
-            .downtime(&plan.vms[0])
-            .live
-            .unwrap()
-            .total;
+        let total = RangeSampler::from_plan(plan).downtime(&plan.vms[0]).live.unwrap().total;
         total.high.unwrap().as_secs_f64() / total.low.as_secs_f64()
     };
     assert!(range_ratio(&calibrated) < 1.5 && range_ratio(&plan) > 2.0);

@@ -54,11 +54,7 @@ fn input<'a>(form: &'a Form, name: &str) -> &'a Input {
 fn form_data(form: &Form) -> FormData {
     let pairs = inputs(form).map(|input| {
         let is_default_of_choice = input.value.is_empty() && !input.choices.is_empty();
-        let value = if is_default_of_choice {
-            DEFAULT
-        } else {
-            &input.value
-        };
+        let value = if is_default_of_choice { DEFAULT } else { &input.value };
         (input.name.to_owned(), value.to_owned())
     });
     let mut pairs: FormData = pairs.collect();
@@ -208,20 +204,14 @@ const SAMPLES: [&str; 6] = ["37", "3 GiB", "3 MB/s", "3 Gbit/s", "37 %", "elsewh
 
 #[test]
 fn each_input_changes_its_own_field_and_no_other() {
-    for plan in [
-        sample_plan(),
-        submit(&sample_plan(), "2", "vms[].workload.pattern", "random").plan,
-    ] {
+    for plan in
+        [sample_plan(), submit(&sample_plan(), "2", "vms[].workload.pattern", "random").plan]
+    {
         for field in inputs(&form_for(&plan, "2")) {
             let keys = field.choices.iter().map(|(key, _)| *key);
-            let samples: Vec<&str> = if field.choices.is_empty() {
-                SAMPLES.to_vec()
-            } else {
-                keys.collect()
-            };
-            let changes = samples
-                .iter()
-                .map(|text| submit(&plan, "2", field.name, text));
+            let samples: Vec<&str> =
+                if field.choices.is_empty() { SAMPLES.to_vec() } else { keys.collect() };
+            let changes = samples.iter().map(|text| submit(&plan, "2", field.name, text));
             let changes: Vec<_> = changes
                 .map(|next| changed_fields(&plan, &next.plan))
                 .filter(|changes| !changes.is_empty())
@@ -258,10 +248,7 @@ fn unparsable_value_shows_an_error_on_its_input() {
         assert_eq!(next.plan, plan);
         let field = input(&next.form, field.name);
         let problem = field.problem.as_ref().unwrap();
-        assert_eq!(
-            (problem.code.0, problem.severity),
-            (UNREADABLE_INPUT, Severity::Error)
-        );
+        assert_eq!((problem.code.0, problem.severity), (UNREADABLE_INPUT, Severity::Error));
         assert!(problem.to_string().starts_with("E3601: "), "{problem}");
         assert!(problem.cause.ends_with('.'), "{problem}");
         assert_eq!(field.value, "plenty");
@@ -285,56 +272,23 @@ fn unitless_amount_that_looks_like_mib_is_applied_with_a_warning() {
         assert_field_problem("0", name, "131072", SUSPICIOUS_INPUT);
         let next = submit(&sample_plan(), "0", name, "131072 GiB");
         let problem = input(&next.form, name).problem.as_ref();
-        assert_ne!(
-            problem.map(|problem| problem.code.0),
-            Some(SUSPICIOUS_INPUT)
-        );
+        assert_ne!(problem.map(|problem| problem.code.0), Some(SUSPICIOUS_INPUT));
         assert_eq!(submit(&sample_plan(), "0", name, "131072").plan, next.plan);
     }
 }
 
 #[test]
 fn validation_problems_appear_on_their_inputs() {
-    assert_field_problem(
-        "0",
-        "network.compressionRatioPercent",
-        "50 %",
-        RATIO_TOO_SMALL,
-    );
+    assert_field_problem("0", "network.compressionRatioPercent", "50 %", RATIO_TOO_SMALL);
     assert_field_problem("0", "network.deltaRatioPercent", "0", RATIO_TOO_SMALL);
-    assert_field_problem(
-        "0",
-        "network.downtimeLimitMilliseconds",
-        "0",
-        ZERO_DOWNTIME_LIMIT,
-    );
+    assert_field_problem("0", "network.downtimeLimitMilliseconds", "0", ZERO_DOWNTIME_LIMIT);
     assert_field_problem("0", "network.linkGigabitsPerSecond", "0", ZERO_BANDWIDTH);
     assert_field_problem("0", "network.streams", "0", ZERO_BANDWIDTH);
-    assert_field_problem(
-        "0",
-        "network.streamLimitGigabitsPerSecond",
-        "0",
-        ZERO_BANDWIDTH,
-    );
-    assert_field_problem(
-        "0",
-        "network.bandwidthCapMegabytesPerSecond",
-        "0",
-        ZERO_BANDWIDTH,
-    );
-    assert_field_problem(
-        "0",
-        "network.compressionMegabytesPerSecond",
-        "0",
-        ZERO_BANDWIDTH,
-    );
+    assert_field_problem("0", "network.streamLimitGigabitsPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.bandwidthCapMegabytesPerSecond", "0", ZERO_BANDWIDTH);
+    assert_field_problem("0", "network.compressionMegabytesPerSecond", "0", ZERO_BANDWIDTH);
     assert_field_problem("0", "network.mtuBytes", "100", INVALID_MTU);
-    assert_field_problem(
-        "0",
-        "network.sharePercent",
-        "101",
-        MIGRATION_SHARE_TOO_LARGE,
-    );
+    assert_field_problem("0", "network.sharePercent", "101", MIGRATION_SHARE_TOO_LARGE);
     assert_field_problem("0", "operations.startsAtOnce", "0", ZERO_OPERATIONS_VALUE);
     assert_field_problem(
         "0",
@@ -342,32 +296,11 @@ fn validation_problems_appear_on_their_inputs() {
         "0",
         ZERO_OPERATIONS_VALUE,
     );
-    assert_field_problem(
-        "0",
-        "operations.bootStoragePercent",
-        "101",
-        BOOT_SHARE_TOO_LARGE,
-    );
-    assert_field_problem(
-        "0",
-        "vms[].workload.workingSetMib",
-        "17 GiB",
-        USAGE_EXCEEDS_MEMORY,
-    );
-    assert_field_problem(
-        "all",
-        "vms[].memoryInUseMib",
-        "17 GiB",
-        USAGE_EXCEEDS_MEMORY,
-    );
+    assert_field_problem("0", "operations.bootStoragePercent", "101", BOOT_SHARE_TOO_LARGE);
+    assert_field_problem("0", "vms[].workload.workingSetMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
+    assert_field_problem("all", "vms[].memoryInUseMib", "17 GiB", USAGE_EXCEEDS_MEMORY);
     // Problems of unselected VMs are not shown.
-    let invalid_plan = submit(
-        &sample_plan(),
-        "0",
-        "vms[].workload.workingSetMib",
-        "17 GiB",
-    )
-    .plan;
+    let invalid_plan = submit(&sample_plan(), "0", "vms[].workload.workingSetMib", "17 GiB").plan;
     let form = form_for(&invalid_plan, "1");
     assert_eq!(input(&form, "vms[].workload.workingSetMib").problem, None);
 }
@@ -377,19 +310,13 @@ fn an_empty_input_shows_the_default_with_its_source() {
     let _wording = wording::snapshot!();
     let form = form_for(&sample_plan(), "2");
     let field = input(&form, "vms[].workload.dirtyRateMegabytesPerSecond");
-    assert_eq!(
-        (field.value.as_str(), field.default.as_str()),
-        ("", "200 MB/s")
-    );
+    assert_eq!((field.value.as_str(), field.default.as_str()), ("", "200 MB/s"));
     let pattern = input(&form, "vms[].workload.pattern");
     wording::record(&pattern.default);
     // Entering a value does not change the displayed default.
     let entered = submit(&sample_plan(), "2", pattern.name, "random").form;
     let entered = input(&entered, pattern.name);
-    assert_eq!(
-        (entered.value.as_str(), &entered.default),
-        ("random", &pattern.default)
-    );
+    assert_eq!((entered.value.as_str(), &entered.default), ("random", &pattern.default));
     assert_eq!(entered.origin, pattern.origin);
     // The defaults depend on the workload.
     let idle = submit(&sample_plan(), "2", "vms[].workload.profile", "idle").form;
@@ -409,27 +336,14 @@ fn mixed_values_are_preserved_until_overwritten() {
     assert_eq!(submit_form(&plan, &form_data(&form)).plan, plan);
     let rates = |plan: &Plan| {
         let rates = plan.vms.iter().map(|group| group.workload.dirty_rate);
-        rates
-            .map(|rate| rate.map(ByteRate::megabytes))
-            .collect::<Vec<_>>()
+        rates.map(|rate| rate.map(ByteRate::megabytes)).collect::<Vec<_>>()
     };
     let submitted = submit(&plan, "general", rate, "25");
     assert_eq!(rates(&submitted.plan), [Some(25.0), Some(25.0), None]);
-    assert_eq!(
-        rates(&submit(&plan, "general", rate, " Default ").plan),
-        [None; 3]
-    );
-    assert_eq!(
-        rates(&submit(&plan, "all", rate, "25").plan),
-        [Some(25.0); 3]
-    );
+    assert_eq!(rates(&submit(&plan, "general", rate, " Default ").plan), [None; 3]);
+    assert_eq!(rates(&submit(&plan, "all", rate, "25").plan), [Some(25.0); 3]);
     let pattern = submit(&plan, "all", "vms[].workload.pattern", DEFAULT).plan;
-    assert!(
-        pattern
-            .vms
-            .iter()
-            .all(|group| group.workload.pattern.is_none())
-    );
+    assert!(pattern.vms.iter().all(|group| group.workload.pattern.is_none()));
 }
 
 #[test]
@@ -471,19 +385,12 @@ fn long_group_list_is_truncated_and_searchable() {
     let mut data = form_data(&form_for(&plan, "0"));
     set_value(&mut data, FIND, "vm14");
     let filtered = submit_form(&plan, &data).form.chooser.unwrap();
-    let labels: Vec<&str> = filtered
-        .options
-        .iter()
-        .map(|(_, label)| label.as_str())
-        .collect();
+    let labels: Vec<&str> = filtered.options.iter().map(|(_, label)| label.as_str()).collect();
     // All VMs, the workload, the selected VM000, and the ten matches VM140 to VM149.
     assert_eq!(labels.len(), 13);
     assert_eq!(labels[1], "Workload “General”, 150 groups: 150 VMs");
     wording::check(&labels[2..4].join("\n"), &["VM000", "4 GiB", "VM140"]);
-    assert_eq!(
-        (filtered.chosen.as_str(), filtered.note.as_str()),
-        ("0", "")
-    );
+    assert_eq!((filtered.chosen.as_str(), filtered.note.as_str()), ("0", ""));
 }
 
 #[test]
@@ -504,18 +411,11 @@ fn the_effect_compares_the_slowest_vm_before_and_after() {
     after.network.compression_ratio = Some(Percent::new(200));
     let rows = |before: &Plan, after: &Plan, groups: &[usize]| {
         let text = effect(before, after, groups);
-        tables(&text)[0]
-            .rows
-            .iter()
-            .map(|row| row.texts())
-            .collect::<Vec<_>>()
+        tables(&text)[0].rows.iter().map(|row| row.texts()).collect::<Vec<_>>()
     };
     // The slowest VM has a row before and a row after the change. Another selected VM adds two.
     let unchanged = rows(&before, &before, &[2]);
-    assert_eq!(
-        (unchanged.len(), &unchanged[0][1..]),
-        (2, &unchanged[1][1..])
-    );
+    assert_eq!((unchanged.len(), &unchanged[0][1..]), (2, &unchanged[1][1..]));
     assert_eq!(unchanged[0][0], "db1");
     let faster = rows(&before, &after, &[0]);
     assert_eq!((faster.len(), faster[2][0].as_str()), (4, "web1"));

@@ -24,18 +24,12 @@ fn nvpair_set(tag: &str, id: &str, pairs: &[(&str, String)]) -> String {
     let pairs = pairs.iter().map(|(name, value)| {
         format!(r#"<nvpair id="{id}-{tag}-{name}" name="{name}" value="{value}"/>"#)
     });
-    format!(
-        r#"<{tag} id="{id}-{tag}">{}</{tag}>"#,
-        pairs.collect::<String>()
-    )
+    format!(r#"<{tag} id="{id}-{tag}">{}</{tag}>"#, pairs.collect::<String>())
 }
 
 pub fn utilization(id: &str, attributes: &[&str], mib: u64, cpus: u64) -> String {
     let amount = |name: &str| if name == "cpu" { cpus } else { mib };
-    let pairs: Vec<_> = attributes
-        .iter()
-        .map(|name| (*name, amount(name).to_string()))
-        .collect();
+    let pairs: Vec<_> = attributes.iter().map(|name| (*name, amount(name).to_string())).collect();
     nvpair_set("utilization", id, &pairs)
 }
 
@@ -83,9 +77,8 @@ impl CibBuilder {
     fn constrain(&mut self, tag: &str, attributes: &str, content: &str) {
         let id = format!("c{}", self.constraints.len());
         let content = content.replace("ID", &id);
-        self.constraints.push(format!(
-            r#"<rsc_{tag} id="{id}" {attributes}>{content}</rsc_{tag}>"#
-        ));
+        self.constraints
+            .push(format!(r#"<rsc_{tag} id="{id}" {attributes}>{content}</rsc_{tag}>"#));
     }
 
     fn locate(&mut self, resource: &str, node: &str, score: &str) {
@@ -118,10 +111,7 @@ impl CibBuilder {
 
     /// Records a failed probe ("not installed") of a resource on a random node.
     fn fail_probe(&mut self, id: &str, agent: &str) {
-        let (node, key) = (
-            self.random_node(),
-            "1:1:7:00000000-0000-0000-0000-000000000000",
-        );
+        let (node, key) = (self.random_node(), "1:1:7:00000000-0000-0000-0000-000000000000");
         *self.history.entry(node).or_default() += &format!(
             r#"<lrm_resource id="{id}" class="ocf" provider="heartbeat" type="{agent}"><lrm_rsc_op id="{id}_last_failure_0"
             operation_key="{id}_monitor_0" operation="monitor" transition-key="{key}" transition-magic="0:5;{key}"
@@ -206,11 +196,8 @@ impl CibBuilder {
     fn add_rules(&mut self, units: &[String]) {
         for _ in 0..self.pick(&[0, 1, 2, 3, 5]) {
             let index = 2 + self.random.below(units.len() as u64 - 2) as usize;
-            let (unit, other, node) = (
-                &units[index],
-                self.pick(&units[..index]),
-                self.random_node(),
-            );
+            let (unit, other, node) =
+                (&units[index], self.pick(&units[..index]), self.random_node());
             let members: String = units[index - 2..=index]
                 .iter()
                 .map(|id| format!(r#"<resource_ref id="{id}"/>"#))
@@ -253,9 +240,7 @@ impl CibBuilder {
 pub fn generate(seed: u64) -> GeneratedCib {
     let mut random = Random::new(seed.wrapping_add(1) << 1);
     let mut builder = CibBuilder {
-        nodes: (0..2 + random.below(5))
-            .map(|index| format!("kvm{}", 8 + index))
-            .collect(),
+        nodes: (0..2 + random.below(5)).map(|index| format!("kvm{}", 8 + index)).collect(),
         random,
         resources: Vec::new(),
         constraints: Vec::new(),
@@ -263,65 +248,39 @@ pub fn generate(seed: u64) -> GeneratedCib {
         history: BTreeMap::new(),
     };
     let strategy = ["default", "balanced", "utilization", "minimal", "default"][seed as usize % 5];
-    let vm_attributes = builder.pick(&[
-        ALL_ATTRIBUTES,
-        ALL_ATTRIBUTES,
-        &["hv_memory"],
-        &["cpu", "hv_memory"],
-    ]);
+    let vm_attributes =
+        builder.pick(&[ALL_ATTRIBUTES, ALL_ATTRIBUTES, &["hv_memory"], &["cpu", "hv_memory"]]);
     // Under any other strategy, nodes that lack an attribute of the VMs could run none of them.
     let lacks_attribute =
         strategy == "default" && vm_attributes == ALL_ATTRIBUTES && builder.random.chance(50);
-    let attributes = if lacks_attribute {
-        &ALL_ATTRIBUTES[..2]
-    } else {
-        vm_attributes
-    };
-    let (sizes, cores) = (
-        builder.pick(&[&[64][..], &[48, 64, 96]]),
-        builder.pick(&[16, 32]),
-    );
-    let nodes: BTreeMap<String, u64> = builder
-        .nodes
-        .clone()
-        .into_iter()
-        .map(|name| (name, builder.pick(sizes) << 10))
-        .collect();
+    let attributes = if lacks_attribute { &ALL_ATTRIBUTES[..2] } else { vm_attributes };
+    let (sizes, cores) = (builder.pick(&[&[64][..], &[48, 64, 96]]), builder.pick(&[16, 32]));
+    let nodes: BTreeMap<String, u64> =
+        builder.nodes.clone().into_iter().map(|name| (name, builder.pick(sizes) << 10)).collect();
     let usable_mib = nodes.values().sum::<u64>() - nodes.values().max().unwrap();
     let target_mib = usable_mib * (35 + builder.random.below(55)) / 100;
     let priorities = builder.pick(&[&[0][..], &[0], &[0, 10], &[0, 1, 5, 20, 100]]);
     let (group_percent, no_migration_percent) = (builder.pick(&[0, 20]), builder.pick(&[0, 0, 20]));
     let (mut vms, mut units, mut free) = (BTreeMap::new(), Vec::new(), nodes.clone());
-    let mut tables = vec![
-        "Host,Memory (MiB),Cores\n".to_owned(),
-        "VM,Memory (MiB),vCPUs\n".to_owned(),
-    ];
+    let mut tables =
+        vec!["Host,Memory (MiB),Cores\n".to_owned(), "VM,Memory (MiB),vCPUs\n".to_owned()];
     // Add VMs until they use 35% to 89% of the memory that remains without the largest node.
     while units.len() < 3 || vms.values().sum::<u64>() < target_mib {
         let is_group = builder.random.chance(group_percent);
-        let initial_node = [
-            builder.random_node(),
-            builder.random_node(),
-            builder.random_node(),
-        ]
-        .into_iter()
-        .max_by_key(|node| free[node])
-        .unwrap();
+        let initial_node = [builder.random_node(), builder.random_node(), builder.random_node()]
+            .into_iter()
+            .max_by_key(|node| free[node])
+            .unwrap();
         let (mut content, mut unit) = (String::new(), String::new());
         if is_group && builder.random.chance(50) {
             content = primitive(&format!("disk{}", units.len()), "Filesystem", "");
         }
         for _ in 0..=usize::from(is_group) {
             unit = format!("vm{}", vms.len());
-            let (mib, cpus) = (
-                builder.pick(&[2, 4, 4, 8, 8, 16, 24]) << 10,
-                builder.pick(&[1, 1, 2, 4]),
-            );
+            let (mib, cpus) =
+                (builder.pick(&[2, 4, 4, 8, 8, 16, 24]) << 10, builder.pick(&[1, 1, 2, 4]));
             let meta = [
-                (
-                    "allow-migrate",
-                    (!builder.random.chance(no_migration_percent)).to_string(),
-                ),
+                ("allow-migrate", (!builder.random.chance(no_migration_percent)).to_string()),
                 ("priority", builder.pick(priorities).to_string()),
             ];
             let timeout = format!(
@@ -333,10 +292,7 @@ pub fn generate(seed: u64) -> GeneratedCib {
                 utilization(&unit, vm_attributes, mib, cpus),
             ];
             content += &primitive(&unit, "VirtualDomain", &parts.concat());
-            free.insert(
-                initial_node.clone(),
-                free[&initial_node].saturating_sub(mib),
-            );
+            free.insert(initial_node.clone(), free[&initial_node].saturating_sub(mib));
             tables[1] += &format!("{unit},{mib},{cpus}\n");
             vms.insert(unit.clone(), mib);
         }
@@ -366,10 +322,7 @@ pub fn generate(seed: u64) -> GeneratedCib {
         let mut transient = builder.transient.remove(&name).unwrap_or_default();
         transient.push(("pingd", builder.pick(&["0", "1000", "1000"]).to_owned()));
         transient.extend(
-            builder
-                .random
-                .chance(3)
-                .then(|| ("fail-count-vm2#start_0", "INFINITY".to_owned())),
+            builder.random.chance(3).then(|| ("fail-count-vm2#start_0", "INFINITY".to_owned())),
         );
         tables[0] += &format!("{name},{},{cores}\n", nodes[&name]);
         nodes_xml += &format!(
@@ -401,12 +354,5 @@ pub fn generate(seed: u64) -> GeneratedCib {
         nvpair_set("meta_attributes", "defaults", &defaults),
     );
     tables.retain(|_| !vm_attributes.contains(&"cpu"));
-    GeneratedCib {
-        tables,
-        xml,
-        nodes,
-        vms,
-        attributes,
-        has_fencing_gap,
-    }
+    GeneratedCib { tables, xml, nodes, vms, attributes, has_fencing_gap }
 }

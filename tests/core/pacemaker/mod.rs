@@ -41,8 +41,7 @@ impl Results {
     }
 
     fn require(&mut self, condition: bool, message: &str) {
-        self.errors
-            .extend((!condition).then(|| format!("seed {}: {message}", self.seed)));
+        self.errors.extend((!condition).then(|| format!("seed {}: {message}", self.seed)));
     }
 }
 
@@ -53,12 +52,7 @@ fn is_healthy(
     nodes: &BTreeMap<String, u64>,
 ) -> bool {
     let used = |node| -> u64 {
-        pacemaker
-            .hosts
-            .iter()
-            .filter(|(_, host)| *host == node)
-            .map(|(vm, _)| vms[vm])
-            .sum()
+        pacemaker.hosts.iter().filter(|(_, host)| *host == node).map(|(vm, _)| vms[vm]).sum()
     };
     pacemaker.hosts.len() == vms.len() && nodes.iter().all(|(node, mib)| used(node) <= *mib)
 }
@@ -94,13 +88,8 @@ fn compare_hosts(
     results: &mut Results,
 ) {
     let cluster = &answers.cluster;
-    let failed = cluster
-        .host_indices()
-        .find(|host| cluster.host_name(*host) == node)
-        .unwrap();
-    let prediction = answers
-        .simulator
-        .predict(cluster, &answers.placement, &[failed]);
+    let failed = cluster.host_indices().find(|host| cluster.host_name(*host) == node).unwrap();
+    let prediction = answers.simulator.predict(cluster, &answers.placement, &[failed]);
     let mut predicted = before.hosts.clone();
     for (vm, host) in prediction.restarts.iter().chain(&prediction.displaced) {
         predicted.remove(&cluster.vm_name(*vm));
@@ -113,11 +102,8 @@ fn compare_hosts(
             results.count("hosts right", predicted.get(vm) == after.hosts.get(vm));
         }
     }
-    let rebooted: BTreeSet<String> = prediction
-        .rebooted
-        .iter()
-        .map(|(vm, _)| cluster.vm_name(*vm))
-        .collect();
+    let rebooted: BTreeSet<String> =
+        prediction.rebooted.iter().map(|(vm, _)| cluster.vm_name(*vm)).collect();
     let actual_reboots = after
         .interrupted
         .iter()
@@ -150,10 +136,8 @@ fn apply_action(
             Step::Witness { .. } => {}
             Step::Buy(_) => {
                 for host in cluster.host_indices() {
-                    let (name, group) = (
-                        cluster.host_name(host),
-                        &action.plan.hosts[cluster.host(host).group],
-                    );
+                    let (name, group) =
+                        (cluster.host_name(host), &action.plan.hosts[cluster.host(host).group]);
                     let memory_mib = group.memory.kib() >> 10;
                     let is_new_node = nodes.insert(name.clone(), memory_mib).is_none();
                     if is_new_node {
@@ -178,16 +162,11 @@ fn apply_action(
                 // moves only if the advice includes that step, so its absence is tested too.
                 let [infinite, lowered] =
                     ["INFINITY", "100000"].map(|value| format!(r#"stickiness" value="{value}""#));
-                if action_sentences(action)
-                    .concat()
-                    .contains("Lower resource-stickiness")
-                {
+                if action_sentences(action).concat().contains("Lower resource-stickiness") {
                     pacemaker.xml = pacemaker.xml.replace(&infinite, &lowered);
                 }
                 for migration in &moved.moves.as_ref()?.steps {
-                    let vm = moved
-                        .cluster
-                        .vm_name(moved.cluster.unit(migration.unit).vms[0]);
+                    let vm = moved.cluster.vm_name(moved.cluster.unit(migration.unit).vms[0]);
                     pacemaker.append_xml(
                         "constraints",
                         &location(
@@ -209,10 +188,8 @@ fn apply_action(
         match fix {
             Fix::SetScheduler(mode) => {
                 let strategy = mode.word().key.strip_prefix("pacemaker-").unwrap();
-                pacemaker.run(
-                    "crm_attribute",
-                    &["--name", "placement-strategy", "--update", strategy],
-                );
+                pacemaker
+                    .run("crm_attribute", &["--name", "placement-strategy", "--update", strategy]);
             }
             Fix::InstallPreferences(_) => {
                 for (old, new) in plan.vms.iter().zip(&action.plan.vms) {
@@ -243,10 +220,7 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     let mut pacemaker = SimulatedCluster::start(directory, &generated.xml);
     std::fs::write(directory.join("collected.xml"), &pacemaker.xml).unwrap();
     let collected = pacemaker.collect(generated.nodes.len());
-    let tables = generated
-        .tables
-        .iter()
-        .map(|table| ("sizes.csv", table.as_str()));
+    let tables = generated.tables.iter().map(|table| ("sizes.csv", table.as_str()));
     let imported = open_with_form(
         &Vec::from_iter([("link.txt", collected.as_str())].into_iter().chain(tables)),
         "",
@@ -257,29 +231,19 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     results.count("clusters", true);
     let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
         results.count("clusters refused for contradicting rules", true);
-        return results.require(
-            pacemaker.hosts.len() < generated.vms.len(),
-            "a working cluster is refused",
-        );
+        return results
+            .require(pacemaker.hosts.len() < generated.vms.len(), "a working cluster is refused");
     };
     let summary = answers.summary();
-    let anonymous = assess(&link::anonymized(&plan), Effort::THOROUGH)
-        .answers
-        .unwrap();
-    results.require(
-        anonymous.restart == answers.restart,
-        "names change the restart check",
-    );
+    let anonymous = assess(&link::anonymized(&plan), Effort::THOROUGH).answers.unwrap();
+    results.require(anonymous.restart == answers.restart, "names change the restart check");
     if pacemaker.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
         results.count("clusters with a stopped VM or a fencing gap", true);
         return results.require(!summary.status.recovers(), "false pass of a broken cluster");
     }
-    let does_recover = recovers(
-        &pacemaker,
-        &generated.vms,
-        &generated.nodes,
-        |node, after| compare_hosts(&answers, node, &pacemaker, after, results),
-    );
+    let does_recover = recovers(&pacemaker, &generated.vms, &generated.nodes, |node, after| {
+        compare_hosts(&answers, node, &pacemaker, after, results)
+    });
     results.require(does_recover || !summary.status.recovers(), "false pass");
     let starts_healthy = is_healthy(&pacemaker, &generated.vms, &generated.nodes);
     results.require(
@@ -291,16 +255,9 @@ fn check_cluster(directory: &Path, results: &mut Results) {
     if summary.status.recovers() {
         return;
     } else if does_recover {
-        println!(
-            "seed {} recovers: {}",
-            results.seed,
-            summary.concerns().next().unwrap().reason()
-        );
+        println!("seed {} recovers: {}", results.seed, summary.concerns().next().unwrap().reason());
     }
-    for action in headroom::advice::recommend_actions(&plan, Effort::THOROUGH)
-        .unwrap()
-        .actions
-    {
+    for action in headroom::advice::recommend_actions(&plan, Effort::THOROUGH).unwrap().actions {
         let (mut fixed, text) = (pacemaker.clone(), action_sentences(&action).join(" "));
         let Some(nodes) = apply_action(&action, &plan, &generated, &mut fixed) else {
             results.count("fixes not applied", true);
@@ -309,16 +266,11 @@ fn check_cluster(directory: &Path, results: &mut Results) {
         results.count("fixes applied", true);
         let is_harmless = fixed.hosts.len() == generated.vms.len()
             && (fixed.interrupted.is_empty() || text.contains("This interrupts"));
-        results.require(
-            is_harmless,
-            &format!("{:?} stop after: {text}", fixed.interrupted),
-        );
+        results.require(is_harmless, &format!("{:?} stop after: {text}", fixed.interrupted));
         let mentions_migrations =
             fixed.migrated.is_empty() || text.contains("Move ") || text.contains("migrates");
-        results.require(
-            mentions_migrations,
-            &format!("{:?} migrate after: {text}", fixed.migrated),
-        );
+        results
+            .require(mentions_migrations, &format!("{:?} migrate after: {text}", fixed.migrated));
         let promise_holds = !action.then.summary.status.recovers()
             || recovers(&fixed, &generated.vms, &nodes, |_, _| {});
         results.require(promise_holds, &format!("false pass after: {text}"));

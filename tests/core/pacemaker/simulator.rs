@@ -64,10 +64,8 @@ impl<'a> SimulatedCluster<'a> {
 
     /// Runs the scheduler once after these events, and returns whether it acted.
     pub fn transition(&mut self, events: &[&str]) -> bool {
-        let output = self.run(
-            "crm_simulate",
-            &[&["--xml-file", "cib.xml", "--in-place"], events].concat(),
-        );
+        let output =
+            self.run("crm_simulate", &[&["--xml-file", "cib.xml", "--in-place"], events].concat());
         // The status after the transition comes last, and replaces the one before it.
         for line in output.lines() {
             let words: Vec<&str> = line.split_whitespace().skip(1).collect();
@@ -94,34 +92,26 @@ impl<'a> SimulatedCluster<'a> {
     /// Appends an element to a section of the CIB.
     pub fn append_xml(&mut self, section: &str, xml: &str) {
         let end = format!("</{section}>");
-        self.xml = self
-            .xml
-            .replace(&format!("<{section}/>"), &format!("<{section}>{end}"));
+        self.xml = self.xml.replace(&format!("<{section}/>"), &format!("<{section}>{end}"));
         self.xml = self.xml.replace(&end, &format!("{xml}\n{end}"));
     }
 
     pub fn remove_temporary_constraints(&mut self) {
         let lines = self.xml.split_inclusive('\n');
-        self.xml = lines
-            .filter(|line| !line.contains(r#"id="temporary"#))
-            .collect();
+        self.xml = lines.filter(|line| !line.contains(r#"id="temporary"#)).collect();
         self.settle();
     }
 
     /// Runs the collector script on a cluster with this number of nodes, and returns the link that
     /// it prints.
     pub fn collect(&mut self, nodes: usize) -> String {
-        let node_list: String = (1..=nodes)
-            .map(|id| format!("node {{\nnodeid: {id}\n}}\n"))
-            .collect();
+        let node_list: String =
+            (1..=nodes).map(|id| format!("node {{\nnodeid: {id}\n}}\n")).collect();
         let text = format!(
             "nodelist {{\n{node_list}}}\nquorum {{\ntwo_node: {}\n}}\n",
             u8::from(nodes == 2)
         );
         fs::write(self.directory.join("corosync.conf"), text).unwrap();
-        self.run(
-            "sh",
-            &[&format!("{}/docs/collect/pacemaker.sh", test_support::ROOT)],
-        )
+        self.run("sh", &[&format!("{}/docs/collect/pacemaker.sh", test_support::ROOT)])
     }
 }

@@ -21,11 +21,7 @@ pub fn depot() -> Plan {
 }
 
 fn warnings(plan: &Plan, input: &str) -> String {
-    updated(plan, input)
-        .problems
-        .iter()
-        .map(ToString::to_string)
-        .collect()
+    updated(plan, input).problems.iter().map(ToString::to_string).collect()
 }
 
 #[test]
@@ -40,10 +36,8 @@ fn users_rule_judges_the_new_placement() {
 
 #[test]
 fn overwritten_value_and_lost_member_are_reported() {
-    let text = warnings(
-        &depot(),
-        "VM,Memory GiB,Priority\ndns-a,4,medium\nerp,32,medium\nmail,8,low\n",
-    );
+    let text =
+        warnings(&depot(), "VM,Memory GiB,Priority\ndns-a,4,medium\nerp,32,medium\nmail,8,low\n");
     assert!(
         text.contains("erp (Restart priority")
             && text.contains("Rule dns (No longer applies to dns-b)")
@@ -57,25 +51,15 @@ fn column_states_its_default_but_a_missing_column_states_nothing() {
     let mut plan = depot();
     plan.vms[2].power = Power::Stopped;
     assert_eq!(updated(&plan, DEPOT).plan, plan);
-    let erp = &updated(
-        &plan,
-        "VM,Memory GiB,State\ndns-a,4,on\ndns-b,4,on\nerp,32,on\n",
-    )
-    .plan
-    .vms[2];
-    assert_eq!(
-        (erp.power, erp.vcpus, erp.current_host(0)),
-        (Power::Running, 8, Some("h3"))
-    );
+    let erp =
+        &updated(&plan, "VM,Memory GiB,State\ndns-a,4,on\ndns-b,4,on\nerp,32,on\n").plan.vms[2];
+    assert_eq!((erp.power, erp.vcpus, erp.current_host(0)), (Power::Running, 8, Some("h3")));
 }
 
 #[test]
 fn unreadable_row_removes_no_vm() {
     let plan = updated(&depot(), &DEPOT.replace("erp,32", "erp,lots")).plan;
-    assert_eq!(
-        (&plan.vms, reassess(&plan).status),
-        (&depot().vms, SummaryStatus::Unconfirmed)
-    );
+    assert_eq!((&plan.vms, reassess(&plan).status), (&depot().vms, SummaryStatus::Unconfirmed));
     assert_eq!(updated(&plan, DEPOT).plan, depot());
 }
 
@@ -85,18 +69,11 @@ fn another_cluster_inherits_nothing() {
     let alone = headroom::read_plan(other).unwrap().plan;
     let joined = open_all(&[&headroom::format::document::encode(&depot()), other]).unwrap();
     assert_eq!(
-        Vec::from_iter(
-            joined
-                .clusters
-                .into_iter()
-                .map(|entry| entry.opened.unwrap().plan)
-        ),
+        Vec::from_iter(joined.clusters.into_iter().map(|entry| entry.opened.unwrap().plan)),
         [depot(), alone.clone()]
     );
     assert_eq!(
-        headroom::format::import::detect_and_open_text(other, Some(&depot()))
-            .unwrap()
-            .plan,
+        headroom::format::import::detect_and_open_text(other, Some(&depot())).unwrap().plan,
         alone
     );
 }
@@ -113,11 +90,8 @@ fn unedited_plan_becomes_the_new_collection() {
         Collector::KubeVirt,
     ] {
         let (healthy, mut faulty) = (Site::new(4, 9), Site::new(5, 7));
-        (
-            faulty.hosts[0].has_rare,
-            faulty.hosts[4].is_drained,
-            faulty.hosts[1].gib,
-        ) = (true, true, 512);
+        (faulty.hosts[0].has_rare, faulty.hosts[4].is_drained, faulty.hosts[1].gib) =
+            (true, true, 512);
         (faulty.vms[0].datastore, faulty.vms[0].network) = ("rare", "rare");
         for (earlier, later) in [(&healthy, &faulty), (&faulty, &healthy), (&faulty, &faulty)] {
             let [plan, expected] = [
@@ -143,10 +117,7 @@ fn renamed_vm_keeps_its_settings_by_id() {
     site.vms[0].name = "renamed".into();
     let result = updated(&plan, &site.inventory(Collector::Proxmox)).plan;
     assert_eq!(result.vms[0].workload, plan.vms[0].workload);
-    assert_eq!(
-        [&result.vms[0].name, &result.services[0].vms[0]],
-        ["renamed"; 2]
-    );
+    assert_eq!([&result.vms[0].name, &result.services[0].vms[0]], ["renamed"; 2]);
 }
 
 #[test]
@@ -162,8 +133,5 @@ fn clusters_rules_come_and_go_while_the_users_stay() {
     assert_eq!(plan.vms[0].rule_names().count(), 2);
     site.proxmox_rules.clear();
     plan = updated(&plan, &site.inventory(Collector::Proxmox)).plan;
-    assert_eq!(
-        Vec::from_iter(plan.vms.iter().flat_map(|vm| vm.rule_names())),
-        ["mine"; 2]
-    );
+    assert_eq!(Vec::from_iter(plan.vms.iter().flat_map(|vm| vm.rule_names())), ["mine"; 2]);
 }

@@ -10,10 +10,7 @@ use super::cases::{DEPOT, depot};
 use super::open_all;
 
 fn named(name: &str) -> Plan {
-    Plan {
-        name: name.to_owned(),
-        ..depot()
-    }
+    Plan { name: name.to_owned(), ..depot() }
 }
 
 fn labels(texts: &[&str]) -> Vec<String> {
@@ -35,26 +32,17 @@ fn fleet(encode: fn(&Plan) -> String) -> FleetFile {
 /// A link as mail programs and scanners deliver it.
 fn deliveries(fragment: &str) -> Vec<String> {
     let url = format!("https://example.org/#{fragment}");
-    let lines: Vec<&str> = url
-        .as_bytes()
-        .chunks(60)
-        .map(|line| std::str::from_utf8(line).unwrap())
-        .collect();
-    let escaped = url
-        .replace('#', "%23")
-        .replace('&', "%26")
-        .replace('=', "%3D")
-        .replace('/', "%2F");
+    let lines: Vec<&str> =
+        url.as_bytes().chunks(60).map(|line| std::str::from_utf8(line).unwrap()).collect();
+    let escaped =
+        url.replace('#', "%23").replace('&', "%26").replace('=', "%3D").replace('/', "%2F");
     vec![
         lines.join("\r\n"),
         format!("> {}\n> Thanks", lines.join("\n> ")),
         format!("Please look at {url}. Is it right?"),
         format!("[{url}]({url})"),
         format!("https://eur01.safelinks.protection.outlook.com/?url={escaped}&data=05"),
-        format!(
-            "https://urldefense.com/v3/__{}__;Iw!!abc$",
-            url.replace('#', "*")
-        ),
+        format!("https://urldefense.com/v3/__{}__;Iw!!abc$", url.replace('#', "*")),
     ]
 }
 
@@ -72,49 +60,31 @@ fn fleet_link_and_view_survive_delivery() {
 #[test]
 fn every_link_of_a_text_is_read() {
     let [a, b] = ["A", "B"].map(|name| link::encode(&named(name)));
-    for (first, second) in deliveries(&a)
-        .into_iter()
-        .zip(deliveries(&b))
-        .chain([(a.clone(), b.clone())])
+    for (first, second) in
+        deliveries(&a).into_iter().zip(deliveries(&b)).chain([(a.clone(), b.clone())])
     {
         assert_eq!(labels(&[&format!("{first}\n{second}\n")]), ["A", "B"]);
     }
     let [a_inventory, b_inventory] = ["A", "B"].map(|name| {
         link::inventory::encode(DEPOT.replace("Depot", name).replace('h', name).as_bytes())
     });
-    assert_eq!(
-        labels(&[&format!("#{a_inventory}\n#{b_inventory}")]),
-        ["A", "B"]
-    );
-    assert!(
-        open_all(&[&format!("#{}\n#{b}", &a[..40])])
-            .unwrap_err()
-            .cause
-            .contains("Link 1")
-    );
+    assert_eq!(labels(&[&format!("#{a_inventory}\n#{b_inventory}")]), ["A", "B"]);
+    assert!(open_all(&[&format!("#{}\n#{b}", &a[..40])]).unwrap_err().cause.contains("Link 1"));
 }
 
 #[test]
 fn plans_fleets_and_backups_are_joined() {
-    let (fleet, plan) = (
-        fleet(document::encode).to_json(),
-        document::encode(&depot()),
-    );
+    let (fleet, plan) = (fleet(document::encode).to_json(), document::encode(&depot()));
     assert_eq!(
         labels(&[&plan, &format!("\u{feff}{fleet}"), &fleet]),
         ["Depot", "A", "B", "A (2)", "B (2)"]
     );
     assert_eq!(
-        labels(&[&plans::encode(
-            plans::Kind::Stored,
-            vec![plan, fleet.clone()]
-        )]),
+        labels(&[&plans::encode(plans::Kind::Stored, vec![plan, fleet.clone()])]),
         ["Depot", "A", "B"]
     );
-    let utf16: Vec<u8> = format!("\u{feff}{fleet}")
-        .encode_utf16()
-        .flat_map(u16::to_le_bytes)
-        .collect();
+    let utf16: Vec<u8> =
+        format!("\u{feff}{fleet}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     assert_eq!(headroom::read_clusters(utf16).unwrap().clusters.len(), 2);
 }
 
@@ -134,27 +104,15 @@ fn unusable_fleets_are_refused() {
 fn unread_file_or_cluster_is_never_silent() {
     let mut file = fleet(document::encode);
     file.clusters[0].error = Some(("C".into(), "No rows.".into()));
-    assert!(
-        open_all(&[&file.to_json()]).unwrap().clusters[0]
-            .opened
-            .is_err()
-    );
+    assert!(open_all(&[&file.to_json()]).unwrap().clusters[0].opened.is_err());
     for (other, is_unread) in [
         (r#"{"message": "forbidden"}"#, true),
         ("Error,Reason\nlogin,denied\n", true),
         ("[]", false),
     ] {
-        let plan = open_all(&[DEPOT, other])
-            .unwrap()
-            .clusters
-            .remove(0)
-            .opened
-            .unwrap()
-            .plan;
+        let plan = open_all(&[DEPOT, other]).unwrap().clusters.remove(0).opened.unwrap().plan;
         assert_eq!(
-            plan.import_notes
-                .iter()
-                .any(|note| note.result == NoteResult::Unread),
+            plan.import_notes.iter().any(|note| note.result == NoteResult::Unread),
             is_unread
         );
     }

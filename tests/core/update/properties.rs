@@ -93,19 +93,12 @@ fn updating_twice_equals_updating_once() {
         let plan = varied_plan(seed);
         let mut later = split(&plan);
         later.vms[0].name = "another".to_owned();
-        later
-            .hosts
-            .push(headroom::HostGroup::new("spare", Memory::from_gib(512), 32));
+        later.hosts.push(headroom::HostGroup::new("spare", Memory::from_gib(512), 32));
         let last = later.vms.last_mut().unwrap();
-        (last.current_hosts, last.memory) = (
-            vec!["spare".to_owned()],
-            headroom::model::VmMemory::Static(Memory::from_gib(3)),
-        );
-        for input in [
-            host_table(&later),
-            vm_table(&later),
-            host_table(&later) + &vm_table(&later),
-        ] {
+        (last.current_hosts, last.memory) =
+            (vec!["spare".to_owned()], headroom::model::VmMemory::Static(Memory::from_gib(3)));
+        for input in [host_table(&later), vm_table(&later), host_table(&later) + &vm_table(&later)]
+        {
             let once = updated(&plan, &input).plan;
             assert_ne!(once, plan, "seed {seed}");
             assert_eq!(
@@ -122,27 +115,14 @@ fn partial_input_improves_no_check_for_which_it_has_no_data() {
     for seed in seeds(&[], 24) {
         let mut plan = varied_plan(seed);
         let check = CheckKind::ALL[seed as usize % CheckKind::ALL.len()];
-        let result = [
-            NoteResult::NotExported,
-            NoteResult::Unread,
-            NoteResult::Failed,
-        ][seed as usize % 3];
-        plan.import_notes
-            .push(ImportNote::new(check, result, "An earlier finding."));
+        let result =
+            [NoteResult::NotExported, NoteResult::Unread, NoteResult::Failed][seed as usize % 3];
+        plan.import_notes.push(ImportNote::new(check, result, "An earlier finding."));
         let before = reassess(&plan);
         for input in [host_table(&plan), vm_table(&plan)] {
             let after = reassess(&updated(&plan, &input).plan);
-            for old in before
-                .checks
-                .iter()
-                .filter(|old| !old.state.is_acceptable())
-            {
-                assert_eq!(
-                    after.state(old.kind),
-                    old.state,
-                    "seed {seed}: {}",
-                    old.reason()
-                );
+            for old in before.checks.iter().filter(|old| !old.state.is_acceptable()) {
+                assert_eq!(after.state(old.kind), old.state, "seed {seed}: {}", old.reason());
             }
         }
     }

@@ -12,11 +12,7 @@ fn returned_link_gets_its_names_back() {
         let original = varied_plan(seed);
         let (mut returned, mut expected) = (anonymized(&original), original.clone());
         (returned.vms[0].vcpus, expected.vms[0].vcpus) = (17, 17);
-        assert_eq!(
-            restore_names(&returned, &original),
-            Some(expected),
-            "seed {seed}"
-        );
+        assert_eq!(restore_names(&returned, &original), Some(expected), "seed {seed}");
         returned.vms.remove(0);
         assert_eq!(
             restore_names(&anonymized(&returned), &original),
@@ -28,15 +24,10 @@ fn returned_link_gets_its_names_back() {
 
 /// The order of the names differs from that of the rows, and `pve10` sorts before `pve8`.
 fn unsorted_plan(seed: u64) -> Plan {
-    let platforms = [
-        PlatformId::Proxmox,
-        PlatformId::KvmPacemaker,
-        PlatformId::HyperV2022,
-    ];
+    let platforms = [PlatformId::Proxmox, PlatformId::KvmPacemaker, PlatformId::HyperV2022];
     let mut plan = Plan::empty("", platforms[seed as usize % 3]);
     for (name, gib) in [("pve9", 256), ("pve8", 192), ("pve11", 128), ("pve10", 128)] {
-        plan.hosts
-            .push(HostGroup::new(name, Memory::from_gib(gib), 16));
+        plan.hosts.push(HostGroup::new(name, Memory::from_gib(gib), 16));
     }
     for index in 0..11 {
         let mixed = (seed % 1000 + 3) * (index + 5) * (index + 2) % 101;
@@ -60,16 +51,10 @@ fn names_are_restored_from_other_numberings() {
         }
         by_position.vms.remove(4);
         expected.vms.remove(4);
-        assert_eq!(
-            restore_names(&by_position, &original),
-            Some(expected),
-            "seed {seed}"
-        );
+        assert_eq!(restore_names(&by_position, &original), Some(expected), "seed {seed}");
 
         let mut enlarged = anonymized(&original);
-        enlarged
-            .vms
-            .push(VmGroup::new("new", Memory::from_gib(1), 1));
+        enlarged.vms.push(VmGroup::new("new", Memory::from_gib(1), 1));
         let restored = restore_names(&anonymized(&enlarged), &original).unwrap();
         assert_eq!(restored.vms[..11], original.vms, "seed {seed}");
     }
@@ -78,9 +63,8 @@ fn names_are_restored_from_other_numberings() {
 #[test]
 fn a_vm_keeps_its_rank_between_the_members_of_a_group() {
     let mut plan = unsorted_plan(0);
-    plan.vms = ["web02", "web1", "db"]
-        .map(|name| VmGroup::new(name, Memory::from_gib(1), 1))
-        .to_vec();
+    plan.vms =
+        ["web02", "web1", "db"].map(|name| VmGroup::new(name, Memory::from_gib(1), 1)).to_vec();
     plan.vms[1].count = 3;
     let hidden = anonymized(&plan);
     assert_eq!(
@@ -93,11 +77,7 @@ fn a_vm_keeps_its_rank_between_the_members_of_a_group() {
 #[test]
 fn hidden_names_do_not_change_the_effect_of_a_new_host() {
     let enlarged = |plan: &Plan| {
-        let change = Change::AddHosts {
-            count: 1,
-            memory_mib: 32 << 10,
-            cores: 16,
-        };
+        let change = Change::AddHosts { count: 1, memory_mib: 32 << 10, cores: 16 };
         report_numbers(&what_if(plan, &[change], Effort::INTERACTIVE).unwrap().plan)
     };
     for seed in seeds(&[], 12) {
@@ -123,9 +103,9 @@ fn add_numbers(path: &str, value: &serde_json::Value, numbers: &mut Vec<String>)
         serde_json::Value::Object(fields) => fields
             .iter()
             .for_each(|(key, value)| add_numbers(&format!("{path}.{key}"), value, numbers)),
-        serde_json::Value::Array(items) => items
-            .iter()
-            .for_each(|item| add_numbers(path, item, numbers)),
+        serde_json::Value::Array(items) => {
+            items.iter().for_each(|item| add_numbers(path, item, numbers))
+        }
         serde_json::Value::Number(number) => numbers.push(format!("{path} {number}")),
         _ => {}
     }

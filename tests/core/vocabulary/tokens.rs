@@ -35,10 +35,7 @@ pub fn tokens(code: &str) -> Vec<Token<'_>> {
             // A quote in a character literal does not start a string.
             let mut quotes = ["'\"'", "'\\\"'"].into_iter();
             let quote = quotes.find(|quote| rest.starts_with(quote));
-            prefix(
-                Kind::Punctuation,
-                Some(quote.map_or(first.len_utf8(), str::len)),
-            )
+            prefix(Kind::Punctuation, Some(quote.map_or(first.len_utf8(), str::len)))
         };
         if !first.is_whitespace() {
             tokens.push(Token { kind, text, line });

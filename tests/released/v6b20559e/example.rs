@@ -38,20 +38,11 @@ fn each_option_adds_its_section() {
         ("--year", "/year"),
     ] {
         assert!(plain.pointer(section).unwrap().is_null(), "{option}");
-        assert!(
-            !answers(option).pointer(section).unwrap().is_null(),
-            "{option}"
-        );
-        assert!(
-            run(&format!("{option} -"), PLAN).1.len() > text.len(),
-            "{option}"
-        );
+        assert!(!answers(option).pointer(section).unwrap().is_null(), "{option}");
+        assert!(run(&format!("{option} -"), PLAN).1.len() > text.len(), "{option}");
     }
     let level = &answers("--failures 2")["failoverCapacity"]["levels"][0];
-    assert_eq!(
-        (&level["failures"], &level["verdict"]),
-        (&2.into(), &"fails".into())
-    );
+    assert_eq!((&level["failures"], &level["verdict"]), (&2.into(), &"fails".into()));
 }
 
 #[test]
@@ -77,8 +68,6 @@ fn exit_status_distinguishes_unmet_requirements_from_errors() {
 #[test]
 fn the_patterns_feature_exists() {
     let manifest = include_str!("../../../Cargo.toml");
-    let features = manifest
-        .split("\n[")
-        .find(|table| table.starts_with("features]"));
+    let features = manifest.split("\n[").find(|table| table.starts_with("features]"));
     assert!(features.unwrap().contains("\npatterns = "));
 }

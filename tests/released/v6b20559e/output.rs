@@ -27,10 +27,7 @@ fn with(mut vms: Value, field: &str, value: impl Into<Value>) -> Value {
 }
 
 fn answers(plan: &Plan) -> Value {
-    let options = Options {
-        moves: true,
-        ..Options::default()
-    };
+    let options = Options { moves: true, ..Options::default() };
     serde_json::to_value(report::assess(plan, &options)).unwrap()["answers"].take()
 }
 
@@ -41,43 +38,25 @@ fn number(value: &Value) -> f64 {
 #[test]
 fn drain_of_each_host_adds_up_its_running_vms() {
     let off = with(vms("off", 1, "a"), "power", "stopped");
-    let plan = plan(
-        "hyper-v-2022",
-        json!([vms("web", 3, "a"), off, vms("db", 1, "b")]),
-    );
+    let plan = plan("hyper-v-2022", json!([vms("web", 3, "a"), off, vms("db", 1, "b")]));
     let migration = &answers(&plan)["migration"];
     let (vm, hosts) = (&migration["vms"][0], migration["hosts"].as_array().unwrap());
-    assert_eq!(
-        hosts.iter().map(|host| &host["host"]).collect::<Vec<_>>(),
-        ["a", "b", "c"]
-    );
+    assert_eq!(hosts.iter().map(|host| &host["host"]).collect::<Vec<_>>(), ["a", "b", "c"]);
     for (host, count) in hosts.iter().zip([3.0, 1.0, 0.0]) {
         let (quick, live) = (&host["quick"], &host["live"]);
         for drain in [quick, live] {
-            assert_eq!(
-                (number(&drain["moved"]), number(&drain["stay"])),
-                (count, 0.0)
-            );
+            assert_eq!((number(&drain["moved"]), number(&drain["stay"])), (count, 0.0));
         }
         // Each VM writes 8 GiB and reads them back.
         let each = 2.0 * 8.589_934_592 + number(&vm["quick"]["fixedSeconds"]);
-        assert!(
-            (number(&quick["seconds"]) - count * each).abs() < 0.01,
-            "{quick}"
-        );
+        assert!((number(&quick["seconds"]) - count * each).abs() < 0.01, "{quick}");
         assert_eq!(number(&quick["sentMib"]), count * 8192.0);
         let ratio = |field: &str, alone: &str| number(&live[field]) / number(&vm["live"][alone]);
         assert!((ratio("sentMib", "sentMib") - count).abs() < 0.01, "{live}");
-        assert!(
-            (ratio("seconds", "totalSeconds") - count).abs() < 0.1,
-            "{live}"
-        );
+        assert!((ratio("seconds", "totalSeconds") - count).abs() < 0.1, "{live}");
     }
     for method in ["quick", "live"] {
-        assert_eq!(
-            hosts[0][method]["longestDowntimeSeconds"],
-            vm[method]["downtimeSeconds"]
-        );
+        assert_eq!(hosts[0][method]["longestDowntimeSeconds"], vm[method]["downtimeSeconds"]);
     }
     let part = report::migration_times(&plan, &Options::default()).answer;
     assert_eq!(&serde_json::to_value(part).unwrap(), migration);
@@ -89,13 +68,7 @@ fn drain_counts_vms_that_cannot_move() {
     let host = &answers(&plan("hyper-v-2022", json!([vms("web", 1, "a"), bound])))["migration"]["hosts"]
         [0];
     for method in ["quick", "live"] {
-        assert_eq!(
-            (
-                number(&host[method]["moved"]),
-                number(&host[method]["stay"])
-            ),
-            (1.0, 2.0)
-        );
+        assert_eq!((number(&host[method]["moved"]), number(&host[method]["stay"])), (1.0, 2.0));
     }
 }
 
@@ -111,34 +84,24 @@ fn drain_has_no_live_estimate_without_live_migration() {
 fn blackout_of_moves_is_their_downtime() {
     // Host `a` is overloaded.
     let answers = answers(&plan("hyper-v-2022", json!([vms("web", 9, "a")])));
-    let (moves, downtime) = (
-        &answers["moves"],
-        &answers["migration"]["vms"][0]["live"]["downtimeSeconds"],
-    );
+    let (moves, downtime) =
+        (&answers["moves"], &answers["migration"]["vms"][0]["live"]["downtimeSeconds"]);
     assert!(number(downtime) > 0.0);
     assert_eq!(&moves["longestBlackoutSeconds"], downtime);
     assert_eq!(&moves["longestDowntimeSeconds"], downtime);
     let steps = moves["steps"].as_array().unwrap();
     assert_eq!(steps.len(), 2);
     for step in steps {
-        assert_eq!(
-            (&step["blackoutSeconds"], &step["downtimeSeconds"]),
-            (downtime, downtime)
-        );
+        assert_eq!((&step["blackoutSeconds"], &step["downtimeSeconds"]), (downtime, downtime));
     }
 }
 
 #[test]
 fn schedule_repeats_the_downtime_as_away() {
     let plan = plan("hyper-v-2022", json!([vms("web", 2, "a")]));
-    let text = export::exported(&plan, "schedule", Effort::INTERACTIVE)
-        .unwrap()
-        .text;
+    let text = export::exported(&plan, "schedule", Effort::INTERACTIVE).unwrap().text;
     let mut lines = text.lines();
-    assert_eq!(
-        lines.next(),
-        Some("\u{feff}Wave,VM,From,To,How,Starts,Ends,Downtime,Sent,Away")
-    );
+    assert_eq!(lines.next(), Some("\u{feff}Wave,VM,From,To,How,Starts,Ends,Downtime,Sent,Away"));
     let downtime = answers(&plan)["migration"]["vms"][0]["live"]["downtimeSeconds"].take();
     let downtime = headroom::units::duration(headroom::units::seconds(number(&downtime)));
     let rows: Vec<Vec<&str>> = lines.map(|line| line.split(',').collect()).collect();

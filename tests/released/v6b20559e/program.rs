@@ -55,24 +55,13 @@ fn counts_failures() {
     let answers = answers(&plan(12));
     let placement = Placement(answers.placement.0.clone());
     let situation = Situation::new(&answers.cluster, &placement);
-    let levels: Vec<Level> = (0..3)
-        .map(|k| capacity::level(&situation, k, EFFORT))
-        .collect();
+    let levels: Vec<Level> = (0..3).map(|k| capacity::level(&situation, k, EFFORT)).collect();
     let verdicts: Vec<_> = levels.iter().map(|level| level.verdict).collect();
     assert_eq!(verdicts, [Survives, Survives, Fails]);
     assert_eq!(report::levels::tolerated(&levels), Some(1));
-    assert!(matches!(
-        capacity::test(&situation, &[HostIndex(0)], EFFORT),
-        Restart::Complete(_)
-    ));
+    assert!(matches!(capacity::test(&situation, &[HostIndex(0)], EFFORT), Restart::Complete(_)));
     let two = vec![HostIndex(0), HostIndex(1)];
-    assert_eq!(
-        capacity::failing_set(&situation, two, EFFORT)
-            .unwrap()
-            .left_over
-            .len(),
-        5
-    );
+    assert_eq!(capacity::failing_set(&situation, two, EFFORT).unwrap().left_over.len(), 5);
 
     let bars = chart::levels::levels(&levels);
     assert_eq!((bars[1].yes, bars[1].no), (chart::FULL, 0.0));
@@ -85,18 +74,10 @@ fn compares_vendor_rules() {
     use capacity::rules::{RULES, RuleOptions, Scene, compare};
     let plan = plan(12);
     let answers = answers(&plan);
-    let scene = Scene::of(
-        &plan,
-        &answers.cluster,
-        &answers.placement,
-        RuleOptions::default(),
-    );
+    let scene = Scene::of(&plan, &answers.cluster, &answers.placement, RuleOptions::default());
     let compared = compare(&plan, &answers);
     assert_eq!(compared.len(), RULES.len());
-    assert_eq!(
-        compared[0].rule.answer(&scene).says,
-        compared[0].answer.says
-    );
+    assert_eq!(compared[0].rule.answer(&scene).says, compared[0].answer.says);
 }
 
 #[test]
@@ -109,10 +90,7 @@ fn sizes_hosts_and_vms() {
     assert_eq!(explanation.result, needed.to_string());
     let host = demand::host_room(&plan, &policy, &plan.hosts[0]);
     assert_eq!(host.usable.kib() / needed.kib(), 7);
-    assert_eq!(
-        chart::hosts::SizeClass::of(needed.kib() as i64).key(),
-        "medium"
-    );
+    assert_eq!(chart::hosts::SizeClass::of(needed.kib() as i64).key(), "medium");
 }
 
 #[test]
@@ -131,23 +109,14 @@ fn packs_with_each_heuristic() {
     let cluster = validate::check(&plan(12)).cluster.unwrap();
     let (weights, lots) = (Weights::of(&cluster), placement::all_lots(&cluster));
     let hosts_used = |rule| {
-        let packing = pack(
-            &mut Rooms::empty(&cluster, true),
-            &weights,
-            &lots,
-            Need::Running,
-            rule,
-        );
+        let packing = pack(&mut Rooms::empty(&cluster, true), &weights, &lots, Need::Running, rule);
         assert!(packing.is_complete());
         let placement = placement::assign(&cluster, &packing.puts);
         assert!(audit::placement(&cluster, &placement).is_empty());
         let is_used = |host: &HostIndex| packing.puts.iter().any(|put| put.host == *host);
         cluster.host_indices().filter(is_used).count()
     };
-    assert_eq!(
-        [Rule::FirstFit, Rule::BestFit, Rule::WorstFit].map(hosts_used),
-        [2, 2, 3]
-    );
+    assert_eq!([Rule::FirstFit, Rule::BestFit, Rule::WorstFit].map(hosts_used), [2, 2, 3]);
 }
 
 #[test]
@@ -157,46 +126,26 @@ fn checks_a_refutation_and_sizes_another_host() {
     let placement::Answer::Impossible(refutation) = &full.planned else {
         panic!("two hosts take only 14 VMs");
     };
-    assert_eq!(
-        audit::refutation(&full.cluster, 0, refutation),
-        audit::Check::Holds
-    );
+    assert_eq!(audit::refutation(&full.cluster, 0, refutation), audit::Check::Holds);
 
     // Four VMs of 16 GiB with their overhead need more than 64 GiB.
     let smallest = advice::smallest_host(&plan, 1, &plan.hosts[0], EFFORT).unwrap();
     let memory = advice::SmallestHost::memory(smallest.steps.above.unwrap().number);
     assert_eq!(memory, Memory::from_gib(80));
     let larger = advice::change::with_host_of(&plan, &plan.hosts[0], memory);
-    assert!(matches!(
-        answers(&larger).planned,
-        placement::Answer::Placed(_)
-    ));
+    assert!(matches!(answers(&larger).planned, placement::Answer::Placed(_)));
 }
 
 #[test]
 fn counts_votes() {
-    let voting = Voting {
-        hosts: 4,
-        rule: QuorumRule::Dynamic,
-        witness: Witness::None,
-    };
+    let voting = Voting { hosts: 4, rule: QuorumRule::Dynamic, witness: Witness::None };
     assert_eq!((voting.votes(), survivors_needed(3)), (Some(3), 2));
     assert_eq!(
-        [
-            voting.survives(0, 1),
-            voting.survives(0, 2),
-            voting.survives(1, 1)
-        ],
+        [voting.survives(0, 1), voting.survives(0, 2), voting.survives(1, 1)],
         [true, false, true]
     );
     assert_eq!(voting.chance(0, 2), Chance::Half);
-    assert!(
-        Voting {
-            witness: Witness::Disk,
-            ..voting
-        }
-        .survives_without_witness(1)
-    );
+    assert!(Voting { witness: Witness::Disk, ..voting }.survives_without_witness(1));
 
     let mut plan = plan(1);
     plan.hosts[0].count = 4;
@@ -204,14 +153,7 @@ fn counts_votes() {
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
     let quorum = Quorum::of(&cluster, &PolicyInForce::of(&plan));
-    assert_eq!(
-        (
-            quorum.at_once(),
-            quorum.one_after_another(),
-            quorum.survived()
-        ),
-        (1, 1, 1)
-    );
+    assert_eq!((quorum.at_once(), quorum.one_after_another(), quorum.survived()), (1, 1, 1));
     assert_eq!(quorum.with_witness(Witness::Disk).at_once(), 2);
 }
 
@@ -224,13 +166,7 @@ fn estimates_drains() {
     let quick = answers.migration[0].quick.ok();
     assert_eq!(migration::drain::quick(&[(quick, 4), (None, 3)], 1).stay, 3);
     let drains = report::migration::drains(&plan, &answers);
-    assert_eq!(
-        drains
-            .iter()
-            .map(|(_, drain)| drain.quick.moved)
-            .sum::<u64>(),
-        12
-    );
+    assert_eq!(drains.iter().map(|(_, drain)| drain.quick.moved).sum::<u64>(), 12);
     assert!(report::migration::drains_takeaway(&drains[..1]).contains(&drains[0].0));
     let (live, _, _) = migration::band::of(&plan, &plan.vms[0]);
     let alone = answers.migration[0].live.unwrap().times().unwrap();
@@ -242,14 +178,8 @@ fn finds_the_link_speed_for_a_goodput() {
     use migration::goodput::{link_speed_for, through};
     let network = migration::NetworkInForce::of(&plan(1));
     let gigabit = BitRate::from_gigabits(1);
-    assert_eq!(
-        link_speed_for(&network, through(&network, gigabit)),
-        Some(gigabit)
-    );
-    assert_eq!(
-        link_speed_for(&network, ByteRate::from_bytes_per_second(u64::MAX)),
-        None
-    );
+    assert_eq!(link_speed_for(&network, through(&network, gigabit)), Some(gigabit));
+    assert_eq!(link_speed_for(&network, ByteRate::from_bytes_per_second(u64::MAX)), None);
 }
 
 #[test]
@@ -263,18 +193,12 @@ fn fills_in_defaults_and_ranges() {
     let mut plan = plan(1);
     let vm = &mut plan.vms[0];
     let workload = WorkloadInForce::of(&vm.workload, Memory::from_gib(20));
-    assert_eq!(
-        workload.writer(Memory::from_gib(20)).working_set,
-        Memory::from_gib(1)
-    );
+    assert_eq!(workload.writer(Memory::from_gib(20)).working_set, Memory::from_gib(1));
     vm.workload.boot_seconds = Some(100);
     assert_eq!(outage::boot(vm, End::Worst), Duration::from_secs(125));
 
     let range = ranges::amount(Duration::from_secs(10), false);
-    assert_eq!(
-        (range.low, range.high),
-        (Duration::from_secs(5), Some(Duration::from_secs(20)))
-    );
+    assert_eq!((range.low, range.high), (Duration::from_secs(5), Some(Duration::from_secs(20))));
     let case = Case::only(Unsure::BootTime, End::Best);
     assert_eq!(
         [Unsure::BootTime, Unsure::Share].map(|input| case.end(input)),
@@ -283,10 +207,7 @@ fn fills_in_defaults_and_ranges() {
 
     plan.operations.patch_minutes = Some(45);
     let habits = outage::Habits::of(&plan.operations);
-    assert_eq!(
-        (habits.patch_minutes.value, habits.patches_per_year.value),
-        (45, 12)
-    );
+    assert_eq!((habits.patch_minutes.value, habits.patches_per_year.value), (45, 12));
 }
 
 #[test]
@@ -302,10 +223,7 @@ fn reports_problems_and_parses_fields() {
     assert!(entry::whole("5000000000").is_err());
     assert_eq!(entry::names("a, b;"), ["a", "b"]);
     let options = [(true, entry::YES_NO[0]), (false, entry::YES_NO[1])];
-    assert_eq!(
-        entry::chosen(entry::key_of(false, &options), &options),
-        Ok(false)
-    );
+    assert_eq!(entry::chosen(entry::key_of(false, &options), &options), Ok(false));
 }
 
 #[test]
@@ -315,19 +233,9 @@ fn round_trips_plans_and_messages() {
     assert_eq!(wire::decode(&wire::encode(&plan)).as_ref(), Some(&plan));
     assert_eq!(wire::decode(b"no plan"), None);
 
-    let answer = wire::Answer::of(
-        import::detect_and_open_text(&link::encode(&plan), None),
-        false,
-    );
+    let answer = wire::Answer::of(import::detect_and_open_text(&link::encode(&plan), None), false);
     assert!(answer.is_link);
-    assert_eq!(
-        wire::Answer::decode(&answer.encode())
-            .unwrap()
-            .outcome
-            .unwrap()
-            .plan,
-        plan
-    );
+    assert_eq!(wire::Answer::decode(&answer.encode()).unwrap().outcome.unwrap().plan, plan);
 
     let answers = answers(&plan);
     let level = wire::Counted::level(capacity::level(&answers.situation(), 2, EFFORT));
@@ -348,19 +256,11 @@ fn imports_with_progress() {
     };
     let (options, mut done) = (import::Options::default(), 0.0);
     let mut record = |part| done = part;
-    let opened = import::open_telling(
-        &sources,
-        &options,
-        None,
-        &mut import::Progress::new(&mut record),
-    );
+    let opened =
+        import::open_telling(&sources, &options, None, &mut import::Progress::new(&mut record));
     assert_eq!((opened.unwrap().plan.vm_count(), done), (2, 1.0));
-    let preview = import::preview_telling(
-        &sources,
-        &options,
-        None,
-        &mut import::Progress::new(&mut |_| {}),
-    );
+    let preview =
+        import::preview_telling(&sources, &options, None, &mut import::Progress::new(&mut |_| {}));
     assert_eq!(preview, import::preview(&sources, &options, None));
     let html = markup::controls(&preview.controls);
     let mut inputs = preview.controls.iter().flat_map(|group| &group.inputs);
@@ -373,10 +273,7 @@ fn renders_escaped_html() {
     let mut plan = plan(12);
     plan.hosts[0].name = "<b>node".to_owned();
     plan.vms[0].name = "<b>vm".to_owned();
-    let night = markup::advice(
-        "night",
-        &report::advice::advice(&plan, "night", EFFORT).unwrap(),
-    );
+    let night = markup::advice("night", &report::advice::advice(&plan, "night", EFFORT).unwrap());
     assert!(night.contains("<table>") && night.contains("<figure><svg"));
     let explanation = demand::explain_vm_demand(&plan, &PolicyInForce::of(&plan), &plan.vms[0]);
     for html in [night, markup::derivations(&[explanation])] {
@@ -389,8 +286,5 @@ fn renders_escaped_html() {
     assert!(markup::settings(&step.form).contains(&format!("id=\"settings-{name}\"")));
     assert_eq!(markup::states(&step.form)[0], name);
     let chooser = step.form.chooser.unwrap();
-    assert_eq!(
-        markup::options(&chooser).matches("<option").count(),
-        chooser.options.len()
-    );
+    assert_eq!(markup::options(&chooser).matches("<option").count(), chooser.options.len());
 }

@@ -19,14 +19,8 @@ const EFFORT: Effort = Effort::INTERACTIVE;
 /// Three hosts of 128 GiB with VMs of 16 GiB. Each host takes seven.
 fn plan(count: u32) -> Plan {
     let mut plan = Plan::empty("Branch office", PlatformId::HyperV2022);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("node", Memory::from_gib(128), 16)
-    });
-    plan.vms.push(VmGroup {
-        count,
-        ..VmGroup::new("vm", Memory::from_gib(16), 4)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(128), 16) });
+    plan.vms.push(VmGroup { count, ..VmGroup::new("vm", Memory::from_gib(16), 4) });
     plan
 }
 
@@ -54,20 +48,11 @@ fn crate_documentation_example() -> Result<(), &'static str> {
 fn assesses_a_safe_cluster() {
     let plan = plan(12);
     let answers = answers(&plan);
-    assert_eq!(
-        report::verdict(&answers, &answers.levels).status,
-        Status::Ok
-    );
-    assert_eq!(
-        survival::level(&answers.situation(), 2, EFFORT).verdict,
-        Verdict::Fails
-    );
+    assert_eq!(report::verdict(&answers, &answers.levels).status, Status::Ok);
+    assert_eq!(survival::level(&answers.situation(), 2, EFFORT).verdict, Verdict::Fails);
     assert_eq!(answers.fail(&[HostIndex(0)], EFFORT).restarted().count(), 4);
     assert_eq!(Quorum::of(&answers.cluster).at_once(), Some(1));
-    assert_eq!(
-        (answers.headroom.at_least, answers.headroom.at_most),
-        (2, 2)
-    );
+    assert_eq!((answers.headroom.at_least, answers.headroom.at_most), (2, 2));
     let placement::Answer::Placed(planned) = placement::plan(&answers.cluster, 1, EFFORT) else {
         panic!("two hosts take 14 VMs");
     };
@@ -92,27 +77,13 @@ fn plans_moves_maintenance_and_outages() {
     else {
         panic!("the first host is overloaded");
     };
-    assert_eq!(
-        (moves.steps.len(), Moves::of(&now, EFFORT).steps.len()),
-        (2, 2)
-    );
+    assert_eq!((moves.steps.len(), Moves::of(&now, EFFORT).steps.len()), (2, 2));
 
     let plan = self::plan(12);
     let answers = answers(&plan);
-    assert_eq!(
-        patch_night(&plan, &answers.cluster, &answers.placement, EFFORT)
-            .waves
-            .len(),
-        3
-    );
+    assert_eq!(patch_night(&plan, &answers.cluster, &answers.placement, EFFORT).waves.len(), 3);
     let timelines = outage::timelines(&plan, &answers, EFFORT);
-    assert_eq!(
-        timelines
-            .iter()
-            .map(|loss| loss.restarted().len())
-            .sum::<usize>(),
-        12
-    );
+    assert_eq!(timelines.iter().map(|loss| loss.restarted().len()).sum::<usize>(), 12);
 }
 
 #[test]
@@ -121,10 +92,7 @@ fn reads_documents_links_and_inventories() {
     assert_eq!(document::decode(&document::encode(&plan)).unwrap(), plan);
     assert_eq!(link::decode(&link::encode(&plan)).unwrap(), plan);
     let problem: Problem = document::decode("{").unwrap_err();
-    assert_eq!(
-        (problem.code.0, problem.severity),
-        (code::UNREADABLE_DOCUMENT, Severity::Error)
-    );
+    assert_eq!((problem.code.0, problem.severity), (code::UNREADABLE_DOCUMENT, Severity::Error));
 
     let csv = b"Host,Memory (GiB),Cores,Cluster\na,64,8,A\nb,64,8,B\n";
     assert_eq!(import::detect_and_open_each(csv).unwrap().clusters.len(), 2);
@@ -139,10 +107,7 @@ fn reads_documents_links_and_inventories() {
     let preview: import::Preview = import::preview(&sources, &options, None);
     assert_eq!(preview.clusters, 2);
     let mut lists = import::Lists::of(sources);
-    assert_eq!(
-        lists.preview(&options, None, &mut import::Progress::new(&mut |_| {})),
-        preview
-    );
+    assert_eq!(lists.preview(&options, None, &mut import::Progress::new(&mut |_| {})), preview);
 }
 
 #[test]
@@ -150,21 +115,12 @@ fn writes_reports_and_exports() {
     let (plan, options) = (plan(12), Options::default());
     let (asked, assessment) = json::assessment(&plan, &options);
     let report = json::of(&asked, &assessment, &options);
-    assert_eq!(
-        json::to_json(&report),
-        json::to_json(&json::assess(&plan, &options))
-    );
+    assert_eq!(json::to_json(&report), json::to_json(&json::assess(&plan, &options)));
     let sections = report.answers.unwrap();
     assert_eq!(sections.failover_capacity.tolerated, Some(1));
-    assert_eq!(
-        Migration::of(&plan, &answers(&plan).migration).vms,
-        sections.migration.vms
-    );
+    assert_eq!(Migration::of(&plan, &answers(&plan).migration).vms, sections.migration.vms);
     let file = export::exported(&plan, "placement", EFFORT).unwrap();
-    assert_eq!(
-        (&*file.name, file.text.lines().count()),
-        ("branch-office-placement.csv", 13)
-    );
+    assert_eq!((&*file.name, file.text.lines().count()), ("branch-office-placement.csv", 13));
 }
 
 #[test]

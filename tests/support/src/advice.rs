@@ -18,9 +18,6 @@ pub const EFFORT: Effort = Effort {
 
 /// Makes the plan count headroom in two VM sizes, 8 GiB and 4 GiB.
 pub fn set_two_probe_sizes(plan: &mut Plan) {
-    let size = |gib| ProbeVm {
-        memory: Memory::from_gib(gib),
-        vcpus: 1,
-    };
+    let size = |gib| ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 };
     (plan.probe, plan.second_probe) = (Some(size(8)), Some(size(4)));
 }

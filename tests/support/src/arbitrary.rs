@@ -32,12 +32,7 @@ pub fn plans() -> impl Strategy<Value = Plan> {
         vec(vm_groups(), 0..8).boxed(),
         policies().boxed(),
         networks().boxed(),
-        (
-            storages().boxed(),
-            vec(pools(), 0..3),
-            vec(services(), 0..3),
-            operations().boxed(),
-        ),
+        (storages().boxed(), vec(pools(), 0..3), vec(services(), 0..3), operations().boxed()),
         (option::of(probes()), option::of(probes())),
         (option::of(percents()), readiness(), costs()),
         (vec(rules(), 0..3), vec(import_notes(), 0..3)),
@@ -125,19 +120,9 @@ fn costs() -> impl Strategy<Value = Costs> {
 
 /// Answers to the readiness checks, including invalid codes.
 pub fn readiness() -> impl Strategy<Value = Readiness> {
-    let codes = || {
-        vec(
-            select(vec!["H1", "P3", "L5", "X9"]).prop_map(str::to_owned),
-            0..3,
-        )
-    };
-    (codes(), codes(), vec(".{0,6}:? ?.{0,9}", 0..2)).prop_map(|(met, missing, accepted)| {
-        Readiness {
-            met,
-            missing,
-            accepted,
-        }
-    })
+    let codes = || vec(select(vec!["H1", "P3", "L5", "X9"]).prop_map(str::to_owned), 0..3);
+    (codes(), codes(), vec(".{0,6}:? ?.{0,9}", 0..2))
+        .prop_map(|(met, missing, accepted)| Readiness { met, missing, accepted })
 }
 
 /// Typical names, printable Unicode and arbitrary strings.
@@ -226,24 +211,17 @@ fn workloads() -> impl Strategy<Value = Workload> {
             WritePattern::Skewed,
         ])),
     )
-        .prop_map(
-            |(profile, dirty_rate, working_set, boot_seconds, pattern)| Workload {
-                profile,
-                dirty_rate,
-                working_set,
-                pattern,
-                boot_seconds,
-            },
-        )
+        .prop_map(|(profile, dirty_rate, working_set, boot_seconds, pattern)| Workload {
+            profile,
+            dirty_rate,
+            working_set,
+            pattern,
+            boot_seconds,
+        })
 }
 
 fn priorities() -> impl Strategy<Value = Priority> {
-    select(vec![
-        Priority::High,
-        Priority::Medium,
-        Priority::Low,
-        Priority::NoAutoStart,
-    ])
+    select(vec![Priority::High, Priority::Medium, Priority::Low, Priority::NoAutoStart])
 }
 
 prop_compose! {
@@ -330,11 +308,7 @@ fn after_failures() -> impl Strategy<Value = AfterFailure> {
 }
 
 fn failure_units() -> impl Strategy<Value = FailureUnit> {
-    select(vec![
-        FailureUnit::Host,
-        FailureUnit::FaultDomain,
-        FailureUnit::Site,
-    ])
+    select(vec![FailureUnit::Host, FailureUnit::FaultDomain, FailureUnit::Site])
 }
 
 fn sheds() -> impl Strategy<Value = Shed> {
@@ -342,11 +316,7 @@ fn sheds() -> impl Strategy<Value = Shed> {
 }
 
 fn search_budgets() -> impl Strategy<Value = SearchBudget> {
-    select(vec![
-        SearchBudget::Short,
-        SearchBudget::Usual,
-        SearchBudget::Long,
-    ])
+    select(vec![SearchBudget::Short, SearchBudget::Usual, SearchBudget::Long])
 }
 
 fn quorum_rules() -> impl Strategy<Value = QuorumRule> {
@@ -370,10 +340,7 @@ fn witnesses() -> impl Strategy<Value = Witness> {
 }
 
 fn witness_places() -> impl Strategy<Value = WitnessPlace> {
-    prop_oneof![
-        Just(WitnessPlace::Elsewhere),
-        names().prop_map(WitnessPlace::FaultDomain),
-    ]
+    prop_oneof![Just(WitnessPlace::Elsewhere), names().prop_map(WitnessPlace::FaultDomain),]
 }
 
 fn optional_u32() -> impl Strategy<Value = Option<u32>> {
@@ -531,12 +498,7 @@ pub fn probes() -> impl Strategy<Value = ProbeVm> {
 fn access_limits() -> impl Strategy<Value = AccessLimits> {
     proptest::array::uniform4(vec(names(), 0..2)).prop_map(|lists| {
         let mut limits = AccessLimits::default();
-        [
-            limits.networks,
-            limits.datastores,
-            limits.images,
-            limits.devices,
-        ] = lists;
+        [limits.networks, limits.datastores, limits.images, limits.devices] = lists;
         limits
     })
 }

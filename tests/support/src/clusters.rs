@@ -8,14 +8,8 @@ use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, Summary, VmGroup};
 
 use crate::oracle::Random;
 
-const PLATFORMS: [&str; 6] = [
-    "hyper-v-2022",
-    "vsphere-8",
-    "proxmox-ve",
-    "xcp-ng",
-    "kvm-pacemaker",
-    "nutanix-ahv",
-];
+const PLATFORMS: [&str; 6] =
+    ["hyper-v-2022", "vsphere-8", "proxmox-ve", "xcp-ng", "kvm-pacemaker", "nutanix-ahv"];
 
 /// The seeds that failed once, followed by `count` others that `PROPTEST_RNG_SEED` selects from the
 /// first 1,000. `HEADROOM_SEEDS`, such as `0..1000`, replaces them all.
@@ -26,11 +20,7 @@ pub fn seeds(failed: &[u64], count: u64) -> Vec<u64> {
     }
     let first =
         std::env::var("PROPTEST_RNG_SEED").map_or(0, |seed| seed.parse::<u64>().unwrap() % 1_000);
-    failed
-        .iter()
-        .copied()
-        .chain((first..first + count).map(|seed| seed % 1_000))
-        .collect()
+    failed.iter().copied().chain((first..first + count).map(|seed| seed % 1_000)).collect()
 }
 
 /// Equal hosts that are filled to between 40% and 105% of their N+1 memory, largest VM first onto the emptiest host.
@@ -40,16 +30,9 @@ pub fn typical_plan(seed: u64) -> Plan {
     let mut plan = Plan::empty("", platform);
     let (hosts, gib) = (3 + random.below(4), 128 + 64 * random.below(2));
     for host in 0..hosts {
-        plan.hosts.push(HostGroup::new(
-            &format!("h{host}"),
-            Memory::from_gib(gib),
-            16,
-        ));
+        plan.hosts.push(HostGroup::new(&format!("h{host}"), Memory::from_gib(gib), 16));
     }
-    let (mut sizes, total) = (
-        Vec::new(),
-        (hosts - 1) * (gib - 16) * (40 + random.below(66)) / 100,
-    );
+    let (mut sizes, total) = (Vec::new(), (hosts - 1) * (gib - 16) * (40 + random.below(66)) / 100);
     while sizes.iter().sum::<u64>() < total {
         sizes.push([4, 8, 8, 8, 16, 16, 32, 48][random.below(8) as usize]);
     }
@@ -63,11 +46,7 @@ pub fn typical_plan(seed: u64) -> Plan {
             ..VmGroup::new(&format!("vm{index}"), Memory::from_gib(size), 2)
         });
     }
-    let mut modes = plan
-        .schedulers()
-        .iter()
-        .copied()
-        .filter(|mode| *mode != Scheduler::Any);
+    let mut modes = plan.schedulers().iter().copied().filter(|mode| *mode != Scheduler::Any);
     plan.policy.scheduler = modes.nth(random.below(5) as usize);
     plan.policy.vm_overhead = Some(headroom::model::VmOverhead::Fixed(Memory::ZERO));
     plan.growth_per_month = random.chance(25).then_some(Percent::new(4));
@@ -82,10 +61,7 @@ pub fn without_placement(mut plan: Plan) -> Plan {
 /// Saves and reopens a plan, and assesses it from scratch.
 pub fn reassess(plan: &Plan) -> Summary {
     let saved = document::decode(&document::encode(plan)).unwrap();
-    assess(&saved, Effort::thorough(&saved))
-        .answers
-        .unwrap()
-        .summary()
+    assess(&saved, Effort::thorough(&saved)).answers.unwrap().summary()
 }
 
 /// A typical plan with some of these: a larger host, an uneven or unknown placement, IDs, priorities,
@@ -120,9 +96,5 @@ pub fn varied_plan(seed: u64) -> Plan {
     }
     plan.policy.target = random.chance(15).then_some(Percent::new(80));
     plan.growth_per_month = None;
-    if random.chance(25) {
-        without_placement(plan)
-    } else {
-        plan
-    }
+    if random.chance(25) { without_placement(plan) } else { plan }
 }

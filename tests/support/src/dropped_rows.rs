@@ -38,9 +38,8 @@ pub fn check(files: &[(&str, &str)], open: &ImportFn) {
             // A row that only repeats a VM's defaults can be removed with no effect. It counts as
             // read if replacing the name with an unknown one changes the result.
             let is_read = || {
-                let mut variants = names
-                    .iter()
-                    .filter_map(|name| rows.with_unknown_name(row, name));
+                let mut variants =
+                    names.iter().filter_map(|name| rows.with_unknown_name(row, name));
                 variants.any(changes_result)
             };
             assert!(
@@ -88,10 +87,7 @@ impl Rows {
         let first = text.lines().next().unwrap_or_default();
         let is_table = first.contains([',', ';', '\t', '|']);
         let separator = if is_table { "\n" } else { "\n\n" };
-        Rows::Text(
-            text.split(separator).map(str::to_owned).collect(),
-            separator,
-        )
+        Rows::Text(text.split(separator).map(str::to_owned).collect(), separator)
     }
 
     fn count(&self) -> usize {
@@ -144,9 +140,8 @@ impl Rows {
                     Some(name) => {
                         let text = array[row].to_string();
                         let changed = text.replace(name, UNKNOWN_NAME);
-                        array[row] = serde_json::from_str(&changed)
-                            .ok()
-                            .filter(|_| text != changed)?;
+                        array[row] =
+                            serde_json::from_str(&changed).ok().filter(|_| text != changed)?;
                     }
                 }
                 Some(value.to_string())

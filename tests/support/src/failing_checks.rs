@@ -22,10 +22,7 @@ pub struct FailingCheck {
 /// One case for each of the eight checks.
 pub fn failing_checks() -> [FailingCheck; 8] {
     use CheckKind::*;
-    [
-        Capacity, Restart, Quorum, Storage, Ha, Rules, Cpu, Inventory,
-    ]
-    .map(failing_check)
+    [Capacity, Restart, Quorum, Storage, Ha, Rules, Cpu, Inventory].map(failing_check)
 }
 
 fn failing_check(kind: CheckKind) -> FailingCheck {
@@ -69,11 +66,5 @@ fn failing_check(kind: CheckKind) -> FailingCheck {
             ));
         }
     }
-    FailingCheck {
-        kind,
-        plan,
-        worst,
-        restarted,
-        problem,
-    }
+    FailingCheck { kind, plan, worst, restarted, problem }
 }

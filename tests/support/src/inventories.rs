@@ -42,19 +42,14 @@ fn ignored_rows(text: &TextSection) -> String {
         Block::Table(table) => Some(table),
         _ => None,
     });
-    let rows = tables
-        .flat_map(|table| &table.rows)
-        .map(|row| row.texts().join("|"));
+    let rows = tables.flat_map(|table| &table.rows).map(|row| row.texts().join("|"));
     rows.filter(|row| row.contains("|ignored")).collect()
 }
 
 /// The form data that selects the named cluster, followed by `extra_fields`.
 pub fn form_for_cluster(files: &[(&str, &str)], cluster: &str, extra_fields: &str) -> String {
     let import_preview = preview(&sources(files).unwrap(), &Options::default(), None);
-    let inputs = import_preview
-        .controls
-        .into_iter()
-        .flat_map(|group| group.inputs);
+    let inputs = import_preview.controls.into_iter().flat_map(|group| group.inputs);
     let prefix = format!("{cluster}: ");
     let mut keys = inputs.filter_map(|input| match input.choice {
         Choice::Either(key, _) if input.label.starts_with(&prefix) => Some(key),
@@ -71,9 +66,7 @@ pub fn plan_lines(plan: &Plan) -> String {
     let mut text = String::new();
     for host in &plan.hosts {
         text += &format!("{} {} {} cores", host.name, host.memory, host.cores);
-        text += &host
-            .threads
-            .map_or(String::new(), |threads| format!(" {threads} threads"));
+        text += &host.threads.map_or(String::new(), |threads| format!(" {threads} threads"));
         text += &format!(" {}", host.clock);
         text += match host.state {
             HostState::InService => "",
@@ -85,18 +78,11 @@ pub fn plan_lines(plan: &Plan) -> String {
     for vm in &plan.vms {
         let size = match vm.memory {
             VmMemory::Static(memory) => memory.to_string(),
-            VmMemory::Dynamic {
-                startup,
-                minimum,
-                maximum,
-                ..
-            } => format!("{minimum}–{startup}–{maximum}"),
+            VmMemory::Dynamic { startup, minimum, maximum, .. } => {
+                format!("{minimum}–{startup}–{maximum}")
+            }
         };
-        let count_prefix = if vm.count == 1 {
-            String::new()
-        } else {
-            format!("{} × ", vm.count)
-        };
+        let count_prefix = if vm.count == 1 { String::new() } else { format!("{} × ", vm.count) };
         text += &format!("{count_prefix}{} {size} {} vCPU", vm.name, vm.vcpus);
         let hosts = vm.current_hosts.join("+");
         if !hosts.is_empty() {
@@ -105,20 +91,11 @@ pub fn plan_lines(plan: &Plan) -> String {
         let attributes = [
             (vm.power == Power::Stopped, "stopped".to_owned()),
             (!vm.highly_available, "not HA".to_owned()),
-            (
-                format!("{:?}", vm.priority) != "Medium",
-                format!("{:?}", vm.priority),
-            ),
-            (
-                vm.memory_in_use.is_some(),
-                format!("uses {}", vm.memory_in_use.unwrap_or_default()),
-            ),
+            (format!("{:?}", vm.priority) != "Medium", format!("{:?}", vm.priority)),
+            (vm.memory_in_use.is_some(), format!("uses {}", vm.memory_in_use.unwrap_or_default())),
             (
                 vm.memory_reservation.kib() + vm.cpu_reservation.mhz() > 0,
-                format!(
-                    "reserves {} and {}",
-                    vm.memory_reservation, vm.cpu_reservation
-                ),
+                format!("reserves {} and {}", vm.memory_reservation, vm.cpu_reservation),
             ),
             (
                 vm.anti_affinity.is_some(),
@@ -138,10 +115,7 @@ pub fn plan_lines(plan: &Plan) -> String {
 /// The codes of an import's problems, except the assumed-platform warning that every generic table
 /// causes.
 pub fn codes(opened: &Opened) -> Vec<String> {
-    let codes = opened
-        .problems
-        .iter()
-        .map(|problem| problem.code.to_string());
+    let codes = opened.problems.iter().map(|problem| problem.code.to_string());
     codes.filter(|code| code != "E3412").collect()
 }
 

@@ -21,11 +21,8 @@ fn is_valid(root: &Value, schema: &Value, value: &Value) -> bool {
 fn check(root: &Value, schema: &Value, value: &Value, path: &str, problems: &mut Vec<String>) {
     for (keyword, expected) in schema.as_object().unwrap() {
         let elements = || expected.as_array().unwrap().iter();
-        let match_count = || {
-            elements()
-                .filter(|subschema| is_valid(root, subschema, value))
-                .count()
-        };
+        let match_count =
+            || elements().filter(|subschema| is_valid(root, subschema, value)).count();
         let is_satisfied = match keyword.as_str() {
             "$schema" | "$id" | "$defs" | "title" | "description" | "default" | "writeOnly" => true,
             "$ref" => {
@@ -42,12 +39,8 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str, problems: &mut
             "oneOf" => match_count() == 1,
             "anyOf" => match_count() > 0,
             "not" => !is_valid(root, expected, value),
-            "minimum" => value
-                .as_f64()
-                .is_none_or(|n| n >= expected.as_f64().unwrap()),
-            "maximum" => value
-                .as_f64()
-                .is_none_or(|n| n <= expected.as_f64().unwrap()),
+            "minimum" => value.as_f64().is_none_or(|n| n >= expected.as_f64().unwrap()),
+            "maximum" => value.as_f64().is_none_or(|n| n <= expected.as_f64().unwrap()),
             "required" => value.as_object().is_none_or(|fields| {
                 elements().all(|name| fields.contains_key(name.as_str().unwrap()))
             }),

@@ -35,11 +35,7 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     let (host_count, is_uniform) = (3 + random.below(4) as usize, random.chance(60));
     let mut free_gib: Vec<u64> = Vec::new();
     for index in 0..host_count {
-        let gib = if is_uniform {
-            256
-        } else {
-            192 + 64 * random.below(3)
-        };
+        let gib = if is_uniform { 256 } else { 192 + 64 * random.below(3) };
         // Starting at 8 gives h8, h9 and h10, of which h10 sorts first as text.
         let mut host = HostGroup::new(&format!("h{}", 8 + index), Memory::from_gib(gib), 64);
         host.reserve = Some(Memory::ZERO);
@@ -53,11 +49,7 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     while remaining_gib >= 4 {
         let gib = [4, 8, 8, 16, 16, 24, 32, 32, 48, 64, 96][random.below(11) as usize];
         let [first, second] = [0; 2].map(|_| random.below(host_count as u64) as usize);
-        let host_index = if free_gib[first] >= free_gib[second] {
-            first
-        } else {
-            second
-        };
+        let host_index = if free_gib[first] >= free_gib[second] { first } else { second };
         if gib > remaining_gib || gib > free_gib[host_index] {
             continue;
         }
@@ -69,11 +61,8 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
             vm.priority =
                 [Priority::High, Priority::Medium, Priority::Low][random.below(3) as usize];
         }
-        let other_host = |step: u64| {
-            plan.hosts[(host_index + 1 + step as usize) % host_count]
-                .name
-                .clone()
-        };
+        let other_host =
+            |step: u64| plan.hosts[(host_index + 1 + step as usize) % host_count].name.clone();
         if mix.preferences && random.chance(25) {
             vm.preferred_owners = vec![vm.current_hosts[0].clone(), other_host(random.below(2))];
         } else if mix.preferences && random.chance(10) {
@@ -85,16 +74,8 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     // Add rules that the current placement satisfies, with 20 attempts to find members for each.
     for rule in 0..1 + random.below(4) {
         for is_affinity in [false, true] {
-            let is_enabled = if is_affinity {
-                mix.affinity
-            } else {
-                mix.anti_affinity
-            };
-            let size = if random.chance(25) && host_count > 3 {
-                3
-            } else {
-                2
-            };
+            let is_enabled = if is_affinity { mix.affinity } else { mix.anti_affinity };
+            let size = if random.chance(25) && host_count > 3 { 3 } else { 2 };
             let mut members: Vec<usize> = Vec::new();
             for _ in 0..if is_enabled { 20 } else { 0 } {
                 let index = random.below(vm_hosts.len() as u64) as usize;
@@ -143,27 +124,17 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
     let utilization = |id: &str, memory: Memory, thousandths: Option<u64>| {
         let cpu = thousandths.map(|cpus| nvpair(id, "cpu", &(cpus / 1000)));
         let memory = nvpair(id, "memory", &(memory.kib() / 1024));
-        format!(
-            r#"<utilization id="{id}-u">{memory}{}</utilization>"#,
-            cpu.unwrap_or_default()
-        )
+        format!(r#"<utilization id="{id}-u">{memory}{}</utilization>"#, cpu.unwrap_or_default())
     };
     let agent = r#"class="ocf" provider="heartbeat" type="VirtualDomain""#;
     let (mut nodes, mut status, mut resources) = (String::new(), String::new(), String::new());
     for (host, id) in plan.hosts.iter().zip(1..) {
         let name = &host.name;
-        let capacity = utilization(
-            name,
-            host.memory,
-            ratio.map(|ratio| ratio * u64::from(host.cores)),
-        );
+        let capacity =
+            utilization(name, host.memory, ratio.map(|ratio| ratio * u64::from(host.cores)));
         write!(nodes, r#"<node id="{id}" uname="{name}">{capacity}</node>"#).unwrap();
         write!(status, r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="{id}"><lrm_resources>"#).unwrap();
-        for vm in plan
-            .vms
-            .iter()
-            .filter(|vm| vm.current_host(0) == Some(name))
-        {
+        for vm in plan.vms.iter().filter(|vm| vm.current_host(0) == Some(name)) {
             // A successful start in the node's operation history marks the VM as running there.
             let (vm, key) = (&vm.name, "1:1:0:00000000-0000-0000-0000-000000000000");
             write!(status, r#"<lrm_resource id="{vm}" {agent}><lrm_rsc_op id="{vm}_last_0" operation_key="{vm}_start_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0" crm_feature_set="3.16.1" transition-key="{key}" transition-magic="0:0;{key}" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"/></lrm_resource>"#).unwrap();
@@ -180,11 +151,8 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
             Priority::Low => nvpair(name, "priority", &-10),
             _ => String::new(),
         };
-        let demand = utilization(
-            name,
-            vm.memory.assigned(),
-            ratio.map(|_| u64::from(vm.vcpus) * 1000),
-        );
+        let demand =
+            utilization(name, vm.memory.assigned(), ratio.map(|_| u64::from(vm.vcpus) * 1000));
         writeln!(resources, r#"<primitive id="{name}" {agent}><meta_attributes id="{name}-m">{priority}</meta_attributes>{demand}</primitive>"#).unwrap();
         let mut add_location = |host: &str, score: &str| {
             writeln!(constraints, r#"<rsc_location id="{name}-on-{host}" rsc="{name}" node="{host}" score="{score}"/>"#).unwrap();
@@ -208,10 +176,8 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
         if (reversed >> (index % 64)) & 1 == 1 {
             members.reverse();
         }
-        let members: Vec<String> = members
-            .iter()
-            .map(|vm| format!(r#"<resource_ref id="{vm}"/>"#))
-            .collect();
+        let members: Vec<String> =
+            members.iter().map(|vm| format!(r#"<resource_ref id="{vm}"/>"#)).collect();
         writeln!(constraints, r#"<rsc_colocation id="{rule}" score="{score}"><resource_set id="{rule}-set">{}</resource_set></rsc_colocation>"#, members.concat()).unwrap();
     }
     let options = [
@@ -247,23 +213,10 @@ pub fn run(arguments: &[&str], input: &str) -> Option<String> {
     crate::require_tool("crm_simulate").then_some(())?;
     let mut command = Command::new(crate::find_tool("crm_simulate")?);
     command.args(arguments).stdin(Stdio::piped());
-    let mut child = command
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    child
-        .stdin
-        .take()
-        .unwrap()
-        .write_all(input.as_bytes())
-        .unwrap();
+    let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
+    child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
     let output = child.wait_with_output().unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     Some(String::from_utf8(output.stdout).unwrap())
 }
 
@@ -276,10 +229,7 @@ pub fn crm_simulate(cib: &str, failed: &[&str]) -> Option<BTreeMap<String, Optio
     let mut hosts = BTreeMap::new();
     // The status after the transition comes last, and replaces the one before it.
     for line in run(&arguments, cib)?.lines() {
-        let words: Vec<&str> = line
-            .split_whitespace()
-            .filter(|word| *word != "*")
-            .collect();
+        let words: Vec<&str> = line.split_whitespace().filter(|word| *word != "*").collect();
         match words[..] {
             [vm, agent, "Started", host, ..] if agent.starts_with("(ocf") => {
                 hosts.insert(vm.to_owned(), Some(host.to_owned()))

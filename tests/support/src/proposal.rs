@@ -22,12 +22,7 @@ pub fn cluster() -> Plan {
 pub fn enlarged() -> Plan {
     let current = cluster();
     let mut plan = with_hosts(&current, &current.hosts[0], 1);
-    let hosts = [
-        "pve1.example.org",
-        "pve1.example.org",
-        "new-host",
-        "new-host",
-    ];
+    let hosts = ["pve1.example.org", "pve1.example.org", "new-host", "new-host"];
     plan.vms[0].current_hosts = hosts.map(str::to_owned).to_vec();
     plan
 }

@@ -42,11 +42,8 @@ pub fn plan(case: &Case) -> Plan {
     plan.policy.tolerate = Some(case.failures);
     plan.policy.vms_per_host = Some(1_000_000);
     for (index, capacity) in case.hosts.iter().enumerate() {
-        let mut host = HostGroup::new(
-            &format!("h{index}x"),
-            Memory::from_mib(capacity.mem),
-            capacity.cpu,
-        );
+        let mut host =
+            HostGroup::new(&format!("h{index}x"), Memory::from_mib(capacity.mem), capacity.cpu);
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
     }
@@ -56,12 +53,8 @@ pub fn plan(case: &Case) -> Plan {
             serde_json::Value::Null => None,
             name => Some(name.to_string()),
         });
-        group.possible_owners = vm
-            .allowed_hosts
-            .iter()
-            .flatten()
-            .map(|host| format!("h{host}x"))
-            .collect();
+        group.possible_owners =
+            vm.allowed_hosts.iter().flatten().map(|host| format!("h{host}x")).collect();
         plan.vms.push(group);
     }
     plan
@@ -82,19 +75,10 @@ fn builtin_cases() -> Vec<(String, Case)> {
         (3, 9, &[5, 5, 5, 1], 1, "infeasible"),
     ];
     let case = |(hosts, host_mib, vms, failures, verdict): (usize, u64, &[u64], u32, &str)| {
-        let vm = |size: &u64| Vm {
-            mem: *size,
-            cpu: 1,
-            anti_affinity_group: None,
-            allowed_hosts: None,
-        };
+        let vm =
+            |size: &u64| Vm { mem: *size, cpu: 1, anti_affinity_group: None, allowed_hosts: None };
         let case = Case {
-            hosts: (0..hosts)
-                .map(|_| Host {
-                    mem: host_mib,
-                    cpu: 16,
-                })
-                .collect(),
+            hosts: (0..hosts).map(|_| Host { mem: host_mib, cpu: 16 }).collect(),
             vms: vms.iter().map(vm).collect(),
             failures,
             mode: None,

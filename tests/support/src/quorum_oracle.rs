@@ -37,10 +37,7 @@ pub fn describe_config(plan: &Plan) -> String {
     let hosts = plan.hosts.iter().map(|host| {
         let (rack, site) = (host.fault_domain.as_deref(), host.site.as_deref());
         let (rack, site) = (rack.unwrap_or("-"), site.unwrap_or("-"));
-        format!(
-            "{} {rack} {site} {:?} {:?}",
-            host.name, host.state, host.drives
-        )
+        format!("{} {rack} {site} {:?} {:?}", host.name, host.state, host.drives)
     });
     let policy = &plan.policy;
     format!(
@@ -63,10 +60,7 @@ pub fn failure_units(plan: &Plan) -> Vec<Vec<usize>> {
             continue;
         }
         let domain = domain(plan, host);
-        match units
-            .iter_mut()
-            .find(|(unit_domain, _)| domain.is_some() && *unit_domain == domain)
-        {
+        match units.iter_mut().find(|(unit_domain, _)| domain.is_some() && *unit_domain == domain) {
             Some((_, hosts)) => hosts.push(index),
             None => units.push((domain, vec![index])),
         }
@@ -128,10 +122,9 @@ fn is_specified(plan: &Plan, setting: Option<&WitnessPlace>) -> bool {
     match setting {
         None => false,
         Some(WitnessPlace::Elsewhere) => true,
-        Some(WitnessPlace::FaultDomain(name)) => plan
-            .hosts
-            .iter()
-            .any(|host| is_in_domain(host, name) || host.name == *name),
+        Some(WitnessPlace::FaultDomain(name)) => {
+            plan.hosts.iter().any(|host| is_in_domain(host, name) || host.name == *name)
+        }
     }
 }
 
@@ -141,22 +134,13 @@ fn is_in_domain(host: &HostGroup, domain_name: &String) -> bool {
 
 /// Every location that is consistent with a location setting of the plan.
 pub fn possible_locations(plan: &Plan, setting: Option<&WitnessPlace>) -> Vec<ResolvedLocation> {
-    let online_hosts = || {
-        plan.hosts
-            .iter()
-            .filter(|host| host.state != HostState::Offline)
-    };
+    let online_hosts = || plan.hosts.iter().filter(|host| host.state != HostState::Offline);
     let online_domains = |predicate: &dyn Fn(&HostGroup) -> bool| {
         let hosts = online_hosts().filter(|host| predicate(host));
-        let mut names: Vec<String> = hosts
-            .filter_map(|host| domain(plan, host).cloned())
-            .collect();
+        let mut names: Vec<String> = hosts.filter_map(|host| domain(plan, host).cloned()).collect();
         names.sort();
         names.dedup();
-        names
-            .into_iter()
-            .map(ResolvedLocation::Domain)
-            .collect::<Vec<ResolvedLocation>>()
+        names.into_iter().map(ResolvedLocation::Domain).collect::<Vec<ResolvedLocation>>()
     };
     match setting {
         Some(WitnessPlace::Elsewhere) => vec![ResolvedLocation::External],
@@ -169,9 +153,8 @@ pub fn possible_locations(plan: &Plan, setting: Option<&WitnessPlace>) -> Vec<Re
             // The name can have another scope than the failure units, such as a site when racks
             // fail. Find the units that overlap it.
             let hosts_in_domain = plan.hosts.iter().filter(|host| is_in_domain(host, name));
-            let overlapping: Vec<&String> = hosts_in_domain
-                .filter_map(|host| domain(plan, host))
-                .collect();
+            let overlapping: Vec<&String> =
+                hosts_in_domain.filter_map(|host| domain(plan, host)).collect();
             let candidates = online_domains(&|host| match domain(plan, host) {
                 Some(host_domain) if overlapping.contains(&name) => host_domain == name,
                 Some(host_domain) => overlapping.contains(&host_domain),
@@ -191,10 +174,7 @@ pub fn possible_locations(plan: &Plan, setting: Option<&WitnessPlace>) -> Vec<Re
             }
         }
         // An unspecified location may be in any online domain, or outside all of them.
-        _ => online_domains(&|_| true)
-            .into_iter()
-            .chain([ResolvedLocation::External])
-            .collect(),
+        _ => online_domains(&|_| true).into_iter().chain([ResolvedLocation::External]).collect(),
     }
 }
 
@@ -277,11 +257,7 @@ impl VoteCounter<'_> {
             Some(Witness::QuorumDevice) if members % 2 == 1 => members - 1,
             Some(_) => 1,
         };
-        let witness_votes = if self.witness_is_up {
-            witness_weight
-        } else {
-            0
-        };
+        let witness_votes = if self.witness_is_up { witness_weight } else { 0 };
         let has_static_majority = 2 * (self.hosts_up() + witness_votes) > members + witness_weight;
         // Dynamic quorum adjusts the votes to an odd total before the failure. With an even number
         // of hosts, the witness votes. If there is none, one host loses its vote, and in the worst

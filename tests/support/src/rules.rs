@@ -29,10 +29,8 @@ pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
 pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleOutput {
     let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
     let comparisons = compare_with(plan, &answers, options);
-    let comparison: &RuleComparison = comparisons
-        .iter()
-        .find(|comparison| comparison.rule.key == key)
-        .unwrap();
+    let comparison: &RuleComparison =
+        comparisons.iter().find(|comparison| comparison.rule.key == key).unwrap();
     let tables = calculation_tables(&answers.cluster, comparison);
     let rows = tables.iter().flat_map(|table| &table.rows);
     RuleOutput {
@@ -41,12 +39,7 @@ pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleO
         agreement: comparison.agreement,
         explanation: why(&answers, comparison),
         lines: rows
-            .map(|row| {
-                row.texts()
-                    .join(" | ")
-                    .trim_end_matches([' ', '|'])
-                    .to_owned()
-            })
+            .map(|row| row.texts().join(" | ").trim_end_matches([' ', '|']).to_owned())
             .collect(),
     }
 }
@@ -55,10 +48,7 @@ impl RuleOutput {
     #[track_caller]
     pub fn assert_lines(&self, lines: &[&str]) {
         for line in lines {
-            assert!(
-                self.lines.iter().any(|actual| actual == line),
-                "{line} in {self:#?}"
-            );
+            assert!(self.lines.iter().any(|actual| actual == line), "{line} in {self:#?}");
         }
     }
 }

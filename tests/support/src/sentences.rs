@@ -67,11 +67,7 @@ fn host_names(plan: &Plan) -> Vec<String> {
 }
 
 fn random_vm(random: &mut Random, index: u64, hosts: &[String]) -> VmGroup {
-    let name = if random.chance(8) {
-        String::new()
-    } else {
-        format!("V{index}n")
-    };
+    let name = if random.chance(8) { String::new() } else { format!("V{index}n") };
     let memory = Memory::from_mib(512 + 512 * random.below(50));
     let mut vm = VmGroup::new(&name, memory, 1 + random.below(4) as u32);
     vm.count = match random.below(8) {
@@ -111,11 +107,7 @@ fn random_vm(random: &mut Random, index: u64, hosts: &[String]) -> VmGroup {
     vm.affinity = random.chance(10).then(|| "T".to_owned());
     vm.host_bound = random.chance(6);
     vm.highly_available = random.chance(90);
-    vm.power = if random.chance(6) {
-        Power::Stopped
-    } else {
-        Power::Running
-    };
+    vm.power = if random.chance(6) { Power::Stopped } else { Power::Running };
     vm.priority = match random.below(6) {
         0 => Priority::High,
         1 => Priority::Low,
@@ -205,9 +197,7 @@ fn find_cell_defect(cell: &str) -> Option<&'static str> {
         })
     };
     if cell.starts_with([',', ';', '.', ':'])
-        || [". ,", ". .", ": ,", ", ,", " ,", " .", "..", ",."]
-            .iter()
-            .any(|bad| cell.contains(bad))
+        || [". ,", ". .", ": ,", ", ,", " ,", " .", "..", ",."].iter().any(|bad| cell.contains(bad))
     {
         return Some("a sign without words before it");
     }

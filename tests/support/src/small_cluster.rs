@@ -13,13 +13,9 @@ pub fn three_hosts(name: &str, platform: PlatformId, host_of_d: &str) -> Plan {
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
     }
-    for (name, gib, host) in [
-        ("a", 4, "h1"),
-        ("b", 3, "h1"),
-        ("c", 2, "h1"),
-        ("d", 4, host_of_d),
-        ("e", 5, "h3"),
-    ] {
+    for (name, gib, host) in
+        [("a", 4, "h1"), ("b", 3, "h1"), ("c", 2, "h1"), ("d", 4, host_of_d), ("e", 5, "h3")]
+    {
         let mut vm = VmGroup::new(name, Memory::from_gib(gib), 1);
         vm.current_hosts = vec![host.to_owned()];
         plan.vms.push(vm);

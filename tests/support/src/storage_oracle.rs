@@ -50,11 +50,7 @@ fn redundancy(plan: &Plan) -> Redundancy {
         (_, Some(Protection::ThreeCopies)) => (3, 2, 3),
         _ => (2, 1, 2),
     };
-    Redundancy {
-        components,
-        max_missing,
-        replicas,
-    }
+    Redundancy { components, max_missing, replicas }
 }
 
 /// Whether replicas are spread across racks or sites, and exactly two of those contain drives.
@@ -92,18 +88,12 @@ pub fn survives(plan: &Plan, drained: &[usize], failures: u32) -> Health {
     // elsewhere.
     let lists_replica_hosts = plan.storage.kind == Some(StorageKind::Replicated)
         && plan.vms.iter().all(|vm| !vm.copies_on.is_empty());
-    let drained = if lists_replica_hosts && failures == 0 {
-        &[]
-    } else {
-        drained
-    };
+    let drained = if lists_replica_hosts && failures == 0 { &[] } else { drained };
     let survives_at = |device_location: ResolvedLocation| {
         let mut state = StorageState::new(plan, device_location);
         state.drain(drained);
         let mut units = failure_units(plan);
-        units
-            .iter_mut()
-            .for_each(|unit| unit.retain(|host| !drained.contains(host)));
+        units.iter_mut().for_each(|unit| unit.retain(|host| !drained.contains(host)));
         units.retain(|unit| !unit.is_empty());
         // According to Microsoft, Storage Spaces Direct survives at most two failures.
         let exceeds_limit = plan.storage.kind == Some(StorageKind::StorageSpacesDirect)
@@ -155,11 +145,7 @@ fn is_unusable(plan: &Plan) -> bool {
     }
     let used_bytes = |vm: &VmGroup| vm.disk_used.unwrap_or_default().bytes() * u64::from(vm.count);
     let raw_bytes = || {
-        let storage_hosts = plan
-            .hosts
-            .iter()
-            .filter(|host| host.drives != Some(0))
-            .count() as u64;
+        let storage_hosts = plan.hosts.iter().filter(|host| host.drives != Some(0)).count() as u64;
         Some(storage.drive_size?.bytes() * u64::from(storage.drives?) * storage_hosts)
     };
     let capacity = match storage.kind {
@@ -261,9 +247,7 @@ impl StorageState<'_> {
             let same_domain =
                 (0..index).filter(|earlier| state.domain(state.data_hosts[*earlier]) == domain);
             let in_domain: usize = same_domain.map(|earlier| counts[earlier]).sum();
-            let limit = max_per_host
-                .min(max_per_domain.saturating_sub(in_domain))
-                .min(remaining);
+            let limit = max_per_host.min(max_per_domain.saturating_sub(in_domain)).min(remaining);
             let results = (0..=limit).map(|components| {
                 counts.push(components);
                 let missing = distribute(state, index + 1, remaining - components, counts, failed);
@@ -326,11 +310,7 @@ impl StorageState<'_> {
 
     /// Ceph blocks writes if fewer than `min_size` replicas are up, even if none was lost.
     fn meets_ceph_min_size(&self) -> bool {
-        let Redundancy {
-            components,
-            max_missing,
-            ..
-        } = redundancy(self.plan);
+        let Redundancy { components, max_missing, .. } = redundancy(self.plan);
         let is_storage_up =
             |host: &usize| self.plan.hosts[*host].drives != Some(0) && !self.down.contains(host);
         let up = (0..self.plan.hosts.len()).filter(is_storage_up).count() as u32;
@@ -348,10 +328,8 @@ impl StorageState<'_> {
         };
         let drive_counts: Vec<u32> = (0..plan.hosts.len()).map(drives).collect();
         let is_down = |host: &usize| !self.serves_io(*host);
-        let drives_down: u32 = (0..drive_counts.len())
-            .filter(is_down)
-            .map(|host| drive_counts[host])
-            .sum();
+        let drives_down: u32 =
+            (0..drive_counts.len()).filter(is_down).map(|host| drive_counts[host]).sum();
         let drives_up = drive_counts.iter().sum::<u32>() - drives_down;
         let witness = plan.policy.witness;
         let witness = witness.unwrap_or(plan.platform_facts().witness.value);
@@ -366,9 +344,7 @@ impl StorageState<'_> {
     /// Restores full redundancy on the remaining hosts, if every component has a location.
     fn rebuild(&mut self) {
         let up = (0..self.plan.hosts.len()).filter(|host| self.serves_io(*host));
-        let up: Vec<usize> = up
-            .filter(|host| self.plan.hosts[*host].drives != Some(0))
-            .collect();
+        let up: Vec<usize> = up.filter(|host| self.plan.hosts[*host].drives != Some(0)).collect();
         // The limit counts only replicas, so a tiebreaker needs an additional domain.
         let (max_per_domain, _) = self.component_limits(redundancy(self.plan).replicas);
         let slots_per_domain = self.domains(&up).into_iter().map(|domain| {
@@ -385,9 +361,8 @@ impl StorageState<'_> {
     /// Takes hosts down temporarily, along with an external device that runs on one of them.
     fn drain(&mut self, drained: &[usize]) {
         self.down.extend(drained);
-        self.is_external_up &= !drained
-            .iter()
-            .any(|host| self.device_location == ResolvedLocation::Host(*host));
+        self.is_external_up &=
+            !drained.iter().any(|host| self.device_location == ResolvedLocation::Host(*host));
         self.defers_rebuild = !drained.is_empty();
     }
 

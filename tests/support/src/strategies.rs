@@ -42,14 +42,7 @@ pub fn clusters() -> impl Strategy<Value = Plan> {
         )
             .prop_map(
                 |((identical_hosts, hosts), vms, policy, placed_percent, has_rules)| {
-                    plan(
-                        identical_hosts,
-                        &hosts,
-                        &vms,
-                        policy,
-                        placed_percent,
-                        has_rules,
-                    )
+                    plan(identical_hosts, &hosts, &vms, policy, placed_percent, has_rules)
                 },
             )
     })
@@ -98,14 +91,7 @@ fn plan(
     }
     let mut used = vec![0u64; hosts.len()];
     for (index, vm) in vms.iter().enumerate() {
-        plan.vms.push(vm_group(
-            index,
-            vm,
-            &plan,
-            &mut used,
-            placed_percent,
-            has_rules,
-        ));
+        plan.vms.push(vm_group(index, vm, &plan, &mut used, placed_percent, has_rules));
     }
     plan
 }
@@ -207,12 +193,8 @@ pub fn mostly_valid(plans: impl Strategy<Value = Plan>) -> impl Strategy<Value =
                 let mut pick = || names[random_below(names.len() as u64) as usize].clone();
                 vm.current_hosts = vec![pick()];
                 vm.possible_owners.truncate(1);
-                vm.possible_owners
-                    .iter_mut()
-                    .for_each(|name| *name = pick());
-                vm.preferred_owners
-                    .iter_mut()
-                    .for_each(|name| *name = pick());
+                vm.possible_owners.iter_mut().for_each(|name| *name = pick());
+                vm.preferred_owners.iter_mut().for_each(|name| *name = pick());
             }
             if random_below(3) == 0 {
                 vm.current_hosts.clear();

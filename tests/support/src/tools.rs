@@ -32,9 +32,6 @@ pub fn require_tool(name: &str) -> bool {
     );
     // The test harness hides what the print macros write in a passing test.
     let caller = Location::caller();
-    let _ = writeln!(
-        io::stderr(),
-        "Skipped at {caller}: `{name}` is not installed."
-    );
+    let _ = writeln!(io::stderr(), "Skipped at {caller}: `{name}` is not installed.");
     false
 }

@@ -27,9 +27,7 @@ use crate::oracle::Random;
 
 /// A plan without errors, with at most 7 hosts and 15 VMs.
 pub fn valid_plan(seed: u64) -> Plan {
-    let mut generator = Generator {
-        random: Random::new(seed),
-    };
+    let mut generator = Generator { random: Random::new(seed) };
     let mut plans = (0..1_000).map(|_| generator.plan());
     let valid = plans.find(|plan| validate::check(plan).cluster.is_some());
     valid.expect("some plan is valid")
@@ -41,11 +39,7 @@ struct Generator {
     random: Random,
 }
 
-const SCOPES: [FailureUnit; 3] = [
-    FailureUnit::Host,
-    FailureUnit::FaultDomain,
-    FailureUnit::Site,
-];
+const SCOPES: [FailureUnit; 3] = [FailureUnit::Host, FailureUnit::FaultDomain, FailureUnit::Site];
 
 fn gib(gib: u32) -> Memory {
     Memory::from_gib(gib.into())
@@ -99,10 +93,7 @@ impl Generator {
 
     fn maybe_location(&mut self, has_domains: bool) -> Option<WitnessPlace> {
         let site = WitnessPlace::FaultDomain("site0".to_owned());
-        self.maybe(
-            if has_domains { 50 } else { 0 },
-            &[WitnessPlace::Elsewhere, site],
-        )
+        self.maybe(if has_domains { 50 } else { 0 }, &[WitnessPlace::Elsewhere, site])
     }
 
     fn maybe_scope(&mut self, has_domains: bool) -> Option<FailureUnit> {
@@ -142,9 +133,7 @@ impl Generator {
             pacemaker: None,
             platform_version: None,
             host_labels: Default::default(),
-            import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2]))
-                .map(|_| self.note())
-                .collect(),
+            import_notes: (0..self.pick(&[0, 0, 0, 0, 1, 2])).map(|_| self.note()).collect(),
         };
         let hosts = (0..plan.host_count() as u32).filter_map(|index| plan.host_name(index));
         let hosts: Vec<String> = hosts.collect();
@@ -171,11 +160,7 @@ impl Generator {
         let states = [HostState::Maintenance, HostState::Offline];
         HostGroup {
             name: format!("host-{}1", char::from(b'a' + index)),
-            count: if index == 0 {
-                self.pick(&[1, 1, 2, 3])
-            } else {
-                1
-            },
+            count: if index == 0 { self.pick(&[1, 1, 2, 3]) } else { 1 },
             memory: gib(self.pick(&[96, 128, 128, 192])),
             cores: self.pick(&[4, 16, 16, 32]),
             threads: self.maybe_number(&[32, 64]),
@@ -222,9 +207,7 @@ impl Generator {
         VmGroup {
             name: format!("vm-{}1", char::from(b'a' + index)),
             count,
-            memory: self
-                .maybe(12, &[dynamic])
-                .unwrap_or(VmMemory::Static(gib(size))),
+            memory: self.maybe(12, &[dynamic]).unwrap_or(VmMemory::Static(gib(size))),
             memory_in_use: self.maybe(25, &[gib(size / 2)]),
             vcpus: self.pick(&[1, 2, 2, 4, 8]),
             cpu_reservation: Megahertz::new(self.maybe(8, &[1_000]).unwrap_or(0)),
@@ -232,10 +215,7 @@ impl Generator {
             highly_available: !self.random.chance(5),
             power: self.maybe(6, &[Power::Stopped]).unwrap_or_default(),
             priority: self.maybe(25, &priorities).unwrap_or_default(),
-            current_hosts: (0..count)
-                .filter(|_| is_placed)
-                .map(|_| self.pick(hosts))
-                .collect(),
+            current_hosts: (0..count).filter(|_| is_placed).map(|_| self.pick(hosts)).collect(),
             possible_owners: self.subset(8, hosts),
             preferred_owners: self.subset(8, hosts),
             anti_affinity: self.maybe(12, &["apart".to_owned()]),
@@ -287,12 +267,8 @@ impl Generator {
     }
 
     fn note(&mut self) -> ImportNote {
-        let results = [
-            NoteResult::Read,
-            NoteResult::NotExported,
-            NoteResult::Unread,
-            NoteResult::Failed,
-        ];
+        let results =
+            [NoteResult::Read, NoteResult::NotExported, NoteResult::Unread, NoteResult::Failed];
         ImportNote {
             rules: Vec::new(),
             vms: Vec::new(),
@@ -312,11 +288,9 @@ impl Generator {
 
     fn policy(&mut self, platform: PlatformId, has_domains: bool) -> FailoverPolicy {
         let schedulers: &[Scheduler] = match platform {
-            PlatformId::Proxmox => &[
-                Scheduler::ProxmoxBasic,
-                Scheduler::ProxmoxStatic,
-                Scheduler::ProxmoxDynamic,
-            ],
+            PlatformId::Proxmox => {
+                &[Scheduler::ProxmoxBasic, Scheduler::ProxmoxStatic, Scheduler::ProxmoxDynamic]
+            }
             PlatformId::KvmPacemaker => &[
                 Scheduler::PacemakerDefault,
                 Scheduler::PacemakerBalanced,
@@ -326,12 +300,7 @@ impl Generator {
             _ => &[Scheduler::Any],
         };
         let counts = [DynamicMemoryCount::Startup, DynamicMemoryCount::Maximum];
-        let witnesses = [
-            Witness::None,
-            Witness::Disk,
-            Witness::FileShare,
-            Witness::QuorumDevice,
-        ];
+        let witnesses = [Witness::None, Witness::Disk, Witness::FileShare, Witness::QuorumDevice];
         FailoverPolicy {
             tolerate: self.maybe(40, &[0, 1, 1, 1, 2]),
             vcpus_per_core: self.maybe(20, &[2, 4].map(CpuRatio::new)),
@@ -346,18 +315,10 @@ impl Generator {
             after_failure: self.maybe(15, &[AfterFailure::Rearrange]),
             failure_unit: self.maybe_scope(has_domains),
             shed: self.maybe(10, &[Shed::Low, Shed::LowAndMedium]),
-            search_budget: self.maybe(
-                30,
-                &[SearchBudget::Short, SearchBudget::Usual, SearchBudget::Long],
-            ),
-            quorum: self.maybe(
-                10,
-                &[
-                    QuorumRule::NotNeeded,
-                    QuorumRule::Majority,
-                    QuorumRule::Dynamic,
-                ],
-            ),
+            search_budget: self
+                .maybe(30, &[SearchBudget::Short, SearchBudget::Usual, SearchBudget::Long]),
+            quorum: self
+                .maybe(10, &[QuorumRule::NotNeeded, QuorumRule::Majority, QuorumRule::Dynamic]),
             witness: self.maybe(20, &witnesses),
             witness_place: self.maybe_location(has_domains),
             target: self.maybe_number(&[80]).map(percent),
@@ -382,11 +343,7 @@ impl Generator {
         kinds.retain(|kind| platform.facts().has_storage(*kind));
         let kind = self.maybe(40, &kinds);
         // The probability of drive settings, which apply only to storage on the hosts.
-        let drive_percent = if kind.is_some_and(StorageKind::is_on_hosts) {
-            50
-        } else {
-            0
-        };
+        let drive_percent = if kind.is_some_and(StorageKind::is_on_hosts) { 50 } else { 0 };
         let drives = self.maybe(drive_percent, &[2, 4]);
         SharedStorage {
             name: self.maybe(10, &["main".to_owned()]),
@@ -394,10 +351,8 @@ impl Generator {
             read: self.maybe_rate(),
             drive_letter_per_vm: self.maybe(5, &[true, false]),
             kind,
-            protection: self.maybe(
-                drive_percent,
-                &[Protection::TwoCopies, Protection::ThreeCopies],
-            ),
+            protection: self
+                .maybe(drive_percent, &[Protection::TwoCopies, Protection::ThreeCopies]),
             drives,
             drive_size: drives.map(|_| gigabytes(2_000)),
             raw: self.maybe(drive_percent / 3, &[gigabytes(8_000)]),

@@ -78,9 +78,7 @@ impl Drop for Snapshot {
 #[track_caller]
 pub fn record(text: &str) {
     let is_started = RECORDED.with_borrow_mut(|messages| {
-        messages
-            .as_mut()
-            .map(|messages| messages.push(text.to_owned()))
+        messages.as_mut().map(|messages| messages.push(text.to_owned()))
     });
     is_started.expect("the test must start with `wording::snapshot!()`");
 }
@@ -128,9 +126,6 @@ pub fn check_problem(problems: &[Problem], code: u16, values: &[&str]) {
         .filter(|problem| problem.code.0 == code && mentions(&problem.cause, values))
         .map(|problem| format!("{}: {}", problem.code, problem.cause))
         .collect();
-    assert!(
-        !matching.is_empty(),
-        "no E{code} with {values:?}: {problems:#?}"
-    );
+    assert!(!matching.is_empty(), "no E{code} with {values:?}: {problems:#?}");
     record(&matching.join("\n"));
 }

@@ -32,10 +32,7 @@ pub fn workbook_parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
         relations += &format!(
             "<Relationship Id=\"rId{number}\" Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet\" Target=\"worksheets/sheet{number}.xml\"/>"
         );
-        let rows: Vec<String> = (1..)
-            .zip(*rows)
-            .map(|(line, cells)| row(line, cells))
-            .collect();
+        let rows: Vec<String> = (1..).zip(*rows).map(|(line, cells)| row(line, cells)).collect();
         let sheet = worksheet(&rows.concat());
         parts.push(part(&format!("xl/worksheets/sheet{number}.xml"), &sheet));
     }
@@ -90,9 +87,7 @@ fn row(line: usize, cells: &[&str]) -> String {
 pub fn zip_parts(parts: &[Part]) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in parts {
-        archive
-            .start_file(name.as_str(), SimpleFileOptions::default())
-            .unwrap();
+        archive.start_file(name.as_str(), SimpleFileOptions::default()).unwrap();
         archive.write_all(content).unwrap();
     }
     archive.finish().unwrap().into_inner()
@@ -116,54 +111,20 @@ pub const V_INFO: &[&[&str]] = &[
         "Cluster",
         "Host",
     ],
-    &[
-        "web",
-        "poweredOn",
-        "False",
-        "False",
-        "2",
-        "4096",
-        "secret",
-        "C",
-        "esx1",
-    ],
+    &["web", "poweredOn", "False", "False", "2", "4096", "secret", "C", "esx1"],
     &[],
-    &[
-        "db",
-        "poweredOff",
-        "False",
-        "False",
-        "4",
-        "8192",
-        "",
-        "C",
-        "esx1",
-    ],
+    &["db", "poweredOff", "False", "False", "4", "8192", "", "C", "esx1"],
     &["", "", ""],
 ];
 pub const V_HOST: &[&[&str]] = &[
-    &[
-        "Host",
-        "Cluster",
-        "Speed",
-        "# CPU",
-        "Cores per CPU",
-        "# Cores",
-        "# Memory",
-    ],
+    &["Host", "Cluster", "Speed", "# CPU", "Cores per CPU", "# Cores", "# Memory"],
     &["esx1", "C", "2600", "2", "16", "32", "524288"],
 ];
-pub const V_DISK: &[&[&str]] = &[
-    &["VM", "Disk", "Capacity MiB"],
-    &["web", "Hard disk 1", "100"],
-];
+pub const V_DISK: &[&[&str]] = &[&["VM", "Disk", "Capacity MiB"], &["web", "Hard disk 1", "100"]];
 
 /// Reads a workbook and imports it with the default options.
 pub fn import_workbook(bytes: &[u8]) -> Opened {
-    let file = File {
-        name: "a.xlsx".to_owned(),
-        content: Content::Sheets(read(bytes).unwrap()),
-    };
+    let file = File { name: "a.xlsx".to_owned(), content: Content::Sheets(read(bytes).unwrap()) };
     let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };
@@ -172,8 +133,5 @@ pub fn import_workbook(bytes: &[u8]) -> Opened {
 
 /// Each row of a sheet, with its cells joined by `|`.
 pub fn row_texts(sheet: &Sheet) -> Vec<String> {
-    sheet
-        .rows()
-        .map(|row| row.cells().collect::<Vec<_>>().join("|"))
-        .collect()
+    sheet.rows().map(|row| row.cells().collect::<Vec<_>>().join("|")).collect()
 }

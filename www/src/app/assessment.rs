@@ -33,24 +33,21 @@ fn use_assessment(model: &Model, dispatch: &Callback<Action>) {
     let (is_unanswered, is_typing) = (model.needs_assessment(), model.is_typing);
     let dispatch = dispatch.clone();
     let queue = use_memo((), |()| AssessmentQueue::default());
-    use_effect_with(
-        (plan, is_typing, model.retry_count),
-        move |(plan, is_typing, _)| {
-            let submit = {
-                let plan = plan.0.clone();
-                move || queue.submit(plan, &dispatch)
-            };
-            let timer = match (is_unanswered, is_typing) {
-                (false, _) => None,
-                (true, true) => Some(Timeout::new(DEBOUNCE_MS, submit)),
-                (true, false) => {
-                    submit();
-                    None
-                }
-            };
-            move || drop(timer)
-        },
-    );
+    use_effect_with((plan, is_typing, model.retry_count), move |(plan, is_typing, _)| {
+        let submit = {
+            let plan = plan.0.clone();
+            move || queue.submit(plan, &dispatch)
+        };
+        let timer = match (is_unanswered, is_typing) {
+            (false, _) => None,
+            (true, true) => Some(Timeout::new(DEBOUNCE_MS, submit)),
+            (true, false) => {
+                submit();
+                None
+            }
+        };
+        move || drop(timer)
+    });
 }
 
 /// Assesses one plan at a time. Only the latest of the plans submitted meanwhile is queued, so that
@@ -113,11 +110,7 @@ fn use_refinement(model: &Model, dispatch: &Callback<Action>) {
                     }
                     WorkerResponse::Partial(Some(refinement)) => {
                         let on_report = report_handler(&requested_plan, &dispatch);
-                        worker::send(
-                            ApplyRefinement(refinement),
-                            Some(&requested_plan),
-                            on_report,
-                        );
+                        worker::send(ApplyRefinement(refinement), Some(&requested_plan), on_report);
                     }
                     WorkerResponse::Final(_) => dispatch.emit(Action::Counting(None)),
                     WorkerResponse::Partial(None) => {}

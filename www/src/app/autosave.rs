@@ -62,10 +62,7 @@ impl Autosaver {
         if let Some(fleet) = &model.clusters {
             self.save_clusters(fleet);
         }
-        for document in model
-            .documents()
-            .filter(|document| self.is_changed(document))
-        {
+        for document in model.documents().filter(|document| self.is_changed(document)) {
             if document.origin == Origin::Shared {
                 self.save_link(document);
             } else {
@@ -88,13 +85,9 @@ impl Autosaver {
     /// The plan as it was last saved or loaded, or `None` if it is new.
     fn last_saved(&self, document: &Document) -> Option<Rc<Plan>> {
         let saved = self.saved.borrow();
-        let entry = saved
-            .iter()
-            .find(|(id, origin, _)| *id == document.id && *origin == document.origin);
-        entry
-            .map(|(.., plan)| plan)
-            .or(document.loaded.as_ref())
-            .cloned()
+        let entry =
+            saved.iter().find(|(id, origin, _)| *id == document.id && *origin == document.origin);
+        entry.map(|(.., plan)| plan).or(document.loaded.as_ref()).cloned()
     }
 
     fn is_changed(&self, document: &Document) -> bool {
@@ -110,11 +103,8 @@ impl Autosaver {
     }
 
     fn save_plan(self: &Rc<Self>, document: &Document) {
-        let (id, plan, base) = (
-            document.id.clone(),
-            document.plan().clone(),
-            document.loaded.clone(),
-        );
+        let (id, plan, base) =
+            (document.id.clone(), document.plan().clone(), document.loaded.clone());
         let (autosaver, merge_count) = (self.clone(), self.merge_count.get());
         worker::send(ToDocument::Compact, Some(document.plan()), move |text| {
             let is_deleted = autosaver.model.borrow().find_plan(&id).is_none();
@@ -133,27 +123,20 @@ impl Autosaver {
 
     fn save_link(self: &Rc<Self>, document: &Document) {
         let (autosaver, id, plan) = (self.clone(), document.id.clone(), document.plan().clone());
-        let request = ToSharedLink {
-            with_names: true,
-            proposed: None,
-        };
+        let request = ToSharedLink { with_names: true, proposed: None };
         worker::send(request, Some(document.plan()), move |link| {
             let Some(link) = link else {
                 return autosaver.report_failed_worker();
             };
             autosaver.set_saved(&id, Origin::Shared, plan);
-            autosaver
-                .dispatch
-                .emit(Action::LinkEncoded(id, link.into()));
+            autosaver.dispatch.emit(Action::LinkEncoded(id, link.into()));
         });
     }
 
     /// The index of the first cluster that is neither saved nor being saved.
     fn first_unsaved_cluster(&self, fleet: &FleetState) -> usize {
         let (id, count) = &*self.saved_clusters.borrow();
-        fleet
-            .loaded_count
-            .max(if *id == fleet.id { *count } else { 0 })
+        fleet.loaded_count.max(if *id == fleet.id { *count } else { 0 })
     }
 
     /// Appends the unsaved clusters to the stored fleet.
@@ -164,26 +147,18 @@ impl Autosaver {
         }
         let (autosaver, id, mut export) = (self.clone(), fleet.id.clone(), fleet.export());
         export.members.drain(..first);
-        self.saved_clusters
-            .replace((id.clone(), fleet.entries.len()));
-        self.pending_fleet_writes
-            .set(self.pending_fleet_writes.get() + 1);
-        worker::send(
-            ToFleetFile(export, fleet.source_name.to_string()),
-            None,
-            move |text| {
-                autosaver
-                    .pending_fleet_writes
-                    .set(autosaver.pending_fleet_writes.get() - 1);
-                let Some(text) = text else {
-                    // Reset the count, so that the next save retries these clusters.
-                    autosaver.saved_clusters.replace((id, first));
-                    return autosaver.report_failed_worker();
-                };
-                with_library(|library| library.stage_clusters(&id, text));
-                autosaver.flush();
-            },
-        );
+        self.saved_clusters.replace((id.clone(), fleet.entries.len()));
+        self.pending_fleet_writes.set(self.pending_fleet_writes.get() + 1);
+        worker::send(ToFleetFile(export, fleet.source_name.to_string()), None, move |text| {
+            autosaver.pending_fleet_writes.set(autosaver.pending_fleet_writes.get() - 1);
+            let Some(text) = text else {
+                // Reset the count, so that the next save retries these clusters.
+                autosaver.saved_clusters.replace((id, first));
+                return autosaver.report_failed_worker();
+            };
+            with_library(|library| library.stage_clusters(&id, text));
+            autosaver.flush();
+        });
     }
 
     fn save_report(&self, fleet: &Id, report: &[(String, String)]) {
@@ -232,9 +207,7 @@ impl Autosaver {
             }
             StorageChange::Deleted => {
                 if is_open_fleet || model.document().id == id {
-                    self.notify(Notice::note(
-                        "The open plan or fleet was deleted in another tab.",
-                    ));
+                    self.notify(Notice::note("The open plan or fleet was deleted in another tab."));
                 }
                 self.dispatch.emit(Action::Deleted(id));
                 self.flush();
@@ -250,9 +223,7 @@ impl Autosaver {
         };
         self.merge_count.set(self.merge_count.get() + 1);
         let document = model.documents().find(|document| document.id == id);
-        let base = document
-            .and_then(|document| document.loaded.as_ref())
-            .unwrap_or(mine);
+        let base = document.and_then(|document| document.loaded.as_ref()).unwrap_or(mine);
         match with_library(|library| library.merge(&id, base, mine, theirs, now())) {
             Err(cause) => self.notify(save_failure_notice(cause)),
             Ok(MergeResult::AlreadyKnown) => {}
@@ -309,18 +280,14 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
     {
         let autosaver = autosaver.clone();
         let clusters = fleet.map(|fleet| (fleet.id.clone(), fleet.entries.len()));
-        use_effect_with(
-            (document.id.clone(), document.origin, clusters),
-            move |_| autosaver.save_now(),
-        );
+        use_effect_with((document.id.clone(), document.origin, clusters), move |_| {
+            autosaver.save_now()
+        });
     }
     {
         let autosaver = autosaver.clone();
         use_effect_with(
-            (
-                ByIdentity(model.plan().clone()),
-                autosaver.merge_count.get(),
-            ),
+            (ByIdentity(model.plan().clone()), autosaver.merge_count.get()),
             move |_| {
                 // The next edit or merge drops the timer, which cancels it.
                 let timer = Timeout::new(SAVE_DELAY_MS, move || autosaver.save_now());

@@ -21,11 +21,7 @@ pub struct DeferredUi {
 
 /// Links the deferred part into the caller.
 pub fn deferred_ui() -> DeferredUi {
-    DeferredUi {
-        view: views::render,
-        dialog: dialogs::dialog,
-        import,
-    }
+    DeferredUi { view: views::render, dialog: dialogs::dialog, import }
 }
 
 /// Loads the part, and calls back with `None` if that fails.
@@ -47,11 +43,7 @@ pub(super) enum Loading {
 #[hook]
 pub(super) fn use_deferred_ui(is_needed: bool, retry_count: u32) -> Loading {
     let state = use_state(|| {
-        if cfg!(target_arch = "wasm32") {
-            Loading::Pending
-        } else {
-            Loading::Ready(deferred_ui())
-        }
+        if cfg!(target_arch = "wasm32") { Loading::Pending } else { Loading::Ready(deferred_ui()) }
     });
     let (current, setter) = (*state, state.setter());
     use_effect_with((is_needed, retry_count), move |_| {

@@ -23,9 +23,7 @@ pub fn use_fleet_assessment(model: &Model, dispatch: &Callback<Action>) {
     let clusters = clusters.filter(|_| model.route().key == "clusters");
     let unrated = clusters.map(FleetState::unrated_plans).unwrap_or_default();
     let rated = clusters.filter(|_| unrated.is_empty());
-    let mut unadvised = rated
-        .map(FleetState::plans_awaiting_advice)
-        .unwrap_or_default();
+    let mut unadvised = rated.map(FleetState::plans_awaiting_advice).unwrap_or_default();
     unadvised.truncate(MAX_SEARCHES);
     use_requests(RateCluster, unrated, dispatch, |plan, rating| {
         FleetAction::Rated(plan, rating.map(Shared::new))

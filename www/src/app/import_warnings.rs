@@ -12,10 +12,7 @@ use crate::state::{Action, Model};
 #[hook]
 pub fn use_stored_warnings(model: &Model, dispatch: &Callback<Action>) {
     // A fleet stores the warnings of its clusters itself.
-    let is_fleet_member = model
-        .clusters
-        .as_ref()
-        .is_some_and(|fleet| fleet.open_index.is_some());
+    let is_fleet_member = model.clusters.as_ref().is_some_and(|fleet| fleet.open_index.is_some());
     let own_plan = (!model.is_shared() && !is_fleet_member).then(|| model.plan().clone());
     let current = own_plan.as_ref().and(model.import_warnings()).cloned();
     // The fingerprint and the warnings that were saved last.
@@ -24,11 +21,7 @@ pub fn use_stored_warnings(model: &Model, dispatch: &Callback<Action>) {
         // Restore the stored warnings if the model has none.
         let (own_plan, dispatch) = (own_plan.clone(), dispatch.clone());
         use_effect_with(
-            (
-                model.document().id.clone(),
-                own_plan.is_some(),
-                current.is_some(),
-            ),
+            (model.document().id.clone(), own_plan.is_some(), current.is_some()),
             move |(.., has_warnings)| {
                 let plan = own_plan.filter(|_| !has_warnings);
                 let stored = plan.and_then(|plan| {
@@ -44,10 +37,7 @@ pub fn use_stored_warnings(model: &Model, dispatch: &Callback<Action>) {
         );
     }
     // Save the warnings whenever they or the plan change.
-    let identity = (
-        own_plan.as_ref().map(Rc::as_ptr),
-        current.as_ref().map(Rc::as_ptr),
-    );
+    let identity = (own_plan.as_ref().map(Rc::as_ptr), current.as_ref().map(Rc::as_ptr));
     use_effect_with(identity, move |_| {
         let Some((plan, current)) = own_plan.zip(current) else {
             return;

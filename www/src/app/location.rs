@@ -24,34 +24,22 @@ pub fn use_location(model: &Model) {
         is_example: document.origin == Origin::Example && model.own_plan().is_some(),
     };
     let fleet = model.clusters.as_ref().map(|fleet| fleet.id.clone());
-    let entry_key = (
-        history_state.plan.clone(),
-        fleet,
-        model.view_state.view.clone(),
-    );
+    let entry_key = (history_state.plan.clone(), fleet, model.view_state.view.clone());
     let last = use_mut_ref(|| (model.visit_count, entry_key.clone()));
-    let deps = (
-        address,
-        history_state,
-        model.visit_count,
-        model.importing.is_some(),
-    );
-    use_effect_with(
-        deps,
-        move |(address, history_state, visits, is_importing)| {
-            let (last_visits, last_entry_key) = last.replace((*visits, entry_key.clone()));
-            // An inventory link stays in the URL during its preview. Its history entry is then
-            // overwritten.
-            let has_inventory =
-                address::link_payload().is_some_and(|text| inventory::is_inventory(&text));
-            if !(has_inventory && *is_importing) {
-                // If `visits` changed, the browser navigated here and already has an entry.
-                let is_new_entry =
-                    last_visits == *visits && last_entry_key != entry_key && !has_inventory;
-                address::update(address.clone(), history_state, is_new_entry);
-            }
-        },
-    );
+    let deps = (address, history_state, model.visit_count, model.importing.is_some());
+    use_effect_with(deps, move |(address, history_state, visits, is_importing)| {
+        let (last_visits, last_entry_key) = last.replace((*visits, entry_key.clone()));
+        // An inventory link stays in the URL during its preview. Its history entry is then
+        // overwritten.
+        let has_inventory =
+            address::link_payload().is_some_and(|text| inventory::is_inventory(&text));
+        if !(has_inventory && *is_importing) {
+            // If `visits` changed, the browser navigated here and already has an entry.
+            let is_new_entry =
+                last_visits == *visits && last_entry_key != entry_key && !has_inventory;
+            address::update(address.clone(), history_state, is_new_entry);
+        }
+    });
     let is_own_plan = !model.is_shared() && !model.is_unknown_address();
     use_effect_with(is_own_plan.then(|| model.place()), |place| {
         if let Some(place) = place.as_ref().filter(|place| **place != Place::default()) {
@@ -59,10 +47,7 @@ pub fn use_location(model: &Model) {
         }
     });
     use_effect_with(model.last_inputs.clone(), |inputs| {
-        if let Some(text) = serde_json::to_string(&**inputs)
-            .ok()
-            .filter(|_| !inputs.is_empty())
-        {
+        if let Some(text) = serde_json::to_string(&**inputs).ok().filter(|_| !inputs.is_empty()) {
             write_session(SessionItem::Inputs, &text);
         }
     });

@@ -92,9 +92,7 @@ pub fn App(props: &AppProps) -> Html {
         dom::restore_focus();
     });
     let name = model.has_cluster().then(|| model.plan().name.clone());
-    use_effect_with(name, |name| {
-        dom::set_title(name.as_deref().unwrap_or_default())
-    });
+    use_effect_with(name, |name| dom::set_title(name.as_deref().unwrap_or_default()));
     let open_dialog = use_state(|| None::<Opened>);
     {
         let (dispatch, open_dialog) = (dispatch.clone(), open_dialog.setter());
@@ -135,11 +133,7 @@ pub fn App(props: &AppProps) -> Html {
         count: model.retry_count,
         on_retry: use_callback(dispatch.clone(), |_, dispatch| dispatch.emit(Action::Retry)),
     };
-    let context = Page {
-        model: &model,
-        dispatch: &dispatch,
-        open: &open,
-    };
+    let context = Page { model: &model, dispatch: &dispatch, open: &open };
     html! {
         <ContextProvider<Retry> context={retry}>
         <ContextProvider<ShownPlan> context={ShownPlan(model.assessed_plan().clone())}>

@@ -17,10 +17,7 @@ type SidebarEntry = (&'static str, &'static str, Icon);
 /// The sidebar entries shown while no cluster is open, each with the key of its view.
 const TASKS: [(&str, SidebarEntry); 3] = [
     ("new", ("Check", "Can I lose a host?", Icon::Shield)),
-    (
-        "calculator",
-        ("Migration", "How long is a VM down?", Icon::Migrate),
-    ),
+    ("calculator", ("Migration", "How long is a VM down?", Icon::Migrate)),
     ("size", ("Sizing", "How many hosts to buy?", Icon::Add)),
 ];
 
@@ -29,12 +26,7 @@ pub fn sidebar(page: Page<'_>) -> Html {
     let current = page.model.route();
     let section_link = |section: Section| {
         let key = section.routes().next().map_or("", |route| route.key);
-        link(
-            page,
-            key,
-            current.section == section,
-            section_entry(section),
-        )
+        link(page, key, current.section == section, section_entry(section))
     };
     let task_link = |(key, entry)| link(page, key, current.key == key, entry);
     let has_cluster = page.model.has_cluster();

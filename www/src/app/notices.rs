@@ -146,10 +146,7 @@ fn shared_banner(page: Page<'_>) -> Html {
     let (text, back_label) = match own_plan {
         Some(_) if has_own_plan => ("Your own plan is unchanged", "Back to my plan"),
         Some(_) => ("It is not saved in this browser", "Show the example"),
-        None => (
-            "Your own plan could not be read and is unchanged",
-            "Close and show the example",
-        ),
+        None => ("Your own plan could not be read and is unchanged", "Close and show the example"),
     };
     html! {
         <section class="notice shared" aria-label="Shared plan">

@@ -147,9 +147,7 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
         place = with_library(|library| library.last_opened());
         if place.plan.is_some() && link.is_none() {
             let notice = Notice::note("Restored your plan from this browser.");
-            actions_before.push(Action::Notify(
-                notice.with_button(NoticeButton::OpenExample),
-            ));
+            actions_before.push(Action::Notify(notice.with_button(NoticeButton::OpenExample)));
         }
     }
     let open_fleet = model.and_then(|model| Some(&model.clusters.as_ref()?.id));
@@ -216,14 +214,12 @@ impl Loader {
             self.actions_before.push(import);
             self.finish(false);
         } else if text.starts_with(FLEET_PREFIX) {
-            worker::send(
-                ReadFleetLink(text),
-                None,
-                move |response| match flatten_response(response) {
+            worker::send(ReadFleetLink(text), None, move |response| {
+                match flatten_response(response) {
                     Ok(export) => self.open_linked_fleet(export),
                     Err(refusal) => self.fail(&refusal),
-                },
-            );
+                }
+            });
         } else {
             worker::send(OpenPlan::Link(text.clone()), None, move |response| {
                 match flatten_response(response) {
@@ -256,30 +252,24 @@ impl Loader {
             is_requested: false,
         };
         let fleet = FleetState::new(export.clone(), "a link", None);
-        search.run(
-            export,
-            UpdateInput::Fleet(Box::new(fleet.clone())),
-            move |offer| {
-                self.visit.lacks_fleet = false;
-                if self.visit.view_state.view.is_empty() {
-                    self.visit.view_state = self.visit.view_state.with_view("clusters");
-                }
-                if offer.is_none() {
-                    (self.visit.fleet, self.visit.place) = (Some(fleet), Place::default());
-                    self.actions_before.push(Action::Notify(Notice::note(
-                        "Opened a copy of the shared clusters.",
-                    )));
-                }
-                self.actions_after.extend(offer);
-                self.finish(false);
-            },
-        );
+        search.run(export, UpdateInput::Fleet(Box::new(fleet.clone())), move |offer| {
+            self.visit.lacks_fleet = false;
+            if self.visit.view_state.view.is_empty() {
+                self.visit.view_state = self.visit.view_state.with_view("clusters");
+            }
+            if offer.is_none() {
+                (self.visit.fleet, self.visit.place) = (Some(fleet), Place::default());
+                self.actions_before
+                    .push(Action::Notify(Notice::note("Opened a copy of the shared clusters.")));
+            }
+            self.actions_after.extend(offer);
+            self.finish(false);
+        });
     }
 
     /// Finishes without the link's content, and reports why it could not be opened.
     fn fail(mut self: Box<Self>, refusal: &OpenError) {
-        self.actions_after
-            .push(Action::Notify(Notice::open_failed(refusal)));
+        self.actions_after.push(Action::Notify(Notice::open_failed(refusal)));
         self.finish(false);
     }
 
@@ -287,19 +277,14 @@ impl Loader {
     /// `allow_proposal` is set, which means that it can belong to the loaded plan.
     fn finish(self, allow_proposal: bool) {
         // Copy the proposal, so that the comparison ignores it.
-        let current = Address {
-            proposal: self.address.proposal.clone(),
-            ..Address::current()
-        };
+        let current = Address { proposal: self.address.proposal.clone(), ..Address::current() };
         if !self.is_startup && current != self.address {
             // The URL has changed again, and another loader is handling it.
             return;
         }
         address::set_handled(self.address);
         let proposal = address::new_proposal(self.is_startup || self.visit.plan.is_some());
-        let proposal = proposal
-            .filter(|_| allow_proposal)
-            .map(ProposalAction::FromUrl);
+        let proposal = proposal.filter(|_| allow_proposal).map(ProposalAction::FromUrl);
         let mut actions = self.actions_before;
         actions.push(Action::Visit(Box::new(self.visit)));
         actions.extend(self.actions_after);

@@ -18,37 +18,22 @@ use crate::state::{Action, Model, ProposalAction};
 pub fn use_proposal(model: &Model, dispatch: &Callback<Action>) {
     let dispatch = dispatch.reform(Action::Proposal);
     let current = model.plan().clone();
-    let proposed = model
-        .proposal()
-        .map(|proposal| ByIdentity(proposal.plan.clone()));
+    let proposed = model.proposal().map(|proposal| ByIdentity(proposal.plan.clone()));
     {
         let (current, dispatch) = (current.clone(), dispatch.clone());
-        let is_assessed = model
-            .proposal()
-            .is_some_and(|proposal| proposal.preview.is_some());
-        use_effect_with(
-            (proposed.clone(), model.retry_count),
-            move |(proposed, _)| {
-                let job = proposed
-                    .as_ref()
-                    .filter(|_| !is_assessed)
-                    .map(|ByIdentity(plan)| {
-                        let assessed = plan.clone();
-                        send_pooled(
-                            AssessProposal(current.into()),
-                            Some(plan),
-                            move |response| {
-                                if let WorkerResponse::Final(preview) = response {
-                                    let preview = preview.map(Rc::new);
-                                    dispatch
-                                        .emit(ProposalAction::Assessed(assessed.clone(), preview));
-                                }
-                            },
-                        )
-                    });
-                move || drop(job)
-            },
-        );
+        let is_assessed = model.proposal().is_some_and(|proposal| proposal.preview.is_some());
+        use_effect_with((proposed.clone(), model.retry_count), move |(proposed, _)| {
+            let job = proposed.as_ref().filter(|_| !is_assessed).map(|ByIdentity(plan)| {
+                let assessed = plan.clone();
+                send_pooled(AssessProposal(current.into()), Some(plan), move |response| {
+                    if let WorkerResponse::Final(preview) = response {
+                        let preview = preview.map(Rc::new);
+                        dispatch.emit(ProposalAction::Assessed(assessed.clone(), preview));
+                    }
+                })
+            });
+            move || drop(job)
+        });
     }
     // Decode a proposal that arrived in the URL, or else write the open proposal to the URL.
     let undecoded = model.encoded_proposal.clone();

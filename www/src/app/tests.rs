@@ -30,14 +30,8 @@ fn render<C: BaseComponent>(props: impl FnOnce() -> C::Properties + Send + 'stat
 
 fn example_start(view: &str) -> StartupInputs {
     let report = run_sync(Assess, &example::plan());
-    let view_state = ViewState {
-        view: view.to_owned(),
-        ..ViewState::default()
-    };
-    StartupInputs {
-        view_state,
-        ..StartupInputs::for_example(Rc::new(report))
-    }
+    let view_state = ViewState { view: view.to_owned(), ..ViewState::default() };
+    StartupInputs { view_state, ..StartupInputs::for_example(Rc::new(report)) }
 }
 
 #[test]
@@ -64,9 +58,7 @@ fn every_view_renders_its_main_content() {
 /// Asserts that a view of the example is selected and contains `expect`.
 #[track_caller]
 fn check_view(view: &'static str, expected: &str) {
-    let html = render::<App>(move || AppProps {
-        start: Rc::new(example_start(view)),
-    });
+    let html = render::<App>(move || AppProps { start: Rc::new(example_start(view)) });
     assert!(html.contains(expected), "{view}: {html}");
     let route = crate::routes::find(view).expect("a route");
     let selected = format!("is-{}\"", route.key.replace('/', "-"));
@@ -94,11 +86,7 @@ struct TestDialogProps {
 #[component]
 fn TestDialog(props: &TestDialogProps) -> Html {
     let model = use_memo((), |()| state::start(&example_start("")));
-    let page = Page {
-        model: &model,
-        dispatch: &Callback::noop(),
-        open: &Callback::noop(),
-    };
+    let page = Page { model: &model, dispatch: &Callback::noop(), open: &Callback::noop() };
     dialog(props.opened, page, Callback::noop())
 }
 
@@ -121,9 +109,7 @@ fn topic_section(plan: &Plan, topic: &str) -> TextSection {
 /// Renders the result of a topic to HTML.
 fn render_topic(plan: &Plan, topic: &str) -> String {
     let text = topic_section(plan, topic);
-    render::<TestAnswer>(move || AnswerProps {
-        answer: Shared::new(Answer::from(text)),
-    })
+    render::<TestAnswer>(move || AnswerProps { answer: Shared::new(Answer::from(text)) })
 }
 
 #[test]
@@ -131,22 +117,12 @@ fn topics_render_accessible_charts() {
     let plan = example::plan();
     for topic in ["pairs", "rules", "year"] {
         let html = render_topic(&plan, topic);
-        assert!(
-            topic != "year" || html.contains("<table"),
-            "{topic}: {html}"
-        );
-        assert!(
-            html.contains("<figure>") && html.contains("<svg"),
-            "{topic}: {html}"
-        );
+        assert!(topic != "year" || html.contains("<table"), "{topic}: {html}");
+        assert!(html.contains("<figure>") && html.contains("<svg"), "{topic}: {html}");
         // Each chart has one tab stop and one readout for the selected mark.
         let charts = html.matches("<figure>").count();
         for attribute in ["role=\"application\"", "class=\"readout"] {
-            assert_eq!(
-                html.matches(attribute).count(),
-                charts,
-                "{topic}, {attribute}: {html}"
-            );
+            assert_eq!(html.matches(attribute).count(), charts, "{topic}, {attribute}: {html}");
         }
     }
 }
@@ -168,15 +144,10 @@ fn rows_have_preview_buttons_only_with_a_handler() {
     let mut plan = example::plan();
     plan.policy.tolerate = Some(3);
     let text = run_sync(topics::Topic("next".to_owned()), &plan).expect("a list");
-    let props = |text: TextSection| AnswerProps {
-        answer: Shared::new(Answer::from(text)),
-    };
+    let props = |text: TextSection| AnswerProps { answer: Shared::new(Answer::from(text)) };
     let count_buttons = |html: String| html.matches("aria-label=\"Preview: ").count();
     let text_copy = text.clone();
-    assert_eq!(
-        count_buttons(render::<TestAnswer>(move || props(text_copy))),
-        0
-    );
+    assert_eq!(count_buttons(render::<TestAnswer>(move || props(text_copy))), 0);
     assert!(count_buttons(render::<PreviewableAnswer>(move || props(text))) > 0);
 }
 
@@ -184,10 +155,7 @@ fn rows_have_preview_buttons_only_with_a_handler() {
 /// enough for some hosts to be powered off.
 fn all_vms_on_one_host() -> Plan {
     let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
-    plan.hosts = vec![HostGroup {
-        count: 5,
-        ..HostGroup::new("node1", Memory::from_gib(64), 16)
-    }];
+    plan.hosts = vec![HostGroup { count: 5, ..HostGroup::new("node1", Memory::from_gib(64), 16) }];
     plan.vms = vec![VmGroup {
         count: 11,
         current_hosts: vec!["node1".to_owned()],
@@ -233,11 +201,8 @@ fn applying_a_row_gives_the_result_that_it_states() {
             let verdict = format!("{}: {}", summary.label, summary.headline).to_lowercase();
             let tolerated = answers.tolerated().expect("a result");
             // A row states the verdict after the change, or the number of tolerated failures.
-            let phrases = [
-                verdict,
-                format!("any {tolerated} "),
-                format!("quorum tolerates {tolerated} "),
-            ];
+            let phrases =
+                [verdict, format!("any {tolerated} "), format!("quorum tolerates {tolerated} ")];
             assert!(
                 phrases.iter().any(|phrase| row_text.contains(phrase)),
                 "{topic}: {row_text}, not {tolerated}"
@@ -265,19 +230,10 @@ fn printable_view_renders_all_rows_only_when_printing() {
         let html = render::<PrintableAnswer>(move || {
             let vms = (0..400).map(|index| vec![format!("vm{index}")]);
             let table = Block::Table(Table::new("All", ["VM"], vms));
-            let text = TextSection {
-                headline: String::new(),
-                blocks: vec![table],
-            };
-            PrintableAnswerProps {
-                answer: Shared::new(Answer::from(text)),
-                print_mode,
-            }
+            let text = TextSection { headline: String::new(), blocks: vec![table] };
+            PrintableAnswerProps { answer: Shared::new(Answer::from(text)), print_mode }
         });
-        (
-            html.matches("<th scope=\"row\"").count(),
-            html.contains("8 of 400"),
-        )
+        (html.matches("<th scope=\"row\"").count(), html.contains("8 of 400"))
     };
     assert_eq!(rows(PrintMode::Preview), (8, true));
     assert_eq!(rows(PrintMode::Printing), (400, false));
@@ -286,10 +242,7 @@ fn printable_view_renders_all_rows_only_when_printing() {
 #[test]
 fn full_report_preview_limits_its_row_count() {
     let mut plan = Plan::empty("Large", PlatformId::Proxmox);
-    plan.hosts = vec![HostGroup {
-        count: 64,
-        ..HostGroup::new("host1", Memory::from_gib(96), 32)
-    }];
+    plan.hosts = vec![HostGroup { count: 64, ..HostGroup::new("host1", Memory::from_gib(96), 32) }];
     let vm = |index: u64| VmGroup::new(&format!("vm{index}"), Memory::from_gib(2 + index % 9), 2);
     plan.vms = (0..60).map(vm).collect();
     let count_rows = |topic: &str| {
@@ -300,15 +253,7 @@ fn full_report_preview_limits_its_row_count() {
         });
         html.matches("<tr").count() + html.matches("class=\"lane").count()
     };
-    let topic_keys = [
-        "night",
-        "outage",
-        "year",
-        "worth",
-        "frontier",
-        "rules",
-        "readiness",
-    ];
+    let topic_keys = ["night", "outage", "year", "worth", "frontier", "rules", "readiness"];
     let total: usize = topic_keys.into_iter().map(count_rows).sum();
     // This keeps the total, including the host map and the other views, within 600 rows.
     assert!((100..400).contains(&total), "{total} rows");

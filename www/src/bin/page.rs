@@ -14,12 +14,7 @@ use wasm_bindgen_futures::spawn_local;
 #[wasm_bindgen(js_name = startPage)]
 pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, answer: Function) {
     headroom_www::start(
-        WorkerConfig {
-            module,
-            worker_url,
-            inventory_url,
-            handler: answer,
-        },
+        WorkerConfig { module, worker_url, inventory_url, handler: answer },
         |on_loaded| spawn_local(async move { on_loaded.emit(parts::ui().await.ok()) }),
     );
 }
@@ -53,16 +48,12 @@ mod parts {
 
     #[wasm_split(usual, fallible)]
     pub fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::handle_request::<UsualRequests>(
-            request, plan, emit,
-        ))
+        Ok(headroom_www::handle_request::<UsualRequests>(request, plan, emit))
     }
 
     #[wasm_split(views, fallible)]
     pub fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::handle_request::<ViewRequests>(
-            request, plan, emit,
-        ))
+        Ok(headroom_www::handle_request::<ViewRequests>(request, plan, emit))
     }
 }
 
@@ -81,15 +72,11 @@ mod parts {
     }
 
     pub async fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::handle_request::<UsualRequests>(
-            request, plan, emit,
-        ))
+        Ok(headroom_www::handle_request::<UsualRequests>(request, plan, emit))
     }
 
     pub async fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::handle_request::<ViewRequests>(
-            request, plan, emit,
-        ))
+        Ok(headroom_www::handle_request::<ViewRequests>(request, plan, emit))
     }
 }
 

@@ -80,10 +80,7 @@ impl Address {
                 let hosts = hosts.split(',').filter_map(|host| host.parse().ok());
                 address.view_state.failed = hosts.collect();
             } else if let Some((name, value)) = part.split_once('=').filter(|_| has_view) {
-                address
-                    .view_state
-                    .params
-                    .push((name.to_owned(), value.to_owned()));
+                address.view_state.params.push((name.to_owned(), value.to_owned()));
             } else if let Some(id) = part.strip_prefix("id=") {
                 address.place.plan = Some(id.into());
             } else if let Some(id) = part.strip_prefix("fleet=") {
@@ -97,24 +94,15 @@ impl Address {
 
     /// Formats the fragment without the `#`. It is empty if no part is set.
     pub fn fragment(&self) -> String {
-        let ViewState {
-            view,
-            failed,
-            params,
-        } = &self.view_state;
+        let ViewState { view, failed, params } = &self.view_state;
         let failed: Vec<String> = failed.iter().map(u32::to_string).collect();
         let view = (!view.is_empty()).then(|| format!("/{view}"));
         let failed = (!failed.is_empty()).then(|| format!("failed={}", failed.join(",")));
         let params = params.iter().map(|(name, value)| format!("{name}={value}"));
-        let proposal = self
-            .proposal
-            .as_ref()
-            .map(|text| format!("proposal={text}"));
+        let proposal = self.proposal.as_ref().map(|text| format!("proposal={text}"));
         let id = self.place.plan.as_ref().map(|id| format!("id={id}"));
         let fleet = self.place.fleet.as_ref().map(|id| format!("fleet={id}"));
-        let parts = [self.payload.clone(), id, fleet, proposal, view, failed]
-            .into_iter()
-            .flatten();
+        let parts = [self.payload.clone(), id, fleet, proposal, view, failed].into_iter().flatten();
         parts.chain(params).collect::<Vec<_>>().join("&")
     }
 
@@ -153,15 +141,7 @@ pub fn base_url() -> String {
 
 /// Builds a shareable URL from a link payload and a view.
 pub fn link(payload: &str, view_state: ViewState) -> String {
-    format!(
-        "{}#{}",
-        base_url(),
-        Address {
-            view_state,
-            ..Address::parse(payload)
-        }
-        .fragment()
-    )
+    format!("{}#{}", base_url(), Address { view_state, ..Address::parse(payload) }.fragment())
 }
 
 /// Returns the fragment if `text` has a single link to a fleet, a view, a proposal or a saved item.
@@ -208,11 +188,7 @@ pub fn set_proposal(proposal: Option<String>) {
     PROPOSAL.set(proposal.clone());
     let current = Address::current();
     if current.proposal != proposal {
-        Address {
-            proposal,
-            ..current
-        }
-        .write(HistoryState::current().as_ref(), false);
+        Address { proposal, ..current }.write(HistoryState::current().as_ref(), false);
     }
 }
 

@@ -31,18 +31,9 @@ pub fn reset_scroll() {
     let Some(document) = document() else {
         return;
     };
-    let scroll_containers = [
-        document.document_element(),
-        document.get_element_by_id("answers"),
-    ];
-    scroll_containers
-        .iter()
-        .flatten()
-        .for_each(|element| element.set_scroll_top(0));
-    let tab = document
-        .query_selector(".tabs [aria-current]")
-        .ok()
-        .flatten();
+    let scroll_containers = [document.document_element(), document.get_element_by_id("answers")];
+    scroll_containers.iter().flatten().for_each(|element| element.set_scroll_top(0));
+    let tab = document.query_selector(".tabs [aria-current]").ok().flatten();
     let tab = tab.and_then(|tab| tab.dyn_into::<HtmlElement>().ok());
     if let Some((tab, tab_bar)) = tab.and_then(|tab| Some((tab.clone(), tab.parent_element()?))) {
         let middle = tab.offset_left() + tab.offset_width() / 2;
@@ -117,9 +108,7 @@ fn focus_with_retries(id: String, delay_ms: u32, retries: u32) {
 /// Moves the focus with the arrow, Home and End keys inside the nearest `data-arrows` group, which
 /// is a single tab stop.
 pub fn on_arrow_key(event: &KeyboardEvent) {
-    let target = event
-        .target()
-        .and_then(|target| target.dyn_into::<Element>().ok());
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let Some(group) = target.and_then(|target| target.closest("[data-arrows]").ok().flatten())
     else {
         return;
@@ -130,9 +119,7 @@ pub fn on_arrow_key(event: &KeyboardEvent) {
     let items = (0..items.length()).filter_map(|index| items.get(index)?.dyn_into().ok());
     let items: Vec<HtmlElement> = items.collect();
     let focused = document().and_then(|document| document.active_element());
-    let index = items
-        .iter()
-        .position(|item| Some(item.as_ref()) == focused.as_ref());
+    let index = items.iter().position(|item| Some(item.as_ref()) == focused.as_ref());
     let next_index = match (event.key().as_str(), index) {
         ("ArrowRight" | "ArrowDown", Some(index)) => index + 1,
         ("ArrowLeft" | "ArrowUp", Some(index)) => index.wrapping_sub(1),
@@ -182,21 +169,14 @@ thread_local! {
 
 /// Lets the user go on typing where they were before the app started. Only the first call has an effect.
 pub fn restore_focus() -> Option<()> {
-    let element: HtmlElement = document()?
-        .get_element_by_id(&FOCUSED_BEFORE_START.take()?)?
-        .dyn_into()
-        .ok()?;
+    let element: HtmlElement =
+        document()?.get_element_by_id(&FOCUSED_BEFORE_START.take()?)?.dyn_into().ok()?;
     element.focus().ok()?;
-    element
-        .dyn_ref::<HtmlInputElement>()?
-        .set_selection_range(u32::MAX, u32::MAX)
-        .ok()
+    element.dyn_ref::<HtmlInputElement>()?.set_selection_range(u32::MAX, u32::MAX).ok()
 }
 
 /// The value of the first input or dropdown that matches a CSS selector.
 pub fn value_of(selector: &str) -> Option<String> {
     let element = document()?.query_selector(selector).ok()??;
-    js_sys::Reflect::get(&element, &"value".into())
-        .ok()?
-        .as_string()
+    js_sys::Reflect::get(&element, &"value".into()).ok()?.as_string()
 }

@@ -11,9 +11,7 @@ use yew::NodeRef;
 
 /// Downloads `text` as a file, and returns whether the download was started.
 pub fn save(name: &str, media_type: &str, text: &str) -> bool {
-    text_blob(media_type, text)
-        .and_then(|blob| download_blob(name, &blob))
-        .is_some()
+    text_blob(media_type, text).and_then(|blob| download_blob(name, &blob)).is_some()
 }
 
 fn text_blob(media_type: &str, text: &str) -> Option<Blob> {
@@ -45,10 +43,8 @@ fn download_url(name: &str, url: &str) -> Option<()> {
 
 /// Derives a file name from the first eight words of a plan's name.
 pub fn file_name(plan_name: &str) -> String {
-    let words: String = plan_name
-        .chars()
-        .map(|c| if c.is_alphanumeric() { c } else { ' ' })
-        .collect();
+    let words: String =
+        plan_name.chars().map(|c| if c.is_alphanumeric() { c } else { ' ' }).collect();
     let words: Vec<&str> = words.split_whitespace().take(8).collect();
     if words.is_empty() {
         "plan.headroom.json".to_owned()

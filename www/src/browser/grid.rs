@@ -26,9 +26,7 @@ const EXACT_ATTR: &str = "data-exact";
 const INITIAL_EXACT_ATTR: &str = "data-exact-before";
 
 fn exact_value(input: &HtmlInputElement) -> String {
-    input
-        .get_attribute(EXACT_ATTR)
-        .unwrap_or_else(|| input.value())
+    input.get_attribute(EXACT_ATTR).unwrap_or_else(|| input.value())
 }
 
 /// Makes exactly one cell a tab stop, preferring the current one to the first.
@@ -119,28 +117,18 @@ impl Cell {
     /// The cell below or above.
     fn vertical_neighbor(&self, is_below: bool) -> Option<HtmlElement> {
         let row = adjacent_row(&self.row, is_below)?;
-        query_all(&row, CELL_SELECTOR)
-            .into_iter()
-            .nth(self.column())
+        query_all(&row, CELL_SELECTOR).into_iter().nth(self.column())
     }
 
     /// The next or previous cell, wrapping to the adjacent row.
     fn horizontal_neighbor(&self, forward: bool) -> Option<HtmlElement> {
         let index = self.column();
-        let index = if forward {
-            index.checked_add(1)
-        } else {
-            index.checked_sub(1)
-        };
+        let index = if forward { index.checked_add(1) } else { index.checked_sub(1) };
         let in_same_row =
             index.and_then(|index| query_all(&self.row, CELL_SELECTOR).into_iter().nth(index));
         in_same_row.or_else(|| {
             let cells = query_all(&adjacent_row(&self.row, forward)?, CELL_SELECTOR);
-            if forward {
-                cells.into_iter().next()
-            } else {
-                cells.into_iter().last()
-            }
+            if forward { cells.into_iter().next() } else { cells.into_iter().last() }
         })
     }
 
@@ -177,10 +165,7 @@ fn fill_down(event: &KeyboardEvent, cell: &Cell) {
 fn revert(event: &KeyboardEvent, cell: &Cell) {
     if let Some(input) = cell.input().filter(|_| cell.has_changed()) {
         event.prevent_default();
-        simulate_input(
-            input,
-            &input.get_attribute(INITIAL_EXACT_ATTR).unwrap_or_default(),
-        );
+        simulate_input(input, &input.get_attribute(INITIAL_EXACT_ATTR).unwrap_or_default());
     }
 }
 
@@ -195,11 +180,8 @@ fn simulate_input(input: &HtmlInputElement, text: &str) {
 }
 
 fn adjacent_row(row: &Element, is_below: bool) -> Option<Element> {
-    let sibling = if is_below {
-        row.next_element_sibling()
-    } else {
-        row.previous_element_sibling()
-    };
+    let sibling =
+        if is_below { row.next_element_sibling() } else { row.previous_element_sibling() };
     sibling.filter(|sibling| sibling.matches(".row").unwrap_or(false))
 }
 

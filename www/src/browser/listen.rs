@@ -74,9 +74,7 @@ pub fn window_events(callback: impl Fn(WindowEvent) + Clone + 'static) -> Vec<Ev
         on("pagehide", |_| Some(WindowEvent::VisibilityChanged)),
         // This fires on the document and bubbles to the window.
         on("visibilitychange", |_| Some(WindowEvent::VisibilityChanged)),
-        on("beforeunload", |event| {
-            Some(WindowEvent::Closing(event.clone()))
-        }),
+        on("beforeunload", |event| Some(WindowEvent::Closing(event.clone()))),
         on("new-version", |_| Some(WindowEvent::NewVersion)),
         on("storage", storage_event),
         on("keydown", undo_shortcut),
@@ -119,9 +117,7 @@ pub fn before_print(callback: impl Fn() + 'static) -> Option<EventListener> {
 /// Calls `callback` after printing, until the listener is dropped.
 pub fn after_print(callback: impl Fn() + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
-    Some(EventListener::new(&window, "afterprint", move |_| {
-        callback()
-    }))
+    Some(EventListener::new(&window, "afterprint", move |_| callback()))
 }
 
 fn undo_shortcut(event: &Event) -> Option<WindowEvent> {
@@ -184,10 +180,8 @@ fn storage_event(event: &Event) -> Option<WindowEvent> {
 }
 
 fn paste_event(event: &Event) -> Option<WindowEvent> {
-    let is_importing = super::dom::document()?
-        .query_selector("dialog.import[open]")
-        .ok()?
-        .is_some();
+    let is_importing =
+        super::dom::document()?.query_selector("dialog.import[open]").ok()?.is_some();
     if let Some(table) = super::clipboard::pasted_text(event)
         .filter(|text| is_importing && text.trim().contains('\n'))
     {
@@ -200,11 +194,7 @@ fn paste_event(event: &Event) -> Option<WindowEvent> {
     }
     let data = event.clipboard_data()?;
     let files = data.files().filter(|files| files.length() > 0);
-    match data
-        .get_data("text/plain")
-        .ok()
-        .filter(|text| !text.trim().is_empty())
-    {
+    match data.get_data("text/plain").ok().filter(|text| !text.trim().is_empty()) {
         Some(text) => Some(WindowEvent::Pasted(text)),
         None => files.map(WindowEvent::Dropped),
     }
@@ -224,9 +214,7 @@ fn drop_event(event: &Event) -> Option<WindowEvent> {
 
 /// Whether a drag event contains files, as opposed to an element of the UI.
 fn has_files(event: &Event) -> bool {
-    let data = event
-        .dyn_ref::<DragEvent>()
-        .and_then(DragEvent::data_transfer);
+    let data = event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer);
     data.is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }
 
@@ -239,26 +227,19 @@ fn is_dialog_open() -> bool {
 
 /// Whether the event's target is an input that edits the plan.
 fn targets_plan_field(event: &Event) -> bool {
-    let element = event
-        .target()
-        .and_then(|target| target.dyn_into::<Element>().ok());
+    let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let field = element.and_then(|element| element.closest(".field").ok());
     field.flatten().is_some()
 }
 
 /// Whether the event's target is an editable text element.
 fn targets_text_input(event: &Event) -> bool {
-    let Some(element) = event
-        .target()
-        .and_then(|target| target.dyn_into::<HtmlElement>().ok())
+    let Some(element) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok())
     else {
         return false;
     };
     if let Some(input) = element.dyn_ref::<HtmlInputElement>() {
-        return !matches!(
-            input.type_().as_str(),
-            "checkbox" | "radio" | "button" | "file"
-        );
+        return !matches!(input.type_().as_str(), "checkbox" | "radio" | "button" | "file");
     }
     element.tag_name() == "TEXTAREA" || element.is_content_editable()
 }

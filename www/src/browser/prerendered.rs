@@ -22,8 +22,6 @@ pub fn data_element(plan: &Plan, report: &Report) -> String {
 
 /// Decodes the embedded example and its report, or returns `None` if the document has none.
 pub fn example_with_report() -> Option<(Plan, Report)> {
-    let text = dom::document()?
-        .get_element_by_id(ID)?
-        .get_attribute("value")?;
+    let text = dom::document()?.get_element_by_id(ID)?.get_attribute("value")?;
     requests::decode(&STANDARD_NO_PAD.decode(text).ok()?)
 }

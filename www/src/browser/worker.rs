@@ -191,9 +191,7 @@ impl<M: WasmModule> Worker<M> {
         let state = &self.0;
         let id = state.last_request_id.get().wrapping_add(1);
         state.last_request_id.set(id);
-        state
-            .has_files
-            .set(state.has_files.get() || files.is_some());
+        state.has_files.set(state.has_files.get() || files.is_some());
         let message = Array::of4(
             &id.into(),
             &Uint8Array::from(request.into_bytes().as_slice()),
@@ -279,11 +277,7 @@ impl WorkerState {
     /// Whether any worker with the same script has ever started.
     fn has_ever_started(&self) -> bool {
         let (for_plans, for_files) = EVER_STARTED.get();
-        if self.is_for_files.get() {
-            for_files
-        } else {
-            for_plans
-        }
+        if self.is_for_files.get() { for_files } else { for_plans }
     }
 
     /// Records that the worker has started, and posts the pending requests.
@@ -292,11 +286,7 @@ impl WorkerState {
         let is_for_files = self.is_for_files.get();
         EVER_STARTED.set((for_plans || !is_for_files, for_files || is_for_files));
         self.is_ready.set(true);
-        let all_sent = self
-            .pending
-            .borrow()
-            .iter()
-            .all(|request| self.post(&request.message));
+        let all_sent = self.pending.borrow().iter().all(|request| self.post(&request.message));
         if !all_sent {
             self.on_failure();
         }
@@ -305,9 +295,7 @@ impl WorkerState {
     /// Posts a message to the worker, and returns whether that succeeded.
     fn post(&self, message: &Array) -> bool {
         let worker = self.worker.borrow();
-        worker
-            .as_ref()
-            .is_some_and(|worker| worker.post_message(message).is_ok())
+        worker.as_ref().is_some_and(|worker| worker.post_message(message).is_ok())
     }
 
     /// Returns whether the worker is free for another request. If it is still starting, its pending
@@ -400,27 +388,14 @@ impl Drop for WorkerState {
 }
 
 /// Handles a request on the UI thread.
-async fn run_on_ui_thread(
-    PendingRequest {
-        message, on_reply, ..
-    }: PendingRequest,
-) {
+async fn run_on_ui_thread(PendingRequest { message, on_reply, .. }: PendingRequest) {
     let emit = Closure::<dyn Fn(JsValue)>::new({
         let on_reply = on_reply.clone();
-        move |partial| {
-            on_reply(EncodedReply::Partial(
-                to_bytes(&partial).unwrap_or_default(),
-            ))
-        }
+        move |partial| on_reply(EncodedReply::Partial(to_bytes(&partial).unwrap_or_default()))
     });
     let arguments = Array::of3(&message.get(1), &message.get(2), emit.as_ref());
-    let promise = CONFIG.with_borrow(|config| {
-        config
-            .as_ref()?
-            .handler
-            .apply(&JsValue::NULL, &arguments)
-            .ok()
-    });
+    let promise = CONFIG
+        .with_borrow(|config| config.as_ref()?.handler.apply(&JsValue::NULL, &arguments).ok());
     let result = JsFuture::from(Promise::resolve(&JsValue::from(promise))).await;
     on_reply(EncodedReply::Final(result.ok().as_ref().and_then(to_bytes)));
 }

@@ -17,17 +17,13 @@ pub fn Examples(props: &PlanDialogProps) -> Html {
         let (dispatch, on_close) = (props.dispatch.clone(), props.on_close.clone());
         let onclick = Callback::from(move |_| {
             let dispatch = dispatch.clone();
-            worker::send(
-                OpenPlan::Example(example.name.to_owned()),
-                None,
-                move |result| {
-                    let result = result.unwrap_or_else(|| Err(OpenError::worker_failed()));
-                    dispatch.emit(match result {
-                        Ok(plan) => Action::open(plan, "the example"),
-                        Err(refusal) => Action::Notify(Notice::open_failed(&refusal)),
-                    });
-                },
-            );
+            worker::send(OpenPlan::Example(example.name.to_owned()), None, move |result| {
+                let result = result.unwrap_or_else(|| Err(OpenError::worker_failed()));
+                dispatch.emit(match result {
+                    Ok(plan) => Action::open(plan, "the example"),
+                    Err(refusal) => Action::Notify(Notice::open_failed(&refusal)),
+                });
+            });
             on_close.emit(());
         });
         html! {

@@ -61,11 +61,7 @@ fn group_of(kind: &str) -> usize {
 
 /// The buttons of an export kind.
 fn commands(kind: &str) -> &'static [Command] {
-    if CHARTS.contains(&kind) {
-        CHART_COMMANDS
-    } else {
-        TEXT_COMMANDS
-    }
+    if CHARTS.contains(&kind) { CHART_COMMANDS } else { TEXT_COMMANDS }
 }
 
 /// The dialog with every export.
@@ -98,10 +94,7 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
             Some(reason) => {
                 html! { <small title={reason}>{ "Not available on this platform" }</small> }
             }
-            None => commands(kind)
-                .iter()
-                .map(|command| button(kind, title, *command))
-                .collect(),
+            None => commands(kind).iter().map(|command| button(kind, title, *command)).collect(),
         };
         html! { <li><span>{ *title }</span>{ cells }</li> }
     };
@@ -154,11 +147,7 @@ async fn run_command(command: Command, file: Exported) -> String {
             (is_saved.is_some(), format!("Saved as {name}."))
         }
     };
-    if succeeded {
-        message
-    } else {
-        REFUSED.to_owned()
-    }
+    if succeeded { message } else { REFUSED.to_owned() }
 }
 
 /// Returns a click handler that saves an export of this kind.
@@ -189,11 +178,7 @@ mod tests {
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
         for (kind, title) in kinds().iter().copied() {
-            assert_eq!(
-                commands(kind) == CHART_COMMANDS,
-                title.contains("PNG"),
-                "{kind}"
-            );
+            assert_eq!(commands(kind) == CHART_COMMANDS, title.contains("PNG"), "{kind}");
         }
     }
 }

@@ -13,14 +13,8 @@ const SHORTCUTS: [(&str, &str); 12] = [
     ("Arrow keys", "Move between tabs or hosts"),
     ("← or →", "Select a VM in Placement"),
     ("↑ or ↓", "Move the selected VM to another host"),
-    (
-        "Arrow keys, Enter",
-        "Go to the next cell of an inventory table",
-    ),
-    (
-        "Tab",
-        "Go to the next cell after typing; otherwise leave the table",
-    ),
+    ("Arrow keys, Enter", "Go to the next cell of an inventory table"),
+    ("Tab", "Go to the next cell after typing; otherwise leave the table"),
     ("Ctrl+D", "Copy the value from the cell above"),
     ("Esc", "Discard what you typed in a cell"),
     ("/", "Search the rows of this view"),
@@ -35,9 +29,8 @@ pub fn keys(on_close: Callback<()>) -> Html {
         let keys = format!("G, then {}", route.letter?.to_uppercase());
         Some((keys, breadcrumb.join(" › ")))
     });
-    let general = SHORTCUTS
-        .iter()
-        .map(|(key, description)| ((*key).to_owned(), (*description).to_owned()));
+    let general =
+        SHORTCUTS.iter().map(|(key, description)| ((*key).to_owned(), (*description).to_owned()));
     let row = |(key, description): (String, String)| {
         html! { <tr><th scope="row"><kbd>{ key }</kbd></th><td>{ description }</td></tr> }
     };

@@ -18,10 +18,8 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
     let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
     match opened {
         Opened::Share => {
-            let proposed = page
-                .model
-                .proposal()
-                .map(|proposal| crate::shared::Shared(proposal.plan.clone()));
+            let proposed =
+                page.model.proposal().map(|proposal| crate::shared::Shared(proposal.plan.clone()));
             let content = share::Content::Plan(plan.into(), proposed);
             html! { <share::Share view_state={page.model.view_state.clone()}  {content} {dispatch} {on_close} /> }
         }

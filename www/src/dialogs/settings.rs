@@ -44,9 +44,8 @@ impl FormState {
     /// A form with its initial texts.
     fn from_form(base: Rc<Plan>, parsed: NextForm) -> FormState {
         let inputs = parsed.form.parts.iter().flat_map(|part| &part.inputs);
-        let mut texts: Vec<(String, String)> = inputs
-            .map(|input| (input.name.to_owned(), initial_text(input)))
-            .collect();
+        let mut texts: Vec<(String, String)> =
+            inputs.map(|input| (input.name.to_owned(), initial_text(input))).collect();
         if let Some(chooser) = &parsed.form.chooser {
             // `CURRENT_SCOPE` records which VMs the texts belong to, while `VMS` follows the
             // selector.
@@ -54,11 +53,7 @@ impl FormState {
             texts.push((VMS.to_owned(), chooser.chosen.clone()));
             texts.push((FIND.to_owned(), String::new()));
         }
-        FormState {
-            base,
-            texts,
-            parsed,
-        }
+        FormState { base, texts, parsed }
     }
 
     fn text(&self, name: &str) -> String {
@@ -71,11 +66,7 @@ impl FormState {
 /// A dropdown has special options for mixed values and for the default.
 fn initial_text(input: &Input) -> String {
     match input {
-        Input {
-            differs: true,
-            choices,
-            ..
-        } if !choices.is_empty() => KEEP_VALUES.to_owned(),
+        Input { differs: true, choices, .. } if !choices.is_empty() => KEEP_VALUES.to_owned(),
         Input { value, choices, .. } if value.is_empty() && !choices.is_empty() => {
             DEFAULT.to_owned()
         }
@@ -99,11 +90,7 @@ impl Reducible for FormState {
             // Other VMs were selected, so the edits so far become the new base.
             FormState::from_form(Rc::new(parsed.plan.clone()), parsed)
         } else {
-            FormState {
-                base,
-                texts,
-                parsed,
-            }
+            FormState { base, texts, parsed }
         })
     }
 }
@@ -118,10 +105,8 @@ pub fn Settings(props: &PlanDialogProps) -> Html {
         let (effect, plan) = (effect.setter(), props.plan.clone());
         let deps = (state.parsed.plan.clone(), state.parsed.groups.clone());
         use_effect_with(deps, move |(after, groups)| {
-            let request = MigrationEffect {
-                after: Box::new(after.clone()),
-                groups: groups.clone(),
-            };
+            let request =
+                MigrationEffect { after: Box::new(after.clone()), groups: groups.clone() };
             let job = worker::send_pooled(request, Some(&plan), move |response| {
                 if let worker::WorkerResponse::Final(text) = response {
                     effect.set(Some(text.map(|text| Shared::new(Answer::from(text)))));
@@ -211,19 +196,9 @@ fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, St
     };
     let problem = input.problem.as_ref();
     let message = problem.map(ToString::to_string).unwrap_or_default();
-    let placeholder = if input.differs {
-        "mixed"
-    } else {
-        &input.default
-    };
+    let placeholder = if input.differs { "mixed" } else { &input.default };
     let control = if input.choices.is_empty() {
-        text_input(
-            state,
-            input.name,
-            placeholder,
-            has_error(input).then_some("true"),
-            on_input,
-        )
+        text_input(state, input.name, placeholder, has_error(input).then_some("true"), on_input)
     } else {
         let chosen = state.text(input.name);
         let option = |key: &str, label: String| {
@@ -302,7 +277,5 @@ fn has_error(input: &Input) -> bool {
 /// The `id` of the first invalid input.
 fn first_invalid_id(form: &Form) -> String {
     let mut inputs = form.parts.iter().flat_map(|part| &part.inputs);
-    inputs
-        .find(|input| has_error(input))
-        .map_or_else(String::new, |input| input_id(input.name))
+    inputs.find(|input| has_error(input)).map_or_else(String::new, |input| input_id(input.name))
 }

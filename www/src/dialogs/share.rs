@@ -53,12 +53,7 @@ impl Content {
             }
             Content::Fleet(fleet) => (None, None, Some(fleet.export()), MAX_FLEET_LINK),
         };
-        let request = WriteLink {
-            fleet,
-            proposed,
-            with_names,
-            params: view_state.params.clone(),
-        };
+        let request = WriteLink { fleet, proposed, with_names, params: view_state.params.clone() };
         worker::send(request, plan, move |response| {
             let Some(written) = response else {
                 return on_done(Err(
@@ -66,13 +61,7 @@ impl Content {
                 ));
             };
             let link = written.map(|(payload, params)| {
-                address::link(
-                    &payload,
-                    ViewState {
-                        params,
-                        ..view_state
-                    },
-                )
+                address::link(&payload, ViewState { params, ..view_state })
             });
             on_done(
                 link.filter(|link| link.len() <= max_length)
@@ -86,10 +75,8 @@ impl Content {
 pub fn save_fleet(fleet: &FleetState, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
     let (fleet, dispatch) = (fleet.clone(), dispatch.clone());
     Callback::from(move |_| {
-        let (request, dispatch) = (
-            ToFleetFile(fleet.export(), fleet.source_name.to_string()),
-            dispatch.clone(),
-        );
+        let (request, dispatch) =
+            (ToFleetFile(fleet.export(), fleet.source_name.to_string()), dispatch.clone());
         worker::send(request, None, move |text| {
             let save =
                 |text: String| files::save("clusters.headroom.json", "application/json", &text);
@@ -115,24 +102,17 @@ pub struct ShareProps {
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
     // The links with and without names, once a worker has written them.
-    let links = [
-        use_state(|| Ok(String::new())),
-        use_state(|| Ok(String::new())),
-    ];
+    let links = [use_state(|| Ok(String::new())), use_state(|| Ok(String::new()))];
     let hides_names = use_state(|| false);
     let copy_status = use_state(|| CopyStatus::Idle);
     {
         let (content, view_state) = (props.content.clone(), props.view_state.clone());
-        let (links, hides_names) = (
-            links.each_ref().map(UseStateHandle::setter),
-            hides_names.setter(),
-        );
+        let (links, hides_names) =
+            (links.each_ref().map(UseStateHandle::setter), hides_names.setter());
         use_effect_with((), move |()| {
             hides_names.set(storage::hides_names());
             for (with_names, link) in [true, false].into_iter().zip(links) {
-                content.write_link(with_names, view_state.clone(), move |result| {
-                    link.set(result)
-                });
+                content.write_link(with_names, view_state.clone(), move |result| link.set(result));
             }
         });
     }
@@ -144,11 +124,7 @@ pub fn Share(props: &ShareProps) -> Html {
             let (copy_status, link) = (copy_status.clone(), link.clone());
             spawn_local(async move {
                 let is_copied = clipboard::copy(&link).await;
-                copy_status.set(if is_copied {
-                    CopyStatus::Copied
-                } else {
-                    CopyStatus::Failed
-                });
+                copy_status.set(if is_copied { CopyStatus::Copied } else { CopyStatus::Failed });
             });
         })
     };
@@ -161,16 +137,12 @@ pub fn Share(props: &ShareProps) -> Html {
         }
     };
     let (title, subject, save_file) = match &props.content {
-        Content::Plan(plan, _) => (
-            "Share this plan",
-            "the plan",
-            save(&plan.0, "plan", &props.dispatch),
-        ),
-        Content::Fleet(fleet) => (
-            "Share all clusters",
-            "every cluster",
-            save_fleet(fleet, &props.dispatch),
-        ),
+        Content::Plan(plan, _) => {
+            ("Share this plan", "the plan", save(&plan.0, "plan", &props.dispatch))
+        }
+        Content::Fleet(fleet) => {
+            ("Share all clusters", "every cluster", save_fleet(fleet, &props.dispatch))
+        }
     };
     let names = if *hides_names {
         "Hosts and VMs are numbered in the link. A file keeps all names."

@@ -30,11 +30,7 @@ pub fn save_failure_notice(cause: SaveError) -> Notice {
 /// Saves several plans and fleets as one file, and returns whether that worked.
 pub fn save_backup(name: &str, entries: Vec<LibraryEntry>) -> bool {
     let texts = entries.into_iter().map(|entry| entry.text).collect();
-    files::save(
-        name,
-        "application/json",
-        &plans::encode(plans::Kind::Stored, texts),
-    )
+    files::save(name, "application/json", &plans::encode(plans::Kind::Stored, texts))
 }
 
 /// Downloads the unsaved plans and fleets, or everything in the library if nothing is unsaved.
@@ -44,16 +40,10 @@ pub fn download_unsaved(dispatch: &Callback<Action>) {
         entries.retain(|entry| entry.is_unsaved);
     }
     let is_saved = match entries.as_slice() {
-        [only] => files::save(
-            &files::file_name(&only.name),
-            "application/json",
-            &only.text,
-        ),
+        [only] => files::save(&files::file_name(&only.name), "application/json", &only.text),
         _ => save_backup("plans.headroom.json", entries),
     };
     if !is_saved {
-        dispatch.emit(Action::Notify(Notice::failure(
-            "The browser could not save the file.",
-        )));
+        dispatch.emit(Action::Notify(Notice::failure("The browser could not save the file.")));
     }
 }

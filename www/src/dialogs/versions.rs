@@ -84,11 +84,8 @@ pub fn Versions(props: &VersionsProps) -> Html {
         })
     };
     let delete_all = {
-        let (is_confirming, dispatch, status) = (
-            is_confirming_all.clone(),
-            props.dispatch.clone(),
-            status.setter(),
-        );
+        let (is_confirming, dispatch, status) =
+            (is_confirming_all.clone(), props.dispatch.clone(), status.setter());
         Callback::from(move |_: MouseEvent| {
             if !*is_confirming {
                 return is_confirming.set(true);
@@ -104,11 +101,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
     let on_deleted = {
         let (versions, status) = (versions.setter(), status.setter());
         Callback::from(move |is_deleted| {
-            status.set(if is_deleted {
-                "Deleted."
-            } else {
-                "It could not be deleted."
-            });
+            status.set(if is_deleted { "Deleted." } else { "It could not be deleted." });
             versions.set(saved_entries());
         })
     };
@@ -222,13 +215,7 @@ struct VersionRowProps {
 /// A table row for a stored item, with Open, Save and Delete buttons.
 #[component]
 fn VersionRow(props: &VersionRowProps) -> Html {
-    let LibraryEntry {
-        item,
-        description: reason,
-        name,
-        text,
-        ..
-    } = &props.version;
+    let LibraryEntry { item, description: reason, name, text, .. } = &props.version;
     let time = if props.version.is_unsaved {
         "Not saved".to_owned()
     } else {
@@ -259,11 +246,7 @@ fn VersionRow(props: &VersionRowProps) -> Html {
     };
     let delete_button = {
         let (item, dispatch) = (item.clone(), props.dispatch.clone());
-        let button_text = if *is_confirming {
-            "Delete permanently"
-        } else {
-            "Delete"
-        };
+        let button_text = if *is_confirming { "Delete permanently" } else { "Delete" };
         let class = is_confirming.then_some("error");
         let (is_confirming, on_deleted) = (is_confirming.clone(), props.on_deleted.clone());
         let onclick = Callback::from(move |_: MouseEvent| {

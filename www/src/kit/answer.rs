@@ -63,10 +63,7 @@ impl From<TextSection> for Answer {
         let blocks: Vec<AnswerBlock> = text.blocks.into_iter().map(AnswerBlock::from).collect();
         let is_note = |item: &AnswerBlock| matches!(item, AnswerBlock::Note(_));
         let runs = blocks.chunk_by(|item, next| is_note(item) && is_note(next));
-        Answer {
-            headline: text.headline,
-            blocks: runs.flat_map(fold_notes).collect(),
-        }
+        Answer { headline: text.headline, blocks: runs.flat_map(fold_notes).collect() }
     }
 }
 
@@ -212,10 +209,7 @@ mod tests {
         assert_eq!((summary.as_str(), rest.len()), ("2 more notes", 2));
         let short = TextSection::new(String::new(), ["b".to_owned(), "c".to_owned()]);
         let blocks = Answer::from(short).blocks;
-        assert!(matches!(
-            blocks[..],
-            [AnswerBlock::Note(_), AnswerBlock::Note(_)]
-        ));
+        assert!(matches!(blocks[..], [AnswerBlock::Note(_), AnswerBlock::Note(_)]));
     }
 
     #[test]
@@ -227,19 +221,14 @@ mod tests {
             table.rows.push(Row::from(cells));
             table
         };
-        let blocks = vec![
-            Block::Note(name.to_owned()),
-            Block::details(name, vec![Block::Table(table())]),
-        ];
+        let blocks =
+            vec![Block::Note(name.to_owned()), Block::details(name, vec![Block::Table(table())])];
         let headline = name.to_owned();
         let html = render(TextSection { headline, blocks });
         assert!(!html.contains("<b>"), "{html}");
         assert!(html.matches("&lt;b&gt;").count() >= 3, "{html}");
         let blocks = vec![Block::Table(table())];
-        let html = render(TextSection {
-            headline: String::new(),
-            blocks,
-        });
+        let html = render(TextSection { headline: String::new(), blocks });
         assert!(!html.contains("<b>"), "{html}");
         assert!(html.contains("status tight"), "{html}");
     }

@@ -89,14 +89,9 @@ pub fn Chart(props: &ChartProps) -> Html {
     let description = selected.and_then(|position| drawing.tooltip(position));
     let affixes = common_affixes(drawing.rows.iter());
     let lane = |(row_index, row): (usize, &Row)| {
-        let mark = selected
-            .filter(|(row, _)| *row == row_index)
-            .map(|(_, mark)| mark);
-        let class = classes!(
-            "lane",
-            is_axis(row).then_some("is-axis"),
-            is_plot(row).then_some("is-plot")
-        );
+        let mark = selected.filter(|(row, _)| *row == row_index).map(|(_, mark)| mark);
+        let class =
+            classes!("lane", is_axis(row).then_some("is-axis"), is_plot(row).then_some("is-plot"));
         html! {
             <div {class} data-row={row_index.to_string()}>
                 { lane_cells(row, affixes, mark) }
@@ -165,10 +160,7 @@ fn nearest_mark(drawing: &Drawing, event: &PointerEvent) -> Option<MarkPosition>
     let lane = target.closest("[data-row]").ok()??;
     let row_index = lane.get_attribute("data-row")?.parse().ok()?;
     let (x, y) = relative_position(&lane.query_selector("svg").ok()??, event);
-    drawing.nearest(
-        row_index,
-        (x * AXIS_LENGTH, y * drawing.rows.get(row_index)?.height),
-    )
+    drawing.nearest(row_index, (x * AXIS_LENGTH, y * drawing.rows.get(row_index)?.height))
 }
 
 /// The position of the pointer in an element, as shares of its width and height.
@@ -205,17 +197,8 @@ fn lane_cells(row: &Row, affixes: CommonAffixes<'_>, selected: Option<usize>) ->
     let selected = selected.and_then(|selected| row.marks.get(selected));
     let is_axis = is_axis(row);
     let render_mark = |(index, item): (usize, &Mark)| {
-        let visibility = if is_axis {
-            tick_class(row, index)
-        } else {
-            bar_label_class(row, index)
-        };
-        mark(
-            item,
-            classes!(item.tone.style().0, visibility),
-            row.height,
-            is_axis,
-        )
+        let visibility = if is_axis { tick_class(row, index) } else { bar_label_class(row, index) };
+        mark(item, classes!(item.tone.style().0, visibility), row.height, is_axis)
     };
     html! {
         <>
@@ -244,9 +227,7 @@ fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
         _ => None,
     });
     let steps = ticks.clone().zip(ticks.clone().skip(1));
-    let step = steps
-        .map(|((x, _), (next_x, _))| next_x - x)
-        .fold(AXIS_LENGTH, f64::min);
+    let step = steps.map(|((x, _), (next_x, _))| next_x - x).fold(AXIS_LENGTH, f64::min);
     let (_, longest) = ticks.max_by_key(|(_, text)| text.len())?;
     // The outer labels are not centered, so they need more than their share.
     (index % 2 == 1).then(|| width_class(longest, 0.8 * step / AXIS_LENGTH).unwrap_or("from-720"))
@@ -258,16 +239,8 @@ fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
 fn bar_label_class(row: &Row, index: usize) -> Option<&'static str> {
     match row.marks.get(index.checked_sub(1)?..=index)? {
         [
-            Mark {
-                shape: Shape::Area {
-                    x: start, width, ..
-                },
-                ..
-            },
-            Mark {
-                shape: Shape::Text { x, text, .. },
-                ..
-            },
+            Mark { shape: Shape::Area { x: start, width, .. }, .. },
+            Mark { shape: Shape::Text { x, text, .. }, .. },
         ] if x == start => Some(width_class(text, width / AXIS_LENGTH).unwrap_or("from-720")),
         _ => None,
     }
@@ -277,12 +250,7 @@ fn bar_label_class(row: &Row, index: usize) -> Option<&'static str> {
 fn mark(mark: &Mark, class: Classes, row_height: f64, is_tick: bool) -> Html {
     let percent = |position: f64| format!("{}%", format_position(position / AXIS_LENGTH * 100.0));
     match &mark.shape {
-        Shape::Area {
-            x,
-            width,
-            y,
-            height,
-        } => html! {
+        Shape::Area { x, width, y, height } => html! {
             <rect {class} x={percent(*x)} width={percent(width.max(MIN_WIDTH))} y={format_position(*y)} height={format_position(*height)} rx="3" />
         },
         // Paths cannot use percentages, so a nested SVG stretches them. Their stroke does not scale.
@@ -301,12 +269,7 @@ fn mark(mark: &Mark, class: Classes, row_height: f64, is_tick: bool) -> Html {
         Shape::Dot(x, y) => {
             html! { <circle {class} cx={percent(*x)} cy={format_position(*y)} r="3.5" /> }
         }
-        Shape::Text {
-            x,
-            y,
-            aside: offset,
-            text,
-        } => {
+        Shape::Text { x, y, aside: offset, text } => {
             // The outer labels of an axis stay inside the plot.
             let anchor = match x / AXIS_LENGTH {
                 ..0.01 if is_tick => "start",

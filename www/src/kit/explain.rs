@@ -28,23 +28,16 @@ pub fn ExplainButton(props: &ExplainButtonProps) -> Html {
     // `None` while calculating, and `Some(None)` if the worker failed.
     let response = use_state(|| None::<Option<Shared<Vec<Explanation>>>>);
     let on_open = {
-        let (is_open, response, derivation_key) = (
-            is_open.clone(),
-            response.clone(),
-            props.derivation_key.clone(),
-        );
+        let (is_open, response, derivation_key) =
+            (is_open.clone(), response.clone(), props.derivation_key.clone());
         Callback::from(move |_: MouseEvent| {
             is_open.set(true);
             response.set(None);
             let response = response.clone();
             let plan = plan.as_ref().map(|plan| &plan.0);
-            worker::send_detached(
-                Explain(derivation_key.to_string()),
-                plan,
-                move |explanations| {
-                    response.set(Some(explanations.map(Shared::new)));
-                },
-            );
+            worker::send_detached(Explain(derivation_key.to_string()), plan, move |explanations| {
+                response.set(Some(explanations.map(Shared::new)));
+            });
         })
     };
     let on_close = {

@@ -10,9 +10,7 @@ use yew::prelude::*;
 /// The label of a default value. A default without a verified source is an assumption.
 pub fn default_label(origin: Origin) -> &'static str {
     match origin {
-        Origin::Default {
-            verified: false, ..
-        } => "assumed",
+        Origin::Default { verified: false, .. } => "assumed",
         _ => "default",
     }
 }

@@ -65,15 +65,7 @@ impl<'a> TextInput<'a> {
         value: &'a str,
         oninput: Callback<String>,
     ) -> TextInput<'a> {
-        TextInput {
-            id,
-            label,
-            unit: "",
-            placeholder: "",
-            mode: "decimal",
-            value,
-            oninput,
-        }
+        TextInput { id, label, unit: "", placeholder: "", mode: "decimal", value, oninput }
     }
 
     /// Sets the unit that applies if the user types none.
@@ -83,18 +75,12 @@ impl<'a> TextInput<'a> {
 
     /// Selects the text keyboard instead of the numeric one.
     pub fn for_text(self) -> TextInput<'a> {
-        TextInput {
-            mode: "text",
-            ..self
-        }
+        TextInput { mode: "text", ..self }
     }
 
     /// Sets the text that is shown while the input is empty.
     pub fn placeholder(self, placeholder: &'static str) -> TextInput<'a> {
-        TextInput {
-            placeholder,
-            ..self
-        }
+        TextInput { placeholder, ..self }
     }
 
     /// The input below its label, followed by its error.
@@ -116,11 +102,8 @@ impl<'a> TextInput<'a> {
         let shows_unit =
             !self.unit.is_empty() && !self.value.contains(|c: char| c.is_alphabetic() || c == '%');
         let unit_id = shows_unit.then(|| format!("{}-unit", self.id));
-        let description: Vec<String> = unit_id
-            .clone()
-            .into_iter()
-            .chain(errors.message_id(self.id))
-            .collect();
+        let description: Vec<String> =
+            unit_id.clone().into_iter().chain(errors.message_id(self.id)).collect();
         html! {
             <>
                 <label class={label_class} for={self.id.to_owned()}>{ self.label.to_owned() }</label>
@@ -139,15 +122,11 @@ impl<'a> TextInput<'a> {
 
 /// Parses a whole number within a range.
 pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
-    let number = parse_count(text)
-        .ok()
-        .and_then(|number| u32::try_from(number).ok());
-    number
-        .filter(|number| range.contains(number))
-        .ok_or_else(|| {
-            let (min, max) = (range.start(), count((*range.end()).into()));
-            format!("Enter a whole number from {min} to {max}.")
-        })
+    let number = parse_count(text).ok().and_then(|number| u32::try_from(number).ok());
+    number.filter(|number| range.contains(number)).ok_or_else(|| {
+        let (min, max) = (range.start(), count((*range.end()).into()));
+        format!("Enter a whole number from {min} to {max}.")
+    })
 }
 
 /// Parses a number of cores or vCPUs.

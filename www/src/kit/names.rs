@@ -28,10 +28,7 @@ impl<'a> CommonAffixes<'a> {
         let boundary = prefix.rfind(['-', '_', '.']).map_or(0, |index| index + 1);
         CommonAffixes {
             prefix: prefix.get(..boundary).unwrap_or_default(),
-            suffix: suffix
-                .find('.')
-                .and_then(|index| suffix.get(index..))
-                .unwrap_or_default(),
+            suffix: suffix.find('.').and_then(|index| suffix.get(index..)).unwrap_or_default(),
         }
     }
 
@@ -75,14 +72,8 @@ mod tests {
             ),
             // Names stay unchanged if they are short or have nothing in common.
             (["hv-01", "hv-02", "hv-03"], ["hv-01", "hv-02", "hv-03"]),
-            (
-                ["production-1", "ünique-host-2", "x"],
-                ["production-1", "ünique-host-2", "x"],
-            ),
-            (
-                ["the-same-name", "the-same-name", "the-same-"],
-                ["name", "name", "the-same-"],
-            ),
+            (["production-1", "ünique-host-2", "x"], ["production-1", "ünique-host-2", "x"]),
+            (["the-same-name", "the-same-name", "the-same-"], ["name", "name", "the-same-"]),
         ] {
             let affixes = CommonAffixes::from_names(names.into_iter(), 8);
             assert_eq!(names.map(|name| affixes.shorten(name)), expected);

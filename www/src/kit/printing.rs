@@ -44,9 +44,5 @@ pub fn use_print_mode() -> Option<PrintMode> {
         }
         move || drop(subscriber)
     });
-    if *is_printing {
-        Some(PrintMode::Printing)
-    } else {
-        mode
-    }
+    if *is_printing { Some(PrintMode::Printing) } else { mode }
 }

@@ -41,10 +41,7 @@ impl<T> RequestState<T> {
     /// The CSS classes that dim a stale result, and that hide the content below until the first
     /// result arrives.
     pub fn classes(&self) -> Classes {
-        classes!(
-            self.is_stale.then_some("is-stale"),
-            self.is_first_load.then_some("is-awaited")
-        )
+        classes!(self.is_stale.then_some("is-stale"), self.is_first_load.then_some("is-awaited"))
     }
 }
 

@@ -64,15 +64,8 @@ pub fn use_virtual_list(length: usize) -> VirtualList {
     {
         // Once scrolling stops, grow the editable range by one step per timeout.
         let (current, viewport, editable) = (*viewport, viewport.setter(), editable.clone());
-        let idle_viewport = Viewport {
-            is_fast_scrolling: false,
-            ..current
-        };
-        let next = grow_editable(
-            &editable,
-            &idle_viewport.rendered_rows(length),
-            current.first,
-        );
+        let idle_viewport = Viewport { is_fast_scrolling: false, ..current };
+        let next = grow_editable(&editable, &idle_viewport.rendered_rows(length), current.first);
         use_effect_with((current.rendered_rows(length), next), move |(_, next)| {
             let timer = next.clone().map(|next| {
                 Timeout::new(SCROLL_IDLE_MS, move || {
@@ -85,12 +78,7 @@ pub fn use_virtual_list(length: usize) -> VirtualList {
             move || drop(timer)
         });
     }
-    VirtualList {
-        length,
-        viewport,
-        editable,
-        previous_first: use_memo((), |()| Cell::new(0)),
-    }
+    VirtualList { length, viewport, editable, previous_first: use_memo((), |()| Cell::new(0)) }
 }
 
 impl Viewport {
@@ -104,9 +92,7 @@ impl Viewport {
         if self.is_fast_scrolling {
             return self.first.min(length)..(self.first + self.row_count + 1).min(length);
         }
-        let max_first = length
-            .saturating_sub(self.rendered_count())
-            .next_multiple_of(BLOCK_ROWS);
+        let max_first = length.saturating_sub(self.rendered_count()).next_multiple_of(BLOCK_ROWS);
         let first = first_rendered_row(self.first).min(max_first);
         first..(first + self.rendered_count()).min(length)
     }
@@ -126,8 +112,7 @@ impl VirtualList {
     /// The position of a row in the viewport, as a key for reusing its element. It is `None` except
     /// during fast scrolling.
     pub fn slot(&self, row: usize) -> Option<usize> {
-        self.is_fast_scrolling()
-            .then(|| row - self.rendered_rows().start)
+        self.is_fast_scrolling().then(|| row - self.rendered_rows().start)
     }
 
     /// Whether the last scroll step exceeded a block or the height of the viewport.
@@ -142,13 +127,8 @@ impl VirtualList {
 
     /// Renders this row with its inputs, regardless of the scroll position.
     pub fn reveal(&self, row: usize) {
-        let viewport = Viewport {
-            first: row,
-            is_fast_scrolling: false,
-            ..*self.viewport
-        };
-        self.editable
-            .set(first_rendered_row(row)..row + viewport.rendered_count());
+        let viewport = Viewport { first: row, is_fast_scrolling: false, ..*self.viewport };
+        self.editable.set(first_rendered_row(row)..row + viewport.rendered_count());
         self.viewport.set(viewport);
     }
 
@@ -169,11 +149,7 @@ impl VirtualList {
         let is_fast_scrolling = first.abs_diff(self.previous_first.replace(first))
             > row_count.min(BLOCK_ROWS)
             && !shows_editable_rows;
-        let current = Viewport {
-            first,
-            row_count,
-            is_fast_scrolling,
-        };
+        let current = Viewport { first, row_count, is_fast_scrolling };
         if current.rendered_rows(self.length) != rendered {
             self.viewport.set(current);
         }
@@ -236,9 +212,7 @@ fn first_visible_row(list: &HtmlElement, rendered: &Range<usize>) -> usize {
     let top = list.get_bounding_client_rect().top();
     let children = list.children();
     let is_visible = |index: &u32| {
-        let bounds = children
-            .item(*index)
-            .map(|child| child.get_bounding_client_rect());
+        let bounds = children.item(*index).map(|child| child.get_bounding_client_rect());
         bounds.is_some_and(|bounds| bounds.height() > 0.0 && bounds.bottom() > top)
     };
     let rows_above = |index: u32| {
@@ -263,11 +237,7 @@ mod tests {
 
     fn idle_viewport(first: usize, row_count: usize) -> Viewport {
         let is_fast_scrolling = false;
-        Viewport {
-            first,
-            row_count,
-            is_fast_scrolling,
-        }
+        Viewport { first, row_count, is_fast_scrolling }
     }
 
     #[test]
@@ -293,10 +263,7 @@ mod tests {
                             "{first} of {length}: {editable:?} of {rendered:?}"
                         );
                     }
-                    assert!(
-                        rendered.clone().all(|row| editable.contains(&row)),
-                        "{rendered:?}"
-                    );
+                    assert!(rendered.clone().all(|row| editable.contains(&row)), "{rendered:?}");
                 }
             }
         }

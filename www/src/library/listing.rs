@@ -41,16 +41,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
     /// The plans and fleets, and then the versions, each newest first.
     pub fn list(&self) -> Vec<LibraryEntry> {
         let mut entries = Vec::new();
-        entries.extend(
-            self.ids(FLEET_PREFIX)
-                .iter()
-                .filter_map(|id| self.fleet_entry(id)),
-        );
-        entries.extend(
-            self.ids(PLAN_PREFIX)
-                .iter()
-                .filter_map(|id| self.plan_entry(id)),
-        );
+        entries.extend(self.ids(FLEET_PREFIX).iter().filter_map(|id| self.fleet_entry(id)));
+        entries.extend(self.ids(PLAN_PREFIX).iter().filter_map(|id| self.plan_entry(id)));
         sort_by(&mut entries, |a, b| b.time.cmp(&a.time));
         for version in all_versions(&self.storage) {
             let text = self.storage.read(&version.key).unwrap_or_default();
@@ -69,9 +61,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
 
     fn plan_entry(&self, id: &Id) -> Option<LibraryEntry> {
         // An edited cluster is listed by itself only if its fleet is gone.
-        let text = self
-            .read(PLAN_PREFIX, id)
-            .filter(|_| self.fleet_of(id).is_none())?;
+        let text = self.read(PLAN_PREFIX, id).filter(|_| self.fleet_of(id).is_none())?;
         let labels = plan_name(&text).map(|name| (name, "plan".to_owned()));
         Some(self.new_entry(SavedItem::Plan(id.clone()), id, labels, text))
     }
@@ -101,19 +91,14 @@ impl<S: KeyValueStore + Clone> Library<S> {
     ) -> LibraryEntry {
         let damaged = || (DAMAGED.to_owned(), "could not be read".to_owned());
         let (name, description) = labels.unwrap_or_else(damaged);
-        let time = self
-            .read(SAVED_AT_PREFIX, id)
-            .and_then(|time| time.parse().ok());
+        let time = self.read(SAVED_AT_PREFIX, id).and_then(|time| time.parse().ok());
         LibraryEntry {
             item,
             id: id.clone(),
             name,
             description,
             time: time.unwrap_or_default(),
-            is_unsaved: self
-                .unsaved
-                .iter()
-                .any(|staged| staged.id.starts_with(&**id)),
+            is_unsaved: self.unsaved.iter().any(|staged| staged.id.starts_with(&**id)),
             text,
         }
     }
@@ -147,13 +132,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         }
         self.unsaved.retain(|staged| staged.id != *id);
         self.sessions.retain(|session| session.id != *id);
-        for prefix in [
-            PLAN_PREFIX,
-            WRITER_PREFIX,
-            FLEET_PREFIX,
-            REPORT_PREFIX,
-            SAVED_AT_PREFIX,
-        ] {
+        for prefix in [PLAN_PREFIX, WRITER_PREFIX, FLEET_PREFIX, REPORT_PREFIX, SAVED_AT_PREFIX] {
             self.storage.write(&key(prefix, id), None);
         }
         self.read(PLAN_PREFIX, id).is_none() && self.read(FLEET_PREFIX, id).is_none()

@@ -27,10 +27,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let salt = self.storage.read(V1_WRITER_KEY).unwrap_or_default();
         let id_of = |text: &str| id_from(hash(&[&salt, text].concat()));
         let plan = self.storage.read(V1_PLAN_KEY);
-        let mut last_opened = Place {
-            plan: plan.as_deref().map(id_of),
-            fleet: None,
-        };
+        let mut last_opened = Place { plan: plan.as_deref().map(id_of), fleet: None };
         let mut is_complete = true;
         // Copy the fleet. If the stored plan is one of its clusters, the plan gets that cluster's
         // ID.
@@ -47,9 +44,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
                 if fleet.clusters[index].edited && Some(fleet_copy) != plan.as_ref() {
                     let store =
                         VersionedPlanStore::new(self.storage.clone(), String::new(), &cluster);
-                    is_complete &= store
-                        .save_version(fleet_copy, VersionReason::OtherTab, now)
-                        .is_ok();
+                    is_complete &=
+                        store.save_version(fleet_copy, VersionReason::OtherTab, now).is_ok();
                 }
                 last_opened.plan = Some(cluster);
             }
@@ -64,10 +60,8 @@ impl<S: KeyValueStore + Clone> Library<S> {
             is_complete &= is_moved;
         } else if last_opened.fleet.is_some() {
             let previous = self.last_opened();
-            let is_in_other_fleet = |id: &Id| {
-                self.fleet_of(id)
-                    .is_some_and(|id| Some(id) != last_opened.fleet)
-            };
+            let is_in_other_fleet =
+                |id: &Id| self.fleet_of(id).is_some_and(|id| Some(id) != last_opened.fleet);
             last_opened.plan = previous.plan.filter(|id| !is_in_other_fleet(id));
             is_complete &= self.set_last_opened(&last_opened);
         }
@@ -134,15 +128,9 @@ fn read_v1_fleet(
     let mut open_index = None;
     for line in facts.lines() {
         let mut parts = line.splitn(3, ' ');
-        let (fact, index) = (
-            parts.next(),
-            parts.next().and_then(|index| index.parse().ok()),
-        );
+        let (fact, index) = (parts.next(), parts.next().and_then(|index| index.parse().ok()));
         let text = parts.next().unwrap_or_default().to_owned();
-        match (
-            fact,
-            index.and_then(|index: usize| fleet.clusters.get_mut(index)),
-        ) {
+        match (fact, index.and_then(|index: usize| fleet.clusters.get_mut(index))) {
             (Some("open"), Some(_)) => open_index = index,
             (Some("edited"), Some(cluster)) => cluster.edited = true,
             (Some("remark"), Some(cluster)) => cluster.remarks.push(text),

@@ -51,14 +51,8 @@ fn edited_south() -> String {
 /// `[local, session]` storage in layout version 1, with a shared write budget. The third release
 /// also stored fleet metadata (`has_facts`), and the second did not.
 fn v1_storage(has_facts: bool, allows_removal: bool) -> [FakeStorage; 2] {
-    let local = FakeStorage {
-        allows_removal,
-        ..FakeStorage::default()
-    };
-    let session = FakeStorage {
-        texts: Rc::default(),
-        ..local.clone()
-    };
+    let local = FakeStorage { allows_removal, ..FakeStorage::default() };
+    let session = FakeStorage { texts: Rc::default(), ..local.clone() };
     local.writes_left.set(usize::MAX);
     for (key, text) in [
         ("headroom.plan.v1", edited_south()),
@@ -70,10 +64,7 @@ fn v1_storage(has_facts: bool, allows_removal: bool) -> [FakeStorage; 2] {
     ] {
         local.write(key, Some(&text));
     }
-    let fleet = plans::encode(
-        plans::Kind::Fleet,
-        vec![plan_json("North"), plan_json("South")],
-    );
+    let fleet = plans::encode(plans::Kind::Fleet, vec![plan_json("North"), plan_json("South")]);
     session.write("headroom.clusters.v1", Some(&format!("a file\n{fleet}")));
     let facts = "remark all Skipped.\nedited 0\nopen 1\nremark 1 HA is off.\nopen 7\nother\n";
     session.write("headroom.cluster-facts.v1", has_facts.then_some(facts));
@@ -105,12 +96,7 @@ fn migration_keeps_every_plan_and_the_fleet_metadata() {
     let others = Vec::from_iter(list[1..].iter().map(|entry| entry.text.clone()));
     assert_eq!(
         others,
-        [
-            plan_json("Replaced"),
-            plan_json("Oldest"),
-            "{damaged".to_owned(),
-            plan_json("Kept")
-        ]
+        [plan_json("Replaced"), plan_json("Oldest"), "{damaged".to_owned(), plan_json("Kept")]
     );
     let open_id = library.last_opened().plan.unwrap();
     assert_eq!(library.open_plan(&open_id), Some(edited_south()));
@@ -128,11 +114,7 @@ fn interrupted_migration_loses_nothing_and_resumes() {
             let storage = v1_storage(has_facts, allows_removal);
             for allowed in [writes, 0, usize::MAX] {
                 let library = load(&storage, allowed);
-                assert_eq!(
-                    contents(&library),
-                    contents(&uninterrupted),
-                    "{writes} {allowed}"
-                );
+                assert_eq!(contents(&library), contents(&uninterrupted), "{writes} {allowed}");
                 assert_eq!(
                     library.last_opened().plan,
                     uninterrupted.last_opened().plan,
@@ -158,10 +140,7 @@ fn resumed_migration_keeps_later_edits() {
         let id = library.last_opened().plan.unwrap();
         storage[0].writes_left.set(usize::MAX);
         assert_eq!(save(&mut library, &id, "Later"), Ok(()));
-        assert_eq!(
-            load(&storage, usize::MAX).open_plan(&id),
-            Some(plan_json("Later"))
-        );
+        assert_eq!(load(&storage, usize::MAX).open_plan(&id), Some(plan_json("Later")));
     }
 }
 
@@ -196,9 +175,6 @@ fn a_backup_restores_plans_and_fleets_once() {
     }
     assert_eq!(library.storage.keys(), [LAST_OPENED_KEY]);
     let backup = Vec::from_iter(before.clone());
-    assert_eq!(
-        [100, 200].map(|seed| library.restore(&backup, seed)),
-        [5, 0]
-    );
+    assert_eq!([100, 200].map(|seed| library.restore(&backup, seed)), [5, 0]);
     assert_eq!((library.flush(30), contents(&library)), (Ok(()), before));
 }

@@ -69,10 +69,7 @@ fn Rules(props: &RulesProps) -> Html {
     for rule in &all_rules {
         let is_open = open_rule.as_ref() == Some(&rule.id);
         let is_match = contains(&rule.name)
-            || rule
-                .members
-                .iter()
-                .any(|index| contains(&plan.vms[*index].name));
+            || rule.members.iter().any(|index| contains(&plan.vms[*index].name));
         matches += usize::from(is_match);
         // The open rule stays listed regardless of the search and the limit.
         if is_open || (is_match && matches <= *limit) {
@@ -133,10 +130,7 @@ fn requirement(rule: &Rule) -> String {
         (RuleKind::Affinity, FailureUnit::FaultDomain) => "in the same fault domain",
         (RuleKind::Affinity, FailureUnit::Site) => "in the same site",
     };
-    format!(
-        "{} run {scope}",
-        if rule.is_hard { "Must" } else { "Should" }
-    )
+    format!("{} run {scope}", if rule.is_hard { "Must" } else { "Should" })
 }
 
 /// The name of a VM, with the size of its group.
@@ -228,10 +222,7 @@ fn RuleEditor(props: &RuleEditorProps) -> Html {
     let candidates: Vec<usize> = candidates.filter(is_match).collect();
     // The search also filters the members if there are too many to list.
     let is_long = rule.members.len() > MAX_LISTED;
-    let members = rule
-        .members
-        .iter()
-        .filter(|index| !is_long || is_match(index));
+    let members = rule.members.iter().filter(|index| !is_long || is_match(index));
     let members: Vec<&usize> = members.collect();
     // The clicked button disappears, so the focus returns to the search.
     let assign = |vms: Vec<usize>, should_be_member: bool| {
@@ -299,18 +290,13 @@ fn RuleEditor(props: &RuleEditorProps) -> Html {
 fn host_rules(plan: &Plan) -> BTreeMap<(Path, &[String]), Vec<usize>> {
     let mut rules: BTreeMap<(Path, &[String]), Vec<usize>> = BTreeMap::new();
     for (index, vm) in plan.vms.iter().enumerate() {
-        let lists = [
-            (POSSIBLE_OWNERS, &vm.possible_owners),
-            (PREFERRED_OWNERS, &vm.preferred_owners),
-        ];
+        let lists =
+            [(POSSIBLE_OWNERS, &vm.possible_owners), (PREFERRED_OWNERS, &vm.preferred_owners)];
         for (path, hosts) in lists.into_iter().filter(|(_, hosts)| !hosts.is_empty()) {
             rules.entry((path, hosts)).or_default().push(index);
         }
         if vm.host_bound {
-            rules
-                .entry(("vms[].hostBound", &[]))
-                .or_default()
-                .push(index);
+            rules.entry(("vms[].hostBound", &[])).or_default().push(index);
         }
     }
     rules

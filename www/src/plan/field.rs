@@ -113,11 +113,7 @@ fn TextInput(props: &FieldInputProps) -> Html {
 #[component]
 fn SelectInput(props: &FieldInputProps) -> Html {
     let node = use_node_ref();
-    let selected_key = if props.value.is_default() {
-        ""
-    } else {
-        &props.value.text
-    };
+    let selected_key = if props.value.is_default() { "" } else { &props.value.text };
     use_selected_option(&node, selected_key);
     let option = |ChoiceOption { key, label, .. }: &ChoiceOption| {
         html! { <option key={*key} value={*key} selected={*key == selected_key}>{ *label }</option> }
@@ -164,11 +160,7 @@ fn default_marker_or_reset(props: &FieldInputProps) -> Html {
             <button type="button" class="reset" title={label.clone()} aria-label={label}
                 onclick={sends(&props.dispatch, reset)}>{ Icon::Undo.html() }</button>
         }
-    } else if !props
-        .value
-        .text
-        .contains(|letter: char| letter.is_ascii_digit())
-    {
+    } else if !props.value.text.contains(|letter: char| letter.is_ascii_digit()) {
         // A word such as “not limited” needs no mark.
         Html::default()
     } else {
@@ -202,9 +194,7 @@ impl FieldInputProps {
 
     fn aria_invalid(&self) -> Option<&'static str> {
         let message = self.message.as_ref();
-        message
-            .filter(|message| message.severity == Severity::Error)
-            .map(|_| "true")
+        message.filter(|message| message.severity == Severity::Error).map(|_| "true")
     }
 }
 

@@ -43,12 +43,7 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     let rows_ref = use_node_ref();
     {
         let rows_ref = rows_ref.clone();
-        use_effect(move || {
-            rows_ref
-                .cast::<Element>()
-                .iter()
-                .for_each(grid::ensure_one_tab_stop)
-        });
+        use_effect(move || rows_ref.cast::<Element>().iter().for_each(grid::ensure_one_tab_stop));
     }
     {
         let (rows_ref, virtual_list) = (rows_ref.clone(), virtual_list.clone());
@@ -77,11 +72,8 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
     };
     let (title, subtitle) = totals(groups, &inputs.plan);
     let add = {
-        let (dispatch, query, virtual_list) = (
-            inputs.dispatch.clone(),
-            query.setter(),
-            virtual_list.clone(),
-        );
+        let (dispatch, query, virtual_list) =
+            (inputs.dispatch.clone(), query.setter(), virtual_list.clone());
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Edit(Edit::add(groups)));
             query.set(String::new());
@@ -156,26 +148,16 @@ fn totals(groups: TableKind, plan: &Plan) -> (String, String) {
     };
     let (title, singular, plural) = match groups {
         TableKind::Hosts => {
-            plan.hosts
-                .iter()
-                .for_each(|host| add(host.count, host.memory, host.cores));
+            plan.hosts.iter().for_each(|host| add(host.count, host.memory, host.cores));
             (counted(plan.host_count(), "host", "hosts"), "core", "cores")
         }
         TableKind::Vms => {
-            plan.vms
-                .iter()
-                .for_each(|vm| add(vm.count, vm.memory.assigned(), vm.vcpus));
+            plan.vms.iter().for_each(|vm| add(vm.count, vm.memory.assigned(), vm.vcpus));
             (vms(plan.vm_count()), "vCPU", "vCPUs")
         }
     };
     let gib = count(memory.gib().round() as u64);
-    (
-        title,
-        format!(
-            "{gib} GiB of memory and {} in total",
-            counted(cpus, singular, plural)
-        ),
-    )
+    (title, format!("{gib} GiB of memory and {} in total", counted(cpus, singular, plural)))
 }
 
 /// The column headers. Those of the editable columns sort the rows. Above a long list they leave space
@@ -237,16 +219,9 @@ pub struct BulkEditProps {
 #[component]
 fn BulkEdit(props: &BulkEditProps) -> Html {
     let groups = props.groups;
-    let detail_paths = detail_sections(groups)
-        .iter()
-        .flat_map(|(_, paths)| paths.iter().copied());
+    let detail_paths = detail_sections(groups).iter().flat_map(|(_, paths)| paths.iter().copied());
     // Skip the name and count columns.
-    let paths: Vec<Path> = groups
-        .columns()
-        .into_iter()
-        .skip(2)
-        .chain(detail_paths)
-        .collect();
+    let paths: Vec<Path> = groups.columns().into_iter().skip(2).chain(detail_paths).collect();
     let field_index = use_state(|| 0_usize);
     let text = use_state(String::new);
     let Some(path) = paths.get(*field_index).copied() else {

@@ -242,12 +242,10 @@ mod tests {
     #[test]
     fn every_listed_path_is_a_setting_and_appears_once() {
         let settings = PANELS.iter().flat_map(Panel::fields);
-        let rows = [TableKind::Hosts, TableKind::Vms]
-            .into_iter()
-            .flat_map(|table| {
-                let paths = detail_sections(table).iter().flat_map(|(_, paths)| paths);
-                paths.map(move |path| table.field(0, path))
-            });
+        let rows = [TableKind::Hosts, TableKind::Vms].into_iter().flat_map(|table| {
+            let paths = detail_sections(table).iter().flat_map(|(_, paths)| paths);
+            paths.map(move |path| table.field(0, path))
+        });
         let fields: Vec<Field> = settings.chain(rows).collect();
         for (index, field) in fields.iter().enumerate() {
             assert!(!field.labels().label.is_empty(), "{field:?}");
@@ -255,11 +253,8 @@ mod tests {
         }
         let pools = Pool::fields().map(|setting| setting.path);
         let item_paths = pools.chain(Service::fields().map(|setting| setting.path));
-        let known_paths: Vec<Path> = fields
-            .iter()
-            .map(|field| field.path())
-            .chain(item_paths)
-            .collect();
+        let known_paths: Vec<Path> =
+            fields.iter().map(|field| field.path()).chain(item_paths).collect();
         for path in COMMON_IN_ROWS {
             assert!(known_paths.contains(&path), "{path}");
         }
@@ -269,27 +264,12 @@ mod tests {
     fn visibility_depends_on_platform_and_storage_type() {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         let setting_visibility = |path, plan: &Plan| visibility(Field::Setting(path), plan);
-        assert_eq!(
-            setting_visibility("storage.drivesPerHost", &plan),
-            Visibility::Hidden
-        );
+        assert_eq!(setting_visibility("storage.drivesPerHost", &plan), Visibility::Hidden);
         plan.storage.kind = Some(StorageKind::Ceph);
-        assert_eq!(
-            setting_visibility("storage.drivesPerHost", &plan),
-            Visibility::Common
-        );
-        assert_eq!(
-            setting_visibility("storage.usableGigabytes", &plan),
-            Visibility::Hidden
-        );
-        assert_eq!(
-            setting_visibility("policy.twoNode", &plan),
-            Visibility::OnDemand
-        );
+        assert_eq!(setting_visibility("storage.drivesPerHost", &plan), Visibility::Common);
+        assert_eq!(setting_visibility("storage.usableGigabytes", &plan), Visibility::Hidden);
+        assert_eq!(setting_visibility("policy.twoNode", &plan), Visibility::OnDemand);
         plan.set_platform(PlatformId::HyperV2022);
-        assert_eq!(
-            setting_visibility("policy.twoNode", &plan),
-            Visibility::Hidden
-        );
+        assert_eq!(setting_visibility("policy.twoNode", &plan), Visibility::Hidden);
     }
 }

@@ -183,9 +183,8 @@ fn on_picked(dispatch: &Callback<Action>) -> Callback<Event> {
 fn on_focus_out(menu: &NodeRef) -> Callback<FocusEvent> {
     let menu = menu.clone();
     Callback::from(move |event: FocusEvent| {
-        let focus_target = event
-            .related_target()
-            .and_then(|focus_target| focus_target.dyn_into::<Node>().ok());
+        let focus_target =
+            event.related_target().and_then(|focus_target| focus_target.dyn_into::<Node>().ok());
         if let (Some(menu), Some(focus_target)) = (menu.cast::<HtmlDetailsElement>(), focus_target)
             && !menu.contains(Some(&focus_target))
         {

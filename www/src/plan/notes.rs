@@ -22,27 +22,19 @@ const NO_EFFECT: &str = "No import note affects the status";
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
     let notes = &page.model.plan().import_notes;
-    let warnings = page
-        .model
-        .import_warnings()
-        .map_or(&[][..], |warnings| &warnings[..]);
+    let warnings = page.model.import_warnings().map_or(&[][..], |warnings| &warnings[..]);
     let mut open_notes: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
     open_notes.retain(|(_, note)| note.result != NoteResult::Read);
-    sort_by_key(&mut open_notes, |(_, note)| {
-        note.result != NoteResult::Failed
-    });
+    sort_by_key(&mut open_notes, |(_, note)| note.result != NoteResult::Failed);
     let duplicates_note = |warning: &String| {
-        open_notes
-            .iter()
-            .any(|(_, note)| advice_for_note(warning, note).is_some())
+        open_notes.iter().any(|(_, note)| advice_for_note(warning, note).is_some())
     };
     // An import records that HA is off in the policy, not in a note, so list that separately.
     let is_imported = !(notes.is_empty() && warnings.is_empty());
     let is_ha_off = is_imported && page.model.plan().policy.ha_enabled == Some(false);
     let is_about_ha = |warning: &String| is_ha_off && warning.starts_with(&format!("E{HA_IS_OFF}"));
-    let other_warnings = warnings
-        .iter()
-        .filter(|warning| !duplicates_note(warning) && !is_about_ha(warning));
+    let other_warnings =
+        warnings.iter().filter(|warning| !duplicates_note(warning) && !is_about_ha(warning));
     let other_warnings: Vec<&String> = other_warnings.collect();
     let finding_count = open_notes.len() as u64 + u64::from(is_ha_off);
     let findings_card = if finding_count > 0 {
@@ -67,12 +59,7 @@ pub fn notes(page: Page<'_>) -> Html {
                     inventory to confirm them.";
         empty_state(Icon::Upload, "No import notes", text, import_button)
     } else if other_warnings.is_empty() {
-        empty_state(
-            Icon::Report,
-            NO_EFFECT,
-            &completeness_sentence(notes),
-            Html::default(),
-        )
+        empty_state(Icon::Report, NO_EFFECT, &completeness_sentence(notes), Html::default())
     } else {
         html! { <Card title={NO_EFFECT} class="item-card" subtitle={completeness_sentence(notes)} /> }
     };
@@ -108,9 +95,7 @@ fn completeness_sentence(notes: &[ImportNote]) -> String {
 /// warning has the same cause as `note`.
 fn advice_for_note<'a>(warning: &'a str, note: &ImportNote) -> Option<&'a str> {
     let text = note.text.as_deref()?;
-    let cause = ["Host list: ", "VM list: "]
-        .iter()
-        .find_map(|label| text.strip_prefix(label));
+    let cause = ["Host list: ", "VM list: "].iter().find_map(|label| text.strip_prefix(label));
     let (_, action) = warning.split_once(cause.unwrap_or(text))?;
     Some(action.trim())
 }
@@ -172,10 +157,7 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
     let check = note.check.word().label;
     let (tone, effect) = match note.result {
         NoteResult::Failed => (Status::Broken, format!("The {check} check fails")),
-        _ => (
-            Status::Unknown,
-            format!("The {check} check cannot be confirmed"),
-        ),
+        _ => (Status::Unknown, format!("The {check} check cannot be confirmed")),
     };
     let finding = note.text.as_deref().unwrap_or(match note.result {
         NoteResult::Failed => "The imported inventory shows a fault.",
@@ -183,12 +165,8 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
         _ => "Part of the export could not be used.",
     });
     let (general_advice, link, target) = resolution(note.check);
-    let specific_advice = warnings
-        .iter()
-        .find_map(|warning| advice_for_note(warning, note));
-    let advice = specific_advice
-        .filter(|advice| !advice.is_empty())
-        .unwrap_or(general_advice);
+    let specific_advice = warnings.iter().find_map(|warning| advice_for_note(warning, note));
+    let advice = specific_advice.filter(|advice| !advice.is_empty()).unwrap_or(general_advice);
     html! {
         <li>
             { icon(tone) }
@@ -205,9 +183,7 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
 
 /// Renders a warning, with its problem code split off if it has one.
 fn warning_item(warning: &str) -> Html {
-    let code_and_text = warning
-        .split_once(": ")
-        .filter(|(code, _)| !code.contains(' '));
+    let code_and_text = warning.split_once(": ").filter(|(code, _)| !code.contains(' '));
     let (code, text) = code_and_text.unwrap_or(("", warning));
     html! { <li>{ Icon::Info.html() }<p>{ text.to_owned() }</p><small>{ code.to_owned() }</small></li> }
 }

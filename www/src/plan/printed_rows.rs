@@ -41,9 +41,7 @@ pub fn PrintedRows(props: &PrintedRowsProps) -> Html {
 
 /// Empties the container and returns it.
 fn clear(container: &NodeRef) -> Option<Element> {
-    container
-        .cast::<Element>()
-        .inspect(|container| container.set_text_content(None))
+    container.cast::<Element>().inspect(|container| container.set_text_content(None))
 }
 
 /// Replaces the container's content with the rows as plain text. Returns `None` if a DOM call

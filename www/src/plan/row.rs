@@ -35,10 +35,7 @@ pub fn summary_headers(table: TableKind) -> [&'static str; 3] {
 /// The cells below [`summary_headers`].
 pub fn summary_texts(table: TableKind, index: usize, plan: &Plan) -> Option<[String; 3]> {
     match table {
-        TableKind::Hosts => plan
-            .hosts
-            .get(index)
-            .map(|host| host_summary(plan, index, host)),
+        TableKind::Hosts => plan.hosts.get(index).map(|host| host_summary(plan, index, host)),
         TableKind::Vms => plan.vms.get(index).map(|vm| vm_summary(plan, vm)),
     }
 }
@@ -57,9 +54,7 @@ fn join_names<'a>(names: impl Iterator<Item = &'a String>) -> String {
 
 fn host_summary(plan: &Plan, index: usize, host: &HostGroup) -> [String; 3] {
     [
-        Field::Host(index, "hosts[].reserveMib")
-            .display_value(plan)
-            .text,
+        Field::Host(index, "hosts[].reserveMib").display_value(plan).text,
         join_names(host.site.iter().chain(&host.fault_domain)),
         host.state.word().label.to_owned(),
     ]
@@ -69,9 +64,7 @@ fn vm_summary(plan: &Plan, vm: &VmGroup) -> [String; 3] {
     let hosts = vm.current_hosts.iter().filter(|host| !host.is_empty());
     let hosts: BTreeSet<&String> = hosts.collect();
     let runs_on = match hosts.len() {
-        0 | 1 => plan
-            .short_host_name(&join_names(hosts.into_iter()))
-            .to_owned(),
+        0 | 1 => plan.short_host_name(&join_names(hosts.into_iter())).to_owned(),
         host_count => counted(host_count as u64, "host", "hosts"),
     };
     let restart = match vm.priority {
@@ -131,18 +124,12 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
     let is_expanded = use_expanded(&name, inputs.epoch);
     let fields = |paths: &[Path]| paths.iter().map(|path| table.field(index, path)).collect();
     let sections = detail_sections(table).iter();
-    let sections: Sections<Field> = sections
-        .map(|(title, paths)| (*title, fields(paths)))
-        .collect();
-    let detail_fields: Vec<Field> = sections
-        .iter()
-        .flat_map(|(_, fields)| fields)
-        .copied()
-        .collect();
+    let sections: Sections<Field> =
+        sections.map(|(title, paths)| (*title, fields(paths))).collect();
+    let detail_fields: Vec<Field> =
+        sections.iter().flat_map(|(_, fields)| fields).copied().collect();
     // Expand the row when a search or link targets one of its detail fields.
-    let focus_target = inputs
-        .focus_target
-        .filter(|(field, _)| detail_fields.contains(field));
+    let focus_target = inputs.focus_target.filter(|(field, _)| detail_fields.contains(field));
     {
         let is_expanded = is_expanded.setter();
         use_effect_with(focus_target, move |focus_target| {
@@ -190,11 +177,7 @@ pub fn GroupRow(props: &GroupRowProps) -> Html {
 /// Returns "Host" or "VM", and the row's name or a placeholder.
 fn kind_and_name(table: TableKind, index: usize, plan: &Plan) -> (&'static str, String) {
     let (kind, name, placeholder) = match table {
-        TableKind::Hosts => (
-            "Host",
-            plan.hosts.get(index).map(|host| &host.name),
-            "unnamed host",
-        ),
+        TableKind::Hosts => ("Host", plan.hosts.get(index).map(|host| &host.name), "unnamed host"),
         TableKind::Vms => ("VM", plan.vms.get(index).map(|vm| &vm.name), "unnamed VM"),
     };
     let name = name.filter(|name| !name.is_empty());
@@ -295,10 +278,8 @@ fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
                         index,
                         Rc::new(imported),
                     )));
-                    dispatch.emit(Action::Notify(Notice::opened(
-                        "the pasted text",
-                        result.warnings,
-                    )));
+                    dispatch
+                        .emit(Action::Notify(Notice::opened("the pasted text", result.warnings)));
                 }
                 Err(error) => dispatch.emit(Action::Notify(Notice::open_failed(&error))),
             }

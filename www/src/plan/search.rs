@@ -39,11 +39,7 @@ fn all_settings(plan: &Plan) -> Vec<SearchHit> {
         };
         let tab = routes::find(view).map_or("", |route| route.title);
         let breadcrumb = format!("{tab} › {card}");
-        SearchHit {
-            field,
-            breadcrumb,
-            target,
-        }
+        SearchHit { field, breadcrumb, target }
     };
     let item_hit = |field: Field, card: &str, item_count: usize| match item_count {
         0 => hit(field, card, Target::View(route_of(field))),
@@ -109,11 +105,8 @@ fn SettingsSearch(props: &SettingsSearchProps) -> Html {
     let query = use_state(String::new);
     let hits = find_settings(&props.inputs.plan, &query);
     let open_target = {
-        let (query, dispatch, view_state) = (
-            query.setter(),
-            props.inputs.dispatch.clone(),
-            props.view_state.clone(),
-        );
+        let (query, dispatch, view_state) =
+            (query.setter(), props.inputs.dispatch.clone(), props.view_state.clone());
         Callback::from(move |target: Target| {
             query.set(String::new());
             match target {
@@ -135,9 +128,7 @@ fn SettingsSearch(props: &SettingsSearchProps) -> Html {
         let (open, first_target) = (open_target.clone(), hits.first().map(|hit| hit.target));
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            first_target
-                .into_iter()
-                .for_each(|target| open.emit(target));
+            first_target.into_iter().for_each(|target| open.emit(target));
         })
     };
     let onkeydown = {
@@ -199,15 +190,9 @@ mod tests {
             ("vsan", "storage.kind"),
         ] {
             let first_target = find_settings(&plan, query).first().map(|hit| hit.target);
-            assert_eq!(
-                first_target,
-                Some(Target::Field(Field::Setting(path))),
-                "{query}"
-            );
+            assert_eq!(first_target, Some(Target::Field(Field::Setting(path))), "{query}");
         }
-        let first_target = find_settings(&plan, "service name")
-            .first()
-            .map(|hit| hit.target);
+        let first_target = find_settings(&plan, "service name").first().map(|hit| hit.target);
         assert_eq!(first_target, Some(Target::View("plan/policy")));
         assert!(find_settings(&plan, "no such setting").is_empty());
     }

@@ -43,11 +43,7 @@ pub fn network(page: Page<'_>) -> Html {
 /// The Policy tab.
 pub fn policy(page: Page<'_>) -> Html {
     let inputs = FormInputs::from_page(page);
-    let names = inputs
-        .plan
-        .services
-        .iter()
-        .map(|service| service.name.as_str());
+    let names = inputs.plan.services.iter().map(|service| service.name.as_str());
     let services = item_editors::<Service>(&inputs, names, Field::Service, Edit::RemoveService);
     let first_field = Field::Service(inputs.plan.services.len(), "services[].name");
     html! {
@@ -66,9 +62,7 @@ pub fn policy(page: Page<'_>) -> Html {
 /// Renders the current result of the check that depends on the tab's fields.
 pub fn check_result(page: Page<'_>, kind: CheckKind) -> Html {
     let answers = page.model.answers();
-    let mut checks = answers
-        .iter()
-        .flat_map(|results| &results.verdict.summary.checks);
+    let mut checks = answers.iter().flat_map(|results| &results.verdict.summary.checks);
     let Some(check) = checks.find(|check| check.kind == kind) else {
         return Html::default();
     };
@@ -142,10 +136,8 @@ fn item_editors<'a, T: HasSettings>(
     remove: fn(usize) -> Edit,
 ) -> Html {
     let item = |(index, name): (usize, &str)| {
-        let fields = common_first(
-            &inputs.plan,
-            T::fields().map(|setting| field(index, setting.path)),
-        );
+        let fields =
+            common_first(&inputs.plan, T::fields().map(|setting| field(index, setting.path)));
         let actions = html! {
             <button type="button" class="end" aria-label={format!("Remove {name}")}
                 onclick={sends(&inputs.dispatch, Action::Edit(remove(index)))}>{ "Remove" }</button>

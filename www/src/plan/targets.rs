@@ -83,15 +83,12 @@ fn restart_link(plan: &Plan) -> Link {
 /// Links to the value that the storage check assumed: replica hosts, protection, witness location
 /// or storage type.
 fn assumed_storage_link(plan: &Plan) -> Link {
-    let is_replicated = plan
-        .storage_kinds()
-        .any(|kind| kind == StorageKind::Replicated);
+    let is_replicated = plan.storage_kinds().any(|kind| kind == StorageKind::Replicated);
     let lacks_replicas = |vm: &VmGroup| vm.count > 0 && vm.restarts() && vm.copies_on.is_empty();
     match plan.vms.iter().position(lacks_replicas) {
-        Some(index) if is_replicated => (
-            "Set the replica hosts",
-            Target::Field(Field::Vm(index, "vms[].copiesOn")),
-        ),
+        Some(index) if is_replicated => {
+            ("Set the replica hosts", Target::Field(Field::Vm(index, "vms[].copiesOn")))
+        }
         _ if plan.storage_kind().is_on_hosts() && plan.storage.protection.is_none() => {
             protection_link()
         }
@@ -104,10 +101,7 @@ fn assumed_storage_link(plan: &Plan) -> Link {
 /// the storage, or an unknown location.
 fn unconfirmed_storage_link(plan: &Plan) -> Link {
     const LOCATION: &str = "Set the storage location";
-    if plan
-        .storage_kinds()
-        .all(|kind| kind == StorageKind::NotTold)
-    {
+    if plan.storage_kinds().all(|kind| kind == StorageKind::NotTold) {
         return assumed_storage_link(plan);
     }
     let pool_locations = plan.pools.iter().map(|pool| &pool.place);
@@ -119,19 +113,14 @@ fn unconfirmed_storage_link(plan: &Plan) -> Link {
     let unavailable_host =
         hosts.position(|host| host.state != HostState::InService && host.drives != Some(0));
     match (unlocated_pool, unavailable_host) {
-        (_, Some(index)) if plan.storage_kinds().any(StorageKind::is_on_hosts) => (
-            "Confirm the rebuild",
-            Target::Field(Field::Host(index, "hosts[].drives")),
-        ),
+        (_, Some(index)) if plan.storage_kinds().any(StorageKind::is_on_hosts) => {
+            ("Confirm the rebuild", Target::Field(Field::Host(index, "hosts[].drives")))
+        }
         (Some(0), _) => setting_link(LOCATION, "storage.place"),
-        (Some(index), _) => (
-            LOCATION,
-            Target::Field(Field::Pool(index - 1, "pools[].place")),
-        ),
-        (None, _) if plan.storage_kind() == StorageKind::Ceph => (
-            "Mark the monitors",
-            Target::Field(Field::Host(0, "hosts[].cephMonitor")),
-        ),
+        (Some(index), _) => (LOCATION, Target::Field(Field::Pool(index - 1, "pools[].place"))),
+        (None, _) if plan.storage_kind() == StorageKind::Ceph => {
+            ("Mark the monitors", Target::Field(Field::Host(0, "hosts[].cephMonitor")))
+        }
         (None, _) if plan.storage_kind() == StorageKind::StorageSpacesDirect => protection_link(),
         (None, _) => witness_location_link(),
     }

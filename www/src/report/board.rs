@@ -56,22 +56,11 @@ pub struct Layout(pub Vec<Option<usize>>);
 
 impl Layout {
     pub fn new(placement: &Placement) -> Layout {
-        Layout(
-            placement
-                .0
-                .iter()
-                .map(|host| host.map(HostIndex::position))
-                .collect(),
-        )
+        Layout(placement.0.iter().map(|host| host.map(HostIndex::position)).collect())
     }
 
     pub fn placement(&self) -> Placement {
-        Placement(
-            self.0
-                .iter()
-                .map(|host| host.map(|host| HostIndex(host as u32)))
-                .collect(),
-        )
+        Placement(self.0.iter().map(|host| host.map(|host| HostIndex(host as u32))).collect())
     }
 
     /// Puts `number` of these blocks on a host, and leaves its others without one.
@@ -109,11 +98,7 @@ impl Board {
                 .collect(),
             kib: cluster.kind_of(unit).running.demand[Dimension::Memory],
         });
-        Board {
-            hosts: hosts.collect(),
-            blocks: blocks.collect(),
-            columns: columns(plan, cluster),
-        }
+        Board { hosts: hosts.collect(), blocks: blocks.collect(), columns: columns(plan, cluster) }
     }
 
     /// The blocks of each host, the largest first. A further list at the end has those without a host.
@@ -146,10 +131,8 @@ impl Board {
 
     /// The sizes of some blocks, as in "4 × 16 GiB, 3 × 8 GiB".
     pub fn describe(&self, blocks: &[usize]) -> String {
-        let mut sizes: Vec<Memory> = blocks
-            .iter()
-            .flat_map(|block| self.blocks[*block].sizes.clone())
-            .collect();
+        let mut sizes: Vec<Memory> =
+            blocks.iter().flat_map(|block| self.blocks[*block].sizes.clone()).collect();
         sort_by_key(&mut sizes, |size| Reverse(*size));
         let runs: Vec<String> = sizes
             .chunk_by(PartialEq::eq)
@@ -178,18 +161,13 @@ fn columns(plan: &Plan, cluster: &Cluster) -> Vec<(String, Vec<usize>)> {
     groups.retain(|(_, blocks)| !blocks.is_empty());
     sort_by_key(&mut groups, |(vm, _)| Reverse(vm.memory.assigned()));
 
-    let has_equal_sizes = groups
-        .windows(2)
-        .any(|pair| pair[0].0.memory.assigned() == pair[1].0.memory.assigned());
+    let has_equal_sizes =
+        groups.windows(2).any(|pair| pair[0].0.memory.assigned() == pair[1].0.memory.assigned());
     groups
         .into_iter()
         .map(|(vm, blocks)| {
             (
-                if has_equal_sizes {
-                    vm.name.clone()
-                } else {
-                    vm.memory.assigned().to_string()
-                },
+                if has_equal_sizes { vm.name.clone() } else { vm.memory.assigned().to_string() },
                 blocks,
             )
         })
@@ -208,11 +186,7 @@ mod tests {
                 layout.set_count(&[0, 1, 2, 3, 4, 5], host, number);
             }
             assert_eq!(
-                [0, 1, 2].map(|host| layout
-                    .0
-                    .iter()
-                    .filter(|other| **other == Some(host))
-                    .count()),
+                [0, 1, 2].map(|host| layout.0.iter().filter(|other| **other == Some(host)).count()),
                 counts
             );
         }

@@ -56,18 +56,11 @@ pub struct FixOption {
 impl Fixes {
     /// Describes the advice for a plan, with at most `max_options` alternatives.
     pub fn new(plan: &Plan, advice: &RecommendedActions, max_options: usize) -> Fixes {
-        let is_listed = |fix: &&Fix| {
-            advice
-                .actions
-                .iter()
-                .any(|action| action.fixes.contains(fix))
-        };
+        let is_listed = |fix: &&Fix| advice.actions.iter().any(|action| action.fixes.contains(fix));
         let unlisted = advice.confirmations.iter().filter(|fix| !is_listed(fix));
         let actions = advice.actions.iter().take(max_options);
         Fixes {
-            options: actions
-                .map(|action| FixOption::new(plan, &advice.now, action))
-                .collect(),
+            options: actions.map(|action| FixOption::new(plan, &advice.now, action)).collect(),
             confirmations: unlisted.map(fix_sentence).collect(),
             notes: limitation_notes(advice),
             has_gaps: !advice.now.lacks.is_empty(),
@@ -80,10 +73,7 @@ impl FixOption {
         let needs_import = action.needs_import();
         let mut result = result_label(action);
         if needs_import {
-            result = format!(
-                "{}, if the new import adds no constraint",
-                action.then.summary.label
-            );
+            result = format!("{}, if the new import adds no constraint", action.then.summary.label);
         }
         let (cost, is_free) = match action.cost() {
             None | Some(Cost::Setting | Cost::Moves) => ("No purchase", true),

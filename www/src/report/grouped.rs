@@ -13,10 +13,7 @@ pub fn grouped<'a>(
 ) -> Vec<String> {
     let mut groups: Vec<(&String, Vec<&String>)> = Vec::new();
     for (subject, sentence) in sentences {
-        match groups
-            .iter_mut()
-            .find(|(existing, _)| *existing == sentence)
-        {
+        match groups.iter_mut().find(|(existing, _)| *existing == sentence) {
             Some((_, subjects)) => subjects.push(subject),
             None => groups.push((sentence, vec![subject])),
         }

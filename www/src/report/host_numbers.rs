@@ -5,9 +5,7 @@ use headroom::cluster::{Cluster, HostIndex};
 /// Converts 1-based host numbers to indices, skipping hosts that are not in service.
 pub(super) fn hosts_from_numbers(cluster: &Cluster, numbers: &[u32]) -> Vec<HostIndex> {
     let hosts = cluster.hosts_in_service();
-    hosts
-        .filter(|host| numbers.contains(&(host.0 + 1)))
-        .collect()
+    hosts.filter(|host| numbers.contains(&(host.0 + 1))).collect()
 }
 
 /// Converts host indices to the sorted, 1-based numbers that URLs use.

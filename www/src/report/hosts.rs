@@ -14,27 +14,16 @@ use super::load::{BarState, bar_state, gib};
 pub(super) fn host_reserve_sentence(plan: &Plan, cluster: &Cluster) -> String {
     let mut sizes = cluster.hosts_in_service().map(|host| {
         let host = cluster.host(host);
-        (
-            plan.hosts[host.group].memory.kib() as i64,
-            host.capacity[Dimension::Memory],
-        )
+        (plan.hosts[host.group].memory.kib() as i64, host.capacity[Dimension::Memory])
     });
-    let common_size = sizes
-        .next()
-        .filter(|first| sizes.all(|other| other == *first));
-    let is_overcommitted = plan
-        .policy
-        .memory_overcommit
-        .is_some_and(|share| share > Percent::HUNDRED);
+    let common_size = sizes.next().filter(|first| sizes.all(|other| other == *first));
+    let is_overcommitted =
+        plan.policy.memory_overcommit.is_some_and(|share| share > Percent::HUNDRED);
     match common_size {
         _ if is_overcommitted => "Usable memory includes the permitted overcommit.".to_owned(),
         Some((installed, usable)) => {
             let reserve = gib(installed).saturating_sub(gib(usable));
-            format!(
-                "Each host reserves {} of its {} GiB.",
-                count(reserve),
-                count(gib(installed))
-            )
+            format!("Each host reserves {} of its {} GiB.", count(reserve), count(gib(installed)))
         }
         None => "Usable memory excludes each host's reserve.".to_owned(),
     }
@@ -58,30 +47,15 @@ pub(super) fn load_table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table
             count(host_load.vms),
             count(host_load.restarted_vms),
             exact_memory(installed),
-            if shows_reserve {
-                exact_memory(installed.minus(usable))
-            } else {
-                "–".to_owned()
-            },
+            if shows_reserve { exact_memory(installed.minus(usable)) } else { "–".to_owned() },
         ];
         let dimensions = cluster.dimensions.iter();
         cells.extend(dimensions.map(|dimension| {
-            load(
-                *dimension,
-                host_load.used(*dimension),
-                host.capacity[*dimension],
-            )
+            load(*dimension, host_load.used(*dimension), host.capacity[*dimension])
         }));
         cells
     });
-    let headers = [
-        "Host",
-        "State",
-        "VMs",
-        "Restarted here",
-        "Installed",
-        "Host reserve",
-    ];
+    let headers = ["Host", "State", "VMs", "Restarted here", "Installed", "Host reserve"];
     let mut table = Table::new("Load per host", headers, rows);
     let dimension_headers = cluster.dimensions.iter().map(|dimension| match dimension {
         Dimension::Memory => "Memory needed",

@@ -42,13 +42,6 @@ fn longest_time(
     times: &[VmTimes],
     time: fn(&VmTimes) -> Option<Duration>,
 ) -> Option<String> {
-    let groups = plan
-        .vms
-        .iter()
-        .zip(times)
-        .filter(|(group, _)| group.count > 0);
-    groups
-        .filter_map(|(_, vm)| time(vm))
-        .max()
-        .map(rounded_time)
+    let groups = plan.vms.iter().zip(times).filter(|(group, _)| group.count > 0);
+    groups.filter_map(|(_, vm)| time(vm)).max().map(rounded_time)
 }

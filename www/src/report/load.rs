@@ -151,9 +151,7 @@ pub fn bar_state(loads: &Loads, host: HostIndex) -> BarState {
 /// The memory in KiB at which the scale ends.
 pub fn scale_end(loads: &Loads) -> i64 {
     let bar_end = |host: HostIndex| {
-        let misfit = loads
-            .misfit_on(host)
-            .map_or(0, |vms| loads.memory_demand(vms));
+        let misfit = loads.misfit_on(host).map_or(0, |vms| loads.memory_demand(vms));
         let used = loads.hosts[host].used(Dimension::Memory);
         loads.usable_kib(host).max(used.saturating_add(misfit))
     };
@@ -163,40 +161,21 @@ pub fn scale_end(loads: &Loads) -> i64 {
 /// The chart on a scale that ends at `scale` KiB.
 pub fn load_chart(loads: &Loads, scale: i64, arrival: Arrival) -> LoadChart {
     let cluster = loads.cluster;
-    let mut limits = cluster
-        .hosts_in_service()
-        .map(|host| loads.usable_kib(host));
-    let limit = limits
-        .next()
-        .filter(|first| limits.all(|other| other == *first));
+    let mut limits = cluster.hosts_in_service().map(|host| loads.usable_kib(host));
+    let limit = limits.next().filter(|first| limits.all(|other| other == *first));
     let label = |gib| {
-        if gib == 0 {
-            "0 GiB".to_owned()
-        } else {
-            count(gib)
-        }
+        if gib == 0 { "0 GiB".to_owned() } else { count(gib) }
     };
     let ticks = labeled_memory_ticks(Memory::from_kib(scale as u64), label).into_iter();
     let ticks = ticks.map(|tick| ((tick.at / AXIS_LENGTH) as f32, tick.label));
     let unplaced_vms = loads.unplaced_vms();
-    let header = if loads.failed().is_empty() {
-        "Free"
-    } else {
-        "Free after"
-    };
+    let header = if loads.failed().is_empty() { "Free" } else { "Free after" };
     LoadChart {
         ticks: ticks.collect(),
-        limit: limit.map(|kib| {
-            (
-                fraction_of_scale(kib, scale),
-                format!("{} usable", count(gib(kib))),
-            )
-        }),
+        limit: limit
+            .map(|kib| (fraction_of_scale(kib, scale), format!("{} usable", count(gib(kib))))),
         value_header: header.to_owned(),
-        bars: cluster
-            .host_indices()
-            .map(|host| bar(loads, host, scale, arrival))
-            .collect(),
+        bars: cluster.host_indices().map(|host| bar(loads, host, scale, arrival)).collect(),
         unplaced: (!unplaced_vms.is_empty())
             .then(|| down_vms_segment(loads, &unplaced_vms, scale, format_rounded)),
         omitted: 0,
@@ -224,19 +203,15 @@ fn down_vms_segment(
 
 fn bar(loads: &Loads, host: HostIndex, scale: i64, arrival: Arrival) -> LoadBar {
     let (load, state) = (&loads.hosts[host], bar_state(loads, host));
-    let (running, restarted) = (
-        load.running[Dimension::Memory],
-        load.restarted[Dimension::Memory],
-    );
+    let (running, restarted) = (load.running[Dimension::Memory], load.restarted[Dimension::Memory]);
     let used = load.used(Dimension::Memory);
     let name = loads.cluster.host_label(host);
     let shortage = loads.shortage().filter(|shortage| shortage.host == host);
     let shortage_label = match (shortage, loads.excess(host)) {
         _ if state != BarState::Serving => None,
-        (Some(shortage), _) => Some(format!(
-            "{} short",
-            amount(shortage.dimension, shortage.missing)
-        )),
+        (Some(shortage), _) => {
+            Some(format!("{} short", amount(shortage.dimension, shortage.missing)))
+        }
         (_, excess) => {
             excess.map(|(dimension, excess)| format!("{} over", amount(dimension, excess)))
         }
@@ -245,19 +220,16 @@ fn bar(loads: &Loads, host: HostIndex, scale: i64, arrival: Arrival) -> LoadBar 
         BarState::Serving => {
             // Differences of rounded amounts keep the sum of a bar's labels equal to its limit.
             let free = gib(loads.usable_kib(host)).saturating_sub(gib(used));
-            shortage_label
-                .clone()
-                .unwrap_or_else(|| format!("{} GiB", count(free)))
+            shortage_label.clone().unwrap_or_else(|| format!("{} GiB", count(free)))
         }
         BarState::Failed => "Failed".to_owned(),
         BarState::Stopped => "VMs stop".to_owned(),
         BarState::Maintenance => "Not in service".to_owned(),
     };
     let (label, suffix) = match state {
-        BarState::Failed => (
-            format!("Ran {}", vms(load.vms)),
-            format!(" · {}", format_rounded(running)),
-        ),
+        BarState::Failed => {
+            (format!("Ran {}", vms(load.vms)), format!(" · {}", format_rounded(running)))
+        }
         _ => (format_rounded(running), String::new()),
     };
     LoadBar {
@@ -265,11 +237,7 @@ fn bar(loads: &Loads, host: HostIndex, scale: i64, arrival: Arrival) -> LoadBar 
         name: name.to_owned(),
         state,
         limit: fraction_of_scale(loads.usable_kib(host), scale),
-        running: Segment {
-            width: fraction_of_scale(running, scale),
-            label,
-            suffix,
-        },
+        running: Segment { width: fraction_of_scale(running, scale), label, suffix },
         restarted: (load.restarted_vms > 0).then(|| Segment {
             width: fraction_of_scale(restarted, scale),
             suffix: String::new(),
@@ -298,18 +266,11 @@ fn describe(loads: &Loads, host: HostIndex, name: &str, arrival: Arrival) -> Str
         BarState::Serving => format!("{name}: {}", vms(host_load.vms)),
     };
     if host_load.restarted_vms > 0 {
-        text += &format!(
-            " and {} {}",
-            count(host_load.restarted_vms),
-            arrival.phrase()
-        );
+        text += &format!(" and {} {}", count(host_load.restarted_vms), arrival.phrase());
     }
     for dimension in &loads.cluster.dimensions {
         let capacity = loads.cluster.host(host).capacity[*dimension];
-        text += &format!(
-            ", {}",
-            load(*dimension, host_load.used(*dimension), capacity)
-        );
+        text += &format!(", {}", load(*dimension, host_load.used(*dimension), capacity));
     }
     text
 }
@@ -325,11 +286,7 @@ pub fn gib(kib: i64) -> u64 {
 
 /// Formats a load in whole GiB, or in MiB below 1 GiB.
 fn format_rounded(kib: i64) -> String {
-    if kib < GIB {
-        memory_rounded_up(kib)
-    } else {
-        whole_gib(Memory::from_kib(kib as u64))
-    }
+    if kib < GIB { memory_rounded_up(kib) } else { whole_gib(Memory::from_kib(kib as u64)) }
 }
 
 /// Formats an amount, rounded up. The resource is named unless it is memory.

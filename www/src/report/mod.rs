@@ -157,29 +157,25 @@ impl ReportAnswers {
 
         let verdict = verdict(answers, levels);
 
-        let other_basis = answers
-            .memory_comparison()
-            .map(|comparison| match comparison.basis {
-                MemoryBasis::Configured => MemoryBasis::Consumed,
-                MemoryBasis::Consumed => MemoryBasis::Configured,
-            });
+        let other_basis = answers.memory_comparison().map(|comparison| match comparison.basis {
+            MemoryBasis::Configured => MemoryBasis::Consumed,
+            MemoryBasis::Consumed => MemoryBasis::Configured,
+        });
         let headroom = headroom(answers, probe_vm);
         ReportAnswers {
             key_figures: key_figures::KeyFigures::new(plan, answers),
             checks: Shared::new(checks_table(&verdict.summary)),
             other_memory_basis: other_basis.map(|basis| basis.word().key.to_owned()),
             verdict,
-            proof: worst_reason.map_or_else(Vec::new, |reason| {
-                restart_proof(cluster, reason, usize::MAX)
-            }),
+            proof: worst_reason
+                .map_or_else(Vec::new, |reason| restart_proof(cluster, reason, usize::MAX)),
             target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
             worst_failures: levels.iter().map(worst_host_numbers).collect(),
             extent: drawing(answers, levels).caption,
             downtime: migration::largest_vm::DowntimeAnswer::new(plan, &answers.migration),
             headroom,
-            headroom_proof: limit.map_or_else(Vec::new, |limit| {
-                refutation_proof(cluster, limit, usize::MAX)
-            }),
+            headroom_proof: limit
+                .map_or_else(Vec::new, |limit| refutation_proof(cluster, limit, usize::MAX)),
             probe_vm,
             refutation,
             basis: basis(cluster, answers.basis),
@@ -194,10 +190,5 @@ impl ReportAnswers {
 }
 
 fn worst_host_numbers(level: &Level) -> Vec<u32> {
-    level
-        .worst
-        .iter()
-        .flat_map(|worst| &worst.hosts)
-        .map(|host| host.0 + 1)
-        .collect()
+    level.worst.iter().flat_map(|worst| &worst.hosts).map(|host| host.0 + 1).collect()
 }

@@ -85,9 +85,7 @@ impl Recommendation {
     fn new(analysis: &Analysis) -> Option<Recommendation> {
         let text = ProposalText::new(analysis, PlacementGoal::Fewest)?;
         let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
-        let after = change
-            .map_or(analysis.answers()?, |change| change.answers())
-            .summary();
+        let after = change.map_or(analysis.answers()?, |change| change.answers()).summary();
         Some(Recommendation {
             title: text.title,
             explanation: text.explanation,
@@ -111,11 +109,7 @@ impl PlacementReport {
         let needs_no_move = matches!(fewest, Err(Unchanged::NotNeeded));
         let has_choice =
             needs_no_move && analysis.placement_change(PlacementGoal::Rebalance)?.is_ok();
-        let method = if has_choice {
-            goal
-        } else {
-            PlacementGoal::Fewest
-        };
+        let method = if has_choice { goal } else { PlacementGoal::Fewest };
         let change = analysis.placement_change(method)?.ok();
         let shown = change.map_or_else(
             || answers.assumed_placement().clone(),
@@ -131,9 +125,7 @@ impl PlacementReport {
         let rows = placement::table(answers, &shown, Effort::INTERACTIVE);
         Some(PlacementReport {
             recommendation: Recommendation::new(analysis)?,
-            moves: fewest
-                .ok()
-                .and_then(|change| MoveList::new(analysis, change)),
+            moves: fewest.ok().and_then(|change| MoveList::new(analysis, change)),
             board: Shared::new(Board::new(analysis.plan(), &answers.cluster)),
             current: Shared::new(Layout::new(answers.assumed_placement())),
             summary: answers.summary(),
@@ -151,11 +143,7 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
         has_proposal && !row.host_now.is_empty() && row.host_now != row.host_planned
     };
     let (moving, staying): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_moved);
-    let caption = if moving.is_empty() {
-        "All VMs"
-    } else {
-        "All VMs, with those that move first"
-    };
+    let caption = if moving.is_empty() { "All VMs" } else { "All VMs, with those that move first" };
     let columns = |[vm, current, proposed, restart]: [String; 4]| {
         let cells = [
             Some(vm),
@@ -172,13 +160,7 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
             row.host_planned
         };
         let cells = [row.vm, row.host_now, proposed, row.restarts_on];
-        Row::from(columns(cells.map(|text| {
-            if text.is_empty() {
-                "–".to_owned()
-            } else {
-                text
-            }
-        })))
+        Row::from(columns(cells.map(|text| if text.is_empty() { "–".to_owned() } else { text })))
     };
     let headers = ["VM", "Current host", "Proposed host", "Can restart on"];
     Table {
@@ -190,29 +172,19 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
 
 impl MoveList {
     fn new(analysis: &Analysis, change: &Advised) -> Option<MoveList> {
-        let Route {
-            plan,
-            answers,
-            moves,
-            ..
-        } = change.route()?;
+        let Route { plan, answers, moves, .. } = change.route()?;
         let (text, steps) = (moves_with_status(analysis)?, &moves.steps);
         let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()
             .map(|step| time_ranges::estimate(plan, &answers.cluster, &mut sampler, step));
         let estimates: Vec<Option<MigrationRanges>> = estimates.collect();
-        let rows = text
-            .rows
-            .into_iter()
-            .zip(&estimates)
-            .map(|(row, estimate)| {
-                let times = estimate.map_or([row.time, row.downtime].map(Cell::from), |ranges| {
-                    time_cells(&ranges)
-                });
-                let names = [row.step, row.vm, row.from, row.to].map(Cell::from);
-                names.into_iter().chain(times).collect::<Vec<Cell>>()
-            });
+        let rows = text.rows.into_iter().zip(&estimates).map(|(row, estimate)| {
+            let times = estimate
+                .map_or([row.time, row.downtime].map(Cell::from), |ranges| time_cells(&ranges));
+            let names = [row.step, row.vm, row.from, row.to].map(Cell::from);
+            names.into_iter().chain(times).collect::<Vec<Cell>>()
+        });
         let headers = ["Step", "VM", "From", "To", "Time", "Downtime"];
         let table = Table::new("Moves, in order", headers, rows);
         let notes = text.notes.into_iter().chain(text.why);
@@ -244,8 +216,7 @@ mod tests {
     fn fragmented() -> Plan {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         for (host, vm, gib) in [("a", "large", 48), ("b", "one", 24), ("c", "two", 24)] {
-            plan.hosts
-                .push(HostGroup::new(host, Memory::from_gib(64), 16));
+            plan.hosts.push(HostGroup::new(host, Memory::from_gib(64), 16));
             plan.vms.push(VmGroup {
                 current_hosts: vec![host.to_owned()],
                 ..VmGroup::new(vm, Memory::from_gib(gib), 2)
@@ -260,10 +231,7 @@ mod tests {
         proposed.vms[0].current_hosts = vec!["b".to_owned()];
         proposed.vms[1].current_hosts = vec!["c".to_owned()];
         let lines = super::ChangeSummary::between(&current, &proposed).lines;
-        let lines: Vec<_> = lines
-            .iter()
-            .map(|line| (&*line.subject, &*line.detail))
-            .collect();
+        let lines: Vec<_> = lines.iter().map(|line| (&*line.subject, &*line.detail)).collect();
         assert_eq!(lines, [("one", "b → c"), ("large", "a → b")]);
     }
 

@@ -27,18 +27,15 @@ impl PlacementAnswer {
     /// Returns `None` if the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<PlacementAnswer> {
         let analysis = &analysis.settled(false);
-        let (answers, text) = (
-            analysis.answers()?,
-            ProposalText::new(analysis, PlacementGoal::Fewest)?,
-        );
+        let (answers, text) =
+            (analysis.answers()?, ProposalText::new(analysis, PlacementGoal::Fewest)?);
         let proposed = analysis
             .placement_change(PlacementGoal::Fewest)?
             .ok()
             .map(|change| change.placement_in(&answers.cluster));
         let board = Board::new(analysis.plan(), &answers.cluster);
-        let blocks = board.blocks_by_host(&Layout::new(
-            proposed.as_ref().unwrap_or(answers.assumed_placement()),
-        ));
+        let blocks = board
+            .blocks_by_host(&Layout::new(proposed.as_ref().unwrap_or(answers.assumed_placement())));
 
         let mut hosts = Vec::from_iter(0..board.hosts.len());
         let mut selection = String::new();

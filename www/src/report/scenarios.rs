@@ -51,9 +51,7 @@ impl FailureScenarios {
     pub fn new(failures: &Failures) -> FailureScenarios {
         let (cluster, size) = (failures.cluster(), failures.ranked_size());
         let name = |unit: &FailureUnit| {
-            unit.name
-                .clone()
-                .or_else(|| Some(cluster.host_label(*unit.hosts.first()?)))
+            unit.name.clone().or_else(|| Some(cluster.host_label(*unit.hosts.first()?)))
         };
         let scenario = |failure: &RankedFailure| {
             let [best_case, scheduler] = match &failure.result {

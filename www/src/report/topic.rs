@@ -19,8 +19,5 @@ pub fn describe_web_topic(analysis: &Analysis, topic: &str) -> Option<TextSectio
     }
 
     let matrix = Matrix::from_answers(analysis.answers()?, &|_| true);
-    Some(TextSection {
-        headline: String::new(),
-        blocks: vec![Block::Picture(matrix.drawing())],
-    })
+    Some(TextSection { headline: String::new(), blocks: vec![Block::Picture(matrix.drawing())] })
 }

@@ -61,11 +61,7 @@ pub struct ChartNote {
 
 impl ChartNote {
     fn new(lead: impl Into<String>, text: String) -> ChartNote {
-        ChartNote {
-            lead: lead.into(),
-            text,
-            failed: Vec::new(),
-        }
+        ChartNote { lead: lead.into(), text, failed: Vec::new() }
     }
 }
 
@@ -159,10 +155,7 @@ impl WorstFailure {
                 Verdict::Fails => "Even with HA enabled, some VMs would not fit.",
                 Verdict::Undecided => "Even with HA enabled, some VMs may not fit.",
             };
-            self.notes.push(ChartNote::new(
-                "HA does not protect these VMs.",
-                advice.to_owned(),
-            ));
+            self.notes.push(ChartNote::new("HA does not protect these VMs.", advice.to_owned()));
             return loads;
         }
         let mut sentences = vec![restarts_sentence(failures, outcome)];
@@ -174,37 +167,25 @@ impl WorstFailure {
             _ => None,
         };
         sentences.extend(
-            [
-                caveat.map(str::to_owned),
-                shed_sentence(outcome),
-                text.room_made,
-                text.not_restarted,
-            ]
-            .into_iter()
-            .flatten(),
+            [caveat.map(str::to_owned), shed_sentence(outcome), text.room_made, text.not_restarted]
+                .into_iter()
+                .flatten(),
         );
         if failures.cluster().failure_order == FailureOrder::OneAfterAnother
             && failures.units(failed).len() > 1
         {
             sentences.push("The chart shows a simultaneous failure.".to_owned());
         }
-        let all_recover = self
-            .scenarios
-            .list
-            .iter()
-            .all(|scenario| scenario.finding().tone == Status::Ok);
+        let all_recover =
+            self.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Ok);
         if is_worst && all_recover {
             sentences.push("This is the tightest failure.".to_owned());
         }
         self.outcome = sentences.join(" ");
-        let lacks_memory = loads
-            .shortage()
-            .is_some_and(|shortage| shortage.dimension == Dimension::Memory);
+        let lacks_memory =
+            loads.shortage().is_some_and(|shortage| shortage.dimension == Dimension::Memory);
         let scheduler_note = self.scheduler_note(failures, &result);
-        let is_certain = result
-            .predicted
-            .iter()
-            .all(|prediction| prediction.succeeds());
+        let is_certain = result.predicted.iter().all(|prediction| prediction.succeeds());
         let cause = match (result.best_case.verdict, text.why) {
             (Verdict::Undecided, _) => {
                 Some(ChartNote::new("The search is undecided.", text.sentence))
@@ -223,10 +204,8 @@ impl WorstFailure {
     /// the failure that is shown.
     fn scheduler_note(&self, failures: &Failures, shown: &FailureResult) -> Option<ChartNote> {
         let explain = |result: &FailureResult, lead: String| {
-            let prediction = result
-                .predicted
-                .as_ref()
-                .filter(|prediction| !prediction.succeeds())?;
+            let prediction =
+                result.predicted.as_ref().filter(|prediction| !prediction.succeeds())?;
             Some(ChartNote {
                 lead,
                 text: predicted(failures.answers, prediction)?.sentence,
@@ -237,18 +216,12 @@ impl WorstFailure {
         let shown_note =
             (shown.best_case.verdict == Verdict::Survives).then(|| explain(shown, lead.to_owned()));
         shown_note.flatten().or_else(|| {
-            let mut others = self
-                .scenarios
-                .list
-                .iter()
-                .filter(|other| other.hosts != self.failed);
+            let mut others = self.scenarios.list.iter().filter(|other| other.hosts != self.failed);
             let other = others.find(|other| {
                 other.best_case.tone == Status::Ok && other.scheduler.tone != Status::Ok
             })?;
-            let lead = format!(
-                "{} is also at risk, although its VMs would fit.",
-                other.names.join(" + ")
-            );
+            let lead =
+                format!("{} is also at risk, although its VMs would fit.", other.names.join(" + "));
             let hosts = hosts_from_numbers(failures.cluster(), &other.hosts);
             explain(&evaluate_failure(failures, &hosts), lead)
         })
@@ -263,10 +236,7 @@ fn other_cause_note(
     is_worst: bool,
 ) -> Option<ChartNote> {
     if let Some(problem) = existing_problem(failures) {
-        return Some(ChartNote::new(
-            "There is a problem before any failure.",
-            problem,
-        ));
+        return Some(ChartNote::new("There is a problem before any failure.", problem));
     }
     let is_uncertain = outcome.standing.overall() == Health::IfElsewhere;
     let summary = failures.answers.summary_in(failures.levels);

@@ -29,10 +29,7 @@ impl WorkerCache {
             return;
         };
         self.plan_bytes = plan_bytes.to_vec();
-        self.plan = decode(plan_bytes).map(|plan| Plan {
-            host_labels: HostLabels::Short,
-            ..plan
-        });
+        self.plan = decode(plan_bytes).map(|plan| Plan { host_labels: HostLabels::Short, ..plan });
         self.results = None;
         self.analysis = None;
     }
@@ -45,10 +42,7 @@ impl WorkerCache {
 
     /// The plan for exported files, which name hosts in full.
     pub fn plan_for_export(&self) -> Plan {
-        Plan {
-            host_labels: HostLabels::Full,
-            ..self.plan()
-        }
+        Plan { host_labels: HostLabels::Full, ..self.plan() }
     }
 
     /// The thorough analysis of the plan. It keeps its results until the plan changes.
@@ -63,12 +57,8 @@ impl WorkerCache {
 
     /// The plan and its results. The first call runs the interactive assessment.
     pub fn results(&mut self) -> (&Plan, &mut PlanResults) {
-        let plan = self
-            .plan
-            .get_or_insert_with(|| Plan::empty("", PlatformId::HyperV2022));
-        let results = self
-            .results
-            .get_or_insert_with(|| PlanResults::interactive(plan));
+        let plan = self.plan.get_or_insert_with(|| Plan::empty("", PlatformId::HyperV2022));
+        let results = self.results.get_or_insert_with(|| PlanResults::interactive(plan));
         (plan, results)
     }
 

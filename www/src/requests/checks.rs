@@ -52,11 +52,7 @@ impl WorkerRequest for StorageUse {
         let pools = pools.flat_map(|storage| storage.pools);
         pools
             .filter_map(|pool| {
-                pool_use(
-                    &pool,
-                    FailureModel::from_cluster(&cluster),
-                    cluster.failures,
-                )
+                pool_use(&pool, FailureModel::from_cluster(&cluster), cluster.failures)
             })
             .collect()
     }
@@ -69,23 +65,17 @@ fn pool_use(pool: &Pool, failure_model: FailureModel, failures: u32) -> Option<P
         scenario,
         share: (usable.filter(|usable| usable.bytes() > 0))
             .map(|usable| used.bytes() as f64 / usable.bytes() as f64),
-        amounts: usable.map_or(
-            "Too few hosts remain to rebuild all copies".to_owned(),
-            |usable| {
-                let [used, usable] = DiskSpace::compared([used, usable]);
-                format!("{used} of {usable}")
-            },
-        ),
+        amounts: usable.map_or("Too few hosts remain to rebuild all copies".to_owned(), |usable| {
+            let [used, usable] = DiskSpace::compared([used, usable]);
+            format!("{used} of {usable}")
+        }),
     };
     let mut meters = vec![meter("Now".to_owned(), Some(pool.usable(0)?))];
     if failures > 0 && !pool.is_external() {
         let scenario = format!("Rebuilt after {}", failure_model.events(failures));
         meters.push(meter(scenario, pool.usable(failures)));
     }
-    Some(PoolUse {
-        name: pool.storage.name.clone(),
-        meters,
-    })
+    Some(PoolUse { name: pool.storage.name.clone(), meters })
 }
 
 /// The readiness check whose result is the status, which every view already shows.
@@ -143,15 +133,10 @@ impl WorkerRequest for CheckReadiness {
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let mut findings = analysis.readiness().to_vec();
         findings.retain(|finding| finding.check.code != REPEATS_VERDICT);
-        sort_by_key(&mut findings, |finding| {
-            (finding.level as u8, finding.check.severity)
-        });
+        sort_by_key(&mut findings, |finding| (finding.level as u8, finding.check.severity));
         let unknown = readiness::unknown_codes(plan).into_iter();
         Some(Checklist {
-            items: findings
-                .iter()
-                .map(|finding| checklist_item(plan, finding))
-                .collect(),
+            items: findings.iter().map(|finding| checklist_item(plan, finding)).collect(),
             areas: Shared::new(scorecard(&findings)),
             unknown_codes: unknown.map(|code| code.to_string()).collect(),
             services: services::services(plan, answers).map(Shared::new),

@@ -19,11 +19,8 @@ impl WorkerRequest for DrawFailure {
     type Response = Option<WorstFailure>;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        let (plan, results) = if self.is_pooled {
-            cache.settled_results()
-        } else {
-            cache.results()
-        };
+        let (plan, results) =
+            if self.is_pooled { cache.settled_results() } else { cache.results() };
         let answers = results.assessment.answers.as_ref()?;
         let failures = Failures::new(answers, &results.levels, answers.assumed_placement());
         Some(WorstFailure::new(plan, &failures, &self.failed))
@@ -41,10 +38,6 @@ impl WorkerRequest for ListFailures {
         let (_, results) = cache.results();
         let answers = results.assessment.answers.as_ref()?;
         let placement = answers.assumed_placement();
-        Some(FailureScenarios::new(&Failures::new(
-            answers,
-            &results.levels,
-            placement,
-        )))
+        Some(FailureScenarios::new(&Failures::new(answers, &results.levels, placement)))
     }
 }

@@ -31,9 +31,7 @@ impl WorkerRequest for FindFixes {
                 emit(Fixes::new(plan, so_far, 1));
             }
         });
-        advice
-            .map(|advice| Fixes::new(plan, advice, usize::MAX))
-            .unwrap_or_default()
+        advice.map(|advice| Fixes::new(plan, advice, usize::MAX)).unwrap_or_default()
     }
 }
 
@@ -135,10 +133,8 @@ mod tests {
     /// Three hosts of 64 GiB. Each VM is given as `(memory in GiB, host number)`.
     fn cluster(platform: PlatformId, vms: &[(u64, u32)]) -> Plan {
         let mut plan = Plan::empty("", platform);
-        plan.hosts.push(HostGroup {
-            count: 3,
-            ..HostGroup::new("node1", Memory::from_gib(64), 16)
-        });
+        plan.hosts
+            .push(HostGroup { count: 3, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
         for (index, (gib, host)) in vms.iter().enumerate() {
             plan.vms.push(VmGroup {
                 current_hosts: vec![format!("node{host}")],
@@ -157,11 +153,7 @@ mod tests {
         let mut pair = cluster(PlatformId::Proxmox, &[(8, 1), (8, 2)]);
         (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
         let options = run_sync(FindFixes, &misplaced).options;
-        assert!(
-            options
-                .iter()
-                .any(|option| option.change.title == "Add one 64 GiB host")
-        );
+        assert!(options.iter().any(|option| option.change.title == "Add one 64 GiB host"));
         for (plan, title) in [
             (misplaced, "Move 1 VM"),
             (full, "Add 32 GiB to each of 3 hosts"),
@@ -184,10 +176,8 @@ mod tests {
     #[test]
     fn a_fix_that_needs_a_new_import_has_no_preview() {
         let mut plan = cluster(PlatformId::HyperV2022, &[(8, 1), (8, 2)]);
-        plan.import_notes.push(ImportNote {
-            result: NoteResult::Unread,
-            ..ImportNote::read(CheckKind::Rules)
-        });
+        plan.import_notes
+            .push(ImportNote { result: NoteResult::Unread, ..ImportNote::read(CheckKind::Rules) });
         let best = &run_sync(FindFixes, &plan).options[0];
         assert_eq!(best.change.title, "Import the missing placement rules");
         assert_eq!(best.plan, None);
@@ -215,31 +205,19 @@ mod tests {
         let fix = options.find(|option| option.change.has_preferences);
         let fix = fix.expect("a fix with preferences");
         let (kind, proposed) = (ScriptKind::Preferences, fix.plan.expect("a plan"));
-        let with_preferences = proposed
-            .vms
-            .iter()
-            .filter(|vm| !vm.preferred_owners.is_empty());
+        let with_preferences = proposed.vms.iter().filter(|vm| !vm.preferred_owners.is_empty());
         let with_preferences: Vec<VmGroup> = with_preferences.cloned().collect();
         let request = ToScript { kind, proposed };
         let script = run_sync(request.clone(), &plan).expect("a script");
         // VMs that the change adds need the same script.
         plan.vms.clear();
         assert!(ChangeSummary::between(&plan, &request.proposed).has_preferences);
-        assert_eq!(
-            run_sync(request, &plan).expect("a script").text,
-            script.text
-        );
-        let steps: Vec<&str> = script
-            .text
-            .lines()
-            .filter(|line| line.trim_start().starts_with("prefer "))
-            .collect();
+        assert_eq!(run_sync(request, &plan).expect("a script").text, script.text);
+        let steps: Vec<&str> =
+            script.text.lines().filter(|line| line.trim_start().starts_with("prefer ")).collect();
         assert_eq!(steps.len(), with_preferences.len(), "{}", script.text);
         for (step, vm) in steps.iter().zip(&with_preferences) {
-            assert!(
-                step.contains(&vm.name) && step.contains(&vm.preferred_owners[1]),
-                "{step}"
-            );
+            assert!(step.contains(&vm.name) && step.contains(&vm.preferred_owners[1]), "{step}");
         }
     }
 }

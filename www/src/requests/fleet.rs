@@ -50,12 +50,7 @@ impl Member {
     }
 
     fn unreadable(name: String, problem: Problem) -> Member {
-        Member {
-            name,
-            plan: Err(problem.cause),
-            warnings: Vec::new(),
-            is_edited: false,
-        }
+        Member { name, plan: Err(problem.cause), warnings: Vec::new(), is_edited: false }
     }
 }
 
@@ -79,10 +74,7 @@ impl From<Collection> for Export {
     fn from(collection: Collection) -> Export {
         let member = |cluster: StoredCluster| Member {
             name: cluster.name,
-            plan: cluster
-                .plan
-                .map(Shared::new)
-                .map_err(|problem| problem.cause),
+            plan: cluster.plan.map(Shared::new).map_err(|problem| problem.cause),
             warnings: cluster.remarks,
             is_edited: cluster.is_edited,
         };
@@ -97,10 +89,7 @@ impl From<Collection> for Export {
 
 impl From<(ImportedClusters, Vec<Stated>)> for Export {
     fn from((imported, stated): (ImportedClusters, Vec<Stated>)) -> Export {
-        Export {
-            stated,
-            ..imported.into()
-        }
+        Export { stated, ..imported.into() }
     }
 }
 
@@ -134,11 +123,8 @@ impl WorkerRequest for ImportEachCluster {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let options = cache.tables.options(&self.form);
-        let imported = cache
-            .tables
-            .parsed
-            .open_each_for_update(&options)
-            .map_err(OpenError::from_problem)?;
+        let imported =
+            cache.tables.parsed.open_each_for_update(&options).map_err(OpenError::from_problem)?;
         let mappings = Options::merge_mappings(&self.form, &cache.tables.saved_mappings);
         Ok((imported.into(), mappings))
     }
@@ -208,10 +194,7 @@ impl WorkerRequest for RateCluster {
             target: cluster.map_or(1, |cluster| cluster.failures),
             assumed_placement: cluster
                 .filter(|cluster| {
-                    cluster
-                        .vms
-                        .iter()
-                        .any(|vm| vm.unit.is_some() && vm.current_host().is_none())
+                    cluster.vms.iter().any(|vm| vm.unit.is_some() && vm.current_host().is_none())
                 })
                 .map(|_| {
                     "VMs without a known host are assumed to be spread over the hosts.".to_owned()
@@ -259,20 +242,12 @@ impl WorkerRequest for FindNextStep {
         let best = fixes.options.first()?.clone();
         fixes.options.iter_mut().for_each(|fix| fix.plan = None);
 
-        let moves = best
-            .change
-            .is_unordered
-            .then(|| ordered_moves(current, &action.plan));
+        let moves = best.change.is_unordered.then(|| ordered_moves(current, &action.plan));
         let moves = moves.flatten().map(|steps| {
-            let rows = steps
-                .into_iter()
-                .map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
+            let rows =
+                steps.into_iter().map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
             let caption = format!("Moves in {}, in order", current.name);
-            Shared::new(Table::new(
-                caption,
-                ["Step", "VM", "From", "To", "Downtime"],
-                rows,
-            ))
+            Shared::new(Table::new(caption, ["Step", "VM", "From", "To", "Downtime"], rows))
         });
         (!best.is_optional).then(|| NextStep {
             title: best.change.title,
@@ -327,11 +302,7 @@ mod tests {
 
     /// Reads `text` as if the user had dropped it as a file.
     pub fn read_file(text: &str) -> ImportProgress {
-        let request = ReadFiles {
-            saved_mappings: String::new(),
-            has_user_plan: false,
-            form: None,
-        };
+        let request = ReadFiles { saved_mappings: String::new(), has_user_plan: false, form: None };
         request.handle(&mut cache_with_file(text), &mut |_| {})
     }
 
@@ -349,9 +320,7 @@ mod tests {
         let members = two_cluster_export().members;
         let plans = members.iter().map(|member| member.plan.as_ref().unwrap());
         let ratings: Vec<_> = plans.map(|plan| run_sync(RateCluster, plan)).collect();
-        let is_overcommitted = ratings
-            .iter()
-            .map(|rating| rating.utilization.unwrap() > 100);
+        let is_overcommitted = ratings.iter().map(|rating| rating.utilization.unwrap() > 100);
         assert_eq!(is_overcommitted.collect::<Vec<_>>(), [false, true]);
         let fleet = Fleet::new(ratings.into_iter().map(|rating| rating.row).collect());
         let actual: Vec<_> = fleet
@@ -359,13 +328,7 @@ mod tests {
             .iter()
             .map(|cluster| (cluster.name.as_str(), cluster.survives, cluster.status))
             .collect();
-        assert_eq!(
-            actual,
-            [
-                ("B", Some(0), Status::Broken),
-                ("A", Some(1), Status::Tight)
-            ]
-        );
+        assert_eq!(actual, [("B", Some(0), Status::Broken), ("A", Some(1), Status::Tight)]);
         let before = TWO_CLUSTERS.replace("B,files,40,2,b2\n", "");
         let form = String::new();
         let before =
@@ -380,9 +343,6 @@ mod tests {
         let plan = two_cluster_export().members[1].plan.clone().unwrap();
         let step = run_sync(FindNextStep, &plan).unwrap();
         assert!(!step.is_free);
-        assert_eq!(
-            step.title,
-            run_sync(FindFixes, &plan).options[0].change.title
-        );
+        assert_eq!(step.title, run_sync(FindFixes, &plan).options[0].change.title);
     }
 }

@@ -15,8 +15,7 @@ fn to_file(export: Export, source: String, encode: fn(&Plan) -> String) -> Fleet
     let mut file = FleetFile::default();
     (file.source, file.remarks, file.report) = (source, export.warnings, export.report);
     for member in export.members {
-        file.plans
-            .extend(member.plan.iter().map(|plan| encode(plan)));
+        file.plans.extend(member.plan.iter().map(|plan| encode(plan)));
         file.clusters.push(ClusterRecord {
             error: member.plan.err().map(|cause| (member.name, cause)),
             remarks: member.warnings,
@@ -65,10 +64,8 @@ impl WorkerRequest for ResumeFleet {
             action: "Reload the page, or import the export again.".to_owned(),
         })?;
         let source = file.source.clone();
-        let (mut export, mut edits) = (
-            Export::from(file.into_collection(document::decode)),
-            Vec::new(),
-        );
+        let (mut export, mut edits) =
+            (Export::from(file.into_collection(document::decode)), Vec::new());
         for (index, text) in self.edits {
             match (document::decode(&text), export.members.get_mut(index)) {
                 (Ok(plan), _) => edits.push((index, Shared::new(plan))),
@@ -77,11 +74,7 @@ impl WorkerRequest for ResumeFleet {
                 (Err(_), None) => {}
             }
         }
-        Ok(ResumedFleet {
-            source,
-            export,
-            edits,
-        })
+        Ok(ResumedFleet { source, export, edits })
     }
 }
 
@@ -89,10 +82,7 @@ impl WorkerRequest for ResumeFleet {
 pub(super) fn to_link(mut export: Export) -> String {
     // As in the link of one plan, only the import notes that affect a check are included.
     export.warnings.clear();
-    export
-        .members
-        .iter_mut()
-        .for_each(|member| member.warnings.clear());
+    export.members.iter_mut().for_each(|member| member.warnings.clear());
     to_file(export, String::new(), link::encode).into_link()
 }
 
@@ -104,9 +94,7 @@ impl WorkerRequest for ReadFleetLink {
     type Response = Result<Export, OpenError>;
 
     fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
-        plans::read_link(&self.0)
-            .map(Export::from)
-            .map_err(OpenError::from_problem)
+        plans::read_link(&self.0).map(Export::from).map_err(OpenError::from_problem)
     }
 }
 
@@ -136,9 +124,7 @@ mod tests {
             is_edited: false,
         };
         export.members.insert(0, failed);
-        export
-            .report
-            .push(("title".to_owned(), "Secret & Söhne".to_owned()));
+        export.report.push(("title".to_owned(), "Secret & Söhne".to_owned()));
         export
     }
 
@@ -158,12 +144,7 @@ mod tests {
         let text = run(ToFleetFile(fleet(), "the test".to_owned()));
         let (kind, documents) = plans::decode(&text).unwrap();
         assert_eq!((kind, documents.len()), (plans::Kind::Fleet, 2));
-        let resume = |text: &str, edits| {
-            run(ResumeFleet {
-                text: text.to_owned(),
-                edits,
-            })
-        };
+        let resume = |text: &str, edits| run(ResumeFleet { text: text.to_owned(), edits });
         assert_eq!(resume(&text, Vec::new()).unwrap().export, fleet());
         let damaged = resume(&text, vec![(1, "{".to_owned())]).unwrap();
         assert!(damaged.export.members[1].plan.is_err());
@@ -174,10 +155,7 @@ mod tests {
     fn link_round_trips_and_any_truncation_is_rejected() {
         let (mut expected, link) = (fleet(), link_to(fleet(), true));
         expected.warnings.clear();
-        expected
-            .members
-            .iter_mut()
-            .for_each(|member| member.warnings.clear());
+        expected.members.iter_mut().for_each(|member| member.warnings.clear());
         assert_eq!(read_link(&link), Some(expected));
         for end in 0..link.len() {
             assert_eq!(read_link(&link[..end]), None, "{end}");

@@ -21,9 +21,6 @@ impl WorkerRequest for CheckedHeadroom {
         let is_undecided =
             quick.headroom().is_none() && quick.answers().is_some_and(needs_longer_search);
         let analysis = if is_undecided { full } else { &quick };
-        (
-            analysis.headroom().map_or(0, |headroom| headroom.vms),
-            headroom_answer(analysis),
-        )
+        (analysis.headroom().map_or(0, |headroom| headroom.vms), headroom_answer(analysis))
     }
 }

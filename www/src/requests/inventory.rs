@@ -194,14 +194,11 @@ impl WorkerRequest for ImportPlan {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(PlanImport)) -> PlanImport {
         let user_plan = self.has_user_plan.then(|| cache.plan());
         let options = cache.tables.options(&self.form);
-        let (opened, stated) = match cache
-            .tables
-            .parsed
-            .open_for_update(&options, user_plan.as_ref())
-        {
-            Ok((opened, stated)) => (Ok(opened), stated),
-            Err(problem) => (Err(problem), Stated::default()),
-        };
+        let (opened, stated) =
+            match cache.tables.parsed.open_for_update(&options, user_plan.as_ref()) {
+                Ok((opened, stated)) => (Ok(opened), stated),
+                Err(problem) => (Err(problem), Stated::default()),
+            };
         PlanImport {
             stated,
             result: convert_result(opened, false),

@@ -26,11 +26,7 @@ impl WorkerRequest for EstimateVm {
         let (plan, results) = cache.settled_results();
         calculate(
             &self.texts,
-            results
-                .assessment
-                .answers
-                .as_ref()
-                .map(|answers| (plan, &answers.migration[..])),
+            results.assessment.answers.as_ref().map(|answers| (plan, &answers.migration[..])),
         )
     }
 }

@@ -34,10 +34,8 @@ impl Routes<'_> {
     fn new(plan: &Plan) -> Routes<'_> {
         let (analysis, options) = (Analysis::new(plan, Effort::THOROUGH), Options::default());
         let mut json = serde_json::to_value(report::assess(plan, &options)).expect("a report");
-        let markdown = export::from_analysis(&analysis, "report")
-            .expect("a report")
-            .text
-            .replace('\\', "");
+        let markdown =
+            export::from_analysis(&analysis, "report").expect("a report").text.replace('\\', "");
         Routes {
             plan,
             summary: json["answers"]["summary"].take(),
@@ -64,14 +62,9 @@ impl Routes<'_> {
                 count += u32::from(status.recovers());
             }
         }
-        assert_eq!(
-            self.summary["failuresTolerated"].as_u64().unwrap_or(0),
-            u64::from(count)
-        );
+        assert_eq!(self.summary["failuresTolerated"].as_u64().unwrap_or(0), u64::from(count));
         assert_eq!(self.fleet.survives.unwrap_or(0), count);
-        let [before, _] = what_if(self.plan, &[], Effort::THOROUGH)
-            .expect("a result")
-            .tolerances();
+        let [before, _] = what_if(self.plan, &[], Effort::THOROUGH).expect("a result").tolerances();
         assert_eq!(before.count().unwrap_or(0), count);
         let web = run_sync(CountFailures, self.plan).expect("a count");
         assert!(web.count.starts_with(&format!("{count} host")));
@@ -95,30 +88,16 @@ impl Routes<'_> {
             "Safe without headroom"
         );
         if let Some(ratings) = self.analysis.starts() {
-            assert_eq!(
-                ratings.hosts.iter().any(|host| host.stars > 0),
-                vms > 0,
-                "best host"
-            );
+            assert_eq!(ratings.hosts.iter().any(|host| host.stars > 0), vms > 0, "best host");
         }
         if let Some(gain) = self.analysis.headroom_gain() {
             assert_eq!(run_sync(CheckedHeadroom, &gain.action.plan).0, gain.vms);
         }
-        let (memory_mib, vcpus) = (
-            (headroom.size.memory.kib() / 1024) as u32,
-            headroom.size.vcpus,
-        );
-        for count in [1, vms / 2, vms, vms + 1]
-            .into_iter()
-            .filter(|count| *count > 0)
-        {
+        let (memory_mib, vcpus) = ((headroom.size.memory.kib() / 1024) as u32, headroom.size.vcpus);
+        for count in [1, vms / 2, vms, vms + 1].into_iter().filter(|count| *count > 0) {
             let result = what_if(
                 self.plan,
-                &[Change::AddVms {
-                    count,
-                    memory_mib,
-                    vcpus,
-                }],
+                &[Change::AddVms { count, memory_mib, vcpus }],
                 Effort::THOROUGH,
             )
             .expect("a result");
@@ -133,17 +112,10 @@ impl Routes<'_> {
                 "{sentence}"
             );
             if count >= vms {
-                let request = AddVms(vec![NewVms {
-                    name: String::new(),
-                    count,
-                    memory_mib,
-                    vcpus,
-                }]);
+                let request =
+                    AddVms(vec![NewVms { name: String::new(), count, memory_mib, vcpus }]);
                 assert_eq!(
-                    run_sync(request, self.plan)
-                        .expect("a result")
-                        .headline
-                        .text(),
+                    run_sync(request, self.plan).expect("a result").headline.text(),
                     sentence
                 );
             }
@@ -182,24 +154,13 @@ impl Routes<'_> {
 
     fn what_happens_if_a_host_fails(&self) {
         let answers = self.analysis.answers().expect("a valid plan");
-        let result = what_if(
-            self.plan,
-            &[Change::Fail {
-                host: "h0".to_owned(),
-            }],
-            Effort::THOROUGH,
-        )
-        .expect("a result");
-        let request = RemoveHosts {
-            event: DepartureKind::Fail,
-            hosts: vec![1],
-            corrections: Vec::new(),
-        };
+        let result =
+            what_if(self.plan, &[Change::Fail { host: "h0".to_owned() }], Effort::THOROUGH)
+                .expect("a result");
+        let request =
+            RemoveHosts { event: DepartureKind::Fail, hosts: vec![1], corrections: Vec::new() };
         assert_eq!(
-            run_sync(request, self.plan)
-                .expect("a result")
-                .headline
-                .text(),
+            run_sync(request, self.plan).expect("a result").headline.text(),
             headline(&result)
         );
         if answers.tolerated().is_none() {

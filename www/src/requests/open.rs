@@ -20,10 +20,7 @@ pub struct OpenError {
 impl OpenError {
     /// Converts a problem that a parser reported.
     pub fn from_problem(problem: Problem) -> OpenError {
-        OpenError {
-            cause: problem.cause,
-            action: problem.action,
-        }
+        OpenError { cause: problem.cause, action: problem.action }
     }
 
     /// The error for a worker that failed to load or respond.
@@ -77,10 +74,7 @@ impl OpenResult {
 
     /// The result for a worker that failed to load or respond.
     pub fn worker_failed() -> OpenResult {
-        OpenResult {
-            outcome: Err(OpenError::worker_failed()),
-            ..OpenResult::default()
-        }
+        OpenResult { outcome: Err(OpenError::worker_failed()), ..OpenResult::default() }
     }
 }
 

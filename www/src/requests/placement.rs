@@ -47,9 +47,7 @@ impl WorkerRequest for CheckPlacement {
         let analysis = cache.analysis();
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let changed = placed(plan, &answers.cluster, &self.0.placement());
-        let summary = Analysis::new(&changed, analysis.effort())
-            .answers()?
-            .summary();
+        let summary = Analysis::new(&changed, analysis.effort()).answers()?.summary();
         Some((Shared::new(changed), summary))
     }
 }

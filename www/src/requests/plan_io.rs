@@ -103,10 +103,6 @@ impl WorkerRequest for ToPlanFile {
 
 impl From<export::Exported> for Exported {
     fn from(file: export::Exported) -> Exported {
-        Exported {
-            name: file.name,
-            media_type: file.media_type.to_owned(),
-            text: file.text,
-        }
+        Exported { name: file.name, media_type: file.media_type.to_owned(), text: file.text }
     }
 }

@@ -70,21 +70,14 @@ impl WorkerRequest for ToSharedLink {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
         let current = cache.plan();
         let prepare = |plan: &Plan, other: &Plan| {
-            if self.with_names {
-                plan.clone()
-            } else {
-                anonymized_like(plan, other)
-            }
+            if self.with_names { plan.clone() } else { anonymized_like(plan, other) }
         };
         let Some(proposed) = &self.proposed else {
             return link::encode(&prepare(&current, &current));
         };
         let (current, proposed) = (prepare(&current, proposed), prepare(proposed, &current));
         let payload = link::encode(&current);
-        format!(
-            "{payload}&proposal={}",
-            encode(&current, &payload, &proposed)
-        )
+        format!("{payload}&proposal={}", encode(&current, &payload, &proposed))
     }
 }
 
@@ -96,11 +89,7 @@ fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     }
     let mut combined = plan.clone();
     let missing = hosts_of(other).filter(|(name, _)| plan.host_index(name).is_none());
-    let missing = missing.map(|(name, group)| HostGroup {
-        name,
-        count: 1,
-        ..group.clone()
-    });
+    let missing = missing.map(|(name, group)| HostGroup { name, count: 1, ..group.clone() });
     combined.hosts.extend(missing);
     let extra_hosts = combined.hosts.len() - plan.hosts.len();
     let names: BTreeSet<String> = plan.vms.iter().flat_map(VmGroup::member_names).collect();
@@ -112,14 +101,11 @@ fn anonymized_like(plan: &Plan, other: &Plan) -> Plan {
     let vm_rule_names = other.vms.iter();
     let vm_rule_names = vm_rule_names.flat_map(|vm| vm.anti_affinity.iter().chain(&vm.affinity));
     let rules = vm_rule_names.chain(other.rules.iter().map(|rule| &rule.name));
-    combined.rules.extend(rules.map(|name| PlacementRule {
-        name: name.clone(),
-        ..PlacementRule::default()
-    }));
+    combined
+        .rules
+        .extend(rules.map(|name| PlacementRule { name: name.clone(), ..PlacementRule::default() }));
     let mut anonymized = link::anonymized(&combined);
-    anonymized
-        .hosts
-        .truncate(anonymized.hosts.len() - extra_hosts);
+    anonymized.hosts.truncate(anonymized.hosts.len() - extra_hosts);
     anonymized.vms.truncate(anonymized.vms.len() - extra_vms);
     anonymized.rules.truncate(plan.rules.len());
     anonymized
@@ -131,17 +117,10 @@ fn encode(current: &Plan, payload: &str, proposed: &Plan) -> String {
     let base = payload.get(..BASE_LENGTH).unwrap_or(payload);
     let (runs, vms) = diff_groups(&current.vms, &proposed.vms);
     let runs: Vec<String> = runs.iter().flatten().map(usize::to_string).collect();
-    let rest = link::encode(&Plan {
-        vms,
-        ..proposed.clone()
-    });
+    let rest = link::encode(&Plan { vms, ..proposed.clone() });
     let delta = format!("{VERSION}.{base}.{}.{rest}", runs.join("-"));
     let full = format!("{VERSION}.{base}..{}", link::encode(proposed));
-    if delta.len() < full.len() {
-        delta
-    } else {
-        full
-    }
+    if delta.len() < full.len() { delta } else { full }
 }
 
 /// Returns the `[keep, skip, take]` runs that turn `current` into `proposed`, and the new groups
@@ -249,13 +228,7 @@ mod tests {
 
     fn shared_fragment(current: &Plan, proposed: &Plan, with_names: bool) -> String {
         let proposed = Some(Shared::new(proposed.clone()));
-        run_sync(
-            ToSharedLink {
-                with_names,
-                proposed,
-            },
-            current,
-        )
+        run_sync(ToSharedLink { with_names, proposed }, current)
     }
 
     #[test]
@@ -264,11 +237,7 @@ mod tests {
         assert_eq!(open_fragment(fragment), (cluster(), enlarged()));
         let [a, b, c, x, y] =
             ["a", "b", "c", "x", "y"].map(|name| VmGroup::new(name, Memory::ZERO, 1));
-        let groups = apply_runs(
-            &[a.clone(), b, c.clone()],
-            "1-1-1-1-0-0",
-            &[x.clone(), y.clone()],
-        );
+        let groups = apply_runs(&[a.clone(), b, c.clone()], "1-1-1-1-0-0", &[x.clone(), y.clone()]);
         assert_eq!(groups, Some(vec![a, x, c, y]));
     }
 
@@ -276,18 +245,12 @@ mod tests {
     fn unchanged_vms_are_not_repeated() {
         let mut current = cluster();
         let numbered_vm = |index: u64| {
-            VmGroup::new(
-                &format!("vm{}", index * 7919 % 1000),
-                Memory::from_gib(1 + index % 7),
-                1,
-            )
+            VmGroup::new(&format!("vm{}", index * 7919 % 1000), Memory::from_gib(1 + index % 7), 1)
         };
         current.vms.extend((0..300).map(numbered_vm));
         let mut proposed = current.clone();
         proposed.vms[0].count = 3;
-        proposed
-            .vms
-            .insert(1, VmGroup::new("app4", Memory::from_gib(64), 4));
+        proposed.vms.insert(1, VmGroup::new("app4", Memory::from_gib(64), 4));
         proposed.vms[100].current_hosts = vec!["pve2.example.org".to_owned()];
         proposed.vms.push(numbered_vm(300));
         let fragment = shared_fragment(&current, &proposed, true);
@@ -312,15 +275,10 @@ mod tests {
         }
         let (current, proposed) = open_fragment(&shared_fragment(&plans[0], &plans[1], false));
         let status = |plan: &Plan| {
-            assess(plan, Effort::QUICK)
-                .answers
-                .map(|answers| answers.summary().status)
+            assess(plan, Effort::QUICK).answers.map(|answers| answers.summary().status)
         };
         assert_ne!(status(&plans[0]), status(&plans[1]));
-        assert_eq!(
-            [&current, &proposed].map(status),
-            plans.each_ref().map(status)
-        );
+        assert_eq!([&current, &proposed].map(status), plans.each_ref().map(status));
         let change = ChangeSummary::between(&current, &proposed);
         assert_eq!(change.title, "Add one 2 TiB host, move 2 VMs");
         let debug_text = format!("{current:?} {proposed:?}");

@@ -42,12 +42,7 @@ impl WorkerRequest for RefineResults {
         let mut answers = assess(&plan, Effort::INTERACTIVE).answers?;
         let thorough = Effort::thorough(&plan);
         let mut emit = |refinement| emit(Some(refinement));
-        refine(
-            &plan,
-            &mut answers,
-            Effort::QUICK.at_most(thorough),
-            &mut emit,
-        );
+        refine(&plan, &mut answers, Effort::QUICK.at_most(thorough), &mut emit);
         count_levels(&answers, thorough, &mut emit);
         if refine(&plan, &mut answers, thorough, &mut emit) {
             count_levels(&answers, thorough, &mut emit);
@@ -124,8 +119,7 @@ mod tests {
         plan.vms.push(vms);
         // Too few slots fit this VM for a slot bound to apply, so each scenario is tested
         // separately.
-        plan.vms
-            .push(VmGroup::new("large", Memory::from_gib(60), 2));
+        plan.vms.push(VmGroup::new("large", Memory::from_gib(60), 2));
         let mut refinements = Vec::new();
         let mut cache = WorkerCache::default();
         cache.set_plan(Some(&encode(&plan)));
@@ -133,10 +127,7 @@ mod tests {
             RefineResults.handle(&mut cache, &mut |partial| refinements.extend(partial)),
             None
         );
-        let effort = Effort {
-            failures: 3,
-            ..Effort::THOROUGH
-        };
+        let effort = Effort { failures: 3, ..Effort::THOROUGH };
         let answers = assess(&plan, effort).answers.expect("no errors");
         let mut counted = 0;
         for refinement in refinements {
@@ -148,14 +139,7 @@ mod tests {
             assert!(report.answers.is_some());
         }
         assert!(counted > 0);
-        assert!(
-            cache
-                .results()
-                .1
-                .levels
-                .iter()
-                .any(|level| level.failures == 3)
-        );
+        assert!(cache.results().1.levels.iter().any(|level| level.failures == 3));
     }
 
     /// VMs fill five hosts to the last GiB, which takes a longer search. Other workers find that placement too.
@@ -168,11 +152,10 @@ mod tests {
             reserve: Some(Memory::ZERO),
             ..HostGroup::new("host", Memory::from_gib(200), 16)
         });
-        for (index, gib) in [
-            37, 36, 37, 90, 43, 40, 40, 77, 42, 39, 50, 69, 50, 47, 50, 53, 56, 50, 46, 48,
-        ]
-        .iter()
-        .enumerate()
+        for (index, gib) in
+            [37, 36, 37, 90, 43, 40, 40, 77, 42, 39, 50, 69, 50, 47, 50, 53, 56, 50, 46, 48]
+                .iter()
+                .enumerate()
         {
             let vm = VmGroup::new(&format!("vm{index}"), Memory::from_gib(*gib), 1);
             plan.vms.push(vm);
@@ -188,27 +171,16 @@ mod tests {
         assert_eq!(cache.results().1.levels[1].verdict, Verdict::Survives);
         let mut pool_cache = WorkerCache::default();
         pool_cache.set_plan(Some(&encode(&plan)));
-        assert_eq!(
-            pool_cache.settled_results().1.levels[1].verdict,
-            Verdict::Survives
-        );
+        assert_eq!(pool_cache.settled_results().1.levels[1].verdict, Verdict::Survives);
         // The failures still describe an even spread, which does not pass.
         let matrix = Matrix::from_answers(
-            pool_cache
-                .results()
-                .1
-                .assessment
-                .answers
-                .as_ref()
-                .expect("no errors"),
+            pool_cache.results().1.assessment.answers.as_ref().expect("no errors"),
             &|_| true,
         );
         let single_failures = matrix.rows.iter().filter_map(|row| row.last());
         assert!(
             single_failures.clone().count() == 6
-                && single_failures
-                    .clone()
-                    .any(|failure| failure.status != Status::Ok)
+                && single_failures.clone().any(|failure| failure.status != Status::Ok)
         );
     }
 }

@@ -45,21 +45,13 @@ impl WorkerRequest for WriteLink {
                 hide_names(&mut self.params, &clusters);
             }
             let payload = to_link(fleet);
-            return read_link(&payload)
-                .is_ok()
-                .then_some((payload, self.params));
+            return read_link(&payload).is_ok().then_some((payload, self.params));
         }
-        let payload = ToSharedLink {
-            with_names: self.with_names,
-            proposed: self.proposed,
-        }
-        .handle(cache, &mut |_| {});
+        let payload = ToSharedLink { with_names: self.with_names, proposed: self.proposed }
+            .handle(cache, &mut |_| {});
         let received = link::decode(payload.split('&').next()?).ok()?;
         if !self.with_names {
-            hide_names(
-                &mut self.params,
-                &[(1, [cache.plan(), received].map(Shared::new))],
-            );
+            hide_names(&mut self.params, &[(1, [cache.plan(), received].map(Shared::new))]);
         }
         Some((payload, self.params))
     }
@@ -101,11 +93,7 @@ fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
 fn translate_exclusions(params: &mut Params, clusters: &[HiddenCluster]) {
     let list = |key: &str| {
         let (_, value) = params.iter().find(|(name, _)| name == key)?;
-        Some(Vec::from_iter(
-            unescape(value)
-                .split(',')
-                .map(|item| item.trim().to_owned()),
-        ))
+        Some(Vec::from_iter(unescape(value).split(',').map(|item| item.trim().to_owned())))
     };
     // Only a sizing has these parameters.
     let Some(patterns) = list("exclude").or(list("platforms").map(|_| Vec::new())) else {
@@ -113,10 +101,7 @@ fn translate_exclusions(params: &mut Params, clusters: &[HiddenCluster]) {
     };
     let (selected, mut names) = (list("clusters"), Vec::new());
     for (number, [plan, hidden]) in clusters {
-        if selected
-            .as_ref()
-            .is_none_or(|selected| selected.contains(&number.to_string()))
-        {
+        if selected.as_ref().is_none_or(|selected| selected.contains(&number.to_string())) {
             names.extend(hidden_exclusions(plan, hidden, &patterns));
         }
     }

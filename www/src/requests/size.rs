@@ -142,13 +142,8 @@ pub struct Minimum {
 }
 
 /// The column headers of [`HostCount::details`].
-pub const DETAILS: [&str; 5] = [
-    "Storage",
-    "Space to buy",
-    "Memory used",
-    "vCPUs per core",
-    "Licensed cores",
-];
+pub const DETAILS: [&str; 5] =
+    ["Storage", "Space to buy", "Memory used", "vCPUs per core", "Licensed cores"];
 
 impl WorkerRequest for SizeCluster {
     type Response = Result<HostCount, OpenError>;
@@ -160,10 +155,7 @@ impl WorkerRequest for SizeCluster {
         };
         let effort = plans.first().map_or(Effort::THOROUGH, Effort::thorough);
         let sizing = size(&plans, &self.core_request(), effort).map_err(OpenError::from_problem)?;
-        let option = sizing
-            .options
-            .first()
-            .ok_or_else(OpenError::worker_failed)?;
+        let option = sizing.options.first().ok_or_else(OpenError::worker_failed)?;
         let design = option.design.as_ref();
         let design = design.map_err(|problem| OpenError::from_problem(problem.clone()))?;
         Ok(host_count(&sizing, option, design))
@@ -185,33 +177,23 @@ impl SizeCluster {
         let disk = self
             .number(NumericInput::TotalDisk)
             .and_then(|bytes| bytes.checked_div(plan.vm_count()));
-        plan.vms
-            .iter_mut()
-            .for_each(|vm| vm.disk = disk.map(DiskSpace::from_bytes));
+        plan.vms.iter_mut().for_each(|vm| vm.disk = disk.map(DiskSpace::from_bytes));
         plan.policy.cpu_load = self.number(NumericInput::TotalLoad).map(Megahertz::new);
         Some(plan)
     }
 
     fn core_request(&self) -> Request {
-        let integer = |number| {
-            self.number(number)
-                .and_then(|value| u32::try_from(value).ok())
-        };
+        let integer = |number| self.number(number).and_then(|value| u32::try_from(value).ok());
         let percent = |number| self.number(number).map(Percent::from_hundredths);
         let memory = |number| self.number(number).map(Memory::from_kib);
         let space = |number| self.number(number).map(DiskSpace::from_bytes);
         let mut details = HostDetails::default();
         details.clock = self.number(NumericInput::Clock).map(Megahertz::new);
-        (details.drives, details.drive_size) = (
-            integer(NumericInput::Drives),
-            space(NumericInput::DriveSize),
-        );
+        (details.drives, details.drive_size) =
+            (integer(NumericInput::Drives), space(NumericInput::DriveSize));
         details.price = integer(NumericInput::HostPrice);
         let mut request = Request::default();
-        request.hosts.push(HostModel {
-            memory: self.memory,
-            cores: self.cores,
-        });
+        request.hosts.push(HostModel { memory: self.memory, cores: self.cores });
         request.host_details.push(details);
         request.add_platform(&self.platform);
         request.set_storage(&self.storage);
@@ -228,13 +210,10 @@ impl SizeCluster {
         request.tolerate = Some(self.failures);
         (request.growth, request.years) = (self.growth, self.years);
         (request.protection, request.count_provisioned) = (self.protection, self.count_provisioned);
-        request.data_reduction = self
-            .number(NumericInput::Reduction)
-            .map(|ratio| Percent::from_ratio(ratio, 1000));
+        request.data_reduction =
+            self.number(NumericInput::Reduction).map(|ratio| Percent::from_ratio(ratio, 1000));
         request.storage_target = percent(NumericInput::StorageTarget);
-        request.vcpus_per_core = self
-            .number(NumericInput::Ratio)
-            .map(CpuRatio::from_thousandths);
+        request.vcpus_per_core = self.number(NumericInput::Ratio).map(CpuRatio::from_thousandths);
         request.reserved_cores = integer(NumericInput::ReservedCores);
         request.cpu_target = percent(NumericInput::CpuTarget);
         request.memory_target = percent(NumericInput::MemoryTarget);
@@ -261,11 +240,8 @@ fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCo
         hosts: need.hosts,
         is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
     });
-    let tables = [
-        needs_table(design),
-        breakdown_table(design),
-        parameters_table(&design.parameters),
-    ];
+    let tables =
+        [needs_table(design), breakdown_table(design), parameters_table(&design.parameters)];
     let with_platform_name = |plan: &Plan| {
         Shared::new(Plan {
             name: format!("{} on {}", plan.name, option.platform_facts().name),
@@ -343,10 +319,7 @@ mod tests {
             vms: Some(vec![VmGroup { count: 80, ..vm }]),
             ..request(PlatformId::Proxmox)
         };
-        let ceph = SizeCluster {
-            storage: "hyperconverged".to_owned(),
-            ..shared.clone()
-        };
+        let ceph = SizeCluster { storage: "hyperconverged".to_owned(), ..shared.clone() };
         let [shared, ceph] =
             [shared, ceph].map(|request| run_sync(request, &example::plan()).expect("a design"));
         assert_eq!((shared.hosts, ceph.hosts), (4, 5));
@@ -355,10 +328,7 @@ mod tests {
 
     #[test]
     fn error_names_the_vms_that_exceed_the_host_size() {
-        let small = SizeCluster {
-            memory: Memory::from_gib(24),
-            ..request(PlatformId::HyperV2022)
-        };
+        let small = SizeCluster { memory: Memory::from_gib(24), ..request(PlatformId::HyperV2022) };
         let refusal = run_sync(small, &example::plan()).expect_err("no design");
         assert!(refusal.cause.contains("cache1"), "{refusal:?}");
     }

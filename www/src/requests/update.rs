@@ -48,8 +48,7 @@ impl WorkerRequest for FindUpdates {
     fn handle(mut self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let has_open_plan = !self.open.is_empty();
         for (id, text) in &self.saved {
-            self.open
-                .extend(document::decode(text).map(|plan| (id.clone(), Shared::new(plan))));
+            self.open.extend(document::decode(text).map(|plan| (id.clone(), Shared::new(plan))));
         }
         let plans: Vec<&Plan> = self.open.iter().map(|(_, plan)| &**plan).collect();
         if let [Member { plan: Ok(plan), .. }] = self.input.members.as_mut_slice()
@@ -58,22 +57,12 @@ impl WorkerRequest for FindUpdates {
             *plan = Shared::new(named);
         }
 
-        let (whole_plan, unreadable) = (
-            Stated::whole_plan(),
-            Plan::empty("", headroom::PlatformId::HyperV2022),
-        );
-        let input_plans = self
-            .input
-            .members
-            .iter()
-            .map(|member| member.plan.as_deref().unwrap_or(&unreadable));
+        let (whole_plan, unreadable) =
+            (Stated::whole_plan(), Plan::empty("", headroom::PlatformId::HyperV2022));
+        let input_plans =
+            self.input.members.iter().map(|member| member.plan.as_deref().unwrap_or(&unreadable));
         let inputs: Vec<_> = input_plans
-            .zip(
-                self.input
-                    .stated
-                    .iter()
-                    .chain(std::iter::repeat(&whole_plan)),
-            )
+            .zip(self.input.stated.iter().chain(std::iter::repeat(&whole_plan)))
             .collect();
         let mut matches = best_matches(&plans, &inputs);
         if let ([(input, stated)], true) = (inputs.as_slice(), has_open_plan) {
@@ -94,9 +83,7 @@ impl WorkerRequest for FindUpdates {
         }
         // A file with exactly the user's plans is opened as a copy.
         let is_copy = self.input.stated.is_empty()
-            && updates
-                .iter()
-                .all(|update| update.result.changes.is_empty());
+            && updates.iter().all(|update| update.result.changes.is_empty());
         updates.retain(|_| self.is_requested || !is_copy);
         updates
     }
@@ -125,14 +112,9 @@ impl FindUpdates {
             return None;
         }
         let result = update(&own, input, stated);
-        let warnings = self.input.members[member]
-            .warnings
-            .iter()
-            .chain(&self.input.warnings);
+        let warnings = self.input.members[member].warnings.iter().chain(&self.input.warnings);
         let is_resolved = |text: &&String| {
-            result
-                .resolved_codes()
-                .any(|code| text.starts_with(&format!("E{code}")))
+            result.resolved_codes().any(|code| text.starts_with(&format!("E{code}")))
         };
         let warnings = warnings
             .filter(|text| !is_resolved(text))
@@ -186,14 +168,10 @@ impl WorkerRequest for AssessUpdate {
             differences: Shared::new(update(&self.0, &self.1, &Stated::whole_plan())),
             fix: None,
         };
-        if effect.summaries[1]
-            .as_ref()
-            .is_ok_and(|summary| !summary.status.recovers())
-        {
+        if effect.summaries[1].as_ref().is_ok_and(|summary| !summary.status.recovers()) {
             emit(effect.clone());
-            let fixes = analyses[1]
-                .next_actions(&mut |_| {})
-                .map(|advice| Fixes::new(&self.1, advice, 1));
+            let fixes =
+                analyses[1].next_actions(&mut |_| {}).map(|advice| Fixes::new(&self.1, advice, 1));
             effect.fix = fixes.and_then(|fixes| Some(fixes.options.first()?.change.title.clone()));
         }
         effect
@@ -201,19 +179,11 @@ impl WorkerRequest for AssessUpdate {
 }
 
 fn summary(analysis: &Analysis) -> Result<Summary, String> {
-    let worst = analysis
-        .assessment()
-        .problems
-        .iter()
-        .max_by_key(|problem| problem.severity);
+    let worst = analysis.assessment().problems.iter().max_by_key(|problem| problem.severity);
     analysis
         .answers()
         .map(|answers| answers.summary())
-        .ok_or_else(|| {
-            worst
-                .map(|problem| problem.cause.clone())
-                .unwrap_or_default()
-        })
+        .ok_or_else(|| worst.map(|problem| problem.cause.clone()).unwrap_or_default())
 }
 
 fn totals(plan: &Plan) -> [(&'static str, String); 4] {

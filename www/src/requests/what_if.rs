@@ -76,11 +76,8 @@ impl WorkerRequest for RemoveHosts {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let plan = cache.plan();
         let effort = Effort::thorough(&plan);
-        let names: Vec<String> = self
-            .hosts
-            .iter()
-            .map(|host| host_name(&plan, *host))
-            .collect::<Result<_, _>>()?;
+        let names: Vec<String> =
+            self.hosts.iter().map(|host| host_name(&plan, *host)).collect::<Result<_, _>>()?;
         let change = |host: String| match self.event {
             DepartureKind::Fail => Change::Fail { host },
             DepartureKind::Drain => Change::Drain { host },
@@ -101,13 +98,9 @@ impl WorkerRequest for RemoveHosts {
             result = recover_from(&plan, &result.before.cluster, &failed, &actual, effort)
                 .map_err(message)?;
         }
-        let labels: Vec<String> = names
-            .iter()
-            .map(|name| plan.host_label(name).to_owned())
-            .collect();
-        Ok(Departure::new(
-            &result, self.event, &labels, locations, effort,
-        ))
+        let labels: Vec<String> =
+            names.iter().map(|name| plan.host_label(name).to_owned()).collect();
+        Ok(Departure::new(&result, self.event, &labels, locations, effort))
     }
 }
 
@@ -128,16 +121,11 @@ impl RemoveHosts {
 /// Converts the 1-based numbers of a location. Fails if the plan has no such host.
 fn to_indices(plan: &Plan, location: &VmLocation) -> Result<Location, String> {
     let host_index = |number| host_name(plan, number).map(|_| HostIndex(number - 1));
-    Ok((
-        VmIndex(location.vm - 1),
-        location.host.map(host_index).transpose()?,
-    ))
+    Ok((VmIndex(location.vm - 1), location.host.map(host_index).transpose()?))
 }
 
 fn host_name(plan: &Plan, number: u32) -> Result<String, String> {
-    let name = number
-        .checked_sub(1)
-        .and_then(|index| plan.host_name(index));
+    let name = number.checked_sub(1).and_then(|index| plan.host_name(index));
     name.ok_or_else(|| format!("The address refers to host {number}, which this cluster does not have. Select the hosts again."))
 }
 

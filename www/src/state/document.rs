@@ -54,10 +54,7 @@ impl Document {
 
     /// A plan that needs no saving until it is edited.
     pub(super) fn from_storage(id: Id, plan: Rc<Plan>) -> Document {
-        Document {
-            loaded: Some(plan.clone()),
-            ..Document::new(id, Origin::Own, plan)
-        }
+        Document { loaded: Some(plan.clone()), ..Document::new(id, Origin::Own, plan) }
     }
 
     /// The plan with all edits.

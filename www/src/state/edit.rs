@@ -175,10 +175,7 @@ fn remove<T>(rows: &mut Vec<T>, index: usize) {
 
 fn add_host(plan: &mut Plan) {
     let mut host = match plan.hosts.last() {
-        Some(last) => HostGroup {
-            count: 1,
-            ..last.clone()
-        },
+        Some(last) => HostGroup { count: 1, ..last.clone() },
         None => HostGroup::new("host1", Memory::from_gib(256), 32),
     };
     host.name = unused_host_name(plan, &host);
@@ -209,10 +206,7 @@ fn add_pool(plan: &mut Plan) {
     let pools = plan.pools.iter().map(|pool| pool.name.as_str());
     let used_names = pools.chain(plan.storage.name.as_deref());
     let name = fresh_name(used_names.map(|name| (name, 1)), "pool2", 1);
-    plan.pools.push(Pool {
-        name,
-        ..Pool::default()
-    });
+    plan.pools.push(Pool { name, ..Pool::default() });
 }
 
 fn add_service(plan: &mut Plan) {
@@ -265,13 +259,7 @@ mod tests {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         let rename = |name: &str| Edit::Text(Field::Rule(0, "rules[].name"), name.to_owned());
         let add_to_rules = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1, rule2".to_owned());
-        for edit in [
-            Edit::AddVm,
-            Edit::AddRule,
-            Edit::AddRule,
-            add_to_rules,
-            rename("db"),
-        ] {
+        for edit in [Edit::AddVm, Edit::AddRule, Edit::AddRule, add_to_rules, rename("db")] {
             assert_eq!(edit.apply(&mut plan), Ok(()));
         }
         assert!(rename("rule2").apply(&mut plan).is_err());
@@ -293,12 +281,7 @@ mod tests {
             assert_eq!(edit.apply(&mut plan), Ok(()));
         }
         (plan.hosts[0].count, plan.vms[0].count) = (1_000_000_000, u32::MAX);
-        for edit in [
-            Edit::AddHost,
-            Edit::AddVm,
-            Edit::DuplicateHost(0),
-            Edit::DuplicateVm(0),
-        ] {
+        for edit in [Edit::AddHost, Edit::AddVm, Edit::DuplicateHost(0), Edit::DuplicateVm(0)] {
             assert_eq!(edit.apply(&mut plan), Ok(()));
         }
         let hosts: Vec<&str> = plan.hosts.iter().map(|host| host.name.as_str()).collect();

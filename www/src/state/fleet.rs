@@ -134,18 +134,12 @@ impl ClusterEntry {
 
     /// Whether `plan` is the cluster's current plan, by pointer identity.
     pub fn has_plan(&self, plan: &Rc<Plan>) -> bool {
-        self.plan
-            .as_ref()
-            .is_some_and(|current| Rc::ptr_eq(current, plan))
+        self.plan.as_ref().is_some_and(|current| Rc::ptr_eq(current, plan))
     }
 
     /// Whether the plan differs from the imported one.
     pub fn is_edited(&self) -> bool {
-        self.plan.is_some()
-            && !self
-                .imported
-                .as_ref()
-                .is_some_and(|plan| self.has_plan(plan))
+        self.plan.is_some() && !self.imported.as_ref().is_some_and(|plan| self.has_plan(plan))
     }
 
     /// The result of the assessment.
@@ -241,12 +235,7 @@ impl FleetState {
     /// The clusters with their current plans.
     pub fn export(&self) -> Export {
         let member = |entry: &Rc<ClusterEntry>| {
-            let cause = || {
-                entry
-                    .row()
-                    .map(|row| row.verdict.clone())
-                    .unwrap_or_default()
-            };
+            let cause = || entry.row().map(|row| row.verdict.clone()).unwrap_or_default();
             Member {
                 name: entry.name.clone(),
                 plan: entry.plan.clone().map(Shared).ok_or_else(cause),
@@ -280,15 +269,12 @@ impl FleetState {
 
     /// The ID and the current plan of each cluster.
     pub fn plans_by_id(&self) -> impl Iterator<Item = (String, Shared<Plan>)> {
-        self.entries
-            .iter()
-            .enumerate()
-            .filter_map(|(index, entry)| {
-                Some((
-                    super::place::cluster_id(&self.id, index).to_string(),
-                    Shared(entry.plan.clone()?),
-                ))
-            })
+        self.entries.iter().enumerate().filter_map(|(index, entry)| {
+            Some((
+                super::place::cluster_id(&self.id, index).to_string(),
+                Shared(entry.plan.clone()?),
+            ))
+        })
     }
 
     /// The index of the cluster with this ID.
@@ -305,13 +291,8 @@ impl FleetState {
     /// Sets the current plan of the cluster with this ID. A new plan invalidates the rating and the
     /// advice.
     pub fn update(&mut self, id: &str, plan: &Rc<Plan>) {
-        let entry = self
-            .index_of(id)
-            .and_then(|index| self.entries.get_mut(index));
-        if let Some(entry) = entry
-            .filter(|entry| !entry.has_plan(plan))
-            .map(Rc::make_mut)
-        {
+        let entry = self.index_of(id).and_then(|index| self.entries.get_mut(index));
+        if let Some(entry) = entry.filter(|entry| !entry.has_plan(plan)).map(Rc::make_mut) {
             if !plan.name.trim().is_empty() {
                 entry.name.clone_from(&plan.name);
             }

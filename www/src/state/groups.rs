@@ -21,12 +21,9 @@ impl TableKind {
     /// The paths of the editable columns.
     pub fn columns(self) -> [Path; 4] {
         match self {
-            TableKind::Hosts => [
-                "hosts[].name",
-                "hosts[].count",
-                "hosts[].memoryMib",
-                "hosts[].cores",
-            ],
+            TableKind::Hosts => {
+                ["hosts[].name", "hosts[].count", "hosts[].memoryMib", "hosts[].cores"]
+            }
             TableKind::Vms => ["vms[].name", "vms[].count", super::VM_MEMORY, "vms[].vcpus"],
         }
     }
@@ -97,11 +94,8 @@ fn insert_rows<T: Clone>(
 ) {
     let names: BTreeSet<&str> = new_rows.iter().map(&name).collect();
     let is_replaced = |row: &T| names.contains(name(row));
-    let position = rows
-        .iter()
-        .take(index.saturating_add(1))
-        .filter(|row| !is_replaced(row))
-        .count();
+    let position =
+        rows.iter().take(index.saturating_add(1)).filter(|row| !is_replaced(row)).count();
     rows.retain(|row| !is_replaced(row));
     rows.splice(position..position, new_rows.iter().cloned());
 }
@@ -142,13 +136,8 @@ pub fn has_header_row(cells: &[Vec<String>]) -> bool {
 /// multiple cells.
 pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
     let lines = text.trim_end_matches(['\r', '\n']).lines();
-    let cells: Vec<Vec<String>> = lines
-        .map(|line| {
-            line.split('\t')
-                .map(|cell| cell.trim().to_owned())
-                .collect()
-        })
-        .collect();
+    let cells: Vec<Vec<String>> =
+        lines.map(|line| line.split('\t').map(|cell| cell.trim().to_owned()).collect()).collect();
     let is_range = cells.len() > 1 || cells.first().is_some_and(|line| line.len() > 1);
     is_range.then_some(cells)
 }
@@ -188,11 +177,7 @@ mod tests {
             ("Name\tRAM (GB)\nweb\t4\ndb\t16 GB", true),
             ("web\t4", false),
         ] {
-            assert_eq!(
-                has_header_row(&parse_cells(text).expect("a range")),
-                has_header,
-                "{text}"
-            );
+            assert_eq!(has_header_row(&parse_cells(text).expect("a range")), has_header, "{text}");
         }
         let invalid = paste_vms("web\t3\nweb\tlots\n");
         assert!(
@@ -214,12 +199,7 @@ mod tests {
     #[test]
     fn sorting_twice_reverses_the_order() {
         let mut plan = paste_vms("b\t1\t8\t2\na\t1\t16\t2\nc\t1\t4\t2").expect("VMs");
-        let names = |plan: &Plan| {
-            plan.vms
-                .iter()
-                .map(|vm| vm.name.clone())
-                .collect::<String>()
-        };
+        let names = |plan: &Plan| plan.vms.iter().map(|vm| vm.name.clone()).collect::<String>();
         TableKind::Vms.sort(&mut plan, "vms[].name");
         assert_eq!(names(&plan), "abc");
         TableKind::Vms.sort(&mut plan, crate::state::VM_MEMORY);

@@ -93,26 +93,20 @@ impl History {
     /// The import warnings of the present plan.
     pub fn import_warnings(&self) -> Option<&ImportWarnings> {
         let mut changes = self.import_warnings.iter().rev();
-        changes
-            .find(|(step, _)| *step <= self.step_count())?
-            .1
-            .as_ref()
+        changes.find(|(step, _)| *step <= self.step_count())?.1.as_ref()
     }
 
     /// Sets the import warnings from the present step on.
     pub fn set_import_warnings(&mut self, warnings: Option<ImportWarnings>) {
         let current_step = self.step_count();
-        let index = self
-            .import_warnings
-            .partition_point(|(step, _)| *step <= current_step);
+        let index = self.import_warnings.partition_point(|(step, _)| *step <= current_step);
         self.import_warnings.insert(index, (current_step, warnings));
     }
 
     /// Adds a step. Keystrokes in the same field are one step.
     pub fn push(&mut self, plan: Rc<Plan>, typed_field: Option<Field>) {
         let current_step = self.step_count();
-        self.import_warnings
-            .retain(|(step, _)| *step <= current_step);
+        self.import_warnings.retain(|(step, _)| *step <= current_step);
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan);
         if typed_field.is_none() || typed_field != self.typed_field {
@@ -134,10 +128,8 @@ impl History {
         self.typed_field = None;
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan.clone());
-        self.remote_edits.push(RemoteEdit {
-            change: [before, plan],
-            unpatched_count: self.past.len(),
-        });
+        self.remote_edits
+            .push(RemoteEdit { change: [before, plan], unpatched_count: self.past.len() });
     }
 
     /// Makes the next keystroke start a new step.
@@ -158,8 +150,7 @@ impl History {
                 edit.unpatched_count = remaining;
             }
         }
-        self.future
-            .push(std::mem::replace(&mut self.present, before));
+        self.future.push(std::mem::replace(&mut self.present, before));
         true
     }
 
@@ -214,22 +205,14 @@ mod tests {
 
     #[test]
     fn undo_preserves_edits_from_other_tabs() {
-        let platform = |plan: &Rc<Plan>, platform| {
-            Rc::new(Plan {
-                platform,
-                ..Plan::clone(plan)
-            })
-        };
+        let platform = |plan: &Rc<Plan>, platform| Rc::new(Plan { platform, ..Plan::clone(plan) });
         let mut history = History::new(plan("1"));
         history.push(plan("2"), None);
         history.push(plan("3"), None);
         history.apply_remote_edit(platform(&plan("3"), PlatformId::HyperV2022));
         let assert_merged = |history: &History, name: &str| {
             let plan = history.plan();
-            assert_eq!(
-                (plan.name.as_str(), plan.platform),
-                (name, PlatformId::HyperV2022)
-            );
+            assert_eq!((plan.name.as_str(), plan.platform), (name, PlatformId::HyperV2022));
         };
         assert!(history.undo());
         assert_merged(&history, "2");

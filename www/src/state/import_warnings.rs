@@ -25,12 +25,8 @@ type Store = Vec<(u32, Vec<String>)>;
 pub fn fingerprint(plan: &Plan) -> u32 {
     let hosts = plan.hosts.iter().map(|host| &host.name);
     let names = hosts.chain(plan.vms.iter().map(|vm| &vm.name));
-    let bytes = names
-        .chain([&plan.name])
-        .flat_map(|name| name.bytes().chain([0]));
-    bytes.fold(0x811c_9dc5, |hash, byte| {
-        (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193)
-    })
+    let bytes = names.chain([&plan.name]).flat_map(|name| name.bytes().chain([0]));
+    bytes.fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }
 
 fn parse(stored: &str) -> Store {
@@ -39,9 +35,7 @@ fn parse(stored: &str) -> Store {
 
 /// Looks up a plan's warnings in the serialized store.
 pub fn find(stored: &str, fingerprint: u32) -> Option<ImportWarnings> {
-    let entry = parse(stored)
-        .into_iter()
-        .find(|(key, _)| *key == fingerprint);
+    let entry = parse(stored).into_iter().find(|(key, _)| *key == fingerprint);
     entry.map(|(_, warnings)| Rc::new(warnings))
 }
 
@@ -76,11 +70,7 @@ fn truncate_warnings(warnings: &[String]) -> Vec<String> {
     });
     let mut retained: Vec<String> = fitting.cloned().collect();
     if retained.len() < warnings.len() {
-        let omitted = counted(
-            (warnings.len() - retained.len()) as u64,
-            "more note",
-            "more notes",
-        );
+        let omitted = counted((warnings.len() - retained.len()) as u64, "more note", "more notes");
         retained.push(format!("Import the export again to see {omitted}."));
     }
     retained
@@ -98,17 +88,9 @@ mod tests {
     #[test]
     fn warnings_stay_with_their_plan_through_undo_and_links() {
         let plan = Rc::new(example::plan());
-        let mut model = Rc::new(Model::new(
-            plan.clone(),
-            Rc::new(run_sync(Assess, &plan)),
-            0,
-        ));
-        let import = || {
-            Action::Open(
-                plan.clone(),
-                Notice::opened("a file", vec!["E1: x".to_owned()]),
-            )
-        };
+        let mut model = Rc::new(Model::new(plan.clone(), Rc::new(run_sync(Assess, &plan)), 0));
+        let import =
+            || Action::Open(plan.clone(), Notice::opened("a file", vec!["E1: x".to_owned()]));
         // Each action, with the number of warnings expected after it.
         for (action, expected) in [
             (import(), 1),
@@ -124,10 +106,7 @@ mod tests {
             (Action::Edit(Edit::AddHost), 0),
         ] {
             model = model.reduce(action);
-            assert_eq!(
-                model.import_warnings().map_or(0, |warnings| warnings.len()),
-                expected
-            );
+            assert_eq!(model.import_warnings().map_or(0, |warnings| warnings.len()), expected);
             assert!(model.notices.iter().all(|notice| notice.details.is_empty()));
         }
     }
@@ -135,12 +114,8 @@ mod tests {
     #[test]
     fn the_store_is_bounded_and_follows_a_renamed_plan() {
         let one_warning = ["E1: x".to_owned()];
-        let stored = with_entry(
-            &with_entry("damaged", 1, None, &one_warning),
-            2,
-            Some(1),
-            &one_warning,
-        );
+        let stored =
+            with_entry(&with_entry("damaged", 1, None, &one_warning), 2, Some(1), &one_warning);
         assert_eq!(
             (find(&stored, 1), find(&stored, 2)),
             (None, Some(Rc::new(one_warning.to_vec())))
@@ -148,9 +123,8 @@ mod tests {
         assert_eq!(find(&with_entry(&stored, 2, None, &[]), 2), None);
 
         let many_warnings = vec!["x".repeat(1_000); 100];
-        let stored = (0..50).fold(stored, |stored, key| {
-            with_entry(&stored, key, None, &many_warnings)
-        });
+        let stored =
+            (0..50).fold(stored, |stored, key| with_entry(&stored, key, None, &many_warnings));
         assert!(stored.len() < MAX_BYTES + 1_000);
         let newest = find(&stored, 49).unwrap();
         assert!(newest.last().unwrap().contains("84"), "{:?}", newest.last());

@@ -22,10 +22,7 @@ impl<'a> NamedChildren<'a> {
     pub fn from_value(value: &'a Value) -> Option<NamedChildren<'a>> {
         match value {
             Value::Object(fields) => Some(NamedChildren {
-                by_name: fields
-                    .iter()
-                    .map(|(name, value)| (name.as_str(), value))
-                    .collect(),
+                by_name: fields.iter().map(|(name, value)| (name.as_str(), value)).collect(),
                 order: None,
             }),
             Value::Array(rows) => {
@@ -46,11 +43,7 @@ impl<'a> NamedChildren<'a> {
 
     /// The names that occur in `self` or `other`.
     pub fn union_names(&self, other: &NamedChildren<'a>) -> BTreeSet<&'a str> {
-        self.by_name
-            .keys()
-            .chain(other.by_name.keys())
-            .copied()
-            .collect()
+        self.by_name.keys().chain(other.by_name.keys()).copied().collect()
     }
 
     /// Builds a value from the non-null children. It is an array if both orders are given, and an
@@ -61,11 +54,7 @@ impl<'a> NamedChildren<'a> {
     ) -> Value {
         let children = children.filter(|(_, child)| !child.is_null());
         let [Some(first), Some(second)] = orders else {
-            return Value::Object(
-                children
-                    .map(|(name, child)| (name.to_owned(), child))
-                    .collect(),
-            );
+            return Value::Object(children.map(|(name, child)| (name.to_owned(), child)).collect());
         };
         let mut rows: BTreeMap<&str, Value> = children.collect();
         let order = first.iter().chain(&second);
@@ -100,16 +89,10 @@ fn apply_json_diff(before: &Value, after: &Value, target: &Value) -> Value {
         return target.clone();
     };
     let merge_child = |name| {
-        (
-            name,
-            apply_json_diff(before.get(name), after.get(name), target_children.get(name)),
-        )
+        (name, apply_json_diff(before.get(name), after.get(name), target_children.get(name)))
     };
     NamedChildren::assemble(
-        target_children
-            .union_names(&after)
-            .into_iter()
-            .map(merge_child),
+        target_children.union_names(&after).into_iter().map(merge_child),
         [target_children.order.clone(), after.order.clone()],
     )
 }
@@ -128,10 +111,7 @@ mod tests {
         let mut after = before.clone();
         after.rules.push(PlacementRule::default());
         after.import_notes.push(ImportNote::default());
-        let expected = Plan {
-            services: Vec::new(),
-            ..after.clone()
-        };
+        let expected = Plan { services: Vec::new(), ..after.clone() };
         assert_eq!(apply_diff([&before, &after], &target), Some(expected));
     }
 

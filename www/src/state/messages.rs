@@ -67,22 +67,13 @@ impl Messages {
     ) -> Messages {
         let mut messages = Messages::default();
         for input in invalid_inputs {
-            let message = Message {
-                severity: Severity::Error,
-                text: input.cause.clone(),
-            };
+            let message = Message { severity: Severity::Error, text: input.cause.clone() };
             messages.add(input.field, message, Some(input.text.clone()));
         }
         let is_error = |problem: &&ProblemText| problem.is_error;
-        problems
-            .iter()
-            .filter(is_error)
-            .for_each(|problem| messages.add_problem(problem));
+        problems.iter().filter(is_error).for_each(|problem| messages.add_problem(problem));
         for warning in warnings {
-            let message = Message {
-                severity: Severity::Warning,
-                text: warning.cause.clone(),
-            };
+            let message = Message { severity: Severity::Warning, text: warning.cause.clone() };
             messages.add(warning.field, message, None);
         }
         problems
@@ -94,11 +85,7 @@ impl Messages {
 
     fn add_problem(&mut self, problem: &ProblemText) {
         let message = Message {
-            severity: if problem.is_error {
-                Severity::Error
-            } else {
-                Severity::Warning
-            },
+            severity: if problem.is_error { Severity::Error } else { Severity::Warning },
             text: format!("{} {}", problem.cause, problem.action),
         };
         match problem.input.as_ref().and_then(Field::from_place) {
@@ -112,11 +99,7 @@ impl Messages {
         let index = self.lower_bound(field);
         let existing = self.by_field.get(index);
         if existing.is_none_or(|existing| existing.field != field) {
-            let entry = FieldMessage {
-                field,
-                message,
-                invalid_text,
-            };
+            let entry = FieldMessage { field, message, invalid_text };
             self.by_field.insert(index, entry);
         }
     }

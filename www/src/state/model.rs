@@ -130,10 +130,7 @@ impl Model {
             last_id: seed,
             invalid_inputs: Vec::new(),
             input_warnings: Vec::new(),
-            last_assessed: AssessedPlan {
-                plan: plan.clone(),
-                report: report.clone(),
-            },
+            last_assessed: AssessedPlan { plan: plan.clone(), report: report.clone() },
             displayed: AssessedPlan { plan, report },
             failed_plan: None,
             is_newly_opened: false,
@@ -228,10 +225,7 @@ impl Model {
 
     /// The displayed results, or `None` until a valid state of the open plan has been assessed.
     pub fn answers(&self) -> Option<&ReportAnswers> {
-        self.report()
-            .answers
-            .as_ref()
-            .filter(|_| !self.is_newly_opened)
+        self.report().answers.as_ref().filter(|_| !self.is_newly_opened)
     }
 
     /// Whether a worker failed to assess what the current view describes.
@@ -251,10 +245,8 @@ impl Model {
             proposal.has_failed = false;
         }
         for plan in std::mem::take(&mut self.failed_clusters) {
-            if let Some(entry) = self
-                .clusters
-                .as_mut()
-                .and_then(|fleet| fleet.entry_for_plan_mut(&plan))
+            if let Some(entry) =
+                self.clusters.as_mut().and_then(|fleet| fleet.entry_for_plan_mut(&plan))
             {
                 (entry.rating, entry.advice) = (None, FixSearch::Pending);
             }
@@ -328,9 +320,7 @@ impl Model {
                 self.update_input_state(edit, &plan);
                 if plan != **self.plan() {
                     let before = self.plan().clone();
-                    self.document
-                        .history
-                        .push(Rc::new(plan), edit.typed_field());
+                    self.document.history.push(Rc::new(plan), edit.typed_field());
                     // `update_input_state` has handled typing and known row shifts. Any other edit,
                     // such as a sort, may also have moved rows.
                     if edit.row_shift().is_none() && !matches!(edit, Edit::Text(..)) {
@@ -349,10 +339,7 @@ impl Model {
     /// Keeps invalid text outside the plan, so that its input can still display it.
     fn record_invalid_input(&mut self, field: Field, text: &str, cause: String) {
         let steps = self.document.history.step_count();
-        let existing = self
-            .invalid_inputs
-            .iter()
-            .find(|input| input.field == field);
+        let existing = self.invalid_inputs.iter().find(|input| input.field == field);
         // If a prefix of the text was valid, it has already created an undo step.
         let steps_before = match existing.filter(|existing| existing.steps_after == steps) {
             Some(existing) => existing.steps_before,
@@ -373,14 +360,12 @@ impl Model {
     fn update_input_state(&mut self, edit: &Edit, plan: &Plan) {
         if let Edit::Text(field, text) = edit {
             self.invalid_inputs.retain(|input| input.field != *field);
-            self.input_warnings
-                .retain(|warning| warning.field != *field);
-            self.input_warnings
-                .extend(field.ambiguity_warning(text).map(|cause| InputWarning {
-                    field: *field,
-                    cause,
-                    displayed_text: field.display_value(plan).text,
-                }));
+            self.input_warnings.retain(|warning| warning.field != *field);
+            self.input_warnings.extend(field.ambiguity_warning(text).map(|cause| InputWarning {
+                field: *field,
+                cause,
+                displayed_text: field.display_value(plan).text,
+            }));
         }
         if let Some(shift) = edit.row_shift() {
             let remap = |field: &mut Field| match shift.remap(*field) {
@@ -390,10 +375,8 @@ impl Model {
                 }
                 None => false,
             };
-            self.invalid_inputs
-                .retain_mut(|input| remap(&mut input.field));
-            self.input_warnings
-                .retain_mut(|warning| remap(&mut warning.field));
+            self.invalid_inputs.retain_mut(|input| remap(&mut input.field));
+            self.input_warnings.retain_mut(|warning| remap(&mut warning.field));
         }
     }
 
@@ -444,11 +427,8 @@ impl Model {
         let plan = self.plan().clone();
         self.input_warnings
             .retain(|warning| warning.field.display_value(&plan).text == warning.displayed_text);
-        self.messages = Rc::new(Messages::new(
-            &self.invalid_inputs,
-            &self.input_warnings,
-            self.problems(),
-        ));
+        self.messages =
+            Rc::new(Messages::new(&self.invalid_inputs, &self.input_warnings, self.problems()));
     }
 
     /// Undoes the most recent action. Invalid text counts as one action, including any step that a
@@ -524,14 +504,11 @@ impl Model {
     /// queued behind it.
     pub(super) fn notify(&mut self, mut notice: Notice) {
         if let Some(new_warnings) = notice.import_warnings.take() {
-            let mut warnings = self
-                .import_warnings()
-                .map_or_else(Vec::new, |warnings| warnings.to_vec());
+            let mut warnings =
+                self.import_warnings().map_or_else(Vec::new, |warnings| warnings.to_vec());
             warnings.retain(|warning| !new_warnings.contains(warning));
             warnings.extend(new_warnings);
-            self.document
-                .history
-                .set_import_warnings(Some(Rc::new(warnings)));
+            self.document.history.set_import_warnings(Some(Rc::new(warnings)));
         }
         let notices = Rc::make_mut(&mut self.notices);
         notices.retain(|existing| !existing.is_transient() && *existing != notice);

@@ -64,10 +64,7 @@ impl Notice {
 
     /// Reports a failed operation.
     pub fn failure(text: impl Into<String>) -> Notice {
-        Notice {
-            tone: Tone::Failure,
-            ..Notice::note(text)
-        }
+        Notice { tone: Tone::Failure, ..Notice::note(text) }
     }
 
     /// Reports saved data that could not be read. It is never overwritten.
@@ -134,9 +131,6 @@ impl Notice {
 
     /// Adds a button to the notice.
     pub fn with_button(self, button: NoticeButton) -> Notice {
-        Notice {
-            button: Some(button),
-            ..self
-        }
+        Notice { button: Some(button), ..self }
     }
 }

@@ -45,10 +45,7 @@ pub static PANELS: [Panel; 10] = [
         route: STORAGE,
         title: "Throughput",
         subtitle: "Used for quick migrations, restarts and resyncs.",
-        common: &[
-            "storage.readMegabytesPerSecond",
-            "storage.writeMegabytesPerSecond",
-        ],
+        common: &["storage.readMegabytesPerSecond", "storage.writeMegabytesPerSecond"],
         on_demand: &["storage.writtenMegabytesPerSecond"],
         fallback_prefix: None,
     },
@@ -56,11 +53,7 @@ pub static PANELS: [Panel; 10] = [
         route: NETWORK,
         title: "Migration network",
         subtitle: "The links that each host uses for live migration.",
-        common: &[
-            "network.linkGigabitsPerSecond",
-            "network.links",
-            "network.concurrent",
-        ],
+        common: &["network.linkGigabitsPerSecond", "network.links", "network.concurrent"],
         on_demand: &[
             "network.sharePercent",
             "network.mtuBytes",
@@ -103,11 +96,7 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Capacity limits",
         subtitle: "How full a host may be, also after a failure.",
-        common: &[
-            "policy.vcpusPerCore",
-            "policy.memoryReservePercent",
-            "policy.memoryBasis",
-        ],
+        common: &["policy.vcpusPerCore", "policy.memoryReservePercent", "policy.memoryBasis"],
         on_demand: &[
             "policy.memoryOvercommitPercent",
             "policy.dynamicMemory",
@@ -137,11 +126,7 @@ pub static PANELS: [Panel; 10] = [
         route: POLICY,
         title: "Operations",
         subtitle: "Patching and repair times, used for the patch window and yearly downtime.",
-        common: &[
-            "operations.patchesPerYear",
-            "operations.patchMinutes",
-            "operations.repairHours",
-        ],
+        common: &["operations.patchesPerYear", "operations.patchMinutes", "operations.repairHours"],
         on_demand: &[],
         fallback_prefix: Some("operations."),
     },
@@ -161,9 +146,7 @@ impl Panel {
         let lists_path =
             |panel: &&Panel| panel.common.contains(&path) || panel.on_demand.contains(&path);
         let matches_prefix = |panel: &&Panel| {
-            panel
-                .fallback_prefix
-                .is_some_and(|fallback_prefix| path.starts_with(fallback_prefix))
+            panel.fallback_prefix.is_some_and(|fallback_prefix| path.starts_with(fallback_prefix))
         };
         let explicit_panel = PANELS.iter().find(lists_path);
         explicit_panel.or_else(|| PANELS.iter().find(matches_prefix))

@@ -80,19 +80,13 @@ pub fn remap_host_numbers(hosts: &[u32], before: &Plan, after: &Plan) -> Vec<u32
 /// if its row was removed.
 pub fn remap_field(field: Field, before: &Plan, after: &Plan) -> Option<Field> {
     let (index, names): (usize, fn(&Plan) -> Vec<&String>) = match field {
-        Field::Host(index, _) => (index, |plan| {
-            plan.hosts.iter().map(|row| &row.name).collect()
-        }),
+        Field::Host(index, _) => (index, |plan| plan.hosts.iter().map(|row| &row.name).collect()),
         Field::Vm(index, _) => (index, |plan| plan.vms.iter().map(|row| &row.name).collect()),
-        Field::Pool(index, _) => (index, |plan| {
-            plan.pools.iter().map(|row| &row.name).collect()
-        }),
-        Field::Service(index, _) => (index, |plan| {
-            plan.services.iter().map(|row| &row.name).collect()
-        }),
-        Field::Rule(index, _) => (index, |plan| {
-            plan.rules.iter().map(|row| &row.name).collect()
-        }),
+        Field::Pool(index, _) => (index, |plan| plan.pools.iter().map(|row| &row.name).collect()),
+        Field::Service(index, _) => {
+            (index, |plan| plan.services.iter().map(|row| &row.name).collect())
+        }
+        Field::Rule(index, _) => (index, |plan| plan.rules.iter().map(|row| &row.name).collect()),
         Field::Name | Field::Platform | Field::Setting(_) => return Some(field),
     };
     let (before, after) = (names(before), names(after));
@@ -139,9 +133,7 @@ mod tests {
         let plan_with_hosts = |names: &[&str]| {
             let mut plan = Plan::empty("", PlatformId::Proxmox);
             let hosts = names.iter();
-            plan.hosts = hosts
-                .map(|name| HostGroup::new(name, Memory::from_gib(64), 8))
-                .collect();
+            plan.hosts = hosts.map(|name| HostGroup::new(name, Memory::from_gib(64), 8)).collect();
             plan
         };
         let before = plan_with_hosts(&["c", "a", "b"]);

@@ -104,18 +104,11 @@ impl RuleId {
 
     /// Adds VMs to the rule, or removes them. A new member of a group takes the group's scope.
     pub(super) fn assign(&self, plan: &mut Plan, vms: &[usize], is_member: bool) {
-        let Some(rule) = effective_rules(plan)
-            .into_iter()
-            .find(|rule| rule.id == *self)
-        else {
+        let Some(rule) = effective_rules(plan).into_iter().find(|rule| rule.id == *self) else {
             return;
         };
         let name = is_member.then_some(rule.name.clone());
-        let scope = if is_member {
-            rule.scope
-        } else {
-            FailureUnit::Host
-        };
+        let scope = if is_member { rule.scope } else { FailureUnit::Host };
         for index in vms {
             let Some(vm) = plan.vms.get_mut(*index) else {
                 continue;
@@ -154,10 +147,8 @@ mod tests {
         group.assign(&mut plan, &[2], true);
         RuleId::Named(0).assign(&mut plan, &[0, 1, 2], true);
         RuleId::Named(0).assign(&mut plan, &[0], false);
-        let members: Vec<Vec<usize>> = effective_rules(&plan)
-            .into_iter()
-            .map(|rule| rule.members)
-            .collect();
+        let members: Vec<Vec<usize>> =
+            effective_rules(&plan).into_iter().map(|rule| rule.members).collect();
         assert_eq!(members, [[1, 2], [0, 2]]);
         assert_eq!(plan.vms[2].anti_affinity_by, FailureUnit::Site);
         assert!(group.accepts(&plan, &plan.vms[1]) && !group.accepts(&plan, &plan.vms[2]));

@@ -69,10 +69,7 @@ mod tests {
             Err(error) => Action::Unreadable(error),
         });
         let model = start(&StartupInputs {
-            actions: saved
-                .into_iter()
-                .chain(link.map(Action::OpenLink))
-                .collect(),
+            actions: saved.into_iter().chain(link.map(Action::OpenLink)).collect(),
             ..StartupInputs::for_example(Rc::default())
         });
         Rc::unwrap_or_clone(assess(Rc::new(model)))
@@ -92,9 +89,7 @@ mod tests {
     /// Applies the actions, assessing the plan after each one.
     fn apply_actions(model: Model, actions: impl IntoIterator<Item = Action>) -> Rc<Model> {
         let initial = Rc::new(model);
-        actions
-            .into_iter()
-            .fold(initial, |model, action| assess(model.reduce(action)))
+        actions.into_iter().fold(initial, |model, action| assess(model.reduce(action)))
     }
 
     #[test]
@@ -118,11 +113,7 @@ mod tests {
         let model = initial_model(Some(Ok(user_plan())), Some(Err(error)));
         assert!(!model.is_shared());
         assert_eq!(**model.plan(), *user_plan());
-        assert!(
-            model.notices[0].text.contains("incomplete"),
-            "{:?}",
-            model.notices
-        );
+        assert!(model.notices[0].text.contains("incomplete"), "{:?}", model.notices);
     }
 
     #[test]
@@ -149,18 +140,11 @@ mod tests {
         let edit = Action::Edit(Edit::Text(Field::Name, "changed".to_owned()));
         let link = Action::OpenLink(Ok(user_plan()));
         let model = apply_actions(initial_model(None, None), [edit, link]);
-        let own_document = model
-            .documents()
-            .find(|document| document.origin == Origin::Own)
-            .unwrap();
+        let own_document =
+            model.documents().find(|document| document.origin == Origin::Own).unwrap();
+        assert_eq!((own_document.plan().name.as_str(), &own_document.loaded), ("changed", &None));
         assert_eq!(
-            (own_document.plan().name.as_str(), &own_document.loaded),
-            ("changed", &None)
-        );
-        assert_eq!(
-            apply_actions((*model).clone(), [Action::CloseShared])
-                .document()
-                .id,
+            apply_actions((*model).clone(), [Action::CloseShared]).document().id,
             own_document.id
         );
     }
@@ -207,17 +191,11 @@ mod tests {
 
     #[test]
     fn undo_reverts_the_last_input_whether_valid_or_not() {
-        let (memory, cores) = (
-            Field::Host(0, "hosts[].memoryMib"),
-            Field::Host(0, "hosts[].cores"),
-        );
+        let (memory, cores) =
+            (Field::Host(0, "hosts[].memoryMib"), Field::Host(0, "hosts[].cores"));
         let type_text = |field, text: &str| Action::Edit(Edit::Text(field, text.to_owned()));
         // “4” is valid but only a prefix of the invalid “4x”, so one undo reverts both.
-        let keystrokes = [
-            type_text(memory, "4"),
-            type_text(memory, "4x"),
-            Action::EndTyping,
-        ];
+        let keystrokes = [type_text(memory, "4"), type_text(memory, "4x"), Action::EndTyping];
         let model = apply_actions(initial_model(None, None), keystrokes);
         let assert_unchanged = |model: &Model| {
             assert_eq!(**model.plan(), example::plan());
@@ -236,10 +214,7 @@ mod tests {
         assert!(undone.can_redo());
         // Invalid text moves with its row.
         let memory_of = |vm| Field::Vm(vm, "vms[].memoryMib");
-        let removed = [
-            type_text(memory_of(1), "x"),
-            Action::Edit(Edit::RemoveVm(0)),
-        ];
+        let removed = [type_text(memory_of(1), "x"), Action::Edit(Edit::RemoveVm(0))];
         let removed = apply_actions(initial_model(None, None), removed);
         let assert_invalid_row = |model: &Model, index| {
             assert_eq!(model.invalid_inputs().len(), 1);
@@ -257,11 +232,7 @@ mod tests {
         };
         assert_invalid_row(&sorted, index_of(&sorted, "web01"));
         // A valid value that was completed before the invalid text survives the undo.
-        let separate_edits = [
-            type_text(memory, "4"),
-            Action::EndTyping,
-            type_text(memory, "x"),
-        ];
+        let separate_edits = [type_text(memory, "4"), Action::EndTyping, type_text(memory, "x")];
         let model = apply_actions(initial_model(None, None), separate_edits);
         let model = apply_actions((*model).clone(), [Action::Undo]);
         assert!(
@@ -279,10 +250,7 @@ mod tests {
             values.flat_map(move |value| [type_text(cores, value), Action::EndTyping])
         };
         let text = ["7", "7x"].map(|text| type_text(memory, text.to_owned()));
-        let actions = many_edits(1)
-            .chain(text)
-            .chain(many_edits(400))
-            .chain([Action::Undo]);
+        let actions = many_edits(1).chain(text).chain(many_edits(400)).chain([Action::Undo]);
         let model = actions.fold(Rc::new(initial_model(None, None)), Model::reduce);
         assert_eq!(cores.display_value(model.plan()).text, "698");
         assert_eq!(model.messages.invalid_text(memory), Some("7x"));

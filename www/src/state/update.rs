@@ -30,13 +30,7 @@ impl PendingUpdate {
         let UpdateInput::Fleet(fleet) = &self.input else {
             return None;
         };
-        let (mut fleet, mut members) = (
-            FleetState {
-                source: None,
-                ..*fleet.clone()
-            },
-            0..,
-        );
+        let (mut fleet, mut members) = (FleetState { source: None, ..*fleet.clone() }, 0..);
         fleet.entries.retain(|_| {
             members
                 .next()

@@ -40,10 +40,6 @@ impl ViewState {
         if view == self.view {
             return self.clone();
         }
-        ViewState {
-            view: view.to_owned(),
-            failed: self.failed.clone(),
-            params: Vec::new(),
-        }
+        ViewState { view: view.to_owned(), failed: self.failed.clone(), params: Vec::new() }
     }
 }

@@ -106,10 +106,7 @@ impl Browser {
                 conflicts: Vec::new(),
             }
         };
-        Browser {
-            tabs: (0..tab_count).map(tab).collect(),
-            time: 0,
-        }
+        Browser { tabs: (0..tab_count).map(tab).collect(), time: 0 }
     }
 
     /// Runs the next of a save's two phases. The first encodes the plan if it has changed, and the
@@ -173,10 +170,7 @@ impl Browser {
 
 impl Tab {
     fn receive(&mut self, text: String, now: u64) {
-        let remote = RemoteWrite {
-            text,
-            writer: self.writer.clone(),
-        };
+        let remote = RemoteWrite { text, writer: self.writer.clone() };
         // Cancel a pending save, which would lack the incoming edits.
         self.pending_save = None;
         let result = merge_remote_write(
@@ -201,9 +195,7 @@ impl Tab {
 fn seeded_rng(seed: u64) -> impl FnMut(usize) -> usize {
     let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) + 1;
     move |bound| {
-        state = state
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1);
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
         (state >> 33) as usize % bound
     }
 }
@@ -290,10 +282,7 @@ fn rules_from_one_tab_and_import_notes_from_another_are_both_kept() {
     let add_rule = |plan: &mut Plan| {
         let name = "db".to_owned();
         plan.vms[0].rules.push(name.clone());
-        plan.rules.push(PlacementRule {
-            name,
-            ..PlacementRule::default()
-        });
+        plan.rules.push(PlacementRule { name, ..PlacementRule::default() });
     };
     let (mut browser, mut expected) = (Browser::new(2), initial_plan());
     add_rule(&mut browser.tabs[0].plan);
@@ -312,10 +301,7 @@ fn rules_from_one_tab_and_import_notes_from_another_are_both_kept() {
 fn detects_changed_rows_between_unchanged_rows() {
     let plan = |names: &[&str]| {
         let mut plan = initial_plan();
-        plan.vms = names
-            .iter()
-            .map(|name| VmGroup::new(name, Memory::from_gib(8), 1))
-            .collect();
+        plan.vms = names.iter().map(|name| VmGroup::new(name, Memory::from_gib(8), 1)).collect();
         plan
     };
     let check = |before: &[&str], after: &[&str], expected: &[&str]| {
@@ -326,11 +312,7 @@ fn detects_changed_rows_between_unchanged_rows() {
         assert_eq!(changed, expected);
     };
     check(&["a", "b", "c"], &["a", "b", "c"], &[]);
-    check(
-        &["a", "b", "c"],
-        &["a", "x", "c"],
-        &["\nvms\nb", "\nvms\nx", "\nvms\n"],
-    );
+    check(&["a", "b", "c"], &["a", "x", "c"], &["\nvms\nb", "\nvms\nx", "\nvms\n"]);
     check(&["a", "b"], &["a", "a2", "b"], &["\nvms\na2", "\nvms\n"]);
     check(&["a", "b", "c"], &["b", "a", "c"], &["\nvms\n"]);
 }

@@ -44,10 +44,7 @@ impl KeyValueStore for FakeStorage {
 
 /// Creates a storage with an ample quota and an optional plan document.
 fn storage_with(stored: Option<&str>) -> FakeStorage {
-    let storage = FakeStorage {
-        texts: Rc::default(),
-        quota: Rc::new(Cell::new(1_000_000)),
-    };
+    let storage = FakeStorage { texts: Rc::default(), quota: Rc::new(Cell::new(1_000_000)) };
     if let Some(text) = stored {
         assert!(storage.write(PLAN_KEY, Some(text)));
     }
@@ -71,9 +68,7 @@ fn tab_with_open_plan(storage: &FakeStorage, name: &str) -> VersionedPlanStore<F
 /// The texts of all versions with their reasons, newest first.
 fn version_texts(tab: &VersionedPlanStore<FakeStorage>) -> Vec<(VersionReason, String)> {
     let versions = tab.versions().into_iter();
-    versions
-        .filter_map(|version| Some((version.reason, tab.text(&version.key)?)))
-        .collect()
+    versions.filter_map(|version| Some((version.reason, tab.text(&version.key)?))).collect()
 }
 
 fn single_version(reason: VersionReason, text: &str) -> Vec<(VersionReason, String)> {
@@ -86,10 +81,7 @@ fn backs_up_an_unopened_document_before_overwriting_it() {
     let mut tab = new_tab(&storage, "a");
     assert_eq!(tab.replace("mine", "", 1), Ok(()));
     assert_eq!(tab.stored().as_deref(), Some("mine"));
-    assert_eq!(
-        version_texts(&tab),
-        single_version(VersionReason::OtherTab, "{damaged")
-    );
+    assert_eq!(version_texts(&tab), single_version(VersionReason::OtherTab, "{damaged"));
     assert_eq!(tab.replace("mine, changed", "", 2), Ok(()));
     assert_eq!(version_texts(&tab).len(), 1);
 }
@@ -100,31 +92,21 @@ fn backs_up_an_opened_plan_only_before_its_first_edit() {
     let mut tab = tab_with_open_plan(&storage, "a");
     assert_eq!(tab.replace("one, changed", "", 1), Ok(()));
     assert_eq!(tab.replace("one, changed again", "", 2), Ok(()));
-    assert_eq!(
-        version_texts(&tab),
-        single_version(VersionReason::Changed, "one")
-    );
+    assert_eq!(version_texts(&tab), single_version(VersionReason::Changed, "one"));
 }
 
 #[test]
 fn alternating_writes_keep_only_the_latest_version_of_each_tab() {
     let storage = storage_with(Some("begin"));
-    let (mut a, mut b) = (
-        tab_with_open_plan(&storage, "a"),
-        tab_with_open_plan(&storage, "b"),
-    );
+    let (mut a, mut b) = (tab_with_open_plan(&storage, "a"), tab_with_open_plan(&storage, "b"));
     for turn in 0..100 {
         assert_eq!(a.replace(&format!("a{turn}"), "", 2 * turn), Ok(()));
         assert_eq!(b.replace(&format!("b{turn}"), "", 2 * turn + 1), Ok(()));
         let versions = version_texts(&b);
-        assert!(
-            versions.contains(&(VersionReason::OtherTab, format!("a{turn}"))),
-            "{versions:?}"
-        );
+        assert!(versions.contains(&(VersionReason::OtherTab, format!("a{turn}"))), "{versions:?}");
     }
-    let mut expected = ["a99", "b98"]
-        .map(|text| (VersionReason::OtherTab, text.to_owned()))
-        .to_vec();
+    let mut expected =
+        ["a99", "b98"].map(|text| (VersionReason::OtherTab, text.to_owned())).to_vec();
     expected.extend(single_version(VersionReason::Changed, "begin"));
     assert_eq!(version_texts(&a), expected);
     assert_eq!(a.stored().as_deref(), Some("b99"));
@@ -146,18 +128,11 @@ fn keeps_every_document_from_an_unknown_writer() {
 fn backs_up_an_overwritten_concurrent_write_when_notified() {
     let storage = storage_with(Some("begin"));
     let mut tab = tab_with_open_plan(&storage, "a");
-    assert_eq!(
-        tab.preserve_if_overwritten("theirs", 1),
-        Ok(()),
-        "this tab has not overwritten it"
-    );
+    assert_eq!(tab.preserve_if_overwritten("theirs", 1), Ok(()), "this tab has not overwritten it");
     assert_eq!(version_texts(&tab), []);
     assert_eq!(tab.replace("mine", "", 2), Ok(()));
     assert_eq!(tab.preserve_if_overwritten("theirs", 3), Ok(()));
-    assert_eq!(
-        version_texts(&tab)[..1],
-        single_version(VersionReason::OtherTab, "theirs")
-    );
+    assert_eq!(version_texts(&tab)[..1], single_version(VersionReason::OtherTab, "theirs"));
 }
 
 #[test]
@@ -171,10 +146,7 @@ fn identical_documents_share_a_version_with_the_highest_ranked_reason() {
         }
         assert_eq!(tab.replace("mine", "", time), Ok(()));
     }
-    assert_eq!(
-        version_texts(&tab),
-        single_version(VersionReason::OtherTab, "{damaged")
-    );
+    assert_eq!(version_texts(&tab), single_version(VersionReason::OtherTab, "{damaged"));
     assert_eq!(tab.versions()[0].time, 4);
 }
 
@@ -184,10 +156,7 @@ fn plan_json(name: &str, vms: u64) -> String {
 
 /// Reloads the page and edits the stored plan.
 fn edit_after_reload(storage: &FakeStorage, text: &str, time: u64) {
-    assert_eq!(
-        tab_with_open_plan(storage, "a").replace(text, "", time),
-        Ok(())
-    );
+    assert_eq!(tab_with_open_plan(storage, "a").replace(text, "", time), Ok(()));
 }
 
 #[test]
@@ -249,19 +218,13 @@ fn never_prunes_a_version_saved_by_the_user() {
     }
     let versions = tab.versions();
     assert_eq!(versions.len(), MAX_CHANGED + 1);
-    assert_eq!(
-        versions.last().map(|version| version.reason),
-        Some(VersionReason::UserSaved)
-    );
+    assert_eq!(versions.last().map(|version| version.reason), Some(VersionReason::UserSaved));
     // After the plan is opened and edited, it still has one version, marked as saved by the user.
     assert_eq!(tab.replace("wanted", "", 98), Ok(()));
     edit_after_reload(&storage, "another", 99);
     let saved = tab.versions().into_iter();
     let saved = saved.filter(|version| tab.text(&version.key).as_deref() == Some("wanted"));
-    assert_eq!(
-        saved.map(|version| version.reason).collect::<Vec<_>>(),
-        [VersionReason::UserSaved]
-    );
+    assert_eq!(saved.map(|version| version.reason).collect::<Vec<_>>(), [VersionReason::UserSaved]);
 }
 
 #[test]
@@ -274,16 +237,10 @@ fn full_storage_preserves_the_stored_document() {
     assert_eq!(tab.stored(), Some(large.clone()));
     // Now the backup fits, but the new document does not.
     storage.quota.set(1_500);
-    assert_eq!(
-        tab.replace(&"y".repeat(900), "", 2),
-        Err(SaveError::WriteFailed)
-    );
+    assert_eq!(tab.replace(&"y".repeat(900), "", 2), Err(SaveError::WriteFailed));
     assert_eq!(tab.stored(), Some(large.clone()));
     assert_eq!(tab.replace("mine", "", 3), Ok(()));
-    assert_eq!(
-        version_texts(&tab),
-        single_version(VersionReason::OtherTab, &large)
-    );
+    assert_eq!(version_texts(&tab), single_version(VersionReason::OtherTab, &large));
 }
 
 #[test]

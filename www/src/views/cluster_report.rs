@@ -54,9 +54,8 @@ pub fn report(page: Page<'_>) -> Html {
     let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
     let subtitle = format!("Failover capacity report · {}", plan.platform_facts().name);
     let appendices = appendices(page);
-    let selected = appendices
-        .iter()
-        .filter(|appendix| view_state.params.contains(&appendix.param()));
+    let selected =
+        appendices.iter().filter(|appendix| view_state.params.contains(&appendix.param()));
     html! {
         <Printable>
             { toolbar(page, &appendices) }
@@ -98,31 +97,16 @@ impl Appendix {
 }
 
 fn appendices(page: Page<'_>) -> Vec<Appendix> {
-    let views = ROUTES.iter().filter_map(|route| {
-        Some((
-            route.key,
-            route.appendix?,
-            crate::views::render(route, page),
-        ))
-    });
+    let views = ROUTES
+        .iter()
+        .filter_map(|route| Some((route.key, route.appendix?, crate::views::render(route, page))));
     views
         .chain(storage_results(page).map(|content| ("storage", "Storage", content)))
         .chain([("readiness", "Readiness", readiness(page))])
         .chain(TOPIC_APPENDICES.map(|(key, title, topics)| {
-            (
-                key,
-                title,
-                topics
-                    .iter()
-                    .map(|topic| html! { <Topic topic={*topic} /> })
-                    .collect(),
-            )
+            (key, title, topics.iter().map(|topic| html! { <Topic topic={*topic} /> }).collect())
         }))
-        .map(|(key, title, content)| Appendix {
-            key,
-            title,
-            content,
-        })
+        .map(|(key, title, content)| Appendix { key, title, content })
         .collect()
 }
 
@@ -130,10 +114,7 @@ fn appendices(page: Page<'_>) -> Vec<Appendix> {
 fn assumptions(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let checks = answers.verdict.summary.checks.iter();
     let assumed = checks.filter(|check| check.state == CheckState::Assumed);
-    let proposed = page
-        .model
-        .proposal()
-        .map(|proposal| Shared(proposal.plan.clone()));
+    let proposed = page.model.proposal().map(|proposal| Shared(proposal.plan.clone()));
     html! {
         <div class="report-assumptions">
             <ul class="report-list">
@@ -153,10 +134,7 @@ fn assumptions(page: Page<'_>, answers: &ReportAnswers) -> Html {
 /// target. Warnings about the input follow.
 fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let verdict = &answers.verdict;
-    let fits_now = verdict
-        .chips
-        .first()
-        .is_none_or(|chip| chip.survived == Survived::All);
+    let fits_now = verdict.chips.first().is_none_or(|chip| chip.survived == Survived::All);
     let extent = &answers.extent;
     // The headline already states the finding of a failed capacity check, so give the extent of the
     // problem instead.
@@ -175,11 +153,8 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let mut findings: Vec<String> = concerns.into_iter().map(reason).collect();
     findings.extend((!gaps.is_empty()).then(|| PROVISIONAL.to_owned()));
     if findings.is_empty() {
-        let outage = answers
-            .key_figures
-            .longest_outage
-            .iter()
-            .filter(|_| verdict.summary.status.recovers());
+        let outage =
+            answers.key_figures.longest_outage.iter().filter(|_| verdict.summary.status.recovers());
         findings.extend(
             outage.map(|time| {
                 format!("After a host failure, the slowest VM is down for about {time}.")
@@ -187,11 +162,7 @@ fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
         );
         findings.extend(verdict.besides.first().cloned());
     }
-    let warnings = page
-        .model
-        .problems()
-        .iter()
-        .filter(|problem| !problem.is_error);
+    let warnings = page.model.problems().iter().filter(|problem| !problem.is_error);
     findings.extend(warnings.map(|warning| format!("Warning: {}", warning.cause)));
     if findings.is_empty() {
         findings.push(verdict.detail.clone());

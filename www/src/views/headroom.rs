@@ -23,10 +23,7 @@ pub struct HeadroomProps {
 #[component]
 pub fn Headroom(props: &HeadroomProps) -> Html {
     let request = use_request(CheckedHeadroom);
-    match (
-        request.value.as_deref().filter(|_| !request.is_stale),
-        props.format,
-    ) {
+    match (request.value.as_deref().filter(|_| !request.is_stale), props.format) {
         (None, HeadroomFormat::Full) => {
             html! { <div class={request.classes()}>{ request.status_line() }</div> }
         }

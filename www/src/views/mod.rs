@@ -68,9 +68,7 @@ fn renderer(key: &str) -> Option<Renderer> {
 
 /// Renders the view of a route.
 pub fn render(route: &routes::Route, page: Page<'_>) -> Html {
-    renderer(route.key)
-        .map(|render| render(page))
-        .unwrap_or_default()
+    renderer(route.key).map(|render| render(page)).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -30,15 +30,8 @@ fn group_problems<'a>(problems: impl Iterator<Item = &'a ProblemText>) -> Vec<Pr
     for problem in problems {
         let field = problem.input.as_ref().and_then(Field::from_place);
         let cause = (problem.cause.as_str(), Vec::from_iter(field));
-        let Some(group) = groups
-            .iter_mut()
-            .find(|group| key(group.first) == key(problem))
-        else {
-            groups.push(ProblemGroup {
-                first: problem,
-                causes: vec![cause],
-                omitted: 0,
-            });
+        let Some(group) = groups.iter_mut().find(|group| key(group.first) == key(problem)) else {
+            groups.push(ProblemGroup { first: problem, causes: vec![cause], omitted: 0 });
             continue;
         };
         match group.causes.iter().position(|(text, _)| *text == cause.0) {
@@ -71,10 +64,8 @@ pub fn problems(page: Page<'_>, view: &str) -> Html {
         (groups.len() - errors, "warning", "warnings"),
     ];
     let kinds = kinds.into_iter().filter(|(number, ..)| *number > 0);
-    let title = list(
-        kinds.map(|(number, singular, plural)| counted(number as u64, singular, plural)),
-        3,
-    );
+    let title =
+        list(kinds.map(|(number, singular, plural)| counted(number as u64, singular, plural)), 3);
     let is_blocking = errors + invalid_inputs.len() > 0;
     let invalid_item = |input: &InvalidInput| {
         html! { <li>{ icon(Status::Broken) }<p>{ &input.cause }{ " " }{ field_link(page, input.field, false) }</p></li> }
@@ -93,11 +84,8 @@ pub fn problems(page: Page<'_>, view: &str) -> Html {
 }
 
 fn group_item(page: Page<'_>, group: &ProblemGroup<'_>) -> Html {
-    let (tone, severity) = if group.first.is_error {
-        (Status::Broken, "Error")
-    } else {
-        (Status::Tight, "Warning")
-    };
+    let (tone, severity) =
+        if group.first.is_error { (Status::Broken, "Error") } else { (Status::Tight, "Warning") };
     let cause = |(text, fields): &(&str, Vec<Field>)| {
         let links = fields.iter().take(MAX_LISTED);
         html! {
@@ -168,9 +156,6 @@ mod tests {
         let groups = group_problems(problems.iter());
         let sizes =
             |group: &ProblemGroup| (group.causes.len(), group.causes[0].1.len(), group.omitted);
-        assert_eq!(
-            groups.iter().map(sizes).collect::<Vec<_>>(),
-            [(1, 8, 0), (MAX_LISTED, 1, 2)]
-        );
+        assert_eq!(groups.iter().map(sizes).collect::<Vec<_>>(), [(1, 8, 0), (MAX_LISTED, 1, 2)]);
     }
 }

@@ -27,10 +27,7 @@ pub fn LinkQrCode(props: &LinkQrCodeProps) -> Html {
         let link = link.setter();
         use_effect_with((plan, props.proposed.clone()), move |(plan, proposed)| {
             let plan = plan.as_ref().map(|plan| &plan.0);
-            let request = ToSharedLink {
-                with_names: false,
-                proposed: proposed.clone(),
-            };
+            let request = ToSharedLink { with_names: false, proposed: proposed.clone() };
             worker::send(request, plan, move |text| {
                 let link_to = |text| format!("{}#{text}", address::base_url());
                 link.set(text.map(link_to).unwrap_or_default());

@@ -109,11 +109,7 @@ pub fn is_import_problem(plan: &Plan, check: &Check) -> bool {
 
 /// The findings that only a better import can resolve.
 pub fn import_problems(plan: &Plan, summary: &Summary) -> Vec<String> {
-    summary
-        .concerns()
-        .filter(|check| is_import_problem(plan, check))
-        .map(Check::reason)
-        .collect()
+    summary.concerns().filter(|check| is_import_problem(plan, check)).map(Check::reason).collect()
 }
 
 /// Shows the problems of an import to the author of a report. It is not printed.

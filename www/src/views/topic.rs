@@ -86,10 +86,7 @@ fn TopicResult(props: &TopicProps) -> Html {
         Some(None) if !request.is_loading => html! { NOTHING_TO_REPORT },
         _ => request.progress(),
     };
-    let content = memo
-        .0
-        .as_ref()
-        .map(|section| render_content(section, props.layout));
+    let content = memo.0.as_ref().map(|section| render_content(section, props.layout));
     let content = match request.plan.clone() {
         Some(context) => {
             html! { <ContextProvider<ShownPlan> {context}>{ for content }</ContextProvider<ShownPlan>> }

@@ -46,27 +46,18 @@ fn stale_note(model: &Model) -> Option<&'static str> {
 fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
     let plan = model.plan();
     if model.has_assessment_failed() {
-        (
-            "This plan could not be calculated.",
-            "Undo the last change, or try again.",
-        )
+        ("This plan could not be calculated.", "Undo the last change, or try again.")
     } else if model.needs_assessment() {
         ("Calculating…", "")
     } else if plan.hosts.is_empty() && plan.vms.is_empty() {
-        (
-            "The plan is empty.",
-            "Add hosts and VMs, or import an inventory.",
-        )
+        ("The plan is empty.", "Add hosts and VMs, or import an inventory.")
     } else if plan.host_count() == 0 && !plan.hosts.is_empty() {
         (
             "No host is in service yet.",
             "To see how many hosts the VMs need, open Failover › Add VMs.",
         )
     } else {
-        (
-            "No verdict yet: the plan has errors.",
-            "Each error is listed below with its fix.",
-        )
+        ("No verdict yet: the plan has errors.", "Each error is listed below with its fix.")
     }
 }
 
@@ -74,14 +65,8 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
 pub fn top_bar_status(page: Page<'_>) -> Html {
     let model = page.model;
     let (status, headline) = match model.answers() {
-        Some(answers) => (
-            status_pill(&answers.verdict.summary),
-            answers.verdict.headline.as_str(),
-        ),
-        None => (
-            pill(Status::Unknown, "No verdict"),
-            no_verdict_message(model).0,
-        ),
+        Some(answers) => (status_pill(&answers.verdict.summary), answers.verdict.headline.as_str()),
+        None => (pill(Status::Unknown, "No verdict"), no_verdict_message(model).0),
     };
     let stale = stale_note(model).filter(|_| model.answers().is_some());
     html! {
@@ -143,17 +128,10 @@ fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
         let checks = summary.checks.iter().filter(|check| check.state == state);
         let names: Vec<&str> = checks.map(|check| check.kind.word().phrase).collect();
         let noun = if names.len() == 1 { "check" } else { "checks" };
-        (
-            names.len() as u64,
-            format!("{} {noun}", list(names, usize::MAX)),
-        )
+        (names.len() as u64, format!("{} {noun}", list(names, usize::MAX)))
     };
     // `Safe` and `Tight` omit this clause, because their headline already states the assumption.
-    let basis = if is_spread_assumed {
-        ", assuming that VMs are spread evenly"
-    } else {
-        ""
-    };
+    let basis = if is_spread_assumed { ", assuming that VMs are spread evenly" } else { "" };
     match summary.status {
         SummaryStatus::NotSafe => {
             let (number, checks) = count_and_names(CheckState::Fail);
@@ -161,10 +139,7 @@ fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
         }
         SummaryStatus::Unconfirmed => {
             let (number, checks) = count_and_names(CheckState::Unconfirmed);
-            format!(
-                "No check fails, but the {checks} {} attention{basis}.",
-                verb(number, "need")
-            )
+            format!("No check fails, but the {checks} {} attention{basis}.", verb(number, "need"))
         }
         SummaryStatus::NotApplicable => "There is no failover to check.".to_owned(),
         SummaryStatus::Safe | SummaryStatus::Tight => assumptions(summary),
@@ -187,10 +162,7 @@ fn check_tiles(page: Page<'_>, summary: &Summary) -> Html {
 
 /// Names what a passing verdict assumes.
 fn assumptions(summary: &Summary) -> String {
-    let assumed = summary
-        .checks
-        .iter()
-        .filter(|check| check.state == CheckState::Assumed);
+    let assumed = summary.checks.iter().filter(|check| check.state == CheckState::Assumed);
     let phrases: Vec<&str> = assumed
         .map(|check| match check.kind {
             CheckKind::Capacity => "default host reserves",
@@ -212,15 +184,9 @@ fn assumptions(summary: &Summary) -> String {
 /// Renders a check with its finding, or with its detail if the finding would repeat `headline`.
 fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
     let is_repeated = check.finding == headline && !check.detail.is_empty();
-    let text = if is_repeated {
-        &check.detail
-    } else {
-        &check.finding
-    };
+    let text = if is_repeated { &check.detail } else { &check.finding };
     let needs_confirmation = matches!(check.state, CheckState::Assumed | CheckState::Unconfirmed);
-    let link = needs_confirmation
-        .then(|| resolution_link(page.model.plan(), check))
-        .flatten();
+    let link = needs_confirmation.then(|| resolution_link(page.model.plan(), check)).flatten();
     html! {
         <li class={format!("is-{}", check_style(check).0)} data-check={check.key()}>
             <div><h3>{ check.label() }</h3>{ check_state(check) }</div>
@@ -237,9 +203,7 @@ fn target_control(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let plan = page.model.plan();
     // A target is a number of failures and the unit that fails.
     let current = (
-        plan.policy
-            .tolerate
-            .unwrap_or(answers.target_and_max_failures.0),
+        plan.policy.tolerate.unwrap_or(answers.target_and_max_failures.0),
         plan.policy.failure_unit.unwrap_or(FailureUnit::Host),
     );
     let mut options = vec![(1, FailureUnit::Host)];

@@ -16,10 +16,8 @@ pub struct Observation {
 impl Observation {
     /// The time of the last event of this kind for a node or VM.
     pub fn last_event_time(&self, subject: &str, kind: EventKind) -> Option<f64> {
-        let event = self
-            .events
-            .iter()
-            .rfind(|event| event.subject == subject && event.kind == kind);
+        let event =
+            self.events.iter().rfind(|event| event.subject == subject && event.kind == kind);
         event.map(|event| event.time)
     }
 
@@ -46,21 +44,13 @@ impl Observation {
         let seconds =
             |time: Option<f64>| time.map_or("-".to_owned(), |time| format!("{time:.1} s"));
         let power_cut = self.last_event_time(FAILED_NODE, EventKind::PowerCut);
-        let mut lines = vec![line([
-            "VM",
-            "Before",
-            "Predicted",
-            "Actual",
-            "Predicted start",
-            "Actual start",
-        ])];
+        let mut lines =
+            vec![line(["VM", "Before", "Predicted", "Actual", "Predicted start", "Actual start"])];
         for (vm, host) in &self.before {
             lines.push(line([
                 vm,
                 host,
-                report
-                    .predicted_host(FAILED_NODE, vm, host)
-                    .unwrap_or("down"),
+                report.predicted_host(FAILED_NODE, vm, host).unwrap_or("down"),
                 self.after.get(vm).map_or("down", String::as_str),
                 &seconds(report.restart_seconds(FAILED_NODE, vm)),
                 &seconds(
@@ -96,13 +86,9 @@ impl Observation {
             }
         }
         let recovery_problem = self.recovery_problem(scenario);
-        let outcome = recovery_problem
-            .as_deref()
-            .unwrap_or("the cluster recovered");
+        let outcome = recovery_problem.as_deref().unwrap_or("the cluster recovered");
         if recovery_problem.is_none() != scenario.is_safe {
-            mismatches.push(format!(
-                "The scenario expects another outcome, but {outcome}."
-            ));
+            mismatches.push(format!("The scenario expects another outcome, but {outcome}."));
         }
         if !matches!(
             (report.status(), &recovery_problem),
@@ -139,11 +125,7 @@ mod tests {
         let mut after = before.clone();
         after.remove("db");
         after.extend(db_host.map(|host| ("db".to_owned(), host.to_owned())));
-        Observation {
-            before,
-            after,
-            events: log.lines().filter_map(Event::parse).collect(),
-        }
+        Observation { before, after, events: log.lines().filter_map(Event::parse).collect() }
     }
 
     #[test]
@@ -162,9 +144,7 @@ mod tests {
                 "summary": {"status": status},
                 "failoverCapacity": {"restartPlans": [{"failedHost": "kvm1", "predicted": [{"vm": "db", "host": "kvm3"}]}]},
             }));
-            observed(db_host, log)
-                .mismatches(&report, &DEFAULT)
-                .join(" ")
+            observed(db_host, log).mismatches(&report, &DEFAULT).join(" ")
         };
         assert_eq!(mismatches("safe", Some("kvm3"), ""), "");
         for (status, db_host, log, expected) in [
@@ -172,17 +152,9 @@ mod tests {
             ("safe", Some("kvm2"), "", "safe, but kvm2 is overcommitted"),
             ("tight", None, "", "tight, but db stayed down"),
             ("unconfirmed", Some("kvm3"), "", "the cluster recovered"),
-            (
-                "safe",
-                Some("kvm3"),
-                "1.0 kvm2 app Started Booted",
-                "app rebooted",
-            ),
+            ("safe", Some("kvm3"), "1.0 kvm2 app Started Booted", "app rebooted"),
         ] {
-            assert!(
-                mismatches(status, db_host, log).contains(expected),
-                "{expected}"
-            );
+            assert!(mismatches(status, db_host, log).contains(expected), "{expected}");
         }
     }
 }

@@ -48,8 +48,7 @@ impl Drill<'_> {
     /// Fails if the script interrupts a running VM, or does not lead to this placement.
     fn run_script(&self, result: &Value, options: &[&str], expected: &Placement) -> TaskResult {
         let script = text(&result["script"]);
-        self.lab
-            .shell("The dry run", script, &[options, &["--dry-run"]].concat())?;
+        self.lab.shell("The dry run", script, &[options, &["--dry-run"]].concat())?;
         let (output, observation) =
             self.observe(|| self.lab.shell("The script", script, options))?;
         self.log(output.trim_end());

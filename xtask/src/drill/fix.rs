@@ -47,9 +47,9 @@ impl Drill<'_> {
         let script = self.headroom.export("moves", None, inventory)?;
         self.save("moves.sh", &script)?;
         match self.lab.shell("The move script", &script, &[]) {
-            Ok(_) => Err(Failure::new(
-                "The move script should have stopped before its first migration.",
-            )),
+            Ok(_) => {
+                Err(Failure::new("The move script should have stopped before its first migration."))
+            }
             Err(refusal) if refusal.to_string().contains("timeout") => {
                 self.log(&format!("As expected: {refusal}"));
                 Ok(())

@@ -42,9 +42,7 @@ impl Headroom {
     /// The JSON result of a what-if in which a host leaves.
     pub fn what_if(&self, option: &str, host: &str, inventory: &Path) -> TaskResult<Value> {
         let json = capture_output(
-            Command::new(&self.0)
-                .args(["what-if", "--json", option, host])
-                .arg(inventory),
+            Command::new(&self.0).args(["what-if", "--json", option, host]).arg(inventory),
             "`headroom what-if`",
         )?;
         serde_json::from_str(&json)
@@ -68,10 +66,7 @@ impl Headroom {
 fn build() -> TaskResult<PathBuf> {
     let arguments = ["test", "--workspace", "--no-run", "--test", "assess"];
     let mut cargo = process::cargo();
-    cargo
-        .args(arguments)
-        .arg("--message-format=json-render-diagnostics")
-        .stderr(std::io::stderr());
+    cargo.args(arguments).arg("--message-format=json-render-diagnostics").stderr(std::io::stderr());
     let messages = capture_output(&mut cargo, "Building the CLI")?;
     messages
         .lines()
@@ -126,11 +121,7 @@ impl Report {
     }
 
     fn prediction(&self, failed: &str, vm: &str) -> &Value {
-        let plan = find(
-            &self.0["failoverCapacity"]["restartPlans"],
-            "failedHost",
-            failed,
-        );
+        let plan = find(&self.0["failoverCapacity"]["restartPlans"], "failedHost", failed);
         find(&plan["predicted"], "vm", vm)
     }
 }
@@ -145,8 +136,5 @@ pub fn items(value: &Value) -> &[Value] {
 
 /// The item with this value in a field, or `Null`.
 fn find<'a>(list: &'a Value, field: &str, value: &str) -> &'a Value {
-    items(list)
-        .iter()
-        .find(|item| item[field] == value)
-        .unwrap_or(&Value::Null)
+    items(list).iter().find(|item| item[field] == value).unwrap_or(&Value::Null)
 }

@@ -13,22 +13,13 @@ use crate::process;
 const PACKAGES: [(&str, &str); 14] = [
     ("pacemaker", "/usr/sbin/pacemakerd"),
     ("pacemaker-cli-utils", "/usr/sbin/crm_resource"),
-    (
-        "pacemaker-resource-agents",
-        "/usr/lib/ocf/resource.d/pacemaker",
-    ),
+    ("pacemaker-resource-agents", "/usr/lib/ocf/resource.d/pacemaker"),
     ("corosync", "/usr/sbin/corosync"),
-    (
-        "resource-agents",
-        "/usr/lib/ocf/resource.d/heartbeat/VirtualDomain",
-    ),
+    ("resource-agents", "/usr/lib/ocf/resource.d/heartbeat/VirtualDomain"),
     ("pcs", "/usr/sbin/pcs"),
     ("qemu-system-x86", "/usr/bin/qemu-system-x86_64"),
     ("libvirt-daemon", "/usr/sbin/libvirtd"),
-    (
-        "libvirt-daemon-driver-qemu",
-        "/usr/share/augeas/lenses/libvirtd_qemu.aug",
-    ),
+    ("libvirt-daemon-driver-qemu", "/usr/share/augeas/lenses/libvirtd_qemu.aug"),
     ("libvirt-clients", "/usr/bin/virsh"),
     ("libxml2-utils", "/usr/bin/xmllint"),
     ("psmisc", "/usr/bin/fuser"),
@@ -67,11 +58,7 @@ impl Event {
             [_, vm, "Stopped", ..] => (vm, EventKind::Stop),
             _ => return None,
         };
-        Some(Event {
-            time: time.parse().ok()?,
-            subject: subject.to_owned(),
-            kind,
-        })
+        Some(Event { time: time.parse().ok()?, subject: subject.to_owned(), kind })
     }
 }
 
@@ -86,15 +73,11 @@ pub fn check_requirements() -> TaskResult {
                 .to_owned(),
         );
     }
-    let missing = PACKAGES
-        .iter()
-        .filter(|(_, file)| !Path::new(file).exists());
+    let missing = PACKAGES.iter().filter(|(_, file)| !Path::new(file).exists());
     let missing: Vec<&str> = missing.map(|(package, _)| *package).collect();
     if !missing.is_empty() {
-        instructions.push(format!(
-            "Run `apt-get install --no-install-recommends {}`.",
-            missing.join(" ")
-        ));
+        instructions
+            .push(format!("Run `apt-get install --no-install-recommends {}`.", missing.join(" ")));
     }
     if instructions.is_empty() {
         return Ok(());
@@ -115,38 +98,24 @@ impl Lab {
     pub fn new() -> TaskResult<Lab> {
         let script = crate::root().join("xtask/src/drill/lab.sh");
         let mut command = unshare();
-        command
-            .arg("bash")
-            .arg(&script)
-            .arg("serve")
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped());
-        let mut lab = Lab {
-            unshare: command.spawn().map_err(Failure::for_path(&script))?,
-        };
+        command.arg("bash").arg(&script).arg("serve").stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut lab = Lab { unshare: command.spawn().map_err(Failure::for_path(&script))? };
         let output = lab.unshare.stdout.take();
         match output.and_then(|output| BufReader::new(output).lines().next()) {
             Some(Ok(line)) if line == "ready" => Ok(lab),
-            _ => Err(Failure::new(
-                "The lab did not start. See the message above.",
-            )),
+            _ => Err(Failure::new("The lab did not start. See the message above.")),
         }
     }
 
     /// Calls a function of `lab.sh`, and returns its output.
     pub fn call(&self, arguments: &[&str]) -> TaskResult<String> {
-        capture_output(
-            self.command().args(arguments),
-            &format!("`lab {}`", arguments.join(" ")),
-        )
+        capture_output(self.command().args(arguments), &format!("`lab {}`", arguments.join(" ")))
     }
 
     /// Runs a shell script on a node, and returns its output.
     pub fn shell(&self, name: &str, script: &str, arguments: &[&str]) -> TaskResult<String> {
         capture_output(
-            self.command()
-                .args(["any", "sh", "-ec", script, name])
-                .args(arguments),
+            self.command().args(["any", "sh", "-ec", script, name]).args(arguments),
             name,
         )
     }
@@ -154,15 +123,9 @@ impl Lab {
     /// Where libvirt runs the VMs.
     pub fn placement(&self) -> TaskResult<Placement> {
         let mut placement = Placement::new();
-        for (vm, host) in self
-            .call(&["where"])?
-            .lines()
-            .filter_map(|line| line.split_once(' '))
-        {
+        for (vm, host) in self.call(&["where"])?.lines().filter_map(|line| line.split_once(' ')) {
             if let Some(other) = placement.insert(vm.to_owned(), host.to_owned()) {
-                return Err(Failure::new(format!(
-                    "{vm} runs on both {other} and {host}."
-                )));
+                return Err(Failure::new(format!("{vm} runs on both {other} and {host}.")));
             }
         }
         Ok(placement)
@@ -176,19 +139,12 @@ impl Lab {
         let before = self.call(&["events"])?.lines().count();
         let result = action()?;
         let log = self.call(&["events"])?;
-        Ok((
-            result,
-            log.lines().skip(before).filter_map(Event::parse).collect(),
-        ))
+        Ok((result, log.lines().skip(before).filter_map(Event::parse).collect()))
     }
 
     fn command(&self) -> Command {
         let mut command = isolated("nsenter");
-        for (option, file) in [
-            ("mount", "mnt"),
-            ("net", "net"),
-            ("pid", "pid_for_children"),
-        ] {
+        for (option, file) in [("mount", "mnt"), ("net", "net"), ("pid", "pid_for_children")] {
             command.arg(format!("--{option}=/proc/{}/ns/{file}", self.unshare.id()));
         }
         command.arg("/mnt/sbin/lab");
@@ -212,10 +168,6 @@ fn unshare() -> Command {
 /// A command without the caller's environment, which could point Pacemaker's or libvirt's tools elsewhere.
 fn isolated(program: &str) -> Command {
     let mut command = Command::new(program);
-    command
-        .env_clear()
-        .env("PATH", "/usr/sbin:/usr/bin")
-        .env("LC_ALL", "C.UTF-8")
-        .current_dir("/");
+    command.env_clear().env("PATH", "/usr/sbin:/usr/bin").env("LC_ALL", "C.UTF-8").current_dir("/");
     command
 }

@@ -62,16 +62,8 @@ pub fn run(options: &Options) -> TaskResult {
         }
     });
     let failed: Vec<String> = receiver.try_iter().collect();
-    println!(
-        "\nDrills: {} passed, {} failed",
-        selected.len() - failed.len(),
-        failed.len()
-    );
-    if failed.is_empty() {
-        Ok(())
-    } else {
-        Err(Failure::new(failed.join("\n")))
-    }
+    println!("\nDrills: {} passed, {} failed", selected.len() - failed.len(), failed.len());
+    if failed.is_empty() { Ok(()) } else { Err(Failure::new(failed.join("\n"))) }
 }
 
 /// One run of a scenario.
@@ -86,33 +78,20 @@ struct Drill<'a> {
 
 impl<'a> Drill<'a> {
     fn new(scenario: &'a Scenario, headroom: &'a Headroom) -> TaskResult<Drill<'a>> {
-        let directory = crate::root().join(format!(
-            "target/drill/{}-{}",
-            scenario.name,
-            std::process::id()
-        ));
+        let directory =
+            crate::root().join(format!("target/drill/{}-{}", scenario.name, std::process::id()));
         std::fs::create_dir_all(&directory).map_err(Failure::for_path(&directory))?;
-        Ok(Drill {
-            scenario,
-            headroom,
-            lab: Lab::new()?,
-            directory,
-            start: Instant::now(),
-        })
+        Ok(Drill { scenario, headroom, lab: Lab::new()?, directory, start: Instant::now() })
     }
 
     fn run(self) -> TaskResult {
         let result = self.build().and_then(|()| self.exercise());
-        let saved = self
-            .lab
-            .call(&["logs"])
-            .and_then(|logs| self.save("cluster.log", &logs));
+        let saved = self.lab.call(&["logs"]).and_then(|logs| self.save("cluster.log", &logs));
         match &result {
             Ok(()) => self.log("Passed."),
-            Err(failure) => self.log(&format!(
-                "FAILED. {failure}\nSee {}.",
-                self.directory.display()
-            )),
+            Err(failure) => {
+                self.log(&format!("FAILED. {failure}\nSee {}.", self.directory.display()))
+            }
         }
         result.and(saved.map(drop))
     }
@@ -132,34 +111,20 @@ impl<'a> Drill<'a> {
     /// Starts the nodes, configures the cluster and starts the VMs.
     fn build(&self) -> TaskResult {
         let scenario = self.scenario;
-        self.log(&format!(
-            "{}.\nStarting {} nodes.",
-            scenario.description, scenario.nodes
-        ));
+        self.log(&format!("{}.\nStarting {} nodes.", scenario.description, scenario.nodes));
         self.lab.call(&[
             "up",
             &scenario.nodes.to_string(),
             &scenario.token_milliseconds.to_string(),
         ])?;
         for node in scenario.without_modprobe {
-            self.lab.call(&[
-                "on",
-                node,
-                "mount",
-                "--bind",
-                "/dev/null",
-                "/usr/sbin/modprobe",
-            ])?;
+            self.lab.call(&["on", node, "mount", "--bind", "/dev/null", "/usr/sbin/modprobe"])?;
         }
-        self.log(&format!(
-            "Configuring the cluster and starting {} VMs.",
-            scenario.vms.len()
-        ));
+        self.log(&format!("Configuring the cluster and starting {} VMs.", scenario.vms.len()));
         self.configure(scenario.fencing)?;
         self.configure("pcs resource defaults update resource-stickiness=100")?;
         for (vm, mib, host) in scenario.vms {
-            self.lab
-                .call(&["any", "lab", "vm", vm, &mib.to_string(), host])?;
+            self.lab.call(&["any", "lab", "vm", vm, &mib.to_string(), host])?;
         }
         self.configure(&scenario.setup.join("\n"))?;
         let vms: Vec<&str> = scenario.vms.iter().map(|vm| vm.0).collect();
@@ -167,9 +132,7 @@ impl<'a> Drill<'a> {
             self.observe(|| self.configure(&format!("pcs resource enable {}", vms.join(" "))))?;
         // This also proves that boots are recorded, which the later checks rely on.
         if startup.after != scenario.placement()
-            || vms
-                .iter()
-                .any(|vm| startup.last_event_time(vm, EventKind::Boot).is_none())
+            || vms.iter().any(|vm| startup.last_event_time(vm, EventKind::Boot).is_none())
         {
             return Err(Failure::new(format!(
                 "libvirt did not report every VM's boot on its host. It runs {:?}.",
@@ -209,14 +172,9 @@ impl<'a> Drill<'a> {
             )));
         }
         let promised_status = promised_status?;
-        let migrations = observation
-            .events
-            .iter()
-            .filter(|event| event.kind == EventKind::Migration);
-        self.log(&format!(
-            "No VM stopped or rebooted. Live migrations: {}.",
-            migrations.count()
-        ));
+        let migrations =
+            observation.events.iter().filter(|event| event.kind == EventKind::Migration);
+        self.log(&format!("No VM stopped or rebooted. Live migrations: {}.", migrations.count()));
         let (_, report) = self.assess("after")?;
         if report.status() != promised_status {
             return Err(Failure::new(format!(
@@ -234,59 +192,34 @@ impl<'a> Drill<'a> {
         self.log(&observation.table(report).join("\n"));
         self.log(&format!(
             "Outcome: {}.",
-            observation
-                .recovery_problem(self.scenario)
-                .as_deref()
-                .unwrap_or("recovered")
+            observation.recovery_problem(self.scenario).as_deref().unwrap_or("recovered")
         ));
         let mismatches = observation.mismatches(report, self.scenario);
-        if mismatches.is_empty() {
-            Ok(())
-        } else {
-            Err(Failure::new(mismatches.join(" ")))
-        }
+        if mismatches.is_empty() { Ok(()) } else { Err(Failure::new(mismatches.join(" "))) }
     }
 
     /// Runs an action, and records its effect on the VMs.
     fn observe<T>(&self, action: impl FnOnce() -> TaskResult<T>) -> TaskResult<(T, Observation)> {
         let before = self.lab.placement()?;
-        let ((result, after), events) = self
-            .lab
-            .observe(|| Ok((action()?, self.lab.placement()?)))?;
-        Ok((
-            result,
-            Observation {
-                before,
-                after,
-                events,
-            },
-        ))
+        let ((result, after), events) =
+            self.lab.observe(|| Ok((action()?, self.lab.placement()?)))?;
+        Ok((result, Observation { before, after, events }))
     }
 
     /// Collects and assesses an inventory. Returns its path and the report.
     fn assess(&self, name: &str) -> TaskResult<(PathBuf, Report)> {
         let inventory = self.collect(name)?;
         let report = self.headroom.assess(&inventory)?;
-        self.log(&format!(
-            "Status {}: {}",
-            report.status(),
-            report.headline()
-        ));
+        self.log(&format!("Status {}: {}", report.status(), report.headline()));
         Ok((inventory, report))
     }
 
     /// Saves the collector's output, and the full CIB for `crm_simulate`.
     fn collect(&self, name: &str) -> TaskResult<PathBuf> {
-        self.save(
-            &format!("{name}.xml"),
-            &self.lab.call(&["any", "cibadmin", "--query"])?,
-        )?;
+        self.save(&format!("{name}.xml"), &self.lab.call(&["any", "cibadmin", "--query"])?)?;
         let path = crate::root().join("docs/collect/pacemaker.sh");
         let collector = std::fs::read_to_string(&path).map_err(Failure::for_path(&path))?;
-        self.save(
-            &format!("{name}.txt"),
-            &self.lab.shell("The collector", &collector, &[])?,
-        )
+        self.save(&format!("{name}.txt"), &self.lab.shell("The collector", &collector, &[])?)
     }
 
     fn save(&self, name: &str, content: &str) -> TaskResult<PathBuf> {
@@ -296,11 +229,7 @@ impl<'a> Drill<'a> {
     }
 
     fn log(&self, text: &str) {
-        let prefix = format!(
-            "[{} {:>3} s] ",
-            self.scenario.name,
-            self.start.elapsed().as_secs()
-        );
+        let prefix = format!("[{} {:>3} s] ", self.scenario.name, self.start.elapsed().as_secs());
         println!("{prefix}{}", text.replace('\n', &format!("\n{prefix}")));
     }
 }
@@ -314,9 +243,5 @@ fn capture_output(command: &mut Command, name: &str) -> TaskResult<String> {
         return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
     let errors = String::from_utf8_lossy(&output.stderr);
-    Err(Failure::new(format!(
-        "{name} failed ({}). {}",
-        output.status,
-        errors.trim()
-    )))
+    Err(Failure::new(format!("{name} failed ({}). {}", output.status, errors.trim())))
 }

@@ -35,10 +35,7 @@ pub struct Scenario {
 impl Scenario {
     /// Where the VMs start.
     pub fn placement(&self) -> Placement {
-        self.vms
-            .iter()
-            .map(|&(vm, _, host)| (vm.to_owned(), host.to_owned()))
-            .collect()
+        self.vms.iter().map(|&(vm, _, host)| (vm.to_owned(), host.to_owned())).collect()
     }
 }
 
@@ -73,24 +70,12 @@ const SMALL: &[Vm] = &[
     ("dns", 256, "kvm3"),
 ];
 /// The node with the most VMs has the most free memory.
-const UNEVEN: &[Vm] = &[
-    ("dns", 512, "kvm3"),
-    ("web", 512, "kvm3"),
-    ("app", 2048, "kvm2"),
-    ("db", 2560, "kvm1"),
-];
+const UNEVEN: &[Vm] =
+    &[("dns", 512, "kvm3"), ("web", 512, "kvm3"), ("app", 2048, "kvm2"), ("db", 2560, "kvm1")];
 /// `db` fits on another node only after a move.
-const FRAGMENTED: &[Vm] = &[
-    ("app", 1536, "kvm2"),
-    ("web", 1536, "kvm3"),
-    ("db", 3072, "kvm1"),
-];
+const FRAGMENTED: &[Vm] = &[("app", 1536, "kvm2"), ("web", 1536, "kvm3"), ("db", 3072, "kvm1")];
 /// No two of these fit on one node.
-const FULL: &[Vm] = &[
-    ("app", 2560, "kvm2"),
-    ("web", 2560, "kvm3"),
-    ("db", 3072, "kvm1"),
-];
+const FULL: &[Vm] = &[("app", 2560, "kvm2"), ("web", 2560, "kvm3"), ("db", 3072, "kvm1")];
 
 const ONE_DEVICE: &str =
     r#"pcs stonith create fence fence_lab pcmk_host_list="$(lab nodes | xargs)""#;

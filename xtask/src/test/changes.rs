@@ -41,14 +41,9 @@ pub struct Changes {
 impl Changes {
     /// The changes in this repository.
     pub fn new() -> Changes {
-        let mut changes = Changes {
-            repository: crate::root(),
-            base: None,
-        };
+        let mut changes = Changes { repository: crate::root(), base: None };
         let env_base = std::env::var("HEADROOM_BASE").ok();
-        changes.base = env_base
-            .filter(|base| !base.is_empty())
-            .or_else(|| changes.last_release());
+        changes.base = env_base.filter(|base| !base.is_empty()).or_else(|| changes.last_release());
         changes
     }
 
@@ -65,21 +60,14 @@ impl Changes {
         let Some(files_with_includes) = self.git(&grep, &PACKAGED_SOURCES) else {
             return true;
         };
-        self.touch(
-            &files_with_includes
-                .lines()
-                .chain(PACKAGING_FILES)
-                .collect::<Vec<_>>(),
-        )
+        self.touch(&files_with_includes.lines().chain(PACKAGING_FILES).collect::<Vec<_>>())
     }
 
     /// The newest of the commits that the modules of `tests/released` are named after.
     fn last_release(&self) -> Option<String> {
         let entries = std::fs::read_dir(self.repository.join("tests/released")).ok()?;
         let names: Vec<_> = entries.flatten().map(|entry| entry.file_name()).collect();
-        let commits = names
-            .iter()
-            .filter_map(|name| name.to_str()?.strip_prefix('v'));
+        let commits = names.iter().filter_map(|name| name.to_str()?.strip_prefix('v'));
         let mut arguments = vec!["rev-list", "--topo-order", "--max-count=1"];
         arguments.extend(commits);
         self.git(&arguments, &[])
@@ -90,10 +78,9 @@ impl Changes {
         let Some(base) = &self.base else { return true };
         let modified = ["diff", "--name-only", base];
         let untracked = ["ls-files", "--others", "--exclude-standard"];
-        [modified, untracked].iter().any(|arguments| {
-            self.git(arguments, paths)
-                .is_none_or(|files| !files.is_empty())
-        })
+        [modified, untracked]
+            .iter()
+            .any(|arguments| self.git(arguments, paths).is_none_or(|files| !files.is_empty()))
     }
 
     fn git(&self, arguments: &[&str], paths: &[&str]) -> Option<String> {
@@ -121,10 +108,7 @@ mod tests {
         };
         let affected = |base: Option<&str>| {
             let changes = since(base);
-            [
-                changes.affect_development_build(),
-                changes.affect_packages(),
-            ]
+            [changes.affect_development_build(), changes.affect_packages()]
         };
         let write = |path: &str, text: &str| {
             let path = repository.join(path);

@@ -85,9 +85,7 @@ pub struct Level {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn balance(plan: &Plan, effort: Effort) -> Option<Balance> {
-    budget::shared(effort, || {
-        search(plan, &assess_current(plan, effort).answers?, effort)
-    })
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
 }
 
 /// Like [`balance`], for a plan that is already assessed.
@@ -99,9 +97,8 @@ pub(crate) fn search(plan: &Plan, answers: &Answers, effort: Effort) -> Option<B
     let free = answers.placement_state().before.obeyed;
     let load = |host: &HostIndex| (*host, load_percent(&free, *host));
     let hosts = || free.open_hosts().collect::<Vec<HostIndex>>().into_iter();
-    let fullest = hosts()
-        .map(|host| load(&host))
-        .max_by_key(|(host, load)| (*load, Reverse(*host)))?;
+    let fullest =
+        hosts().map(|host| load(&host)).max_by_key(|(host, load)| (*load, Reverse(*host)))?;
     let limits_vcpus = balanced_dimensions(cluster).any(|dimension| dimension == Dimension::Vcpus);
     // vCPUs are stored in thousandths, and the ratio is in hundredths.
     let vcpus_per_core = |host: HostIndex| {
@@ -114,9 +111,7 @@ pub(crate) fn search(plan: &Plan, answers: &Answers, effort: Effort) -> Option<B
         fullest,
         fullest_in: fullest_dimension(&free, fullest.0),
         uncounted: busiest.filter(|(_, ratio)| !limits_vcpus && *ratio > 100),
-        emptiest: hosts()
-            .map(|host| load(&host))
-            .min_by_key(|(host, load)| (*load, *host))?,
+        emptiest: hosts().map(|host| load(&host)).min_by_key(|(host, load)| (*load, *host))?,
         levels: LEVELS
             .iter()
             .map(|percent| balance_to(plan, answers, &free, *percent, effort))
@@ -169,9 +164,7 @@ fn balance_to(
     let cluster = &answers.cluster;
     let count_above = |free: &FreeCapacity| {
         let hosts = free.open_hosts();
-        hosts
-            .filter(|host| load_percent(free, *host) > max_percent)
-            .count() as u32
+        hosts.filter(|host| load_percent(free, *host) > max_percent).count() as u32
     };
     let unchanged = Level {
         percent: max_percent,
@@ -189,17 +182,11 @@ fn balance_to(
     // above the threshold.
     let attempts = [false, true].map(|lightest_first| {
         let mut free_after = free.clone();
-        let target = rebalance(
-            &mut free_after,
-            &answers.placement,
-            max_percent,
-            lightest_first,
-        );
+        let target = rebalance(&mut free_after, &answers.placement, max_percent, lightest_first);
         (count_above(&free_after), free_after, target)
     });
-    let Some((still_above, _, target)) = attempts
-        .into_iter()
-        .min_by_key(|(still_above, ..)| *still_above)
+    let Some((still_above, _, target)) =
+        attempts.into_iter().min_by_key(|(still_above, ..)| *still_above)
     else {
         return unchanged;
     };
@@ -301,15 +288,8 @@ fn next_move(
             let stays_below = |dimension| {
                 used(free, *host, dimension) + demand(unit, dimension) <= limit(*host, dimension)
             };
-            let cpu_classes = cluster
-                .host(from)
-                .processor
-                .zip(cluster.host(*host).processor);
-            let moves_live = cluster
-                .unit(unit)
-                .vms
-                .iter()
-                .any(|vm| cluster.vms[*vm].moves_running);
+            let cpu_classes = cluster.host(from).processor.zip(cluster.host(*host).processor);
+            let moves_live = cluster.unit(unit).vms.iter().any(|vm| cluster.vms[*vm].moves_running);
             let is_compatible = !moves_live || cpu_classes.is_none_or(|(from, to)| from == to);
             *host != from
                 && is_compatible

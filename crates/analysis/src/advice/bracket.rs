@@ -78,14 +78,8 @@ pub(super) fn bisect_from(
     hint: Option<u32>,
     test: impl FnMut(u32, bool) -> Option<(Side, Trial)>,
 ) -> Bracket {
-    let mut search = Bisection {
-        last: i64::from(last),
-        bracket: Bracket {
-            first,
-            ..Bracket::default()
-        },
-        test,
-    };
+    let mut search =
+        Bisection { last: i64::from(last), bracket: Bracket { first, ..Bracket::default() }, test };
     if first <= last {
         search.find_upper_end(start.max(first));
         if search.bracket.above.is_none()
@@ -125,10 +119,7 @@ impl<Test: FnMut(u32, bool) -> Option<(Side, Trial)>> Bisection<Test> {
         let Some((side, trial)) = (self.test)(number, full_effort) else {
             return Side::Undecided;
         };
-        let end = BracketEnd {
-            number,
-            tried: trial,
-        };
+        let end = BracketEnd { number, tried: trial };
         match side {
             Side::Below if self.low() < i64::from(number) => self.bracket.below = Some(end),
             Side::Above if self.high() > i64::from(number) => self.bracket.above = Some(end),

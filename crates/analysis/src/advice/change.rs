@@ -25,11 +25,7 @@ use crate::settings::EffectivePolicy;
 /// or sites fail, each new host forms its own. Use [`with_hosts_in`] to add hosts to existing ones.
 pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
     let hosts_fail_alone = EffectivePolicy::from_plan(plan).failure_unit.value == FailureUnit::Host;
-    let mut locations = if hosts_fail_alone {
-        host_locations(plan)
-    } else {
-        Vec::new()
-    };
+    let mut locations = if hosts_fail_alone { host_locations(plan) } else { Vec::new() };
     if locations.is_empty() {
         locations.push(HostLocation::default());
     }
@@ -70,11 +66,7 @@ pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
 /// affinity and anti-affinity by host remain, because they apply on any hardware. Host-bound VMs
 /// still do not restart elsewhere.
 pub fn without_hosts(plan: &Plan) -> Plan {
-    let mut plan = Plan {
-        hosts: Vec::new(),
-        services: Vec::new(),
-        ..plan.clone()
-    };
+    let mut plan = Plan { hosts: Vec::new(), services: Vec::new(), ..plan.clone() };
     plan.policy.failure_unit = None;
     plan.policy.witness_place = None;
     plan.storage.place = None;
@@ -202,11 +194,7 @@ pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
         let disks = mean_disks(&plan);
         // A plain push would double the allocation of a list that may be very long.
         plan.vms.reserve_exact(1);
-        plan.vms.push(VmGroup {
-            count,
-            disks,
-            ..VmGroup::new("further", size.memory, size.vcpus)
-        });
+        plan.vms.push(VmGroup { count, disks, ..VmGroup::new("further", size.memory, size.vcpus) });
     }
     plan
 }
@@ -241,11 +229,7 @@ pub fn host_names_by_group(
 /// The plan with `placement` as its current placement.
 pub fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
     let mut moved = plan.clone();
-    for (group, hosts) in moved
-        .vms
-        .iter_mut()
-        .zip(host_names_by_group(plan, cluster, placement))
-    {
+    for (group, hosts) in moved.vms.iter_mut().zip(host_names_by_group(plan, cluster, placement)) {
         move_to(group, &hosts);
     }
     moved

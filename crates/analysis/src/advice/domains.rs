@@ -70,10 +70,7 @@ impl Domains {
         if !names.is_empty() {
             names.extend((0..new_count).map(|number| new_name(plan, unit, number)));
         }
-        let classes: Vec<_> = names
-            .iter()
-            .map(|name| classes_of(plan, unit, name))
-            .collect();
+        let classes: Vec<_> = names.iter().map(|name| classes_of(plan, unit, name)).collect();
         let mut rules = plan.rules.iter();
         let has_affinity_rule =
             rules.any(|rule| rule.kind == RuleKind::Affinity && rule.by != FailureUnit::Host);
@@ -183,17 +180,11 @@ impl Domains {
     /// a witness, for example. VMs do not affect quorum, so they are removed to keep trials with
     /// thousands of hosts fast.
     pub(super) fn may_keep_quorum(&self, plan: &Plan, template: &HostGroup, failures: u32) -> bool {
-        let without_vms = Plan {
-            vms: Vec::new(),
-            services: Vec::new(),
-            ..plan.clone()
-        };
+        let without_vms = Plan { vms: Vec::new(), services: Vec::new(), ..plan.clone() };
         let max_count = self.max_added_hosts(plan);
         // Sample the powers of two and the maximum, instead of every count.
         let doubled = successors(Some(1), |count| Some(2 * count));
-        let counts = doubled
-            .take_while(|count| *count < max_count)
-            .chain([max_count]);
+        let counts = doubled.take_while(|count| *count < max_count).chain([max_count]);
         let mut distributions =
             counts.flat_map(|count| self.distributions(plan, template, count).0);
         distributions.any(|domains| {
@@ -215,11 +206,8 @@ impl Domains {
     ) -> Option<(Side, Trial)> {
         let everywhere = self.names.iter().map(|name| (name.clone(), count));
         let everywhere: Vec<(String, u32)> = everywhere.collect();
-        let trial = Trial::run(
-            &with_hosts_in(plan, template, self.unit, &everywhere),
-            failures,
-            effort,
-        )?;
+        let trial =
+            Trial::run(&with_hosts_in(plan, template, self.unit, &everywhere), failures, effort)?;
         match trial.answer {
             Answer::Impossible(_) if !self.has_domain_affinity => Some((Side::Below, trial)),
             _ => Some((Side::Undecided, trial)),
@@ -252,10 +240,7 @@ impl Domains {
         });
         distributions.dedup();
         let named = |distribution: Vec<u32>| self.names.iter().cloned().zip(distribution).collect();
-        (
-            distributions.into_iter().map(named).collect(),
-            is_exhaustive,
-        )
+        (distributions.into_iter().map(named).collect(), is_exhaustive)
     }
 
     /// Appends every completion of the partial `distribution` to `distributions`. No domain gets
@@ -303,11 +288,8 @@ impl Domains {
             in_domain.map(|group| group.count).sum()
         };
         let current_counts: Vec<u32> = self.names.iter().map(host_count).collect();
-        let additions_for = |size: u32| {
-            current_counts
-                .iter()
-                .map(move |hosts| size.saturating_sub(*hosts))
-        };
+        let additions_for =
+            |size: u32| current_counts.iter().map(move |hosts| size.saturating_sub(*hosts));
         let largest = current_counts.iter().copied().max().unwrap_or(0);
         let mut sizes = (0..=largest.saturating_add(count)).rev();
         let size = sizes.find(|size| additions_for(*size).sum::<u32>() <= count);
@@ -357,10 +339,7 @@ fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, 
     let in_domain = |group: &&HostGroup| group.fails_with(unit) == Some(name);
     for group in plan.hosts.iter().filter(in_domain) {
         // `class_of` drops the price, but here hosts with different prices stay distinct.
-        let class = HostGroup {
-            price: group.price,
-            ..class_of(group)
-        };
+        let class = HostGroup { price: group.price, ..class_of(group) };
         match classes.iter_mut().find(|(existing, _)| *existing == class) {
             Some((_, count)) => *count += group.count,
             None => classes.push((class, group.count)),

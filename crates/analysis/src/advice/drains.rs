@@ -54,9 +54,7 @@ pub(crate) fn drain(
     with_platform(plan, answers, effort, |platform| {
         let max_hosts = EffectiveOperations::from_plan(plan).hosts_at_once.value;
         let concurrency = concurrency.unwrap_or_else(|| {
-            platform_update(platform, max_hosts, &|_, _, _| None)
-                .schedule
-                .at_once
+            platform_update(platform, max_hosts, &|_, _, _| None).schedule.at_once
         });
         platform.drain(host, concurrency, &checker(plan, answers, effort))
     })
@@ -82,9 +80,7 @@ fn with_platform<T>(
 /// Whether the other hosts together have enough memory for all VMs.
 fn has_memory_without(cluster: &Cluster, host: HostIndex) -> bool {
     let others = cluster.hosts_in_service().filter(|other| *other != host);
-    let available: i64 = others
-        .map(|other| cluster.host(other).capacity[Dimension::Memory])
-        .sum();
+    let available: i64 = others.map(|other| cluster.host(other).capacity[Dimension::Memory]).sum();
     let needed: i64 = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory])
@@ -104,22 +100,16 @@ fn moves_with_others(
         return None;
     }
     let homes: Vec<HostIndex> = answers.placement.0.iter().copied().collect::<Option<_>>()?;
-    let change = Change::Drain {
-        host: cluster.host_name(host),
-    };
-    let drained = EditedPlan::new(placed(plan, cluster, &answers.placement), &[change])
-        .ok()?
-        .finish();
+    let change = Change::Drain { host: cluster.host_name(host) };
+    let drained =
+        EditedPlan::new(placed(plan, cluster, &answers.placement), &[change]).ok()?.finish();
     let found = budget::shared(effort, || relocate(&drained, None, 0, effort)).ok()?;
     let mut moves = Vec::new();
     for step in found.moves.filter(|moves| moves.stuck.is_empty())?.steps {
         if step.from != host && step.time.way != MoveMethod::Live {
             return None;
         }
-        moves.push((
-            cluster.vms[*found.cluster.unit(step.unit).vms.first()?].unit?,
-            step.to,
-        ));
+        moves.push((cluster.vms[*found.cluster.unit(step.unit).vms.first()?].unit?, step.to));
     }
     // If the other VMs can move first, the maintenance command may make all remaining moves.
     let (others, own): (Vec<UnitMove>, Vec<UnitMove>) =
@@ -142,16 +132,9 @@ pub(crate) fn checker<'a>(
             Ok(summary) => summary,
             Err(problem) => return Some(WaveConcern::new(problem.cause, false)),
         };
-        let is_restart_only = summary
-            .concerns()
-            .all(|check| check.kind == CheckKind::Restart);
-        let spread_concern = answers
-            .spread_concern()
-            .filter(|_| failures == answers.target());
+        let is_restart_only = summary.concerns().all(|check| check.kind == CheckKind::Restart);
+        let spread_concern = answers.spread_concern().filter(|_| failures == answers.target());
         let check = summary.concerns().next().or(spread_concern)?;
-        Some(WaveConcern::new(
-            check.finding.clone(),
-            is_restart_only && spread_concern.is_none(),
-        ))
+        Some(WaveConcern::new(check.finding.clone(), is_restart_only && spread_concern.is_none()))
     }
 }

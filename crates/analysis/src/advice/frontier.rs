@@ -69,19 +69,12 @@ fn search(plan: &Plan, effort: Effort) -> Option<Frontier> {
     let current = Trial::run(plan, failures, effort)?;
     let first_only =
         budget::trial(|| placement::headroom(&current.cluster, failures, &current.answer, effort));
-    let mut frontier = Frontier {
-        failures,
-        first,
-        second,
-        points: Vec::new(),
-    };
+    let mut frontier = Frontier { failures, first, second, points: Vec::new() };
     if matches!(current.answer, Answer::Placed(_)) {
         let addable = MAX_VMS.saturating_sub(plan.vm_count());
         let max_count = u64::from(first_only.at_least).min(addable);
         for first_count in sample_counts(max_count) {
-            frontier
-                .points
-                .extend(frontier.point(plan, first_count, effort));
+            frontier.points.extend(frontier.point(plan, first_count, effort));
         }
         tighten(&mut frontier.points);
     }
@@ -90,9 +83,8 @@ fn search(plan: &Plan, effort: Effort) -> Option<Frontier> {
 
 /// Evenly spaced, distinct counts from 0 to `max_count`.
 fn sample_counts(max_count: u64) -> Vec<u32> {
-    let mut counts: Vec<u32> = (0..=INTERVALS)
-        .map(|interval| (max_count * interval / INTERVALS) as u32)
-        .collect();
+    let mut counts: Vec<u32> =
+        (0..=INTERVALS).map(|interval| (max_count * interval / INTERVALS) as u32).collect();
     counts.dedup();
     counts
 }

@@ -59,10 +59,8 @@ impl Growth {
         let baseline = assess_current(plan, effort).answers?.summary();
         // The check that makes a month unsafe, or else one that is worse than now.
         let obstacle = |summary: &Summary| {
-            let failed = summary
-                .concerns()
-                .next()
-                .filter(|_| summary.status == SummaryStatus::NotSafe);
+            let failed =
+                summary.concerns().next().filter(|_| summary.status == SummaryStatus::NotSafe);
             failed.or(worsened(&baseline, summary)).cloned()
         };
         let grow = |months| vec![Change::Grow { months }];
@@ -90,14 +88,9 @@ impl Growth {
         // needs the full assessment, so its summary is tested again.
         let result = Assessed::new(plan, grow(passing), effort).ok()?;
         let (plan, summary) = (result.plan().clone(), result.summary().clone());
-        self.verified = obstacle(&summary).is_none().then_some((
-            passing,
-            Outcome {
-                plan,
-                summary,
-                moves_vms: false,
-            },
-        ));
+        self.verified = obstacle(&summary)
+            .is_none()
+            .then_some((passing, Outcome { plan, summary, moves_vms: false }));
         Some(())
     }
 
@@ -150,15 +143,9 @@ pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
     let is_within_vm_limit = |month: &u32| vms + added_vms(vms, per_month, *month) <= MAX_VMS;
     let last_month = (0..=MAX_MONTHS).take_while(is_within_vm_limit).last()?;
     let months = bisect(0, last_month, None, |month, full_effort| {
-        let effort = if full_effort {
-            effort
-        } else {
-            quick_effort(effort)
-        };
+        let effort = if full_effort { effort } else { quick_effort(effort) };
         let trial = Trial::run(&grown(plan, per_month, month), failures, effort)?;
-        let health = QuorumAndStorage::from_cluster(&trial.cluster)
-            .after(failures)
-            .overall();
+        let health = QuorumAndStorage::from_cluster(&trial.cluster).after(failures).overall();
         // `Above` means that the cluster is full in this month, and `Below` that the VMs fit.
         let side = match trial.answer {
             _ if health == Health::Lost || trial.cluster.exceeded_limit().is_some() => Side::Above,
@@ -204,9 +191,7 @@ fn other_forecasts(plan: &Plan, failures: u32, effort: Effort) -> Option<GrowthA
     let effort = quick_effort(effort);
     let others = (0..=2).filter(|tolerated| *tolerated != failures);
     let others = others.map(|tolerated| forecast(&tolerating(plan, tolerated), effort));
-    let template = host_classes(plan)
-        .into_iter()
-        .max_by_key(|host| host.memory);
+    let template = host_classes(plan).into_iter().max_by_key(|host| host.memory);
     Some(GrowthAlternatives {
         failures: others.collect::<Option<_>>()?,
         one_more: template.and_then(|template| {

@@ -72,8 +72,7 @@ impl VerifiedHeadroom {
     /// The measured disk space, if it allows no more than these VMs.
     #[doc(hidden)]
     pub fn limiting_space(&self) -> Option<DiskBudget> {
-        self.disk_budget
-            .filter(|budget| budget.more_vms() <= self.vms)
+        self.disk_budget.filter(|budget| budget.more_vms() <= self.vms)
     }
 
     /// The changes that add these VMs.
@@ -118,9 +117,5 @@ impl PendingHeadroom {
 
 fn additions(size: ProbeVm, count: u32) -> Vec<Change> {
     let memory_mib = u32::try_from(size.memory.kib().div_ceil(1024)).unwrap_or(u32::MAX);
-    Vec::from_iter((count > 0).then_some(Change::AddVms {
-        count,
-        memory_mib,
-        vcpus: size.vcpus,
-    }))
+    Vec::from_iter((count > 0).then_some(Change::AddVms { count, memory_mib, vcpus: size.vcpus }))
 }

@@ -16,10 +16,7 @@ pub(super) fn host_classes(plan: &Plan) -> Vec<HostGroup> {
         let is_same_class = |existing: &&mut HostGroup| class_of(existing) == class;
         match classes.iter_mut().find(is_same_class) {
             Some(existing) => existing.price = existing.price.or(group.price),
-            None => classes.push(HostGroup {
-                price: group.price,
-                ..class
-            }),
+            None => classes.push(HostGroup { price: group.price, ..class }),
         }
     }
     let size = |class: &HostGroup| -> (Memory, u32) { (class.memory, class.cores) };
@@ -32,11 +29,8 @@ pub(crate) fn most_common_host(plan: &Plan) -> Option<HostGroup> {
     let group_classes: Vec<HostGroup> = plan.hosts.iter().map(class_of).collect();
     let host_count = |class: &HostGroup| -> u64 {
         let class = class_of(class);
-        let members = plan
-            .hosts
-            .iter()
-            .zip(&group_classes)
-            .filter(|(_, group_class)| **group_class == class);
+        let members =
+            plan.hosts.iter().zip(&group_classes).filter(|(_, group_class)| **group_class == class);
         members.map(|(group, _)| u64::from(group.count)).sum()
     };
     // `max_by_key` returns the last maximum, hence the reversal.

@@ -87,9 +87,7 @@ pub struct ClassPurchase {
 /// assert!(purchases[0].classes.is_empty() && !purchases[1].classes.is_empty());
 /// ```
 pub fn hosts_to_buy(plan: &Plan, effort: Effort) -> Vec<Purchases> {
-    hosts_to_buy_with(plan, effort, &|failures| {
-        search_classes(plan, failures, effort)
-    })
+    hosts_to_buy_with(plan, effort, &|failures| search_classes(plan, failures, effort))
 }
 
 /// Like [`hosts_to_buy`], but `search` supplies the result of [`search_classes`] for a number of
@@ -117,10 +115,7 @@ pub fn hosts_needed(plan: &Plan, effort: Effort) -> Vec<Purchases> {
         (group.count, group.state) = (1, HostState::InService);
     }
     let classes = host_classes(&catalog);
-    let hostless = Plan {
-        hosts: Vec::new(),
-        ..plan.clone()
-    };
+    let hostless = Plan { hosts: Vec::new(), ..plan.clone() };
     let needs_all_hosts = !plan.hosts.iter().any(is_in_service) && plan.vm_count() > 0;
     let Some(largest) = classes.first().filter(|_| needs_all_hosts) else {
         return Vec::new();
@@ -161,9 +156,7 @@ pub(super) fn hosts_needed_of_class(
 /// Finds the hosts to buy to survive any `failures` failures. Returns `None` if the plan has
 /// errors.
 pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
-    budget::shared(effort, || {
-        Some(search_classes(plan, failures, effort)?.finish(plan, effort))
-    })
+    budget::shared(effort, || Some(search_classes(plan, failures, effort)?.finish(plan, effort)))
 }
 
 /// The number of hosts of each class, and the fault domains that they are bought for.
@@ -176,15 +169,10 @@ pub(crate) struct ClassSearch {
 impl ClassSearch {
     /// Adds the verdict and the smallest single host.
     fn finish(self, plan: &Plan, effort: Effort) -> Purchases {
-        let ClassSearch {
-            mut purchases,
-            domains,
-        } = self;
+        let ClassSearch { mut purchases, domains } = self;
         purchases.outcome = purchases.assess_advised(plan, effort);
         purchases.broken_check = purchases.find_broken_check(plan, effort);
-        purchases
-            .outcome
-            .take_if(|_| purchases.broken_check.is_some());
+        purchases.outcome.take_if(|_| purchases.broken_check.is_some());
         if let Some(largest) = purchases.classes.first() {
             let template = &largest.like;
             purchases.smallest =
@@ -216,10 +204,7 @@ pub(super) fn search_classes(plan: &Plan, failures: u32, effort: Effort) -> Opti
         broken_check: None,
     };
     if purchase_side(&purchases.now) == Side::Above {
-        return Some(ClassSearch {
-            purchases,
-            domains: Domains::with_new(plan, 0),
-        });
+        return Some(ClassSearch { purchases, domains: Domains::with_new(plan, 0) });
     }
     let all_classes = host_classes(plan);
     purchases.other_classes = all_classes.len().saturating_sub(MAX_CLASSES);
@@ -282,13 +267,7 @@ impl Purchases {
     }
 
     fn assess_advised(&self, plan: &Plan, effort: Effort) -> Option<Outcome> {
-        let (
-            class,
-            BracketEnd {
-                number,
-                tried: trial,
-            },
-        ) = self.advised()?;
+        let (class, BracketEnd { number, tried: trial }) = self.advised()?;
         let plan = match trial.domains.as_slice() {
             [] => with_hosts(plan, &class.like, *number),
             domains => with_hosts_in(plan, &class.like, trial.cluster.failure_unit, domains),
@@ -300,13 +279,9 @@ impl Purchases {
     fn find_broken_check(&self, plan: &Plan, effort: Effort) -> Option<Check> {
         let after = &self.outcome.as_ref()?.summary;
         after.concerns().next()?;
-        let before = assess_current(&tolerating(plan, self.failures), effort)
-            .answers?
-            .summary();
+        let before = assess_current(&tolerating(plan, self.failures), effort).answers?.summary();
         let mut concerns = after.concerns();
-        concerns
-            .find(|check| before.state(check.kind) == CheckState::Pass)
-            .cloned()
+        concerns.find(|check| before.state(check.kind) == CheckState::Pass).cloned()
     }
 
     /// Fills `self.classes` for the largest of `all_classes`, and returns the domains that the
@@ -378,9 +353,7 @@ impl Purchases {
             self.search_class(plan, &class.like, &domains, max_hosts, effort)
         });
         let host_count = |class: &ClassPurchase| Some(class.hosts.above.as_ref()?.number);
-        options
-            .filter(|class| host_count(class).is_some())
-            .min_by_key(host_count)
+        options.filter(|class| host_count(class).is_some()).min_by_key(host_count)
     }
 
     /// Sets `self.cheapest` from the classes that have a price.
@@ -391,13 +364,8 @@ impl Purchases {
         });
         let single_class_counts: Vec<(&HostGroup, u32)> = single_class_counts.collect();
         let priced = all_classes.iter().filter(|class| class.price.is_some());
-        self.cheapest = cheapest_mix(
-            plan,
-            &single_class_counts,
-            priced.count(),
-            self.failures,
-            effort,
-        );
+        self.cheapest =
+            cheapest_mix(plan, &single_class_counts, priced.count(), self.failures, effort);
     }
 
     /// For a plan without hosts, estimates the largest host count whose total memory is
@@ -431,11 +399,7 @@ impl Purchases {
                 if count == 0 {
                     return Some((purchase_side(&self.now), self.now.clone()));
                 }
-                let effort = if full_effort {
-                    effort
-                } else {
-                    quick_effort(effort)
-                };
+                let effort = if full_effort { effort } else { quick_effort(effort) };
                 domains.try_adding(plan, template, count, self.failures, effort)
             },
         );
@@ -444,10 +408,6 @@ impl Purchases {
             let per_domain = above.tried.domains.iter().map(|(_, hosts)| hosts);
             above.number = per_domain.sum();
         }
-        ClassPurchase {
-            like: template.clone(),
-            most: max_hosts,
-            hosts,
-        }
+        ClassPurchase { like: template.clone(), most: max_hosts, hosts }
     }
 }

@@ -39,11 +39,7 @@ impl Outcome {
     }
 
     fn after_moves(baseline: Baseline, trial: &Trial) -> Option<Outcome> {
-        let Baseline {
-            plan,
-            answers,
-            effort,
-        } = baseline;
+        let Baseline { plan, answers, effort } = baseline;
         let Answer::Placed(planned) = &trial.answer else {
             return None;
         };
@@ -52,14 +48,9 @@ impl Outcome {
         }
         let found = Search::new(&answers.simulator, &answers.cluster, effort.to_decide(plan))
             .place(Some(&planned.placement), Some(&planned.placement));
-        let placement = found
-            .as_ref()
-            .map_or(&planned.placement, |found| &found.placement);
-        let moved = baseline
-            .check(moves_to(plan, &trial.cluster, placement))
-            .ok()?
-            .advise()
-            .ok()?;
+        let placement = found.as_ref().map_or(&planned.placement, |found| &found.placement);
+        let moved =
+            baseline.check(moves_to(plan, &trial.cluster, placement)).ok()?.advise().ok()?;
         let (before, after) = (moved.before(), moved.after());
         let is_better =
             after.status > before.status || after.concerns().count() < before.concerns().count();

@@ -26,10 +26,7 @@ pub fn required_licenses(plan: &Plan) -> Option<LicenseCount> {
     let processors = EffectiveCosts::from_plan(plan).processors.value;
     let classes = plan.hosts.iter().filter(|host| host.count > 0);
     // The minimum order applies to all hosts together.
-    let per_host_rule = LicensedCores {
-        in_all: 0,
-        ..rule.value
-    };
+    let per_host_rule = LicensedCores { in_all: 0, ..rule.value };
     let cores =
         classes.map(|host| hypervisor_cores(per_host_rule, host.cores, processors, host.count));
     let cores = cores.sum::<u64>().max(rule.value.in_all.into());

@@ -35,19 +35,12 @@ pub fn compare_link_speeds(
 ) -> Result<(Vec<SpeedEstimate>, usize), Problem> {
     let selected_speed = request.link_speed.unwrap_or_default();
     let mut speeds = SPEEDS.map(BitRate::from_gigabits).to_vec();
-    let position = speeds
-        .binary_search(&selected_speed)
-        .unwrap_or_else(|position| {
-            speeds.insert(position, selected_speed);
-            position
-        });
+    let position = speeds.binary_search(&selected_speed).unwrap_or_else(|position| {
+        speeds.insert(position, selected_speed);
+        position
+    });
     let estimates = speeds.into_iter().map(|speed| match base {
-        Some(base) => Ok(SpeedEstimate::in_cluster(
-            request,
-            boot_seconds,
-            speed,
-            base,
-        )),
+        Some(base) => Ok(SpeedEstimate::in_cluster(request, boot_seconds, speed, base)),
         None => SpeedEstimate::new(request, boot_seconds, speed),
     });
     Ok((estimates.collect::<Result<_, _>>()?, position))
@@ -71,15 +64,9 @@ impl SpeedEstimate {
                 ..VmGroup::new(&vm.name, request.memory, vm.vcpus)
             };
         }
-        if let Some(profile) = request
-            .workload
-            .filter(|profile| *profile != vm.workload.profile)
-        {
-            (
-                vm.workload.profile,
-                vm.workload.dirty_rate,
-                vm.workload.working_set,
-            ) = (profile, None, None);
+        if let Some(profile) = request.workload.filter(|profile| *profile != vm.workload.profile) {
+            (vm.workload.profile, vm.workload.dirty_rate, vm.workload.working_set) =
+                (profile, None, None);
         }
 
         vm.memory_in_use = request.memory_in_use.or(vm.memory_in_use);
@@ -117,11 +104,7 @@ impl SpeedEstimate {
             scenario.times = migration_times(&plan).pop().unwrap_or(scenario.times);
             scenario.ranges = RangeSampler::from_plan(&plan).downtime(&scenario.vm);
         }
-        Ok(SpeedEstimate {
-            speed,
-            plan,
-            scenario,
-        })
+        Ok(SpeedEstimate { speed, plan, scenario })
     }
 
     /// The outcome of the live migration, if the VM can migrate live.

@@ -34,9 +34,7 @@ impl Mix {
         let used = hosts.into_iter().filter(|(_, count)| *count > 0);
         Mix {
             price: total_price(&hosts),
-            hosts: used
-                .map(|(template, count)| (template.clone(), count))
-                .collect(),
+            hosts: used.map(|(template, count)| (template.clone(), count)).collect(),
             is_cheapest: true,
         }
     }
@@ -59,9 +57,7 @@ pub(super) fn cheapest_mix(
     failures: u32,
     effort: Effort,
 ) -> Option<Mix> {
-    let priced = single_class_counts
-        .iter()
-        .filter(|(template, _)| template.price.is_some());
+    let priced = single_class_counts.iter().filter(|(template, _)| template.price.is_some());
     let priced: Vec<(&HostGroup, u32)> = priced.copied().collect();
     let mut best: Option<Mix> = None;
     let mut is_proved = priced.len() == priced_classes;
@@ -80,10 +76,7 @@ pub(super) fn cheapest_mix(
             best = cheaper.or(best);
         }
     }
-    best.map(|best| Mix {
-        is_cheapest: is_proved,
-        ..best
-    })
+    best.map(|best| Mix { is_cheapest: is_proved, ..best })
 }
 
 /// A walk along the boundary between sufficient and insufficient mixes of two classes.
@@ -109,10 +102,7 @@ impl Staircase<'_> {
             {
                 second_count -= 1;
             }
-            let mix = Mix::new([
-                (self.classes[0], first_count),
-                (self.classes[1], second_count),
-            ]);
+            let mix = Mix::new([(self.classes[0], first_count), (self.classes[1], second_count)]);
             // A step that removed no host has had no trial, but is never cheaper than the last one.
             let best_price = best.as_ref().map(|best| best.price).or(price_to_beat);
             if best_price.is_none_or(|best_price| mix.price < best_price) {

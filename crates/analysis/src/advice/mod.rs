@@ -80,10 +80,7 @@ use bracket::Side;
 /// The effort for one of the dozens of changed plans that advice tries. With a long search over all
 /// placements, the first few would use up the shared budget.
 fn trial_effort(effort: Effort) -> Effort {
-    Effort {
-        joint_steps: effort.joint_steps.min(Effort::THOROUGH.joint_steps),
-        ..effort
-    }
+    Effort { joint_steps: effort.joint_steps.min(Effort::THOROUGH.joint_steps), ..effort }
 }
 
 /// The result of a placement search on one modified plan.
@@ -212,11 +209,7 @@ fn surviving_current_placement(cluster: &Cluster, effort: Effort) -> Option<Plan
 
 /// The least effort that gives a useful result.
 fn minimal_effort(effort: Effort) -> Effort {
-    Effort {
-        joint_steps: 0,
-        steps: effort.steps.min(500),
-        ..quick_effort(effort)
-    }
+    Effort { joint_steps: 0, steps: effort.steps.min(500), ..quick_effort(effort) }
 }
 
 /// A reduced effort for searches that run many times.

@@ -76,17 +76,14 @@ pub struct PowerOffAdvice {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn hosts_to_power_off(plan: &Plan, effort: Effort) -> Option<PowerOffAdvice> {
-    budget::shared(effort, || {
-        search(plan, &assess_current(plan, effort).answers?, effort)
-    })
-    .map(|(advice, _)| advice)
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
+        .map(|(advice, _)| advice)
 }
 
 /// Whether the hosts store the VM disks by default, but the plan does not specify how.
 #[doc(hidden)]
 pub fn needs_storage_type(plan: &Plan) -> bool {
-    plan.storage_kinds()
-        .all(|kind| kind == StorageKind::NotTold)
+    plan.storage_kinds().all(|kind| kind == StorageKind::NotTold)
         && EffectivePolicy::from_plan(plan).quorum.value == QuorumRule::DynamicWithPool
 }
 
@@ -112,10 +109,7 @@ pub(crate) fn search(
     };
     let (bracket, verified) = search.find_count();
     let verified = verified.filter(|_| !needs_storage_type(&with_rules));
-    let obstacle = bracket
-        .above
-        .as_ref()
-        .and_then(|end| search.explain_rejection(end));
+    let obstacle = bracket.above.as_ref().and_then(|end| search.explain_rejection(end));
     Some((search.advice(bracket, verified), obstacle))
 }
 
@@ -154,9 +148,7 @@ impl PowerOffSearch<'_> {
             let end = bracket.below.as_ref()?;
             self.verify(end.number, &end.tried)?.ok()
         };
-        let bracket = bisect(0, max_off, None, |count, full_effort| {
-            self.test(count, full_effort)
-        });
+        let bracket = bisect(0, max_off, None, |count, full_effort| self.test(count, full_effort));
         let verified = verify_lower_end(&bracket);
         let proposed = bracket.below.as_ref().map_or(0, |end| end.number);
         if verified.is_some() || proposed == 0 {
@@ -174,11 +166,7 @@ impl PowerOffSearch<'_> {
 
     /// The fast test of capacity, quorum, storage and constraints. Feasible counts are `Below`.
     fn test(&self, count: u32, full_effort: bool) -> Option<(Side, Trial)> {
-        let effort = if full_effort {
-            self.effort
-        } else {
-            quick_effort(self.effort)
-        };
+        let effort = if full_effort { self.effort } else { quick_effort(self.effort) };
         let reduced = with_hosts_off(self.plan, &Vec::from_iter(self.members(count)));
         let mut trial = Trial::run(&reduced, self.cluster.failures, effort)?;
         let side = match &trial.answer {
@@ -187,9 +175,7 @@ impl PowerOffSearch<'_> {
             _ if self.violated_constraint(count, &trial).is_some() => Side::Above,
             Answer::Placed(_) if count == 0 => Side::Below,
             Answer::Placed(planned) => {
-                let planned = self
-                    .constraints
-                    .placement(&trial.cluster, planned, effort)?;
+                let planned = self.constraints.placement(&trial.cluster, planned, effort)?;
                 trial.answer = Answer::Placed(planned);
                 Side::Below
             }
@@ -239,11 +225,10 @@ impl PowerOffSearch<'_> {
 
     /// The constraint or check that rules out the upper end of the bracket, if one does.
     fn explain_rejection(&self, end: &BracketEnd) -> Option<Obstacle> {
-        self.violated_constraint(end.number, &end.tried)
-            .or_else(|| {
-                let check = self.verify(end.number, &end.tried)?.err()?;
-                Some(Obstacle::Check(check))
-            })
+        self.violated_constraint(end.number, &end.tried).or_else(|| {
+            let check = self.verify(end.number, &end.tried)?.err()?;
+            Some(Obstacle::Check(check))
+        })
     }
 
     /// Builds the result. Without a verified power-off, all hosts stay on.
@@ -259,9 +244,8 @@ impl PowerOffSearch<'_> {
             failures: self.cluster.failures,
             hosts: self.host_names(count),
             watts: watts.map(u64::from).sum(),
-            too_many: above.map_or(ClusterHealth::HEALTHY, |end| {
-                self.health(end.number, &end.tried)
-            }),
+            too_many: above
+                .map_or(ClusterHealth::HEALTHY, |end| self.health(end.number, &end.tried)),
             tried: self.host_names(above.map_or(0, |end| end.number)),
             found: bracket,
             changes: Vec::new(),
@@ -282,10 +266,7 @@ impl PowerOffSearch<'_> {
 
     /// The hosts as `(group, member)` indices in the plan.
     fn members(&self, count: u32) -> impl Iterator<Item = (usize, u32)> {
-        let hosts = self
-            .hosts(count)
-            .iter()
-            .map(|host| self.cluster.host(*host));
+        let hosts = self.hosts(count).iter().map(|host| self.cluster.host(*host));
         hosts.map(|host| (host.group, host.member))
     }
 
@@ -308,17 +289,12 @@ fn assess_power_off(
     (reduced, placement): (&Cluster, &Placement),
     effort: Effort,
 ) -> Option<Result<Verified, Check>> {
-    let shutdowns: Vec<Change> = hosts
-        .iter()
-        .map(|host| Change::PowerOff { host: host.clone() })
-        .collect();
+    let shutdowns: Vec<Change> =
+        hosts.iter().map(|host| Change::PowerOff { host: host.clone() }).collect();
     let mut before = current.summary();
     if before.status.recovers() && current.basis == Basis::Planned {
         // No moves can be listed, so an even spread must pass too.
-        before = Assessed::quick(plan, shutdowns.clone(), effort)
-            .ok()?
-            .summary()
-            .clone();
+        before = Assessed::quick(plan, shutdowns.clone(), effort).ok()?.summary().clone();
     }
     if let Some(check) = before.concerns().next() {
         return Some(Err(check.clone()));
@@ -328,11 +304,7 @@ fn assess_power_off(
         .units
         .iter()
         .map(|unit| placement.host_of(reduced.vms[*unit.vms.first()?].unit?));
-    let moves = moves_towards(
-        &current.cluster,
-        &Placement(target.collect()),
-        &current.migration,
-    );
+    let moves = moves_towards(&current.cluster, &Placement(target.collect()), &current.migration);
     if moves.as_ref().is_some_and(|moves| !moves.stuck.is_empty()) {
         return None;
     }
@@ -341,10 +313,7 @@ fn assess_power_off(
     if let Some(concern) = result.after().concerns().next() {
         return Some(Err(concern.clone()));
     }
-    Some(Ok(Verified {
-        result: result.advise().ok()?,
-        moves,
-    }))
+    Some(Ok(Verified { result: result.advise().ok()?, moves }))
 }
 
 /// The plan with these `(group, member)` hosts offline. A group is split into runs of members with
@@ -364,11 +333,7 @@ fn with_hosts_off(plan: &Plan, off: &[(usize, u32)]) -> Plan {
                     member_name(&group.name, group.count, first)
                 },
                 count,
-                state: if is_off(first) {
-                    HostState::Offline
-                } else {
-                    group.state
-                },
+                state: if is_off(first) { HostState::Offline } else { group.state },
                 ..group.clone()
             });
             first += count;
@@ -377,8 +342,5 @@ fn with_hosts_off(plan: &Plan, off: &[(usize, u32)]) -> Plan {
             hosts.push(group.clone());
         }
     }
-    Plan {
-        hosts,
-        ..plan.clone()
-    }
+    Plan { hosts, ..plan.clone() }
 }

@@ -30,11 +30,7 @@ pub(crate) fn possible_modes(plan: &Plan) -> Vec<Scheduler> {
 /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
 /// point.
 fn for_modes(baseline: Baseline, modes: &[Scheduler]) -> Option<Preferences> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
+    let Baseline { plan, answers, effort } = baseline;
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     if modes.len() == 1 {
         return Some(restart_preferences(plan, cluster, placement, effort));

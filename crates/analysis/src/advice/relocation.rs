@@ -64,20 +64,14 @@ pub(crate) fn relocate(
         Answer::Placed(planned) => Some(&planned.placement),
         _ => None,
     };
-    let (simulator, times) = (
-        Simulator::new(plan, &cluster),
-        downtimes_ignoring_capacity(plan, &cluster),
-    );
+    let (simulator, times) =
+        (Simulator::new(plan, &cluster), downtimes_ignoring_capacity(plan, &cluster));
     let by_capacity = budget::within(budget::remaining() / 2, || {
         capacity_moves(&cluster, &planned, &times, effort)
     });
     let (start, bound) = by_capacity.unzip();
-    let bound = bound.flatten().filter(|_| {
-        cluster
-            .units
-            .iter()
-            .all(|unit| unit.current_host().is_some())
-    });
+    let bound =
+        bound.flatten().filter(|_| cluster.units.iter().all(|unit| unit.current_host().is_some()));
     let order = |placement: &Placement| match existing {
         _ if bound.is_some() && start.as_ref() == Some(placement) => bound.clone(),
         Some(existing) => moves_of_existing(existing, &cluster, placement),
@@ -91,13 +85,7 @@ pub(crate) fn relocate(
     let found = Search::new(&simulator, &cluster, effort)
         .requiring(&is_usable)
         .place(solved, start.as_ref());
-    let fallback = || {
-        start
-            .iter()
-            .chain(solved)
-            .find(|placement| is_reachable(placement))
-            .cloned()
-    };
+    let fallback = || start.iter().chain(solved).find(|placement| is_reachable(placement)).cloned();
     let placement = found.map(|found| found.placement).or_else(fallback);
     let Some(placement) = placement.filter(|placement| *placement != Placement::given(&cluster))
     else {
@@ -107,19 +95,10 @@ pub(crate) fn relocate(
             Answer::Undecided => NoRelocation::Undecided,
         });
     };
-    let (at_least, proof) = bound
-        .as_ref()
-        .map_or((1, Proof::NotSafe), |moves| (moves.at_least, moves.proof));
-    let moves = order(&placement).map(|moves| Moves {
-        at_least,
-        proof,
-        ..moves
-    });
-    Ok(Relocation {
-        cluster,
-        placement,
-        moves,
-    })
+    let (at_least, proof) =
+        bound.as_ref().map_or((1, Proof::NotSafe), |moves| (moves.at_least, moves.proof));
+    let moves = order(&placement).map(|moves| Moves { at_least, proof, ..moves });
+    Ok(Relocation { cluster, placement, moves })
 }
 
 /// Whether the cluster manager leaves every VM where it is.
@@ -175,24 +154,13 @@ fn capacity_moves(
 
 /// The cluster with a host for each unit, so that moves have a start. `None` if no unit has one.
 fn with_provisional_hosts(cluster: &Cluster) -> Option<Cow<'_, Cluster>> {
-    cluster
-        .units
-        .iter()
-        .find(|unit| unit.current_host().is_some())?;
-    if cluster
-        .units
-        .iter()
-        .all(|unit| unit.current_host().is_some())
-    {
+    cluster.units.iter().find(|unit| unit.current_host().is_some())?;
+    if cluster.units.iter().all(|unit| unit.current_host().is_some()) {
         return Some(Cow::Borrowed(cluster));
     }
     let assumed = tested_placement(cluster, &Answer::Undecided).placement;
     let mut completed = cluster.clone();
-    for (unit, host) in completed
-        .units
-        .iter_mut()
-        .zip(provisional_hosts(cluster, &assumed).0)
-    {
+    for (unit, host) in completed.units.iter_mut().zip(provisional_hosts(cluster, &assumed).0) {
         if unit.current_host().is_none() {
             unit.home = host;
         }
@@ -203,13 +171,7 @@ fn with_provisional_hosts(cluster: &Cluster) -> Option<Cow<'_, Cluster>> {
 /// The current host of each unit, or else its assumed one, or else the host with the most free memory.
 pub(crate) fn provisional_hosts(cluster: &Cluster, assumed: &Placement) -> Placement {
     let free = PlacementState::new(cluster, assumed).before.obeyed;
-    let emptiest = free
-        .open_hosts()
-        .max_by_key(|host| free.on_host(*host)[Dimension::Memory]);
+    let emptiest = free.open_hosts().max_by_key(|host| free.on_host(*host)[Dimension::Memory]);
     let units = cluster.units.iter().zip(&assumed.0);
-    Placement(
-        units
-            .map(|(unit, assumed)| unit.current_host().or(*assumed).or(emptiest))
-            .collect(),
-    )
+    Placement(units.map(|(unit, assumed)| unit.current_host().or(*assumed).or(emptiest)).collect())
 }

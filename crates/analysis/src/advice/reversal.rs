@@ -6,18 +6,13 @@ use crate::cluster::{Cluster, VmIndex};
 
 /// The moved VMs whose failback must be turned off, because Proxmox VE would move them again.
 pub fn failing_back(cluster: &Cluster, moves: &[Move]) -> Vec<VmIndex> {
-    moved_vms(cluster, moves, |vm, step| {
-        cluster.fails_back(vm, step.from, step.to)
-    })
+    moved_vms(cluster, moves, |vm, step| cluster.fails_back(vm, step.from, step.to))
 }
 
 /// The moved VMs that Pacemaker would not leave on their hosts in `after`. The VMs of a host that
 /// leaves service are excluded, because the script holds them with constraints.
 pub fn displaced_again(cluster: &Cluster, moves: &[Move], after: &Answers) -> Vec<VmIndex> {
-    let Some(effect) = after
-        .simulator
-        .immediate_effect(&after.cluster, &after.placement)
-    else {
+    let Some(effect) = after.simulator.immediate_effect(&after.cluster, &after.placement) else {
         return Vec::new();
     };
     moved_vms(cluster, moves, |vm, step| {
@@ -31,10 +26,7 @@ fn moved_vms(
     is_selected: impl Fn(VmIndex, &Move) -> bool,
 ) -> Vec<VmIndex> {
     let mut vms = Vec::new();
-    for step in moves
-        .iter()
-        .filter(|step| step.time.way != MoveMethod::Start)
-    {
+    for step in moves.iter().filter(|step| step.time.way != MoveMethod::Start) {
         for vm in &cluster.unit(step.unit).vms {
             if is_selected(*vm, step) && !vms.contains(vm) {
                 vms.push(*vm);

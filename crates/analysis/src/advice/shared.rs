@@ -29,10 +29,9 @@ impl SharedSearches {
         failures: u32,
         effort: Effort,
     ) -> Result<Relocation, NoRelocation> {
-        self.relocation
-            .get_or_compute((failures, effort), budget::limit(effort) / 2, || {
-                relocate(plan, None, failures, effort)
-            })
+        self.relocation.get_or_compute((failures, effort), budget::limit(effort) / 2, || {
+            relocate(plan, None, failures, effort)
+        })
     }
 
     pub(crate) fn purchases(
@@ -41,15 +40,13 @@ impl SharedSearches {
         failures: u32,
         effort: Effort,
     ) -> Option<ClassSearch> {
-        self.purchases
-            .get_or_compute((failures, effort), budget::limit(effort), || {
-                search_classes(plan, failures, effort)
-            })
+        self.purchases.get_or_compute((failures, effort), budget::limit(effort), || {
+            search_classes(plan, failures, effort)
+        })
     }
 
     pub(crate) fn growth(&self, plan: &Plan, effort: Effort) -> Option<Growth> {
-        self.growth
-            .get_or_compute(effort, budget::limit(effort), || growth(plan, effort))
+        self.growth.get_or_compute(effort, budget::limit(effort), || growth(plan, effort))
     }
 }
 
@@ -64,14 +61,8 @@ impl<K, V> Default for Memo<K, V> {
 
 impl<K: PartialEq, V: Clone> Memo<K, V> {
     fn get_or_compute(&self, key: K, limit: u64, search: impl FnOnce() -> V) -> V {
-        let mut entries = self
-            .0
-            .lock()
-            .unwrap_or_else(|poisoned| poisoned.into_inner());
-        let index = entries
-            .iter()
-            .position(|(other, ..)| *other == key)
-            .unwrap_or(entries.len());
+        let mut entries = self.0.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
+        let index = entries.iter().position(|(other, ..)| *other == key).unwrap_or(entries.len());
         if index == entries.len() {
             let (result, usage) = budget::separate(limit, search);
             entries.push((key, result, usage.steps));

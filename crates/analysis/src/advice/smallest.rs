@@ -57,13 +57,7 @@ pub fn smallest_host_like(
     template: &HostGroup,
     effort: Effort,
 ) -> Option<SmallestHost> {
-    smallest_host(
-        plan,
-        failures,
-        template,
-        &Domains::with_new(plan, 0),
-        effort,
-    )
+    smallest_host(plan, failures, template, &Domains::with_new(plan, 0), effort)
 }
 
 /// The least memory with which one additional host like `template` lets the cluster survive any
@@ -81,30 +75,16 @@ pub(super) fn smallest_host(
     let max_steps = steps_for_all_vms(plan, template)?;
     // The packing heuristics work best if the host matches the existing ones, so use that size as
     // the hint.
-    let template_steps = template
-        .memory
-        .kib()
-        .div_ceil(STEP.kib())
-        .clamp(1, max_steps.into()) as u32;
+    let template_steps =
+        template.memory.kib().div_ceil(STEP.kib()).clamp(1, max_steps.into()) as u32;
     // Many sizes are tested, so each test must be short.
-    let effort = Effort {
-        joint_steps: effort.joint_steps.min(MAX_JOINT_STEPS),
-        ..effort
-    };
+    let effort = Effort { joint_steps: effort.joint_steps.min(MAX_JOINT_STEPS), ..effort };
     let steps = bisect(1, max_steps, Some(template_steps), |steps, full_effort| {
-        let effort = if full_effort {
-            effort
-        } else {
-            quick_effort(effort)
-        };
+        let effort = if full_effort { effort } else { quick_effort(effort) };
         let host = with_memory(template, steps);
         domains.try_adding(plan, &host, 1, failures, effort)
     });
-    Some(SmallestHost {
-        like: template.clone(),
-        steps,
-        most: max_steps,
-    })
+    Some(SmallestHost { like: template.clone(), steps, most: max_steps })
 }
 
 /// Doubles the size, in multiples of [`STEP`], until one host has memory for all VMs or reaches the
@@ -125,18 +105,14 @@ fn steps_for_all_vms(plan: &Plan, template: &HostGroup) -> Option<u32> {
 
 /// A host like this one, but with the memory of `steps` steps.
 fn with_memory(template: &HostGroup, steps: u32) -> HostGroup {
-    HostGroup {
-        memory: SmallestHost::memory(steps),
-        ..template.clone()
-    }
+    HostGroup { memory: SmallestHost::memory(steps), ..template.clone() }
 }
 
 /// Whether the plan's last host has memory for all VMs. Returns `None` if the plan has errors.
 fn last_host_fits_all(plan: &Plan) -> Option<bool> {
     let cluster = validate::cluster(plan)?;
-    let demands = cluster
-        .unit_indices()
-        .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]);
+    let demands =
+        cluster.unit_indices().map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]);
     let needed = demands.fold(0, i64::saturating_add);
     Some(cluster.hosts.last()?.capacity[Dimension::Memory] >= needed)
 }

@@ -81,9 +81,7 @@ pub struct HostRating {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
-    budget::shared(effort, || {
-        search(plan, &assess_current(plan, effort).answers?, effort)
-    })
+    budget::shared(effort, || search(plan, &assess_current(plan, effort).answers?, effort))
 }
 
 /// Like [`rate_hosts`], for a plan that is already assessed.
@@ -109,9 +107,7 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
     candidates.retain(|host| free.accepts(claim, *host));
     let full = in_service - candidates.len();
     sort_by_key(&mut candidates, |host| Reverse(free_share(*host)));
-    let max_share = candidates
-        .first()
-        .map_or(1, |host| free_share(*host).max(1));
+    let max_share = candidates.first().map_or(1, |host| free_share(*host).max(1));
     let min_share = candidates.last().map_or(0, |host| free_share(*host));
     let mut hosts: Vec<(usize, HostRating)> = Vec::new();
     for index in from_both_ends(candidates.len()).take(MAX_TRIALS) {
@@ -137,9 +133,7 @@ pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<H
             break;
         }
     }
-    sort_by_key(&mut hosts, |(index, rating)| {
-        (Reverse(rating.stars), *index)
-    });
+    sort_by_key(&mut hosts, |(index, rating)| (Reverse(rating.stars), *index));
     let hosts = hosts.into_iter().map(|(_, rating)| rating);
     let hosts = hosts.take(MAX_SHOWN).collect();
     Some(HostRatings { size, hosts, full })

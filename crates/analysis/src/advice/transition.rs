@@ -19,9 +19,7 @@ use crate::units::Memory;
 pub fn check_proposal(current: &Plan, proposed: &Plan) -> Option<Checked> {
     let effort = Effort::thorough(current);
     let answers = assess_current(current, effort).answers?;
-    let checked = Baseline::new(current, &answers, effort)
-        .check_plan(proposed)
-        .ok()?;
+    let checked = Baseline::new(current, &answers, effort).check_plan(proposed).ok()?;
     Some(checked.with_route(plan_moves(current, proposed)))
 }
 
@@ -33,16 +31,11 @@ pub fn plan_moves(current: &Plan, proposed: &Plan) -> Option<Route> {
 /// Checks a fix of `plan`, and orders its moves. They follow the changes that precede them in the fix.
 pub fn check_fix(plan: &Plan, fix: &Action, effort: Effort) -> Option<Advised> {
     let answers = assess_current(plan, effort).answers?;
-    let checked = Baseline::new(plan, &answers, effort)
-        .check(fix.changes.clone())
-        .ok()?;
+    let checked = Baseline::new(plan, &answers, effort).check(fix.changes.clone()).ok()?;
     let mut earlier = fix.changes.clone();
     earlier.truncate(earlier.iter().rposition(is_move).unwrap_or(0));
     earlier.retain(|change| !is_move(change));
-    let mut route = route(
-        EditedPlan::new(plan.clone(), &earlier).ok()?.finish(),
-        &fix.plan,
-    );
+    let mut route = route(EditedPlan::new(plan.clone(), &earlier).ok()?.finish(), &fix.plan);
     // The fix's own order may have detours that ordering the moves again does not find.
     if let (Some(route), Some(Step::Move(moved))) = (&mut route, fix.steps.last())
         && let Some(moves) = &moved.moves
@@ -69,22 +62,14 @@ pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
         }
     }
     let moves = moves_towards(cluster, &target, &answers.migration)?;
-    Some(Route {
-        plan: start,
-        answers,
-        moves,
-    })
+    Some(Route { plan: start, answers, moves })
 }
 
 /// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.
 fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
     let mut start = current.clone();
     for group in &proposed.hosts {
-        match start
-            .hosts
-            .iter_mut()
-            .find(|existing| existing.name == group.name)
-        {
+        match start.hosts.iter_mut().find(|existing| existing.name == group.name) {
             Some(existing) if group.state == HostState::InService => existing.clone_from(group),
             Some(_) => {}
             None => start.hosts.push(group.clone()),
@@ -114,10 +99,7 @@ impl AddedHardware {
     /// Compares the hosts of two plans.
     pub fn between(current: &Plan, proposed: &Plan) -> AddedHardware {
         let installed_memory = |plan: &Plan| {
-            let groups = plan
-                .hosts
-                .iter()
-                .map(|host| host.memory.times(host.count.into()));
+            let groups = plan.hosts.iter().map(|host| host.memory.times(host.count.into()));
             groups.fold(Memory::ZERO, Memory::plus)
         };
         AddedHardware {

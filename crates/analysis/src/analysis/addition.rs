@@ -15,7 +15,5 @@ pub fn search_fixes(
     if result.is_possible() && result.after.summary().status > SummaryStatus::Unconfirmed {
         return None;
     }
-    Analysis::new(&result.plan, effort)
-        .next_actions(on_progress)
-        .cloned()
+    Analysis::new(&result.plan, effort).next_actions(on_progress).cloned()
 }

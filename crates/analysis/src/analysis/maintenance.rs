@@ -61,10 +61,7 @@ impl Maintenance {
             plan,
             cluster,
             placement,
-            (
-                update.schedule.at_once,
-                &serial_update.as_ref().unwrap_or(update).waves,
-            ),
+            (update.schedule.at_once, &serial_update.as_ref().unwrap_or(update).waves),
             effort,
         );
         let mut other_failure = other_failure_tolerance(plan, placement, update, effort);
@@ -121,11 +118,7 @@ impl FullestDrain {
         let drain = drains::drain(plan, answers, host, Some(concurrency), analysis.effort());
         let ranges =
             time_ranges::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
-        Some(FullestDrain {
-            host,
-            drain,
-            ranges,
-        })
+        Some(FullestDrain { host, drain, ranges })
     }
 }
 

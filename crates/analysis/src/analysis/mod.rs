@@ -175,22 +175,14 @@ impl<'a> Analysis<'a> {
 
     fn with_source(plan: Cow<'a, Plan>, effort: Effort, source: Source<'a>) -> Analysis<'a> {
         let results = Box::default();
-        Analysis {
-            plan,
-            effort,
-            source,
-            results,
-        }
+        Analysis { plan, effort, source, results }
     }
 
     /// A separate analysis of the same plan, whose assessment searches no more than the scope needs.
     pub fn scoped(&self, scope: Scope) -> Analysis<'_> {
         let effort = self.effort;
         // Yearly downtime depends on the number of tolerated failures, so test more failure sets.
-        let quick = Effort {
-            sets: effort.sets.min(5_000),
-            ..Effort::INTERACTIVE
-        };
+        let quick = Effort { sets: effort.sets.min(5_000), ..Effort::INTERACTIVE };
         let (source, effort) = match scope {
             Scope::Moves => (Source::Search(effort), effort),
             Scope::Rules => (Source::Search(effort.to_decide(&self.plan)), effort),
@@ -211,12 +203,7 @@ impl<'a> Analysis<'a> {
             answers.refine_until_decided(plan, effort, counts_levels);
             if counts_levels {
                 let mut levels = answers.levels.clone();
-                deeper::count(
-                    &answers.placement_state(),
-                    &mut levels,
-                    effort,
-                    &mut |_, _| {},
-                );
+                deeper::count(&answers.placement_state(), &mut levels, effort, &mut |_, _| {});
                 answers.levels = levels;
             }
         }
@@ -228,15 +215,9 @@ impl<'a> Analysis<'a> {
     /// A short analysis of the same hosts and VMs on a platform. The plan's own platform gets a
     /// longer search, so that its row agrees with the main verdict.
     pub fn on_platform(&self, platform: PlatformId) -> Analysis<'static> {
-        let limit = if platform == self.plan.platform {
-            Effort::QUICK
-        } else {
-            Effort::INTERACTIVE
-        };
-        let mut plan = Plan {
-            platform,
-            ..self.plan().clone()
-        };
+        let limit =
+            if platform == self.plan.platform { Effort::QUICK } else { Effort::INTERACTIVE };
+        let mut plan = Plan { platform, ..self.plan().clone() };
         if platform != self.plan.platform {
             // These settings belong to one platform.
             (plan.policy.scheduler, plan.policy.two_node) = (None, None);
@@ -304,9 +285,7 @@ impl<'a> Analysis<'a> {
 
     /// The short assessment from which all advice starts.
     fn advice_baseline(&self) -> &Assessment {
-        self.results
-            .advice_baseline
-            .get_or_init(|| assess_current(&self.plan, self.effort))
+        self.results.advice_baseline.get_or_init(|| assess_current(&self.plan, self.effort))
     }
 
     /// Failover capacity, placement, headroom and migration times.
@@ -340,9 +319,7 @@ impl<'a> Analysis<'a> {
                 return (advice, None);
             };
             let changes = moves_to(&self.plan, cluster, &proposed.leads_to(cluster));
-            let checked = Baseline::new(&self.plan, answers, effort)
-                .check(changes)
-                .ok();
+            let checked = Baseline::new(&self.plan, answers, effort).check(changes).ok();
             let summary = checked.as_ref().map(|checked| checked.after().clone());
             if checked.is_some_and(|checked| checked.rejection().is_some()) {
                 let (at_least, proof) = (proposed.at_least, proposed.proof);
@@ -357,11 +334,7 @@ impl<'a> Analysis<'a> {
     pub fn placement_choices(&self) -> Option<&PlacementChoices> {
         let (answers, moves) = (self.answers()?, self.moves()?);
         let compute = || PlacementChoices::new(answers, moves, self.effort);
-        Some(self.cached(
-            "placement_choices",
-            &self.results.placement_choices,
-            compute,
-        ))
+        Some(self.cached("placement_choices", &self.results.placement_choices, compute))
     }
 
     /// How many more VMs fit with the restart check and the CPU check still passing.
@@ -374,10 +347,7 @@ impl<'a> Analysis<'a> {
     /// The VMs that can be added with no other change. `None` also if not every check passes now.
     pub fn headroom(&self) -> Option<&VerifiedHeadroom> {
         let answers = self.answers()?;
-        self.results
-            .headroom
-            .get_or_init(|| VerifiedHeadroom::new(&self.plan, answers))
-            .as_ref()
+        self.results.headroom.get_or_init(|| VerifiedHeadroom::new(&self.plan, answers)).as_ref()
     }
 
     /// The headroom once the findings about a few VMs are settled, if only those withhold it.
@@ -395,21 +365,14 @@ impl<'a> Analysis<'a> {
     pub fn headroom_gain(&self) -> Option<&HeadroomGain> {
         let baseline = Baseline::new(&self.plan, self.answers()?, Effort::thorough(&self.plan));
         let vms = self.headroom()?.vms;
-        self.results
-            .headroom_gain
-            .get_or_init(|| more_vms::find(baseline, vms))
-            .as_ref()
+        self.results.headroom_gain.get_or_init(|| more_vms::find(baseline, vms)).as_ref()
     }
 
     /// The failures that the cluster tolerates by all checks.
     #[doc(hidden)]
     pub fn tolerance(&self) -> Option<&Tolerance> {
         let answers = self.answers()?;
-        Some(
-            self.results
-                .tolerance
-                .get_or_init(|| Tolerance::new(&self.plan, answers)),
-        )
+        Some(self.results.tolerance.get_or_init(|| Tolerance::new(&self.plan, answers)))
     }
 
     /// The schedule that patches all hosts, in waves. A wave counts as tolerating a failure only if
@@ -429,12 +392,8 @@ impl<'a> Analysis<'a> {
 
     /// The rolling update, without the search for why a wave lacks capacity.
     fn unexplained_update(&self) -> Option<&RollingUpdate> {
-        let (answers, max_wave_hosts) = (
-            self.answers()?,
-            EffectiveOperations::from_plan(&self.plan)
-                .hosts_at_once
-                .value,
-        );
+        let (answers, max_wave_hosts) =
+            (self.answers()?, EffectiveOperations::from_plan(&self.plan).hosts_at_once.value);
         let compute = || drains::schedule(&self.plan, answers, max_wave_hosts, self.effort);
         Some(self.cached("waves", &self.results.unexplained_update, compute))
     }
@@ -448,12 +407,8 @@ impl<'a> Analysis<'a> {
 
     /// The point at which the rolling update would get stuck if VMs did not return to their hosts.
     pub fn stuck_without_return(&self) -> Option<&StuckDrain> {
-        let (
-            Answers {
-                cluster, placement, ..
-            },
-            update,
-        ) = (self.answers()?, self.rolling_update()?);
+        let (Answers { cluster, placement, .. }, update) =
+            (self.answers()?, self.rolling_update()?);
         let compute = || schedule::stuck_without_return(cluster, placement, update, self.effort);
         self.cached("stuck", &self.results.stuck, compute).as_ref()
     }
@@ -461,8 +416,7 @@ impl<'a> Analysis<'a> {
     /// The drain of the host whose VMs have the most memory. `None` also if no host runs a VM.
     pub fn fullest_drain(&self) -> Option<&FullestDrain> {
         let compute = || FullestDrain::new(self);
-        self.cached("fullest_drain", &self.results.fullest_drain, compute)
-            .as_ref()
+        self.cached("fullest_drain", &self.results.fullest_drain, compute).as_ref()
     }
 
     /// The outage after the failure of each host and of each fault domain.
@@ -476,8 +430,7 @@ impl<'a> Analysis<'a> {
     /// there are fewer than two sites.
     pub fn site_timelines(&self) -> Option<&(Answers, Vec<Timeline>)> {
         let compute = || outage::site_timelines(&self.plan, self.answers()?, Effort::QUICK);
-        self.cached("site_timelines", &self.results.site_timelines, compute)
-            .as_ref()
+        self.cached("site_timelines", &self.results.site_timelines, compute).as_ref()
     }
 
     /// Planned and unplanned downtime in a year.
@@ -535,11 +488,7 @@ impl<'a> Analysis<'a> {
 
     /// The hosts to buy, for each number of failures.
     pub fn hosts_to_buy(&self) -> &[Purchases] {
-        let search = |failures| {
-            self.results
-                .shared
-                .purchases(&self.plan, failures, self.effort)
-        };
+        let search = |failures| self.results.shared.purchases(&self.plan, failures, self.effort);
         let compute = || advice::hosts::hosts_to_buy_with(&self.plan, self.effort, &search);
         self.cached::<Vec<_>>("hosts_to_buy", &self.results.hosts_to_buy, compute)
     }
@@ -553,40 +502,27 @@ impl<'a> Analysis<'a> {
     /// How many VMs of two sizes fit together.
     pub fn frontier(&self) -> Option<&Frontier> {
         let compute = || advice::frontier(&self.plan, self.effort);
-        self.cached("frontier", &self.results.frontier, compute)
-            .as_ref()
+        self.cached("frontier", &self.results.frontier, compute).as_ref()
     }
 
     /// The month in which the cluster is full. `None` also if the plan specifies no growth.
     pub fn growth(&self) -> Option<&Growth> {
         let compute = || self.results.shared.growth(&self.plan, self.effort);
-        self.cached("growth", &self.results.growth, compute)
-            .as_ref()
+        self.cached("growth", &self.results.growth, compute).as_ref()
     }
 
     /// The growth forecast under other assumptions, such as one more host.
     pub fn growth_alternatives(&self) -> Option<&GrowthAlternatives> {
         let compute =
             || advice::growth_alternatives(&self.plan, self.growth()?.failures, self.effort);
-        self.cached(
-            "growth_otherwise",
-            &self.results.growth_alternatives,
-            compute,
-        )
-        .as_ref()
+        self.cached("growth_otherwise", &self.results.growth_alternatives, compute).as_ref()
     }
 
     /// Moves that even out the load of the hosts.
     pub fn balance(&self) -> Option<&Balance> {
-        let compute = || {
-            balance::search(
-                &self.plan,
-                self.advice_baseline().answers.as_ref()?,
-                self.effort,
-            )
-        };
-        self.cached("balance", &self.results.balance, compute)
-            .as_ref()
+        let compute =
+            || balance::search(&self.plan, self.advice_baseline().answers.as_ref()?, self.effort);
+        self.cached("balance", &self.results.balance, compute).as_ref()
     }
 
     /// The hosts that can be powered off.
@@ -598,34 +534,21 @@ impl<'a> Analysis<'a> {
     /// hosts.
     #[doc(hidden)]
     pub fn hosts_off_with_obstacle(&self) -> Option<&(PowerOffAdvice, Option<Obstacle>)> {
-        let compute = || {
-            power_off::search(
-                &self.plan,
-                self.advice_baseline().answers.as_ref()?,
-                self.effort,
-            )
-        };
-        self.cached("hosts_off", &self.results.hosts_off, compute)
-            .as_ref()
+        let compute =
+            || power_off::search(&self.plan, self.advice_baseline().answers.as_ref()?, self.effort);
+        self.cached("hosts_off", &self.results.hosts_off, compute).as_ref()
     }
 
     /// The cost and benefit of tolerating each number of failures.
     pub fn spare_cost_benefit(&self) -> Option<&CostComparison> {
         let compute = || advice::compare_costs(&self.plan, self.effort);
-        self.cached("spare_worth", &self.results.spare_cost_benefit, compute)
-            .as_ref()
+        self.cached("spare_worth", &self.results.spare_cost_benefit, compute).as_ref()
     }
 
     /// The hosts on which a new VM can start, the best one first.
     pub fn starts(&self) -> Option<&HostRatings> {
-        let compute = || {
-            start::search(
-                &self.plan,
-                self.advice_baseline().answers.as_ref()?,
-                self.effort,
-            )
-        };
-        self.cached("starts", &self.results.starts, compute)
-            .as_ref()
+        let compute =
+            || start::search(&self.plan, self.advice_baseline().answers.as_ref()?, self.effort);
+        self.cached("starts", &self.results.starts, compute).as_ref()
     }
 }

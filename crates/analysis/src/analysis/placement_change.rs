@@ -44,9 +44,8 @@ impl Analysis<'_> {
     #[doc(hidden)]
     pub fn placement_change(&self, goal: PlacementGoal) -> Option<Result<&Advised, &Unchanged>> {
         let baseline = Baseline::new(self.plan(), self.answers()?, self.effort);
-        let fewest = self.cached("fewest_moves", &self.results.fewest_moves, || {
-            self.required_change(baseline)
-        });
+        let fewest = self
+            .cached("fewest_moves", &self.results.fewest_moves, || self.required_change(baseline));
         if goal == PlacementGoal::Fewest || !matches!(fewest, Err(Unchanged::NotNeeded)) {
             return Some(fewest.as_ref());
         }
@@ -59,11 +58,7 @@ impl Analysis<'_> {
     }
 
     fn required_change(&self, baseline: Baseline) -> Result<Advised, Unchanged> {
-        let Baseline {
-            plan,
-            answers,
-            effort,
-        } = baseline;
+        let Baseline { plan, answers, effort } = baseline;
         match (answers.basis, &answers.planned) {
             (Basis::Planned, Answer::Placed(planned)) => {
                 return advise(baseline, &planned.placement, None);
@@ -95,22 +90,11 @@ impl Analysis<'_> {
 
 /// Evens out the load, unless that lowers the status or the tolerated failures.
 fn rebalance(baseline: Baseline) -> Option<Advised> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
-    let (cluster, times) = (
-        &answers.cluster,
-        move_times(&answers.cluster, &answers.migration),
-    );
+    let Baseline { plan, answers, effort } = baseline;
+    let (cluster, times) = (&answers.cluster, move_times(&answers.cluster, &answers.migration));
     let overruns = timeout::overruns(plan, &answers.migration);
     let moves_live = |unit: UnitIndex| {
-        let mut groups = cluster
-            .unit(unit)
-            .vms
-            .iter()
-            .map(|vm| cluster.vms[*vm].group);
+        let mut groups = cluster.unit(unit).vms.iter().map(|vm| cluster.vms[*vm].group);
         times[unit].way == MoveMethod::Live
             && groups.all(|group| overruns.iter().all(|overrun| overrun.group != group))
     };
@@ -138,15 +122,10 @@ fn advise(
 ) -> Result<Advised, Unchanged> {
     let Baseline { plan, answers, .. } = baseline;
     let cluster = &answers.cluster;
-    let checked = baseline
-        .check(moves_to(plan, cluster, placement))
-        .map_err(|_| Unchanged::NotFound)?;
+    let checked =
+        baseline.check(moves_to(plan, cluster, placement)).map_err(|_| Unchanged::NotFound)?;
     let route = match moves {
-        Some(moves) => Some(Route {
-            plan: plan.clone(),
-            answers: answers.clone(),
-            moves,
-        }),
+        Some(moves) => Some(Route { plan: plan.clone(), answers: answers.clone(), moves }),
         None if answers.basis == Basis::Planned => None,
         // A VM without a known host counts as being on its proposed one.
         None => transition::route(
@@ -154,8 +133,5 @@ fn advise(
             checked.plan(),
         ),
     };
-    checked
-        .with_route(route)
-        .advise()
-        .map_err(Unchanged::Rejected)
+    checked.with_route(route).advise().map_err(Unchanged::Rejected)
 }

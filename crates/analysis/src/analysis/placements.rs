@@ -55,10 +55,7 @@ impl PlacementChoices {
             Advice::Moves(moves) => Some(choice(moves.leads_to(&answers.cluster), &[])),
             _ => None,
         };
-        PlacementChoices {
-            fewest_moves,
-            planned,
-        }
+        PlacementChoices { fewest_moves, planned }
     }
 }
 
@@ -66,8 +63,7 @@ impl Analysis<'_> {
     /// The fewest restart preferences with which the platform's scheduler succeeds after any single
     /// host failure. They cover each of [`Analysis::preference_schedulers`]. Each call searches again.
     pub fn restart_preferences(&self) -> Option<Preferences> {
-        self.preferences_with_schedulers()
-            .map(|(preferences, _)| preferences)
+        self.preferences_with_schedulers().map(|(preferences, _)| preferences)
     }
 
     /// The preferences, and the schedulers that they are for. If none suit all of
@@ -83,14 +79,9 @@ impl Analysis<'_> {
         let (plan, answers) = (self.plan(), self.answers()?);
         let mut changes = record::preferences(plan, &answers.cluster, preferences);
         if !changes.is_empty() && answers.basis == Basis::Planned {
-            changes.splice(
-                ..0,
-                record::moves_to(plan, &answers.cluster, &answers.placement),
-            );
+            changes.splice(..0, record::moves_to(plan, &answers.cluster, &answers.placement));
         }
-        Baseline::new(plan, answers, self.effort())
-            .check(changes)
-            .ok()
+        Baseline::new(plan, answers, self.effort()).check(changes).ok()
     }
 
     /// The plan's scheduler or, if it specifies none, each mode of its platform that decides by

@@ -19,10 +19,7 @@ impl PlanResults {
     pub fn interactive(plan: &Plan) -> PlanResults {
         let assessment = assess(plan, Effort::INTERACTIVE);
         let levels = assessment.answers.as_ref().map(interactive_levels);
-        PlanResults {
-            levels: levels.unwrap_or_default(),
-            assessment,
-        }
+        PlanResults { levels: levels.unwrap_or_default(), assessment }
     }
 
     /// Merges the results of a longer search on the same plan.
@@ -81,11 +78,6 @@ fn interactive_levels(answers: &Answers) -> Vec<Level> {
 /// The failure levels after counting as deep as the effort allows.
 pub fn final_levels(answers: &Answers, thorough: Effort) -> Vec<Level> {
     let mut levels = answers.levels.clone();
-    deeper::count(
-        &answers.placement_state(),
-        &mut levels,
-        thorough,
-        &mut |_, _| {},
-    );
+    deeper::count(&answers.placement_state(), &mut levels, thorough, &mut |_, _| {});
     levels
 }

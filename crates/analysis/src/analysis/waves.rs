@@ -31,14 +31,9 @@ pub struct WindowFit {
 impl WindowFit {
     pub(super) fn new(plan: &Plan, update: &RollingUpdate, total: &Range) -> Option<WindowFit> {
         let length = Duration::from_secs(u64::from(plan.operations.window_minutes?) * 60);
-        let waves = update
-            .schedule
-            .lanes
-            .chunk_by(|lane, next| lane.wave == next.wave);
-        let wave_boundaries: Vec<Duration> = waves
-            .map(|lanes| lanes[0].start)
-            .chain([update.schedule.total])
-            .collect();
+        let waves = update.schedule.lanes.chunk_by(|lane, next| lane.wave == next.wave);
+        let wave_boundaries: Vec<Duration> =
+            waves.map(|lanes| lanes[0].start).chain([update.schedule.total]).collect();
         // Next-fit packing. A wave that overruns the current window starts a new one.
         let packed = wave_boundaries.windows(2).try_fold(
             (1, Duration::ZERO),
@@ -71,24 +66,15 @@ pub(super) fn preparation(analysis: &Analysis, update: &RollingUpdate) -> Option
     if !lacks_capacity(update) || !analysis.answers()?.is_placement_known() {
         return None;
     }
-    let moves = &analysis
-        .placement_change(PlacementGoal::Fewest)?
-        .ok()?
-        .route()?
-        .moves;
+    let moves = &analysis.placement_change(PlacementGoal::Fewest)?.ok()?.route()?.moves;
     let cluster = &analysis.answers()?.cluster;
-    let is_live = moves.stuck.is_empty()
-        && moves
-            .steps
-            .iter()
-            .all(|step| step.time.way == MoveMethod::Live);
+    let is_live =
+        moves.stuck.is_empty() && moves.steps.iter().all(|step| step.time.way == MoveMethod::Live);
     let prepared = rolling_update(
         analysis.plan(),
         cluster,
         &moves.leads_to(cluster),
-        EffectiveOperations::from_plan(analysis.plan())
-            .hosts_at_once
-            .value,
+        EffectiveOperations::from_plan(analysis.plan()).hosts_at_once.value,
         &|_, _, _| None,
         analysis.effort(),
     );

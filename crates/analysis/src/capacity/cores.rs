@@ -23,23 +23,16 @@ impl CoreCounts {
     pub fn new(plan: &Plan, cluster: &Cluster) -> CoreCounts {
         let policy = EffectivePolicy::from_plan(plan);
         let counted_vms = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
-        let vcpus: u64 = counted_vms
-            .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-            .sum();
+        let vcpus: u64 = counted_vms.map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).sum();
         let host_cores = |host: &HostIndex| u64::from(plan.hosts[cluster.host(*host).group].cores);
         let units = cluster.failure_units.iter();
-        let mut cores: Vec<u64> = units
-            .map(|unit| unit.hosts.iter().map(host_cores).sum())
-            .collect();
+        let mut cores: Vec<u64> =
+            units.map(|unit| unit.hosts.iter().map(host_cores).sum()).collect();
         sort_by(&mut cores, Ord::cmp);
         let total_cores: u64 = cores.iter().sum();
         // In the worst case, the failure units with the most cores fail.
         let surviving_units = cores.len().saturating_sub(cluster.failures as usize);
         let surviving_cores: u64 = cores.iter().take(surviving_units).sum();
-        CoreCounts {
-            vcpus,
-            total_cores,
-            surviving_cores,
-        }
+        CoreCounts { vcpus, total_cores, surviving_cores }
     }
 }

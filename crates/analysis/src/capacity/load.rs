@@ -113,10 +113,7 @@ impl<'a> Loads<'a> {
         placement: &Placement,
         moves: Vec<(VmIndex, Option<HostIndex>)>,
     ) -> Loads<'a> {
-        let changes = PlacementChanges {
-            moves,
-            ..PlacementChanges::default()
-        };
+        let changes = PlacementChanges { moves, ..PlacementChanges::default() };
         Loads::with_changes(cluster, placement, changes)
     }
 
@@ -154,9 +151,8 @@ impl<'a> Loads<'a> {
                 hosts[target].restarted += claim.demand;
                 hosts[target].restarted_vms += 1;
             }
-            if let Some(host) = target
-                .unwrap_or(Some(current_host))
-                .filter(|host| !has_failed(host))
+            if let Some(host) =
+                target.unwrap_or(Some(current_host)).filter(|host| !has_failed(host))
             {
                 free.put(&claim, host, 1);
             }
@@ -171,12 +167,7 @@ impl<'a> Loads<'a> {
             let shortage = nearest_shortage(&free, claim)?;
             (shortage.missing > 0 && !members.is_empty()).then_some((members, shortage))
         });
-        Loads {
-            cluster,
-            changes,
-            hosts,
-            misfit,
-        }
+        Loads { cluster, changes, hosts, misfit }
     }
 
     /// The misfit's shortage on the host that is the closest fit.
@@ -199,11 +190,7 @@ impl<'a> Loads<'a> {
     pub fn memory_demand(&self, down: &[VmIndex]) -> i64 {
         let demand = |vm: &VmIndex| {
             let vm = &self.cluster.vms[*vm];
-            let size = if self.changes.failed.is_empty() {
-                vm.claim.demand
-            } else {
-                vm.to_restart
-            };
+            let size = if self.changes.failed.is_empty() { vm.claim.demand } else { vm.to_restart };
             size[Dimension::Memory]
         };
         down.iter().map(demand).fold(0, i64::saturating_add)
@@ -251,9 +238,7 @@ impl<'a> Loads<'a> {
     /// The first serving host with the highest [`Self::memory_percent`].
     pub fn fullest_host(&self) -> Option<HostIndex> {
         let hosts = self.cluster.host_indices();
-        hosts
-            .filter(|host| self.is_serving(*host))
-            .min_by_key(|host| -self.memory_percent(*host))
+        hosts.filter(|host| self.is_serving(*host)).min_by_key(|host| -self.memory_percent(*host))
     }
 }
 
@@ -268,16 +253,13 @@ fn placement_changes(failures: &Failures, outcome: &FailureOutcome) -> Placement
             ..PlacementChanges::default()
         };
     }
-    let moves = outcome
-        .fates
-        .iter()
-        .filter_map(|(vm, outcome)| match outcome {
-            VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) | VmOutcome::Moves(host) => {
-                Some((*vm, Some(*host)))
-            }
-            VmOutcome::ShutDown | VmOutcome::FindsNoRoom => Some((*vm, None)),
-            _ => None,
-        });
+    let moves = outcome.fates.iter().filter_map(|(vm, outcome)| match outcome {
+        VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) | VmOutcome::Moves(host) => {
+            Some((*vm, Some(*host)))
+        }
+        VmOutcome::ShutDown | VmOutcome::FindsNoRoom => Some((*vm, None)),
+        _ => None,
+    });
     // Choose the misfit. Prefer the unit that the verdict names, then a unit of
     // the reported kind, then the largest.
     let reported_set = failures.capacity_finding().filter(|set| {
@@ -288,11 +270,7 @@ fn placement_changes(failures: &Failures, outcome: &FailureOutcome) -> Placement
     let reported_kind = reported_kind.or(outcome.lack.as_ref().map(|shortfall| shortfall.kind));
     let misfit = outcome.left_over.iter().copied().min_by_key(|unit| {
         let memory = cluster.kind_of(*unit).restart.demand[Dimension::Memory];
-        (
-            Some(*unit) != reported,
-            Some(cluster.unit(*unit).kind) != reported_kind,
-            -memory,
-        )
+        (Some(*unit) != reported, Some(cluster.unit(*unit).kind) != reported_kind, -memory)
     });
     PlacementChanges {
         failed,

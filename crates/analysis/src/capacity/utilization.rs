@@ -40,9 +40,7 @@ impl Utilization {
         let mut capacities: Vec<i64> = cluster.failure_units.iter().map(capacity).collect();
         sort_by_key(&mut capacities, |capacity| Reverse(*capacity));
         Utilization {
-            needed_kib: protected
-                .map(|kind| kind.least.demand[Dimension::Memory])
-                .sum(),
+            needed_kib: protected.map(|kind| kind.least.demand[Dimension::Memory]).sum(),
             available_kib: capacities.iter().skip(failures as usize).sum(),
         }
     }

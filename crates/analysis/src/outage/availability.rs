@@ -94,12 +94,7 @@ pub struct Year {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Year {
-    year_tolerating(
-        plan,
-        answers,
-        timelines,
-        Tolerance::new(plan, answers).count(),
-    )
+    year_tolerating(plan, answers, timelines, Tolerance::new(plan, answers).count())
 }
 
 /// Like [`year`], if the number of tolerated failures is already known.
@@ -126,9 +121,7 @@ pub(crate) fn year_tolerating(
     let exceedance = probability_in(&Case::LIKELY);
     let exceedance_range = probability_in(&Case::good()).zip(probability_in(&Case::bad()));
     Year {
-        methods: methods
-            .map(|method| (method, method_year(&means, method)))
-            .to_vec(),
+        methods: methods.map(|method| (method, method_year(&means, method))).to_vec(),
         units,
         tolerated,
         beyond: exceedance.filter(|_| has_mtbf),
@@ -171,40 +164,34 @@ fn method_year(means: &VmAverages, method: Method) -> Result<MethodYear, NoEstim
     let [planned, unplanned] = means.interruptions(method)?;
     let downtime_from = |is_included: fn(Event) -> bool| {
         let interruptions = planned.iter().chain(&unplanned);
-        yearly_downtime(
-            means,
-            interruptions.filter(|interruption| is_included(interruption.event)),
-        )
+        yearly_downtime(means, interruptions.filter(|interruption| is_included(interruption.event)))
     };
     let cluster =
         downtime_from(|event| matches!(event, Event::HostPatch | Event::HostFailure { .. }));
     let guest_patches = downtime_from(|event| event == Event::GuestPatch);
     let guest_crashes = downtime_from(|event| event == Event::GuestCrash);
     let source = "Headroom's definition: events per year × downtime per event";
-    let explained = [
-        ("Planned downtime per year", planned),
-        ("Unplanned downtime per year", unplanned),
-    ]
-    .map(|(title, interruptions)| {
-        let time = yearly_downtime(means, interruptions.iter());
-        let formulas: Vec<&str> = interruptions
-            .iter()
-            .map(|interruption| interruption.formula)
-            .collect();
-        let inputs = interruptions.iter().flat_map(|interruption| {
-            let mut inputs = means.explain_frequency(interruption.event);
-            inputs.extend(interruption.inputs.clone());
-            inputs
-        });
-        let explanation = Explanation {
-            title: title.to_owned(),
-            result: format_likely(time),
-            formula: formulas.join(" + "),
-            inputs: inputs.collect(),
-            source: source.to_owned(),
-        };
-        (time, explanation)
-    });
+    let explained =
+        [("Planned downtime per year", planned), ("Unplanned downtime per year", unplanned)].map(
+            |(title, interruptions)| {
+                let time = yearly_downtime(means, interruptions.iter());
+                let formulas: Vec<&str> =
+                    interruptions.iter().map(|interruption| interruption.formula).collect();
+                let inputs = interruptions.iter().flat_map(|interruption| {
+                    let mut inputs = means.explain_frequency(interruption.event);
+                    inputs.extend(interruption.inputs.clone());
+                    inputs
+                });
+                let explanation = Explanation {
+                    title: title.to_owned(),
+                    result: format_likely(time),
+                    formula: formulas.join(" + "),
+                    inputs: inputs.collect(),
+                    source: source.to_owned(),
+                };
+                (time, explanation)
+            },
+        );
     let [(planned, planned_formula), (unplanned, unplanned_formula)] = explained;
     Ok(MethodYear {
         method,

@@ -38,23 +38,15 @@ pub fn last_recovery(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Opt
     let group = plan.vms.get(cluster.vms.get(last.vm.position())?.group)?;
     let solo_boot = boot(plan.platform, group, &Case::LIKELY);
     let powered_on = last.begins.saturating_add(START_UP.value);
-    let contention_delay = last
-        .answers
-        .saturating_sub(powered_on)
-        .saturating_sub(solo_boot);
+    let contention_delay = last.answers.saturating_sub(powered_on).saturating_sub(solo_boot);
     let operations = EffectiveOperations::from_plan(plan);
     let workload = EffectiveWorkload::from_group(group, plan.platform);
     let detection = timeline.detection.total();
     let queue = last.begins.saturating_sub(detection);
-    let start_limit = format!(
-        "{} at a time per host",
-        count(operations.starts_at_once.value.into())
-    );
+    let start_limit =
+        format!("{} at a time per host", count(operations.starts_at_once.value.into()));
     Some(Explanation {
-        title: format!(
-            "Outage of {}, the last VM to recover",
-            cluster.vm_name(last.vm)
-        ),
+        title: format!("Outage of {}, the last VM to recover", cluster.vm_name(last.vm)),
         result: duration(last.answers),
         formula: "detection + queue + start-up + boot + delay from concurrent boots".to_owned(),
         inputs: vec![
@@ -63,11 +55,7 @@ pub fn last_recovery(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Opt
                 duration(detection),
                 "heartbeat timeout + resiliency period + decision + fencing",
             ),
-            Input::new(
-                "queue",
-                duration(queue),
-                format!("by priority, {start_limit}"),
-            ),
+            Input::new("queue", duration(queue), format!("by priority, {start_limit}")),
             Setting::from(START_UP).map(duration).input("start-up"),
             Input::new("boot", duration(solo_boot), workload.boot.origin),
             Input::new(
@@ -75,9 +63,7 @@ pub fn last_recovery(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Opt
                 duration(contention_delay),
                 "event simulation of boots that share storage and cores",
             ),
-            operations
-                .boot_storage_share
-                .input("share of a boot that waits for storage"),
+            operations.boot_storage_share.input("share of a boot that waits for storage"),
             operations.boot_read.input("data read per boot"),
             operations.storage_read.input("storage read rate"),
         ],

@@ -81,11 +81,8 @@ pub(super) struct Interruption {
 
 const MEAN_ORIGIN: &str = "mean over the running VMs";
 
-pub(super) const NO_DOWNTIME: Range = Range {
-    low: Duration::ZERO,
-    likely: Duration::ZERO,
-    high: Some(Duration::ZERO),
-};
+pub(super) const NO_DOWNTIME: Range =
+    Range { low: Duration::ZERO, likely: Duration::ZERO, high: Some(Duration::ZERO) };
 
 /// The time until a failed host is back in service.
 pub(super) fn repair_time(operations: &EffectiveOperations) -> Range {
@@ -148,11 +145,8 @@ impl RangeMean {
 impl VmAverages {
     pub fn new(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> VmAverages {
         let mut sampler = ranges::RangeSampler::from_plan(plan);
-        let (mut boots, mut quick, mut live) = (
-            RangeMean::default(),
-            RangeMean::default(),
-            RangeMean::default(),
-        );
+        let (mut boots, mut quick, mut live) =
+            (RangeMean::default(), RangeMean::default(), RangeMean::default());
         let (mut all_quick, mut all_live) = (true, true);
         let (mut bound_count, mut running_count) = (0, 0);
         let boot_times = super::boot_times::by_boot_time(plan, |group| {
@@ -177,11 +171,7 @@ impl VmAverages {
             live.add(drain_downtime.unwrap_or(NO_DOWNTIME), count);
         }
         let mut restart = RangeMean::default();
-        let host_timelines = || {
-            timelines
-                .iter()
-                .filter(|timeline| timeline.is_host_failure())
-        };
+        let host_timelines = || timelines.iter().filter(|timeline| timeline.is_host_failure());
         for restarted in host_timelines().flat_map(Timeline::restarted) {
             restart.add(restarted.range(), 1);
         }
@@ -212,10 +202,7 @@ impl VmAverages {
         }
         Ok([
             vec![self.host_patch(method, boot)?, self.guest_patch(method)],
-            vec![
-                self.host_failure(method, boot)?,
-                self.guest_crash(method, boot),
-            ],
+            vec![self.host_failure(method, boot)?, self.guest_crash(method, boot)],
         ])
     }
 
@@ -292,9 +279,7 @@ impl VmAverages {
             Method::Guests => VmAverages::blend_stranded(
                 round_trip,
                 self.unmovable_share,
-                self.guest_failover
-                    .application
-                    .map(|_, per_move| per_move.saturating_mul(2)),
+                self.guest_failover.application.map(|_, per_move| per_move.saturating_mul(2)),
                 "host patches × 2 × (migration downtime, or failover for VMs without another host)",
             ),
             _ => VmAverages::blend_stranded(
@@ -342,9 +327,7 @@ impl VmAverages {
         let repair_time = repair_time(&self.operations);
         match method {
             Method::Alone => Ok(Interruption {
-                event: Event::HostFailure {
-                    ends_with_repair: true,
-                },
+                event: Event::HostFailure { ends_with_repair: true },
                 time: repair_time.plus(boot),
                 formula: "host failures × (repair + boot)",
                 inputs: vec![Input::new("boot", format_likely(boot), MEAN_ORIGIN)],
@@ -357,9 +340,7 @@ impl VmAverages {
                 let repair_and_boot = repair_time.plus(boot);
                 let time = self.restart.unwrap_or(repair_and_boot);
                 let base = Interruption {
-                    event: Event::HostFailure {
-                        ends_with_repair: self.restart.is_none(),
-                    },
+                    event: Event::HostFailure { ends_with_repair: self.restart.is_none() },
                     time,
                     formula: "host failures × restart",
                     inputs: vec![Input::new(
@@ -385,9 +366,7 @@ impl VmAverages {
                 Err(NoEstimate::ClusterStops)
             }
             Method::Guests => Ok(Interruption {
-                event: Event::HostFailure {
-                    ends_with_repair: false,
-                },
+                event: Event::HostFailure { ends_with_repair: false },
                 time: self.guest_failover.total(),
                 formula: "host failures × (detection + failover)",
                 inputs: self.guest_inputs(),
@@ -397,37 +376,23 @@ impl VmAverages {
 
     fn guest_crash(&self, method: Method, boot: Range) -> Interruption {
         let (time, formula, inputs) = match method {
-            Method::Guests => (
-                self.guest_failover.total(),
-                "guest crashes × (detection + failover)",
-                Vec::new(),
-            ),
+            Method::Guests => {
+                (self.guest_failover.total(), "guest crashes × (detection + failover)", Vec::new())
+            }
             _ => (
                 boot,
                 "guest crashes × boot",
                 vec![Input::new("boot", format_likely(boot), MEAN_ORIGIN)],
             ),
         };
-        Interruption {
-            event: Event::GuestCrash,
-            time,
-            formula,
-            inputs,
-        }
+        Interruption { event: Event::GuestCrash, time, formula, inputs }
     }
 
     fn guest_inputs(&self) -> Vec<Input> {
-        let GuestFailover {
-            detection,
-            application,
-        } = self.guest_failover;
+        let GuestFailover { detection, application } = self.guest_failover;
         let origin = self.operations.application_seconds.origin;
         vec![
-            Input::new(
-                "detection",
-                format_likely(detection),
-                self.guest_detection.origin,
-            ),
+            Input::new("detection", format_likely(detection), self.guest_detection.origin),
             Input::new("failover", format_likely(application), origin),
         ]
     }
@@ -444,10 +409,8 @@ impl VmAverages {
             let frequency = self.frequency(event, &Case::LIKELY);
             crate::units::fixed(frequency, digits)
         };
-        let (patches, guest_patches) = (
-            operations.patches_per_year,
-            operations.guest_patches_per_year,
-        );
+        let (patches, guest_patches) =
+            (operations.patches_per_year, operations.guest_patches_per_year);
         let (mtbf, repair) = (operations.host_mtbf_hours, operations.repair_hours);
         match event {
             Event::HostPatch => {
@@ -460,11 +423,7 @@ impl VmAverages {
                 operations.guest_mtbf_hours.origin,
             )],
             Event::HostFailure { .. } => vec![
-                Input::new(
-                    "host failures",
-                    format_frequency(4),
-                    "8760 h / (MTBF + repair)",
-                ),
+                Input::new("host failures", format_frequency(4), "8760 h / (MTBF + repair)"),
                 mtbf.map(whole_hours).input("MTBF"),
                 repair.map(whole_hours).input("repair"),
             ],
@@ -487,11 +446,7 @@ pub(super) fn events_per_year(event: Event, operations: &EffectiveOperations, ca
             8_760.0 / mtbf.max(1.0)
         }
         Event::HostFailure { ends_with_repair } => {
-            let repair_case = if ends_with_repair {
-                *case
-            } else {
-                case.opposite()
-            };
+            let repair_case = if ends_with_repair { *case } else { case.opposite() };
             let repair = repair_case.number(UncertainInput::Repair, operations.repair_hours);
             let cycle = case.number(UncertainInput::Mtbf, operations.host_mtbf_hours) + repair;
             8_760.0 / cycle.max(1.0)

@@ -139,14 +139,11 @@ pub fn services(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<ServiceAn
         return Vec::new();
     }
     let services = plan.services.iter();
-    let placed_services: Vec<PlacedService> = services
-        .map(|service| PlacedService::new(plan, answers, service))
-        .collect();
+    let placed_services: Vec<PlacedService> =
+        services.map(|service| PlacedService::new(plan, answers, service)).collect();
     let quorum_and_storage = &answers.ground;
     let is_relevant = |host: &HostIndex| {
-        placed_services
-            .iter()
-            .any(|placed| placed.nodes_on(&[*host]) > 0)
+        placed_services.iter().any(|placed| placed.nodes_on(&[*host]) > 0)
             || quorum_and_storage.after_host_failure(*host).overall() == Health::Lost
             || !quorum_and_storage.is_available_without(&[*host])
     };
@@ -166,10 +163,7 @@ pub fn services(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<ServiceAn
             .map(|placed| placed.nodes.len())
             .sum(),
     };
-    placed_services
-        .iter()
-        .map(|placed| placed.evaluate(&scenarios))
-        .collect()
+    placed_services.iter().map(|placed| placed.evaluate(&scenarios)).collect()
 }
 
 /// Finds redundant services that have too many nodes on one host, fault domain or site. Returns the
@@ -221,9 +215,8 @@ impl PlacedService<'_> {
             Takeover::GuestCluster,
             Takeover::LoadBalancer,
         ];
-        let options = options
-            .into_iter()
-            .filter(|takeover| *takeover != configured && is_possible(takeover));
+        let options =
+            options.into_iter().filter(|takeover| *takeover != configured && is_possible(takeover));
         let options = options.map(|takeover| (takeover, None));
         let can_add_replica =
             self.replica_seconds.is_none() && can_replicate(self.plan, self.service);
@@ -246,10 +239,7 @@ impl PlacedService<'_> {
                 site: self.worst_site_failure(model, (takeover, spare), replica),
             }
         };
-        options
-            .filter(|_| !self.nodes.is_empty())
-            .map(to_alternative)
-            .collect()
+        options.filter(|_| !self.nodes.is_empty()).map(to_alternative).collect()
     }
 
     /// The worst outcome of any site failure. A cluster in a single site fails as a whole.
@@ -272,9 +262,7 @@ impl PlacedService<'_> {
         let outcomes =
             sites.map(|failure| self.after_site_failure(failure, model, protection, failover_time));
         let cluster_outcome = || self.after_cluster_outage(protection, failover_time);
-        let worst = outcomes
-            .max_by_key(severity)
-            .unwrap_or_else(cluster_outcome);
+        let worst = outcomes.max_by_key(severity).unwrap_or_else(cluster_outcome);
         match (worst, replica) {
             (SiteFailureOutcome::Down, Some(interval)) => SiteFailureOutcome::Replica {
                 lost: replica_data_loss(interval),
@@ -312,10 +300,7 @@ impl PlacedService<'_> {
             return self.after_cluster_outage(protection, failover_time);
         };
         let failed_nodes = self.nodes_on(&failure.failed.hosts);
-        let Some(missing) = failed_nodes
-            .checked_sub(spare)
-            .filter(|missing| *missing > 0)
-        else {
+        let Some(missing) = failed_nodes.checked_sub(spare).filter(|missing| *missing > 0) else {
             let surviving_nodes = self.nodes.len() as u32 - failed_nodes;
             return if failed_nodes == 0 {
                 SiteFailureOutcome::GoesOn(NO_DOWNTIME)
@@ -332,9 +317,7 @@ impl PlacedService<'_> {
         let mut restart_times: Vec<Range> = restart_times.collect();
         sort_by_key(&mut restart_times, |time| time.likely);
         let last = restart_times.get(missing as usize - 1);
-        last.map_or(SiteFailureOutcome::Down, |last| {
-            SiteFailureOutcome::Restarts(*last)
-        })
+        last.map_or(SiteFailureOutcome::Down, |last| SiteFailureOutcome::Restarts(*last))
     }
 }
 

@@ -100,13 +100,8 @@ pub fn simulate(boots: &[Boot], resources: &BootResources) -> Result<Vec<BootTim
     if uses_storage && max_read_rate.bytes_per_second() == 0 {
         return Err(NeverStarts::NoStorage);
     }
-    let mut started = vec![
-        BootTimes {
-            begins: Duration::ZERO,
-            answers: Duration::ZERO,
-        };
-        boots.len()
-    ];
+    let mut started =
+        vec![BootTimes { begins: Duration::ZERO, answers: Duration::ZERO }; boots.len()];
     let host_count = boots.iter().map(|boot| boot.host + 1).max().unwrap_or(0);
     let mut queues: Vec<Vec<usize>> = vec![Vec::new(); host_count];
     for (index, boot) in boots.iter().enumerate().rev() {
@@ -131,10 +126,8 @@ pub fn simulate(boots: &[Boot], resources: &BootResources) -> Result<Vec<BootTim
             let done = vm.until_power_on <= 0.0 && vm.remaining <= 0.0;
             if done {
                 used_slots[boots[vm.boot].host] -= 1;
-                started[vm.boot] = BootTimes {
-                    begins: seconds(vm.start_time),
-                    answers: seconds(now),
-                };
+                started[vm.boot] =
+                    BootTimes { begins: seconds(vm.start_time), answers: seconds(now) };
             }
             !done
         });
@@ -149,13 +142,11 @@ fn advance(boots: &[Boot], resources: &BootResources, active: &mut [ActiveBoot])
     let times_to_event: Vec<f64> = active
         .iter()
         .zip(&factors)
-        .map(|(vm, factor)| {
-            if vm.until_power_on > 0.0 {
-                vm.until_power_on
-            } else {
-                vm.remaining * factor
-            }
-        })
+        .map(
+            |(vm, factor)| {
+                if vm.until_power_on > 0.0 { vm.until_power_on } else { vm.remaining * factor }
+            },
+        )
         .collect();
     let step = times_to_event.iter().copied().fold(f64::INFINITY, f64::min);
     for ((vm, factor), time_to_event) in active.iter_mut().zip(factors).zip(times_to_event) {
@@ -164,11 +155,7 @@ fn advance(boots: &[Boot], resources: &BootResources, active: &mut [ActiveBoot])
         } else {
             (&mut vm.remaining, step / factor)
         };
-        *remaining = if time_to_event <= step {
-            0.0
-        } else {
-            *remaining - progress
-        };
+        *remaining = if time_to_event <= step { 0.0 } else { *remaining - progress };
     }
     step
 }
@@ -185,11 +172,7 @@ fn slowdown_factors(boots: &[Boot], resources: &BootResources, active: &[ActiveB
     }
     let total_demand: f64 = demand.iter().sum();
     let load = |demand: f64, rate: ByteRate| {
-        if demand > 0.0 {
-            demand / rate.bytes_per_second() as f64
-        } else {
-            0.0
-        }
+        if demand > 0.0 { demand / rate.bytes_per_second() as f64 } else { 0.0 }
     };
     let storage_load = load(total_demand, resources.storage_read);
     active
@@ -197,9 +180,7 @@ fn slowdown_factors(boots: &[Boot], resources: &BootResources, active: &[ActiveB
         .map(|vm| {
             let host = boots[vm.boot].host;
             let cores = resources.cores.get(host).copied().unwrap_or(0).max(1);
-            let storage_factor = storage_load
-                .max(load(demand[host], resources.host_read))
-                .max(1.0);
+            let storage_factor = storage_load.max(load(demand[host], resources.host_read)).max(1.0);
             let cpu_factor = (f64::from(boot_counts[host]) / f64::from(cores)).max(1.0);
             resources.storage_share * storage_factor + (1.0 - resources.storage_share) * cpu_factor
         })

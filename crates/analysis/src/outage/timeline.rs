@@ -138,9 +138,7 @@ pub(super) fn simulate_failures(
         solo_outages: by_boot_time(plan, |group| range(plan, group)),
         cases: cases.map(|case| (case, boot_resources(plan, answers, &case))),
     };
-    failed
-        .map(|failed| timeline(plan, answers, &inputs, evaluate(&failed), failed))
-        .collect()
+    failed.map(|failed| timeline(plan, answers, &inputs, evaluate(&failed), failed)).collect()
 }
 
 /// The failure with the highest [`FailureResult::rank`]. Among equals, the one with the slowest recovery.
@@ -192,9 +190,7 @@ fn timeline(
     let cluster = &answers.cluster;
     let (outcome, predicted) = (&result.expected, result.predicted.clone());
     let detection = detection(plan, cluster, &failed);
-    let waits = predicted
-        .as_ref()
-        .map_or(&[][..], |prediction| &prediction.waits);
+    let waits = predicted.as_ref().map_or(&[][..], |prediction| &prediction.waits);
     let group_of = |vm: VmIndex| plan.vms.get(cluster.vms[vm].group);
     let runs = |vm: &VmIndex| group_of(*vm).is_some_and(|group| group.power == Power::Running);
     let running_vms_with = |vm_outcome: VmOutcome| outcome.vms(vm_outcome).filter(runs).collect();
@@ -232,12 +228,8 @@ fn timeline(
 fn detection(plan: &Plan, cluster: &Cluster, failed: &FailureUnit) -> Detection {
     let mut detection = Detection::from_plan(plan);
     if let Some(configuration) = plan.pacemaker_configuration() {
-        let has_failed = |name: &str| {
-            failed
-                .hosts
-                .iter()
-                .any(|host| cluster.host_name(*host) == name)
-        };
+        let has_failed =
+            |name: &str| failed.hosts.iter().any(|host| cluster.host_name(*host) == name);
         let unused_delay = configuration
             .fencing_delay(|_| true)
             .saturating_sub(configuration.fencing_delay(has_failed));
@@ -264,11 +256,7 @@ fn apply_start_order(
         let ready = restarted[*prerequisite].begins.saturating_add(start_up);
         let dependent = &mut restarted[*dependent];
         let delay = ready.saturating_sub(dependent.begins);
-        for time in [
-            &mut dependent.begins,
-            &mut dependent.answers,
-            &mut dependent.latest,
-        ] {
+        for time in [&mut dependent.begins, &mut dependent.answers, &mut dependent.latest] {
             *time = time.saturating_add(delay);
         }
     }
@@ -290,35 +278,31 @@ fn simulate_restarts(
     };
     let (best, worst) = (simulate(good)?, simulate(bad)?);
     let detection_time = detection.total();
-    let detection_saving = Detection::from_plan(plan)
-        .total()
-        .saturating_sub(detection_time);
+    let detection_saving = Detection::from_plan(plan).total().saturating_sub(detection_time);
     let mut restarted: Vec<Restarted> = restarting
         .iter()
         .zip(simulate(likely)?)
         .zip(best.into_iter().zip(worst))
-        .map(
-            |(((vm, host), (started, _)), ((_, best_delay), (_, worst_delay)))| {
-                let up_after = detection_time.saturating_add(started.answers);
-                let solo_outage = inputs.solo_outages[cluster.vms[*vm].group];
-                let latest = solo_outage.high.unwrap_or(Duration::MAX);
-                Restarted {
-                    vm: *vm,
-                    host: *host,
-                    priority: cluster.vms[*vm].priority,
-                    begins: detection_time.saturating_add(started.begins),
-                    answers: up_after,
-                    // Clamp to the likely time, because an earlier boot may meet more contention for
-                    // storage.
-                    earliest: solo_outage
-                        .low
-                        .saturating_sub(detection_saving)
-                        .saturating_add(best_delay)
-                        .min(up_after),
-                    latest: latest.saturating_add(worst_delay).max(up_after),
-                }
-            },
-        )
+        .map(|(((vm, host), (started, _)), ((_, best_delay), (_, worst_delay)))| {
+            let up_after = detection_time.saturating_add(started.answers);
+            let solo_outage = inputs.solo_outages[cluster.vms[*vm].group];
+            let latest = solo_outage.high.unwrap_or(Duration::MAX);
+            Restarted {
+                vm: *vm,
+                host: *host,
+                priority: cluster.vms[*vm].priority,
+                begins: detection_time.saturating_add(started.begins),
+                answers: up_after,
+                // Clamp to the likely time, because an earlier boot may meet more contention for
+                // storage.
+                earliest: solo_outage
+                    .low
+                    .saturating_sub(detection_saving)
+                    .saturating_add(best_delay)
+                    .min(up_after),
+                latest: latest.saturating_add(worst_delay).max(up_after),
+            }
+        })
         .collect();
     apply_start_order(&mut restarted, waits, likely.1.start_up);
     sort_by_key(&mut restarted, |entry| (entry.answers, entry.vm));
@@ -338,19 +322,15 @@ fn simulate_boots(
         let group = plan.vms.get(cluster.vms[*vm].group);
         group.map_or(Duration::ZERO, |group| boot(plan.platform, group, case))
     };
-    let boots = restarting.iter().map(|(vm, host)| Boot {
-        host: host.position(),
-        alone: solo_boot(vm),
-    });
+    let boots =
+        restarting.iter().map(|(vm, host)| Boot { host: host.position(), alone: solo_boot(vm) });
     let boots: Vec<Boot> = boots.collect();
     let started = storm::simulate(&boots, resources)?.into_iter().zip(&boots);
     let with_delay = |started: BootTimes, boot: &Boot| {
         let solo_time = resources.start_up.saturating_add(boot.alone);
         (started, started.answers.saturating_sub(solo_time))
     };
-    Ok(started
-        .map(|(started, boot)| with_delay(started, boot))
-        .collect())
+    Ok(started.map(|(started, boot)| with_delay(started, boot)).collect())
 }
 
 /// The minimum, lower median and maximum. `None` if `times` is empty.
@@ -367,10 +347,8 @@ fn recovery_milestones<'a>(
     let milestones_by =
         |time: fn(&Restarted) -> Duration| milestones(restarted.clone().map(time).collect());
     let likely = milestones_by(|entry| entry.answers)?;
-    let (low, high) = (
-        milestones_by(|entry| entry.earliest)?,
-        milestones_by(|entry| entry.latest)?,
-    );
+    let (low, high) =
+        (milestones_by(|entry| entry.earliest)?, milestones_by(|entry| entry.latest)?);
     Some([0, 1, 2].map(|index: usize| Range::around(likely[index], low[index], Some(high[index]))))
 }
 
@@ -389,12 +367,7 @@ impl Timeline {
 
     /// The name of the failed host, fault domain or site.
     pub fn failed_name(&self, cluster: &Cluster) -> String {
-        let host = || {
-            self.failed
-                .hosts
-                .first()
-                .map(|host| cluster.host_label(*host))
-        };
+        let host = || self.failed.hosts.first().map(|host| cluster.host_label(*host));
         self.failed.name.clone().or_else(host).unwrap_or_default()
     }
 
@@ -423,24 +396,13 @@ impl Timeline {
 
     /// The times of each priority that has any VM, highest first.
     pub fn classes(&self) -> Vec<PriorityRecovery> {
-        let priorities = [
-            Priority::High,
-            Priority::Medium,
-            Priority::Low,
-            Priority::NoAutoStart,
-        ];
+        let priorities = [Priority::High, Priority::Medium, Priority::Low, Priority::NoAutoStart];
         let class = |priority: Priority| {
             let members = self.restarted().iter();
             let members = members.filter(move |entry| entry.priority == priority);
             let vms = members.clone().count() as u32;
             let [first, median, last] = recovery_milestones(members)?;
-            Some(PriorityRecovery {
-                priority,
-                vms,
-                first,
-                median,
-                last,
-            })
+            Some(PriorityRecovery { priority, vms, first, median, last })
         };
         priorities.into_iter().filter_map(class).collect()
     }

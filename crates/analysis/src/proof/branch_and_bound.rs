@@ -29,9 +29,7 @@ pub(super) fn prove_bound(
 ) -> Option<String> {
     let mut prover = BoundProver::new(formula, encoding, certificate, max_points, *steps_left);
     let items = prover.items.iter();
-    let sum: Vec<String> = items
-        .map(|item| format!("-{} x{}", item.points, item.number))
-        .collect();
+    let sum: Vec<String> = items.map(|item| format!("-{} x{}", item.points, item.number)).collect();
     let sum = sum.join(" ");
     // Open a proof by contradiction (`pbc`), and label the negated bound `@n`.
     prover.text = format!("{label} pbc {sum} >= -{max_points} : subproof\n@n pol -1;\n");
@@ -88,17 +86,12 @@ impl<'a> BoundProver<'a> {
         max_points: i128,
         steps_left: u32,
     ) -> BoundProver<'a> {
-        let capacities = encoding
-            .rows
-            .iter()
-            .filter_map(|(row, inequality)| match row {
-                Row::Room(dimension) => Some((
-                    *dimension,
-                    i128::from(encoding.capacity[*dimension]),
-                    *inequality,
-                )),
-                _ => None,
-            });
+        let capacities = encoding.rows.iter().filter_map(|(row, inequality)| match row {
+            Row::Room(dimension) => {
+                Some((*dimension, i128::from(encoding.capacity[*dimension]), *inequality))
+            }
+            _ => None,
+        });
         let capacities: Vec<_> = capacities.collect();
         let bits = encoding.bits.iter();
         let bits = bits.filter(|bit| bit.fits && certificate.points[bit.kind] > 0);
@@ -125,9 +118,7 @@ impl<'a> BoundProver<'a> {
         let density = |item: &Item| item.points as f64 / share(item);
         sort_by(&mut items, |a, b| {
             let by_density = density(b).total_cmp(&density(a));
-            by_density
-                .then(b.points.cmp(&a.points))
-                .then(a.number.cmp(&b.number))
+            by_density.then(b.points.cmp(&a.points)).then(a.number.cmp(&b.number))
         });
         BoundProver {
             encoding,
@@ -145,9 +136,8 @@ impl<'a> BoundProver<'a> {
     /// `decided[i]` is whether item `i` is on the host.
     fn refute_branch(&mut self, decided: &mut Vec<bool>) -> Option<Clause> {
         self.steps_left = self.steps_left.checked_sub(1)?;
-        if let Some(clause) = self
-            .anti_affinity_conflict(decided)
-            .or_else(|| self.capacity_conflict(decided))
+        if let Some(clause) =
+            self.anti_affinity_conflict(decided).or_else(|| self.capacity_conflict(decided))
         {
             return Some(clause);
         }
@@ -168,17 +158,12 @@ impl<'a> BoundProver<'a> {
             branch_clauses.push(clause);
         }
         // Resolve the two branch clauses on this variable.
-        let mut decisions: Vec<usize> = branch_clauses
-            .iter()
-            .flat_map(|clause| clause.decisions.clone())
-            .collect();
+        let mut decisions: Vec<usize> =
+            branch_clauses.iter().flat_map(|clause| clause.decisions.clone()).collect();
         sort_by(&mut decisions, Ord::cmp);
         decisions.dedup();
         decisions.retain(|decision| *decision != index);
-        let labels: Vec<&str> = branch_clauses
-            .iter()
-            .map(|clause| clause.label.as_str())
-            .collect();
+        let labels: Vec<&str> = branch_clauses.iter().map(|clause| clause.label.as_str()).collect();
         let labels = labels.join(" ");
         Some(self.emit_clause(decided, decisions, &labels))
     }
@@ -203,11 +188,7 @@ impl<'a> BoundProver<'a> {
         {
             let capacity_limit = Inequality {
                 label: inequality.to_string(),
-                coefficients: self
-                    .items
-                    .iter()
-                    .map(|item| -item.sizes[dimension])
-                    .collect(),
+                coefficients: self.items.iter().map(|item| -item.sizes[dimension]).collect(),
                 rhs: -capacity,
             };
             if let Some(decisions) = capacity_limit.conflicting_decisions(decided) {

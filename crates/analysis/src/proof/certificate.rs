@@ -28,18 +28,12 @@ pub(super) struct HostBound {
 impl HostBound {
     /// The bound of a host on which no VM with points fits.
     fn zero() -> HostBound {
-        HostBound {
-            max_points: 0,
-            reason: BoundReason::Rows(Vec::new()),
-        }
+        HostBound { max_points: 0, reason: BoundReason::Rows(Vec::new()) }
     }
 
     /// A bound that follows directly from one inequality.
     fn from_row(row: Row, max_points: i128) -> HostBound {
-        HostBound {
-            max_points,
-            reason: BoundReason::Rows(vec![(row, 1)]),
-        }
+        HostBound { max_points, reason: BoundReason::Rows(vec![(row, 1)]) }
     }
 }
 
@@ -47,11 +41,7 @@ impl HostBound {
 pub(super) fn certificate(formula: &Formula, reason: &Reason) -> Option<Certificate> {
     let instance = &formula.instance;
     let points = |points_of: &dyn Fn(KindIndex) -> i128| -> Vec<i128> {
-        formula
-            .kinds
-            .iter()
-            .map(|demand| points_of(demand.kind))
-            .collect()
+        formula.kinds.iter().map(|demand| points_of(demand.kind)).collect()
     };
     let per_host = |bound: &dyn Fn(usize) -> HostBound| -> Vec<HostBound> {
         (0..formula.hosts.len()).map(bound).collect()
@@ -62,26 +52,18 @@ pub(super) fn certificate(formula: &Formula, reason: &Reason) -> Option<Certific
             point_scale: 1,
             bounds: per_host(&|_| HostBound::zero()),
         },
-        Reason::Sum {
-            dimension, hosts, ..
-        } => {
+        Reason::Sum { dimension, hosts, .. } => {
             let is_in_set = |host: HostIndex| {
                 hosts.is_none_or(|set| instance.cluster.allowed_sets[set].contains(host))
             };
             let outside: Vec<HostIndex> = instance.cluster.host_indices().collect();
-            let outside: Vec<HostIndex> = outside
-                .into_iter()
-                .filter(|host| !is_in_set(*host))
-                .collect();
+            let outside: Vec<HostIndex> =
+                outside.into_iter().filter(|host| !is_in_set(*host)).collect();
             // Only kinds that cannot run outside the host set count against its capacity.
             let is_confined =
                 |kind: KindIndex| outside.iter().all(|host| !instance.may_run(kind, *host));
             let needed = |kind: KindIndex| {
-                if is_confined(kind) {
-                    i128::from(instance.size(kind)[*dimension])
-                } else {
-                    0
-                }
+                if is_confined(kind) { i128::from(instance.size(kind)[*dimension]) } else { 0 }
             };
             Certificate {
                 points: points(&needed),
@@ -128,14 +110,8 @@ fn from_prices(formula: &Formula, proof: &PriceProof) -> Option<Certificate> {
         priced.map_or(0, |priced| priced.points)
     });
     let bounds = formula.hosts.iter().map(|encoding| {
-        let class = proof
-            .classes
-            .iter()
-            .find(|class| class.hosts.contains(&encoding.host))?;
-        Some(HostBound {
-            max_points: class.most,
-            reason: class.ground.clone(),
-        })
+        let class = proof.classes.iter().find(|class| class.hosts.contains(&encoding.host))?;
+        Some(HostBound { max_points: class.most, reason: class.ground.clone() })
     });
     Some(Certificate {
         points: points.collect(),

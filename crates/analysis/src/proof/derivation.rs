@@ -31,10 +31,7 @@ const MAX_STEPS: u32 = 400_000;
 /// within the step budget.
 pub fn derivation(formula: &Formula, reason: &Reason) -> Option<String> {
     let certificate = certificate(formula, reason)?;
-    let mut text = format!(
-        "pseudo-Boolean proof version 3.0\nf {};\n",
-        formula.inequalities()
-    );
+    let mut text = format!("pseudo-Boolean proof version 3.0\nf {};\n", formula.inequalities());
     let mut sum = String::new();
     let mut steps_left = MAX_STEPS;
     let mut used_shared: Vec<u32> = Vec::new();
@@ -128,10 +125,7 @@ fn sum_of_rows(
             Row::Count(dimension, q) => {
                 let capacity = i128::from(encoding.capacity[*dimension]);
                 let cut = Cut::new(capacity, i128::from(*q));
-                (
-                    Some(cut),
-                    row_multiplier * capacity * (scale / i128::from(q + 1)),
-                )
+                (Some(cut), row_multiplier * capacity * (scale / i128::from(q + 1)))
             }
             _ => (None, row_multiplier * scale),
         };
@@ -150,11 +144,7 @@ fn sum_of_rows(
     let point_scale = scale * certificate.point_scale;
     // Weaken each coefficient to the bit's points by adding a multiple of the axiom `x >= 0`.
     for (coefficient, bit) in coefficients.iter().zip(&encoding.bits) {
-        let points = if bit.fits {
-            certificate.points[bit.kind] * bit.vm_count
-        } else {
-            0
-        };
+        let points = if bit.fits { certificate.points[bit.kind] * bit.vm_count } else { 0 };
         match coefficient - point_scale * points {
             0 => {}
             // The rows give a VM fewer points than claimed, so there is no proof.
@@ -167,9 +157,9 @@ fn sum_of_rows(
 
 /// Writes the sum of `(term, multiplier)` pairs divided by `divisor`, in lowest terms.
 fn format_sum(terms: &[(String, i128)], divisor: i128) -> String {
-    let gcd = terms.iter().fold(divisor, |gcd, (_, multiplier)| {
-        greatest_common_divisor(gcd, *multiplier)
-    });
+    let gcd = terms
+        .iter()
+        .fold(divisor, |gcd, (_, multiplier)| greatest_common_divisor(gcd, *multiplier));
     let mut sum = String::new();
     for (term, multiplier) in terms {
         match multiplier / gcd {
@@ -195,11 +185,7 @@ struct Cut {
 
 impl Cut {
     fn new(capacity: i128, q: i128) -> Cut {
-        Cut {
-            multiplier: (q + 1) * (q + 1),
-            divisor: capacity * (q + 1) + 1,
-            rounding_step: q + 1,
-        }
+        Cut { multiplier: (q + 1) * (q + 1), divisor: capacity * (q + 1) + 1, rounding_step: q + 1 }
     }
 
     /// The coefficient that VeriPB's `m` rule produces from `weight`.

@@ -51,11 +51,7 @@ impl<'a> Formula<'a> {
     /// Encodes the placement problem after the failure of these hosts. Units that must share a host
     /// must already be merged ([`Cluster::with_merged_affinity`]).
     pub fn new(cluster: &'a Cluster, failed: &'a [HostIndex]) -> Formula<'a> {
-        let instance = PackingInstance {
-            cluster,
-            more: 0,
-            failed,
-        };
+        let instance = PackingInstance { cluster, more: 0, failed };
         let counts = instance.counts().into_iter();
         let kinds: Vec<KindDemand> = counts
             .map(|(kind, count)| KindDemand {
@@ -124,11 +120,7 @@ impl<'a> Formula<'a> {
         let is_in_location = |encoding: &&HostEncoding| {
             cluster.group_location(shared.group, encoding.host) == shared.first_host
         };
-        let bits = self
-            .hosts
-            .iter()
-            .filter(is_in_location)
-            .flat_map(|encoding| &encoding.bits);
+        let bits = self.hosts.iter().filter(is_in_location).flat_map(|encoding| &encoding.bits);
         bits.filter(|bit| self.kinds[bit.kind].groups.contains(&shared.group))
     }
 
@@ -155,29 +147,17 @@ impl<'a> Formula<'a> {
             let max_count = demand.count.min(i128::from(max_fitting)).max(1);
             for vm_count in bit_weights(max_count) {
                 self.variables += 1;
-                bits.push(Bit {
-                    number: self.variables,
-                    kind,
-                    vm_count,
-                    fits: max_fitting > 0,
-                });
+                bits.push(Bit { number: self.variables, kind, vm_count, fits: max_fitting > 0 });
             }
         }
         groups.sort_unstable();
         groups.dedup();
         let dimensions = instance.cluster.dimensions.iter().copied().map(Row::Room);
         let has_terms = |row: &Row| bits.iter().any(|bit| self.weight(*row, bit.kind) > 0);
-        let rows = dimensions
-            .filter(has_terms)
-            .chain(groups.into_iter().map(Row::Exclusion));
+        let rows = dimensions.filter(has_terms).chain(groups.into_iter().map(Row::Exclusion));
         let rows: Vec<(Row, u32)> = rows.zip(self.inequalities + 1..).collect();
         self.inequalities += rows.len() as u32;
-        HostEncoding {
-            host,
-            capacity,
-            bits,
-            rows,
-        }
+        HostEncoding { host, capacity, bits, rows }
     }
 
     /// The coefficient of one VM of the kind in a row.
@@ -232,19 +212,11 @@ impl<'a> Formula<'a> {
 
     fn write_header(&self, text: &mut String) {
         let cluster = self.instance.cluster;
-        let failed: Vec<String> = self
-            .instance
-            .failed
-            .iter()
-            .map(|host| host_comment_name(cluster, *host))
-            .collect();
+        let failed: Vec<String> =
+            self.instance.failed.iter().map(|host| host_comment_name(cluster, *host)).collect();
         let _ = match failed.as_slice() {
             [] => writeln!(text, "* All VMs must run simultaneously."),
-            _ => writeln!(
-                text,
-                "* All protected VMs must run without {}.",
-                failed.join(", ")
-            ),
+            _ => writeln!(text, "* All protected VMs must run without {}.", failed.join(", ")),
         };
         text.push_str("* Each variable represents VMs of one kind on one host. Its coefficient gives their number.\n");
     }
@@ -254,9 +226,7 @@ impl<'a> Formula<'a> {
         let cluster = self.instance.cluster;
         let needs = cluster.dimensions.iter();
         let needs: Vec<String> = needs.map(|d| d.show(demand.size[*d])).collect();
-        let example = cluster
-            .unit_indices()
-            .find(|unit| cluster.unit(*unit).kind == demand.kind);
+        let example = cluster.unit_indices().find(|unit| cluster.unit(*unit).kind == demand.kind);
         let example = example.map_or(String::new(), |unit| {
             format!(", such as {}", comment_text(&cluster.unit_name(unit)))
         });
@@ -273,10 +243,7 @@ impl<'a> Formula<'a> {
             }
             Row::Room(dimension) | Row::Count(dimension, _) => {
                 let capacity = encoding.capacity[dimension];
-                (
-                    i128::from(capacity),
-                    format!("capacity of {}", dimension.show(capacity)),
-                )
+                (i128::from(capacity), format!("capacity of {}", dimension.show(capacity)))
             }
         };
         let _ = writeln!(text, "* {host}: {description}");

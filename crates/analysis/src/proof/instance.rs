@@ -46,11 +46,7 @@ impl PackingInstance<'_> {
         claim
             .allowed
             .map(|set| self.cluster.allowed_after(set, self.failed))
-            .is_none_or(|set| {
-                self.cluster.allowed_sets[set]
-                    .iter()
-                    .any(|allowed| allowed == host)
-            })
+            .is_none_or(|set| self.cluster.allowed_sets[set].iter().any(|allowed| allowed == host))
     }
 
     /// The hard anti-affinity groups of a kind.
@@ -90,8 +86,7 @@ impl PackingInstance<'_> {
             !self.failed.is_empty() && is_pinned && unit.vms.iter().all(stays)
         });
         let vms = units.flat_map(|unit| &unit.vms);
-        vms.map(|vm| &self.cluster.vms[*vm])
-            .filter(|vm| !vm.sheddable)
+        vms.map(|vm| &self.cluster.vms[*vm]).filter(|vm| !vm.sheddable)
     }
 
     /// The capacity of a host for the VMs that must be placed.
@@ -108,25 +103,14 @@ impl PackingInstance<'_> {
     /// Whether a unit of a kind has an anti-affinity conflict with a VM that is bound to the host.
     pub fn conflicts_with_bound_vm(&self, kind: KindIndex, host: HostIndex) -> bool {
         let groups = self.groups(kind);
-        !groups.is_empty()
-            && self
-                .blocked_groups(host)
-                .iter()
-                .any(|group| groups.contains(group))
+        !groups.is_empty() && self.blocked_groups(host).iter().any(|group| groups.contains(group))
     }
 
     /// The anti-affinity groups that a bound VM keeps off the host.
     pub(super) fn blocked_groups(&self, host: HostIndex) -> Vec<u32> {
-        let others = if self.cluster.has_location_exclusion() {
-            self.hosts()
-        } else {
-            Vec::new()
-        };
+        let others = if self.cluster.has_location_exclusion() { self.hosts() } else { Vec::new() };
         let blocked = others.into_iter().chain([host]).flat_map(|other| {
-            let groups = self
-                .bound_to(other)
-                .flat_map(|vm| &vm.claim.exclusions)
-                .copied();
+            let groups = self.bound_to(other).flat_map(|vm| &vm.claim.exclusions).copied();
             groups.filter(move |group| {
                 self.cluster.group_location(*group, other)
                     == self.cluster.group_location(*group, host)

@@ -115,9 +115,7 @@ fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
         let allowed = vm.claim.allowed.map(|set| &cluster.allowed_sets[set]);
         let hosts = cluster.hosts_in_service();
         let hosts = hosts.filter(|host| allowed.is_none_or(|set| set.contains(*host)));
-        hosts
-            .map(|host| plan.hosts[cluster.host(host).group].memory)
-            .min()
+        hosts.map(|host| plan.hosts[cluster.host(host).group].memory).min()
     };
     let vms = cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let sizes = vms.filter_map(|vm| {
@@ -150,10 +148,7 @@ fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     if memory <= memory_per_socket(MAX_SOCKETS) {
         return decided(place, true, evidence);
     }
-    unanswered(
-        Place::Field("costs.processors"),
-        format!("{evidence}; socket count not specified"),
-    )
+    unanswered(Place::Field("costs.processors"), format!("{evidence}; socket count not specified"))
 }
 
 /// Whether the capacity check finds a free GPU partition for every restart.
@@ -184,11 +179,9 @@ fn uneven_partitions(plan: &Plan) -> Option<String> {
     hosts().any(|host| partitions(host) != first).then(|| {
         let descriptions = hosts().map(|host| match partitions(host) {
             0 => format!("{} has none", host.name),
-            count => format!(
-                "{} has {}",
-                host.name,
-                counted(count.into(), "partition", "partitions")
-            ),
+            count => {
+                format!("{} has {}", host.name, counted(count.into(), "partition", "partitions"))
+            }
         });
         list(descriptions, 4)
     })
@@ -212,9 +205,6 @@ fn partition_shortage(answers: &Answers) -> Option<String> {
     Some(if set.hosts.is_empty() {
         "too few partitions even without a failure".to_owned()
     } else {
-        format!(
-            "too few free partitions after the failure of {}",
-            list(hosts, 3)
-        )
+        format!("too few free partitions after the failure of {}", list(hosts, 3))
     })
 }

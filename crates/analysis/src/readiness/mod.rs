@@ -117,13 +117,8 @@ pub struct Finding {
 
 impl Level {
     /// All levels, from the bottom of the stack to the top.
-    pub const ALL: [Level; 5] = [
-        Level::Hardware,
-        Level::Node,
-        Level::Paths,
-        Level::Service,
-        Level::Site,
-    ];
+    pub const ALL: [Level; 5] =
+        [Level::Hardware, Level::Node, Level::Paths, Level::Service, Level::Site];
 
     /// The display name.
     pub fn name(self) -> &'static str {
@@ -181,18 +176,15 @@ pub(crate) fn findings(plan: &Plan, answers: &Answers, min_severity: Severity) -
             Some(evaluate) => Some(evaluate(plan, answers)?),
             None => None,
         };
-        let state = evaluation
-            .as_ref()
-            .map_or(State::NotTold, |evaluation| evaluation.state.clone());
+        let state =
+            evaluation.as_ref().map_or(State::NotTold, |evaluation| evaluation.state.clone());
         let final_state = apply_answers(plan, check.code, state.clone());
         // The administrator's answer decides the check.
         let is_answered = state == State::NotTold && final_state != state;
         Some(Finding {
             level,
             check,
-            place: evaluation
-                .as_ref()
-                .and_then(|evaluation| evaluation.place.clone()),
+            place: evaluation.as_ref().and_then(|evaluation| evaluation.place.clone()),
             found: evaluation
                 .filter(|_| !is_answered)
                 .map(|evaluation| evaluation.found)
@@ -206,16 +198,12 @@ pub(crate) fn findings(plan: &Plan, answers: &Answers, min_severity: Severity) -
 /// The answered codes that match no check, because of a typo or a newer version.
 pub fn unknown_codes(plan: &Plan) -> Vec<&str> {
     let readiness = &plan.readiness;
-    let accepted = readiness
-        .accepted
-        .iter()
-        .filter_map(|entry| entry.split(':').next());
+    let accepted = readiness.accepted.iter().filter_map(|entry| entry.split(':').next());
     let codes = readiness.met.iter().chain(&readiness.missing);
     let codes = codes.map(String::as_str).chain(accepted).map(str::trim);
     let checks = Level::ALL.into_iter().flat_map(Level::checks);
-    let mut unknown: Vec<&str> = codes
-        .filter(|code| !checks.clone().any(|check| check.code == *code))
-        .collect();
+    let mut unknown: Vec<&str> =
+        codes.filter(|code| !checks.clone().any(|check| check.code == *code)).collect();
     sort_by(&mut unknown, Ord::cmp);
     unknown.dedup();
     unknown
@@ -248,16 +236,7 @@ const fn check(
     remedy: &'static str,
     source: &'static str,
 ) -> Check {
-    Check {
-        code,
-        severity,
-        title,
-        why,
-        remedy,
-        remedy_elsewhere: "",
-        source,
-        look: None,
-    }
+    Check { code, severity, title, why, remedy, remedy_elsewhere: "", source, look: None }
 }
 
 impl Check {
@@ -276,11 +255,7 @@ impl Check {
     /// The fix for a platform.
     pub fn remedy_on(&self, platform: PlatformId) -> &'static str {
         let uses_alternative = !self.remedy_elsewhere.is_empty() && !platform.is_windows();
-        if uses_alternative {
-            self.remedy_elsewhere
-        } else {
-            self.remedy
-        }
+        if uses_alternative { self.remedy_elsewhere } else { self.remedy }
     }
 }
 
@@ -302,9 +277,5 @@ fn unanswered(
     place: impl Into<Option<Place>>,
     missing_input: impl Into<String>,
 ) -> Option<Evaluation> {
-    Some(Evaluation {
-        state: State::NotTold,
-        found: missing_input.into(),
-        place: place.into(),
-    })
+    Some(Evaluation { state: State::NotTold, found: missing_input.into(), place: place.into() })
 }

@@ -124,10 +124,9 @@ fn check_drive_letters(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let evidence = format!("{} and {letters} drive letters", counted(vms, "VM", "VMs"));
     match plan.storage.drive_letter_per_vm {
         None if plan.platform != PlatformId::HyperV2008 => None,
-        None if !is_enough => unanswered(
-            place,
-            format!("{evidence}; not specified whether each VM needs one"),
-        ),
+        None if !is_enough => {
+            unanswered(place, format!("{evidence}; not specified whether each VM needs one"))
+        }
         Some(false) => decided(place, true, "volumes need no drive letters"),
         _ => decided(place, is_enough, evidence),
     }
@@ -152,11 +151,7 @@ fn check_host_count(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let place = Place::Host(0, "hosts[].count");
     let (hosts, max_hosts) = (plan.host_count(), supported_hosts(plan).value);
     let limit = max_hosts.map_or("no known limit".to_owned(), |max_hosts| {
-        format!(
-            "{} supports {}",
-            host_limit_name(plan),
-            count(max_hosts.into())
-        )
+        format!("{} supports {}", host_limit_name(plan), count(max_hosts.into()))
     });
     let is_supported = max_hosts.is_none_or(|max_hosts| hosts <= max_hosts.into());
     let evidence = format!("{}; {limit}", counted(hosts, "host", "hosts"));
@@ -187,10 +182,7 @@ fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
 /// fails the check. Otherwise the witness matters only if the hosts' votes can tie.
 fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let policy = EffectivePolicy::from_plan(plan);
-    if matches!(
-        policy.quorum.value,
-        QuorumRule::NotNeeded | QuorumRule::DiskOnly
-    ) {
+    if matches!(policy.quorum.value, QuorumRule::NotNeeded | QuorumRule::DiskOnly) {
         return None;
     }
     let voters = &answers.cluster.voters;
@@ -205,10 +197,7 @@ fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let witness_has_vote = voters.has_witness();
     let is_supported = plan.platform_facts().witnesses.contains(&witness);
     if witness_has_vote && witness != Witness::None && !is_supported {
-        let evidence = format!(
-            "{evidence} (not supported by {})",
-            plan.platform_facts().name
-        );
+        let evidence = format!("{evidence} (not supported by {})", plan.platform_facts().name);
         return decided(place, false, evidence);
     }
     if witness_has_vote && matches!(voters.place, Location::On(..)) {
@@ -337,25 +326,16 @@ fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
                 list(processors(plan), 3)
             ),
         ),
-        _ => decided(
-            Place::Field("network.linkGigabitsPerSecond"),
-            true,
-            "all VMs can",
-        ),
+        _ => decided(Place::Field("network.linkGigabitsPerSecond"), true, "all VMs can"),
     }
 }
 
 /// Reports a host without a reserve, or else the one with the lowest relative to its default.
 fn check_host_reserve(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let compare_reserve = |host: &HostGroup| {
-        let default_host = HostGroup {
-            reserve: None,
-            ..host.clone()
-        };
-        let (reserve, default_reserve) = (
-            host_reserve(plan, host),
-            host_reserve(plan, &default_host).value,
-        );
+        let default_host = HostGroup { reserve: None, ..host.clone() };
+        let (reserve, default_reserve) =
+            (host_reserve(plan, host), host_reserve(plan, &default_host).value);
         let percent_of_default = 100 * reserve.value.kib() / default_reserve.kib().max(1);
         (reserve, default_reserve, percent_of_default)
     };
@@ -374,11 +354,9 @@ fn check_host_reserve(plan: &Plan, _: &Answers) -> Option<Evaluation> {
         }
         // A reserve below the default may be enough, but one below a tenth of it is probably a mistake.
         Memory::ZERO => decided(place, false, evidence),
-        _ if percent_of_default < 10 => decided(
-            place,
-            false,
-            format!("{evidence}; the default is {default_reserve}"),
-        ),
+        _ if percent_of_default < 10 => {
+            decided(place, false, format!("{evidence}; the default is {default_reserve}"))
+        }
         _ => decided(place, true, evidence),
     }
 }

@@ -177,17 +177,11 @@ fn check_port_redundancy(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     }
     let all_roles = PortRole::ALL.iter().copied();
     let with_ports = all_roles.filter(|role| !has_no_port(role));
-    let single: Vec<PortRole> = with_ports
-        .filter(|role| !is_redundant(plan, *role))
-        .collect();
+    let single: Vec<PortRole> = with_ports.filter(|role| !is_redundant(plan, *role)).collect();
     if single.is_empty() {
         unanswered(PORTS, "two ports per network; switches not specified")
     } else {
-        decided(
-            PORTS,
-            false,
-            format!("a single port for {}", role_names(single)),
-        )
+        decided(PORTS, false, format!("a single port for {}", role_names(single)))
     }
 }
 
@@ -250,9 +244,7 @@ impl StorageNetwork {
     /// Uses the storage ports, or the migration links if the plan specifies none.
     fn from_plan(plan: &Plan) -> StorageNetwork {
         let network = &plan.network;
-        let migration_has_rdma = network
-            .transport
-            .map(|transport| transport == Transport::Rdma);
+        let migration_has_rdma = network.transport.map(|transport| transport == Transport::Rdma);
         match network.count_and_speed_for(PortRole::Storage) {
             Some((ports, speed)) => {
                 let mut storage_ports = network.ports_for(PortRole::Storage);
@@ -296,10 +288,7 @@ fn check_storage_network(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let network = StorageNetwork::from_plan(plan);
     let hosts = counted(plan.host_count(), "host", "hosts");
     let Some(speed) = network.speed else {
-        return unanswered(
-            network.place,
-            format!("link speed not specified for {hosts}"),
-        );
+        return unanswered(network.place, format!("link speed not specified for {hosts}"));
     };
     let evidence = format!("{speed} for {hosts}");
     let deficiency = match (network.ports, network.has_rdma) {
@@ -351,10 +340,9 @@ fn check_vm_ports(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
         ports.capacity_text()
     );
     match ports.speed {
-        None if vm_count > ports.vms && ports.ports > 0 => unanswered(
-            PORTS,
-            format!("{evidence}, assuming 1 Gbit/s where no speed is specified"),
-        ),
+        None if vm_count > ports.vms && ports.ports > 0 => {
+            unanswered(PORTS, format!("{evidence}, assuming 1 Gbit/s where no speed is specified"))
+        }
         _ => decided(place, vm_count <= ports.vms, evidence),
     }
 }
@@ -380,9 +368,7 @@ fn teaming_problem(plan: &Plan, ports: &Ports) -> Option<String> {
             Some(format!("{name} has no LBFO teams"))
         }
         Team::Lbfo if platform >= PlatformId::HyperV2022 && ports.has_role(PortRole::Guests) => {
-            Some(format!(
-                "{name} does not support a virtual switch on an LBFO team"
-            ))
+            Some(format!("{name} does not support a virtual switch on an LBFO team"))
         }
         Team::Lbfo if ports.has_rdma => Some("RDMA bypasses an LBFO team".to_owned()),
         Team::Lbfo if ports.has_sr_iov => Some("SR-IOV bypasses an LBFO team".to_owned()),
@@ -403,36 +389,20 @@ fn check_teaming(plan: &Plan, _: &Answers) -> Option<Evaluation> {
         return None;
     }
     let port_groups = &plan.network.ports;
-    if let Some(problem) = port_groups
-        .iter()
-        .find_map(|ports| teaming_problem(plan, ports))
-    {
+    if let Some(problem) = port_groups.iter().find_map(|ports| teaming_problem(plan, ports)) {
         return decided(PORTS, false, problem);
     }
-    let unspecified = port_groups
-        .iter()
-        .find(|ports| ports.count > 1 && ports.team.is_none());
+    let unspecified = port_groups.iter().find(|ports| ports.count > 1 && ports.team.is_none());
     match unspecified {
         _ if port_groups.is_empty() => unanswered(PORTS, NO_PORTS),
-        Some(ports) => unanswered(
-            PORTS,
-            format!("teaming not specified for {}", describe_traffic(ports)),
-        ),
+        Some(ports) => {
+            unanswered(PORTS, format!("teaming not specified for {}", describe_traffic(ports)))
+        }
         None => {
-            let teams: BTreeSet<&str> = port_groups
-                .iter()
-                .filter_map(|ports| Some(ports.team?.word().phrase))
-                .collect();
+            let teams: BTreeSet<&str> =
+                port_groups.iter().filter_map(|ports| Some(ports.team?.word().phrase)).collect();
             let has_no_team = teams.is_empty();
-            decided(
-                PORTS,
-                true,
-                if has_no_team {
-                    "no team".to_owned()
-                } else {
-                    list(teams, 4)
-                },
-            )
+            decided(PORTS, true, if has_no_team { "no team".to_owned() } else { list(teams, 4) })
         }
     }
 }

@@ -137,10 +137,8 @@ fn check_physical_nodes(plan: &Plan, _: &Answers) -> Option<Evaluation> {
         let evidence = format!("physical nodes in {}", names(plan, &mixed));
         decided(place_of(&mixed), false, evidence)
     } else if !unspecified.is_empty() {
-        let evidence = format!(
-            "type of the outside nodes not specified for {}",
-            names(plan, &unspecified)
-        );
+        let evidence =
+            format!("type of the outside nodes not specified for {}", names(plan, &unspecified));
         unanswered(place_of(&unspecified), evidence)
     } else {
         decided(place_of(&applicable), true, names(plan, &applicable))
@@ -206,11 +204,7 @@ fn check_monitoring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
             place_of(&unspecified),
             format!("not specified for {}", names(plan, &unspecified)),
         ),
-        count => decided(
-            place_of(&[0]),
-            true,
-            counted(count as u64, "service", "services"),
-        ),
+        count => decided(place_of(&[0]), true, counted(count as u64, "service", "services")),
     }
 }
 
@@ -224,12 +218,7 @@ fn clustered_nodes(plan: &Plan) -> BTreeSet<(usize, u32)> {
 /// The VMs of a service, as `(VM group index, member index)`.
 fn nodes(plan: &Plan, service: &Service) -> impl Iterator<Item = (usize, u32)> {
     let groups = plan.vms.iter().enumerate();
-    groups.flat_map(|(index, group)| {
-        service
-            .members(group)
-            .into_iter()
-            .map(move |vm| (index, vm))
-    })
+    groups.flat_map(|(index, group)| service.members(group).into_iter().map(move |vm| (index, vm)))
 }
 
 /// Reports only the first type of violation that any service has.
@@ -262,9 +251,7 @@ fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
             "stored data needs a guest cluster or VM restart",
         ),
         (
-            services_where(plan, |service| {
-                is_balanced(service) && has_no_spare(plan, service)
-            }),
+            services_where(plan, |service| is_balanced(service) && has_no_spare(plan, service)),
             "services[].vms",
             "no spare node",
         ),
@@ -276,9 +263,8 @@ fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
             "stateless, but not load balanced",
         ),
     ];
-    if let Some((services, field, description)) = violations
-        .iter()
-        .find(|(services, ..)| !services.is_empty())
+    if let Some((services, field, description)) =
+        violations.iter().find(|(services, ..)| !services.is_empty())
     {
         let evidence = format!("{}: {description}", names(plan, services));
         return decided(first_service_field(plan, services, field), false, evidence);
@@ -294,10 +280,7 @@ fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 
 /// The number of running nodes of a service, including those outside this cluster.
 fn running_nodes(plan: &Plan, service: &Service) -> u64 {
-    let running = plan
-        .vms
-        .iter()
-        .filter(|group| group.power == Power::Running);
+    let running = plan.vms.iter().filter(|group| group.power == Power::Running);
     let nodes = running.map(|group| service.members(group).len());
     nodes.sum::<usize>() as u64 + u64::from(EffectiveService::from_service(service).elsewhere.value)
 }
@@ -320,9 +303,7 @@ fn is_placed(plan: &Plan, service: &Service) -> bool {
     let mut groups = plan.vms.iter();
     groups.all(|group| {
         let members = service.members(group);
-        members
-            .iter()
-            .all(|member| group.current_host(*member).is_some())
+        members.iter().all(|member| group.current_host(*member).is_some())
     })
 }
 
@@ -337,9 +318,7 @@ fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     }
     let mut rules = PlanRules::from_plan(plan).all;
     rules.retain(|rule| rule.kind == RuleKind::AntiAffinity);
-    let first = rules
-        .iter()
-        .find_map(|rule| Some(Place::Vm(*rule.groups.first()?, rule.field())));
+    let first = rules.iter().find_map(|rule| Some(Place::Vm(*rule.groups.first()?, rule.field())));
     let place = first.unwrap_or(Place::Vm(0, "vms[].antiAffinity"));
     if answers.cluster.violates_anti_affinity() {
         return decided(place, false, "some VMs of a rule currently run together");
@@ -356,9 +335,8 @@ fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
             Some(first_without_rule) => {
                 let vms = names(plan, &without_rule);
                 let place = anti_affinity_field(plan, &plan.services[*first_without_rule]);
-                let are_placed = without_rule
-                    .iter()
-                    .all(|index| is_placed(plan, &plan.services[*index]));
+                let are_placed =
+                    without_rule.iter().all(|index| is_placed(plan, &plan.services[*index]));
                 let evidence = if are_placed {
                     format!("the VMs of {vms} are on separate hosts, but no rule enforces it")
                 } else {
@@ -374,9 +352,7 @@ fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
         };
     }
     let size = |group: &usize| u64::from(plan.vms[*group].count);
-    let members = rules
-        .iter()
-        .map(|rule| rule.groups.iter().map(size).sum::<u64>());
+    let members = rules.iter().map(|rule| rule.groups.iter().map(size).sum::<u64>());
     // A rule with one member has no effect.
     let groups = members.filter(|members| *members > 1);
     match groups.count() as u64 {

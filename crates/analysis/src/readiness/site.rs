@@ -86,21 +86,14 @@ fn check_replication(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     if let Some((index, problem)) =
         services.find_map(|(index, service)| Some((index, replica(plan, service).err()?)))
     {
-        return decided(
-            Place::Service(index, "services[].replicaSeconds"),
-            false,
-            problem,
-        );
+        return decided(Place::Service(index, "services[].replicaSeconds"), false, problem);
     }
     // A stateless service needs no replica.
     let needs_replica =
         |service: &Service| !has_replica(service) && is_stateful(service) != Some(false);
     let unreplicated = plan.services.iter().position(needs_replica);
     let place = |index| Place::Service(index, "services[].replicaSeconds");
-    let intervals = plan
-        .services
-        .iter()
-        .filter_map(|service| service.replica_seconds);
+    let intervals = plan.services.iter().filter_map(|service| service.replica_seconds);
     let Some(seconds) = intervals.max() else {
         let field = place(unreplicated.unwrap_or_default());
         return unanswered(field, "no replicated service specified");
@@ -136,11 +129,9 @@ fn check_replication_link(plan: &Plan, evidence: &str) -> Option<Evaluation> {
     let needed = BitRate::from_megabits((gigabytes * 8_000).div_ceil(3_600));
     let requirement = format!("{evidence}; replication needs {needed} between sites");
     match (plan.network.site_speed, unspecified) {
-        (Some(speed), _) if speed < needed => decided(
-            place,
-            false,
-            format!("{requirement}, but the link has {speed}"),
-        ),
+        (Some(speed), _) if speed < needed => {
+            decided(place, false, format!("{requirement}, but the link has {speed}"))
+        }
         (_, Some(index)) => unanswered(
             Place::Service(index, "services[].changedGigabytesPerHour"),
             format!(
@@ -174,10 +165,9 @@ fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
             false,
             format!("at least one of {evidence} is a single point of failure"),
         ),
-        Verdict::Undecided => unanswered(
-            place,
-            format!("undecided whether any of {evidence} can fail"),
-        ),
+        Verdict::Undecided => {
+            unanswered(place, format!("undecided whether any of {evidence} can fail"))
+        }
     }
 }
 
@@ -219,12 +209,8 @@ fn check_witness_site(plan: &Plan, _: &Answers) -> Option<Evaluation> {
 /// Whether some subset of the sites has exactly half of all votes (subset sum).
 fn has_equal_halves(voters: &Voters) -> bool {
     let sites = voters.units.iter().filter(|unit| unit.name.is_some());
-    let votes = |hosts: &[HostIndex]| {
-        hosts
-            .iter()
-            .map(|host| u64::from(voters.votes_of(*host)))
-            .sum()
-    };
+    let votes =
+        |hosts: &[HostIndex]| hosts.iter().map(|host| u64::from(voters.votes_of(*host))).sum();
     let sites: Vec<u64> = sites.map(|site| votes(&site.hosts)).collect();
     let total_votes: u64 = sites.iter().sum();
     let mut sums = BTreeSet::from([0]);
@@ -247,10 +233,7 @@ fn link_requirements(plan: &Plan) -> (Duration, BitRate) {
         (time.min(other_time), speed.max(other_speed))
     });
     let (milliseconds, gigabits) = strictest.unwrap_or((5, 0));
-    (
-        Duration::from_millis(milliseconds),
-        BitRate::from_gigabits(gigabits),
-    )
+    (Duration::from_millis(milliseconds), BitRate::from_gigabits(gigabits))
 }
 
 /// Checks the latency and bandwidth of the link between sites, as far as they are specified.
@@ -264,20 +247,13 @@ fn check_site_link(plan: &Plan) -> Option<Evaluation> {
     let evidence = format!("{} round trip", duration(time));
     if time > max_round_trip {
         let limit = duration(max_round_trip);
-        return decided(
-            LATENCY,
-            false,
-            format!("{evidence}; the maximum is {limit}"),
-        );
+        return decided(LATENCY, false, format!("{evidence}; the maximum is {limit}"));
     }
     let write_rate = EffectiveStorage::from_plan(plan).written;
     let bits = write_rate.value.bytes_per_second().saturating_mul(8);
     let needed = BitRate::from_bits_per_second(bits).max(min_speed);
     let Some(speed) = plan.network.site_speed else {
-        return unanswered(
-            SPEED,
-            format!("{evidence}; bandwidth between sites not specified"),
-        );
+        return unanswered(SPEED, format!("{evidence}; bandwidth between sites not specified"));
     };
     let evidence = format!("{evidence}, {speed} for writes that need {needed}");
     if speed < needed {

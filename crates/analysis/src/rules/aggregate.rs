@@ -72,15 +72,11 @@ impl DimensionTotals {
 fn by_totals(view: &RuleView) -> RuleAnswer {
     let dimensions = view.cluster.dimensions.iter();
     let resources = dimensions.filter(|dimension| **dimension != Dimension::Vms);
-    let totals: Vec<DimensionTotals> = resources
-        .map(|dimension| DimensionTotals::new(view, *dimension))
-        .collect();
+    let totals: Vec<DimensionTotals> =
+        resources.map(|dimension| DimensionTotals::new(view, *dimension)).collect();
     let failures = view.failures;
     let passes = |failures| totals.iter().all(|totals| totals.passes(failures));
-    let worst = totals
-        .iter()
-        .find(|totals| !totals.passes(failures))
-        .or(totals.first());
+    let worst = totals.iter().find(|totals| !totals.passes(failures)).or(totals.first());
     let rows = totals.iter().map(|totals| {
         vec![
             Value::Text(totals.dimension.noun()),
@@ -96,13 +92,7 @@ fn by_totals(view: &RuleView) -> RuleAnswer {
         }),
         figures: vec![ValueTable {
             caption: "Totals",
-            heads: &[
-                "Resource",
-                "Needed",
-                "All hosts",
-                "Without the largest hosts",
-                "Enough",
-            ],
+            heads: &["Resource", "Needed", "All hosts", "Without the largest hosts", "Enough"],
             rows: rows.collect(),
         }],
         ..RuleAnswer::with_max_failures(passes(failures), view, passes)
@@ -111,14 +101,9 @@ fn by_totals(view: &RuleView) -> RuleAnswer {
 
 fn by_host_count(view: &RuleView) -> RuleAnswer {
     let totals = DimensionTotals::new(view, Dimension::Memory);
-    let (total_memory, hosts) = (
-        i128::from(total(&totals.capacities)),
-        view.hosts.len() as i128,
-    );
+    let (total_memory, hosts) = (i128::from(total(&totals.capacities)), view.hosts.len() as i128);
     if total_memory == 0 {
-        return RuleAnswer::new(RuleVerdict::NotApplicable(
-            "The hosts have no memory for VMs.",
-        ));
+        return RuleAnswer::new(RuleVerdict::NotApplicable("The hosts have no memory for VMs."));
     }
     // ⌈needed / (total_memory / hosts)⌉ in exact integer arithmetic.
     let hosts_for_demand = (i128::from(totals.needed) * hosts + total_memory - 1) / total_memory;

@@ -54,10 +54,7 @@ pub enum Discrepancy {
 impl RuleComparison {
     /// Whether the rule contradicts the proved result.
     pub fn is_wrong(&self) -> bool {
-        matches!(
-            self.agreement,
-            Agreement::NoThoughYes | Agreement::YesThoughNo
-        )
+        matches!(self.agreement, Agreement::NoThoughYes | Agreement::YesThoughNo)
     }
 }
 
@@ -95,14 +92,10 @@ pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec
         .chain(other_rules)
         .map(|rule| (rule, rule.answer(&view)))
         .collect();
-    let claims = rule_answers
-        .iter()
-        .filter_map(|(_, answer)| max_accepted_failures(answer, target));
+    let claims =
+        rule_answers.iter().filter_map(|(_, answer)| max_accepted_failures(answer, target));
     let proved = ProvedLimits::new(answers, claims.max());
-    let mut rejections = RejectionCache {
-        answers,
-        entries: Vec::new(),
-    };
+    let mut rejections = RejectionCache { answers, entries: Vec::new() };
     rule_answers
         .into_iter()
         .map(|(rule, answer)| {
@@ -136,10 +129,7 @@ const ORDER_AWARE_RULES: [&str; 2] = ["scvmm", "xapi"];
 
 /// An order of restarts that leaves a VM down after a failure that the plan must tolerate.
 fn stranding_order(answers: &Answers) -> Option<Prediction> {
-    let (cluster, any_order) = (
-        &answers.cluster,
-        answers.simulator.with_scheduler(Scheduler::Any),
-    );
+    let (cluster, any_order) = (&answers.cluster, answers.simulator.with_scheduler(Scheduler::Any));
     let check = any_order.check_up_to(cluster, &answers.placement, cluster.failures);
     check.finding.filter(|order| !order.stranded.is_empty())
 }
@@ -173,19 +163,13 @@ impl ProvedLimits {
         let survives = |level: &&Level| answers.verdict(level) == Verdict::Survives;
         let survived = levels().filter(survives).map(|level| level.failures).max();
         let survived_hosts = survived.map(|max_survived| {
-            if max_survived == units {
-                u32::MAX
-            } else {
-                max_failed_hosts(cluster, max_survived)
-            }
+            if max_survived == units { u32::MAX } else { max_failed_hosts(cluster, max_survived) }
         });
-        let refuted = failing
-            .and_then(|level| refuted_by_level(answers, level))
-            .or_else(|| {
-                let has_unproved_claim = claimed > survived_hosts;
-                refuted_for_all_placements(answers, survived)
-                    .filter(|_| has_unproved_claim || survived < Some(target))
-            });
+        let refuted = failing.and_then(|level| refuted_by_level(answers, level)).or_else(|| {
+            let has_unproved_claim = claimed > survived_hosts;
+            refuted_for_all_placements(answers, survived)
+                .filter(|_| has_unproved_claim || survived < Some(target))
+        });
         let (refuted, discrepancy) = refuted.unzip();
         let verdict = if survived >= Some(target) {
             Verdict::Survives
@@ -198,10 +182,7 @@ impl ProvedLimits {
         };
         ProvedLimits {
             verdict,
-            proof: Proof {
-                survived: survived_hosts,
-                refuted,
-            },
+            proof: Proof { survived: survived_hosts, refuted },
             failure_reason: discrepancy,
         }
     }
@@ -213,9 +194,7 @@ fn refuted_by_level(answers: &Answers, level: &Level) -> Option<(u32, Discrepanc
     let cluster = &answers.cluster;
     if level.verdict != Verdict::Fails {
         let health = answers.ground.after(level.failures);
-        let cause = health
-            .cause()
-            .filter(|_| health.overall() == Health::Lost)?;
+        let cause = health.cause().filter(|_| health.overall() == Health::Lost)?;
         let hosts = max_failed_hosts(cluster, level.failures);
         return Some((hosts, Discrepancy::Stops(level.failures, cause)));
     }
@@ -261,10 +240,8 @@ impl RejectionCache<'_> {
 
     /// Explains why a rule is wrong to reject the failure of these hosts.
     fn explain_rejection(&mut self, hosts: &[HostIndex]) -> Discrepancy {
-        if let Some((_, discrepancy)) = self
-            .entries
-            .iter()
-            .find(|(cached_hosts, _)| cached_hosts == hosts)
+        if let Some((_, discrepancy)) =
+            self.entries.iter().find(|(cached_hosts, _)| cached_hosts == hosts)
         {
             return discrepancy.clone();
         }

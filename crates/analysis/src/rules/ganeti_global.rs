@@ -89,15 +89,9 @@ pub(super) struct Nodes<'a> {
 
 impl<'a> Nodes<'a> {
     pub(super) fn new(view: &'a RuleView<'a>) -> Nodes<'a> {
-        let reserve = view
-            .hosts
-            .iter()
-            .map(|host| view.cluster.host(*host).kept_free_at_start);
+        let reserve = view.hosts.iter().map(|host| view.cluster.host(*host).kept_free_at_start);
         let free = view.free_memory().into_iter().zip(reserve);
-        Nodes {
-            view,
-            free: free.map(|(free, reserve)| free + reserve).collect(),
-        }
+        Nodes { view, free: free.map(|(free, reserve)| free + reserve).collect() }
     }
 
     /// Infers a VM's disk template from its possible owners.

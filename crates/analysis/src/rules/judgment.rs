@@ -36,8 +36,7 @@ pub struct Proof {
 impl Proof {
     /// Whether it is proved that any failure of this number of hosts is survived.
     pub fn survives(self, hosts: u32) -> bool {
-        self.survived
-            .is_some_and(|max_survived| hosts <= max_survived)
+        self.survived.is_some_and(|max_survived| hosts <= max_survived)
     }
 
     /// Whether it is proved that some failure of this number of hosts is not survived.
@@ -115,11 +114,7 @@ mod tests {
         let yes = yes_up_to >= Some(target);
         let answer = RuleAnswer {
             largest: yes_up_to,
-            ..RuleAnswer::new(if yes {
-                RuleVerdict::Yes
-            } else {
-                RuleVerdict::No
-            })
+            ..RuleAnswer::new(if yes { RuleVerdict::Yes } else { RuleVerdict::No })
         };
         let (survived, refuted) = proof;
         judge(&answer, Proof { survived, refuted }, target)
@@ -128,11 +123,7 @@ mod tests {
     /// Asserts the judgment for a target of one failure.
     #[track_caller]
     fn check(yes_up_to: Option<u32>, proof: (Option<u32>, Option<u32>), expect: Agreement) {
-        assert_eq!(
-            judge_counting_rule(yes_up_to, proof, 1),
-            expect,
-            "{yes_up_to:?} {proof:?}"
-        );
+        assert_eq!(judge_counting_rule(yes_up_to, proof, 1), expect, "{yes_up_to:?} {proof:?}");
     }
 
     #[test]
@@ -163,10 +154,7 @@ mod tests {
     #[test]
     fn rule_without_a_count_is_judged_at_the_target() {
         let yes = RuleAnswer::new(RuleVerdict::Yes);
-        let proof = Proof {
-            survived: Some(2),
-            refuted: Some(3),
-        };
+        let proof = Proof { survived: Some(2), refuted: Some(3) };
         assert_eq!(judge(&yes, proof, 2), Agreement::Right);
         assert_eq!(judge(&yes, proof, 3), Agreement::YesThoughNo);
         let silent = RuleAnswer::new(RuleVerdict::Nothing(""));
@@ -178,18 +166,12 @@ mod tests {
     fn wrong_yes_below_the_target_is_reported() {
         let proof = (Some(1), Some(2));
         assert_eq!(judge_counting_rule(Some(0), proof, 3), Agreement::Right);
-        assert_eq!(
-            judge_counting_rule(Some(2), proof, 3),
-            Agreement::YesThoughNo
-        );
+        assert_eq!(judge_counting_rule(Some(2), proof, 3), Agreement::YesThoughNo);
     }
 
     #[test]
     fn judges_each_failure_count_independently() {
-        let proof = Proof {
-            survived: Some(1),
-            refuted: Some(2),
-        };
+        let proof = Proof { survived: Some(1), refuted: Some(2) };
         let accepting_up_to = |largest: u32| RuleAnswer {
             largest: Some(largest),
             ..RuleAnswer::new(RuleVerdict::Yes)
@@ -204,9 +186,6 @@ mod tests {
         assert_eq!(judge_at(&no, 1), Agreement::NoThoughYes);
         assert_eq!(judge_at(&no, 0), Agreement::Silent);
         // The rule was evaluated for only one failure.
-        assert_eq!(
-            judge_at(&RuleAnswer::new(RuleVerdict::Yes), 2),
-            Agreement::Silent
-        );
+        assert_eq!(judge_at(&RuleAnswer::new(RuleVerdict::Yes), 2), Agreement::Silent);
     }
 }

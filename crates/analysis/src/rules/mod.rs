@@ -72,12 +72,8 @@ const WINDOWS: &[PlatformId] = &[
 ];
 
 /// The platforms with vSphere HA.
-const VSPHERE: &[PlatformId] = &[
-    PlatformId::Vsphere6,
-    PlatformId::Vsphere7,
-    PlatformId::Vsphere8,
-    PlatformId::Vsphere9,
-];
+const VSPHERE: &[PlatformId] =
+    &[PlatformId::Vsphere6, PlatformId::Vsphere7, PlatformId::Vsphere8, PlatformId::Vsphere9];
 
 /// The reliability of a rule's answer under its assumptions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -235,12 +231,7 @@ impl Rule {
 impl RuleAnswer {
     /// An answer with only a verdict.
     fn new(verdict: RuleVerdict) -> RuleAnswer {
-        RuleAnswer {
-            says: verdict,
-            largest: None,
-            loss: Vec::new(),
-            figures: Vec::new(),
-        }
+        RuleAnswer { says: verdict, largest: None, loss: Vec::new(), figures: Vec::new() }
     }
 
     /// An answer with the verdict for the target, and the largest failure count up to which
@@ -251,16 +242,10 @@ impl RuleAnswer {
         mut passes: impl FnMut(u32) -> bool,
     ) -> RuleAnswer {
         let host_count = view.hosts.len() as u32;
-        let largest = (0..=host_count)
-            .take_while(|failures| passes(*failures))
-            .last();
+        let largest = (0..=host_count).take_while(|failures| passes(*failures)).last();
         RuleAnswer {
             largest,
-            ..RuleAnswer::new(if accepts_target {
-                RuleVerdict::Yes
-            } else {
-                RuleVerdict::No
-            })
+            ..RuleAnswer::new(if accepts_target { RuleVerdict::Yes } else { RuleVerdict::No })
         }
     }
 }

@@ -14,11 +14,7 @@ pub static FAILOVER_CLUSTERING: Rule = Rule {
     guarantee: Guarantee::Silent,
     source: "Microsoft, failover placement of VMs (2010)",
     needs_placement: false,
-    answer: |_| {
-        RuleAnswer::new(RuleVerdict::Nothing(
-            "This platform has no admission control.",
-        ))
-    },
+    answer: |_| RuleAnswer::new(RuleVerdict::Nothing("This platform has no admission control.")),
 };
 
 /// Proxmox VE.
@@ -32,11 +28,7 @@ pub static PROXMOX: Rule = Rule {
     guarantee: Guarantee::Silent,
     source: "pve-ha-manager; Proxmox documentation, cluster resource scheduling",
     needs_placement: false,
-    answer: |_| {
-        RuleAnswer::new(RuleVerdict::Nothing(
-            "This platform has no admission control.",
-        ))
-    },
+    answer: |_| RuleAnswer::new(RuleVerdict::Nothing("This platform has no admission control.")),
 };
 
 /// KVM with Pacemaker.
@@ -51,9 +43,5 @@ pub static PACEMAKER: Rule = Rule {
     guarantee: Guarantee::Silent,
     source: "Red Hat, configuring high availability clusters: utilization and placement strategy",
     needs_placement: false,
-    answer: |_| {
-        RuleAnswer::new(RuleVerdict::Nothing(
-            "This platform has no admission control.",
-        ))
-    },
+    answer: |_| RuleAnswer::new(RuleVerdict::Nothing("This platform has no admission control.")),
 };

@@ -50,11 +50,8 @@ fn answer(view: &RuleView) -> RuleAnswer {
         .iter()
         .map(|host| kib(view.plan.hosts[view.cluster.host(*host).group].memory))
         .collect();
-    let free_segments: Vec<i64> = view
-        .free_memory()
-        .iter()
-        .map(|free_memory| slot_count(*free_memory, segment))
-        .collect();
+    let free_segments: Vec<i64> =
+        view.free_memory().iter().map(|free_memory| slot_count(*free_memory, segment)).collect();
     // Any container with three copies makes AHV reserve for two failures.
     let has_three_copies = view.cluster.storage.iter().any(|pool| {
         pool.kind == StorageKind::Nutanix && pool.protection == Protection::ThreeCopies
@@ -62,25 +59,16 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let failed_hosts = |failures: u32| {
         largest_positions(
             &memory,
-            if has_three_copies && failures > 0 {
-                MAX_FAILURES
-            } else {
-                failures
-            },
+            if has_three_copies && failures > 0 { MAX_FAILURES } else { failures },
         )
     };
     let needed = |failures: u32| -> i64 {
         let hosts = failed_hosts(failures);
-        hosts
-            .iter()
-            .map(|index| shared_slots(protected_sizes(index), segment))
-            .sum()
+        hosts.iter().map(|index| shared_slots(protected_sizes(index), segment)).sum()
     };
     let available = |failures: u32| -> i64 {
-        let on_failed_hosts: i64 = failed_hosts(failures)
-            .iter()
-            .map(|index| free_segments[*index])
-            .sum();
+        let on_failed_hosts: i64 =
+            failed_hosts(failures).iter().map(|index| free_segments[*index]).sum();
         total(&free_segments) - on_failed_hosts
     };
     let passes =
@@ -90,13 +78,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
         loss: view.hosts_at(&failed_hosts(view.failures)),
         figures: vec![ValueTable {
             caption: "Segments",
-            heads: &[
-                "Failed hosts",
-                "Segment",
-                "Needed",
-                "Free on other hosts",
-                "Enough",
-            ],
+            heads: &["Failed hosts", "Segment", "Needed", "Free on other hosts", "Enough"],
             rows: vec![vec![
                 Value::Hosts(view.hosts_at(&failed_hosts(view.failures))),
                 Value::Amount(Dimension::Memory, segment),

@@ -87,16 +87,11 @@ fn proxcenter_answer(view: &RuleView) -> RuleAnswer {
 /// The first failure that leaves a Ceph pool with too few copies, by its `size`, `min_size` and failure domain.
 fn first_ceph_outage(view: &RuleView) -> Option<Vec<HostIndex>> {
     let mut storage = StorageModel::from_cluster(view.cluster)?;
-    storage
-        .pools
-        .retain(|pool| pool.storage.kind == StorageKind::Ceph);
-    let scenarios = view
-        .failure_sets(view.failures)
-        .take(MAX_SCENARIOS)
-        .map(|set| {
-            let failed: Vec<usize> = set.iter().map(|host| host.position()).collect();
-            view.hosts_at(&failed)
-        });
+    storage.pools.retain(|pool| pool.storage.kind == StorageKind::Ceph);
+    let scenarios = view.failure_sets(view.failures).take(MAX_SCENARIOS).map(|set| {
+        let failed: Vec<usize> = set.iter().map(|host| host.position()).collect();
+        view.hosts_at(&failed)
+    });
     let mut scenarios = scenarios
         .filter(|failed_hosts| storage.after_failure_of(&[], failed_hosts) == Health::Lost);
     scenarios.next()
@@ -135,28 +130,17 @@ fn simulate(view: &RuleView, simulation: &Simulation, failures: u32) -> RuleAnsw
     let used = view.sum_per_host(|vm| view.vm_amount(&simulation.running_sizes, vm));
     let unplaced = view.failure_sets(failures).find_map(|set| {
         let failed: Vec<usize> = set.iter().map(|host| host.position()).collect();
-        simulation
-            .first_unplaced(view, &used, &failed)
-            .map(|vm| (failed, vm))
+        simulation.first_unplaced(view, &used, &failed).map(|vm| (failed, vm))
     });
-    let verdict = if unplaced.is_none() {
-        RuleVerdict::Yes
-    } else {
-        RuleVerdict::No
-    };
+    let verdict = if unplaced.is_none() { RuleVerdict::Yes } else { RuleVerdict::No };
     let rows = unplaced.iter().map(|(failed, vm)| {
         vec![
             Value::Hosts(view.hosts_at(failed)),
-            Value::Amount(
-                Dimension::Memory,
-                view.vm_amount(&simulation.restart_sizes, *vm),
-            ),
+            Value::Amount(Dimension::Memory, view.vm_amount(&simulation.restart_sizes, *vm)),
         ]
     });
     RuleAnswer {
-        loss: unplaced
-            .as_ref()
-            .map_or(Vec::new(), |(failed, _)| view.hosts_at(failed)),
+        loss: unplaced.as_ref().map_or(Vec::new(), |(failed, _)| view.hosts_at(failed)),
         figures: vec![ValueTable {
             caption: "First failure that leaves a VM unplaced",
             heads: &["Failed hosts", "Memory of the unplaced VM"],
@@ -173,22 +157,12 @@ impl Simulation {
             let memory = view.plan.hosts[view.cluster.host(*host).group].memory;
             kib(memory) / 100 * self.max_fill_percent - used
         });
-        let survivors = free
-            .enumerate()
-            .filter(|(index, _)| !failed.contains(index));
+        let survivors = free.enumerate().filter(|(index, _)| !failed.contains(index));
         let mut free: BinaryHeap<i64> = survivors.map(|(_, free)| free).collect();
-        let displaced = failed
-            .iter()
-            .flat_map(|index| view.running[*index].iter().copied());
+        let displaced = failed.iter().flat_map(|index| view.running[*index].iter().copied());
         let mut displaced: Vec<VmIndex> = displaced.filter(|vm| view.restarts(*vm)).collect();
         let size = |vm: &VmIndex| view.vm_amount(&self.restart_sizes, *vm);
-        displaced.sort_by_key(|vm| {
-            if self.is_largest_first {
-                -size(vm)
-            } else {
-                size(vm)
-            }
-        });
+        displaced.sort_by_key(|vm| if self.is_largest_first { -size(vm) } else { size(vm) });
         displaced.into_iter().find(|vm| {
             free.peek_mut().is_none_or(|mut max_free| {
                 *max_free -= size(vm);

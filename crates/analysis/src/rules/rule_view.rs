@@ -136,11 +136,8 @@ impl<'a> RuleView<'a> {
 
     /// For each host, the sum of `amount` over its running VMs.
     pub(super) fn sum_per_host(&self, amount: impl Fn(VmIndex) -> i64) -> Vec<i64> {
-        let sum = |vms: &Vec<VmIndex>| {
-            vms.iter()
-                .map(|vm| amount(*vm))
-                .fold(0, i64::saturating_add)
-        };
+        let sum =
+            |vms: &Vec<VmIndex>| vms.iter().map(|vm| amount(*vm)).fold(0, i64::saturating_add);
         self.running.iter().map(sum).collect()
     }
 
@@ -148,11 +145,7 @@ impl<'a> RuleView<'a> {
     pub(super) fn free_memory(&self) -> Vec<i64> {
         let used = self.sum_per_host(|vm| self.demand(vm, Dimension::Memory));
         let capacity = self.capacities(Dimension::Memory);
-        capacity
-            .iter()
-            .zip(used)
-            .map(|(host_capacity, used)| host_capacity - used)
-            .collect()
+        capacity.iter().zip(used).map(|(host_capacity, used)| host_capacity - used).collect()
     }
 
     /// The sets of `failures` hosts, each as positions.
@@ -180,28 +173,21 @@ impl<'a> RuleView<'a> {
 
     /// The hosts at these positions, in the order of the plan.
     pub(super) fn hosts_at(&self, positions: &[usize]) -> Vec<HostIndex> {
-        let mut hosts: Vec<HostIndex> = positions
-            .iter()
-            .map(|position| self.hosts[*position])
-            .collect();
+        let mut hosts: Vec<HostIndex> =
+            positions.iter().map(|position| self.hosts[*position]).collect();
         sort_by(&mut hosts, Ord::cmp);
         hosts
     }
 }
 
 fn host_unit(position: u32) -> FailureUnit {
-    FailureUnit {
-        name: None,
-        hosts: vec![HostIndex(position)],
-    }
+    FailureUnit { name: None, hosts: vec![HostIndex(position)] }
 }
 
 /// The positions of the `count` largest amounts. Ties go to the earlier position.
 pub(super) fn largest_positions(amounts: &[i64], count: u32) -> Vec<usize> {
     let mut positions: Vec<usize> = (0..amounts.len()).collect();
-    sort_by_key(&mut positions, |position| {
-        std::cmp::Reverse(amounts[*position])
-    });
+    sort_by_key(&mut positions, |position| std::cmp::Reverse(amounts[*position]));
     positions.truncate(count as usize);
     positions
 }

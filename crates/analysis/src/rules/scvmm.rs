@@ -49,15 +49,8 @@ const MAX_ROWS: u64 = 12;
 fn answer(view: &RuleView) -> RuleAnswer {
     let reserve = ClusterReserve::new(view);
     let failures = view.failures;
-    let passes = |failures| {
-        CHECKS
-            .iter()
-            .any(|check| reserve.proves(*check, failures).is_ok())
-    };
-    let unproved = CHECKS
-        .iter()
-        .rev()
-        .find_map(|check| reserve.proves(*check, failures).err());
+    let passes = |failures| CHECKS.iter().any(|check| reserve.proves(*check, failures).is_ok());
+    let unproved = CHECKS.iter().rev().find_map(|check| reserve.proves(*check, failures).err());
     let failed = match unproved {
         Some(Unproved::FailingHosts(hosts)) => hosts,
         Some(Unproved::NoExample) | None => largest_positions(&reserve.hosts.ha_memory, failures),
@@ -113,12 +106,7 @@ struct CheckResult {
 
 impl CheckResult {
     fn slots(largest_vm: i64, needed: i64, available: i64) -> CheckResult {
-        CheckResult {
-            largest_vm,
-            needed,
-            available,
-            proved: available >= needed,
-        }
+        CheckResult { largest_vm, needed, available, proved: available >= needed }
     }
 
     /// The result of a proof check. `orphaned` excludes the largest VM. If that VM is the only
@@ -182,11 +170,7 @@ impl<'a> ClusterReserve<'a> {
                 return Err(Unproved::FailingHosts(failed));
             }
         }
-        if failures as usize > self.view.hosts.len() {
-            Err(Unproved::NoExample)
-        } else {
-            Ok(())
-        }
+        if failures as usize > self.view.hosts.len() { Err(Unproved::NoExample) } else { Ok(()) }
     }
 
     fn run_simple(&self, check: ReserveCheck, failures: u32) -> CheckResult {
@@ -197,11 +181,7 @@ impl<'a> ClusterReserve<'a> {
             CheckResult::slots(size, total(&hosts.used_slots), available)
         } else {
             let available = sum_without_largest(&hosts.additional(size), failures);
-            CheckResult::memory(
-                size,
-                largest_sum(&hosts.ha_memory, failures) - size,
-                available,
-            )
+            CheckResult::memory(size, largest_sum(&hosts.ha_memory, failures) - size, available)
         }
     }
 
@@ -253,18 +233,8 @@ impl<'a> ClusterReserve<'a> {
         ];
         ValueTable {
             caption: "Checks (one must pass for every failure)",
-            heads: &[
-                "Check",
-                "Failed hosts",
-                "Largest VM",
-                "Needed",
-                "Available",
-                "Passes",
-            ],
-            rows: order
-                .iter()
-                .flat_map(|check| self.rows(*check, failures))
-                .collect(),
+            heads: &["Check", "Failed hosts", "Largest VM", "Needed", "Available", "Passes"],
+            rows: order.iter().flat_map(|check| self.rows(*check, failures)).collect(),
         }
     }
 
@@ -291,26 +261,18 @@ impl<'a> ClusterReserve<'a> {
             return Vec::new();
         }
         if !check.is_full() {
-            return vec![row(
-                Value::Text("worst case"),
-                self.run_simple(check, failures),
-            )];
+            return vec![row(Value::Text("worst case"), self.run_simple(check, failures))];
         }
         if !are_full_checks_enabled(self.view.hosts.len() as u64, failures) {
             return vec![vec![name, Value::Text("skipped (too many host sets)")]];
         }
         let sets = self.view.failure_sets(failures);
         let row_for_set = |failed: &[usize]| {
-            row(
-                Value::Hosts(self.view.hosts_at(failed)),
-                self.run_full(check, failed),
-            )
+            row(Value::Hosts(self.view.hosts_at(failed)), self.run_full(check, failed))
         };
         if sets.total() <= MAX_ROWS {
             let positions = sets.map(|set| set.iter().map(|host| host.position()).collect());
-            return positions
-                .map(|failed: Vec<usize>| row_for_set(&failed))
-                .collect();
+            return positions.map(|failed: Vec<usize>| row_for_set(&failed)).collect();
         }
         match self.proves(check, failures) {
             Err(Unproved::FailingHosts(failed)) => vec![row_for_set(&failed)],
@@ -341,14 +303,8 @@ mod tests {
     #[test]
     fn full_checks_are_skipped_from_5000_cases() {
         for (failures, hosts) in [(1, 4999), (2, 70), (3, 17), (4, 8), (5, 5)] {
-            assert!(
-                are_full_checks_enabled(hosts, failures),
-                "{hosts} hosts, {failures}"
-            );
-            assert!(
-                !are_full_checks_enabled(hosts + 1, failures),
-                "{hosts} hosts, {failures}"
-            );
+            assert!(are_full_checks_enabled(hosts, failures), "{hosts} hosts, {failures}");
+            assert!(!are_full_checks_enabled(hosts + 1, failures), "{hosts} hosts, {failures}");
         }
     }
 }

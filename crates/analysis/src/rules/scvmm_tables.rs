@@ -42,11 +42,7 @@ impl HostMemory {
         };
         for index in 0..view.hosts.len() {
             for vm in view.running[index].iter().chain(&view.stopped[index]) {
-                hosts.add(
-                    index,
-                    view.vm_amount(&sizes, *vm),
-                    is_highly_available(view, *vm),
-                );
+                hosts.add(index, view.vm_amount(&sizes, *vm), is_highly_available(view, *vm));
             }
         }
         hosts
@@ -69,9 +65,7 @@ impl HostMemory {
     /// Slots of each host, used ones included.
     pub(super) fn slots(&self, slot: i64) -> Vec<i64> {
         let hosts = self.available.iter().zip(&self.used_slots);
-        hosts
-            .map(|(free, used)| slot_count(*free, slot) + used)
-            .collect()
+        hosts.map(|(free, used)| slot_count(*free, slot) + used).collect()
     }
 
     /// SCVMM's additional memory, which each host would still have free after taking the largest
@@ -106,12 +100,7 @@ impl AmountsByVmSize {
             let sum = total(&amounts);
             (*size, amounts, sum)
         };
-        let row_of = |size: &i64| {
-            sizes
-                .iter()
-                .position(|candidate| candidate == size)
-                .unwrap_or(0)
-        };
+        let row_of = |size: &i64| sizes.iter().position(|candidate| candidate == size).unwrap_or(0);
         AmountsByVmSize {
             row_of: hosts.largest.iter().map(row_of).collect(),
             rows: sizes.iter().map(row).collect(),

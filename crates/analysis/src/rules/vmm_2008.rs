@@ -42,10 +42,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let sizes: Vec<Vec<i64>> = hosts.clone().map(protected_sizes).collect();
     let slot_size = sizes.iter().flatten().copied().max().unwrap_or(0);
     let stopped_memory = |index: usize| {
-        view.stopped[index]
-            .iter()
-            .map(|vm| demand(*vm))
-            .fold(0, i64::saturating_add)
+        view.stopped[index].iter().map(|vm| demand(*vm)).fold(0, i64::saturating_add)
     };
     let free_memory: Vec<i64> = view
         .free_memory()
@@ -53,19 +50,12 @@ fn answer(view: &RuleView) -> RuleAnswer {
         .zip(hosts)
         .map(|(free, index)| free - stopped_memory(index))
         .collect();
-    let free_slots: Vec<i64> = free_memory
-        .iter()
-        .map(|free_memory| slot_count(*free_memory, slot_size))
-        .collect();
-    let used_slots: Vec<i64> = sizes
-        .into_iter()
-        .map(|sizes| shared_slots(sizes, slot_size))
-        .collect();
-    let slots_per_host: Vec<i64> = free_slots
-        .iter()
-        .zip(&used_slots)
-        .map(|(free, used)| free + used)
-        .collect();
+    let free_slots: Vec<i64> =
+        free_memory.iter().map(|free_memory| slot_count(*free_memory, slot_size)).collect();
+    let used_slots: Vec<i64> =
+        sizes.into_iter().map(|sizes| shared_slots(sizes, slot_size)).collect();
+    let slots_per_host: Vec<i64> =
+        free_slots.iter().zip(&used_slots).map(|(free, used)| free + used).collect();
     let needed = |failures| largest_sum(&slots_per_host, failures);
     let passes = |failures: u32| failures == 0 || total(&free_slots) > needed(failures);
     let count = |amount: i64| Value::Count(amount.max(0) as u64);
@@ -81,12 +71,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
             },
             ValueTable {
                 caption: "Slots",
-                heads: &[
-                    "Slot",
-                    "Free on all hosts",
-                    "Total on the largest hosts",
-                    "Enough",
-                ],
+                heads: &["Slot", "Free on all hosts", "Total on the largest hosts", "Enough"],
                 rows: vec![vec![
                     Value::Amount(Dimension::Memory, slot_size),
                     count(total(&free_slots)),

@@ -46,10 +46,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let passes = |failures: u32| failures as usize <= empty.len();
     let used = view.sum_per_host(|vm| view.demand(vm, Dimension::Memory));
     RuleAnswer {
-        loss: view.hosts_at(&crate::rules::rule_view::largest_positions(
-            &used,
-            view.failures,
-        )),
+        loss: view.hosts_at(&crate::rules::rule_view::largest_positions(&used, view.failures)),
         figures: vec![ValueTable {
             caption: "Failover hosts",
             heads: &["Host", "Capacity for VMs"],

@@ -72,9 +72,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     };
     let passes = |failures| {
         let (numerator, denominator) = reserve_fraction(failures);
-        resources
-            .iter()
-            .all(|resource| resource.meets_reserve(numerator, denominator))
+        resources.iter().all(|resource| resource.meets_reserve(numerator, denominator))
     };
     let (numerator, denominator) = reserve_fraction(view.failures);
     let reserved = Value::Percent(Percent::from_ratio(numerator, denominator));
@@ -93,10 +91,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     RuleAnswer {
         // A fixed percentage implies no number of hosts.
         largest: answer.largest.filter(|_| view.options.reserved.is_none()),
-        loss: view.hosts_at(&largest_positions(
-            &view.capacities(Dimension::Memory),
-            view.failures,
-        )),
+        loss: view.hosts_at(&largest_positions(&view.capacities(Dimension::Memory), view.failures)),
         figures: vec![ValueTable {
             caption: "Failover capacity",
             heads: &[
@@ -116,12 +111,8 @@ fn answer(view: &RuleView) -> RuleAnswer {
 
 fn resource_totals(view: &RuleView) -> [ResourceTotals; 2] {
     let options = &view.options;
-    let cpu = |vm: &VmGroup| {
-        vm.cpu_reservation
-            .max(options.least_cpu)
-            .mhz()
-            .min(u32::MAX.into()) as i64
-    };
+    let cpu =
+        |vm: &VmGroup| vm.cpu_reservation.max(options.least_cpu).mhz().min(u32::MAX.into()) as i64;
     let memory = |vm: &VmGroup| {
         let reserved = vm.memory_reservation.max(options.least_memory);
         let overhead = vm_overhead(view.plan, &view.policy, vm);

@@ -53,11 +53,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let failed = largest_positions(&slots.per_host, view.failures);
     RuleAnswer {
         loss: view.hosts_at(&failed),
-        figures: vec![
-            slots.size_table(),
-            slots.hosts_table(view),
-            slots.totals_table(&failed),
-        ],
+        figures: vec![slots.size_table(), slots.hosts_table(view), slots.totals_table(&failed)],
         ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }
@@ -101,13 +97,9 @@ impl<'a> SlotResource<'a> {
 
     /// The slots of each host, after the reservations of its VMs without HA.
     fn host_slots(&self, capacities: Vec<i64>) -> impl Iterator<Item = i64> {
-        let unprotected = self.view.sum_per_host(|vm| {
-            if self.view.restarts(vm) {
-                0
-            } else {
-                self.reservation(vm)
-            }
-        });
+        let unprotected = self
+            .view
+            .sum_per_host(|vm| if self.view.restarts(vm) { 0 } else { self.reservation(vm) });
         let hosts = capacities.into_iter().zip(unprotected);
         hosts.map(|(capacity, reserved)| slot_count(capacity - reserved, self.slot_size))
     }
@@ -124,9 +116,7 @@ impl Slots {
             let reserved = vm.memory_reservation.max(options.least_memory);
             kib(reserved.plus(vm_overhead(view.plan, &view.policy, vm)))
         });
-        let cpu_cap = options
-            .slot_cpu_cap
-            .map(|cap| cap.mhz().min(u32::MAX.into()) as i64);
+        let cpu_cap = options.slot_cpu_cap.map(|cap| cap.mhz().min(u32::MAX.into()) as i64);
         let cpu = SlotResource::new(view, cpu_reservations, cpu_cap);
         let memory = SlotResource::new(view, memory_reservations, options.slot_memory_cap.map(kib));
         let slots_of = |vm| cpu.vm_slots(vm).max(memory.vm_slots(vm)).max(1);
@@ -167,23 +157,14 @@ impl Slots {
     /// one host.
     fn totals_table(&self, failed: &[usize]) -> ValueTable {
         let survivors = (0..self.per_host.len()).filter(|index| !failed.contains(index));
-        let slots = survivors
-            .clone()
-            .map(|index| self.per_host[index])
-            .fold(0, i64::saturating_add);
+        let slots =
+            survivors.clone().map(|index| self.per_host[index]).fold(0, i64::saturating_add);
         let used = total(&self.used);
-        let max_free_on_one_host = survivors
-            .map(|index| self.per_host[index] - self.used[index])
-            .max()
-            .unwrap_or(0);
+        let max_free_on_one_host =
+            survivors.map(|index| self.per_host[index] - self.used[index]).max().unwrap_or(0);
         ValueTable {
             caption: "Slots after the failures",
-            heads: &[
-                "Slots left",
-                "Needed",
-                "Available",
-                "Most available on one host",
-            ],
+            heads: &["Slots left", "Needed", "Available", "Most available on one host"],
             rows: vec![vec![
                 Value::Count(slots.max(0) as u64),
                 Value::Count(used.max(0) as u64),

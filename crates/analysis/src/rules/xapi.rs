@@ -49,18 +49,12 @@ fn answer(view: &RuleView) -> RuleAnswer {
             pool.approximate(failures)
         }
     };
-    let failing_set = if is_exact(pool.pool_size, failures) {
-        pool.exact(failures).err()
-    } else {
-        None
-    };
+    let failing_set =
+        if is_exact(pool.pool_size, failures) { pool.exact(failures).err() } else { None };
     let fullest = || largest_positions(&pool.planner.vm_counts(), failures);
     RuleAnswer {
         loss: view.hosts_at(&failing_set.clone().unwrap_or_else(fullest)),
-        figures: vec![
-            pool.modes_table(view, failing_set),
-            pool.corosync_limit_table(),
-        ],
+        figures: vec![pool.modes_table(view, failing_set), pool.corosync_limit_table()],
         ..RuleAnswer::with_max_failures(passes(failures), view, passes)
     }
 }
@@ -102,10 +96,7 @@ impl PoolPlanner {
                 Value::Holds(failing_set.is_none()),
             ]
         } else {
-            vec![
-                Value::Text("exact"),
-                Value::Text("skipped (too many failure orders)"),
-            ]
+            vec![Value::Text("exact"), Value::Text("skipped (too many failure orders)")]
         };
         let approximation = self.planner.approximate(failures);
         let free_slots = match approximation.largest {

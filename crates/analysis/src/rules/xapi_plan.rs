@@ -85,9 +85,8 @@ impl Planner {
             sort_by_key(&mut sizes, |size| std::cmp::Reverse(*size));
             let mut restarts = Vec::new();
             for size in sizes {
-                let Some(target) = self
-                    .emptiest_host(failed)
-                    .filter(|target| self.free[*target] >= size)
+                let Some(target) =
+                    self.emptiest_host(failed).filter(|target| self.free[*target] >= size)
                 else {
                     return Err(failed.clone());
                 };
@@ -113,11 +112,7 @@ impl Planner {
     /// Counts the slots needed and available in the worst case.
     pub(super) fn approximate(&self, failures: u32) -> Approximation {
         let largest = self.vms.iter().flatten().copied().max().unwrap_or(0);
-        let slots: Vec<i64> = self
-            .free
-            .iter()
-            .map(|free| slot_count(*free, largest))
-            .collect();
+        let slots: Vec<i64> = self.free.iter().map(|free| slot_count(*free, largest)).collect();
         let vms: Vec<i64> = self.vms.iter().map(|vms| vms.len() as i64).collect();
         Approximation {
             largest,

@@ -98,20 +98,14 @@ type Column = Vec<(Item, u64)>;
 pub(super) fn breakdown(clusters: &[Assessed]) -> Vec<Line> {
     let mut sums: BTreeMap<Item, [u64; 4]> = BTreeMap::new();
     for cluster in clusters.iter().filter_map(SizedCluster::new) {
-        let columns = [
-            Some(cluster.memory()),
-            cluster.vcpus(),
-            cluster.cpu_load(),
-            cluster.storage(),
-        ];
+        let columns =
+            [Some(cluster.memory()), cluster.vcpus(), cluster.cpu_load(), cluster.storage()];
         for (index, column) in columns.into_iter().enumerate() {
             let column = column.unwrap_or_default();
-            let free = column
-                .iter()
-                .fold(0_u64, |free, (item, amount)| match item {
-                    Item::Installed | Item::Overcommit => free.saturating_add(*amount),
-                    _ => free.saturating_sub(*amount),
-                });
+            let free = column.iter().fold(0_u64, |free, (item, amount)| match item {
+                Item::Installed | Item::Overcommit => free.saturating_add(*amount),
+                _ => free.saturating_sub(*amount),
+            });
             for (item, amount) in column.into_iter().chain([(Item::Free, free)]) {
                 let sum = &mut sums.entry(item).or_default()[index];
                 *sum = sum.saturating_add(amount);
@@ -146,54 +140,33 @@ impl SizedCluster<'_> {
             host: assessed.plan().hosts.first()?,
             spares,
             survivors: assessed.plan().host_count() - spares,
-            bridge: assessed
-                .plan()
-                .vms
-                .iter()
-                .find(|vm| vm.name == RESOURCE_BRIDGE),
+            bridge: assessed.plan().vms.iter().find(|vm| vm.name == RESOURCE_BRIDGE),
         })
     }
 
     fn memory(&self) -> Column {
         let plan = &self.assessed.plan();
-        let (policy, per_host) = (
-            EffectivePolicy::from_plan(plan),
-            memory_within_target(plan, self.host),
-        );
+        let (policy, per_host) =
+            (EffectivePolicy::from_plan(plan), memory_within_target(plan, self.host));
         let hypervisor = if plan.storage_kind().is_on_hosts() {
-            plan.platform_facts()
-                .reserve_of(per_host.installed, Memory::ZERO)
-                .min(per_host.reserve)
+            plan.platform_facts().reserve_of(per_host.installed, Memory::ZERO).min(per_host.reserve)
         } else {
             per_host.reserve
         };
         let physical = per_host.installed.minus(per_host.reserve);
         let overcommit = per_host.usable.plus(per_host.kept_free).minus(physical);
         let counted = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
-        let vms: u64 = counted
-            .map(|vm| running_memory(&policy, vm).times(vm.count.into()).kib())
-            .sum();
+        let vms: u64 =
+            counted.map(|vm| running_memory(&policy, vm).times(vm.count.into()).kib()).sum();
         let bridge = self.bridge.map_or(0, |vm| vm.memory.assigned().kib());
         let on_survivors = |memory: Memory| memory.times(self.survivors).kib();
         vec![
-            (
-                Item::Installed,
-                per_host.installed.times(plan.host_count()).kib(),
-            ),
+            (Item::Installed, per_host.installed.times(plan.host_count()).kib()),
             (Item::Overcommit, on_survivors(overcommit)),
-            (
-                Item::SpareHosts,
-                per_host.installed.times(self.spares).kib(),
-            ),
+            (Item::SpareHosts, per_host.installed.times(self.spares).kib()),
             (Item::Hypervisor, on_survivors(hypervisor)),
-            (
-                Item::StorageServices,
-                on_survivors(per_host.reserve.minus(hypervisor)),
-            ),
-            (
-                Item::Margin,
-                on_survivors(physical.plus(overcommit).minus(per_host.usable)),
-            ),
+            (Item::StorageServices, on_survivors(per_host.reserve.minus(hypervisor))),
+            (Item::Margin, on_survivors(physical.plus(overcommit).minus(per_host.usable))),
             (
                 Item::VmOverhead,
                 demand(&self.assessed.answers().cluster, Dimension::Memory).saturating_sub(vms),
@@ -240,19 +213,13 @@ impl SizedCluster<'_> {
             load.mhz(),
             plan.cpu_load_of_vms(self.bridge)?.mhz(),
         );
-        column.push((
-            Item::Margin,
-            capacity.mhz() - allowed_load(plan, capacity).mhz(),
-        ));
+        column.push((Item::Margin, capacity.mhz() - allowed_load(plan, capacity).mhz()));
         Some(column)
     }
 
     fn storage(&self) -> Option<Column> {
         let (plan, answers) = (&self.assessed.plan(), &self.assessed.answers());
-        let (raw, pool) = (
-            specified_raw(plan)?,
-            answers.ground.data.as_ref()?.pools.first()?,
-        );
+        let (raw, pool) = (specified_raw(plan)?, answers.ground.data.as_ref()?.pools.first()?);
         // Only a host whose copies can be rebuilt needs spare space.
         let (spares, usable) = (0..=answers.target())
             .rev()
@@ -263,10 +230,7 @@ impl SizedCluster<'_> {
         let (allowed, used) = (available.share(pool.storage.fill), pool.storage.used);
         let protected = used.mul_div(allowed.bytes(), usable.bytes().max(1));
         let bridge = self.bridge.and_then(|vm| vm.disk).unwrap_or_default();
-        let bridge = used.mul_div(
-            bridge.bytes(),
-            counted_space(plan, &plan.vms)?.bytes().max(1),
-        );
+        let bridge = used.mul_div(bridge.bytes(), counted_space(plan, &plan.vms)?.bytes().max(1));
         let lines = [
             (Item::Installed, raw.times(plan.host_count())),
             (Item::SpareHosts, raw.times(spares)),

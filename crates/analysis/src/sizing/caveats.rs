@@ -30,18 +30,11 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
     const MAX_NOTES: usize = 3;
     let incomplete = (!gaps.is_empty()).then(|| {
         let mut sentences = vec![INCOMPLETE_INVENTORY];
-        sentences.extend(
-            gaps.iter()
-                .filter_map(|note| note.text.as_deref())
-                .take(MAX_NOTES),
-        );
+        sentences.extend(gaps.iter().filter_map(|note| note.text.as_deref()).take(MAX_NOTES));
         sentences.push("A saved plan stays unconfirmed until you resolve its import notes.");
         sentences.join(" ")
     });
-    let unit = sources
-        .iter()
-        .filter_map(|source| source.policy.failure_unit)
-        .max();
+    let unit = sources.iter().filter_map(|source| source.policy.failure_unit).max();
     let domains = unit.filter(|unit| *unit != FailureUnit::Host).map(|unit| {
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
         format!(
@@ -63,10 +56,7 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
         vm.host_bound || vm.local_disks || !vm.usable_hosts().is_empty() || !vm.copies_on.is_empty()
     };
     let has_domain_rule = |plan: &Plan| {
-        let vm_rule_scopes = plan
-            .vms
-            .iter()
-            .flat_map(|vm| [vm.affinity_by, vm.anti_affinity_by]);
+        let vm_rule_scopes = plan.vms.iter().flat_map(|vm| [vm.affinity_by, vm.anti_affinity_by]);
         vm_rule_scopes
             .chain(plan.rules.iter().map(|rule| rule.by))
             .any(|unit| unit != FailureUnit::Host)
@@ -125,10 +115,8 @@ pub(super) fn dropped_settings(source: &Plan, new: &Plan) -> Option<String> {
             && !field.path.starts_with("policy.cpuLoad")
             && !field.path.starts_with("storage.space")
     };
-    let labels: Vec<String> = Plan::fields()
-        .filter(is_dropped)
-        .map(|field| format!("“{}”", field.label))
-        .collect();
+    let labels: Vec<String> =
+        Plan::fields().filter(is_dropped).map(|field| format!("“{}”", field.label)).collect();
     (!labels.is_empty()).then(|| {
         format!(
             "These settings of the present cluster are not carried over: {}.",
@@ -139,10 +127,7 @@ pub(super) fn dropped_settings(source: &Plan, new: &Plan) -> Option<String> {
 
 fn is_imported_vsan(plan: &Plan) -> bool {
     !plan.import_notes.is_empty()
-        && matches!(
-            plan.storage_kind(),
-            StorageKind::VsanOriginal | StorageKind::VsanExpress
-        )
+        && matches!(plan.storage_kind(), StorageKind::VsanOriginal | StorageKind::VsanExpress)
 }
 
 /// The first sentence of the warning about gaps in the inventory. The import notes follow it.

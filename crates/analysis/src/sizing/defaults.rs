@@ -28,20 +28,14 @@ pub(super) fn reserved_cores(plan: &Plan, cores: u32) -> Sourced<u32> {
         }
         StorageKind::Nutanix => (4, "Nutanix Sizer wiki: the controller VM"),
         StorageKind::Ceph => (
-            plan.storage
-                .drives
-                .unwrap_or(ASSUMED_OSDS)
-                .saturating_add(2),
+            plan.storage.drives.unwrap_or(ASSUMED_OSDS).saturating_add(2),
             "Proxmox VE guide: 1 per Ceph OSD, monitor and manager",
         ),
         _ if plan.platform == PlatformId::AzureLocal => (tenth, "Microsoft's ODIN sizer: 10%"),
         _ => (0, "Assumption: none without storage services"),
     };
     if reserved > cores / 2 {
-        return (
-            cores / 2,
-            "Assumption: storage services get at most half the cores",
-        );
+        return (cores / 2, "Assumption: storage services get at most half the cores");
     }
     (reserved, source)
 }

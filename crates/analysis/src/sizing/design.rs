@@ -128,37 +128,25 @@ impl Design {
         effort: Effort,
     ) -> Result<Design, Problem> {
         // A sizing needs the status, but neither the headroom nor failures beyond the target.
-        let effort = Effort {
-            tries: 0,
-            counts: false,
-            failures: 1,
-            ..effort
-        };
+        let effort = Effort { tries: 0, counts: false, failures: 1, ..effort };
         let mut results = size_clusters(&template.plan, &template.goal, effort)?;
-        let verdicts = results
-            .iter_mut()
-            .map(|result| verify(result, &template, &workload.gaps, effort));
+        let verdicts =
+            results.iter_mut().map(|result| verify(result, &template, &workload.gaps, effort));
         let verdicts: Vec<Assessed> = verdicts.collect::<Result<_, _>>()?;
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
-        let hosts = verdicts
-            .iter()
-            .map(|cluster| cluster.plan().host_count())
-            .sum();
+        let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();
         let is_undecided = confirmed_hosts(&results).is_none();
         let bare_minimum = confirmed_hosts(&results).and_then(|_| {
             let (plan, goal) = template.without_margins(workload, request);
             Some(confirmed_hosts(&size_clusters(&plan, &goal, effort).ok()?)?.min(hosts))
         });
         let all_clusters = || verdicts.iter();
-        let worst = all_clusters()
-            .min_by_key(|cluster| cluster.summary().status)
-            .ok_or_else(no_vms)?;
+        let worst =
+            all_clusters().min_by_key(|cluster| cluster.summary().status).ok_or_else(no_vms)?;
         let loads = all_clusters()
             .filter_map(|cluster| load_and_capacity(cluster.plan(), &cluster.answers().cluster));
-        let (needs, limit) = (
-            merged_needs(&results),
-            results.first().ok_or_else(no_vms)?.limit.clone(),
-        );
+        let (needs, limit) =
+            (merged_needs(&results), results.first().ok_or_else(no_vms)?.limit.clone());
         let licensed_cores = licensed_cores(&template.plan, hosts);
         let without_rules = without_per_host_rules(&template, workload, hosts, effort);
         Ok(Design {
@@ -174,9 +162,7 @@ impl Design {
                 .filter_map(|cluster| Utilization::new(&cluster.answers().cluster).percent())
                 .max()
                 .unwrap_or(0),
-            vcpus_per_core: all_clusters()
-                .map(vcpu_ratio)
-                .fold(vcpu_ratio(worst), Ord::max),
+            vcpus_per_core: all_clusters().map(vcpu_ratio).fold(vcpu_ratio(worst), Ord::max),
             cpu_load: loads
                 .map(|(load, capacity)| Percent::from_ratio(load.mhz(), capacity.mhz()))
                 .max(),
@@ -187,10 +173,7 @@ impl Design {
             needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
             notes: template.notes.into_iter().chain(without_rules).collect(),
-            clusters: verdicts
-                .iter()
-                .map(|cluster| cluster.plan().clone())
-                .collect(),
+            clusters: verdicts.iter().map(|cluster| cluster.plan().clone()).collect(),
         })
     }
 }
@@ -208,16 +191,11 @@ fn confirmed_hosts(clusters: &[ClusterSize]) -> Option<u64> {
 /// The needs of the first cluster, with the hosts summed over all clusters. A cluster without a
 /// given need contributes all its hosts.
 fn merged_needs(clusters: &[ClusterSize]) -> Vec<Need> {
-    let mut needs = clusters
-        .first()
-        .map(|first| first.needs.clone())
-        .unwrap_or_default();
+    let mut needs = clusters.first().map(|first| first.needs.clone()).unwrap_or_default();
     for need in &mut needs {
         for other in &clusters[1..] {
-            let matching = other
-                .needs
-                .iter()
-                .find(|other_need| other_need.constraint == need.constraint);
+            let matching =
+                other.needs.iter().find(|other_need| other_need.constraint == need.constraint);
             need.hosts += matching.map_or(other.hosts().into(), |other_need| other_need.hosts);
         }
     }
@@ -245,36 +223,22 @@ fn storage(template: &Plan, clusters: &[Assessed]) -> StorageDesign {
         .filter(|_| is_on_hosts)
         .flat_map(|cluster| &cluster.answers().ground.data)
         .flat_map(|data| &data.pools);
-    let spaces = clusters
-        .iter()
-        .filter_map(|cluster| counted_space(cluster.plan(), &cluster.plan().vms));
+    let spaces =
+        clusters.iter().filter_map(|cluster| counted_space(cluster.plan(), &cluster.plan().vms));
     let divide_by = |space: DiskSpace, share: Option<Percent>| {
-        space.mul_div(
-            Percent::HUNDRED.hundredths(),
-            share.unwrap_or(Percent::HUNDRED).hundredths(),
-        )
+        space.mul_div(Percent::HUNDRED.hundredths(), share.unwrap_or(Percent::HUNDRED).hundredths())
     };
     let external = spaces.reduce(DiskSpace::plus).filter(|_| !is_on_hosts);
-    let raw = clusters
-        .iter()
-        .filter_map(|cluster| cluster.plan().storage.raw)
-        .max();
+    let raw = clusters.iter().filter_map(|cluster| cluster.plan().storage.raw).max();
     StorageDesign {
-        kind: if is_on_hosts {
-            template.storage_kind()
-        } else {
-            StorageKind::External
-        },
+        kind: if is_on_hosts { template.storage_kind() } else { StorageKind::External },
         protection: pools
             .clone()
             .max_by_key(|pool| pool.storage.hosts)
             .map(|pool| pool.storage.protection),
         raw_per_host: raw.filter(|_| specified_raw(template).is_none()),
         external: external.map(|space| {
-            divide_by(
-                divide_by(space, template.storage.data_reduction),
-                template.storage.fill,
-            )
+            divide_by(divide_by(space, template.storage.data_reduction), template.storage.fill)
         }),
         cannot_rebuild: pools
             .clone()
@@ -288,30 +252,18 @@ fn licensed_cores(plan: &Plan, hosts: u64) -> u64 {
     if plan.platform.is_windows() && plan.platform != PlatformId::AzureLocal {
         return windows_cores(cores, sockets) * hosts;
     }
-    hypervisor_cores(
-        plan.platform_facts().licensed_cores.value,
-        cores,
-        sockets,
-        hosts as u32,
-    )
+    hypervisor_cores(plan.platform_facts().licensed_cores.value, cores, sockets, hosts as u32)
 }
 
 /// The price of the hosts and licenses. `None` if a price is missing that other options have,
 /// because this one would seem cheaper than it is.
 fn cost(plan: &Plan, request: &Request, hosts: u64, cores: u64) -> Option<u64> {
-    let (host_price, core_price) = (
-        plan.hosts.first()?.price,
-        request.core_price_on(plan.platform),
-    );
-    let is_host_price_missing = host_price.is_none()
-        && request
-            .host_details
-            .iter()
-            .any(|details| details.price.is_some());
+    let (host_price, core_price) =
+        (plan.hosts.first()?.price, request.core_price_on(plan.platform));
+    let is_host_price_missing =
+        host_price.is_none() && request.host_details.iter().any(|details| details.price.is_some());
     let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
-    host_price
-        .or(core_price)
-        .filter(|_| !is_host_price_missing && !is_core_price_missing)?;
+    host_price.or(core_price).filter(|_| !is_host_price_missing && !is_core_price_missing)?;
     let subtotal =
         |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
     Some(subtotal(host_price, hosts).saturating_add(subtotal(
@@ -334,10 +286,7 @@ fn vcpu_ratio(verdict: &Assessed) -> CpuRatio {
 /// The share of the surviving hosts' memory that they and the VMs use.
 fn utilization(verdict: &Assessed) -> Percent {
     let (plan, cluster) = (verdict.plan(), &verdict.answers().cluster);
-    let survivors = plan
-        .host_count()
-        .saturating_sub(cluster.failures.into())
-        .max(1);
+    let survivors = plan.host_count().saturating_sub(cluster.failures.into()).max(1);
     plan.hosts.first().map_or(Percent::default(), |host| {
         let reserves = host_reserve(plan, host).value.times(survivors);
         Percent::from_ratio(

@@ -8,12 +8,7 @@ use crate::model::{VmGroup, member_name};
 use crate::units::{count, excerpt};
 
 pub(super) fn invalid(cause: impl Into<String>, action: &str) -> Problem {
-    Problem::error(
-        code::INVALID_SIZING_REQUEST,
-        Place::Plan,
-        cause.into(),
-        action,
-    )
+    Problem::error(code::INVALID_SIZING_REQUEST, Place::Plan, cause.into(), action)
 }
 
 pub(super) fn no_vms() -> Problem {
@@ -29,10 +24,7 @@ pub(super) fn impossible(cause: String, action: &str) -> Problem {
 
 pub(super) fn too_many_vms() -> Problem {
     invalid(
-        format!(
-            "There would be more than {}, the most that Headroom calculates.",
-            vms(MAX_VMS)
-        ),
+        format!("There would be more than {}, the most that Headroom calculates.", vms(MAX_VMS)),
         "Size fewer VMs together, or lower the growth.",
     )
 }

@@ -13,9 +13,7 @@ use crate::units::excerpt;
 pub(super) const RESOURCE_BRIDGE: &str = "arc-resource-bridge";
 
 pub(super) fn is_excluded(patterns: &[String], name: &str) -> bool {
-    patterns
-        .iter()
-        .any(|pattern| WildMatch::new_case_insensitive(pattern).matches(name))
+    patterns.iter().any(|pattern| WildMatch::new_case_insensitive(pattern).matches(name))
 }
 
 /// Removes the matching VMs, and returns a sentence about them. A pattern without a match is an error.
@@ -51,12 +49,7 @@ pub(super) fn exclude(
 
 /// Each VM of a group as a group of its own, without its host and id.
 pub(super) fn members(group: &VmGroup) -> impl Iterator<Item = VmGroup> {
-    let single = VmGroup {
-        count: 1,
-        current_hosts: Vec::new(),
-        ids: Vec::new(),
-        ..group.clone()
-    };
+    let single = VmGroup { count: 1, current_hosts: Vec::new(), ids: Vec::new(), ..group.clone() };
     (0..group.count).map(move |member| VmGroup {
         name: member_name(&group.name, group.count, member),
         ..single.clone()
@@ -66,12 +59,8 @@ pub(super) fn members(group: &VmGroup) -> impl Iterator<Item = VmGroup> {
 /// The names in `hidden` of the VMs that a sizing of `plan` omits because of their names. Both plans
 /// must have the same VMs in the same order.
 pub fn hidden_exclusions(plan: &Plan, hidden: &Plan, patterns: &[String]) -> Vec<String> {
-    let [names, hidden_names] = [plan, hidden].map(|plan| {
-        plan.vms
-            .iter()
-            .flat_map(VmGroup::member_names)
-            .take(MAX_VMS as usize)
-    });
+    let [names, hidden_names] = [plan, hidden]
+        .map(|plan| plan.vms.iter().flat_map(VmGroup::member_names).take(MAX_VMS as usize));
     let is_omitted =
         |name: &str| is_excluded(patterns, name) || is_controller(name) || name == RESOURCE_BRIDGE;
     let mut omitted: Vec<String> = names

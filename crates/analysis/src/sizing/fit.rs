@@ -18,16 +18,10 @@ pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {
     let checked = validate::check(plan);
     let is_fatal = |problem: &Problem| {
         problem.severity == Severity::Error
-            || matches!(
-                problem.code.0,
-                code::HOST_CORE_LIMIT..=code::VM_MEMORY_LIMIT
-            )
+            || matches!(problem.code.0, code::HOST_CORE_LIMIT..=code::VM_MEMORY_LIMIT)
     };
     if let Some(problem) = checked.problems.into_iter().find(is_fatal) {
-        return Err(Problem {
-            severity: Severity::Error,
-            ..problem
-        });
+        return Err(Problem { severity: Severity::Error, ..problem });
     }
     let cluster = checked.cluster.ok_or_else(no_vms)?;
     for dimension in Dimension::ALL {
@@ -38,14 +32,8 @@ pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {
 
 fn check_reserves(plan: &Plan, host: &HostGroup) -> Result<(), Problem> {
     if plan.cores_for_vms(host) == 0 {
-        let cause = format!(
-            "The reserved cores leave none of the host's {} for VMs.",
-            host.cores
-        );
-        return Err(impossible(
-            cause,
-            "Reserve fewer cores, or choose a host with more.",
-        ));
+        let cause = format!("The reserved cores leave none of the host's {} for VMs.", host.cores);
+        return Err(impossible(cause, "Reserve fewer cores, or choose a host with more."));
     }
     let reserve = memory_breakdown(plan, &EffectivePolicy::from_plan(plan), host).reserve;
     if reserve >= host.memory {
@@ -73,15 +61,9 @@ fn check_size(
     let mut has_affinity = false;
     for unit in cluster.unit_indices() {
         let demand = cluster.kind_of(unit).most.demand[dimension];
-        let members = cluster
-            .unit(unit)
-            .vms
-            .iter()
-            .map(|vm| cluster.vms[*vm].group);
+        let members = cluster.unit(unit).vms.iter().map(|vm| cluster.vms[*vm].group);
         let exceeds_vcpu_limit = dimension == Dimension::Vcpus
-            && members
-                .clone()
-                .any(|group| plan.vms[group].vcpus > host.most_vcpus);
+            && members.clone().any(|group| plan.vms[group].vcpus > host.most_vcpus);
         if exceeds_vcpu_limit {
             capacity = capacity.min(i64::from(host.most_vcpus) * 1000);
         }
@@ -104,11 +86,7 @@ fn check_size(
         Dimension::Megahertz => "Choose a host with more cores or a higher clock speed.",
         Dimension::Vms | Dimension::GpuParts => "Allow more VMs per host.",
     };
-    let subject = if has_affinity {
-        "The largest VM or affinity group"
-    } else {
-        "The largest"
-    };
+    let subject = if has_affinity { "The largest VM or affinity group" } else { "The largest" };
     let cause = format!(
         "A host of {} and {} cores is too small for {names}. {subject} needs {}, and the host offers {} on {}.",
         model.memory,

@@ -56,13 +56,7 @@ pub(super) fn grow(plan: &mut Plan, request: &Request) -> Result<Option<String>,
         rest_kib += fraction * u128::from(memory.kib());
         rest_vcpus += fraction * u128::from(vcpus);
         if count > 0 {
-            push_renamed(
-                plan,
-                VmGroup {
-                    count,
-                    ..VmGroup::new(GROUP_NAME, memory, vcpus)
-                },
-            );
+            push_renamed(plan, VmGroup { count, ..VmGroup::new(GROUP_NAME, memory, vcpus) });
         }
     }
     let [rest, kib, vcpus] = [rest, rest_kib, rest_vcpus].map(|sum| sum.div_ceil(ONE) as u64);

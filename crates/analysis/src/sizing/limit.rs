@@ -96,22 +96,14 @@ impl Limit {
                 counted(failures.into(), "failure", "failures")
             ),
         };
-        Limit {
-            hosts,
-            resource: Resource::Minimum,
-            reason,
-            is_proved: true,
-            is_undecided: false,
-        }
+        Limit { hosts, resource: Resource::Minimum, reason, is_proved: true, is_undecided: false }
     }
 
     /// The limit of a plan whose checks do not all pass.
     pub(super) fn new(plan: &Plan, answers: &Answers) -> Limit {
         let summary = answers.summary();
         // A restart cannot be judged before everything else passes.
-        let concern = summary
-            .concerns()
-            .min_by_key(|check| check.kind == CheckKind::Restart);
+        let concern = summary.concerns().min_by_key(|check| check.kind == CheckKind::Restart);
         let hosts = plan.host_count() as u32;
         let limit = |resource, reason, is_proved| Limit {
             hosts,
@@ -121,11 +113,7 @@ impl Limit {
             is_undecided: false,
         };
         let Some(check) = concern else {
-            return limit(
-                Resource::Minimum,
-                "The sums of demand do not fit.".to_owned(),
-                false,
-            );
+            return limit(Resource::Minimum, "The sums of demand do not fit.".to_owned(), false);
         };
         match check.kind {
             CheckKind::Capacity => {
@@ -157,19 +145,10 @@ fn capacity_shortage(answers: &Answers, best: &Answer, check: &Check) -> (Resour
     let Answer::Impossible(refutation) = best else {
         return (scarcest_resource(cluster), check.finding.clone());
     };
-    let failures = if refutation.is_without_failure() {
-        0
-    } else {
-        cluster.failures
-    };
+    let failures = if refutation.is_without_failure() { 0 } else { cluster.failures };
     let clause = failures_clause(cluster, failures);
     match refutation.reason {
-        Reason::Sum {
-            dimension,
-            needed,
-            room: available,
-            ..
-        } => {
+        Reason::Sum { dimension, needed, room: available, .. } => {
             let [needed, available] = match dimension {
                 // Round the need up, and the capacity down to whole GiB, so that they never look
                 // equal.
@@ -200,23 +179,16 @@ fn capacity_shortage(answers: &Answers, best: &Answer, check: &Check) -> (Resour
 /// The resource of which the VMs need the largest share.
 pub(super) fn scarcest_resource(cluster: &Cluster) -> Resource {
     let share = |dimension: &Dimension| {
-        let capacity = cluster
-            .hosts
-            .first()
-            .map_or(1, |host| host.capacity[*dimension].max(1));
+        let capacity = cluster.hosts.first().map_or(1, |host| host.capacity[*dimension].max(1));
         u128::from(demand(cluster, *dimension)) * 1000 / capacity as u128
     };
-    Dimension::ALL
-        .into_iter()
-        .max_by_key(share)
-        .map_or(Resource::Memory, resource_of)
+    Dimension::ALL.into_iter().max_by_key(share).map_or(Resource::Memory, resource_of)
 }
 
 /// The demand of all running VMs.
 pub(super) fn demand(cluster: &Cluster, dimension: Dimension) -> u64 {
-    let demands = cluster
-        .unit_indices()
-        .map(|unit| cluster.kind_of(unit).running.demand[dimension] as u64);
+    let demands =
+        cluster.unit_indices().map(|unit| cluster.kind_of(unit).running.demand[dimension] as u64);
     demands.fold(0, u64::saturating_add)
 }
 

@@ -90,8 +90,7 @@ pub struct SizingOption {
 impl SizingOption {
     /// The facts about the platform in the requested version.
     pub fn platform_facts(&self) -> &'static Platform {
-        self.version
-            .map_or(self.platform.facts(), PlatformVersion::facts)
+        self.version.map_or(self.platform.facts(), PlatformVersion::facts)
     }
 }
 
@@ -145,13 +144,7 @@ pub fn size_with_progress(
                     Design::new(template, &workload, request, effort)
                 })
             });
-            options.push(SizingOption {
-                platform,
-                version,
-                host,
-                details,
-                design,
-            });
+            options.push(SizingOption { platform, version, host, details, design });
             progress(options.len(), total);
         }
     }
@@ -161,29 +154,16 @@ pub fn size_with_progress(
         return Err(problem.clone());
     }
     let policy = EffectivePolicy::from_plan(&workload.plan);
-    let counted_vms = || {
-        workload
-            .plan
-            .vms
-            .iter()
-            .filter(|vm| is_counted(&policy, vm))
-    };
+    let counted_vms = || workload.plan.vms.iter().filter(|vm| is_counted(&policy, vm));
     let memory = counted_vms().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
     sort_by_key(&mut options, |option| {
-        option
-            .design
-            .as_ref()
-            .ok()
-            .and_then(|design| design.cost)
-            .unwrap_or(u64::MAX)
+        option.design.as_ref().ok().and_then(|design| design.cost).unwrap_or(u64::MAX)
     });
     let prices = price_assumption(request);
     Ok(Sizing {
         vms: counted_vms().map(|vm| u64::from(vm.count)).sum(),
         memory: memory.fold(Memory::ZERO, Memory::plus),
-        vcpus: counted_vms()
-            .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-            .sum(),
+        vcpus: counted_vms().map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).sum(),
         tolerate: policy.tolerate.value,
         options,
         storage: totals::counted_space(&workload.plan, &workload.plan.vms),
@@ -197,26 +177,16 @@ fn platforms(
     request: &Request,
     current: PlatformId,
 ) -> Result<Vec<(PlatformId, Option<PlatformVersion>)>, Problem> {
-    let versions = request
-        .versions
-        .iter()
-        .map(|version| (version.base(), Some(*version)));
-    let mut selected: Vec<_> = request
-        .platforms
-        .iter()
-        .map(|platform| (*platform, None))
-        .chain(versions)
-        .collect();
+    let versions = request.versions.iter().map(|version| (version.base(), Some(*version)));
+    let mut selected: Vec<_> =
+        request.platforms.iter().map(|platform| (*platform, None)).chain(versions).collect();
     if selected.is_empty() {
         selected.push((current, None));
     }
     let mut priced = request.core_prices.iter().map(|(platform, _)| *platform);
     match priced.find(|platform| selected.iter().all(|(candidate, _)| candidate != platform)) {
         Some(unused) => Err(invalid(
-            format!(
-                "There is a core price for {}, which is not being sized.",
-                unused.facts().name
-            ),
+            format!("There is a core price for {}, which is not being sized.", unused.facts().name),
             "Add that platform, or remove its price.",
         )),
         None => Ok(selected),
@@ -225,10 +195,7 @@ fn platforms(
 
 /// A sentence that describes the scope of the cost. `None` if the request has no prices.
 fn price_assumption(request: &Request) -> Option<String> {
-    let has_host_prices = request
-        .host_details
-        .iter()
-        .any(|details| details.price.is_some());
+    let has_host_prices = request.host_details.iter().any(|details| details.price.is_some());
     let has_core_prices = request.core_price.is_some() || !request.core_prices.is_empty();
     let years =
         crate::base::words::counted(request.license_years.unwrap_or(1).into(), "year", "years");

@@ -98,12 +98,7 @@ pub struct Need {
 
 impl Need {
     pub(super) fn new(constraint: Constraint, hosts: u64, reason: String) -> Need {
-        Need {
-            constraint,
-            resource: constraint.facts().2,
-            hosts,
-            reason,
-        }
+        Need { constraint, resource: constraint.facts().2, hosts, reason }
     }
 
     /// Why this many hosts do not meet the need.
@@ -166,17 +161,11 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
         .ok_or_else(no_vms)?;
     let mut needs = Vec::new();
     let mut add = |constraint, demand: u64, per_host: u64, reason| {
-        let hosts = demand
-            .div_ceil(per_host.max(1))
-            .max(1)
-            .saturating_add(cluster.failures.into());
+        let hosts = demand.div_ceil(per_host.max(1)).max(1).saturating_add(cluster.failures.into());
         needs.push(Need::new(constraint, hosts, reason));
     };
     let target = plan.policy.target.unwrap_or(Percent::HUNDRED);
-    let (memory, per_host) = (
-        demand(cluster, Dimension::Memory),
-        memory_within_target(plan, host),
-    );
+    let (memory, per_host) = (demand(cluster, Dimension::Memory), memory_within_target(plan, host));
     if per_host.usable == Memory::ZERO {
         return Err(impossible(
             format!(
@@ -195,10 +184,8 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
 
     let cores = u64::from(plan.cores_for_vms(host));
     if let Some(ratio) = average_ratio_limit(plan).or(plan.policy.vcpus_per_core) {
-        let (vcpus, per_host) = (
-            demand(cluster, Dimension::Vcpus) / 1000,
-            cores * ratio.thousandths() / 1000,
-        );
+        let (vcpus, per_host) =
+            (demand(cluster, Dimension::Vcpus) / 1000, cores * ratio.thousandths() / 1000);
         let reason = format!(
             "The VMs have {}, and a host offers {} at {ratio}.",
             counted(vcpus, "vCPU", "vCPUs"),
@@ -208,11 +195,7 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
     }
     if let Some((load, _)) = load_and_capacity(plan, cluster) {
         let per_host = allowed_load(plan, host.clock.times(cores));
-        let kind = if plan.policy.cpu_load_is_peak == Some(true) {
-            "peak"
-        } else {
-            "snapshot"
-        };
+        let kind = if plan.policy.cpu_load_is_peak == Some(true) { "peak" } else { "snapshot" };
         let target = plan.policy.cpu_target.unwrap_or(Percent::HUNDRED);
         add(
             Constraint::CpuLoad,
@@ -241,60 +224,42 @@ fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Proble
 /// The needs of hyperconverged storage for data protection and disk space, with the limiting one
 /// first.
 fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<Need>, Problem> {
-    let Some((min_hosts, pool)) = skeleton
-        .hosts_for_protection()
-        .and_then(|hosts| Some((hosts, skeleton.pool(hosts)?)))
+    let Some((min_hosts, pool)) =
+        skeleton.hosts_for_protection().and_then(|hosts| Some((hosts, skeleton.pool(hosts)?)))
     else {
         return Ok(Vec::new());
     };
     let (kind, used) = (pool.storage.kind.word().label, pool.storage.used);
     let reason = match plan.storage.protection {
-        Some(protection) => format!(
-            "{kind} with {} needs at least {min_hosts} hosts.",
-            protection.word().phrase
-        ),
+        Some(protection) => {
+            format!("{kind} with {} needs at least {min_hosts} hosts.", protection.word().phrase)
+        }
         None => format!("{kind} needs at least {min_hosts} hosts."),
     };
     let protection = Need::new(Constraint::Protection, min_hosts.into(), reason);
     let Some(raw) = specified_raw(plan).filter(|_| used > DiskSpace::default()) else {
         return Ok(vec![protection]);
     };
-    let hosts = skeleton
-        .hosts_for_space(min_hosts, goal.has_margin)
-        .ok_or_else(|| {
-            impossible(
-                format!(
-                    "Drives of {raw} per host cannot store {used} on {kind}, even with {} hosts.",
-                    count(MAX_HOSTS)
-                ),
-                "Specify more or larger drives.",
-            )
-        })?;
+    let hosts = skeleton.hosts_for_space(min_hosts, goal.has_margin).ok_or_else(|| {
+        impossible(
+            format!(
+                "Drives of {raw} per host cannot store {used} on {kind}, even with {} hosts.",
+                count(MAX_HOSTS)
+            ),
+            "Specify more or larger drives.",
+        )
+    })?;
     let failures = EffectivePolicy::from_plan(plan).tolerate.value;
-    let shortage_reason = skeleton
-        .pool(hosts - 1)
-        .filter(|_| hosts > min_hosts)
-        .and_then(|pool| {
-            let usable = (0..=failures)
-                .filter_map(|failed| pool.usable(failed))
-                .min()?;
-            let [used, usable] = DiskSpace::compared([used, usable]);
-            Some(format!(
-                "The disks need {used}, and {} hosts safely store {usable}.",
-                hosts - 1
-            ))
-        });
+    let shortage_reason = skeleton.pool(hosts - 1).filter(|_| hosts > min_hosts).and_then(|pool| {
+        let usable = (0..=failures).filter_map(|failed| pool.usable(failed)).min()?;
+        let [used, usable] = DiskSpace::compared([used, usable]);
+        Some(format!("The disks need {used}, and {} hosts safely store {usable}.", hosts - 1))
+    });
     Ok(match shortage_reason {
-        Some(reason) => vec![
-            Need::new(Constraint::DiskSpace, hosts.into(), reason),
-            protection,
-        ],
+        Some(reason) => vec![Need::new(Constraint::DiskSpace, hosts.into(), reason), protection],
         None => {
             let reason = format!("The disks need {used}, which fits on the smallest cluster.");
-            vec![
-                protection,
-                Need::new(Constraint::DiskSpace, hosts.into(), reason),
-            ]
+            vec![protection, Need::new(Constraint::DiskSpace, hosts.into(), reason)]
         }
     })
 }

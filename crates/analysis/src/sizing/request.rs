@@ -128,10 +128,7 @@ impl Request {
     }
 
     pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<u32> {
-        let platform_price = self
-            .core_prices
-            .iter()
-            .rfind(|(candidate, _)| *candidate == platform);
+        let platform_price = self.core_prices.iter().rfind(|(candidate, _)| *candidate == platform);
         platform_price.map(|(_, price)| *price).or(self.core_price)
     }
 }
@@ -151,12 +148,7 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
         ));
     }
     for details in &request.host_details {
-        check_range(
-            "clock speed",
-            details.clock,
-            Megahertz::new(100),
-            Megahertz::new(100_000),
-        )?;
+        check_range("clock speed", details.clock, Megahertz::new(100), Megahertz::new(100_000))?;
         check_range("number of drives", details.drives, 1, 1_000)?;
         let [min, max] = [1, 1_000_000].map(DiskSpace::from_gigabytes);
         check_range("drive size", details.drive_size, min, max)?;
@@ -181,12 +173,7 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
         CpuRatio::from_thousandths(100),
         CpuRatio::new(1_000),
     )?;
-    check_range(
-        "data reduction ratio",
-        request.data_reduction.map(Percent::factor),
-        1.0,
-        100.0,
-    )?;
+    check_range("data reduction ratio", request.data_reduction.map(Percent::factor), 1.0, 100.0)?;
     check_range("minimum number of hosts", request.min_hosts, 1, 1_000)?;
     check_range("number of license years", request.license_years, 1, 30)?;
     if let Some(kind) = request.storage.filter(|kind| !STORAGE_KINDS.contains(kind)) {

@@ -26,11 +26,8 @@ pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 2;
 /// than the other VMs can block. Unlike the result for one placement, this number never falls when
 /// a VM is added.
 pub(super) fn hosts_for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u64, String)> {
-    let capacity = cluster
-        .hosts
-        .first()
-        .filter(|_| cluster.failures > 0)?
-        .capacity[Dimension::Memory];
+    let capacity =
+        cluster.hosts.first().filter(|_| cluster.failures > 0)?.capacity[Dimension::Memory];
     let mut sizes: Vec<i64> = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).most.demand[Dimension::Memory])
@@ -38,11 +35,8 @@ pub(super) fn hosts_for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u6
     sort_by_key(&mut sizes, |size| Reverse(*size));
     let (&largest, others) = sizes.split_first()?;
     let blocking_load = (capacity - largest).max(0) + 1;
-    let blocked_by_memory = others
-        .iter()
-        .map(|size| blocking_load.min(*size))
-        .sum::<i64>()
-        / blocking_load;
+    let blocked_by_memory =
+        others.iter().map(|size| blocking_load.min(*size)).sum::<i64>() / blocking_load;
     let mut sum = 0;
     let min_vms_to_block = 1 + others.iter().position(|size| {
         sum += size;
@@ -55,16 +49,8 @@ pub(super) fn hosts_for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u6
         .find(|unit| cluster.kind_of(*unit).most.demand[Dimension::Memory] == largest)?;
     let members = &cluster.unit(unit).vms;
     let vm = &cluster.vms[*members.first()?];
-    let name = excerpt(&member_name(
-        &plan.vms[vm.group].name,
-        plan.vms[vm.group].count,
-        vm.member,
-    ));
-    let subject = if members.len() > 1 {
-        "The affinity group of"
-    } else {
-        "The VM"
-    };
+    let name = excerpt(&member_name(&plan.vms[vm.group].name, plan.vms[vm.group].count, vm.member));
+    let subject = if members.len() > 1 { "The affinity group of" } else { "The VM" };
     let reason = format!(
         "{subject} {name} needs {} free on one host to restart, wherever the others run.",
         memory_rounded_up(largest)
@@ -81,32 +67,19 @@ pub(super) fn hosts_for_rules(
 ) -> Option<(u64, String)> {
     let policy = EffectivePolicy::from_plan(plan);
     let is_hard_by_default = policy.anti_affinity_is_hard.value;
-    let anti_affinity = plan
-        .rules
-        .iter()
-        .filter(|rule| rule.kind == RuleKind::AntiAffinity);
-    let rules: BTreeMap<&String, bool> = anti_affinity
-        .map(|rule| (&rule.name, rule.hard.unwrap_or(is_hard_by_default)))
-        .collect();
+    let anti_affinity = plan.rules.iter().filter(|rule| rule.kind == RuleKind::AntiAffinity);
+    let rules: BTreeMap<&String, bool> =
+        anti_affinity.map(|rule| (&rule.name, rule.hard.unwrap_or(is_hard_by_default))).collect();
     let mut members: BTreeMap<(&String, bool), u64> = BTreeMap::new();
     for vm in plan.vms.iter().filter(|vm| is_counted(&policy, vm)) {
-        let named_rules = vm
-            .rules
-            .iter()
-            .filter_map(|name| Some((name, *rules.get(name)?)));
-        for rule in named_rules.chain(
-            vm.anti_affinity
-                .iter()
-                .map(|name| (name, is_hard_by_default)),
-        ) {
+        let named_rules = vm.rules.iter().filter_map(|name| Some((name, *rules.get(name)?)));
+        for rule in
+            named_rules.chain(vm.anti_affinity.iter().map(|name| (name, is_hard_by_default)))
+        {
             *members.entry(rule).or_default() += u64::from(vm.count);
         }
     }
-    let soft_limit = if keeps_soft_rules {
-        MAX_SOFT_RULE_HOSTS
-    } else {
-        0
-    };
+    let soft_limit = if keeps_soft_rules { MAX_SOFT_RULE_HOSTS } else { 0 };
     let hosts = members
         .into_iter()
         .map(|((name, is_hard), vms)| (if is_hard { vms } else { vms.min(soft_limit) }, name));

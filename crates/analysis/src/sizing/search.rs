@@ -35,27 +35,16 @@ impl ClusterSize {
 
     /// Records why the count exceeds every need that was calculated in advance.
     pub fn set_limit(&mut self, limit: Limit) {
-        let need = Need::new(
-            Constraint::Placement,
-            self.hosts().into(),
-            limit.reason.clone(),
-        );
-        self.needs
-            .retain(|need| need.constraint != Constraint::Placement);
-        self.needs.push(Need {
-            resource: limit.resource,
-            ..need
-        });
+        let need = Need::new(Constraint::Placement, self.hosts().into(), limit.reason.clone());
+        self.needs.retain(|need| need.constraint != Constraint::Placement);
+        self.needs.push(Need { resource: limit.resource, ..need });
         self.limit = limit;
     }
 }
 
 /// The maximum number of hosts in one cluster of a plan.
 pub(super) fn max_hosts(plan: &Plan) -> u32 {
-    supported_hosts(plan)
-        .value
-        .unwrap_or(u32::MAX)
-        .min(MAX_HOSTS as u32)
+    supported_hosts(plan).value.unwrap_or(u32::MAX).min(MAX_HOSTS as u32)
 }
 
 /// Finds the fewest hosts for a plan that has one host of the model. The inner error explains why
@@ -76,16 +65,14 @@ pub(super) fn fewest_hosts(
     let upper_bound = supported.min(lower_bound + cluster.units.len() as u32 + cluster.failures);
     // The search narrows from both sides, so the last trial of each kind is the nearest to the result.
     let (mut accepted, mut rejected) = (None, None);
-    first_passing(lower_bound, upper_bound, |hosts| {
-        match Trial::new(plan, hosts, goal, effort) {
-            Ok(trial) if trial.outcome == TrialOutcome::Fails => {
-                rejected = Some(trial);
-                false
-            }
-            result => {
-                accepted = Some(result);
-                true
-            }
+    first_passing(lower_bound, upper_bound, |hosts| match Trial::new(plan, hosts, goal, effort) {
+        Ok(trial) if trial.outcome == TrialOutcome::Fails => {
+            rejected = Some(trial);
+            false
+        }
+        result => {
+            accepted = Some(result);
+            true
         }
     });
     let rejected = rejected.as_ref().map(Trial::limit);
@@ -96,11 +83,7 @@ pub(super) fn fewest_hosts(
         fewer if fewer <= cluster.failures => Limit::minimum(fewer, cluster.failures),
         fewer => largest_need.limit(fewer),
     };
-    let mut size = ClusterSize {
-        trial,
-        needs,
-        limit,
-    };
+    let mut size = ClusterSize { trial, needs, limit };
     if let Some(limit) = rejected {
         size.set_limit(limit);
     }

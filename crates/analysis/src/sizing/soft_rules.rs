@@ -25,10 +25,7 @@ pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
         return Vec::new();
     }
     let original = plan.clone();
-    let (rules, policy) = (
-        PlanRules::from_plan(&original),
-        EffectivePolicy::from_plan(&original),
-    );
+    let (rules, policy) = (PlanRules::from_plan(&original), EffectivePolicy::from_plan(&original));
     let affinity = rules.merged_affinity(FailureUnit::Host);
     for rule in rules.all.iter().filter(|rule| is_soft(rule)) {
         // The affinity group, if any, of each VM that stays in the rule.
@@ -49,20 +46,12 @@ pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
             }
         }
     }
-    plan.rules
-        .retain(|rule| rule.kind == RuleKind::AntiAffinity || rule.hard != Some(false));
-    plan.rules
-        .iter_mut()
-        .for_each(|rule| rule.hard = Some(true));
+    plan.rules.retain(|rule| rule.kind == RuleKind::AntiAffinity || rule.hard != Some(false));
+    plan.rules.iter_mut().for_each(|rule| rule.hard = Some(true));
     plan.policy.anti_affinity_is_hard = Some(true);
     let rule_names = |kind| {
-        let changed = rules
-            .all
-            .iter()
-            .filter(|rule| is_soft(rule) && rule.kind == kind);
-        let names: Vec<String> = changed
-            .map(|rule| format!("“{}”", excerpt(rule.name)))
-            .collect();
+        let changed = rules.all.iter().filter(|rule| is_soft(rule) && rule.kind == kind);
+        let names: Vec<String> = changed.map(|rule| format!("“{}”", excerpt(rule.name))).collect();
         (!names.is_empty()).then(|| list(names, MAX_NAMED_RULES))
     };
     let notes = [

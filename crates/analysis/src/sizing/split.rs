@@ -48,22 +48,14 @@ pub(super) fn size_clusters(
         .map(|limit| (cluster.units.len() as u64).div_ceil(limit.max(1).into()));
     let mut min_clusters = clusters_by_vm_limit.unwrap_or(1);
     for need in needs(plan, &cluster, goal)? {
-        let clusters = need
-            .hosts
-            .saturating_sub(failures.into())
-            .div_ceil((host_limit - failures).into());
+        let clusters =
+            need.hosts.saturating_sub(failures.into()).div_ceil((host_limit - failures).into());
         // Splitting does not reduce a per-cluster need, and cannot yield more clusters than units.
         let is_per_cluster = matches!(
             need.constraint,
             Constraint::Quorum | Constraint::Protection | Constraint::MinHosts
         );
-        if clusters
-            > if is_per_cluster {
-                1
-            } else {
-                cluster.units.len() as u64
-            }
-        {
+        if clusters > if is_per_cluster { 1 } else { cluster.units.len() as u64 } {
             return Err(no_cluster_error(plan, &need.limit(host_limit)));
         }
         // The largest VM is in only one of the clusters.
@@ -135,10 +127,7 @@ fn divide(plan: &Plan, clusters: u32) -> Vec<Plan> {
             part.merge(set);
         }
     }
-    let empty = Plan {
-        vms: Vec::new(),
-        ..plan.clone()
-    };
+    let empty = Plan { vms: Vec::new(), ..plan.clone() };
     (1..=clusters)
         .zip(parts)
         .filter(|(_, part)| !part.vms.is_empty())
@@ -160,11 +149,7 @@ struct VmSet {
 
 impl VmSet {
     fn dot_product(&self, other: &VmSet) -> u128 {
-        self.shares
-            .iter()
-            .zip(other.shares)
-            .map(|(a, b)| a * b)
-            .sum()
+        self.shares.iter().zip(other.shares).map(|(a, b)| a * b).sum()
     }
 
     fn merge(&mut self, other: VmSet) {
@@ -182,13 +167,8 @@ fn total_demand(plan: &Plan, policy: &EffectivePolicy, vms: &[VmGroup]) -> [u128
             .sum()
     };
     let space = counted_space(plan, vms).unwrap_or_default().bytes();
-    [
-        sum(|vm| vm.memory.assigned().kib()),
-        sum(|vm| vm.vcpus.into()),
-        sum(|_| 1),
-        space,
-    ]
-    .map(u128::from)
+    [sum(|vm| vm.memory.assigned().kib()), sum(|vm| vm.vcpus.into()), sum(|_| 1), space]
+        .map(u128::from)
 }
 
 /// Single VMs, and sets of VMs that affinity rules connect.
@@ -200,12 +180,7 @@ fn inseparable_sets(plan: &Plan) -> Vec<Vec<VmGroup>> {
     let mut sets: Vec<Vec<VmGroup>> = Vec::new();
     let mut set_of_rule: BTreeMap<&String, usize> = BTreeMap::new();
     for vm in &plan.vms {
-        let rules: Vec<&String> = vm
-            .rules
-            .iter()
-            .filter(is_affinity)
-            .chain(&vm.affinity)
-            .collect();
+        let rules: Vec<&String> = vm.rules.iter().filter(is_affinity).chain(&vm.affinity).collect();
         if rules.is_empty() {
             sets.extend(members(vm).map(|single| vec![single]));
             continue;
@@ -213,9 +188,8 @@ fn inseparable_sets(plan: &Plan) -> Vec<Vec<VmGroup>> {
         // Start a new set, and merge into it every earlier set that shares a rule.
         let (set_index, mut set) = (sets.len(), vec![vm.clone()]);
         for rule in rules {
-            let earlier = set_of_rule
-                .insert(rule, set_index)
-                .filter(|earlier| *earlier != set_index);
+            let earlier =
+                set_of_rule.insert(rule, set_index).filter(|earlier| *earlier != set_index);
             if let Some(earlier) = earlier {
                 set.append(&mut sets[earlier]);
                 set_of_rule

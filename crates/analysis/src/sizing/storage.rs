@@ -32,26 +32,18 @@ pub(super) struct Skeleton {
 impl Skeleton {
     pub fn new(full: &Plan) -> Skeleton {
         let mut plan = Plan::empty("", full.platform);
-        (plan.hosts, plan.policy, plan.storage) = (
-            full.hosts.clone(),
-            full.policy.clone(),
-            full.storage.clone(),
-        );
+        (plan.hosts, plan.policy, plan.storage) =
+            (full.hosts.clone(), full.policy.clone(), full.storage.clone());
         plan.vms.push(VmGroup {
             disk: counted_space(full, &full.vms),
             ..VmGroup::new("vm", Memory::from_mib(64), 1)
         });
-        Skeleton {
-            failures: EffectivePolicy::from_plan(&plan).tolerate.value,
-            plan,
-        }
+        Skeleton { failures: EffectivePolicy::from_plan(&plan).tolerate.value, plan }
     }
 
     fn with_hosts(&mut self, hosts: u32) -> Option<QuorumAndStorage> {
         self.plan.hosts.first_mut()?.count = hosts;
-        Some(QuorumAndStorage::from_cluster(&validate::cluster(
-            &self.plan,
-        )?))
+        Some(QuorumAndStorage::from_cluster(&validate::cluster(&self.plan)?))
     }
 
     pub fn pool(&mut self, hosts: u32) -> Option<Pool> {
@@ -62,11 +54,9 @@ impl Skeleton {
     pub fn hosts_for_quorum(&mut self) -> Option<u32> {
         let failures = self.failures;
         let majority = 2 * failures + 1;
-        self.with_hosts(failures + 1)
-            .filter(|state| state.quorum.counts_votes())?;
+        self.with_hosts(failures + 1).filter(|state| state.quorum.counts_votes())?;
         let keeps_quorum = |hosts| {
-            self.with_hosts(hosts)
-                .is_some_and(|state| state.quorum.after(failures) == Health::Kept)
+            self.with_hosts(hosts).is_some_and(|state| state.quorum.after(failures) == Health::Kept)
         };
         Some(first_passing(failures + 1, majority, keeps_quorum).unwrap_or(majority))
     }
@@ -103,10 +93,8 @@ impl Skeleton {
 /// parity fragment.
 pub(super) fn is_complete(plan: &Plan, pool: &Pool) -> bool {
     let storage = &pool.storage;
-    let is_supported = plan
-        .storage
-        .protection
-        .is_none_or(|configured| configured == storage.protection);
+    let is_supported =
+        plan.storage.protection.is_none_or(|configured| configured == storage.protection);
     // A witness votes, but stores no parity.
     let stores_all_pieces =
         storage.witness.is_none() || storage.protection == Protection::TwoCopies;
@@ -117,19 +105,14 @@ pub(super) fn is_complete(plan: &Plan, pool: &Pool) -> bool {
 /// The raw capacity that a plan specifies for each host.
 pub(super) fn specified_raw(plan: &Plan) -> Option<DiskSpace> {
     let drives = plan.storage.drives.zip(plan.storage.drive_size);
-    drives
-        .map(|(count, size)| size.times(count.into()))
-        .or(plan.storage.raw)
+    drives.map(|(count, size)| size.times(count.into())).or(plan.storage.raw)
 }
 
 /// The raw capacity that each host needs for the disks, one more average VM and a rebuild, in steps of 100 GB.
 pub(super) fn needed_raw(plan: &Plan) -> Option<DiskSpace> {
     const STEP: DiskSpace = DiskSpace::from_gigabytes(100);
     let mut skeleton = Skeleton::new(plan);
-    let with_disks = plan
-        .vms
-        .iter()
-        .filter(|vm| vm.disk.or(vm.disk_used).is_some());
+    let with_disks = plan.vms.iter().filter(|vm| vm.disk.or(vm.disk_used).is_some());
     let vms: u64 = with_disks.map(|vm| u64::from(vm.count)).sum();
     let disk = skeleton.plan.vms[0].disk.as_mut()?;
     *disk = disk.mul_div(vms + 1, vms.max(1));
@@ -150,9 +133,7 @@ pub(super) fn choose_protection(plan: &mut Plan, is_requested: bool) -> Result<b
         return Ok(false);
     }
     let parity = (configured == Some(Protection::SingleParity)).then_some(Protection::DualParity);
-    let mut stronger = parity
-        .into_iter()
-        .chain([Protection::ThreeCopies, Protection::FourCopies]);
+    let mut stronger = parity.into_iter().chain([Protection::ThreeCopies, Protection::FourCopies]);
     let sufficient = stronger.find(|protection| {
         skeleton.plan.storage.protection = Some(*protection);
         skeleton.hosts_for_protection().is_some()

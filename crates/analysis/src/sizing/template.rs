@@ -74,22 +74,11 @@ impl Template {
         let mut host = HostGroup::new("host01", model.memory, model.cores);
         (host.reserve, host.price) = (request.host_reserve, details.price);
         plan.hosts = vec![host];
-        plan.costs.core_year = request
-            .core_price_on(plan.platform)
-            .or(plan.costs.core_year);
+        plan.costs.core_year = request.core_price_on(plan.platform).or(plan.costs.core_year);
         plan.costs.years_of_use = request.license_years.or(plan.costs.years_of_use);
-        let goal = Goal {
-            has_margin: true,
-            min_hosts: None,
-            platform_vm: None,
-        };
+        let goal = Goal { has_margin: true, min_hosts: None, platform_vm: None };
         let notes = super::soft_rules::replace(&mut plan);
-        let mut template = Template {
-            plan,
-            goal,
-            parameters: Vec::new(),
-            notes,
-        };
+        let mut template = Template { plan, goal, parameters: Vec::new(), notes };
         template.set_storage(request, details)?;
         template.set_disk_space(request);
         template.set_memory(request);
@@ -99,9 +88,7 @@ impl Template {
         single_host(&template.plan)?;
         template.set_protection(request)?;
         template.set_monitors();
-        template
-            .notes
-            .extend(dropped_settings(&workload.first_source, &template.plan));
+        template.notes.extend(dropped_settings(&workload.first_source, &template.plan));
         Ok(template)
     }
 
@@ -112,17 +99,9 @@ impl Template {
         (policy.target, policy.cpu_target) = (None, None);
         policy.vcpu_target = request.vcpus_per_core.or(source.vcpu_target);
         let is_same_platform = plan.platform == workload.plan.platform;
-        policy.reserved_cores = request
-            .reserved_cores
-            .or(source.reserved_cores.filter(|_| is_same_platform));
-        (
-            plan,
-            Goal {
-                has_margin: false,
-                min_hosts: None,
-                ..self.goal.clone()
-            },
-        )
+        policy.reserved_cores =
+            request.reserved_cores.or(source.reserved_cores.filter(|_| is_same_platform));
+        (plan, Goal { has_margin: false, min_hosts: None, ..self.goal.clone() })
     }
 
     /// Adds a parameter to the list that the result reports.
@@ -145,10 +124,9 @@ impl Template {
         // An unverified default is labeled, unless its source already calls it an assumption.
         // `Pinned` means that the value was specified.
         let source = match setting.origin {
-            Origin::Default {
-                source,
-                verified: false,
-            } if !source.contains("assum") => format!("Not verified: {source}"),
+            Origin::Default { source, verified: false } if !source.contains("assum") => {
+                format!("Not verified: {source}")
+            }
             Origin::Default { source, .. } => capitalized(source),
             Origin::Pinned if is_requested => REQUESTED.to_owned(),
             Origin::Pinned => FROM_PLAN.to_owned(),
@@ -181,19 +159,14 @@ impl Template {
             .chain(STORAGE_KINDS.iter().copied())
             .find(|kind| facts.storages.contains(kind));
         let requested = request.storage.or(distributed.filter(|_| wants_drives));
-        let default = facts
-            .implied_storage
-            .map_or((StorageKind::External, "Assumption"), |implied| {
+        let default =
+            facts.implied_storage.map_or((StorageKind::External, "Assumption"), |implied| {
                 (implied.value, "Part of the platform")
             });
         let (kind, source) = resolve(requested, self.plan.storage.kind, default);
         if !facts.has_storage(kind) {
             return Err(impossible(
-                format!(
-                    "{} does not support the storage type {}.",
-                    facts.name,
-                    kind.word().label
-                ),
+                format!("{} does not support the storage type {}.", facts.name, kind.word().label),
                 "Choose another type, or “hyperconverged” for each platform's own.",
             ));
         }
@@ -204,12 +177,8 @@ impl Template {
         }
         storage.kind = requested.or(storage.kind);
         if !kind.is_on_hosts() {
-            (
-                storage.drives,
-                storage.drive_size,
-                storage.raw,
-                storage.protection,
-            ) = (None, None, None, None);
+            (storage.drives, storage.drive_size, storage.raw, storage.protection) =
+                (None, None, None, None);
             if facts.id == PlatformId::AzureLocal {
                 self.plan.policy.quorum = Some(QuorumRule::Dynamic);
             }
@@ -225,11 +194,7 @@ impl Template {
         // A drive size counts only together with a number of drives.
         storage.drive_size = storage.drives.and(storage.drive_size);
         storage.protection = request.protection.or(storage.protection);
-        let drives = match (
-            storage.drives,
-            storage.drive_size,
-            specified_raw(&self.plan),
-        ) {
+        let drives = match (storage.drives, storage.drive_size, specified_raw(&self.plan)) {
             (Some(count), Some(size), _) => format!("{count} × {size}"),
             (_, _, Some(raw)) => format!("{raw} in total"),
             (Some(count), ..) => count.to_string(),
@@ -238,11 +203,7 @@ impl Template {
         self.record(
             "Drives per host",
             drives,
-            if details.drives.is_some() {
-                REQUESTED
-            } else {
-                FROM_PLAN
-            },
+            if details.drives.is_some() { REQUESTED } else { FROM_PLAN },
         );
         Ok(())
     }
@@ -251,10 +212,7 @@ impl Template {
     fn set_monitors(&mut self) {
         let failures = u64::from(self.plan.policy.tolerate.unwrap_or(1));
         if self.plan.storage_kind() == StorageKind::Ceph && failures > 1 {
-            self.plan
-                .hosts
-                .iter_mut()
-                .for_each(|host| host.ceph_monitor = Some(true));
+            self.plan.hosts.iter_mut().for_each(|host| host.ceph_monitor = Some(true));
             self.notes.push(format!(
                 "Ceph needs at least {} monitors. The plan has one on each host.",
                 2 * failures + 1
@@ -271,10 +229,8 @@ impl Template {
             && let Some(new) = self.plan.storage.protection
         {
             let old = from_plan.map_or("the default", |from_plan| from_plan.word().phrase);
-            self.notes.push(format!(
-                "The failure target needs {} instead of {old}.",
-                new.word().phrase
-            ));
+            self.notes
+                .push(format!("The failure target needs {} instead of {old}.", new.word().phrase));
         }
         Ok(())
     }
@@ -304,18 +260,9 @@ impl Template {
             plan_storage.data_reduction,
             (Percent::HUNDRED, "Assumption: none"),
         );
-        self.record(
-            "Data reduction",
-            format!("{}:1", significant(reduction.factor())),
-            source,
-        );
+        self.record("Data reduction", format!("{}:1", significant(reduction.factor())), source);
         let fill = EffectivePool::from_plan(&self.plan, &self.plan.storage.first_pool()).fill;
-        self.record_setting(
-            "Storage target",
-            fill.value,
-            fill,
-            request.storage_target.is_some(),
-        );
+        self.record_setting("Storage target", fill.value, fill, request.storage_target.is_some());
     }
 
     fn set_memory(&mut self, request: &Request) {
@@ -366,11 +313,8 @@ impl Template {
     /// are relevant.
     fn set_cpu(&mut self, request: &Request, details: HostDetails, workload: &Workload) {
         let plan_policy = self.plan.policy.clone();
-        let plan_ratio = plan_policy
-            .vcpu_target
-            .into_iter()
-            .chain(plan_policy.vcpus_per_core)
-            .min();
+        let plan_ratio =
+            plan_policy.vcpu_target.into_iter().chain(plan_policy.vcpus_per_core).min();
         let ratio = self.choose(
             "vCPUs per core",
             request.vcpus_per_core,
@@ -414,9 +358,7 @@ impl Template {
     }
 
     fn set_platform_needs(&mut self, request: &Request) {
-        let requested = request
-            .min_hosts
-            .map(|hosts| (hosts, "You requested this minimum"));
+        let requested = request.min_hosts.map(|hosts| (hosts, "You requested this minimum"));
         self.goal.min_hosts = requested.or(defaults::min_hosts(&self.plan));
         if let Some((hosts, source)) = self.goal.min_hosts {
             self.record("Minimum hosts", hosts, source);
@@ -439,17 +381,12 @@ impl Template {
 /// The requested value, or else the plan's, or else the default, with its source.
 fn resolve<T>(requested: Option<T>, from_plan: Option<T>, default: Sourced<T>) -> Sourced<T> {
     let requested = requested.map(|value| (value, REQUESTED));
-    requested
-        .or(from_plan.map(|value| (value, FROM_PLAN)))
-        .unwrap_or(default)
+    requested.or(from_plan.map(|value| (value, FROM_PLAN))).unwrap_or(default)
 }
 
 /// The storage settings that apply to any type of storage.
 fn portable_storage(storage: &SharedStorage) -> SharedStorage {
-    SharedStorage {
-        count_provisioned: storage.count_provisioned,
-        ..SharedStorage::default()
-    }
+    SharedStorage { count_provisioned: storage.count_provisioned, ..SharedStorage::default() }
 }
 
 /// The plan on a platform, without the settings that are specific to another one.
@@ -459,11 +396,8 @@ fn on_platform(source: &Plan, key: &str) -> Plan {
     if plan.platform == source.platform {
         plan.platform_version = plan.platform_version.or(source.platform_version);
     } else {
-        (
-            plan.policy.scheduler,
-            plan.policy.manager,
-            plan.policy.reserved_cores,
-        ) = (None, None, None);
+        (plan.policy.scheduler, plan.policy.manager, plan.policy.reserved_cores) =
+            (None, None, None);
         (plan.network, plan.costs.core_year) = (Default::default(), None);
     }
     let is_supported = |kind: StorageKind| plan.platform_facts().storages.contains(&kind);

@@ -29,13 +29,7 @@ pub struct Totals {
 impl Totals {
     /// Totals without storage or a CPU load.
     pub fn new(vms: u32, vcpus: u32, memory: Memory) -> Totals {
-        Totals {
-            vms,
-            vcpus,
-            memory,
-            storage: None,
-            cpu_load: None,
-        }
+        Totals { vms, vcpus, memory, storage: None, cpu_load: None }
     }
 
     pub(super) fn check(&self) -> Result<(), Problem> {
@@ -61,19 +55,13 @@ impl Totals {
         // The first VMs each take one unit of the remainders, which gives up to three groups of
         // identical VMs.
         let (extra_mib, extra_vcpus) = (mib % vms, vcpus % vms);
-        let boundaries = [
-            0,
-            extra_mib.min(extra_vcpus),
-            extra_mib.max(extra_vcpus),
-            self.vms.into(),
-        ];
+        let boundaries =
+            [0, extra_mib.min(extra_vcpus), extra_mib.max(extra_vcpus), self.vms.into()];
         for pair in boundaries.windows(2).filter(|pair| pair[0] < pair[1]) {
             let per_vm = |total: u64| total / vms + u64::from(pair[0] < total % vms);
             let mut vm = VmGroup::new(name, Memory::from_mib(per_vm(mib)), per_vm(vcpus) as u32);
             vm.count = (pair[1] - pair[0]) as u32;
-            vm.disk = self
-                .storage
-                .map(|total| DiskSpace::from_bytes(total.bytes() / vms));
+            vm.disk = self.storage.map(|total| DiskSpace::from_bytes(total.bytes() / vms));
             push_renamed(plan, vm);
         }
         if let Some(load) = self.cpu_load {
@@ -94,9 +82,7 @@ pub(super) fn total_space(
     vms: &[VmGroup],
     space: impl Fn(&VmGroup) -> Option<DiskSpace>,
 ) -> Option<DiskSpace> {
-    let spaces = vms
-        .iter()
-        .filter_map(|vm| Some(space(vm)?.times(vm.count.into())));
+    let spaces = vms.iter().filter_map(|vm| Some(space(vm)?.times(vm.count.into())));
     spaces.reduce(DiskSpace::plus)
 }
 

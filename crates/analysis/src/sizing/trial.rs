@@ -23,11 +23,8 @@ use crate::settings::choices::Choice;
 use crate::survival::Verdict;
 
 /// The scheduler modes that account for the size of VMs.
-pub(super) const SIZE_AWARE: [Scheduler; 3] = [
-    Scheduler::ProxmoxStatic,
-    Scheduler::PacemakerBalanced,
-    Scheduler::PacemakerUtilization,
-];
+pub(super) const SIZE_AWARE: [Scheduler; 3] =
+    [Scheduler::ProxmoxStatic, Scheduler::PacemakerBalanced, Scheduler::PacemakerUtilization];
 
 /// The result of a trial, from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -67,30 +64,20 @@ impl Trial {
         let placement = found.map_or(planned.placement, |found| found.placement);
         let searched =
             Trial::with_best_scheduler(placed(&plan, cluster, &placement), goal, effort)?;
-        Ok(if searched.outcome <= even.outcome {
-            searched
-        } else {
-            even
-        })
+        Ok(if searched.outcome <= even.outcome { searched } else { even })
     }
 
     /// Assesses the plan. If only the restart check does not pass, also tries the size-aware
     /// scheduler modes.
     fn with_best_scheduler(mut plan: Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut best = Trial::assess(&plan, goal, effort)?;
-        let is_restart_only = best
-            .checked
-            .summary()
-            .concerns()
-            .all(|check| check.kind == CheckKind::Restart);
+        let is_restart_only =
+            best.checked.summary().concerns().all(|check| check.kind == CheckKind::Restart);
         if !is_restart_only || best.storage_fault.is_some() || plan.policy.scheduler.is_some() {
             return Ok(best);
         }
         let available = plan.schedulers();
-        for mode in SIZE_AWARE
-            .into_iter()
-            .filter(|mode| available.contains(mode))
-        {
+        for mode in SIZE_AWARE.into_iter().filter(|mode| available.contains(mode)) {
             if best.outcome == TrialOutcome::Passes {
                 break;
             }
@@ -122,18 +109,10 @@ impl Trial {
                     _ => false,
                 }
         };
-        let storage_fault = answers
-            .ground
-            .data
-            .iter()
-            .flat_map(|data| &data.pools)
-            .find_map(|pool| {
-                let protection = plan
-                    .storage
-                    .protection
-                    .unwrap_or(pool.storage.protection)
-                    .word()
-                    .phrase;
+        let storage_fault =
+            answers.ground.data.iter().flat_map(|data| &data.pools).find_map(|pool| {
+                let protection =
+                    plan.storage.protection.unwrap_or(pool.storage.protection).word().phrase;
                 if !is_complete(plan, pool) {
                     return Some(format!(
                         "Data protection with {protection} is not possible on that many hosts."
@@ -150,11 +129,7 @@ impl Trial {
         } else {
             TrialOutcome::Passes
         };
-        Ok(Trial {
-            checked,
-            outcome,
-            storage_fault,
-        })
+        Ok(Trial { checked, outcome, storage_fault })
     }
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.

@@ -61,13 +61,7 @@ pub(super) fn verify(
     size.trial = larger;
     let reason =
         format!("With {hosts} hosts the status would be Tight, because no further VM would fit.");
-    size.set_limit(Limit {
-        hosts,
-        resource,
-        reason,
-        is_proved: true,
-        is_undecided: false,
-    });
+    size.set_limit(Limit { hosts, resource, reason, is_proved: true, is_undecided: false });
     Ok(enlarged)
 }
 
@@ -81,13 +75,8 @@ fn exhausted_in_either(
         return Ok(Some(resource));
     }
     let mut unplaced = placed.plan().clone();
-    unplaced
-        .vms
-        .iter_mut()
-        .for_each(|vm| vm.current_hosts.clear());
-    Ok(exhausted_resource(
-        trial.checked.completed(&unplaced, effort)?.answers(),
-    ))
+    unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
+    Ok(exhausted_resource(trial.checked.completed(&unplaced, effort)?.answers()))
 }
 
 /// The resource that rules out one more VM of ordinary size.
@@ -99,10 +88,8 @@ fn exhausted_resource(answers: &Answers) -> Option<Resource> {
     if headroom.is_by_disks {
         return Some(Resource::Storage);
     }
-    let (probe, capacity) = (
-        cluster.kind(cluster.probe).running.demand,
-        cluster.hosts.first()?.capacity,
-    );
+    let (probe, capacity) =
+        (cluster.kind(cluster.probe).running.demand, cluster.hosts.first()?.capacity);
     let is_ordinary = Dimension::ALL
         .into_iter()
         .all(|dimension| probe[dimension] <= capacity[dimension] / MIN_VMS_PER_EXTRA_HOST);
@@ -113,27 +100,19 @@ fn exhausted_resource(answers: &Answers) -> Option<Resource> {
 fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
     let (mut plan, answers) = (trial.checked.plan().clone(), trial.checked.answers());
     // The protection of a new cluster is a choice, not a guess.
-    if let Some(storage) = answers
-        .cluster
-        .storage
-        .first()
-        .filter(|storage| storage.kind.is_on_hosts())
+    if let Some(storage) =
+        answers.cluster.storage.first().filter(|storage| storage.kind.is_on_hosts())
     {
         plan.storage.protection = Some(storage.protection);
     }
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     for vm in &answers.cluster.vms {
         let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
-        plan.vms[vm.group].current_hosts.push(
-            host.map(|host| answers.cluster.host_name(host))
-                .unwrap_or_default(),
-        );
+        plan.vms[vm.group]
+            .current_hosts
+            .push(host.map(|host| answers.cluster.host_name(host)).unwrap_or_default());
     }
-    for vm in plan
-        .vms
-        .iter_mut()
-        .filter(|vm| vm.current_hosts.iter().all(String::is_empty))
-    {
+    for vm in plan.vms.iter_mut().filter(|vm| vm.current_hosts.iter().all(String::is_empty)) {
         vm.current_hosts.clear();
     }
     if plan.storage_kind().is_on_hosts() && specified_raw(&plan).is_none() {

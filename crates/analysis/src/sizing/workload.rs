@@ -47,11 +47,8 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
     for (number, source) in (1u32..).zip(&sources) {
         let number = (sources.len() > 1).then_some(number);
         add_vms(&mut plan, source, number);
-        per_host_rules.extend(
-            one_per_host_rules(source)
-                .iter()
-                .map(|(name, _)| numbered(name, number)),
-        );
+        per_host_rules
+            .extend(one_per_host_rules(source).iter().map(|(name, _)| numbered(name, number)));
     }
     let policy = EffectivePolicy::from_plan(&plan);
     if !plan.vms.iter().any(|vm| is_counted(&policy, vm)) {
@@ -71,20 +68,15 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
             format!("The storage may be too small, because no disk size is known for {vms}.")
         }));
     }
-    let stopped: u64 = plan
-        .vms
-        .iter()
-        .filter(|vm| !is_counted(&policy, vm))
-        .map(|vm| u64::from(vm.count))
-        .sum();
+    let stopped: u64 =
+        plan.vms.iter().filter(|vm| !is_counted(&policy, vm)).map(|vm| u64::from(vm.count)).sum();
     if stopped > 0 {
         assumptions.push(format!(
             "Only disk space is counted for {}.",
             counted(stopped, "stopped VM", "stopped VMs")
         ));
     }
-    plan.vms
-        .retain(|vm| is_counted(&policy, vm) || !lacks_disk(vm));
+    plan.vms.retain(|vm| is_counted(&policy, vm) || !lacks_disk(vm));
     assumptions.extend(caveats::assumptions(&sources));
     assumptions.push(merge_cpu_load(&mut plan, &sources));
     assumptions.extend(grow(&mut plan, request)?);
@@ -117,9 +109,8 @@ fn selected_vms(
         let platform = platform
             .ok_or_else(|| invalid("Totals do not specify a platform.", "Choose at least one."))?;
         // If the last plan has no VMs, it receives the totals, so that its settings apply to them.
-        let mut plan = sources
-            .pop_if(|plan| plan.vms.is_empty())
-            .unwrap_or_else(|| Plan::empty("", platform));
+        let mut plan =
+            sources.pop_if(|plan| plan.vms.is_empty()).unwrap_or_else(|| Plan::empty("", platform));
         totals.add_to(&mut plan, "vm1");
         sources.push(plan);
         assumptions.push("The totals are divided into VMs of equal size. A few large VMs may need more or larger hosts.".to_owned());
@@ -132,10 +123,8 @@ fn selected_vms(
     assumptions.extend(exclude(&mut sources, &request.exclude)?);
     let is_replaced =
         |vm: &mut VmGroup| vm.count == 0 || is_controller(&vm.name) || vm.name == RESOURCE_BRIDGE;
-    let replaced: Vec<VmGroup> = sources
-        .iter_mut()
-        .flat_map(|source| source.vms.extract_if(.., is_replaced))
-        .collect();
+    let replaced: Vec<VmGroup> =
+        sources.iter_mut().flat_map(|source| source.vms.extract_if(.., is_replaced)).collect();
     assumptions.extend(
         named_vms(&replaced).map(|vms| format!("The new platform's overhead replaces {vms}.")),
     );
@@ -147,21 +136,14 @@ fn base_plan(source: &Plan, request: &Request) -> Plan {
     let mut plan = Plan::empty("New cluster", source.platform);
     plan.policy = demand_policy(&source.policy, request);
     plan.platform_version = source.effective_version();
-    (plan.network, plan.operations, plan.costs) = (
-        source.network.clone(),
-        source.operations,
-        source.costs.clone(),
-    );
+    (plan.network, plan.operations, plan.costs) =
+        (source.network.clone(), source.operations, source.costs.clone());
     (plan.probe, plan.second_probe, plan.growth_per_month) =
         (source.probe, source.second_probe, source.growth_per_month);
     let storage = &source.storage;
     let hosts_with_drives = source.hosts.iter().filter(|host| host.drives != Some(0));
-    let drives = hosts_with_drives.map(|host| {
-        (
-            host.drives.or(storage.drives),
-            host.drive_size.or(storage.drive_size),
-        )
-    });
+    let drives = hosts_with_drives
+        .map(|host| (host.drives.or(storage.drives), host.drive_size.or(storage.drive_size)));
     // Copy the layout of the host with the most drives. The drive size breaks ties.
     let (drives, drive_size) = drives.max().unwrap_or((storage.drives, storage.drive_size));
     plan.storage = SharedStorage {
@@ -196,18 +178,12 @@ fn merge_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
         return "No CPU load was measured, so CPU is sized only by the vCPU-to-core ratio."
             .to_owned();
     };
-    let is_peak = sources
-        .iter()
-        .all(|source| source.policy.cpu_load_is_peak == Some(true));
+    let is_peak = sources.iter().all(|source| source.policy.cpu_load_is_peak == Some(true));
     plan.policy.cpu_load = Some(Megahertz::new(load));
     plan.policy.cpu_load_vcpus = u32::try_from(vcpus).ok();
     plan.policy.cpu_load_is_peak = is_peak.then_some(true);
     plan.pin_cpu_load();
-    let kind = if is_peak {
-        "a peak"
-    } else {
-        "a snapshot, so peaks may be higher"
-    };
+    let kind = if is_peak { "a peak" } else { "a snapshot, so peaks may be higher" };
     format!(
         "The measured CPU load of {} per vCPU is {kind}. Old and new cores count as equally fast per GHz.",
         Megahertz::new(mhz_per_vcpu)
@@ -219,20 +195,11 @@ fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
     // For example, a maximum utilization of 80% becomes a reserve of 20%.
     let kept_free = |share: Percent| Percent::from_hundredths(10_000 - share.hundredths());
     // A target that counts sites or fault domains does not apply, because the new hosts have none.
-    let counts_hosts = source
-        .failure_unit
-        .is_none_or(|unit| unit == FailureUnit::Host);
+    let counts_hosts = source.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);
     FailoverPolicy {
-        tolerate: request
-            .tolerate
-            .or(source.tolerate.filter(|_| counts_hosts)),
-        memory_reserve: request
-            .max_utilization
-            .map(kept_free)
-            .or(source.memory_reserve),
-        memory_overcommit: source
-            .memory_overcommit
-            .filter(|_| request.max_utilization.is_none()),
+        tolerate: request.tolerate.or(source.tolerate.filter(|_| counts_hosts)),
+        memory_reserve: request.max_utilization.map(kept_free).or(source.memory_reserve),
+        memory_overcommit: source.memory_overcommit.filter(|_| request.max_utilization.is_none()),
         vcpus_per_core: source.vcpus_per_core,
         dynamic_memory: source.dynamic_memory,
         memory_basis: source.memory_basis,
@@ -282,29 +249,15 @@ fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
         (new.disk, new.disk_used) = (vm.disk, vm.disk_used);
         // The new cluster has one pool, so the listed disks are merged into one.
         if !vm.disks.is_empty() {
-            new.disk = vm
-                .disks
-                .iter()
-                .map(|disk| disk.size)
-                .reduce(DiskSpace::plus);
-            new.disk_used = vm
-                .disks
-                .iter()
-                .map(|disk| disk.used.unwrap_or(disk.size))
-                .reduce(DiskSpace::plus);
+            new.disk = vm.disks.iter().map(|disk| disk.size).reduce(DiskSpace::plus);
+            new.disk_used =
+                vm.disks.iter().map(|disk| disk.used.unwrap_or(disk.size)).reduce(DiskSpace::plus);
         }
         new.anti_affinity = vm.anti_affinity.as_ref().map(unique_name);
-        new.affinity = vm
-            .affinity
-            .as_ref()
-            .filter(|_| vm.affinity_by == FailureUnit::Host)
-            .map(unique_name);
-        new.rules = vm
-            .rules
-            .iter()
-            .filter(|name| rule_names.contains(name))
-            .map(unique_name)
-            .collect();
+        new.affinity =
+            vm.affinity.as_ref().filter(|_| vm.affinity_by == FailureUnit::Host).map(unique_name);
+        new.rules =
+            vm.rules.iter().filter(|name| rule_names.contains(name)).map(unique_name).collect();
         plan.vms.push(new);
     }
 }

@@ -43,11 +43,7 @@ impl ScheduledDrain {
         }
 
         let drain = drains::drain(&edited.plan, &answers, host, None, effort);
-        Some(ScheduledDrain {
-            answers,
-            host,
-            drain,
-        })
+        Some(ScheduledDrain { answers, host, drain })
     }
 
     /// The VMs that the cluster manager reboots.
@@ -81,12 +77,7 @@ impl ScheduledDrain {
     pub(super) fn proposal(&self, cluster: &Cluster) -> Option<Proposal> {
         let (answers, host, drain) = (&self.answers, self.host, &self.drain);
         let is_moved = |unit: &UnitIndex| {
-            answers
-                .cluster
-                .unit(*unit)
-                .vms
-                .iter()
-                .all(|vm| cluster.vms[*vm].unit.is_some())
+            answers.cluster.unit(*unit).vms.iter().all(|vm| cluster.vms[*vm].unit.is_some())
         };
         let placement = existing_part(cluster, &answers.cluster, &drain.wave.placement);
         let mut hosts = answers.placement.clone();
@@ -109,10 +100,8 @@ impl ScheduledDrain {
                 });
             }
         }
-        let is_complete = placement
-            .0
-            .iter()
-            .all(|target| target.is_some_and(|target| target != host));
+        let is_complete =
+            placement.0.iter().all(|target| target.is_some_and(|target| target != host));
         is_complete.then(|| Proposal {
             placement,
             is_by_platform: drain.wave.drain.is_by_platform,
@@ -140,15 +129,9 @@ impl ScheduledDrain {
 
 /// The method and the time of a unit's move in a schedule. They are unknown if it cannot migrate.
 fn move_time(schedule: &Schedule, unit: UnitIndex, to: HostIndex) -> MoveTime {
-    let steps: Vec<&Step> = schedule
-        .steps
-        .iter()
-        .filter(|step| step.unit == unit && step.to == to)
-        .collect();
-    let way = match steps
-        .iter()
-        .any(|step| matches!(step.way, MoveKind::Quick(_)))
-    {
+    let steps: Vec<&Step> =
+        schedule.steps.iter().filter(|step| step.unit == unit && step.to == to).collect();
+    let way = match steps.iter().any(|step| matches!(step.way, MoveKind::Quick(_))) {
         _ if steps.is_empty() => MoveMethod::Unknown,
         true => MoveMethod::Quick,
         false => MoveMethod::Live,

@@ -28,22 +28,13 @@ pub fn predict_locations(plan: &Plan, result: &WhatIf, failed: &[HostIndex]) -> 
     for (vm, host) in result.restarted.iter().rev() {
         restarted.entry(vm).or_default().push(host);
     }
-    let running = (0..)
-        .map(VmIndex)
-        .zip(&cluster.vms)
-        .filter(|(_, vm)| !vm.is_stopped);
+    let running = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| !vm.is_stopped);
     let affected = running.filter_map(|(index, vm)| {
-        let host_before = vm
-            .home
-            .or(vm.leaves)
-            .or(vm.off)
-            .or_else(|| placement.host_of(vm.unit?))?;
+        let host_before =
+            vm.home.or(vm.leaves).or(vm.off).or_else(|| placement.host_of(vm.unit?))?;
         let name = cluster.vm_name(index);
         let host_after = match after_restarts {
-            Some(after) => after
-                .vms
-                .get(index.position())
-                .and_then(|vm| vm.home.or(vm.leaves)),
+            Some(after) => after.vms.get(index.position()).and_then(|vm| vm.home.or(vm.leaves)),
             None if has_failed(host_before) => {
                 let host = restarted.get_mut(name.as_str()).and_then(Vec::pop);
                 host.and_then(|host| plan.host_index(host)).map(HostIndex)
@@ -70,22 +61,14 @@ pub fn recover_from(
         let vm = &cluster.vms[index];
         // A VM that is down belongs to a failed host, preferably its own.
         let own_host = vm.home.or(vm.leaves).or(vm.off);
-        let failed_host = own_host
-            .filter(|host| failed.contains(host))
-            .or(failed.first().copied());
+        let failed_host = own_host.filter(|host| failed.contains(host)).or(failed.first().copied());
         Some(Change::MoveVm {
             vm: labels[index.position()].clone(),
             host: cluster.host_name(host.or(failed_host)?),
         })
     });
-    let fail = |host: &HostIndex| Change::Fail {
-        host: cluster.host_name(*host),
-    };
+    let fail = |host: &HostIndex| Change::Fail { host: cluster.host_name(*host) };
     let failures: Vec<Change> = failed.iter().map(fail).collect();
     let changes: Vec<Change> = moves.chain(failures.clone()).collect();
-    what_if(
-        &EditedPlan::new(plan.clone(), &changes)?.finish(),
-        &failures,
-        effort,
-    )
+    what_if(&EditedPlan::new(plan.clone(), &changes)?.finish(), &failures, effort)
 }

@@ -123,12 +123,9 @@ impl Steps {
     /// The moves that the administrator makes, and those that the platform's maintenance command then makes.
     #[doc(hidden)]
     pub fn single_and_automatic(&self) -> (&[Move], &[Move]) {
-        self.moves.steps.split_at(
-            self.moves
-                .steps
-                .len()
-                .saturating_sub(self.automatic_count.unwrap_or(0)),
-        )
+        self.moves
+            .steps
+            .split_at(self.moves.steps.len().saturating_sub(self.automatic_count.unwrap_or(0)))
     }
 }
 
@@ -152,10 +149,7 @@ impl WhatIf {
     /// Counts the tolerated failures before and after the changes.
     #[doc(hidden)]
     pub fn tolerances(&self) -> [Tolerance; 2] {
-        [
-            Tolerance::new(&self.original, &self.before),
-            Tolerance::new(&self.plan, &self.after),
-        ]
+        [Tolerance::new(&self.original, &self.before), Tolerance::new(&self.plan, &self.after)]
     }
 
     /// The warnings about the changes, and those that only the changed plan has. The answer itself covers hosts that are out of service.
@@ -218,10 +212,9 @@ impl WhatIf {
             let mut methods = Method::ALL
                 .into_iter()
                 .filter(|method| *method != Method::Moves || !self.after.is_placement_known());
-            self.remedy = budget::shared(effort, || {
-                methods.find_map(|method| method.fix(baseline, None))
-            })
-            .map(Box::new);
+            self.remedy =
+                budget::shared(effort, || methods.find_map(|method| method.fix(baseline, None)))
+                    .map(Box::new);
         }
         self
     }
@@ -245,9 +238,7 @@ impl WhatIf {
         let cluster = &baseline.answers.cluster;
         let vms = cluster.units.iter().flat_map(|unit| &unit.vms);
         Ok(WhatIf {
-            obstacle: Some(Obstacle::LostVms(
-                vms.map(|vm| cluster.vm_name(*vm)).collect(),
-            )),
+            obstacle: Some(Obstacle::LostVms(vms.map(|vm| cluster.vm_name(*vm)).collect())),
             ..WhatIf::new(baseline, request, baseline.plan)?
         })
     }
@@ -278,23 +269,9 @@ impl WhatIf {
     }
 
     fn with_steps(self, steps: Option<Steps>) -> WhatIf {
-        let route = steps.clone().map(
-            |Steps {
-                 plan,
-                 answers,
-                 moves,
-                 ..
-             }| Route {
-                plan,
-                answers,
-                moves,
-            },
-        );
-        WhatIf {
-            steps,
-            checked: self.checked.with_route(route),
-            ..self
-        }
+        let route =
+            steps.clone().map(|Steps { plan, answers, moves, .. }| Route { plan, answers, moves });
+        WhatIf { steps, checked: self.checked.with_route(route), ..self }
     }
 }
 
@@ -332,10 +309,7 @@ pub fn with_named_vms(
     let before = answers_or_error(assess_current(plan, effort))?;
     let baseline = Baseline::new(plan, &before, effort);
     let requested = EditedPlan::new(plan.clone(), changes)?.with_names(names)?;
-    let (request, exact_plan) = (
-        Request::new(plan, changes, &requested),
-        exact_plan(&requested),
-    );
+    let (request, exact_plan) = (Request::new(plan, changes, &requested), exact_plan(&requested));
 
     // Steps need a known start. Without one, the changed plan keeps the assumption of an even spread.
     if let Some(changed) = &exact_plan
@@ -358,20 +332,13 @@ pub fn with_named_vms(
     let failed = edited.departing_hosts(Departure::Fail);
     if !failed.is_empty() {
         // The steps start the VMs that wait for a restart.
-        start
-            .import_notes
-            .retain(|note| note.code != Some(code::AWAITS_RESTART.into()));
+        start.import_notes.retain(|note| note.code != Some(code::AWAITS_RESTART.into()));
     }
-    let restarts = (!failed.is_empty())
-        .then(|| simulate_restarts(&mut start, &failed, effort))
-        .transpose()?;
+    let restarts =
+        (!failed.is_empty()).then(|| simulate_restarts(&mut start, &failed, effort)).transpose()?;
     // The second call leaves the failed hosts offline, and puts the others in maintenance.
     set_state(&mut start, &failed, HostState::Offline);
-    set_state(
-        &mut start,
-        &Vec::from_iter(edited.departures.keys()),
-        HostState::Maintenance,
-    );
+    set_state(&mut start, &Vec::from_iter(edited.departures.keys()), HostState::Maintenance);
     if !start.hosts.iter().any(is_in_service) {
         return WhatIf::all_vms_lost(baseline, &request);
     }
@@ -381,9 +348,7 @@ pub fn with_named_vms(
 
     let exact_plan = exact_plan.filter(|_| edited.new_vms.is_empty());
     let drain = drain::ScheduledDrain::new(&edited, effort);
-    let stopped = drain
-        .as_ref()
-        .map(|drain| drain.stop_immovable_vms(&mut start));
+    let stopped = drain.as_ref().map(|drain| drain.stop_immovable_vms(&mut start));
     let search = ChangeSearch::new(baseline, &request, &edited, start)?;
     let mut result = search.best_result(drain.as_ref(), exact_plan.as_ref())?;
     result.shut_down.extend(stopped.unwrap_or_default());
@@ -397,10 +362,8 @@ pub fn with_named_vms(
             .collect();
         (result.failure, result.restarted) = (Some(Box::new(failure)), hosts);
     }
-    let has_only_single_moves = result
-        .steps
-        .as_ref()
-        .is_some_and(|steps| steps.automatic_count.is_none());
+    let has_only_single_moves =
+        result.steps.as_ref().is_some_and(|steps| steps.automatic_count.is_none());
     if has_only_single_moves
         && failed.is_empty()
         && !request.emptied.is_empty()
@@ -457,11 +420,7 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
     }
     let already_failing =
         LazyCell::new(|| baseline_failed_checks(baseline.plan, baseline.answers, effort));
-    let is_new = |check: &Check| {
-        already_failing
-            .iter()
-            .all(|earlier| earlier.kind != check.kind)
-    };
+    let is_new = |check: &Check| already_failing.iter().all(|earlier| earlier.kind != check.kind);
     if request.only_relieves {
         return baseline_failed_checks(plan, after, effort)
             .into_iter()
@@ -484,9 +443,7 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
     if let Some(check) = checks.into_iter().find(blocks) {
         return Some(Obstacle::Check(check));
     }
-    let effect = after
-        .simulator
-        .immediate_effect(&after.cluster, &after.placement);
+    let effect = after.simulator.immediate_effect(&after.cluster, &after.placement);
     let stopped = effect.iter().flat_map(|effect| &effect.stranded);
     let stopped: Vec<String> = stopped.map(|vm| after.cluster.vm_name(*vm)).collect();
     if !stopped.is_empty() {
@@ -508,23 +465,16 @@ fn simulate_restarts(
     effort: Effort,
 ) -> Result<Restarts, Problem> {
     let answers = assess_briefly(plan, effort)?;
-    let indices: Vec<HostIndex> = failed
-        .iter()
-        .filter_map(|name| plan.host_index(name).map(HostIndex))
-        .collect();
+    let indices: Vec<HostIndex> =
+        failed.iter().filter_map(|name| plan.host_index(name).map(HostIndex)).collect();
     let (cluster, failure) = (&answers.cluster, answers.failure(&indices, effort));
     let mut hosts = Vec::new();
     let current_hosts = |vm: &VmGroup| {
-        (0..vm.count)
-            .map(|member| vm.current_host(member).unwrap_or_default().to_owned())
-            .collect()
+        (0..vm.count).map(|member| vm.current_host(member).unwrap_or_default().to_owned()).collect()
     };
     let mut hosts_by_group: Vec<Vec<String>> = plan.vms.iter().map(current_hosts).collect();
     for (index, host) in platform_decisions(&failure) {
-        let (vm, host) = (
-            &cluster.vms[index],
-            host.map(|host| cluster.host_name(host)),
-        );
+        let (vm, host) = (&cluster.vms[index], host.map(|host| cluster.host_name(host)));
         // Assign a VM that the platform leaves down or stops to a failed host, so that it gets a start step.
         hosts_by_group[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
         hosts.extend(host.map(|host| (cluster.vm_name(index), host)));
@@ -547,13 +497,10 @@ fn platform_decisions(failure: &FailureResult) -> Vec<(VmIndex, Option<HostIndex
     if needs_help {
         return [&prediction.restarts[..], &prediction.displaced].concat();
     }
-    let decisions = expected
-        .fates
-        .iter()
-        .filter_map(|(vm, outcome)| match outcome {
-            VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) => Some((*vm, Some(*host))),
-            VmOutcome::FindsNoRoom => Some((*vm, None)),
-            _ => None,
-        });
+    let decisions = expected.fates.iter().filter_map(|(vm, outcome)| match outcome {
+        VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) => Some((*vm, Some(*host))),
+        VmOutcome::FindsNoRoom => Some((*vm, None)),
+        _ => None,
+    });
     decisions.collect()
 }

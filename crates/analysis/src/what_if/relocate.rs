@@ -18,11 +18,7 @@ pub(super) fn with_provisional_hosts(plan: &Plan, answers: &Answers) -> Plan {
     let mut hosts_by_group = vec![Vec::new(); plan.vms.len()];
 
     for vm in &cluster.vms {
-        let host = vm
-            .home
-            .or(vm.leaves)
-            .or(vm.off)
-            .or(vm.unit.and_then(|unit| hosts[unit]));
+        let host = vm.home.or(vm.leaves).or(vm.off).or(vm.unit.and_then(|unit| hosts[unit]));
         hosts_by_group[vm.group].push(host.map(|host| cluster.host_name(host)).unwrap_or_default());
     }
     for (group, host_names) in completed.vms.iter_mut().zip(hosts_by_group) {
@@ -45,11 +41,8 @@ pub(super) fn requested_placement(
     for (label, vm) in vm_labels(plan).iter().zip(&cluster.vms) {
         if let Some(host) = targets.get(label) {
             let host = HostIndex(plan.host_index(host)?);
-            requested.units[vm.unit?].home = Some(
-                cluster
-                    .hosts_in_service()
-                    .find(|candidate| *candidate == host)?,
-            );
+            requested.units[vm.unit?].home =
+                Some(cluster.hosts_in_service().find(|candidate| *candidate == host)?);
         }
     }
     Some(tested_placement(&requested, &Answer::Undecided).placement)

@@ -49,14 +49,8 @@ impl Request {
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
             only_relieves: !changes.is_empty()
                 && changes.iter().all(|change| relieves(plan, change)),
-            enlarged: changes
-                .iter()
-                .filter_map(|change| enlargement(plan, change))
-                .collect(),
-            warnings: changes
-                .iter()
-                .filter_map(|change| group_warning(plan, change))
-                .collect(),
+            enlarged: changes.iter().filter_map(|change| enlargement(plan, change)).collect(),
+            warnings: changes.iter().filter_map(|change| group_warning(plan, change)).collect(),
         }
     }
 }
@@ -66,51 +60,25 @@ fn retired_monitors(edited: &EditedPlan) -> Vec<String> {
     hosts.retain(|name| {
         host_group(&edited.plan, name).is_some_and(|host| host.ceph_monitor == Some(true))
     });
-    hosts
-        .into_iter()
-        .map(|name| edited.plan.host_label(name).to_owned())
-        .collect()
+    hosts.into_iter().map(|name| edited.plan.host_label(name).to_owned()).collect()
 }
 
 fn vm_group<'a>(plan: &'a Plan, name: &str) -> Option<&'a VmGroup> {
-    plan.vms.get(
-        find(
-            "VM",
-            name,
-            plan.vms.iter().map(|group| (&group.name, group.count)),
-        )
-        .ok()?
-        .0,
-    )
+    plan.vms.get(find("VM", name, plan.vms.iter().map(|group| (&group.name, group.count))).ok()?.0)
 }
 
 fn host_group<'a>(plan: &'a Plan, name: &str) -> Option<&'a HostGroup> {
-    plan.hosts.get(
-        find(
-            "host",
-            name,
-            plan.hosts.iter().map(|group| (&group.name, group.count)),
-        )
-        .ok()?
-        .0,
-    )
+    plan.hosts
+        .get(find("host", name, plan.hosts.iter().map(|group| (&group.name, group.count))).ok()?.0)
 }
 
 fn relieves(plan: &Plan, change: &Change) -> bool {
     let size = |mib: &u32| Memory::from_mib((*mib).into());
     match change {
         Change::RemoveVm { .. } | Change::AddHosts { .. } => true,
-        Change::ResizeVm {
-            vm,
-            memory_mib,
-            vcpus,
-        } => vm_group(plan, vm)
+        Change::ResizeVm { vm, memory_mib, vcpus } => vm_group(plan, vm)
             .is_some_and(|vm| size(memory_mib) <= vm.memory.assigned() && *vcpus <= vm.vcpus),
-        Change::ResizeHost {
-            host,
-            memory_mib,
-            cores,
-        } => host_group(plan, host)
+        Change::ResizeHost { host, memory_mib, cores } => host_group(plan, host)
             .is_some_and(|host| size(memory_mib) >= host.memory && *cores >= host.cores),
         _ => false,
     }

@@ -80,10 +80,7 @@ impl<'a> ChangeSearch<'a> {
         {
             let result = self.evaluate(Some(proposal), None)?;
             if result.is_possible() {
-                return Ok(WhatIf {
-                    rebooted: drain.rebooted(),
-                    ..result
-                });
+                return Ok(WhatIf { rebooted: drain.rebooted(), ..result });
             }
         }
         let direct = self.direct_proposal();
@@ -103,9 +100,7 @@ impl<'a> ChangeSearch<'a> {
             return Ok(best);
         }
         let moved = self.with_moves(self.answers.cluster.failures).ok();
-        let moved = moved
-            .map(|proposal| self.evaluate(Some(proposal), None))
-            .transpose()?;
+        let moved = moved.map(|proposal| self.evaluate(Some(proposal), None)).transpose()?;
         match moved.filter(WhatIf::is_possible) {
             Some(moved)
                 if moved.after.placement_passes()
@@ -115,9 +110,8 @@ impl<'a> ChangeSearch<'a> {
             }
             moved => {
                 let best = best.with_remedy(effort);
-                let moved = moved
-                    .filter(|_| best.remedy.is_none())
-                    .map(|moved| moved.with_remedy(effort));
+                let moved =
+                    moved.filter(|_| best.remedy.is_none()).map(|moved| moved.with_remedy(effort));
                 Ok(moved.filter(|moved| moved.remedy.is_some()).unwrap_or(best))
             }
         }
@@ -188,10 +182,7 @@ impl<'a> ChangeSearch<'a> {
             .import_notes
             .iter()
             .filter(|note| note.code == Some(code::AWAITS_RESTART.into()));
-        for vm in notes
-            .flat_map(|note| &note.vms)
-            .filter(|_| !self.request.failed.is_empty())
-        {
+        for vm in notes.flat_map(|note| &note.vms).filter(|_| !self.request.failed.is_empty()) {
             let is_off = |host| {
                 self.start
                     .host_index(host)
@@ -213,17 +204,13 @@ impl<'a> ChangeSearch<'a> {
     /// The names of the stopped or running VMs that are not part of the placement, and whose host
     /// has this departure.
     fn stranded_vms(&self, departure: Departure, is_stopped: bool) -> Vec<String> {
-        self.vms_on(departure, |vm| {
-            vm.unit.is_none() && vm.is_stopped == is_stopped
-        })
+        self.vms_on(departure, |vm| vm.unit.is_none() && vm.is_stopped == is_stopped)
     }
 
     fn vms_on(&self, departure: Departure, is_selected: impl Fn(&Vm) -> bool) -> Vec<String> {
         let cluster = &self.answers.cluster;
         let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
-            let host = self.start.vms[vm.group]
-                .current_host(vm.member)
-                .unwrap_or_default();
+            let host = self.start.vms[vm.group].current_host(vm.member).unwrap_or_default();
             is_selected(vm) && self.edited.departures.get(host) == Some(&departure)
         });
         remaining.map(|(index, _)| cluster.vm_name(index)).collect()
@@ -244,11 +231,7 @@ impl<'a> ChangeSearch<'a> {
             (_, Some(proposal)) => placed(unplaced, &answers.cluster, &proposal.placement),
             (_, None) => unplaced.clone(),
         };
-        set_state(
-            &mut plan,
-            &self.edited.departing_hosts(Departure::PowerOff),
-            HostState::Offline,
-        );
+        set_state(&mut plan, &self.edited.departing_hosts(Departure::PowerOff), HostState::Offline);
         if proposal.is_some() && lost_vms.is_empty() {
             for host in self.edited.departing_hosts(Departure::Retire) {
                 remove_host(&mut plan, host);
@@ -274,9 +257,8 @@ impl<'a> ChangeSearch<'a> {
             .concat();
         result.left_behind = self.stranded_vms(Departure::Retire, true);
         // No VM moves in the exact plan, even if its host was already out of service.
-        let steps = proposal
-            .filter(|_| exact_plan.is_none())
-            .and_then(|proposal| self.steps(proposal));
+        let steps =
+            proposal.filter(|_| exact_plan.is_none()).and_then(|proposal| self.steps(proposal));
         Ok(result.with_steps(steps))
     }
 
@@ -287,33 +269,16 @@ impl<'a> ChangeSearch<'a> {
         let placement = moves.leads_to(cluster);
         // A VM that is down counts as placed if it must share the host of one that runs, but it still needs a start.
         for (unit, from) in cluster.vms.iter().filter_map(|vm| vm.unit.zip(vm.off)) {
-            let time = MoveTime {
-                way: MoveMethod::Start,
-                total: None,
-                downtime: None,
-            };
-            if !moves
-                .steps
-                .iter()
-                .any(|step| step.unit == unit && step.time.way == time.way)
-            {
-                moves.steps.extend(placement.host_of(unit).map(|to| Move {
-                    unit,
-                    from,
-                    to,
-                    time,
-                }));
+            let time = MoveTime { way: MoveMethod::Start, total: None, downtime: None };
+            if !moves.steps.iter().any(|step| step.unit == unit && step.time.way == time.way) {
+                moves.steps.extend(placement.host_of(unit).map(|to| Move { unit, from, to, time }));
             }
         }
         if automatic_count.is_none() {
             moves.total = moves.steps.iter().filter_map(|step| step.time.total).sum();
         }
-        moves.longest_downtime = moves
-            .steps
-            .iter()
-            .filter_map(|step| step.time.downtime)
-            .max()
-            .unwrap_or_default();
+        moves.longest_downtime =
+            moves.steps.iter().filter_map(|step| step.time.downtime).max().unwrap_or_default();
         // `home` is set only for hosts in service, so no departure forces such a move.
         let moves_others = moves
             .steps

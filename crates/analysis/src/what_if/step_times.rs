@@ -21,20 +21,12 @@ pub fn timed_moves(steps: &Steps) -> Vec<Move> {
 /// Counts the moves before the first VM start.
 pub fn leading_move_count(result: &WhatIf) -> u64 {
     let steps = result.steps.iter().flat_map(|steps| &steps.moves.steps);
-    steps
-        .take_while(|step| step.time.way != MoveMethod::Start)
-        .count() as u64
+    steps.take_while(|step| step.time.way != MoveMethod::Start).count() as u64
 }
 
 /// The time of all steps, or `None` if that of one is unknown. The moves of a drain overlap.
 pub fn total_time(steps: &Steps) -> Option<Duration> {
-    let in_sequence = timed_moves(steps)
-        .iter()
-        .map(|step| step.time.total)
-        .sum::<Option<Duration>>()?;
-    Some(if steps.automatic_count.is_some() {
-        steps.moves.total
-    } else {
-        in_sequence
-    })
+    let in_sequence =
+        timed_moves(steps).iter().map(|step| step.time.total).sum::<Option<Duration>>()?;
+    Some(if steps.automatic_count.is_some() { steps.moves.total } else { in_sequence })
 }

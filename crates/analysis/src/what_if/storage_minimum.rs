@@ -36,30 +36,24 @@ fn falls_below_minimum(old: &Pool, new: &Pool) -> bool {
         return false;
     }
     // A protection that is no longer supported needs more hosts too.
-    new.has_too_few_locations()
-        .unwrap_or(old.has_too_few_locations().is_some())
+    new.has_too_few_locations().unwrap_or(old.has_too_few_locations().is_some())
 }
 
 /// Names the conversion after which the remaining hosts tolerate the most failures, if they tolerate any.
 fn remedy(pool: &Pool) -> String {
     let (mut best, mut max_failures) = (None, Some(0));
     for protection in Protection::ALL {
-        let failures = pool
-            .with_protection(*protection)
-            .and_then(|converted| converted.tolerated_failures());
+        let failures =
+            pool.with_protection(*protection).and_then(|converted| converted.tolerated_failures());
         if failures > max_failures {
             (best, max_failures) = (Some(protection), failures);
         }
     }
-    let is_vsan = matches!(
-        pool.storage.kind,
-        StorageKind::VsanOriginal | StorageKind::VsanExpress
-    );
+    let is_vsan = matches!(pool.storage.kind, StorageKind::VsanOriginal | StorageKind::VsanExpress);
     match best {
-        Some(protection) => format!(
-            "First add a host, or convert the data to {}.",
-            protection.word().phrase
-        ),
+        Some(protection) => {
+            format!("First add a host, or convert the data to {}.", protection.word().phrase)
+        }
         None if is_vsan && pool.storage.holders.len() == 2 => {
             "First add a host, or convert the cluster to two-node vSAN with a witness.".to_owned()
         }

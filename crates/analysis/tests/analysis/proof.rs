@@ -93,19 +93,12 @@ fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProo
         );
         assert!(is_search, "{name}: no proof of {:?}", refutation.reason);
         let message = why_none(plan, "proof", Effort::THOROUGH);
-        assert!(
-            message.contains("trying every placement"),
-            "{name}: {message}"
-        );
+        assert!(message.contains("trying every placement"), "{name}: {message}");
         return None;
     };
     let checked = dir.run_veripb(&text, &proof);
     assert_eq!(checked, Ok(()), "{name}: {refutation:?}\n{text}\n{proof}");
-    Some(VerifiedProof {
-        formula: text,
-        proof,
-        refutation,
-    })
+    Some(VerifiedProof { formula: text, proof, refutation })
 }
 
 /// Relaxes the formula to demand a single VM, of a random kind that fits on some host. Returns
@@ -148,9 +141,7 @@ fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
 fn with_other_divisors(proof: &str) -> Option<String> {
     let tokens: Vec<&str> = proof.split(' ').collect();
     let changed = tokens.iter().enumerate().map(|(index, token)| {
-        let next = tokens
-            .get(index + 1)
-            .map(|next| next.trim_end_matches(";\n"));
+        let next = tokens.get(index + 1).map(|next| next.trim_end_matches(";\n"));
         // Proof steps are in postfix notation, so a divisor precedes its operator.
         let divides = next.is_some_and(|next| matches!(next.split(';').next(), Some("d" | "m")));
         match token.parse::<i128>() {
@@ -178,11 +169,7 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
         proved += 1;
         if let Some(feasible_formula) = with_larger_hosts(&plan, &verified.refutation.failed) {
             let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
-            assert!(
-                verdict.is_err(),
-                "seed {seed}\n{feasible_formula}\n{}",
-                verified.proof
-            );
+            assert!(verdict.is_err(), "seed {seed}\n{feasible_formula}\n{}", verified.proof);
             rejected_larger_hosts += 1;
         }
         if let Some(corrupted_proof) = with_other_divisors(&verified.proof) {
@@ -200,11 +187,7 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
                 break;
             };
             let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
-            assert!(
-                verdict.is_err(),
-                "seed {seed}\n{feasible_formula}\n{}",
-                verified.proof
-            );
+            assert!(verdict.is_err(), "seed {seed}\n{feasible_formula}\n{}", verified.proof);
             rejected_one_vm += 1;
         }
     }
@@ -238,9 +221,7 @@ fn is_satisfiable(formula: &str) -> Option<bool> {
     let terms = rows.iter().flat_map(|(terms, _)| terms);
     let variables = terms.map(|(_, variable)| variable + 1).max().unwrap_or(0);
     let satisfies = |bits: u32, (terms, lower_bound): &(Vec<(i128, usize)>, i128)| {
-        let chosen = terms
-            .iter()
-            .filter(|(_, variable)| bits >> variable & 1 == 1);
+        let chosen = terms.iter().filter(|(_, variable)| bits >> variable & 1 == 1);
         chosen.map(|(coefficient, _)| coefficient).sum::<i128>() >= *lower_bound
     };
     let is_solution = |bits: u32| rows.iter().all(|row| satisfies(bits, row));
@@ -305,11 +286,7 @@ fn veripb_accepts_proofs_that_enumerate_host_packings() {
                 ..VmGroup::new(&format!("vm{}-", vms.len()), Memory::from_gib(size), 1)
             });
         }
-        let plan = Plan {
-            hosts: vec![host],
-            vms,
-            ..Plan::empty("Full", PlatformId::KvmPacemaker)
-        };
+        let plan = Plan { hosts: vec![host], vms, ..Plan::empty("Full", PlatformId::KvmPacemaker) };
         if let Some(verified) = verified_proof(&plan, &format!("seed {seed}"), &dir) {
             proved += 1;
             searched += u32::from(uses_search(&verified.refutation));
@@ -330,10 +307,7 @@ fn veripb_accepts_proofs_for_published_cases() {
             searched += u32::from(uses_search(&verified.refutation));
         }
     }
-    println!(
-        "{proved} proofs of {} cases accepted, {searched} of them with searches",
-        cases.len()
-    );
+    println!("{proved} proofs of {} cases accepted, {searched} of them with searches", cases.len());
     assert!(proved > 3);
 }
 
@@ -345,31 +319,16 @@ fn small_proof_matches_the_documentation() {
         reserve: Some(Memory::ZERO),
         ..HostGroup::new("h", Memory::from_gib(10), 16)
     };
-    let vm = VmGroup {
-        count: 3,
-        ..VmGroup::new("vm", Memory::from_gib(6), 1)
-    };
-    let plan = Plan {
-        hosts: vec![host],
-        vms: vec![vm],
-        ..Plan::empty("Small", PlatformId::KvmPacemaker)
-    };
+    let vm = VmGroup { count: 3, ..VmGroup::new("vm", Memory::from_gib(6), 1) };
+    let plan =
+        Plan { hosts: vec![host], vms: vec![vm], ..Plan::empty("Small", PlatformId::KvmPacemaker) };
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let infeasibility = refutation(&answers).unwrap();
-    assert!(
-        matches!(infeasibility.reason, Reason::Prices(_)),
-        "{infeasibility:?}"
-    );
+    assert!(matches!(infeasibility.reason, Reason::Prices(_)), "{infeasibility:?}");
     let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap();
     let (formula, proof) = (export("formula"), export("proof"));
-    assert_eq!(
-        (formula.name.as_str(), proof.name.as_str()),
-        ("small-no.opb", "small-no.pbp")
-    );
+    assert_eq!((formula.name.as_str(), proof.name.as_str()), ("small-no.opb", "small-no.pbp"));
     let documented = include_str!("../../../../docs/reference/export.md");
     assert!(documented.contains(&formula.text), "{}", formula.text);
-    assert_eq!(
-        TempDir::new("small").run_veripb(&formula.text, &proof.text),
-        Ok(())
-    );
+    assert_eq!(TempDir::new("small").run_veripb(&formula.text, &proof.text), Ok(()));
 }

@@ -27,9 +27,7 @@ mod ports;
 /// The state of check `code`, or `None` if it does not apply to the plan.
 fn state(plan: &Plan, code: &str) -> Option<State> {
     let findings = readiness(plan, &answers(plan));
-    let finding = findings
-        .into_iter()
-        .find(|finding| finding.check.code == code);
+    let finding = findings.into_iter().find(|finding| finding.check.code == code);
     finding.map(|finding| finding.state)
 }
 
@@ -70,20 +68,10 @@ fn evaluates_hardware_and_host_checks() {
     );
     // N1: the number of hosts is supported.
     assert_state("N1", &plan, |_| {}, Some(State::Met));
-    assert_state(
-        "N1",
-        &plan,
-        |plan| plan.hosts.truncate(1),
-        Some(State::Missing),
-    );
+    assert_state("N1", &plan, |plan| plan.hosts.truncate(1), Some(State::Missing));
     // N2: the cluster survives its target number of failures.
     assert_state("N2", &plan, |_| {}, Some(State::Met));
-    assert_state(
-        "N2",
-        &plan,
-        |plan| plan.policy.tolerate = Some(3),
-        Some(State::Missing),
-    );
+    assert_state("N2", &plan, |plan| plan.policy.tolerate = Some(3), Some(State::Missing));
     // N3: an even number of votes has a witness.
     assert_state("N3", &plan, |_| {}, Some(State::Met));
     let two_hosts = |plan: &mut Plan| {
@@ -98,23 +86,13 @@ fn evaluates_hardware_and_host_checks() {
             plan.policy.witness_place.clone_from(&place);
         }
     };
-    assert_state(
-        "N3",
-        &plan,
-        with_witness(Witness::None, None),
-        Some(State::Missing),
-    );
+    assert_state("N3", &plan, with_witness(Witness::None, None), Some(State::Missing));
     // A file share of unspecified location might be served by a VM in the same cluster.
     let share = Witness::FileShare;
     assert_state("N3", &plan, with_witness(share, None), Some(State::NotTold));
     let external_witness = with_witness(share, Some(WitnessPlace::Elsewhere));
     assert_state("N3", &plan, external_witness, Some(State::Met));
-    assert_state(
-        "N3",
-        &plan,
-        |plan| plan.platform = PlatformId::Vsphere8,
-        None,
-    );
+    assert_state("N3", &plan, |plan| plan.platform = PlatformId::Vsphere8, None);
     // N8: quorum does not depend on a single disk.
     assert_state("N8", &plan, |_| {}, Some(State::NotTold));
     assert_state(
@@ -131,35 +109,16 @@ fn evaluates_hardware_and_host_checks() {
     );
     // N4: every VM can be live-migrated.
     assert_state("N4", &plan, |_| {}, Some(State::Met));
-    assert_state(
-        "N4",
-        &plan,
-        |plan| plan.vms[0].host_bound = true,
-        Some(State::Missing),
-    );
-    assert_state(
-        "N4",
-        &plan,
-        |plan| plan.platform = PlatformId::HyperV2008,
-        Some(State::Missing),
-    );
+    assert_state("N4", &plan, |plan| plan.vms[0].host_bound = true, Some(State::Missing));
+    assert_state("N4", &plan, |plan| plan.platform = PlatformId::HyperV2008, Some(State::Missing));
     // Live migration depends on CPU compatibility, which is unknown if a CPU model is unspecified.
-    assert_state(
-        "N4",
-        &plan,
-        |plan| plan.hosts[1].processor = None,
-        Some(State::NotTold),
-    );
+    assert_state("N4", &plan, |plan| plan.hosts[1].processor = None, Some(State::NotTold));
     // N5: hosts reserve memory for the hypervisor.
     assert_state("N5", &plan, |_| {}, Some(State::Missing));
     assert_state(
         "N5",
         &plan,
-        |plan| {
-            plan.hosts
-                .iter_mut()
-                .for_each(|host| host.reserve = Some(Memory::from_gib(8)))
-        },
+        |plan| plan.hosts.iter_mut().for_each(|host| host.reserve = Some(Memory::from_gib(8))),
         Some(State::Met),
     );
     let no_default_reserve = |plan: &mut Plan| {
@@ -168,11 +127,7 @@ fn evaluates_hardware_and_host_checks() {
     };
     assert_state("N5", &plan, no_default_reserve, Some(State::NotTold));
     let outcomes = answers(&plan).migration;
-    assert!(
-        outcomes
-            .iter()
-            .all(|times| matches!(times.live, Some(Outcome::Converged(_))))
-    );
+    assert!(outcomes.iter().all(|times| matches!(times.live, Some(Outcome::Converged(_)))));
 }
 
 #[test]
@@ -206,18 +161,8 @@ fn evaluates_network_and_anti_affinity_checks() {
     assert_state("P5", &plan, with_links(10), Some(State::Met));
     // P6: VM ports have enough bandwidth.
     assert_state("P6", &plan, |_| {}, Some(State::NotTold));
-    assert_state(
-        "P6",
-        &plan,
-        |plan| plan.network.vm_ports = Some(1),
-        Some(State::Met),
-    );
-    assert_state(
-        "P6",
-        &plan,
-        |plan| plan.network.vm_ports = Some(0),
-        Some(State::Missing),
-    );
+    assert_state("P6", &plan, |plan| plan.network.vm_ports = Some(1), Some(State::Met));
+    assert_state("P6", &plan, |plan| plan.network.vm_ports = Some(0), Some(State::Missing));
     // S1: redundant VMs have an anti-affinity rule.
     assert_state("S1", &plan, |_| {}, Some(State::NotTold));
     let with_anti_affinity = |members: usize| {
@@ -274,19 +219,9 @@ fn evaluates_site_checks() {
         }
     };
     assert_state("L3", &plan, with_witness(Witness::Cloud), Some(State::Met));
-    assert_state(
-        "L3",
-        &plan,
-        with_witness(Witness::None),
-        Some(State::Missing),
-    );
+    assert_state("L3", &plan, with_witness(Witness::None), Some(State::Missing));
     // A disk witness is assumed to be in one of the hosts' sites.
-    assert_state(
-        "L3",
-        &plan,
-        with_witness(Witness::Disk),
-        Some(State::Missing),
-    );
+    assert_state("L3", &plan, with_witness(Witness::Disk), Some(State::Missing));
     let witness_in_north = |plan: &mut Plan| {
         external_witness(plan);
         plan.hosts[0].fault_domain = Some("north".to_owned());
@@ -334,20 +269,17 @@ fn evaluates_service_disk_monitoring_and_replica_checks() {
         (Some(SharedDisk::VhdSet), &failed, &passed),
         (Some(SharedDisk::PassThrough), &failed, &failed),
     ] {
-        for (platform, expected) in [
-            (PlatformId::HyperV2008, on_2008),
-            (PlatformId::HyperV2022, on_2022),
-        ] {
+        for (platform, expected) in
+            [(PlatformId::HyperV2008, on_2008), (PlatformId::HyperV2022, on_2022)]
+        {
             let set_platform = |plan: &mut Plan| plan.platform = platform;
             assert_state("S2", &with_disk(shared), set_platform, expected.clone());
         }
     }
     // S3: monitoring detects hung applications.
-    for (monitored, expected) in [
-        (None, &unanswered),
-        (Some(false), &failed),
-        (Some(true), &passed),
-    ] {
+    for (monitored, expected) in
+        [(None, &unanswered), (Some(false), &failed), (Some(true), &passed)]
+    {
         let plan = with_service(|service| service.is_monitored = monitored);
         assert_state("S3", &plan, |_| {}, expected.clone());
     }
@@ -360,12 +292,7 @@ fn evaluates_service_disk_monitoring_and_replica_checks() {
     };
     assert_state("S5", &three_hosts(), |_| {}, unanswered.clone());
     assert_state("S5", &load_balanced(None), |_| {}, passed.clone());
-    assert_state(
-        "S5",
-        &load_balanced(Some(SharedDisk::Smb)),
-        |_| {},
-        failed.clone(),
-    );
+    assert_state("S5", &load_balanced(Some(SharedDisk::Smb)), |_| {}, failed.clone());
     let with_data = |keeps_data, takeover| {
         with_service(|service| {
             service.takeover = takeover;
@@ -396,24 +323,14 @@ fn evaluates_service_disk_monitoring_and_replica_checks() {
     let clear_placement =
         |plan: &mut Plan| plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     assert_state("S1", &with_service(|_| {}), |_| {}, Some(State::NotTold));
-    assert_state(
-        "S1",
-        &with_service(|_| {}),
-        clear_placement,
-        Some(State::NotTold),
-    );
+    assert_state("S1", &with_service(|_| {}), clear_placement, Some(State::NotTold));
     let with_anti_affinity = |plan: &mut Plan| {
         clear_placement(plan);
         for vm in &mut plan.vms {
             vm.anti_affinity = Some("shop".to_owned());
         }
     };
-    assert_state(
-        "S1",
-        &with_service(|_| {}),
-        with_anti_affinity,
-        Some(State::Met),
-    );
+    assert_state("S1", &with_service(|_| {}), with_anti_affinity, Some(State::Met));
     // The rule passes the check even if the service needs all its nodes and has no redundancy.
     let all_needed = with_service(|service| service.needed = Some(3));
     assert_state("S1", &all_needed, with_anti_affinity, Some(State::Met));
@@ -431,8 +348,5 @@ fn accepted_risk_is_saved_printed_and_shared() {
     assert_eq!(state(&reloaded, "H2"), accepted);
     let effort = Effort::INTERACTIVE;
     let printed = markdown("", &summary(&reloaded, &assess(&reloaded, effort), effort));
-    assert!(
-        printed.contains(&format!("accepted: {reason}")),
-        "{printed}"
-    );
+    assert!(printed.contains(&format!("accepted: {reason}")), "{printed}");
 }

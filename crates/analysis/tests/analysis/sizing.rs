@@ -14,10 +14,7 @@ use test_support::valid_plans::valid_plan;
 /// A sizing request with a single host model.
 fn host_request(gib: u64, cores: u32) -> Request {
     let mut request = Request::default();
-    request.hosts.push(HostModel {
-        memory: Memory::from_gib(gib),
-        cores,
-    });
+    request.hosts.push(HostModel { memory: Memory::from_gib(gib), cores });
     request
 }
 
@@ -45,15 +42,9 @@ fn assert_passes(design: &Design) {
         let analysis = headroom::Analysis::new(plan, Effort::QUICK);
         let summary = analysis.answers().unwrap().summary();
         let is_standalone = summary.status == SummaryStatus::NotApplicable;
-        let is_import_gap = |check: &headroom::Check| {
-            plan.import_notes
-                .iter()
-                .any(|note| note.check == check.kind)
-        };
-        assert!(
-            is_standalone || summary.concerns().all(is_import_gap),
-            "{summary:#?}"
-        );
+        let is_import_gap =
+            |check: &headroom::Check| plan.import_notes.iter().any(|note| note.check == check.kind);
+        assert!(is_standalone || summary.concerns().all(is_import_gap), "{summary:#?}");
     }
 }
 
@@ -85,10 +76,7 @@ fn the_bare_minimum_agrees_with_the_oracle() {
             Oracle::placement_exists(&case, failures)
         };
         let minimum = design.bare_minimum.unwrap();
-        assert!(
-            is_feasible(minimum) && minimum <= design.hosts(),
-            "seed {seed}"
-        );
+        assert!(is_feasible(minimum) && minimum <= design.hosts(), "seed {seed}");
         assert!(!is_feasible(minimum - 1), "seed {seed}: {:?}", design.limit);
         limited_by_rules += usize::from(design.limit.resource == Resource::Rules);
     }
@@ -98,27 +86,11 @@ fn the_bare_minimum_agrees_with_the_oracle() {
 #[test]
 fn the_limit_names_the_resource_that_sets_the_count() {
     let cases = [
-        (
-            workload(PlatformId::Vsphere8, &[(100, 16, 2)]),
-            5,
-            Resource::Memory,
-        ),
+        (workload(PlatformId::Vsphere8, &[(100, 16, 2)]), 5, Resource::Memory),
         // 1,200 vCPUs need ten hosts of 32 cores at 4:1.
-        (
-            workload(PlatformId::Vsphere8, &[(150, 2, 8)]),
-            11,
-            Resource::Cpu,
-        ),
-        (
-            workload(PlatformId::Proxmox, &[(4, 2, 1)]),
-            3,
-            Resource::Quorum,
-        ),
-        (
-            workload(PlatformId::Vsphere8, &[(4, 2, 1)]),
-            2,
-            Resource::Minimum,
-        ),
+        (workload(PlatformId::Vsphere8, &[(150, 2, 8)]), 11, Resource::Cpu),
+        (workload(PlatformId::Proxmox, &[(4, 2, 1)]), 3, Resource::Quorum),
+        (workload(PlatformId::Vsphere8, &[(4, 2, 1)]), 2, Resource::Minimum),
     ];
     for (plan, hosts, resource) in cases {
         let design = first_design(&plan, &host_request(512, 32));
@@ -129,29 +101,19 @@ fn the_limit_names_the_resource_that_sets_the_count() {
 
 #[test]
 fn storage_redundancy_follows_the_target() {
-    let (plan, mut request) = (
-        workload(PlatformId::NutanixAhv, &[(4, 2, 1)]),
-        host_request(512, 32),
-    );
+    let (plan, mut request) =
+        (workload(PlatformId::NutanixAhv, &[(4, 2, 1)]), host_request(512, 32));
     request.tolerate = Some(2);
     let design = first_design(&plan, &request);
-    assert_eq!(
-        (design.hosts(), design.limit.resource),
-        (5, Resource::Storage)
-    );
+    assert_eq!((design.hosts(), design.limit.resource), (5, Resource::Storage));
     request.tolerate = Some(3);
-    assert_eq!(
-        size(&[plan], &request, Effort::QUICK).unwrap_err().code.0,
-        1096
-    );
+    assert_eq!(size(&[plan], &request, Effort::QUICK).unwrap_err().code.0, 1096);
 }
 
 #[test]
 fn growth_is_compounded_and_utilization_is_capped() {
-    let (plan, mut request) = (
-        workload(PlatformId::Vsphere8, &[(100, 16, 2)]),
-        host_request(512, 32),
-    );
+    let (plan, mut request) =
+        (workload(PlatformId::Vsphere8, &[(100, 16, 2)]), host_request(512, 32));
     (request.growth, request.years) = (Percent::new(10), 2);
     assert_eq!(first_design(&plan, &request).clusters[0].vm_count(), 121);
     request.max_utilization = Some(Percent::new(70));
@@ -176,11 +138,8 @@ fn splits_vms_that_exceed_one_cluster() {
 fn every_design_passes_all_checks() {
     let mut designs = 0;
     for seed in test_support::oracle::rotating(40) {
-        let sizing = size(
-            &[valid_plan(seed), valid_plan(seed + 1)],
-            &host_request(256, 32),
-            Effort::QUICK,
-        );
+        let sizing =
+            size(&[valid_plan(seed), valid_plan(seed + 1)], &host_request(256, 32), Effort::QUICK);
         for option in sizing.iter().flat_map(|sizing| &sizing.options) {
             assert_passes(option.design.as_ref().unwrap());
             designs += 1;
@@ -192,12 +151,8 @@ fn every_design_passes_all_checks() {
 #[test]
 fn each_resource_has_its_own_minimum() {
     let minimums = |plan: &Plan| -> Vec<(Resource, u64)> {
-        let minimums = first_design(plan, &host_request(512, 16))
-            .minimums
-            .into_iter();
-        minimums
-            .map(|minimum| (minimum.resource, minimum.hosts))
-            .collect()
+        let minimums = first_design(plan, &host_request(512, 16)).minimums.into_iter();
+        minimums.map(|minimum| (minimum.resource, minimum.hosts)).collect()
     };
     // 1,600 GiB fill four hosts, 200 vCPUs at 4:1 fill four, and one more host may fail.
     let plan = workload(PlatformId::Vsphere8, &[(100, 16, 2)]);

@@ -34,12 +34,7 @@ pub enum HeadroomLimit {
 
 /// The plan with more VMs of the probe size, which have no host.
 pub fn with_probes(plan: &Plan, count: u32) -> Plan {
-    let added = new_vms(
-        plan,
-        &[],
-        probe_vm(plan, &EffectivePolicy::from_plan(plan)),
-        count,
-    );
+    let added = new_vms(plan, &[], probe_vm(plan, &EffectivePolicy::from_plan(plan)), count);
     let mut plan = plan.clone();
     plan.pin_cpu_load();
     plan.vms.reserve_exact(1);
@@ -93,9 +88,8 @@ impl<'a> Addition<'a> {
     /// The limit that this many VMs exceed if they are spread evenly.
     pub(super) fn limit(&mut self, count: u32) -> Option<HeadroomLimit> {
         self.set_count(count);
-        let (after, _) = budget::separate(budget::limit(self.effort), || {
-            assess_checks(&self.plan, self.effort)
-        });
+        let (after, _) =
+            budget::separate(budget::limit(self.effort), || assess_checks(&self.plan, self.effort));
         self.exceeded_limit(&after.answers?)
     }
 
@@ -109,11 +103,7 @@ impl<'a> Addition<'a> {
         let mut cluster = checked.cluster?;
         let simulator = Simulator::new(plan, &cluster);
         let search = Search::new(&simulator, &cluster, effort);
-        let found = if self.is_brief {
-            search.complete_briefly()
-        } else {
-            search.complete()
-        }?;
+        let found = if self.is_brief { search.complete_briefly() } else { search.complete() }?;
         for (unit, host) in cluster.units.iter_mut().zip(&found.placement.0) {
             unit.home = *host;
             unit.vms.iter().for_each(|vm| cluster.vms[*vm].home = *host);
@@ -137,10 +127,8 @@ impl<'a> Addition<'a> {
         }
         let (before, summary) = (self.before.summary(), after.summary());
         let is_limit = |check: &&Check| {
-            matches!(
-                check.kind,
-                CheckKind::Capacity | CheckKind::Restart | CheckKind::Cpu
-            ) || before.state(check.kind).is_acceptable()
+            matches!(check.kind, CheckKind::Capacity | CheckKind::Restart | CheckKind::Cpu)
+                || before.state(check.kind).is_acceptable()
         };
         match summary.concerns().find(is_limit).cloned() {
             _ if !after.has_disk_space() => Some(HeadroomLimit::DiskSpace),

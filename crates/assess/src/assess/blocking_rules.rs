@@ -104,9 +104,7 @@ pub(crate) fn access_gaps(
 
 /// The hosts of the worst simultaneous failure in the first failing level.
 fn worst_failure(levels: &[Level]) -> Option<&[HostIndex]> {
-    let failing = levels
-        .iter()
-        .find(|level| level.verdict == Verdict::Fails)?;
+    let failing = levels.iter().find(|level| level.verdict == Verdict::Fails)?;
     let worst = failing.worst.as_ref()?;
     let is_simultaneous = !matches!(worst.reason, Some(Reason::NoRestart { .. }));
     (is_simultaneous && !worst.hosts.is_empty()).then_some(&worst.hosts)
@@ -129,19 +127,13 @@ fn survives(
 /// none of them can restart. Each comes with the positions of its VM groups.
 #[doc(hidden)]
 pub fn one_per_host_rules(plan: &Plan) -> Vec<(String, Vec<usize>)> {
-    let in_service = plan
-        .hosts
-        .iter()
-        .filter(|host| host.state == HostState::InService);
+    let in_service = plan.hosts.iter().filter(|host| host.state == HostState::InService);
     let hosts: u64 = in_service.map(|host| u64::from(host.count)).sum();
     let mut found = Vec::new();
     for rule in &PlanRules::from_plan(plan).all {
         let mut groups = rule.groups.clone();
         groups.retain(|group| plan.vms[*group].power == Power::Running);
-        let vms: u64 = groups
-            .iter()
-            .map(|group| u64::from(plan.vms[*group].count))
-            .sum();
+        let vms: u64 = groups.iter().map(|group| u64::from(plan.vms[*group].count)).sum();
         if rule.is_hard && rule.kind == RuleKind::AntiAffinity && vms == hosts && hosts > 1 {
             found.push((rule.name.to_owned(), groups));
         }
@@ -190,15 +182,9 @@ fn find_blocking_rules(plan: &Plan, is_feasible: impl Fn(&Cluster) -> bool) -> B
     let try_together = blocking.is_empty() && rules.len() > 1 && max_trials > 0;
     if try_together && *is_feasible_without_all {
         let rules = minimize(rules.clone(), max_trials, is_feasible_without);
-        BlockingRules {
-            rules,
-            together: true,
-        }
+        BlockingRules { rules, together: true }
     } else {
-        BlockingRules {
-            rules: blocking,
-            together: false,
-        }
+        BlockingRules { rules: blocking, together: false }
     }
 }
 
@@ -269,10 +255,8 @@ fn remove_rules(rules: &[VmRule], plan: &mut Plan) {
     let (unbinds, drops_copies) = (is_removed(VmRule::HostBound), is_removed(VmRule::CopiesOn));
     for vm in &mut plan.vms {
         vm.rules.retain(|name| !removed.contains(name));
-        vm.anti_affinity
-            .take_if(|name| is_removed(VmRule::AntiAffinity(name.clone())));
-        vm.affinity
-            .take_if(|name| is_removed(VmRule::Affinity(name.clone())));
+        vm.anti_affinity.take_if(|name| is_removed(VmRule::AntiAffinity(name.clone())));
+        vm.affinity.take_if(|name| is_removed(VmRule::Affinity(name.clone())));
         if is_removed(VmRule::PossibleOwners(vm.possible_owners.clone())) {
             vm.possible_owners.clear();
         }

@@ -37,9 +37,7 @@ fn join_affinity_groups(cluster: &Cluster, given: &Placement) -> Option<Placemen
     // These are the affinity groups whose VMs do not currently share a host.
     for group in &cluster.apart {
         let mut hosts = group.units.iter().filter_map(|unit| given.host_of(*unit));
-        let shared_host = hosts
-            .next()
-            .filter(|first| hosts.all(|host| host == *first));
+        let shared_host = hosts.next().filter(|first| hosts.all(|host| host == *first));
         let Some(host) = shared_host else { continue };
         let units = group.units.iter();
         for unit in units.filter(|unit| given.host_of(**unit).is_none()) {
@@ -81,17 +79,12 @@ fn place_remaining(cluster: &Cluster, given: &Placement) -> (Placement, Option<R
             ranks.sort(order, &mut sorted);
             let packing = pack(&mut free.clone(), &weights, &sorted, Need::Running, fit);
             let unplaced_count = packing.left_over.iter().map(|batch| batch.count).sum();
-            if best
-                .as_ref()
-                .is_none_or(|(best_count, _)| unplaced_count < *best_count)
-            {
+            if best.as_ref().is_none_or(|(best_count, _)| unplaced_count < *best_count) {
                 best = Some((unplaced_count, packing.puts));
             }
         }
         refutation = refute(free, &batches, Need::Running);
-        let is_undecided = best
-            .as_ref()
-            .is_some_and(|(unplaced_count, _)| *unplaced_count > 0)
+        let is_undecided = best.as_ref().is_some_and(|(unplaced_count, _)| *unplaced_count > 0)
             && refutation.is_none();
         if is_undecided {
             match search(&mut free.clone(), &batches, Need::Running, MAX_STEPS) {

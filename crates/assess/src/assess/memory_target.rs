@@ -13,23 +13,17 @@ use crate::units::Percent;
 pub fn memory_within_target(plan: &Plan, host: &HostGroup) -> MemoryBreakdown {
     let mut policy = EffectivePolicy::from_plan(plan);
     let target = plan.policy.target.unwrap_or(Percent::HUNDRED);
-    let margin = Percent::from_hundredths(
-        Percent::HUNDRED
-            .hundredths()
-            .saturating_sub(target.hundredths()),
-    );
+    let margin =
+        Percent::from_hundredths(Percent::HUNDRED.hundredths().saturating_sub(target.hundredths()));
     policy.memory_reserve.value = policy.memory_reserve.value.max(margin);
     memory_breakdown(plan, &policy, host)
 }
 
 /// The memory in KiB that is left within the target, or `None` if the plan sets no margin.
 pub fn memory_margin(plan: &Plan, cluster: &Cluster) -> Option<i64> {
-    plan.policy
-        .target
-        .filter(|target| *target < Percent::HUNDRED)?;
-    let offered = min_remaining(plan, cluster, |host| {
-        memory_within_target(plan, host).usable.kib()
-    });
+    plan.policy.target.filter(|target| *target < Percent::HUNDRED)?;
+    let offered =
+        min_remaining(plan, cluster, |host| memory_within_target(plan, host).usable.kib());
     let needed: i64 = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory])
@@ -39,7 +33,5 @@ pub fn memory_margin(plan: &Plan, cluster: &Cluster) -> Option<i64> {
 
 /// The plan's memory target, if the VMs exceed it.
 pub fn exceeded_target(plan: &Plan, cluster: &Cluster) -> Option<Percent> {
-    plan.policy
-        .target
-        .filter(|_| memory_margin(plan, cluster).is_some_and(|margin| margin < 0))
+    plan.policy.target.filter(|_| memory_margin(plan, cluster).is_some_and(|margin| margin < 0))
 }

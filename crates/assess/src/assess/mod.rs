@@ -120,9 +120,7 @@ pub fn assess_with_restart(
     effort: Effort,
     restart: Option<&RestartCheck>,
 ) -> Assessment {
-    assess_with_levels(plan, [effort; 2], restart, &|state| {
-        survival::levels(state, effort)
-    })
+    assess_with_levels(plan, [effort; 2], restart, &|state| survival::levels(state, effort))
 }
 
 /// Assesses a plan for this number of failures only. The effort is spent on whether they are
@@ -144,14 +142,9 @@ pub fn assess_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment
 pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
     let checked = validate::check(plan);
     let answers = checked.cluster.map(|cluster| {
-        let is_unplaced = cluster
-            .units
-            .iter()
-            .all(|unit| unit.home.is_none() && unit.leaves.is_none());
-        let tested = match is_unplaced
-            .then(|| scheduler::even_spread(&cluster))
-            .flatten()
-        {
+        let is_unplaced =
+            cluster.units.iter().all(|unit| unit.home.is_none() && unit.leaves.is_none());
+        let tested = match is_unplaced.then(|| scheduler::even_spread(&cluster)).flatten() {
             Some(placement) => TestedPlacement {
                 basis: Basis::Planned,
                 placement,
@@ -170,11 +163,7 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
         answers.run_checks(plan, effort);
         answers
     });
-    Assessment {
-        problems: checked.problems,
-        policy: checked.policy,
-        answers,
-    }
+    Assessment { problems: checked.problems, policy: checked.policy, answers }
 }
 
 /// Computes the failure levels of a placement.
@@ -190,19 +179,9 @@ fn assess_with_levels(
     let mut checked = validate::check(plan);
     let problems = &mut checked.problems;
     let answers = budget::within(budget::verdict_limit(efforts[0]), || {
-        Some(compute_answers(
-            plan,
-            checked.cluster?,
-            (efforts, compute_levels),
-            restart,
-            problems,
-        ))
+        Some(compute_answers(plan, checked.cluster?, (efforts, compute_levels), restart, problems))
     });
-    Assessment {
-        problems: checked.problems,
-        policy: checked.policy,
-        answers,
-    }
+    Assessment { problems: checked.problems, policy: checked.policy, answers }
 }
 
 /// Plans a placement, selects the one to test, and computes its levels, headroom and checks. Audit
@@ -237,12 +216,8 @@ fn compute_answers(
         });
     }
     drop(state);
-    answers.headroom = placement::headroom(
-        &answers.cluster,
-        answers.cluster.failures,
-        &planned,
-        secondary_effort,
-    );
+    answers.headroom =
+        placement::headroom(&answers.cluster, answers.cluster.failures, &planned, secondary_effort);
     (answers.levels, answers.planned) = (levels, planned);
     let is_proposed = matches!(&answers.planned, Answer::Placed(planned) if planned.placement == answers.placement);
     // Reuse a restart check that has already run for the tested placement.
@@ -252,10 +227,7 @@ fn compute_answers(
         prior_restart.or(passed_restart.filter(|_| is_proposed)),
         secondary_effort,
     );
-    problems.extend(crate::migration::timeout::warnings(
-        plan,
-        &answers.migration,
-    ));
+    problems.extend(crate::migration::timeout::warnings(plan, &answers.migration));
     answers
 }
 
@@ -306,10 +278,7 @@ pub fn tested_placement(cluster: &Cluster, planned: &Answer) -> TestedPlacement 
     }
     let (placement, reason) = complete_placement(cluster, &given);
     if let Some(violation) = audit::completed(cluster, &given, &placement).pop() {
-        return TestedPlacement {
-            audit_violation: Some(violation),
-            ..tested(basis, given)
-        };
+        return TestedPlacement { audit_violation: Some(violation), ..tested(basis, given) };
     }
     let has_unplaced = placement.0.iter().any(Option::is_none);
     let no_failure_reason = match planned {
@@ -378,15 +347,8 @@ impl Answers {
 
     /// Computes only the level of the target, and evaluates the checks.
     fn run_checks(&mut self, plan: &Plan, effort: Effort) {
-        let effort = Effort {
-            counts: false,
-            ..effort.to_decide(plan)
-        };
-        self.levels = vec![survival::level(
-            &self.placement_state(),
-            self.target(),
-            effort,
-        )];
+        let effort = Effort { counts: false, ..effort.to_decide(plan) };
+        self.levels = vec![survival::level(&self.placement_state(), self.target(), effort)];
         self.evaluate_checks(plan, effort);
     }
 
@@ -404,11 +366,7 @@ impl Answers {
     #[doc(hidden)]
     pub fn is_placement_known(&self) -> bool {
         self.basis != Basis::Planned
-            && self
-                .cluster
-                .units
-                .iter()
-                .all(|unit| unit.current_host().is_some())
+            && self.cluster.units.iter().all(|unit| unit.current_host().is_some())
     }
 
     /// Whether the tested placement has the capacity, restarts every VM and obeys the hard rules.
@@ -475,12 +433,7 @@ impl Answers {
     pub fn tolerated_by(&self, placement: &Placement, effort: Effort) -> Option<u32> {
         let state = PlacementState::new(&self.cluster, placement);
         // Only levels that survive matter, and neither samples nor counts can show that.
-        let effort = Effort {
-            samples: false,
-            counts: false,
-            failures: 0,
-            ..effort
-        };
+        let effort = Effort { samples: false, counts: false, failures: 0, ..effort };
         self.tolerated_in(&survival::levels(&state, effort))
     }
 
@@ -517,9 +470,7 @@ impl Answers {
     /// The capacity verdict of a level. If no placement survives it, the tested one fails too, even
     /// if none of its failure sets was decided.
     pub fn capacity_verdict(&self, level: &Level) -> Verdict {
-        let is_refuted = self
-            .refuted()
-            .is_some_and(|min_failures| level.failures >= min_failures);
+        let is_refuted = self.refuted().is_some_and(|min_failures| level.failures >= min_failures);
         match level.verdict {
             Verdict::Undecided if is_refuted => Verdict::Fails,
             verdict => verdict,
@@ -549,9 +500,7 @@ impl Answers {
             return self.ground.after_host_failure(*host);
         }
         // A domain's hosts in maintenance run no VMs, but vote and may serve data.
-        let members = domains
-            .iter()
-            .flat_map(|domain| self.cluster.failing_with(domain));
+        let members = domains.iter().flat_map(|domain| self.cluster.failing_with(domain));
         let mut failed: Vec<HostIndex> = members.chain(hosts.iter().copied()).collect();
         sort_by_key(&mut failed, |host| *host);
         failed.dedup();

@@ -18,11 +18,7 @@ pub(super) fn prefer_passing(
     effort: Effort,
 ) -> (Answer, Option<RestartCheck>) {
     let solved = match &answer {
-        _ if cluster
-            .units
-            .iter()
-            .any(|unit| unit.current_host().is_some()) =>
-        {
+        _ if cluster.units.iter().any(|unit| unit.current_host().is_some()) => {
             return (answer, None);
         }
         Answer::Impossible(_) => return (answer, None),
@@ -30,25 +26,17 @@ pub(super) fn prefer_passing(
         Answer::Placed(planned) => Some(&planned.placement),
     };
     let survives = |placement: &Placement| {
-        survival::survives(
-            &PlacementState::new(cluster, placement),
-            cluster.failures,
-            effort,
-        ) == Verdict::Survives
+        survival::survives(&PlacementState::new(cluster, placement), cluster.failures, effort)
+            == Verdict::Survives
     };
     let (placement, restart) = match Search::new(simulator, cluster, effort).place(solved, None) {
         Some(found) => (Some(found.placement), Some(found.restart)),
         None => (even_spread(cluster).filter(survives), None),
     };
     match placement.filter(|placement| Some(placement) != solved) {
-        Some(placement) => (
-            Answer::Placed(Planned {
-                placement,
-                spares: Vec::new(),
-                by_theorem: false,
-            }),
-            restart,
-        ),
+        Some(placement) => {
+            (Answer::Placed(Planned { placement, spares: Vec::new(), by_theorem: false }), restart)
+        }
         None => (answer, restart),
     }
 }

@@ -51,20 +51,14 @@ impl Answers {
             (self.planned == Answer::Undecided).then(|| placement::plan(cluster, failures, effort));
         let best_answer = planned.as_ref().unwrap_or(&self.planned);
         let headroom = placement::headroom(cluster, failures, best_answer, effort);
-        Refined {
-            headroom: headroom.tightened_by(&self.headroom),
-            planned,
-        }
+        Refined { headroom: headroom.tightened_by(&self.headroom), planned }
     }
 
     /// Applies a refinement of the same plan, and updates the results that depend on it. Returns
     /// whether the levels were replaced, in which case only the quick ones are decided.
     pub fn apply_refinement(&mut self, plan: &Plan, refined: Refined) -> bool {
         self.headroom = refined.headroom;
-        let Some(planned) = refined
-            .planned
-            .filter(|answer| *answer != Answer::Undecided)
-        else {
+        let Some(planned) = refined.planned.filter(|answer| *answer != Answer::Undecided) else {
             return false;
         };
         let planned =
@@ -116,11 +110,7 @@ impl Answers {
     fn recompute_levels(&self, effort: Effort) -> Vec<Level> {
         match self.levels.as_slice() {
             [level] if level.failures > 0 => {
-                vec![survival::level(
-                    &self.placement_state(),
-                    level.failures,
-                    effort,
-                )]
+                vec![survival::level(&self.placement_state(), level.failures, effort)]
             }
             _ => survival::levels(&self.placement_state(), effort),
         }

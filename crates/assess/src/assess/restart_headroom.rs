@@ -65,36 +65,24 @@ impl Answers {
             }
             _ => RestartLimit::Placement,
         };
-        RestartHeadroom {
-            vms,
-            limit: (vms < max_vms).then_some(limit),
-        }
+        RestartHeadroom { vms, limit: (vms < max_vms).then_some(limit) }
     }
 
     /// How many VMs can be added with no other change, up to `max_vms`, and what one more exceeds.
     #[doc(hidden)]
     pub fn count_additions(&self, plan: &Plan, max_vms: u32) -> (u32, Option<HeadroomLimit>) {
         let mut addition = Addition::new(plan, self, Effort::thorough(plan));
-        let max_vms = if self.findings.is_full {
-            0
-        } else {
-            self.max_additions(plan).min(max_vms) as usize
-        };
+        let max_vms =
+            if self.findings.is_full { 0 } else { self.max_additions(plan).min(max_vms) as usize };
         let hosts = self.cluster.hosts.len();
         let check_budget = (MAX_STEPS / ((self.cluster.vms.len() + max_vms) * hosts).max(1)).max(1);
         addition.is_brief = true;
         let mut search = CountSearch::new(check_budget, |count| addition.fits(count as u32));
         search.gallop_down_from(max_vms);
-        let CountSearch {
-            budget, passing, ..
-        } = search;
+        let CountSearch { budget, passing, .. } = search;
         // The counts around the result get the same search as a what-if.
         addition.is_brief = false;
-        let mut search = CountSearch {
-            test: |count| addition.fits(count as u32),
-            budget,
-            passing,
-        };
+        let mut search = CountSearch { test: |count| addition.fits(count as u32), budget, passing };
         search.climb_to(max_vms);
         // Fewer VMs never make the guarantee for an unknown scheduler fail, unless the others move too.
         if self.simulator.effective.scheduler != Scheduler::Any || !self.is_placement_known() {
@@ -110,15 +98,8 @@ impl Answers {
         let memory = self.cluster.kind(self.cluster.probe).running.demand[Dimension::Memory].max(1);
         let by_target =
             memory_margin(plan, &self.cluster).map(|margin| (margin.max(0) / memory) as u64);
-        let by_disks = self
-            .cluster
-            .disk_budget
-            .map(|budget| budget.more_vms().into());
-        let limits = self
-            .max_by_cpu(plan)
-            .into_iter()
-            .chain(by_target)
-            .chain(by_disks);
+        let by_disks = self.cluster.disk_budget.map(|budget| budget.more_vms().into());
+        let limits = self.max_by_cpu(plan).into_iter().chain(by_target).chain(by_disks);
         limits.fold(max_by_capacity(self).min(MAX_VMS).into(), u64::min) as u32
     }
 
@@ -145,26 +126,15 @@ fn max_by_capacity(answers: &Answers) -> u32 {
     let units = cluster.failure_units.iter();
     let mut capacities: Vec<i64> = units
         .map(|unit| {
-            unit.hosts
-                .iter()
-                .map(|host| cluster.host(*host).capacity[Dimension::Memory])
-                .sum()
+            unit.hosts.iter().map(|host| cluster.host(*host).capacity[Dimension::Memory]).sum()
         })
         .collect();
     sort_by_key(&mut capacities, |capacity| -capacity);
-    let protected = cluster
-        .unit_indices()
-        .map(|unit| cluster.kind_of(unit))
-        .filter(|kind| kind.restarts);
-    let needed: i64 = protected
-        .map(|kind| kind.least.demand[Dimension::Memory])
-        .sum();
+    let protected =
+        cluster.unit_indices().map(|unit| cluster.kind_of(unit)).filter(|kind| kind.restarts);
+    let needed: i64 = protected.map(|kind| kind.least.demand[Dimension::Memory]).sum();
     let probe = cluster.kind(cluster.probe);
-    let failed_units = if probe.restarts {
-        cluster.failures as usize
-    } else {
-        0
-    };
+    let failed_units = if probe.restarts { cluster.failures as usize } else { 0 };
     let free = capacities.iter().skip(failed_units).sum::<i64>() - needed;
     u32::try_from(free.max(0) / probe.running.demand[Dimension::Memory].max(1)).unwrap_or(u32::MAX)
 }
@@ -180,11 +150,7 @@ struct CountSearch<Test> {
 
 impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
     fn new(budget: usize, test: Test) -> Self {
-        CountSearch {
-            test,
-            budget,
-            passing: 0,
-        }
+        CountSearch { test, budget, passing: 0 }
     }
 
     fn passes(&mut self, count: usize) -> bool {
@@ -203,10 +169,7 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
             } else {
                 failing = count;
             }
-            count = self
-                .passing
-                .midpoint(failing)
-                .max(failing.saturating_sub(step));
+            count = self.passing.midpoint(failing).max(failing.saturating_sub(step));
             step = step.saturating_mul(2);
         }
     }

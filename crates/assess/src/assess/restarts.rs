@@ -24,10 +24,7 @@ use crate::survival::{
 pub fn downtimes_ignoring_capacity(plan: &Plan, cluster: &Cluster) -> Vec<VmTimes> {
     let mut group_times = migration_times(plan);
     if let Some(reason) = cluster_stop_risk(cluster, &QuorumAndStorage::from_cluster(cluster)) {
-        for times in group_times
-            .iter_mut()
-            .filter(|times| times.unplanned.is_ok())
-        {
+        for times in group_times.iter_mut().filter(|times| times.unplanned.is_ok()) {
             times.unplanned = Err(reason);
         }
     }
@@ -42,10 +39,7 @@ fn cluster_stop_risk(
 ) -> Option<StaysDown> {
     let stops =
         |host: HostIndex| quorum_and_storage.after_host_failure(host).overall() == Health::Lost;
-    match (
-        cluster.hosts_in_service().any(stops),
-        cluster.hosts_in_service().all(stops),
-    ) {
+    match (cluster.hosts_in_service().any(stops), cluster.hosts_in_service().all(stops)) {
         (false, _) => None,
         (true, false) => Some(StaysDown::ClusterMayStop),
         (true, true) => Some(StaysDown::ClusterStops),
@@ -63,11 +57,8 @@ fn are_restarts_proved(cluster: &Cluster, levels: &[Level]) -> bool {
 
 /// The downtime of the VMs of each group, without a restart time for those that stay down or have no host.
 pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
-    let (cluster, placement, failures) = (
-        &answers.cluster,
-        &answers.placement,
-        answers.tested_failures(),
-    );
+    let (cluster, placement, failures) =
+        (&answers.cluster, &answers.placement, answers.tested_failures());
     let mut times = downtimes_ignoring_capacity(plan, cluster);
     if failures.ha_blocker().is_some() {
         for times in times.iter_mut().filter(|times| times.unplanned.is_ok()) {
@@ -88,10 +79,7 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
     }
     let needs_simulation = !are_restarts_proved(cluster, &answers.levels)
         || answers.restart.state == RestartState::Fail;
-    let (state, predict) = (
-        LazyCell::new(|| answers.placement_state()),
-        failures.predictor(),
-    );
+    let (state, predict) = (LazyCell::new(|| answers.placement_state()), failures.predictor());
     for host in cluster.hosts_in_service().filter(|_| needs_simulation) {
         let mut outcome = FailureOutcome::simulate_in(
             &state,
@@ -102,25 +90,17 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
         );
         if failures.scheduler_matters() {
             let result = failures.evaluate_with(outcome, &predict);
-            outcome = if result.verdict == Verdict::Fails {
-                result.expected
-            } else {
-                result.best_case
-            };
+            outcome =
+                if result.verdict == Verdict::Fails { result.expected } else { result.best_case };
         }
         for down_outcome in [VmOutcome::FindsNoRoom, VmOutcome::StaysDown] {
-            outcome
-                .vms(down_outcome)
-                .for_each(|vm| add_counts(vm, 0, 1));
+            outcome.vms(down_outcome).for_each(|vm| add_counts(vm, 0, 1));
         }
     }
     for (times, (total, down)) in times.iter_mut().zip(counts) {
         if down > 0 && times.unplanned.is_ok() {
-            times.unplanned = Err(if down == total {
-                StaysDown::NoRoom
-            } else {
-                StaysDown::SomeNoRoom
-            });
+            times.unplanned =
+                Err(if down == total { StaysDown::NoRoom } else { StaysDown::SomeNoRoom });
         }
     }
     times

@@ -28,35 +28,20 @@ pub(super) fn improve_placement(
     };
     let satisfied_count = |planned: &Planned| {
         let rules = cluster.soft_affinity.iter();
-        rules
-            .filter(|rule| rule.is_satisfied(cluster, &planned.placement))
-            .count()
+        rules.filter(|rule| rule.is_satisfied(cluster, &planned.placement)).count()
     };
     if satisfied_count(initial) == cluster.soft_affinity.len() {
         return planned;
     }
     let effort = effort.at_most(Effort::QUICK);
-    let names: Vec<&str> = cluster
-        .soft_affinity
-        .iter()
-        .map(|rule| &*rule.name)
-        .collect();
+    let names: Vec<&str> = cluster.soft_affinity.iter().map(|rule| &*rule.name).collect();
     if let Some(compliant) = place_with_rules(plan, cluster, &names, effort) {
         return Answer::Placed(compliant);
     }
     let (mut best, mut enforced) = (initial.clone(), Vec::new());
-    for name in names
-        .iter()
-        .take(MAX_RULES_TRIED)
-        .filter(|_| names.len() > 1)
-    {
+    for name in names.iter().take(MAX_RULES_TRIED).filter(|_| names.len() > 1) {
         enforced.push(*name);
-        match place_with_rules(
-            plan,
-            cluster,
-            &enforced,
-            effort.at_most(Effort::INTERACTIVE),
-        ) {
+        match place_with_rules(plan, cluster, &enforced, effort.at_most(Effort::INTERACTIVE)) {
             Some(candidate) if satisfied_count(&candidate) >= satisfied_count(&best) => {
                 best = candidate
             }
@@ -84,10 +69,7 @@ fn place_with_rules(
         solution.placement.host_of(unit)
     });
     let placement = Placement(hosts.collect());
-    let planned = Planned {
-        placement,
-        ..solution
-    };
+    let planned = Planned { placement, ..solution };
     let survives = || {
         let state = PlacementState::new(cluster, &planned.placement);
         survival::survives(&state, cluster.failures, effort) == Verdict::Survives
@@ -109,11 +91,7 @@ pub(super) fn broken_by_failure(
     effort: Effort,
 ) -> Option<Vec<String>> {
     let rules = &cluster.soft_affinity;
-    if rules.is_empty()
-        || rules
-            .iter()
-            .any(|rule| !rule.is_satisfied(cluster, placement))
-    {
+    if rules.is_empty() || rules.iter().any(|rule| !rule.is_satisfied(cluster, placement)) {
         return None;
     }
     let names: Vec<&str> = rules.iter().map(|rule| &*rule.name).collect();
@@ -123,11 +101,7 @@ pub(super) fn broken_by_failure(
         return Some(Vec::new());
     };
     let given = Placement::given(&strict_cluster);
-    let level = survival::level(
-        &PlacementState::new(&strict_cluster, &given),
-        failures,
-        effort,
-    );
+    let level = survival::level(&PlacementState::new(&strict_cluster, &given), failures, effort);
     if level.verdict == Verdict::Survives && !level.breaks_soft_exclusion {
         return None;
     }
@@ -135,9 +109,7 @@ pub(super) fn broken_by_failure(
         let units = level.worst.iter().flat_map(|worst| &worst.left_over);
         units.flat_map(|unit| &strict_cluster.unit(*unit).vms)
     };
-    let affected = rules
-        .iter()
-        .filter(|rule| down_vms().any(|vm| rule.vms.contains(vm)));
+    let affected = rules.iter().filter(|rule| down_vms().any(|vm| rule.vms.contains(vm)));
     Some(affected.map(|rule| rule.name.clone()).collect())
 }
 
@@ -148,14 +120,9 @@ fn plan_with_placement(plan: &Plan, cluster: &Cluster, placement: &Placement) ->
         group.current_hosts.clear();
     }
     for vm in &cluster.vms {
-        let host = vm
-            .unit
-            .and_then(|unit| placement.host_of(unit))
-            .or(vm.current_host());
+        let host = vm.unit.and_then(|unit| placement.host_of(unit)).or(vm.current_host());
         let name = host.map(|host| cluster.host_name(host));
-        plan.vms[vm.group]
-            .current_hosts
-            .push(name.unwrap_or_default());
+        plan.vms[vm.group].current_hosts.push(name.unwrap_or_default());
     }
     plan
 }

@@ -43,24 +43,14 @@ pub struct Tolerance {
 impl Tolerance {
     /// Counts with the plan's own search budget, whatever the effort of `answers`.
     pub fn new(plan: &Plan, answers: &Answers) -> Tolerance {
-        let mut counter = Counter {
-            plan,
-            answers,
-            rows: BTreeMap::new(),
-        };
+        let mut counter = Counter { plan, answers, rows: BTreeMap::new() };
         if answers.summary().status != SummaryStatus::NotApplicable {
             counter.run();
         }
         let rows = counter.into_rows();
-        let tolerated = rows
-            .iter()
-            .take_while(|row| row.summary.status.recovers())
-            .last();
+        let tolerated = rows.iter().take_while(|row| row.summary.status.recovers()).last();
         let runs = !answers.cluster.vms.is_empty() && answers.tolerated().is_some();
-        Tolerance {
-            count: tolerated.map(|row| row.to).or(runs.then_some(0)),
-            rows,
-        }
+        Tolerance { count: tolerated.map(|row| row.to).or(runs.then_some(0)), rows }
     }
 
     /// The most failures with which every check passes. `None` if there are no VMs, or if they do
@@ -100,10 +90,7 @@ impl Counter<'_> {
             }
             self.bisect(1, likely);
         }
-        let recovering = self
-            .rows
-            .values()
-            .take_while(|row| row.summary.status.recovers());
+        let recovering = self.rows.values().take_while(|row| row.summary.status.recovers());
         let first_open = recovering.last().map_or(1, |row| row.to + 1);
         let mut unconfirmed = 0;
         for failures in first_open..=cluster.failure_units.len() as u32 {
@@ -163,10 +150,7 @@ impl Counter<'_> {
 impl Answers {
     /// The summary of the same cluster for another number of failures.
     pub fn summary_for(&self, plan: &Plan, failures: u32, effort: Effort) -> Summary {
-        self.retargeted(plan, failures, effort)
-            .as_ref()
-            .unwrap_or(self)
-            .summary()
+        self.retargeted(plan, failures, effort).as_ref().unwrap_or(self).summary()
     }
 
     /// Runs the checks for another number of failures. Returns `None` for the plan's own target.
@@ -176,11 +160,7 @@ impl Answers {
         }
         let mut plan = plan.clone();
         plan.policy.tolerate = Some(failures);
-        let effort = Effort {
-            counts: false,
-            tries: 0,
-            ..effort
-        };
+        let effort = Effort { counts: false, tries: 0, ..effort };
         // The proposed placement depends on the target.
         if self.basis == Basis::Planned
             && failures > 0
@@ -197,11 +177,7 @@ impl Answers {
         let is_final = |level: &Level| {
             level.verdict != Verdict::Undecided || level.tested > 0 && level.sets > effort.sets
         };
-        if !other
-            .levels
-            .iter()
-            .any(|level| level.failures == target && is_final(level))
-        {
+        if !other.levels.iter().any(|level| level.failures == target && is_final(level)) {
             other.levels = vec![survival::level(&other.placement_state(), target, effort)];
         }
         other.evaluate_checks(&plan, effort);

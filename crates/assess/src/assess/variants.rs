@@ -47,57 +47,37 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
         let (tolerated, is_refuted) =
             tolerated_failures(&cluster, &answers.placement, failures, effort);
         Some(match count {
-            MemoryAccounting::Within(_) => Variant {
-                count,
-                tolerated,
-                is_refuted,
-            },
+            MemoryAccounting::Within(_) => Variant { count, tolerated, is_refuted },
             // VMs that can restart simultaneously can also restart sequentially, so the main result
             // is a lower bound. The startup reserve is sufficient but not necessary, so this
             // variant refutes nothing.
-            MemoryAccounting::GivingBack => Variant {
-                count,
-                tolerated: tolerated.max(answers.tolerated()),
-                is_refuted: false,
-            },
+            MemoryAccounting::GivingBack => {
+                Variant { count, tolerated: tolerated.max(answers.tolerated()), is_refuted: false }
+            }
         })
     };
     let within_target = plan.policy.target.and_then(|target| {
         let modified_plan = with_target_reserved(plan, target);
-        assess_variant(
-            MemoryAccounting::Within(target),
-            modified_plan,
-            Memory::ZERO,
-        )
+        assess_variant(MemoryAccounting::Within(target), modified_plan, Memory::ZERO)
     });
     let counts_assigned =
         EffectivePolicy::from_plan(plan).dynamic_memory.value == DynamicMemoryCount::Assigned;
     let any_vm_releases = counts_assigned && plan.vms.iter().any(releases_startup_memory);
     // Releasing memory cannot help if the next failure loses quorum or storage.
-    let first_unproved = answers
-        .tolerated()
-        .map_or(0, |max_failures| max_failures + 1);
+    let first_unproved = answers.tolerated().map_or(0, |max_failures| max_failures + 1);
     let is_capacity_limited = answers.ground.after(first_unproved).overall() == Health::Kept;
     let with_release = (any_vm_releases && is_capacity_limited).then(|| {
         let (modified_plan, max_released) = with_startup_memory_released(plan);
         assess_variant(MemoryAccounting::GivingBack, modified_plan, max_released)
     });
-    within_target
-        .into_iter()
-        .chain(with_release.flatten())
-        .collect()
+    within_target.into_iter().chain(with_release.flatten()).collect()
 }
 
 /// The plan with all host memory above the utilization target reserved.
 fn with_target_reserved(plan: &Plan, target: Percent) -> Plan {
     let mut modified_plan = plan.clone();
-    let reserve = EffectivePolicy::from_plan(plan)
-        .memory_reserve
-        .value
-        .hundredths();
-    let above_target = Percent::HUNDRED
-        .hundredths()
-        .saturating_sub(target.hundredths());
+    let reserve = EffectivePolicy::from_plan(plan).memory_reserve.value.hundredths();
+    let above_target = Percent::HUNDRED.hundredths().saturating_sub(target.hundredths());
     modified_plan.policy.memory_reserve = Some(Percent::from_hundredths(reserve.max(above_target)));
     modified_plan
 }
@@ -108,12 +88,7 @@ fn with_startup_memory_released(plan: &Plan) -> (Plan, Memory) {
     let mut modified_plan = plan.clone();
     let mut max_released = Memory::ZERO;
     for vm in &mut modified_plan.vms {
-        if let VmMemory::Dynamic {
-            startup,
-            minimum,
-            assigned: Some(assigned),
-            ..
-        } = &mut vm.memory
+        if let VmMemory::Dynamic { startup, minimum, assigned: Some(assigned), .. } = &mut vm.memory
         {
             max_released = max_released.max(startup.minus(*assigned));
             *startup = (*startup).min(*assigned);
@@ -126,11 +101,9 @@ fn with_startup_memory_released(plan: &Plan) -> (Plan, Memory) {
 /// Whether a restarting VM needs more memory to start than is assigned to it.
 fn releases_startup_memory(vm: &VmGroup) -> bool {
     match vm.memory {
-        VmMemory::Dynamic {
-            startup,
-            assigned: Some(assigned),
-            ..
-        } => vm.restarts() && assigned < startup,
+        VmMemory::Dynamic { startup, assigned: Some(assigned), .. } => {
+            vm.restarts() && assigned < startup
+        }
         _ => false,
     }
 }
@@ -154,10 +127,8 @@ fn tolerated_failures(
     max_failures: u32,
     effort: Effort,
 ) -> (Option<u32>, bool) {
-    let (quorum_and_storage, state) = (
-        QuorumAndStorage::from_cluster(cluster),
-        PlacementState::new(cluster, placement),
-    );
+    let (quorum_and_storage, state) =
+        (QuorumAndStorage::from_cluster(cluster), PlacementState::new(cluster, placement));
     let mut tolerated = None;
     for failures in 0..=max_failures {
         let capacity_verdict = level(&state, failures, effort).verdict;

@@ -95,19 +95,15 @@ impl LoggedMigration {
         let empty = self.memory.unwrap_or(sent).minus(sent);
         let is_scan_minor =
             empty <= sent || empty.bytes() / SLOW_SCAN_RATE <= time.as_secs_f64() / 5.0;
-        let is_precise = [Some(time), self.total]
-            .into_iter()
-            .flatten()
-            .any(|time| time.subsec_nanos() > 0);
+        let is_precise =
+            [Some(time), self.total].into_iter().flatten().any(|time| time.subsec_nanos() > 0);
         is_scan_minor && time >= MIN_COPY_TIMES[usize::from(is_precise)]
     }
 
     /// The time spent outside the copy.
     pub fn setup(&self) -> Option<Duration> {
         let subtract_copy = |total: Duration| {
-            let copying = self
-                .copying?
-                .saturating_add(self.downtime.unwrap_or_default());
+            let copying = self.copying?.saturating_add(self.downtime.unwrap_or_default());
             total.checked_sub(copying)
         };
         self.setup.or_else(|| self.total.and_then(subtract_copy))
@@ -124,16 +120,13 @@ fn candidates(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     let mut measured = calibrate_from_measurements(logged);
     if let Some(lower_bound) = lower_median(logged.iter().filter_map(LoggedMigration::rate)) {
         let assumed = goodput::alone(&EffectiveNetwork::from_plan(plan));
-        measured.rate = measured
-            .rate
-            .or((lower_bound > assumed).then_some(lower_bound));
+        measured.rate = measured.rate.or((lower_bound > assumed).then_some(lower_bound));
         return measured;
     }
     // No entry yields a rate, so fit a line to the total times.
     let sizes = memory_in_use_by_name(plan);
-    let sized_entries = logged
-        .iter()
-        .filter_map(|entry| Some((entry, find_size(&sizes, &entry.vm)?)));
+    let sized_entries =
+        logged.iter().filter_map(|entry| Some((entry, find_size(&sizes, &entry.vm)?)));
     let sized_entries: Vec<(&LoggedMigration, Memory)> = sized_entries.take(MAX_POINTS).collect();
     let points = sized_entries.iter().filter_map(|(entry, size)| {
         let total = entry.total?.as_secs_f64();
@@ -142,9 +135,7 @@ fn candidates(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
     let Some(line) = fit_theil_sen(&points.collect::<Vec<_>>()) else {
         return measured;
     };
-    let assumed_sizes = sized_entries
-        .iter()
-        .map(|(entry, size)| (entry.vm.clone(), *size));
+    let assumed_sizes = sized_entries.iter().map(|(entry, size)| (entry.vm.clone(), *size));
     Calibration {
         in_use: if measured.in_use.is_empty() {
             latest_by_name(assumed_sizes.collect())
@@ -168,14 +159,8 @@ pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigra
         groups.next().is_none().then(|| candidate.name.clone())
     };
     let entries = logged.iter().map(|entry| {
-        let inferred_name = entry
-            .memory
-            .filter(|_| entry.vm.is_empty())
-            .and_then(unique_name);
-        LoggedMigration {
-            vm: inferred_name.unwrap_or_else(|| entry.vm.clone()),
-            ..entry.clone()
-        }
+        let inferred_name = entry.memory.filter(|_| entry.vm.is_empty()).and_then(unique_name);
+        LoggedMigration { vm: inferred_name.unwrap_or_else(|| entry.vm.clone()), ..entry.clone() }
     });
     entries.collect()
 }
@@ -183,17 +168,13 @@ pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigra
 /// Calibrates from the amounts and times that the logs contain directly, without fitting a line.
 fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
     // Dirty pages are sent again, so the amount sent is limited to the size of the VM.
-    let named_entries = logged
-        .iter()
-        .filter(|entry| !entry.vm.is_empty() && entry.sent > Some(Memory::ZERO));
+    let named_entries =
+        logged.iter().filter(|entry| !entry.vm.is_empty() && entry.sent > Some(Memory::ZERO));
     let in_use =
         named_entries.filter_map(|entry| Some((entry.vm.clone(), entry.sent?.min(entry.memory?))));
     Calibration {
         rate: lower_median(
-            logged
-                .iter()
-                .filter(|entry| entry.shows_rate())
-                .filter_map(LoggedMigration::rate),
+            logged.iter().filter(|entry| entry.shows_rate()).filter_map(LoggedMigration::rate),
         ),
         setup: median_time(logged.iter().filter_map(LoggedMigration::setup)),
         resume: None,
@@ -255,10 +236,8 @@ fn fit_theil_sen(points: &[(f64, f64)]) -> Option<Calibration> {
         others.map(move |b| (b.0 - a.0, b.1 - a.1))
     });
     let is_significant = |(bytes, _): &(f64, f64)| bytes.abs() >= MIN_SIZE_DIFFERENCE.bytes();
-    let mut slopes: Vec<f64> = pairs
-        .filter(is_significant)
-        .map(|(bytes, time)| time / bytes)
-        .collect();
+    let mut slopes: Vec<f64> =
+        pairs.filter(is_significant).map(|(bytes, time)| time / bytes).collect();
     sort_by(&mut slopes, f64::total_cmp);
     let slope = *slopes.get(slopes.len() / 2)?;
     let intercepts = points.iter().map(|(bytes, time)| time - bytes * slope);
@@ -320,11 +299,8 @@ impl Calibration {
         }
         if let Some(pauses) = self.pauses {
             let network = &mut plan.network;
-            [
-                network.shortest_pause,
-                network.typical_pause,
-                network.longest_pause,
-            ] = pauses.map(truncate_to_millis).map(Some);
+            [network.shortest_pause, network.typical_pause, network.longest_pause] =
+                pauses.map(truncate_to_millis).map(Some);
         }
         let mut matched_groups = 0;
         for group in &mut plan.vms {
@@ -369,8 +345,6 @@ pub fn total(logged: &LoggedMigration) -> Option<Duration> {
     logged.total.or_else(|| {
         let copying = logged.copying?.as_secs_f64();
         let [downtime, setup] = [logged.downtime, logged.setup].map(Option::unwrap_or_default);
-        Some(seconds(
-            copying + downtime.as_secs_f64() + setup.as_secs_f64(),
-        ))
+        Some(seconds(copying + downtime.as_secs_f64() + setup.as_secs_f64()))
     })
 }

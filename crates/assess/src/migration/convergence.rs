@@ -109,16 +109,13 @@ fn post_copy(environment: &Environment, vm: &VmInputs) -> Option<Change> {
     let mut migration = environment.live(vm)?;
     migration.method = method;
     match outcome(&migration) {
-        Outcome::PostCopy { times, at_risk } => Some(Change::PostCopy {
-            downtime: times.downtime,
-            at_risk,
-        }),
+        Outcome::PostCopy { times, at_risk } => {
+            Some(Change::PostCopy { downtime: times.downtime, at_risk })
+        }
         _ => None,
     }
 }
 
 fn converges(environment: &Environment, vm: &VmInputs) -> bool {
-    environment
-        .live(vm)
-        .is_some_and(|migration| outcome(&migration).converges())
+    environment.live(vm).is_some_and(|migration| outcome(&migration).converges())
 }

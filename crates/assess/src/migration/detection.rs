@@ -83,10 +83,7 @@ impl Detection {
         const SOURCE: &str = "included in the measured detection time";
         let zero = Fact::verified(Duration::ZERO, SOURCE);
         Detection {
-            silence: Setting {
-                value: time,
-                origin: Origin::Pinned,
-            },
+            silence: Setting { value: time, origin: Origin::Pinned },
             wait: zero.into(),
             decision: zero,
             fencing: zero,

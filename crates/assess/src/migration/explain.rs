@@ -47,9 +47,7 @@ pub fn quick(plan: &Plan, group: usize) -> Option<Explanation> {
                 .input("what a saved state contains"),
             storage.write.input("write"),
             storage.read.input("read"),
-            Setting::from(platform.quick_fixed)
-                .map(duration)
-                .input("pause, move and resume"),
+            Setting::from(platform.quick_fixed).map(duration).input("pause, move and resume"),
         ],
         source: "save, move, restore; measured with QEMU 7.2 to within 1.2%".to_owned(),
     };
@@ -102,10 +100,7 @@ fn disk_inputs(
     formula: &str,
 ) -> Vec<Input> {
     let pending = match copy.replica_age {
-        Some(age) => format!(
-            "changes in the {} since the last replication",
-            duration(age)
-        ),
+        Some(age) => format!("changes in the {} since the last replication", duration(age)),
         None => "all data, because the disks have no replica".to_owned(),
     };
     let data = copy.data.map(|_| disk_data(group).input("disk data"));
@@ -113,11 +108,7 @@ fn disk_inputs(
     let others = [
         disk_write_rate(group).input("disk write rate"),
         Input::new("disk data to copy", copy.pending(), pending),
-        Input::new(
-            "disk copy rate",
-            copy.rate(),
-            "the slower of network and storage",
-        ),
+        Input::new("disk copy rate", copy.rate(), "the slower of network and storage"),
         Input::new("disk copy", time, formula),
     ];
     data.into_iter().chain(others).collect()
@@ -176,11 +167,7 @@ fn final_copy_input(migration: &Migration) -> Option<Input> {
         }
         None => "memory dirtied during the last round".to_owned(),
     };
-    Some(Input::new(
-        "dirty memory at switchover, V_last",
-        final_copy,
-        origin,
-    ))
+    Some(Input::new("dirty memory at switchover, V_last", final_copy, origin))
 }
 
 fn vm_inputs(plan: &Plan, group: &VmGroup, migration: &Migration) -> Vec<Input> {
@@ -202,21 +189,14 @@ fn vm_inputs(plan: &Plan, group: &VmGroup, migration: &Migration) -> Vec<Input> 
         ),
         workload.dirty_rate.input("dirty rate, D"),
         Input::new("working set, W", migration.writer.working_set, working_set),
-        Input::new(
-            "memory dirtied in time T, u(T)",
-            dirty_formula,
-            "the workload's write pattern",
-        ),
+        Input::new("memory dirtied in time T, u(T)", dirty_formula, "the workload's write pattern"),
     ]
 }
 
 fn network_inputs(environment: &Environment) -> Vec<Input> {
     let network = &environment.network;
     let efficiency = goodput::efficiency_of(network);
-    let mtu = format!(
-        "{} bytes ({efficiency} payload)",
-        count(network.mtu.value.into())
-    );
+    let mtu = format!("{} bytes ({efficiency} payload)", count(network.mtu.value.into()));
     let mut inputs = vec![
         network.link_speed.input("link speed"),
         network.links.input("links"),
@@ -353,14 +333,8 @@ fn describe_stall(reason: StallReason) -> String {
         StallReason::ChangesFasterThanSent { changed, permitted } => format!(
             "the guest dirties {changed} while the largest allowed final copy ({permitted}) is sent"
         ),
-        StallReason::TooSlow {
-            rounds,
-            rest: remaining,
-        } => {
-            format!(
-                "{remaining} is still dirty after {} rounds",
-                count(rounds.into())
-            )
+        StallReason::TooSlow { rounds, rest: remaining } => {
+            format!("{remaining} is still dirty after {} rounds", count(rounds.into()))
         }
     }
 }
@@ -369,10 +343,7 @@ fn describe_limit(limit: Limit) -> String {
     match limit {
         Limit::Rounds(rounds) => format!("the limit of {} rounds", count(rounds.into())),
         Limit::SentTimesMemory(multiple) => {
-            format!(
-                "the transfer limit of {} times the VM's memory",
-                count(multiple.into())
-            )
+            format!("the transfer limit of {} times the VM's memory", count(multiple.into()))
         }
         Limit::Raised(limit) => {
             format!("raising the downtime limit to {}", duration(limit))
@@ -389,16 +360,11 @@ fn describe_stop_rule(rule: &StopRule) -> String {
             .map(|time| format!("the dirty memory can be sent in {}", duration(time))),
     );
     parts.extend(
-        rule.remaining_pages
-            .map(|pages| format!("at most {} pages remain", count(pages.into()))),
+        rule.remaining_pages.map(|pages| format!("at most {} pages remain", count(pages.into()))),
     );
+    parts.extend(rule.rounds.map(|max_rounds| describe_limit(Limit::Rounds(max_rounds))));
     parts.extend(
-        rule.rounds
-            .map(|max_rounds| describe_limit(Limit::Rounds(max_rounds))),
-    );
-    parts.extend(
-        rule.sent_times_memory
-            .map(|multiple| describe_limit(Limit::SentTimesMemory(multiple))),
+        rule.sent_times_memory.map(|multiple| describe_limit(Limit::SentTimesMemory(multiple))),
     );
     if rule.slows_guest {
         parts.push("the guest is throttled until the rule is met".to_owned());

@@ -105,11 +105,8 @@ fn path_rate(network: &EffectiveNetwork, streams: u32) -> f64 {
 fn compressed(network: &EffectiveNetwork, wire_rate: f64, streams: u32) -> ByteRate {
     let ratio = ratio(network);
     let speed = network.compression_speed.value.bytes_per_second() as f64;
-    let bytes = if ratio > 1.0 {
-        (wire_rate * ratio).min(speed * f64::from(streams))
-    } else {
-        wire_rate
-    };
+    let bytes =
+        if ratio > 1.0 { (wire_rate * ratio).min(speed * f64::from(streams)) } else { wire_rate };
     ByteRate::from_bytes_per_second(bytes as u64)
 }
 

@@ -46,20 +46,11 @@ pub fn vms_at_risk(plan: &Plan) -> Vec<(&VmGroup, Impact)> {
     let (sampler, bad_case) = (LiveSampler::new(&environment), Case::bad());
     let judge = |group| match times_in_case(&environment, group, &bad_case) {
         Some(times) if times.downtime < HARMLESS_PAUSE => Impact::Nothing,
-        _ => sampler
-            .finishing_ranges(group)
-            .as_ref()
-            .map_or(Impact::Nothing, Impact::new),
+        _ => sampler.finishing_ranges(group).as_ref().map_or(Impact::Nothing, Impact::new),
     };
     let (mut known, mut at_risk) = (BTreeMap::new(), Vec::new());
-    for group in plan
-        .vms
-        .iter()
-        .filter(|group| group.count > 0 && group.power == Power::Running)
-    {
-        let impact = *known
-            .entry(cache_key(plan, group))
-            .or_insert_with(|| judge(group));
+    for group in plan.vms.iter().filter(|group| group.count > 0 && group.power == Power::Running) {
+        let impact = *known.entry(cache_key(plan, group)).or_insert_with(|| judge(group));
         if impact != Impact::Nothing {
             at_risk.push((group, impact));
         }

@@ -85,7 +85,5 @@ fn pin_input(
 
 /// The ratio of a range's ends, which is infinite if the migration may not converge.
 fn width(range: Option<Range>) -> f64 {
-    range
-        .and_then(|range| Some(range.high?.div_duration_f64(range.low)))
-        .unwrap_or(f64::INFINITY)
+    range.and_then(|range| Some(range.high?.div_duration_f64(range.low))).unwrap_or(f64::INFINITY)
 }

@@ -202,18 +202,12 @@ struct PassObserver {
 impl PassObserver {
     /// Gives up after this many seconds, and records nothing.
     fn until(deadline: f64) -> PassObserver {
-        PassObserver {
-            deadline,
-            passes: None,
-        }
+        PassObserver { deadline, passes: None }
     }
 
     /// Records every pass, without a deadline.
     fn recording() -> PassObserver {
-        PassObserver {
-            deadline: f64::INFINITY,
-            passes: Some(Vec::with_capacity(32)),
-        }
+        PassObserver { deadline: f64::INFINITY, passes: Some(Vec::with_capacity(32)) }
     }
 }
 
@@ -241,19 +235,14 @@ fn outcome_with_fixed_limit(migration: &Migration, observer: &mut PassObserver) 
         (Outcome::Converged(times), Some(estimate)) => {
             Outcome::Converged(with_estimated_final_copy(migration, times, estimate))
         }
-        (Outcome::Slowed { times, speed }, Some(estimate)) => Outcome::Slowed {
-            times: with_estimated_final_copy(migration, times, estimate),
-            speed,
-        },
+        (Outcome::Slowed { times, speed }, Some(estimate)) => {
+            Outcome::Slowed { times: with_estimated_final_copy(migration, times, estimate), speed }
+        }
         // A forced final copy exceeds the allowed size, so it is at least as large as the typical
         // one.
         (Outcome::Forced { times, limit }, Some(estimate)) => {
             let estimated_times = with_estimated_final_copy(migration, times, estimate);
-            let times = if estimated_times.rest > times.rest {
-                estimated_times
-            } else {
-                times
-            };
+            let times = if estimated_times.rest > times.rest { estimated_times } else { times };
             Outcome::Forced { times, limit }
         }
         (outcome, _) => outcome,
@@ -282,9 +271,7 @@ fn with_estimated_final_copy(
                 qemu_loop::busy_final_copy(migration, max_bytes, slice_fraction)
                     .min(first_round_dirty())
             };
-            typical_bytes
-                .max(estimate.of_slice.map_or(0.0, busy_guest_bytes))
-                .min(in_use)
+            typical_bytes.max(estimate.of_slice.map_or(0.0, busy_guest_bytes)).min(in_use)
         }
     };
     let copy_time = seconds(final_bytes / speed);
@@ -343,11 +330,7 @@ impl Outcome {
 impl Migration {
     /// This migration with another goodput, for both the rounds and the final copy.
     pub fn with_goodput(self, goodput: ByteRate) -> Migration {
-        Migration {
-            goodput,
-            final_goodput: goodput,
-            ..self
-        }
+        Migration { goodput, final_goodput: goodput, ..self }
     }
 }
 
@@ -360,11 +343,7 @@ fn stall(reason: StallReason) -> Outcome {
 fn dirty_rate_stall(migration: &Migration) -> StallReason {
     let max_bytes = max_final_copy(migration);
     StallReason::ChangesFasterThanSent {
-        changed: bytes_to_memory(dirtied_while_sending(
-            max_bytes,
-            migration,
-            &migration.writer,
-        )),
+        changed: bytes_to_memory(dirtied_while_sending(max_bytes, migration, &migration.writer)),
         permitted: bytes_to_memory(max_bytes),
     }
 }
@@ -377,9 +356,8 @@ fn max_final_copy(migration: &Migration) -> f64 {
         MigrationLoop::Rounds => goodput(migration),
         MigrationLoop::Windows => goodput(migration) / migration.compression.factor().max(1.0),
     };
-    let bytes_by_time = rule
-        .remaining_fits
-        .map_or(0.0, |limit| measured_rate * limit.as_secs_f64());
+    let bytes_by_time =
+        rule.remaining_fits.map_or(0.0, |limit| measured_rate * limit.as_secs_f64());
     let bytes_by_pages = f64::from(rule.remaining_pages.unwrap_or(0)) * PAGE_BYTES;
     bytes_by_time.max(bytes_by_pages).max(PAGE_BYTES)
 }
@@ -396,9 +374,7 @@ fn limit_reached(migration: &Migration, rounds: u32, sent: f64) -> Option<Limit>
     let transfer_limit = rule
         .sent_times_memory
         .filter(|multiple| sent > f64::from(*multiple) * migration.assigned.bytes());
-    round_limit
-        .map(Limit::Rounds)
-        .or(transfer_limit.map(Limit::SentTimesMemory))
+    round_limit.map(Limit::Rounds).or(transfer_limit.map(Limit::SentTimesMemory))
 }
 
 fn goodput(migration: &Migration) -> f64 {

@@ -38,10 +38,7 @@ impl LiveSampler {
     /// Prepares the samples for this environment.
     pub fn new(environment: &Environment) -> LiveSampler {
         let templates = Case::draws().map(|case| environment.in_case(case).migration_template());
-        LiveSampler {
-            environment: *environment,
-            templates: templates.collect(),
-        }
+        LiveSampler { environment: *environment, templates: templates.collect() }
     }
 
     /// The ranges for a VM of this group, or `None` if it does not converge with the likely values.
@@ -144,9 +141,7 @@ pub fn quick(environment: &Environment, group: &VmGroup) -> Option<Range> {
 /// The downtime of a VM during a drain, by live migration unless the platform's drain uses quick
 /// migration. `None` if neither is possible.
 pub fn drained(environment: &Environment, group: &VmGroup) -> Option<Range> {
-    drain_downtime(environment, group, live(environment, group), || {
-        quick(environment, group)
-    })
+    drain_downtime(environment, group, live(environment, group), || quick(environment, group))
 }
 
 fn drain_downtime(
@@ -198,11 +193,7 @@ pub(super) fn cache_key(plan: &Plan, group: &VmGroup) -> CacheKey {
         workload.boot_seconds.is_some(),
         group.disk_write_rate.is_some(),
     ];
-    (
-        VmInputs::from_group(group, plan.platform),
-        is_specified,
-        workload.profile as u8,
-    )
+    (VmInputs::from_group(group, plan.platform), is_specified, workload.profile as u8)
 }
 
 impl<'a> RangeSampler<'a> {

@@ -56,30 +56,18 @@ const NO_CONDITIONS: StopRule = StopRule {
 };
 
 const fn downtime_limit(ms: u64) -> StopRule {
-    StopRule {
-        remaining_fits: Some(Duration::from_millis(ms)),
-        ..NO_CONDITIONS
-    }
+    StopRule { remaining_fits: Some(Duration::from_millis(ms)), ..NO_CONDITIONS }
 }
 
 const fn throttled_downtime_limit(ms: u64) -> StopRule {
-    StopRule {
-        slows_guest: true,
-        ..downtime_limit(ms)
-    }
+    StopRule { slows_guest: true, ..downtime_limit(ms) }
 }
 
 const fn with_max_rounds(rounds: u32, rule: StopRule) -> StopRule {
-    StopRule {
-        rounds: Some(rounds),
-        ..rule
-    }
+    StopRule { rounds: Some(rounds), ..rule }
 }
 
-const FEW_PAGES: StopRule = StopRule {
-    remaining_pages: Some(50),
-    ..NO_CONDITIONS
-};
+const FEW_PAGES: StopRule = StopRule { remaining_pages: Some(50), ..NO_CONDITIONS };
 
 const fn seconds(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
@@ -95,10 +83,7 @@ const fn known_rule(
         name,
         passes,
         rule,
-        rises: RisingLimit {
-            steps: LimitSteps::Listed(&[]),
-            each: RaiseCondition::Stall,
-        },
+        rises: RisingLimit { steps: LimitSteps::Listed(&[]), each: RaiseCondition::Stall },
         patience: None,
         source,
         verified: true,

@@ -31,9 +31,7 @@ pub fn sweep(
 ) -> Vec<Point> {
     let environment = Environment::from_plan(plan);
     // The default throughput per connection also grows with the link speed.
-    let environments = link_speeds
-        .iter()
-        .map(|speed| (*speed, environment.with_links(*speed)));
+    let environments = link_speeds.iter().map(|speed| (*speed, environment.with_links(*speed)));
     let environments: Vec<(BitRate, Environment)> = environments.collect();
     let mut points = Vec::new();
     for &memory in memories {

@@ -74,13 +74,11 @@ pub fn overruns(plan: &Plan, times: &[VmTimes]) -> Vec<Overrun> {
                 likely => likely.map(|times| Range::exact(times.total)),
             };
             let longest = total.and_then(|total| total.high);
-            longest
-                .is_none_or(|time| time > timeout)
-                .then_some(Overrun {
-                    group: position,
-                    timeout,
-                    total,
-                })
+            longest.is_none_or(|time| time > timeout).then_some(Overrun {
+                group: position,
+                timeout,
+                total,
+            })
         })
         .collect()
 }
@@ -91,10 +89,8 @@ pub fn step_check<'a>(
     cluster: &'a Cluster,
     times: &[VmTimes],
 ) -> impl Fn(&Step) -> bool + use<'a> {
-    let overrunning_groups: BTreeSet<usize> = overruns(plan, times)
-        .iter()
-        .map(|overrun| overrun.group)
-        .collect();
+    let overrunning_groups: BTreeSet<usize> =
+        overruns(plan, times).iter().map(|overrun| overrun.group).collect();
     move |step| {
         let group = cluster.vms[step.vm].group;
         let timeout = plan.vms.get(group).and_then(|group| timeout(plan, group));
@@ -134,11 +130,7 @@ impl Overrun {
     }
 
     fn action(&self, plan: &Plan) -> String {
-        let name = if restarts_vm(plan) {
-            "migrate_to"
-        } else {
-            "migration"
-        };
+        let name = if restarts_vm(plan) { "migrate_to" } else { "migration" };
         match self.total.and_then(|total| total.high) {
             Some(high) => format!(
                 "Raise the {name} timeout to more than {} s, or use a faster migration network.",
@@ -169,11 +161,7 @@ pub(crate) fn warnings(plan: &Plan, times: &[VmTimes]) -> Vec<Problem> {
     });
     let summary = unlisted.first().map(|overrun| {
         let finding = format!("{} may also time out", list(unlisted.iter().map(name), 4));
-        problem(
-            overrun,
-            finding,
-            "Raise the timeouts, or use a faster migration network.",
-        )
+        problem(overrun, finding, "Raise the timeouts, or use a faster migration network.")
     });
     individual.chain(summary).collect()
 }

@@ -17,17 +17,11 @@ pub(super) fn has_streams(platform: &Platform) -> bool {
 
 pub(super) fn has_compression(platform: &Platform) -> bool {
     platform.compression.value > Percent::HUNDRED
-        || matches!(
-            platform.move_tool,
-            MoveTool::Libvirt | MoveTool::Xe | MoveTool::Ganeti
-        )
+        || matches!(platform.move_tool, MoveTool::Libvirt | MoveTool::Xe | MoveTool::Ganeti)
 }
 
 pub(super) fn has_downtime_limit(platform: &Platform) -> bool {
-    matches!(
-        platform.move_tool,
-        MoveTool::Libvirt | MoveTool::Proxmox | MoveTool::Ganeti
-    )
+    matches!(platform.move_tool, MoveTool::Libvirt | MoveTool::Proxmox | MoveTool::Ganeti)
 }
 
 pub(super) fn has_post_copy(platform: &Platform) -> bool {

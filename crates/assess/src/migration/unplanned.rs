@@ -35,19 +35,13 @@ pub struct Outage {
 impl Outage {
     /// The duration of the outage.
     pub fn total(&self) -> Duration {
-        self.detection
-            .saturating_add(self.start_up)
-            .saturating_add(self.boot)
+        self.detection.saturating_add(self.start_up).saturating_add(self.boot)
     }
 }
 
 /// The outage of a VM after a host failure, given its boot time and the detection time.
 pub fn restart(detection: Duration, boot: Duration) -> Outage {
-    Outage {
-        detection,
-        start_up: START_UP.value,
-        boot,
-    }
+    Outage { detection, start_up: START_UP.value, boot }
 }
 
 /// The range of the outage of a VM of this group that restarts immediately.
@@ -56,19 +50,12 @@ pub fn range(plan: &Plan, group: &VmGroup) -> Range {
     Range::from_fn(|case| {
         let boot = boot(plan.platform, group, case);
         let start_up = case.time(UncertainInput::StartUp, START_UP.value, false);
-        detection
-            .in_case(case)
-            .saturating_add(start_up)
-            .saturating_add(boot)
+        detection.in_case(case).saturating_add(start_up).saturating_add(boot)
     })
 }
 
 /// How long a VM of this group takes to boot alone, in this case.
 pub fn boot(platform: PlatformId, group: &VmGroup, case: &Case) -> Duration {
     let likely = VmInputs::from_group(group, platform).boot;
-    case.time(
-        UncertainInput::BootTime,
-        likely,
-        group.workload.boot_seconds.is_some(),
-    )
+    case.time(UncertainInput::BootTime, likely, group.workload.boot_seconds.is_some())
 }

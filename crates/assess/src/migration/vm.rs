@@ -99,9 +99,7 @@ impl VmInputs {
             dirty_scan: Duration::from_millis(
                 (tib * facts.downtime_per_tib.value.as_millis() as f64) as u64,
             ),
-            min_sent: facts
-                .min_memory_sent
-                .map_or(Memory::ZERO, |min| assigned.share(min.value)),
+            min_sent: facts.min_memory_sent.map_or(Memory::ZERO, |min| assigned.share(min.value)),
             max_overrun: match facts.move_tool {
                 MoveTool::Libvirt if specified.dirty_rate.is_some() => MAX_OVERRUN,
                 _ => Duration::ZERO,
@@ -154,11 +152,8 @@ impl VmInputs {
             case.default_memory_in_use(self.in_use, workload.profile)
         };
         let working_set = writer.working_set;
-        let working_set = case.memory(
-            UncertainInput::WorkingSet,
-            working_set,
-            workload.working_set.is_some(),
-        );
+        let working_set =
+            case.memory(UncertainInput::WorkingSet, working_set, workload.working_set.is_some());
         if !has_memory && workload.working_set.is_some() {
             in_use = in_use.max(working_set);
         }
@@ -182,16 +177,10 @@ impl VmInputs {
         });
         // A guest that is busier than assumed also writes more to its disks.
         let has_write_rate = group.disk_write_rate.is_some();
-        let write_rate = case.rate(
-            UncertainInput::DirtyRate,
-            self.disks.write_rate,
-            has_write_rate,
-        );
+        let write_rate =
+            case.rate(UncertainInput::DirtyRate, self.disks.write_rate, has_write_rate);
         VmInputs {
-            disks: VmDisks {
-                write_rate,
-                ..self.disks
-            },
+            disks: VmDisks { write_rate, ..self.disks },
             in_use: in_use.max(self.min_sent).min(self.assigned),
             dirty_scan: case.time(UncertainInput::Resume, self.dirty_scan, false)
                 + self
@@ -202,11 +191,7 @@ impl VmInputs {
                 working_set: working_set.min(self.assigned),
                 ..writer
             },
-            boot: case.time(
-                UncertainInput::BootTime,
-                self.boot,
-                workload.boot_seconds.is_some(),
-            ),
+            boot: case.time(UncertainInput::BootTime, self.boot, workload.boot_seconds.is_some()),
             rest: final_copy,
             ..self
         }
@@ -282,11 +267,7 @@ impl Environment {
             deviation if deviation > 0.0 && setup.is_default() => {
                 setup.value + longest.setup.saturating_sub(setup.value).mul_f64(deviation)
             }
-            _ => case.time(
-                UncertainInput::Orchestration,
-                setup.value,
-                !setup.is_default(),
-            ),
+            _ => case.time(UncertainInput::Orchestration, setup.value, !setup.is_default()),
         };
         network.resume.value = match 2.0 * case.quantile(UncertainInput::Resume) - 1.0 {
             deviation if deviation > 0.0 && resume.is_default() && !resume.value.is_zero() => {
@@ -302,13 +283,9 @@ impl Environment {
         if let Some([shortest, pause, longest]) = &mut network.logged_pauses {
             // The outer eighths of the samples take the logged ends, which thus become the range.
             let deviation = (case.quantile(UncertainInput::Rest) - 0.5) / 0.375;
-            let (end, weight) = (
-                if deviation < 0.0 { shortest } else { longest },
-                deviation.abs().min(1.0),
-            );
-            *pause = pause
-                .mul_f64(1.0 - weight)
-                .saturating_add(end.mul_f64(weight));
+            let (end, weight) =
+                (if deviation < 0.0 { shortest } else { longest }, deviation.abs().min(1.0));
+            *pause = pause.mul_f64(1.0 - weight).saturating_add(end.mul_f64(weight));
         }
         network.guest_tick.value = time(UncertainInput::Tick, network.guest_tick);
         network.empty_page.value =
@@ -339,15 +316,12 @@ impl Environment {
     fn memory_migration(&self, vm: &VmInputs) -> Migration {
         let mut migration = vm.fill_template(self.migration_template());
         if let Some([_, pause, _]) = self.network.logged_pauses
-            && let Some(final_copy) = migration
-                .rest
-                .as_mut()
-                .filter(|final_copy| final_copy.of_slice.is_none())
+            && let Some(final_copy) =
+                migration.rest.as_mut().filter(|final_copy| final_copy.of_slice.is_none())
         {
             final_copy.usual = Percent::new(0);
-            migration.fixed.resume = pause
-                .max(vm.dirty_scan)
-                .saturating_add(self.network.changeover.value);
+            migration.fixed.resume =
+                pause.max(vm.dirty_scan).saturating_add(self.network.changeover.value);
         }
         migration
     }
@@ -417,10 +391,7 @@ impl Environment {
             rule: network.stop_rule(self.platform.stop_rule.value),
             fixed: LiveOverhead {
                 setup: network.setup.value,
-                resume: network
-                    .resume
-                    .value
-                    .saturating_add(network.changeover.value),
+                resume: network.resume.value.saturating_add(network.changeover.value),
             },
             passes,
             method: network.method.value,

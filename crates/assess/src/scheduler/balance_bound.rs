@@ -33,16 +33,11 @@ impl<'a> BalanceBound<'a> {
         by_host: &'a [Vec<VmIndex>],
         blocked_hosts: &dyn Fn(VmIndex) -> Option<usize>,
     ) -> BalanceBound<'a> {
-        let mut bound = BalanceBound {
-            layout,
-            max_failed,
-            vms: Vec::new(),
-            max_blocked: 0,
-        };
+        let mut bound = BalanceBound { layout, max_failed, vms: Vec::new(), max_blocked: 0 };
         for vms in by_host {
-            let max_blocked = vms.iter().try_fold(0, |max_blocked, vm| {
-                Some(blocked_hosts(*vm)?.max(max_blocked))
-            });
+            let max_blocked = vms
+                .iter()
+                .try_fold(0, |max_blocked, vm| Some(blocked_hosts(*vm)?.max(max_blocked)));
             bound.max_blocked = bound.max_blocked.max(max_blocked.unwrap_or(0));
             bound.vms.push(max_blocked.map(|_| &vms[..]));
         }
@@ -50,10 +45,7 @@ impl<'a> BalanceBound<'a> {
     }
 
     pub(super) fn vms(&self) -> impl Iterator<Item = VmIndex> {
-        self.vms
-            .iter()
-            .flatten()
-            .flat_map(|vms| vms.iter().copied())
+        self.vms.iter().flatten().flat_map(|vms| vms.iter().copied())
     }
 
     pub(super) fn memory(&self, vm: VmIndex) -> i64 {
@@ -62,11 +54,7 @@ impl<'a> BalanceBound<'a> {
 
     /// The largest total of `amount` over the VMs that one failure displaces.
     pub(super) fn max_displaced(&self, amount: impl Fn(VmIndex) -> i64) -> i64 {
-        let totals = self
-            .vms
-            .iter()
-            .flatten()
-            .map(|vms| vms.iter().map(|vm| amount(*vm)).sum());
+        let totals = self.vms.iter().flatten().map(|vms| vms.iter().map(|vm| amount(*vm)).sum());
         sum_of_largest(totals.collect(), self.max_failed)
     }
 
@@ -83,9 +71,8 @@ impl<'a> BalanceBound<'a> {
         let is_safe = |host: HostIndex| {
             memory <= capacity.on_host(host)[Dimension::Memory] || {
                 let others = capacity.open_hosts().filter(|other| *other != host);
-                let needed_loads: Vec<i64> = others
-                    .map(|other| needed(host, other).clamp(0, load + 1))
-                    .collect();
+                let needed_loads: Vec<i64> =
+                    others.map(|other| needed(host, other).clamp(0, load + 1)).collect();
                 needed_loads.iter().sum::<i64>() - sum_of_largest(needed_loads, excluded_hosts)
                     > load
             }
@@ -94,11 +81,7 @@ impl<'a> BalanceBound<'a> {
             || {
                 // The condition holds unless a failed host has a VM that the argument does not cover.
                 Condition {
-                    costs: self
-                        .vms
-                        .iter()
-                        .map(|vms| i64::from(vms.is_none()))
-                        .collect(),
+                    costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(),
                     margin: 1,
                 }
             },
@@ -120,23 +103,15 @@ impl<'a> BalanceBound<'a> {
         }
         let guaranteed_vm_count = |host: HostIndex| {
             let mut free = self.layout.hard.on_host(host)[Dimension::Memory];
-            let sizes = largest
-                .iter()
-                .flat_map(|size| std::iter::repeat_n(*size, self.max_failed));
+            let sizes = largest.iter().flat_map(|size| std::iter::repeat_n(*size, self.max_failed));
             let fitting = sizes.take_while(|size| {
                 free -= size;
                 free >= 0
             });
             fitting.count() as i64
         };
-        let received: Vec<i64> = self
-            .layout
-            .cluster
-            .host_indices()
-            .map(guaranteed_vm_count)
-            .collect();
-        self.by_load(self.max_displaced(|_| 1), &|host, other| {
-            received[host] - lead(host, other)
-        })
+        let received: Vec<i64> =
+            self.layout.cluster.host_indices().map(guaranteed_vm_count).collect();
+        self.by_load(self.max_displaced(|_| 1), &|host, other| received[host] - lead(host, other))
     }
 }

@@ -25,11 +25,7 @@ impl Bound {
     /// Whether the recovery from this failure is proved.
     pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
         let is_met = |condition: &Condition| {
-            failed
-                .iter()
-                .map(|host| condition.costs[*host])
-                .sum::<i64>()
-                < condition.margin
+            failed.iter().map(|host| condition.costs[*host]).sum::<i64>() < condition.margin
         };
         failed.len() <= self.max_failed && self.conditions.iter().all(is_met)
     }

@@ -46,10 +46,7 @@ impl Budget {
 
     /// A budget that allows only this many steps of searching for an order that strands a VM.
     pub(super) fn with_search_steps(steps: u64) -> Budget {
-        Budget {
-            search_steps: MAX_SEARCH_STEPS.saturating_sub(steps),
-            ..Budget::default()
-        }
+        Budget { search_steps: MAX_SEARCH_STEPS.saturating_sub(steps), ..Budget::default() }
     }
 
     /// Runs one trial of a search on the request's budget.
@@ -84,8 +81,7 @@ impl Budget {
     /// exhausted.
     pub(super) fn spend_on_search(&mut self, steps: usize) -> Option<()> {
         self.search_steps = self.search_steps.saturating_add(steps as u64);
-        self.spend(steps)
-            .filter(|()| self.search_steps <= self.factor * MAX_SEARCH_STEPS)
+        self.spend(steps).filter(|()| self.search_steps <= self.factor * MAX_SEARCH_STEPS)
     }
 
     pub(super) fn is_spent(&self) -> bool {

@@ -134,13 +134,7 @@ impl Simulator {
     /// Checks every failure that the plan must tolerate.
     pub fn check(&self, cluster: &Cluster, placement: &Placement) -> RestartCheck {
         let budget = &mut Budget::new(self.has_long_budget);
-        self.check_within(
-            cluster,
-            placement,
-            cluster.failures,
-            MAX_STEPS_FOR_WORST,
-            budget,
-        )
+        self.check_within(cluster, placement, cluster.failures, MAX_STEPS_FOR_WORST, budget)
     }
 
     /// Checks every failure of up to this many hosts, fault domains or sites, and stops at the
@@ -187,11 +181,7 @@ impl Simulator {
 
     /// Whether the policy lets VMs be shut down, but the platform does not do that by itself.
     pub(crate) fn needs_manual_shutdowns(&self, cluster: &Cluster) -> bool {
-        !self.preempts()
-            && cluster
-                .vms
-                .iter()
-                .any(|vm| vm.sheddable && vm.unit.is_some())
+        !self.preempts() && cluster.vms.iter().any(|vm| vm.sheddable && vm.unit.is_some())
     }
 
     /// Runs the check on a given budget. After a finding, it looks for a worse one until
@@ -222,12 +212,7 @@ impl Simulator {
             }
             _ => RestartState::Unconfirmed,
         };
-        RestartCheck {
-            state,
-            evidence: run.evidence,
-            finding: run.finding,
-            earlier: run.earlier,
-        }
+        RestartCheck { state, evidence: run.evidence, finding: run.finding, earlier: run.earlier }
     }
 }
 
@@ -294,9 +279,7 @@ impl CheckRun<'_> {
         {
             return;
         }
-        let mut symmetry = is_unknown_scheduler
-            .then(|| Symmetry::new(layout))
-            .flatten();
+        let mut symmetry = is_unknown_scheduler.then(|| Symmetry::new(layout)).flatten();
         let sets = Sets::new(units, size);
         let (total, used_before) = (sets.total(), self.budget.used);
         let min_steps = total.saturating_mul(layout.cluster.hosts.len() as u64);
@@ -325,8 +308,7 @@ impl CheckRun<'_> {
             }
             if is_last && self.evidence <= Evidence::Simulation {
                 let average = (self.budget.used - used_before) / checked_count;
-                self.budget
-                    .extend_for(average.saturating_mul(total - checked_count));
+                self.budget.extend_for(average.saturating_mul(total - checked_count));
             }
         }
     }
@@ -340,11 +322,7 @@ impl CheckRun<'_> {
         length: usize,
     ) {
         let (simulator, cluster) = (engine.layout.simulator, engine.layout.cluster);
-        let largest_unit = cluster
-            .failure_units
-            .iter()
-            .map(|unit| unit.hosts.len())
-            .max();
+        let largest_unit = cluster.failure_units.iter().map(|unit| unit.hosts.len()).max();
         let bound = largest_unit
             .filter(|_| length == 1)
             .and_then(|unit_size| engine.bound(earlier.len() + unit_size));

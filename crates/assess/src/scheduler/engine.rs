@@ -70,11 +70,7 @@ impl Judgment {
             Judgment::MayFail(_) => 3,
             Judgment::Fails(_) => 4,
         };
-        if severity(&other) > severity(&self) {
-            other
-        } else {
-            self
-        }
+        if severity(&other) > severity(&self) { other } else { self }
     }
 
     /// The worse result, which is a certain failure only if both are.
@@ -88,9 +84,7 @@ impl Judgment {
 
     /// A success whose proof takes this many steps.
     pub(super) fn proved(budget: &mut Budget, steps: usize) -> Judgment {
-        budget
-            .spend(steps)
-            .map_or(Judgment::OverBudget, |()| Judgment::Succeeds)
+        budget.spend(steps).map_or(Judgment::OverBudget, |()| Judgment::Succeeds)
     }
 }
 
@@ -108,13 +102,8 @@ pub(super) struct Engine<'a> {
 
 impl<'a> Engine<'a> {
     pub(super) fn new(layout: Layout<'a>) -> Engine<'a> {
-        let mut engine = Engine {
-            layout,
-            cib: None,
-            settled: None,
-            reordered: Vec::new(),
-            models: Vec::new(),
-        };
+        let mut engine =
+            Engine { layout, cib: None, settled: None, reordered: Vec::new(), models: Vec::new() };
         engine.build_models();
         engine
     }
@@ -165,11 +154,7 @@ impl<'a> Engine<'a> {
         let mut settled = None;
         if let (Some(cib), Some(&SchedulerModel::Pacemaker(settings))) = (&cib, models.first()) {
             settled = pacemaker::settle(layout, cib, settings);
-            models.extend(
-                settled
-                    .iter()
-                    .map(|_| SchedulerModel::SettledPacemaker(settings)),
-            );
+            models.extend(settled.iter().map(|_| SchedulerModel::SettledPacemaker(settings)));
         }
         (self.cib, self.settled, self.models) = (cib, settled, models);
     }
@@ -178,9 +163,8 @@ impl<'a> Engine<'a> {
     pub(super) fn is_covered_by_guarantee(&self) -> bool {
         let (cib, capacity) = (self.cib.as_ref(), &self.layout.hard);
         // Pacemaker also moves or stops the running VMs that do not fit their node.
-        let is_overfull = capacity
-            .open_hosts()
-            .any(|host| !Size::ZERO.fits(capacity.on_host(host)));
+        let is_overfull =
+            capacity.open_hosts().any(|host| !Size::ZERO.fits(capacity.on_host(host)));
         self.layout.simulator.checks_capacity()
             && !cib.is_some_and(|cib| cib.may_displace() || cib.is_approximate || is_overfull)
     }
@@ -196,11 +180,7 @@ impl<'a> Engine<'a> {
             // One argument covers all interpretations, and all strategies that check capacity. Only the
             // default strategy's bound depends on the start order.
             SchedulerModel::Pacemaker(Settings { strategy, .. }) => {
-                let orders = if *strategy == Strategy::Default {
-                    self.order_count()
-                } else {
-                    1
-                };
+                let orders = if *strategy == Strategy::Default { self.order_count() } else { 1 };
                 let mut conditions = Vec::new();
                 for order in 0..orders {
                     conditions.extend(pacemaker::bound::conditions(
@@ -221,10 +201,7 @@ impl<'a> Engine<'a> {
                 conditions.collect::<Option<_>>()?
             }
         };
-        Some(Bound {
-            max_failed,
-            conditions,
-        })
+        Some(Bound { max_failed, conditions })
     }
 
     /// The outcome in the first model. `None` if the budget runs out.
@@ -293,15 +270,11 @@ impl<'a> Engine<'a> {
         is_sequence: bool,
         budget: &mut Budget,
     ) -> Judgment {
-        if matches!(
-            self.models.first(),
-            Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups)
-        ) && guarantee::holds_by_sums(&self.layout, failed)
+        if matches!(self.models.first(), Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups))
+            && guarantee::holds_by_sums(&self.layout, failed)
         {
-            let restart_count: usize = failed
-                .iter()
-                .map(|host| self.layout.batches[*host].len())
-                .sum();
+            let restart_count: usize =
+                failed.iter().map(|host| self.layout.batches[*host].len()).sum();
             return Judgment::proved(budget, self.layout.cluster.hosts.len() + restart_count);
         }
         let mut judgment = self.judge_by(&self.models, 0, failed, is_sequence, budget);
@@ -340,8 +313,7 @@ impl<'a> Engine<'a> {
             )
         });
         models.all(|model| {
-            self.run(model, order, failed, budget)
-                .is_some_and(|prediction| prediction.succeeds())
+            self.run(model, order, failed, budget).is_some_and(|prediction| prediction.succeeds())
         })
     }
 
@@ -435,11 +407,7 @@ impl<'a> Engine<'a> {
 
 /// Whether the order of preferred hosts is a ranking, for each interpretation to simulate.
 fn ranking_options(layout: &Layout) -> &'static [bool] {
-    if layout.has_preference_lists() {
-        &[true, false]
-    } else {
-        &[true]
-    }
+    if layout.has_preference_lists() { &[true, false] } else { &[true] }
 }
 
 /// A model for each combination of ranking, strategy and colocation directions.

@@ -78,16 +78,9 @@ pub fn even_spread(cluster: &Cluster) -> Option<Placement> {
 
 /// Like [`even_spread`], but the VMs that have a host in `given` keep it.
 pub(crate) fn complete_evenly(cluster: &Cluster, given: &Placement) -> Option<Placement> {
-    let unplaced: Vec<UnitIndex> = cluster
-        .unit_indices()
-        .filter(|unit| given.host_of(*unit).is_none())
-        .collect();
-    let placement = distribute(
-        cluster,
-        given,
-        &largest_first(cluster, &unplaced),
-        Fill::Even,
-    );
+    let unplaced: Vec<UnitIndex> =
+        cluster.unit_indices().filter(|unit| given.host_of(*unit).is_none()).collect();
+    let placement = distribute(cluster, given, &largest_first(cluster, &unplaced), Fill::Even);
     (!placement.0.contains(&None)).then_some(placement)
 }
 

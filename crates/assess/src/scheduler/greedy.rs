@@ -36,10 +36,7 @@ impl<'a> Recovery<'a> {
             layout,
             failed,
             hard: layout.hard.after_failure_of(failed),
-            soft: layout
-                .soft
-                .as_ref()
-                .map(|soft| soft.after_failure_of(failed)),
+            soft: layout.soft.as_ref().map(|soft| soft.after_failure_of(failed)),
             vm_counts: layout.vm_counts.clone(),
             decisions: Vec::new(),
         }
@@ -104,10 +101,7 @@ impl<'a> Recovery<'a> {
             self.start_by(batch, rule);
         }
         for host in self.layout.cluster.host_indices() {
-            let sheddable = Claim {
-                demand: self.layout.sheddable[host],
-                ..Claim::default()
-            };
+            let sheddable = Claim { demand: self.layout.sheddable[host], ..Claim::default() };
             self.hard.put(&sheddable, host, 1);
         }
         for batch in queue.iter().filter(|batch| !batch.competes) {

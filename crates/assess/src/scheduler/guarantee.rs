@@ -75,18 +75,12 @@ pub(super) fn holds_for_all(layout: &Layout, failures: usize) -> bool {
     }
     let rivals = Rivals {
         total: Size(Dimension::ALL.map(|dimension| {
-            sum_of_largest(
-                totals.iter().map(|total| total[dimension]).collect(),
-                failures,
-            )
+            sum_of_largest(totals.iter().map(|total| total[dimension]).collect(), failures)
         })),
         divisor: Size::ZERO,
         blocked_hosts: sum_of_largest(unit_sizes, failures) as usize + max_blocked,
     };
-    let free = layout
-        .hard
-        .open_hosts()
-        .map(|host| layout.hard.on_host(host));
+    let free = layout.hard.open_hosts().map(|host| layout.hard.on_host(host));
     keeps_a_host(free, &largest, &rivals)
 }
 
@@ -97,9 +91,7 @@ fn exclusion_span(cluster: &Cluster, group: u32) -> usize {
     }
     let mut hosts_per_location: BTreeMap<HostIndex, usize> = BTreeMap::new();
     for host in cluster.host_indices() {
-        *hosts_per_location
-            .entry(cluster.group_location(group, host))
-            .or_default() += 1;
+        *hosts_per_location.entry(cluster.group_location(group, host)).or_default() += 1;
     }
     hosts_per_location.into_values().max().unwrap_or(1)
 }
@@ -126,16 +118,12 @@ pub(super) fn decide(
         && holds_by_sums(layout, failed)
     {
         let steps = layout.cluster.hosts.len() + batches.filter(|batch| batch.competes).count();
-        return budget
-            .spend(steps)
-            .map_or(Guarantee::Undecided, |()| Guarantee::Holds);
+        return budget.spend(steps).map_or(Guarantee::Undecided, |()| Guarantee::Holds);
     }
     let by_priority = layout.simulator.orders_by_priority && !is_sequence;
     let mut pending = layout.restart_batches(failed);
     let pinned = (!is_sequence).then(|| start_pinned(layout, failed, &mut pending));
-    let state = pinned
-        .flatten()
-        .unwrap_or_else(|| Recovery::new(layout, failed));
+    let state = pinned.flatten().unwrap_or_else(|| Recovery::new(layout, failed));
     decide_from(state, pending, by_priority, budget)
 }
 
@@ -186,15 +174,11 @@ pub(super) fn decide_from(
         let mut is_possible = true;
         let snapshot = (state.clone(), pending.clone());
         for (rival, host) in rivals.iter().zip(choices).filter(|(_, to)| to.is_some()) {
-            is_possible &= state
-                .preferred_host(rival)
-                .is_none_or(|to| Some(to) == host);
+            is_possible &= state.preferred_host(rival).is_none_or(|to| Some(to) == host);
             state.start(rival, host);
             pending.retain(|batch| batch.unit != rival.unit);
         }
-        sort_by_key(&mut pending, |batch| {
-            (rank(batch), batch.unit != victim.unit)
-        });
+        sort_by_key(&mut pending, |batch| (rank(batch), batch.unit != victim.unit));
         // Try another order instead, with the smallest VMs of each rank first.
         if !is_possible {
             (state, pending) = snapshot;
@@ -256,14 +240,8 @@ fn is_safe(capacity: &FreeCapacity, victim: &RestartBatch, others: &[&RestartBat
             rivals.blocked_hosts += blocked_by(capacity.cluster(), victim, rival);
         }
     }
-    let hosts = capacity
-        .open_hosts()
-        .filter(|host| capacity.is_legal(&victim.claim, *host));
-    keeps_a_host(
-        hosts.map(|host| capacity.on_host(host)),
-        &victim.claim.demand,
-        &rivals,
-    )
+    let hosts = capacity.open_hosts().filter(|host| capacity.is_legal(&victim.claim, *host));
+    keeps_a_host(hosts.map(|host| capacity.on_host(host)), &victim.claim.demand, &rivals)
 }
 
 /// Starts the VMs that have a preferred host and removes them from `pending`. Returns `None` if
@@ -275,16 +253,10 @@ fn start_pinned<'a>(
 ) -> Option<Recovery<'a>> {
     pending.iter().find(|batch| !batch.preferred.is_empty())?;
     let initial_state = Recovery::new(layout, failed);
-    let target = |batch: &RestartBatch| {
-        initial_state
-            .preferred_host(batch)
-            .filter(|_| batch.competes)
-    };
+    let target =
+        |batch: &RestartBatch| initial_state.preferred_host(batch).filter(|_| batch.competes);
     let (mut unpinned, mut groups) = (Size::ZERO, BTreeSet::new());
-    for batch in pending
-        .iter()
-        .filter(|batch| batch.competes && target(batch).is_none())
-    {
+    for batch in pending.iter().filter(|batch| batch.competes && target(batch).is_none()) {
         unpinned += batch.claim.demand;
         groups.extend(batch.claim.exclusions.iter().copied());
     }
@@ -294,11 +266,7 @@ fn start_pinned<'a>(
         // In the worst order, all VMs without a preferred host start on this host first.
         let mut worst_demand = unpinned;
         worst_demand += batch.claim.demand;
-        let has_partner = batch
-            .claim
-            .exclusions
-            .iter()
-            .any(|group| groups.contains(group));
+        let has_partner = batch.claim.exclusions.iter().any(|group| groups.contains(group));
         let is_available = state.preferred_host(batch) == Some(host);
         if has_partner || !is_available || !worst_demand.fits(state.hard.on_host(host)) {
             return None;
@@ -427,9 +395,6 @@ impl<'a> StrandingSearch<'a> {
             (victim.claim.demand.fits(free), free[Dimension::Memory])
         });
         let wait_choice = (!must_start || hosts.is_empty()).then_some(None);
-        wait_choice
-            .into_iter()
-            .chain(hosts.into_iter().map(Some))
-            .collect()
+        wait_choice.into_iter().chain(hosts.into_iter().map(Some)).collect()
     }
 }

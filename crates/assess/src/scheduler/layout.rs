@@ -121,10 +121,7 @@ impl<'a> Layout<'a> {
             }
         }
         let preferred = self.batch_preferences(unit, host);
-        let with_demand = |demand: Size, rules: &Claim| Claim {
-            demand,
-            ..rules.clone()
-        };
+        let with_demand = |demand: Size, rules: &Claim| Claim { demand, ..rules.clone() };
         self.consume(&with_demand(retained_demand, &kind.kept), host);
         if let Some(priority) = priority {
             self.batches[host].push(RestartBatch {
@@ -172,10 +169,7 @@ impl<'a> Layout<'a> {
         self.pins[vm] = hosts;
         if let Some((unit, home)) = self.cluster.vms[vm].unit.zip(self.host_of(vm)) {
             let preferred = self.batch_preferences(unit, home);
-            if let Some(batch) = self.batches[home]
-                .iter_mut()
-                .find(|batch| batch.unit == unit)
-            {
+            if let Some(batch) = self.batches[home].iter_mut().find(|batch| batch.unit == unit) {
                 batch.preferred = preferred;
             }
         }
@@ -275,11 +269,7 @@ impl<'a> Layout<'a> {
                 let applies =
                     !self.simulator.is_pacemaker || (vm.unit.is_some() && self.is_managed(index));
                 let home = self.host_of(index).or(vm.home);
-                let others = self
-                    .simulator
-                    .preferred(vm)
-                    .iter()
-                    .filter(|to| Some(**to) != home);
+                let others = self.simulator.preferred(vm).iter().filter(|to| Some(**to) != home);
                 applies && others.count() > 1
             })
     }

@@ -17,10 +17,7 @@ fn sorted<T: Copy, K: Ord>(items: &[T], key: impl Fn(T) -> K) -> Vec<T> {
     let keys: Vec<K> = items.iter().copied().map(key).collect();
     let mut positions: Vec<usize> = (0..items.len()).collect();
     sort_by_key(&mut positions, |position| &keys[*position]);
-    positions
-        .into_iter()
-        .map(|position| items[position])
-        .collect()
+    positions.into_iter().map(|position| items[position]).collect()
 }
 
 /// The hosts in service, by name.
@@ -37,11 +34,7 @@ pub(super) fn sorted_hosts(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<HostIn
 /// These units from the largest to the smallest, and then by name.
 pub(super) fn largest_first(cluster: &Cluster, units: &[UnitIndex]) -> Vec<UnitIndex> {
     sorted(units, |unit| {
-        let names = cluster
-            .unit(unit)
-            .vms
-            .iter()
-            .map(|vm| NameKey::new(cluster.vm_name(*vm)));
+        let names = cluster.unit(unit).vms.iter().map(|vm| NameKey::new(cluster.vm_name(*vm)));
         (Reverse(cluster.kind_of(unit).running.demand), names.min())
     })
 }
@@ -65,12 +58,7 @@ impl StartOrder {
 
     /// The position of a unit's first VM.
     pub(super) fn unit_rank(&self, cluster: &Cluster, unit: UnitIndex) -> Option<u32> {
-        cluster
-            .unit(unit)
-            .vms
-            .iter()
-            .map(|vm| self.ranks[*vm])
-            .min()
+        cluster.unit(unit).vms.iter().map(|vm| self.ranks[*vm]).min()
     }
 }
 
@@ -86,9 +74,8 @@ pub(super) fn start_orders(
         return vec![StartOrder::new(all)];
     }
     let id = |vm: VmIndex| service_id(plan, cluster, vm);
-    let (known, others): (Vec<_>, Vec<_>) = all
-        .into_iter()
-        .partition(|vm| id(*vm).is_some() || is_configured(*vm));
+    let (known, others): (Vec<_>, Vec<_>) =
+        all.into_iter().partition(|vm| id(*vm).is_some() || is_configured(*vm));
     let known = sorted(&known, id);
     let by_name = sorted(&others, |vm| NameKey::new(cluster.vm_name(vm)));
     let smallest = sorted(&by_name, |vm| cluster.vms[vm].to_restart);
@@ -106,8 +93,6 @@ pub(super) fn start_orders(
 /// Proxmox VE sorts service IDs as text: `ct:` before `vm:`, and `vm:1000` before `vm:101`.
 fn service_id<'a>(plan: &'a Plan, cluster: &Cluster, vm: VmIndex) -> Option<(&'a str, &'a str)> {
     let vm = &cluster.vms[vm];
-    let id = plan.vms[vm.group]
-        .id(vm.member)
-        .filter(|_| plan.platform == PlatformId::Proxmox)?;
+    let id = plan.vms[vm.group].id(vm.member).filter(|_| plan.platform == PlatformId::Proxmox)?;
     Some(id.split_once(':').unwrap_or(("vm", id)))
 }

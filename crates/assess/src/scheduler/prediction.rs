@@ -108,10 +108,7 @@ impl Prediction {
     /// The host to which the scheduler sends a VM, if that host lacks the VM's disks.
     #[doc(hidden)]
     pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
-        self.misplaced
-            .iter()
-            .find(|(other, _)| *other == vm)
-            .map(|(_, host)| *host)
+        self.misplaced.iter().find(|(other, _)| *other == vm).map(|(_, host)| *host)
     }
 
     /// The running VMs that are stopped and booted again without changing their host.
@@ -126,9 +123,7 @@ impl Prediction {
         (
             self.stranded.len(),
             self.shortfall.map_or(0, |shortfall| shortfall.needed),
-            self.overcommitted
-                .first()
-                .map_or(0, |overcommit| overcommit.excess_kib),
+            self.overcommitted.first().map_or(0, |overcommit| overcommit.excess_kib),
         )
     }
 
@@ -163,12 +158,7 @@ impl<'a> Decisions<'a> {
     fn new(layout: &'a Layout<'a>, failed: &'a [HostIndex], entries: Vec<VmHost>) -> Self {
         let has_displaced = layout.simulator.is_pacemaker
             && !entries.iter().all(|(vm, _)| runs_on(layout, *vm, failed));
-        Decisions {
-            layout,
-            failed,
-            entries,
-            has_displaced,
-        }
+        Decisions { layout, failed, entries, has_displaced }
     }
 
     fn is_displaced(&self, vm: VmIndex) -> bool {
@@ -187,10 +177,7 @@ impl<'a> Decisions<'a> {
     fn competing(&self) -> impl Iterator<Item = VmHost> {
         let vms = &self.layout.cluster.vms;
         let defers = self.layout.simulator.defers_optional_vms();
-        self.entries
-            .iter()
-            .copied()
-            .filter(move |(vm, _)| vms[*vm].restarts || !defers)
+        self.entries.iter().copied().filter(move |(vm, _)| vms[*vm].restarts || !defers)
     }
 
     /// The free capacity of each host once the displaced VMs have left it.
@@ -280,11 +267,7 @@ impl Stranded {
             let most_free = fitting.iter().map(|free| free[dimension]).max();
             fitting.retain(|free| needed <= free[dimension]);
             if fitting.is_empty() {
-                return Stranded {
-                    dimension,
-                    needed,
-                    most_free,
-                };
+                return Stranded { dimension, needed, most_free };
             }
         }
         Stranded {

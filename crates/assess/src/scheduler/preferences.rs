@@ -56,12 +56,7 @@ impl Preferences {
     #[doc(hidden)]
     pub fn vm_count(&self) -> usize {
         let restricted = self.restrictions.iter().map(|rule| rule.vm);
-        self.list
-            .iter()
-            .map(|pin| pin.vm)
-            .chain(restricted)
-            .collect::<BTreeSet<_>>()
-            .len()
+        self.list.iter().map(|pin| pin.vm).chain(restricted).collect::<BTreeSet<_>>().len()
     }
 
     /// Like [`with_preferences`], and with the restrictions as possible owners.
@@ -86,12 +81,7 @@ pub fn restart_preferences(
     for rule in &restrictions {
         simulator.guests[rule.vm].rule_hosts = Some(rule.hosts.clone());
     }
-    let pairs_from = |home| {
-        cluster
-            .host_indices()
-            .map(|restart| [home, restart])
-            .collect()
-    };
+    let pairs_from = |home| cluster.host_indices().map(|restart| [home, restart]).collect();
     let pairs: Vec<_> = cluster.host_indices().map(pairs_from).collect();
     let mut search = PinSearch {
         engine: Engine::new(Layout::new(&simulator, cluster, placement, placement)),
@@ -102,11 +92,7 @@ pub fn restart_preferences(
     let mut unresolved = search.failing_hosts();
     if !simulator.honors_preferences {
         let list = Vec::new();
-        return Preferences {
-            list,
-            unresolved,
-            restrictions,
-        };
+        return Preferences { list, unresolved, restrictions };
     }
     let mut list: Vec<Preference> = Vec::new();
     // A Pacemaker preference changes the order of resources, and so may affect another failure.
@@ -123,11 +109,8 @@ pub fn restart_preferences(
                 ClusterHealth::HEALTHY,
                 effort,
             );
-            let pins = outcome.restarted().map(|(vm, restart)| Preference {
-                vm,
-                home: *host,
-                restart,
-            });
+            let pins =
+                outcome.restarted().map(|(vm, restart)| Preference { vm, home: *host, restart });
             let pins = pins.filter(|pin| can_pin(plan, cluster, pin.vm)).collect();
             list.extend(search.resolve(*host, pins));
         }
@@ -137,11 +120,7 @@ pub fn restart_preferences(
         unresolved = search.failing_hosts();
     }
     sort_by_key(&mut list, |pin| pin.vm);
-    Preferences {
-        list,
-        unresolved,
-        restrictions,
-    }
+    Preferences { list, unresolved, restrictions }
 }
 
 fn can_pin(plan: &Plan, cluster: &Cluster, index: VmIndex) -> bool {
@@ -213,11 +192,7 @@ impl PinSearch<'_> {
         sort_by_key(&mut pins, |pin| -vms[pin.vm].to_restart[Dimension::Memory]);
         let targets: Vec<HostIndex> = self.cluster.hosts_in_service().collect();
         // Small clusters only: one pin outside Headroom's plan is often enough there.
-        let single_pin_count = if targets.len() <= 16 {
-            MAX_SINGLE_PINS
-        } else {
-            0
-        };
+        let single_pin_count = if targets.len() <= 16 { MAX_SINGLE_PINS } else { 0 };
         for pin in pins.iter().take(single_pin_count) {
             for restart in targets.iter().copied().filter(|to| *to != host) {
                 let single = [Preference { restart, ..*pin }];

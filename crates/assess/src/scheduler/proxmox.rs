@@ -79,13 +79,7 @@ impl Manager {
                 }
             }
         }
-        Manager {
-            score,
-            ranks_preferences,
-            usage,
-            rules: Rules::new(layout),
-            services,
-        }
+        Manager { score, ranks_preferences, usage, rules: Rules::new(layout), services }
     }
 
     /// The condition that proves the recovery from a failure of up to `max_failed` hosts. `None` if
@@ -104,11 +98,7 @@ impl Manager {
         // `None` if its nodes are restricted, or if a rule separates more than hosts.
         let blocked_hosts = |vm: VmIndex| {
             rules::may_use_any_node(layout, vm).then_some(())?;
-            let rules = cluster.vms[vm]
-                .claim
-                .exclusions
-                .iter()
-                .map(|rule| *rule as usize);
+            let rules = cluster.vms[vm].claim.exclusions.iter().map(|rule| *rule as usize);
             rules
                 .map(|rule| {
                     (cluster.exclusion_groups[rule].by == FailureUnit::Host)
@@ -134,10 +124,7 @@ impl Manager {
         let (cluster, simulator) = (layout.cluster, layout.simulator);
         let queue = self.recovery_order(layout, failed, order);
         let mut hard = layout.hard.after_failure_of(failed);
-        let mut soft = layout
-            .soft
-            .as_ref()
-            .map(|soft| soft.after_failure_of(failed));
+        let mut soft = layout.soft.as_ref().map(|soft| soft.after_failure_of(failed));
         let online: Vec<HostIndex> = hard.open_hosts().collect();
         let mut loads = self.loads(layout, &online);
         let mut recovered: BTreeMap<VmIndex, HostIndex> = BTreeMap::new();
@@ -148,9 +135,7 @@ impl Manager {
             let guest = simulator.guest(vm);
             // Without rules, every online node is a candidate.
             if vm.claim.exclusions.is_empty() && rules::may_use_any_node(layout, index) {
-                let chosen = loads
-                    .assign(guest, 0..online.len())
-                    .map(|position| online[position]);
+                let chosen = loads.assign(guest, 0..online.len()).map(|position| online[position]);
                 decisions.extend(vm.unit.map(|_| (index, chosen)));
                 continue;
             }
@@ -158,26 +143,17 @@ impl Manager {
             let node_of = |other: VmIndex| {
                 let is_active =
                     |host: &HostIndex| layout.is_managed(other) && !failed.contains(host);
-                layout
-                    .host_of(other)
-                    .filter(is_active)
-                    .or_else(|| recovered.get(&other).copied())
+                layout.host_of(other).filter(is_active).or_else(|| recovered.get(&other).copied())
             };
             let mut nodes = self.candidates(layout, &hard, &online, index);
             self.rules.apply(layout, index, &node_of, &mut nodes);
             narrow_candidates(&mut nodes, &vm.claim, &hard, soft.as_ref());
-            let positions = nodes
-                .iter()
-                .filter_map(|host| online.binary_search(host).ok());
-            let chosen = loads
-                .assign(guest, positions)
-                .map(|position| online[position]);
+            let positions = nodes.iter().filter_map(|host| online.binary_search(host).ok());
+            let chosen = loads.assign(guest, positions).map(|position| online[position]);
             if let Some(host) = chosen {
                 // The manager then migrates guests to reunite the group, which is not simulated.
                 let partners = self.rules.group(layout, &index).iter();
-                is_exact &= partners
-                    .filter_map(|vm| node_of(*vm))
-                    .all(|node| node == host);
+                is_exact &= partners.filter_map(|vm| node_of(*vm)).all(|node| node == host);
                 recovered.insert(index, host);
             }
             if vm.unit.is_none() {
@@ -194,11 +170,7 @@ impl Manager {
             }
             decisions.push((index, started));
         }
-        Prediction {
-            misplaced,
-            is_exact,
-            ..Prediction::new(layout, failed, decisions)
-        }
+        Prediction { misplaced, is_exact, ..Prediction::new(layout, failed, decisions) }
     }
 
     /// The services of the failed nodes, in the order of their ids.
@@ -256,17 +228,11 @@ impl Manager {
             .filter(|position| Some(priority(*position)) == highest)
             .map(|position| preferred[position])
             .collect();
-        if preferred.is_empty() {
-            permitted
-        } else {
-            preferred
-        }
+        if preferred.is_empty() { permitted } else { preferred }
     }
 
     fn loads(&self, layout: &Layout, online: &[HostIndex]) -> Loads {
-        let nodes = online
-            .iter()
-            .map(|host| (&layout.simulator.nodes[*host], self.usage[*host]));
+        let nodes = online.iter().map(|host| (&layout.simulator.nodes[*host], self.usage[*host]));
         match self.score {
             Score::Guests => Loads::by_guests(nodes),
             Score::Configured | Score::Measured => Loads::by_shares(nodes),

@@ -43,10 +43,7 @@ pub(crate) fn find(
         let first = group.map_or(index, |group| *first_members.entry(group).or_insert(index));
         groups.entry(first).or_default().push(index);
     }
-    let names: Vec<String> = cluster
-        .host_indices()
-        .map(|host| cluster.host_name(host))
-        .collect();
+    let names: Vec<String> = cluster.host_indices().map(|host| cluster.host_name(host)).collect();
     let restriction = |members: Vec<VmIndex>| {
         let mut hosts: Vec<HostIndex> = cluster.host_indices().collect();
         let mut running = Vec::new();

@@ -28,24 +28,15 @@ pub struct Effective {
 /// The plan's scheduler, or else the default of its platform.
 pub fn effective(plan: &Plan) -> Effective {
     let offered = plan.schedulers();
-    let stated = plan
-        .policy
-        .scheduler
-        .filter(|scheduler| offered.contains(scheduler));
+    let stated = plan.policy.scheduler.filter(|scheduler| offered.contains(scheduler));
     let default = offered.first().copied().unwrap_or(Scheduler::Any);
-    Effective {
-        scheduler: stated.unwrap_or(default),
-        is_stated: stated.is_some(),
-    }
+    Effective { scheduler: stated.unwrap_or(default), is_stated: stated.is_some() }
 }
 
 /// Whether a platform can be given a restart host for each VM.
 pub fn supports_preferences(platform: PlatformId) -> bool {
     matches!(platform, PlatformId::Proxmox | PlatformId::KvmPacemaker)
-        || matches!(
-            platform.facts().move_tool,
-            MoveTool::FirstPowerShell | MoveTool::PowerShell
-        )
+        || matches!(platform.facts().move_tool, MoveTool::FirstPowerShell | MoveTool::PowerShell)
 }
 
 /// Simulates the restarts of one plan. Its methods take the cluster of that plan.
@@ -152,12 +143,8 @@ impl Simulator {
             PlatformId::Proxmox => PlanRules::from_plan(plan).merged_affinity(FailureUnit::Host),
             _ => Vec::new(),
         };
-        let indices = |hosts: &[String]| {
-            hosts
-                .iter()
-                .filter_map(|name| names.get(name).copied())
-                .collect()
-        };
+        let indices =
+            |hosts: &[String]| hosts.iter().filter_map(|name| names.get(name).copied()).collect();
         let guest = |(group, vm): (usize, &VmGroup)| {
             let configured = match vm.memory {
                 VmMemory::Static(memory) => memory,
@@ -183,9 +170,7 @@ impl Simulator {
         };
         let pacemaker = ImportedConfig::new(plan, cluster, &names).map(Arc::new);
         let orders = start_orders(plan, cluster, |vm| {
-            pacemaker
-                .as_ref()
-                .is_some_and(|imported| imported.contains(&cluster.vms[vm]))
+            pacemaker.as_ref().is_some_and(|imported| imported.contains(&cluster.vms[vm]))
         });
         let guests: Vec<Guest> = plan.vms.iter().enumerate().map(guest).collect();
         Simulator {
@@ -215,10 +200,7 @@ impl Simulator {
     /// The same plan with this scheduler specified.
     pub fn with_scheduler(&self, scheduler: Scheduler) -> Simulator {
         let mut changed = self.clone();
-        changed.effective = Effective {
-            scheduler,
-            is_stated: true,
-        };
+        changed.effective = Effective { scheduler, is_stated: true };
         changed
     }
 
@@ -288,20 +270,13 @@ impl Simulator {
 
     /// The preferred hosts of a VM that the platform honors, best first.
     pub(super) fn preferred(&self, vm: &Vm) -> &[HostIndex] {
-        if self.honors_preferences {
-            &self.guest(vm).preferred
-        } else {
-            &[]
-        }
+        if self.honors_preferences { &self.guest(vm).preferred } else { &[] }
     }
 }
 
 fn counts_unmanaged(plan: &Plan) -> Option<bool> {
     let has_unmanaged_guests = plan.platform == PlatformId::Proxmox
-        && plan
-            .vms
-            .iter()
-            .any(|vm| vm.power == Power::Running && !vm.restarts());
+        && plan.vms.iter().any(|vm| vm.power == Power::Running && !vm.restarts());
     if has_unmanaged_guests {
         plan.effective_version()?.counts_unmanaged_guests()
     } else {
@@ -319,10 +294,8 @@ fn has_site_affinity(plan: &Plan) -> bool {
 
 /// The priority of each preferred owner that is a host of a Proxmox VE cluster.
 fn owner_priorities(plan: &Plan, vm: &VmGroup, hosts: &BTreeMap<String, HostIndex>) -> Vec<i64> {
-    let owners = vm
-        .ranked_owners()
-        .filter(|_| plan.platform == PlatformId::Proxmox)
-        .unwrap_or_default();
+    let owners =
+        vm.ranked_owners().filter(|_| plan.platform == PlatformId::Proxmox).unwrap_or_default();
     owners
         .into_iter()
         .filter(|(name, _)| hosts.contains_key(*name))

@@ -68,9 +68,6 @@ pub(super) fn keeps_a_host<'a>(
         crate::base::sorting::sort_by(&mut costs, Ord::cmp);
         costs.truncate(costs.len().saturating_sub(dropped));
     }
-    let resources = can_block
-        .into_iter()
-        .filter(|is_blocking| *is_blocking)
-        .count();
+    let resources = can_block.into_iter().filter(|is_blocking| *is_blocking).count();
     costs.into_iter().sum::<i128>() > FIXED_POINT_ONE * resources as i128
 }

@@ -34,10 +34,8 @@ impl Symmetry {
             is_unconstrained.then_some((claim.demand, batch.priority as u8, batch.is_required))
         };
         let class = |host: HostIndex| {
-            let mut vms: Vec<_> = layout.batches[host]
-                .iter()
-                .map(describe)
-                .collect::<Option<_>>()?;
+            let mut vms: Vec<_> =
+                layout.batches[host].iter().map(describe).collect::<Option<_>>()?;
             sort_by(&mut vms, Ord::cmp);
             Some(
                 signatures
@@ -46,25 +44,20 @@ impl Symmetry {
             )
         };
         let classes: Vec<_> = layout.cluster.host_indices().map(class).collect();
-        (signatures.len() < classes.iter().flatten().count()).then_some(Symmetry {
-            classes,
-            successes: BTreeSet::new(),
-        })
+        (signatures.len() < classes.iter().flatten().count())
+            .then_some(Symmetry { classes, successes: BTreeSet::new() })
     }
 
     fn key(&self, failed: &[HostIndex]) -> Option<Vec<usize>> {
-        let mut key: Vec<usize> = failed
-            .iter()
-            .map(|host| self.classes[*host])
-            .collect::<Option<_>>()?;
+        let mut key: Vec<usize> =
+            failed.iter().map(|host| self.classes[*host]).collect::<Option<_>>()?;
         key.sort_unstable();
         Some(key)
     }
 
     /// Whether the recovery from an equivalent failure has succeeded.
     pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
-        self.key(failed)
-            .is_some_and(|key| self.successes.contains(&key))
+        self.key(failed).is_some_and(|key| self.successes.contains(&key))
     }
 
     pub(super) fn add_success(&mut self, failed: &[HostIndex]) {

@@ -34,22 +34,16 @@ fn add_configuration(random: &mut Random, plan: &mut Plan) {
     configuration.memory_attribute = "memory".to_owned();
     let attribute_count = pick(random, &[1, 2]);
     let amounts = |memory: Memory, cpus: u32| {
-        let utilization = [
-            ("memory".to_owned(), (memory.kib() / 1024) as u32),
-            ("cpu".to_owned(), cpus),
-        ];
+        let utilization =
+            [("memory".to_owned(), (memory.kib() / 1024) as u32), ("cpu".to_owned(), cpus)];
         utilization.into_iter().take(attribute_count).collect()
     };
     for host in &plan.hosts {
         let (mut node, mut fence) = (stored::Node::default(), stored::Resource::default());
         (node.name, node.utilization) = (host.name.clone(), amounts(host.memory, host.cores));
-        (fence.name, fence.kind) = (
-            format!("fence-{}", host.name),
-            stored::ResourceKind::Primitive,
-        );
-        fence
-            .hosts
-            .extend(random.chance(80).then(|| host.name.clone()));
+        (fence.name, fence.kind) =
+            (format!("fence-{}", host.name), stored::ResourceKind::Primitive);
+        fence.hosts.extend(random.chance(80).then(|| host.name.clone()));
         configuration.nodes.push(node);
         configuration.resources.push(fence);
     }
@@ -59,9 +53,7 @@ fn add_configuration(random: &mut Random, plan: &mut Plan) {
         resource.hosts.clone_from(&vm.current_hosts);
         resource.utilization = amounts(vm.memory.assigned(), vm.vcpus);
         resource.stickiness = pick(random, &[-1, 0, 1, 100, stored::INFINITY]);
-        resource
-            .scores
-            .extend(random.chance(10).then(|| (plan.hosts[0].name.clone(), -50)));
+        resource.scores.extend(random.chance(10).then(|| (plan.hosts[0].name.clone(), -50)));
         configuration.resources.push(resource);
     }
     let mut colocation = stored::Colocation::default();
@@ -78,9 +70,8 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
     plan.policy.scheduler = Some(scheduler);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     plan.policy.anti_affinity_is_hard = Some(random.chance(90));
-    plan.policy.vcpus_per_core = random
-        .chance(25)
-        .then(|| CpuRatio::from_thousandths(pick(random, &[1000, 2000, 4000])));
+    plan.policy.vcpus_per_core =
+        random.chance(25).then(|| CpuRatio::from_thousandths(pick(random, &[1000, 2000, 4000])));
     plan.policy.shed = random.chance(15).then_some(Shed::Low);
     let host_count = 3 + random.below(10);
     // Scramble the names, so that their order differs from the order of the hosts.
@@ -95,18 +86,11 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
         has_mixed_hosts,
         has_idle_vms,
     ] = [50, 25, 25, 10, 50, 30, 20].map(|percent| random.chance(percent));
-    let (max_gib, anti_affinity_percent, group_size) = (
-        pick(random, &[1, 2, 4, 16]),
-        pick(random, &[0, 20, 90]),
-        pick(random, &[2, 2, 3, 5]),
-    );
+    let (max_gib, anti_affinity_percent, group_size) =
+        (pick(random, &[1, 2, 4, 16]), pick(random, &[0, 20, 90]), pick(random, &[2, 2, 3, 5]));
     let (mut used_gib, mut group, mut group_hosts) = (vec![0; host_count as usize], 0, Vec::new());
     for number in 0..host_count * (1 + random.below(7)) {
-        let home = if is_uneven {
-            random.below(host_count)
-        } else {
-            number % host_count
-        };
+        let home = if is_uneven { random.below(host_count) } else { number % host_count };
         let gib = 1 + random.below(max_gib);
         let mut vm = VmGroup::new(
             &format!("vm{number}"),
@@ -142,16 +126,11 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
                 .map(name)
                 .collect();
         } else if may_add_rule && has_preferences && random.chance(25) {
-            vm.preferred_owners = (0..host_count)
-                .filter(|_| random.chance(25))
-                .map(name)
-                .collect();
+            vm.preferred_owners = (0..host_count).filter(|_| random.chance(25)).map(name).collect();
         } else if may_add_rule && has_preferences && random.chance(25) {
             // The form of a restart preference, which is the current host and one other.
-            vm.preferred_owners = vec![
-                name(home),
-                name((home + 1 + random.below(host_count - 1)) % host_count),
-            ];
+            vm.preferred_owners =
+                vec![name(home), name((home + 1 + random.below(host_count - 1)) % host_count)];
         } else if may_add_rule && has_affinity && random.chance(40) {
             vm.affinity = Some(format!("together{home}"));
         }
@@ -160,10 +139,7 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
     let fullest = used_gib.iter().copied().max().unwrap();
     for (host, used_gib) in (0..).zip(used_gib) {
         let (gib, cores) = if has_mixed_hosts {
-            (
-                used_gib + 1 + random.below(3 * max_gib),
-                pick(random, &[16, 24]),
-            )
+            (used_gib + 1 + random.below(3 * max_gib), pick(random, &[16, 24]))
         } else {
             (fullest + 1, 16)
         };
@@ -198,12 +174,7 @@ impl Case {
     }
 
     fn layout(&self) -> Layout<'_> {
-        Layout::new(
-            &self.simulator,
-            &self.cluster,
-            &self.placement,
-            &self.placement,
-        )
+        Layout::new(&self.simulator, &self.cluster, &self.placement, &self.placement)
     }
 
     fn add_memory(&mut self, kib: i64) {
@@ -220,11 +191,7 @@ impl Case {
 }
 
 fn random_settings(random: &mut Random, strategy: Strategy) -> Settings {
-    Settings {
-        strategy,
-        reversed: random.below(u64::MAX),
-        ranks_preferences: random.chance(50),
-    }
+    Settings { strategy, reversed: random.below(u64::MAX), ranks_preferences: random.chance(50) }
 }
 
 /// Adds memory until the bound first proves a recovery, where it is tightest, and asserts that the
@@ -269,10 +236,7 @@ fn test_bound(
 }
 
 fn all_models_succeed(engine: &Engine, failed: &[HostIndex], _: &mut Random) -> bool {
-    matches!(
-        engine.judge(failed, false, &mut Budget::default()),
-        Judgment::Succeeds
-    )
+    matches!(engine.judge(failed, false, &mut Budget::default()), Judgment::Succeeds)
 }
 
 #[test]
@@ -282,9 +246,8 @@ fn capacity_bound_is_sound_for_pacemaker() {
         &[Scheduler::PacemakerBalanced],
         |engine, failed, random| {
             let cib = Cib::without_shortcuts(&engine.layout, 0);
-            [Strategy::Balanced, Strategy::Utilization, Strategy::Minimal]
-                .into_iter()
-                .all(|strategy| {
+            [Strategy::Balanced, Strategy::Utilization, Strategy::Minimal].into_iter().all(
+                |strategy| {
                     let settings = random_settings(random, strategy);
                     pacemaker::simulate(
                         &engine.layout,
@@ -295,23 +258,16 @@ fn capacity_bound_is_sound_for_pacemaker() {
                     )
                     .unwrap()
                     .succeeds()
-                })
+                },
+            )
         },
     );
 }
 
 #[test]
 fn count_bound_is_sound() {
-    test_bound(
-        PlatformId::KvmPacemaker,
-        &[Scheduler::PacemakerDefault],
-        all_models_succeed,
-    );
-    test_bound(
-        PlatformId::Proxmox,
-        &[Scheduler::ProxmoxBasic],
-        all_models_succeed,
-    );
+    test_bound(PlatformId::KvmPacemaker, &[Scheduler::PacemakerDefault], all_models_succeed);
+    test_bound(PlatformId::Proxmox, &[Scheduler::ProxmoxBasic], all_models_succeed);
 }
 
 #[test]
@@ -328,26 +284,19 @@ fn shortcuts_change_no_pacemaker_prediction() {
     let (mut displacing, mut imported) = (0, 0);
     for seed in cases(2000) {
         let random = &mut Random::new(seed << 1);
-        let Some(case) = Case::new(
-            random,
-            PlatformId::KvmPacemaker,
-            &[Scheduler::PacemakerBalanced],
-        ) else {
+        let Some(case) =
+            Case::new(random, PlatformId::KvmPacemaker, &[Scheduler::PacemakerBalanced])
+        else {
             continue;
         };
         imported += u32::from(case.simulator.pacemaker.is_some());
         let layout = case.layout();
         let (fast, full) = (Cib::new(&layout, 0), Cib::without_shortcuts(&layout, 0));
-        for strategy in [
-            Strategy::Default,
-            Strategy::Balanced,
-            Strategy::Utilization,
-            Strategy::Minimal,
-        ] {
-            let (failed, settings) = (
-                case.random_failure(random),
-                random_settings(random, strategy),
-            );
+        for strategy in
+            [Strategy::Default, Strategy::Balanced, Strategy::Utilization, Strategy::Minimal]
+        {
+            let (failed, settings) =
+                (case.random_failure(random), random_settings(random, strategy));
             let predict = |cib| {
                 pacemaker::simulate(&layout, cib, &failed, settings, &mut Budget::default())
                     .unwrap()

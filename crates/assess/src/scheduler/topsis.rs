@@ -70,21 +70,13 @@ struct Criteria {
 }
 
 impl Criteria {
-    const EMPTY: Criteria = Criteria {
-        norm: [0.0; 2],
-        best: [f64::INFINITY; 2],
-        worst: [0.0; 2],
-    };
+    const EMPTY: Criteria = Criteria { norm: [0.0; 2], best: [f64::INFINITY; 2], worst: [0.0; 2] };
 
     #[inline(always)]
     fn include(&mut self, cost: Pair) {
         self.norm = pair_from_fn(|resource| self.norm[resource] + cost[resource] * cost[resource]);
         self.best = pair_from_fn(|resource| {
-            if cost[resource] < self.best[resource] {
-                cost[resource]
-            } else {
-                self.best[resource]
-            }
+            if cost[resource] < self.best[resource] { cost[resource] } else { self.best[resource] }
         });
         self.worst = pair_from_fn(|resource| fast_max(self.worst[resource], cost[resource]));
     }
@@ -136,11 +128,7 @@ pub(super) fn best(
         }
         let [to_best, to_worst] = nodes[index].distances;
         let (to_best, to_worst) = (to_best.sqrt(), to_worst.sqrt());
-        let score = if to_worst > 0.0 {
-            to_worst / (to_best + to_worst)
-        } else {
-            0.0
-        };
+        let score = if to_worst > 0.0 { to_worst / (to_best + to_worst) } else { 0.0 };
         if score > best_score || (score >= best_score && nodes[index].name_rank < best_name_rank) {
             (winner, best_score, best_name_rank) = (Some(index), score, nodes[index].name_rank);
         }

@@ -28,9 +28,8 @@ fn start_protected<'a>(
 ) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
     let mut queue = layout.batches_in_order(failed, 0);
     sort_by_key(&mut queue, |batch| -batch.memory());
-    let (mut protected, others): (Vec<_>, Vec<_>) = queue
-        .into_iter()
-        .partition(|batch| batch.is_required && !is_best_effort(batch));
+    let (mut protected, others): (Vec<_>, Vec<_>) =
+        queue.into_iter().partition(|batch| batch.is_required && !is_best_effort(batch));
     let start = |queue: &[&RestartBatch]| {
         let mut state = Recovery::new(layout, failed);
         queue.iter().for_each(|batch| state.start_by(batch, RULE));
@@ -58,11 +57,7 @@ pub(super) fn decide_best_effort(
 ) -> Option<Guarantee> {
     let batches = failed.iter().flat_map(|host| &layout.batches[*host]);
     // The order matters only with at least two best-effort VMs.
-    batches
-        .filter(|batch| batch.is_required && is_best_effort(batch))
-        .nth(1)?;
+    batches.filter(|batch| batch.is_required && is_best_effort(batch)).nth(1)?;
     let (state, others) = start_protected(layout, failed);
-    state
-        .has_started_all()
-        .then(|| guarantee::decide_from(state, others, false, budget))
+    state.has_started_all().then(|| guarantee::decide_from(state, others, false, budget))
 }

@@ -48,10 +48,7 @@ impl<'de> Visitor<'de> for DuplicateFinder<'_> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
-        while items
-            .next_element_seed(DuplicateFinder(&mut *self.0))?
-            .is_some()
-        {}
+        while items.next_element_seed(DuplicateFinder(&mut *self.0))?.is_some() {}
         Ok(())
     }
 

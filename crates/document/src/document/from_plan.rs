@@ -54,10 +54,7 @@ impl Serialize for Document<'_> {
         let version = newest_field(plan).map_or(1, |(_, version)| version);
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
-            (
-                "version",
-                Entry::Value(Kind::Whole, Value::Number(version.into())),
-            ),
+            ("version", Entry::Value(Kind::Whole, Value::Number(version.into()))),
             ("name", Entry::Text(&plan.name)),
             ("platform", Entry::Text(plan.platform_facts().key)),
             (
@@ -89,30 +86,23 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
             let mut options = field.kind.options().iter();
             field.since > 1 || options.any(|option| option.since > 1)
         };
-        T::fields()
-            .filter(may_need_newer_version)
-            .filter_map(move |field| {
-                let specified = owners
-                    .iter()
-                    .filter_map(|owner| entry(field, owner, &defaults));
-                let versions = specified.map(|(_, entry)| match entry {
-                    // A choice is stored as an index, and its option may be newer than the field.
-                    Entry::Value(kind, Value::Number(index)) => {
-                        field.since.max(kind.option(index).since)
-                    }
-                    _ => field.since,
-                });
-                versions.max().map(|version| (field.path, version))
-            })
+        T::fields().filter(may_need_newer_version).filter_map(move |field| {
+            let specified = owners.iter().filter_map(|owner| entry(field, owner, &defaults));
+            let versions = specified.map(|(_, entry)| match entry {
+                // A choice is stored as an index, and its option may be newer than the field.
+                Entry::Value(kind, Value::Number(index)) => {
+                    field.since.max(kind.option(index).since)
+                }
+                _ => field.since,
+            });
+            versions.max().map(|version| (field.path, version))
+        })
     }
     let versions = std::iter::once(("platform", plan.platform_facts().since));
     let versions = versions.chain(field_versions(std::slice::from_ref(plan)));
-    let versions = versions
-        .chain(field_versions(&plan.hosts))
-        .chain(field_versions(&plan.vms));
-    let versions = versions
-        .chain(field_versions(&plan.pools))
-        .chain(field_versions(&plan.services));
+    let versions = versions.chain(field_versions(&plan.hosts)).chain(field_versions(&plan.vms));
+    let versions =
+        versions.chain(field_versions(&plan.pools)).chain(field_versions(&plan.services));
     let versions = versions
         .chain(field_versions(&plan.rules))
         .chain(field_versions(&plan.import_notes))
@@ -127,9 +117,7 @@ pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
 /// The entries for the settings of a plan or group. Values equal to those of `defaults` are
 /// omitted.
 fn setting_entries<'a, T: HasSettings>(owner: &'a T, defaults: &T) -> Entries<'a> {
-    T::fields()
-        .filter_map(|field| entry(field, owner, defaults))
-        .collect()
+    T::fields().filter_map(|field| entry(field, owner, defaults)).collect()
 }
 
 /// The path and value of one setting. `None` if it is unspecified, or optional and equal to its
@@ -171,12 +159,7 @@ fn disk(disk: &Disk) -> Group<'_> {
         ("usedGigabytes", disk.used.map(space)),
     ];
     let candidates = entries.into_iter();
-    Group(
-        candidates
-            .filter_map(|(name, entry)| Some((name, entry?)))
-            .collect(),
-        0,
-    )
+    Group(candidates.filter_map(|(name, entry)| Some((name, entry?))).collect(), 0)
 }
 
 /// The JSON object for a group of network ports.
@@ -195,12 +178,7 @@ fn ports(ports: &Ports) -> Group<'_> {
         ("srIov", flag(ports.has_sr_iov)),
     ];
     let candidates = entries.into_iter();
-    Group(
-        candidates
-            .filter_map(|(name, entry)| Some((name, entry?)))
-            .collect(),
-        0,
-    )
+    Group(candidates.filter_map(|(name, entry)| Some((name, entry?))).collect(), 0)
 }
 
 /// Serializes groups as an array of objects.

@@ -27,29 +27,19 @@ pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem
         plan.platform_version = Some(platform_version(plan.platform, key)?);
     }
     let hosts = std::mem::take(&mut document.hosts).into_iter();
-    plan.hosts = hosts
-        .map(|host| apply_settings(host, HostGroup::plain()))
-        .collect();
+    plan.hosts = hosts.map(|host| apply_settings(host, HostGroup::plain())).collect();
     for (index, vm) in std::mem::take(&mut document.vms).into_iter().enumerate() {
         check_memory(index, &vm)?;
         plan.vms.push(apply_settings(vm, VmGroup::plain()));
     }
     let pools = std::mem::take(&mut document.pools).into_iter();
-    plan.pools = pools
-        .map(|pool| apply_settings(pool, Pool::plain()))
-        .collect();
+    plan.pools = pools.map(|pool| apply_settings(pool, Pool::plain())).collect();
     let services = std::mem::take(&mut document.services).into_iter();
-    plan.services = services
-        .map(|service| apply_settings(service, Service::plain()))
-        .collect();
+    plan.services = services.map(|service| apply_settings(service, Service::plain())).collect();
     let rules = std::mem::take(&mut document.rules).into_iter();
-    plan.rules = rules
-        .map(|rule| apply_settings(rule, PlacementRule::plain()))
-        .collect();
+    plan.rules = rules.map(|rule| apply_settings(rule, PlacementRule::plain())).collect();
     let notes = std::mem::take(&mut document.import_notes).into_iter();
-    plan.import_notes = notes
-        .map(|note| apply_settings(note, ImportNote::plain()))
-        .collect();
+    plan.import_notes = notes.map(|note| apply_settings(note, ImportNote::plain())).collect();
     let pacemaker = document.pacemaker.take().map(super::pacemaker::read);
     plan.pacemaker = pacemaker.transpose()?.map(Box::new);
     let by_formula = document.policy.vm_overhead.is_some();
@@ -79,27 +69,16 @@ pub fn platform(key: &str) -> Result<PlatformId, Problem> {
 }
 
 fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, Problem> {
-    platform
-        .versions()
-        .find(|version| version.key() == key)
-        .ok_or_else(|| {
-            let valid_keys: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
-            let action = match valid_keys.as_slice() {
-                [] => "Remove “platformVersion”.".to_owned(),
-                _ => format!("Remove it, or use one of: {}.", valid_keys.join(", ")),
-            };
-            let cause = format!(
-                "The platform “{}” has no version “{}”.",
-                platform.facts().key,
-                excerpt(key)
-            );
-            Problem::error(
-                code::UNKNOWN_PLATFORM,
-                Place::Field("platformVersion"),
-                cause,
-                &action,
-            )
-        })
+    platform.versions().find(|version| version.key() == key).ok_or_else(|| {
+        let valid_keys: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
+        let action = match valid_keys.as_slice() {
+            [] => "Remove “platformVersion”.".to_owned(),
+            _ => format!("Remove it, or use one of: {}.", valid_keys.join(", ")),
+        };
+        let cause =
+            format!("The platform “{}” has no version “{}”.", platform.facts().key, excerpt(key));
+        Problem::error(code::UNKNOWN_PLATFORM, Place::Field("platformVersion"), cause, &action)
+    })
 }
 
 /// Checks that a VM group has exactly one of fixed and dynamic memory.
@@ -204,10 +183,7 @@ fn read_disk(json: &Json) -> Disk {
         let Json::Number(number) = json.get(name)? else {
             return None;
         };
-        Some(DiskSpace::from_bytes(to_base_units(
-            number,
-            Kind::Drive.scale(),
-        )))
+        Some(DiskSpace::from_bytes(to_base_units(number, Kind::Drive.scale())))
     };
     let pool = json.get("pool").and_then(Json::as_str);
     Disk {

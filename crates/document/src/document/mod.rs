@@ -101,10 +101,7 @@ pub fn decode(text: &str) -> Result<Plan, Problem> {
 /// Whether a JSON object has a `format` string, as every plan file does.
 pub fn has_format_field(text: &str) -> bool {
     let (header, _) = read_header(text.trim_start_matches('\u{feff}'));
-    header
-        .formats
-        .iter()
-        .any(|format| matches!(format, HeaderValue::Text(_)))
+    header.formats.iter().any(|format| matches!(format, HeaderValue::Text(_)))
 }
 
 /// Checks that the text is a plan file, and returns its version.
@@ -120,10 +117,7 @@ fn detect_version(text: &str) -> Result<u64, Problem> {
         _ if header.formats.iter().any(is_plan_format) => {}
         (_, Some(error)) => return Err(unreadable(error)),
         (Some(HeaderValue::Text(other)), None) => {
-            return Err(not_a_plan_file(&format!(
-                "its “format” is “{}”",
-                excerpt(other)
-            )));
+            return Err(not_a_plan_file(&format!("its “format” is “{}”", excerpt(other))));
         }
         (Some(other), None) => return Err(not_a_plan_file(&format!("its “format” is {other}"))),
         (None, None) => return Err(not_a_plan_file("it has no “format” field")),
@@ -204,9 +198,7 @@ fn setting_path(path: &Path) -> String {
             Segment::Unknown => {}
         }
     }
-    text.trim_start_matches('.')
-        .trim_end_matches("[]")
-        .to_owned()
+    text.trim_start_matches('.').trim_end_matches("[]").to_owned()
 }
 
 /// The problem for valid JSON that does not match the fields. It names the field of an invalid value.
@@ -290,10 +282,7 @@ fn too_large(bytes: usize) -> Problem {
     Problem::error(
         code::TOO_LARGE,
         Place::Text,
-        format!(
-            "The plan file has {bytes} bytes. The limit is {}.",
-            limits::DOCUMENT_BYTES
-        ),
+        format!("The plan file has {bytes} bytes. The limit is {}.", limits::DOCUMENT_BYTES),
         "Combine identical VMs into one group with a count.",
     )
 }

@@ -74,13 +74,9 @@ fn restrict_to_version(version: u32, schema: &mut Value) {
                     properties.retain(|_, property| property.get(marker) != Some(&json!(true)));
                 }
             }
-            fields
-                .values_mut()
-                .for_each(|part| restrict_to_version(version, part));
+            fields.values_mut().for_each(|part| restrict_to_version(version, part));
         }
-        Value::Array(items) => items
-            .iter_mut()
-            .for_each(|item| restrict_to_version(version, item)),
+        Value::Array(items) => items.iter_mut().for_each(|item| restrict_to_version(version, item)),
         _ => {}
     }
 }

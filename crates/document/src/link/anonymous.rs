@@ -39,18 +39,12 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     result.hosts = hosts_for_renaming(plan);
     let hosts = rename_hosts(&mut result);
     rename_vms(&mut result, vm_prefix);
-    let domains = plan
-        .hosts
-        .iter()
-        .flat_map(|host| [&host.fault_domain, &host.site]);
+    let domains = plan.hosts.iter().flat_map(|host| [&host.fault_domain, &host.site]);
     let domains = NameMap::new("domain", domains.flatten());
     let pools = plan.pools.iter().map(|pool| &pool.name);
     let pools = NameMap::new("pool", pools.chain(&plan.storage.name));
     let vm_rules = plan.vms.iter().flat_map(|vm| vm.rule_names());
-    let rules = NameMap::new(
-        "rule",
-        vm_rules.chain(plan.rules.iter().map(|rule| &rule.name)),
-    );
+    let rules = NameMap::new("rule", vm_rules.chain(plan.rules.iter().map(|rule| &rule.name)));
 
     for host in &mut result.hosts {
         domains.rename(host.fault_domain.iter_mut().chain(&mut host.site));
@@ -71,43 +65,26 @@ pub fn anonymized_with_prefix(plan: &Plan, vm_prefix: &str) -> Plan {
     // The location of a witness or storage names a fault domain or a host. The domain has
     // precedence.
     for name in references::locations(&mut result) {
-        let names = if domains.0.contains_key(name) {
-            &domains
-        } else {
-            &hosts
-        };
+        let names = if domains.0.contains_key(name) { &domains } else { &hosts };
         names.rename([name].into_iter());
     }
     if let Some(configuration) = &mut result.pacemaker {
-        let mut resources = NameMap::new(
-            "resource",
-            configuration
-                .resources
-                .iter()
-                .map(|resource| &resource.name),
-        );
+        let mut resources =
+            NameMap::new("resource", configuration.resources.iter().map(|resource| &resource.name));
         // A resource that runs a VM is named by the VM's id or name, and gets the VM's new name.
         for (old, new) in plan.vms.iter().zip(&result.vms) {
             let names = old.ids.first().into_iter().chain([&old.name]);
-            resources
-                .0
-                .extend(names.map(|name| (name.clone(), new.name.clone())));
+            resources.0.extend(names.map(|name| (name.clone(), new.name.clone())));
         }
         configuration.rename_resources(&|name| resources.get(name));
         configuration.rename_nodes(&|name| hosts.get(name));
         rules.rename(
-            configuration
-                .colocations
-                .iter_mut()
-                .flat_map(|colocation| &mut colocation.rule),
+            configuration.colocations.iter_mut().flat_map(|colocation| &mut colocation.rule),
         );
         rename_attributes(configuration);
     }
     let vms = plan.vms.iter().zip(&result.vms);
-    let vms = NameMap(
-        vms.map(|(old, new)| (old.name.clone(), new.name.clone()))
-            .collect(),
-    );
+    let vms = NameMap(vms.map(|(old, new)| (old.name.clone(), new.name.clone())).collect());
     for note in &mut result.import_notes {
         vms.rename(note.vms.iter_mut());
         hosts.rename(note.hosts.iter_mut());
@@ -122,23 +99,13 @@ fn rename_attributes(configuration: &mut Configuration) {
     let mut names = NameMap::new("attribute", configuration.attributes().into_iter());
     // The standard attributes map to themselves, so that they keep their meaning.
     let standard = MEMORY_ATTRIBUTES.into_iter().chain([CPU_ATTRIBUTE]);
-    names
-        .0
-        .extend(standard.map(|name| (name.to_owned(), name.to_owned())));
+    names.0.extend(standard.map(|name| (name.to_owned(), name.to_owned())));
     names.rename([&mut configuration.memory_attribute].into_iter());
-    let node_amounts = configuration
-        .nodes
-        .iter_mut()
-        .map(|node| &mut node.utilization);
-    let resource_amounts = configuration
-        .resources
-        .iter_mut()
-        .map(|resource| &mut resource.utilization);
+    let node_amounts = configuration.nodes.iter_mut().map(|node| &mut node.utilization);
+    let resource_amounts =
+        configuration.resources.iter_mut().map(|resource| &mut resource.utilization);
     for amounts in node_amounts.chain(resource_amounts) {
-        *amounts = amounts
-            .iter()
-            .map(|(name, amount)| (names.get(name), *amount))
-            .collect();
+        *amounts = amounts.iter().map(|(name, amount)| (names.get(name), *amount)).collect();
     }
 }
 
@@ -148,24 +115,15 @@ pub(super) fn remove_free_text(plan: &mut Plan) {
     for note in &mut plan.import_notes {
         note.text = None;
     }
-    let risks = plan
-        .readiness
-        .accepted
-        .iter()
-        .filter_map(|risk| parse_accepted_risk(risk));
-    plan.readiness.accepted = risks
-        .map(|(code, _)| format!("{code}: reason not shared"))
-        .collect();
+    let risks = plan.readiness.accepted.iter().filter_map(|risk| parse_accepted_risk(risk));
+    plan.readiness.accepted = risks.map(|(code, _)| format!("{code}: reason not shared")).collect();
 }
 
 /// Clears the ids, which may contain names, unless they are numeric Proxmox VE ids such as
 /// `vm:101`. Those determine the restart order.
 fn keep_numeric_ids(platform: PlatformId, ids: &mut Vec<String>) {
     let is_numeric = |id: &String| {
-        let number = id
-            .strip_prefix("vm:")
-            .or(id.strip_prefix("ct:"))
-            .unwrap_or(id);
+        let number = id.strip_prefix("vm:").or(id.strip_prefix("ct:")).unwrap_or(id);
         number.bytes().all(|byte| byte.is_ascii_digit())
     };
     if platform != PlatformId::Proxmox || !ids.iter().all(is_numeric) {
@@ -195,10 +153,7 @@ impl NameMap {
     }
 
     fn get(&self, name: &str) -> String {
-        self.0
-            .get(name)
-            .map_or("unknown", String::as_str)
-            .to_owned()
+        self.0.get(name).map_or("unknown", String::as_str).to_owned()
     }
 }
 
@@ -211,14 +166,8 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
     // Validation rejects a larger plan anyway, so its groups are not expanded.
     let is_within_limit = plan.host_count() <= MAX_HOSTS;
     let members = |group: &HostGroup| -> Vec<String> {
-        let member_count = if is_within_limit {
-            group.count.max(1)
-        } else {
-            1
-        };
-        (0..member_count)
-            .map(|member| member_name(&group.name, group.count, member))
-            .collect()
+        let member_count = if is_within_limit { group.count.max(1) } else { 1 };
+        (0..member_count).map(|member| member_name(&group.name, group.count, member)).collect()
     };
     let mut sorted: Vec<String> = plan.hosts.iter().flat_map(members).collect();
     sort_by_key(&mut sorted, |name| host_key(name.clone()));
@@ -235,11 +184,7 @@ fn rename_hosts(plan: &mut Plan) -> NameMap {
         if !is_within_limit || members(&group) == names {
             plan.hosts.push(group);
         } else {
-            let single = |name| HostGroup {
-                name,
-                count: 1,
-                ..group.clone()
-            };
+            let single = |name| HostGroup { name, count: 1, ..group.clone() };
             plan.hosts.extend(names.into_iter().map(single));
         }
     }

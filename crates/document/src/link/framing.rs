@@ -55,9 +55,8 @@ pub(super) fn decode_frame<const CHECKSUM: usize, const LENGTHS: usize>(
 ) -> Result<Payload<LENGTHS>, Problem> {
     let bytes = decode_base64(characters)?;
     let truncated_header = || truncated_early(1 + characters.len());
-    let (stored_checksum, body) = bytes
-        .split_first_chunk::<CHECKSUM>()
-        .ok_or_else(truncated_header)?;
+    let (stored_checksum, body) =
+        bytes.split_first_chunk::<CHECKSUM>().ok_or_else(truncated_header)?;
     let mut rest = body;
     let mut lengths = [0; LENGTHS];
     for length in &mut lengths {
@@ -69,21 +68,14 @@ pub(super) fn decode_frame<const CHECKSUM: usize, const LENGTHS: usize>(
     let packed_length = lengths.last().copied().unwrap_or(0);
     let Some(packed) = rest.get(..packed_length) else {
         let header_length = bytes.len() - rest.len();
-        return Err(truncated_or_damaged(
-            characters,
-            header_length,
-            packed_length,
-        ));
+        return Err(truncated_or_damaged(characters, header_length, packed_length));
     };
     // Any remaining bytes are text that was copied along with the link.
     let body = &body[..body.len() - (rest.len() - packed_length)];
     if checksum::<CHECKSUM>(body) != *stored_checksum {
         return Err(damaged());
     }
-    Ok(Payload {
-        lengths,
-        packed: packed.to_vec(),
-    })
+    Ok(Payload { lengths, packed: packed.to_vec() })
 }
 
 /// Decodes base64url characters as UTF-8.

@@ -24,15 +24,11 @@ pub fn decode(text: &str) -> Option<Result<Vec<u8>, Problem>> {
         return None;
     }
     let payloads = pasted::payloads(text);
-    let mut candidates = payloads
-        .iter()
-        .filter_map(|payload| payload.strip_prefix(VERSION));
+    let mut candidates = payloads.iter().filter_map(|payload| payload.strip_prefix(VERSION));
     let first = candidates.next()?;
     let result = decompress(first);
     Some(match result {
-        Err(problem) => candidates
-            .find_map(|other| decompress(other).ok())
-            .ok_or(problem),
+        Err(problem) => candidates.find_map(|other| decompress(other).ok()).ok_or(problem),
         result => result,
     })
 }
@@ -42,10 +38,7 @@ pub fn encode(text: &[u8]) -> String {
     const COMPRESSION_LEVEL: u8 = 9;
     // A minimal gzip header: magic number, deflate, no flags, no timestamp, unknown OS.
     let mut gzip = vec![0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 255];
-    gzip.extend(miniz_oxide::deflate::compress_to_vec(
-        text,
-        COMPRESSION_LEVEL,
-    ));
+    gzip.extend(miniz_oxide::deflate::compress_to_vec(text, COMPRESSION_LEVEL));
     gzip.extend(crc32fast::hash(text).to_le_bytes());
     gzip.extend((text.len() as u32).to_le_bytes());
     format!("{VERSION}{}", framing::encode_base64(&gzip))
@@ -69,9 +62,7 @@ fn decompress(characters: &str) -> Result<Vec<u8>, Problem> {
                 _ => damaged(),
             }
         })?;
-    let trailer = [crc32fast::hash(&text), text.len() as u32]
-        .map(u32::to_le_bytes)
-        .concat();
+    let trailer = [crc32fast::hash(&text), text.len() as u32].map(u32::to_le_bytes).concat();
     let is_intact = body.windows(trailer.len()).any(|part| part == trailer);
     is_intact.then_some(text).ok_or_else(damaged)
 }

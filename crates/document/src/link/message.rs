@@ -21,16 +21,11 @@ pub fn split(text: &str) -> Vec<&str> {
         else {
             continue;
         };
-        let payload: String = fragment
-            .chars()
-            .take_while(|c| is_payload_char(*c) || *c == '.')
-            .collect();
+        let payload: String =
+            fragment.chars().take_while(|c| is_payload_char(*c) || *c == '.').collect();
         let payload = payload.trim_end_matches('.').to_owned();
         // Markdown and mail programs repeat a link as its own title, sometimes shortened.
-        match links
-            .iter_mut()
-            .find(|(known, _)| is_same_link(known, &payload))
-        {
+        match links.iter_mut().find(|(known, _)| is_same_link(known, &payload)) {
             Some(known) if known.0.len() < payload.len() => *known = (payload, part),
             Some(_) => {}
             None => links.push((payload, part)),
@@ -81,16 +76,9 @@ fn link_starts(text: &str) -> Vec<usize> {
 /// Distinguishes Base64 from the anchors of other web pages.
 fn starts_with_payload(fragment: &str) -> bool {
     const MIN_LENGTH: usize = 16;
-    let data = [FLEET_PREFIX, "i1"]
-        .iter()
-        .find_map(|prefix| fragment.strip_prefix(prefix));
-    let data = data
-        .or(fragment.strip_prefix(|c: char| c.is_ascii_digit()))
-        .unwrap_or_default();
-    let data = data
-        .split(|c| !is_payload_char(c))
-        .next()
-        .unwrap_or_default();
+    let data = [FLEET_PREFIX, "i1"].iter().find_map(|prefix| fragment.strip_prefix(prefix));
+    let data = data.or(fragment.strip_prefix(|c: char| c.is_ascii_digit())).unwrap_or_default();
+    let data = data.split(|c| !is_payload_char(c)).next().unwrap_or_default();
     data.len() >= MIN_LENGTH
         && data.contains(char::is_lowercase)
         && data.matches(char::is_uppercase).count() * 8 >= data.len()
@@ -101,10 +89,7 @@ fn first_fragment(text: &str) -> Option<String> {
     let mut url = String::new();
     for line in text.lines() {
         let line = line.trim().trim_start_matches(['>', ' ']);
-        let piece = line
-            .split([' ', '\t', '"', '<', '>', ']'])
-            .next()
-            .unwrap_or_default();
+        let piece = line.split([' ', '\t', '"', '<', '>', ']']).next().unwrap_or_default();
         // A payload records its length, so only a view needs protection from the words after it.
         if piece.is_empty() || is_capitalized_word(piece) && url.contains("&/") {
             break;
@@ -123,11 +108,7 @@ fn first_fragment(text: &str) -> Option<String> {
         }
     }
     let url = join_lines(&url);
-    let fragment = if starts_with_payload(&url) {
-        url
-    } else {
-        unwrapped_fragment(&url)?
-    };
+    let fragment = if starts_with_payload(&url) { url } else { unwrapped_fragment(&url)? };
     Some(fragment.replace("&amp;", "&").replace("=3D", "="))
 }
 

@@ -51,12 +51,7 @@ pub fn encode_checked(plan: &Plan) -> Result<String, Problem> {
         Ok(_) => return Ok(payload),
         Err(problem) => format!("A link to this plan would not open. {}", problem.cause),
     };
-    Err(Problem::error(
-        code::OVERSIZED_LINK,
-        Place::Text,
-        cause,
-        "Send the plan as a file.",
-    ))
+    Err(Problem::error(code::OVERSIZED_LINK, Place::Text, cause, "Send the plan as a file."))
 }
 
 /// Reads a payload, or a whole link as people paste it: with white space, brackets, quotes,
@@ -132,9 +127,7 @@ fn truncated(expected: usize, actual: usize) -> Problem {
 
 /// The error for a truncated link whose full length is unknown.
 fn truncated_early(actual: usize) -> Problem {
-    incomplete(format!(
-        "The link is incomplete. It ends after character {actual}."
-    ))
+    incomplete(format!("The link is incomplete. It ends after character {actual}."))
 }
 
 fn incomplete(cause: String) -> Problem {
@@ -168,10 +161,5 @@ fn newer_version(version: char) -> Problem {
 }
 
 fn oversized(cause: String) -> Problem {
-    Problem::error(
-        code::OVERSIZED_LINK,
-        Place::Text,
-        cause,
-        "Ask for the plan file instead.",
-    )
+    Problem::error(code::OVERSIZED_LINK, Place::Text, cause, "Ask for the plan file instead.")
 }

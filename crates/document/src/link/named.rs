@@ -31,10 +31,7 @@ pub fn restore_names(returned: &Plan, original: &Plan) -> Option<Plan> {
         sent.hosts.iter().map(|host| &host.name),
         own.hosts.iter().map(|host| &host.name),
     );
-    let vms = name_pairs(
-        sent.vms.iter().map(|vm| &vm.name),
-        own.vms.iter().map(|vm| &vm.name),
-    );
+    let vms = name_pairs(sent.vms.iter().map(|vm| &vm.name), own.vms.iter().map(|vm| &vm.name));
     let others = name_pairs(
         other_names(&mut sent).into_iter().map(|name| &*name),
         other_names(&mut own).into_iter().map(|name| &*name),
@@ -77,21 +74,13 @@ fn numbered_like(sent: Plan, returned: &Plan) -> Plan {
 
 fn unchanged_vm_rows(returned: &Plan, sent: &Plan) -> usize {
     let sent_vms: Lookup<&String, &VmGroup> = sent.vms.iter().map(|vm| (&vm.name, vm)).collect();
-    returned
-        .vms
-        .iter()
-        .filter(|vm| sent_vms.get(&vm.name) == Some(vm))
-        .count()
+    returned.vms.iter().filter(|vm| sent_vms.get(&vm.name) == Some(vm)).count()
 }
 
 /// Whether at least half of the rows are unchanged, and the numbers still mean the same machines.
 fn is_edited_copy(returned: &Plan, sent: &Plan) -> bool {
     let same_vms = unchanged_vm_rows(returned, sent);
-    let same_hosts = returned
-        .hosts
-        .iter()
-        .filter(|host| sent.hosts.contains(host))
-        .count();
+    let same_hosts = returned.hosts.iter().filter(|host| sent.hosts.contains(host)).count();
     // Hiding the names again after a removal shifts the numbers.
     let has_fewer =
         returned.vm_count() < sent.vm_count() || returned.host_count() < sent.host_count();
@@ -113,25 +102,14 @@ fn other_names(plan: &mut Plan) -> Vec<&mut String> {
     names.extend(plan.rules.iter_mut().map(|rule| &mut rule.name));
     names.extend(plan.pools.iter_mut().map(|pool| &mut pool.name));
     names.extend(plan.services.iter_mut().map(|service| &mut service.name));
-    names.extend(
-        plan.import_notes
-            .iter_mut()
-            .flat_map(|note| &mut note.rules),
-    );
+    names.extend(plan.import_notes.iter_mut().flat_map(|note| &mut note.rules));
     for host in &mut plan.hosts {
         names.extend(host.fault_domain.iter_mut().chain(&mut host.site));
     }
     for vm in &mut plan.vms {
+        names.extend(vm.anti_affinity.iter_mut().chain(&mut vm.affinity).chain(&mut vm.rules));
         names.extend(
-            vm.anti_affinity
-                .iter_mut()
-                .chain(&mut vm.affinity)
-                .chain(&mut vm.rules),
-        );
-        names.extend(
-            vm.limited_by
-                .names_mut()
-                .chain(vm.disks.iter_mut().map(|disk| &mut disk.pool)),
+            vm.limited_by.names_mut().chain(vm.disks.iter_mut().map(|disk| &mut disk.pool)),
         );
     }
     names
@@ -163,9 +141,6 @@ fn restore_hidden_values(plan: &mut Plan, sent: &Plan, own: &Plan) {
     }
     rename(
         &mut plan.readiness.accepted,
-        &name_pairs(
-            sent.readiness.accepted.iter(),
-            own.readiness.accepted.iter(),
-        ),
+        &name_pairs(sent.readiness.accepted.iter(), own.readiness.accepted.iter()),
     );
 }

@@ -31,10 +31,7 @@ pub(super) fn payloads(text: &str) -> Vec<String> {
     // One scanner may wrap the link of another.
     let mut url = joined.clone();
     for _ in 0..MAX_ENCODING_LAYERS {
-        let inner = [
-            unwrap_scanner_url(&url),
-            url_parameter(&url).map(percent_decoded),
-        ];
+        let inner = [unwrap_scanner_url(&url), url_parameter(&url).map(percent_decoded)];
         for inner in inner.iter().flatten() {
             push_unique(&mut candidates, payload_after_hash(inner));
         }
@@ -90,9 +87,8 @@ fn unwrap_scanner_url(text: &str) -> Option<String> {
         return Some(url.replace('*', "#"));
     }
     let parameters = ["?u=", "&u="].iter();
-    let start = parameters
-        .filter_map(|name| text.find(name).map(|offset| offset + name.len()))
-        .min()?;
+    let start =
+        parameters.filter_map(|name| text.find(name).map(|offset| offset + name.len())).min()?;
     let value = text[start..].split('&').next()?;
     if text.contains("urldefense") {
         return Some(percent_decoded(&value.replace('_', "/").replace('-', "%")));
@@ -109,9 +105,7 @@ pub(super) fn looks_like_link(text: &str) -> bool {
         let text = text.strip_prefix(INVENTORY_MARKER).unwrap_or(text);
         text.starts_with(|c: char| c.is_ascii_digit())
     };
-    let is_url = ["http://", "https://", "file://"]
-        .iter()
-        .any(|start| text.starts_with(start))
+    let is_url = ["http://", "https://", "file://"].iter().any(|start| text.starts_with(start))
         || text.strip_prefix('#').is_some_and(begins_with_digit);
     is_url
         || begins_with_digit(text)
@@ -139,9 +133,7 @@ pub(super) fn join_lines(text: &str) -> String {
     // Quoted-printable writes `#` as `=23` and `=` as `=3D`. A scanner's URL has no `#`, so its
     // parameters are checked too.
     const QUOTED_PRINTABLE_MARKERS: [&str; 5] = ["=23", "?u=3D", "&u=3D", "?url=3D", "&url=3D"];
-    let is_quoted = QUOTED_PRINTABLE_MARKERS
-        .iter()
-        .any(|part| compact.contains(part));
+    let is_quoted = QUOTED_PRINTABLE_MARKERS.iter().any(|part| compact.contains(part));
     if is_quoted && !compact.contains('#') {
         compact.replace("=23", "#").replace("=3D", "=")
     } else {
@@ -175,9 +167,7 @@ fn payload_after_hash(text: &str) -> Option<String> {
 /// The payload in a fragment. It is the last segment, because the name of a view may precede it.
 fn payload_in_fragment(fragment: &str) -> Option<String> {
     let first_parameter = fragment.split(['&', '?', ':']).next()?;
-    let last = first_parameter
-        .rsplit(['/', '='])
-        .find(|part| !part.is_empty())?;
+    let last = first_parameter.rsplit(['/', '=']).find(|part| !part.is_empty())?;
     leading_payload(last)
 }
 

@@ -59,12 +59,7 @@ pub fn without_names(plan: &Plan) -> Plan {
     let mut reduced = Plan {
         name: String::new(),
         hosts,
-        vms: groups
-            .entries
-            .into_iter()
-            .enumerate()
-            .map(name_group)
-            .collect(),
+        vms: groups.entries.into_iter().enumerate().map(name_group).collect(),
         storage,
         pools,
         services: Vec::new(),
@@ -132,11 +127,7 @@ fn group_hosts(hosts: &[HostGroup]) -> (Vec<HostGroup>, BTreeMap<String, String>
     for (group, count) in groups.entries {
         let name = format!("host{next}");
         next += u64::from(count);
-        named_groups.push(HostGroup {
-            name,
-            count,
-            ..group
-        });
+        named_groups.push(HostGroup { name, count, ..group });
     }
     let mut new_names = BTreeMap::new();
     for (host, (group, first_member)) in hosts.iter().zip(positions) {
@@ -161,10 +152,7 @@ struct Groups<T> {
 
 impl<T> Default for Groups<T> {
     fn default() -> Self {
-        Groups {
-            entries: Vec::new(),
-            index_by_key: BTreeMap::new(),
-        }
+        Groups { entries: Vec::new(), index_by_key: BTreeMap::new() }
     }
 }
 
@@ -195,10 +183,7 @@ struct NameGenerator {
 
 impl NameGenerator {
     fn new(prefix: &'static str) -> NameGenerator {
-        NameGenerator {
-            prefix,
-            numbers: BTreeMap::new(),
-        }
+        NameGenerator { prefix, numbers: BTreeMap::new() }
     }
 
     fn rename(&mut self, name: String) -> String {

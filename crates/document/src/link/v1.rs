@@ -41,11 +41,7 @@ fn inflate(packed: &[u8], length: usize) -> Result<Vec<u8>, Problem> {
     }
     // The stream must yield exactly the length that the header declares.
     let text = decompress_to_vec_with_limit(packed, length).map_err(|_| damaged())?;
-    if text.len() == length {
-        Ok(text)
-    } else {
-        Err(damaged())
-    }
+    if text.len() == length { Ok(text) } else { Err(damaged()) }
 }
 
 #[cfg(test)]

@@ -18,9 +18,7 @@ pub(super) fn to_decimal(value: Option<&Value>) -> Option<Decimal> {
     let text = value?.as_number()?.to_string();
     let (integer, fraction) = text.split_once('.').unwrap_or((&text, ""));
     let fraction = fraction.trim_end_matches('0');
-    let places = u32::try_from(fraction.len())
-        .ok()
-        .filter(|&places| places <= MAX_DECIMALS)?;
+    let places = u32::try_from(fraction.len()).ok().filter(|&places| places <= MAX_DECIMALS)?;
     let digits: u64 = format!("{integer}{fraction}").parse().ok()?;
     digits.checked_mul(10u64.pow(MAX_DECIMALS - places))?;
     Some(Decimal { digits, places })
@@ -32,14 +30,6 @@ pub(super) fn from_decimal(Decimal { digits, places }: Decimal) -> Value {
     if digits.is_multiple_of(scale) {
         return Value::from(digits / scale);
     }
-    let text = format!(
-        "{}.{:0width$}",
-        digits / scale,
-        digits % scale,
-        width = places as usize
-    );
-    text.parse()
-        .ok()
-        .and_then(Number::from_f64)
-        .map_or(Value::Null, Value::Number)
+    let text = format!("{}.{:0width$}", digits / scale, digits % scale, width = places as usize);
+    text.parse().ok().and_then(Number::from_f64).map_or(Value::Null, Value::Number)
 }

@@ -150,10 +150,8 @@ impl Codec {
         rows: &[Option<&Value>],
         contexts: &[Context],
     ) -> Context {
-        let mut kinds: Vec<u64> = rows
-            .iter()
-            .map(|value| ValueKind::from_value(*value) as u64)
-            .collect();
+        let mut kinds: Vec<u64> =
+            rows.iter().map(|value| ValueKind::from_value(*value) as u64).collect();
         self.code_kinds(coder, &mut kinds, contexts);
         let mut context: Context = kinds.iter().map(|&kind| kind as u32).collect();
         for partition in partition_by_kind(&kinds) {
@@ -216,10 +214,7 @@ impl Codec {
                     let mut texts = vec![String::new(); count];
                     let symbols = self.texts.code_column(coder, &mut texts, &contexts);
                     (
-                        texts
-                            .into_iter()
-                            .map(|text| partition.kind.parse_text(text))
-                            .collect(),
+                        texts.into_iter().map(|text| partition.kind.parse_text(text)).collect(),
                         symbols,
                     )
                 }
@@ -236,9 +231,8 @@ impl Codec {
 
     /// Charges `count` values against the memory limit. Returns `None` if the limit is exceeded.
     fn charge(&mut self, count: usize, bytes_each: usize) -> Option<()> {
-        self.allocated_bytes = self
-            .allocated_bytes
-            .saturating_add(count.saturating_mul(bytes_each));
+        self.allocated_bytes =
+            self.allocated_bytes.saturating_add(count.saturating_mul(bytes_each));
         (self.allocated_bytes <= MAX_BYTES).then_some(())
     }
 
@@ -262,26 +256,16 @@ impl Codec {
         decimals: &mut [Decimal],
         contexts: &[Context],
     ) -> Context {
-        let places = decimals
-            .iter()
-            .map(|number| number.places)
-            .max()
-            .unwrap_or(0);
-        let places = self
-            .decimal_places
-            .count(coder, places as usize, MAX_DECIMALS as usize) as u32;
+        let places = decimals.iter().map(|number| number.places).max().unwrap_or(0);
+        let places =
+            self.decimal_places.count(coder, places as usize, MAX_DECIMALS as usize) as u32;
         let scaled = |number: &Decimal| {
-            number
-                .digits
-                .saturating_mul(10u64.pow(places.saturating_sub(number.places)))
+            number.digits.saturating_mul(10u64.pow(places.saturating_sub(number.places)))
         };
         let mut values: Vec<u64> = decimals.iter().map(scaled).collect();
         self.numbers.code_column(coder, &mut values, contexts);
         for (number, &value) in decimals.iter_mut().zip(&values) {
-            *number = Decimal {
-                digits: value,
-                places,
-            };
+            *number = Decimal { digits: value, places };
         }
         let dictionary = numbers::build_dictionary(&values);
         let index_of = |value| dictionary.binary_search(value).unwrap_or(0) as u32;
@@ -298,16 +282,10 @@ impl Codec {
         let lists: Vec<&Vec<Value>> = lists.iter().filter_map(|list| list.as_array()).collect();
         let mut lengths: Vec<u64> = lists.iter().map(|list| list.len() as u64).collect();
         self.numbers.code_column(coder, &mut lengths, contexts);
-        let items: Vec<Option<&Value>> = lists
-            .iter()
-            .flat_map(|list| list.iter().map(Some))
-            .collect();
+        let items: Vec<Option<&Value>> =
+            lists.iter().flat_map(|list| list.iter().map(Some)).collect();
         if !items.is_empty() {
-            self.write(
-                coder,
-                &items,
-                &select_rows(contexts, &parent_rows(&lengths)),
-            );
+            self.write(coder, &items, &select_rows(contexts, &parent_rows(&lengths)));
         }
         Context::new()
     }
@@ -321,9 +299,7 @@ impl Codec {
     ) -> Option<(Vec<Value>, Context)> {
         let mut lengths = vec![0; count];
         self.numbers.code_column(coder, &mut lengths, contexts);
-        let total = lengths
-            .iter()
-            .fold(0, |sum: u64, &length| sum.saturating_add(length));
+        let total = lengths.iter().fold(0, |sum: u64, &length| sum.saturating_add(length));
         if total > MAX_ROWS as u64 {
             return None;
         }
@@ -346,10 +322,8 @@ impl Codec {
         objects: &[&Value],
         contexts: &[Context],
     ) -> Context {
-        let objects: Vec<&Map<String, Value>> = objects
-            .iter()
-            .filter_map(|object| object.as_object())
-            .collect();
+        let objects: Vec<&Map<String, Value>> =
+            objects.iter().filter_map(|object| object.as_object()).collect();
         let mut keys = sorted_keys(&objects);
         self.code_keys(coder, &mut keys);
         let mut contexts = contexts.to_vec();
@@ -384,10 +358,7 @@ impl Codec {
                 }
             }
         }
-        Some((
-            objects.into_iter().map(Value::Object).collect(),
-            Context::new(),
-        ))
+        Some((objects.into_iter().map(Value::Object).collect(), Context::new()))
     }
 
     /// Codes field names, which must be in the order of [`sorted_keys`], as differences between
@@ -443,9 +414,7 @@ impl ValueKind {
 
 /// The content of a string, or the JSON notation of a number.
 fn to_text(value: &Value) -> String {
-    value
-        .as_str()
-        .map_or_else(|| value.to_string(), str::to_owned)
+    value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
 /// The indices of the rows of a column that have the same kind.
@@ -457,14 +426,8 @@ struct Partition {
 /// Groups the rows of a column by kind, omitting empty groups.
 fn partition_by_kind(kinds: &[u64]) -> Vec<Partition> {
     let rows_of = |kind: ValueKind| {
-        let rows = kinds
-            .iter()
-            .enumerate()
-            .filter(|(_, row_kind)| **row_kind == kind as u64);
-        Partition {
-            kind,
-            rows: rows.map(|(row, _)| row).collect(),
-        }
+        let rows = kinds.iter().enumerate().filter(|(_, row_kind)| **row_kind == kind as u64);
+        Partition { kind, rows: rows.map(|(row, _)| row).collect() }
     };
     let mut partitions: Vec<Partition> = KINDS.into_iter().map(rows_of).collect();
     partitions.retain(|partition| !partition.rows.is_empty());
@@ -491,9 +454,7 @@ fn push_context(contexts: &mut Vec<Context>, context: Context) {
 /// For each item of the concatenated lists, the row of the list that contains it.
 fn parent_rows(lengths: &[u64]) -> Vec<usize> {
     let lists = lengths.iter().enumerate();
-    lists
-        .flat_map(|(row, &length)| std::iter::repeat_n(row, length as usize))
-        .collect()
+    lists.flat_map(|(row, &length)| std::iter::repeat_n(row, length as usize)).collect()
 }
 
 /// The distinct field names of these objects, in the order of [`KEYS`], with unlisted names last.
@@ -502,9 +463,7 @@ fn sorted_keys(objects: &[&Map<String, Value>]) -> Vec<String> {
     let mut keys: Vec<String> = distinct.into_iter().cloned().collect();
     // The sort is stable, so unlisted names stay in alphabetical order.
     sort_by_key(&mut keys, |key| {
-        KEYS.iter()
-            .position(|listed| listed == key)
-            .unwrap_or(KEYS.len())
+        KEYS.iter().position(|listed| listed == key).unwrap_or(KEYS.len())
     });
     keys
 }

@@ -57,10 +57,7 @@ impl IntegerModel {
             return 0;
         };
         let (modeled_bits, raw_bits) = split_bits(tail_bits as u32);
-        let tree = self
-            .leading
-            .get_mut(tail_bits << MODELED_BITS..)
-            .unwrap_or_default();
+        let tree = self.leading.get_mut(tail_bits << MODELED_BITS..).unwrap_or_default();
         let prefix = (value >> raw_bits) & ((1 << modeled_bits) - 1);
         let prefix = coder.symbol(tree, prefix as usize, modeled_bits) as u64;
         (1 << modeled_bits | prefix) << raw_bits | coder.raw(value, raw_bits)
@@ -182,18 +179,12 @@ impl NumberColumnModel {
             dictionary = build_dictionary(values);
             coding = cheapest_coding(values, &dictionary, contexts);
         }
-        let transform_index = TRANSFORMS
-            .iter()
-            .position(|&transform| transform == coding.transform);
+        let transform_index =
+            TRANSFORMS.iter().position(|&transform| transform == coding.transform);
         let transform_index = coder.symbol(&mut self.transform, transform_index.unwrap_or(0), 3);
         let coding = Coding {
-            transform: TRANSFORMS
-                .get(transform_index)
-                .copied()
-                .unwrap_or(Transform::Identity),
-            context: self
-                .context
-                .count(coder, coding.context, contexts.len() + 1),
+            transform: TRANSFORMS.get(transform_index).copied().unwrap_or(Transform::Identity),
+            context: self.context.count(coder, coding.context, contexts.len() + 1),
         };
         self.code(coder, coding, &mut dictionary, values, contexts);
     }
@@ -218,15 +209,11 @@ impl NumberColumnModel {
 
     /// Codes a sorted dictionary that starts with 0 as the gaps between its entries.
     fn code_dictionary<C: Coder>(&mut self, coder: &mut C, dictionary: &mut Vec<u64>) {
-        let length = self
-            .dictionary_len
-            .count(coder, dictionary.len(), MAX_DICTIONARY_LEN);
+        let length = self.dictionary_len.count(coder, dictionary.len(), MAX_DICTIONARY_LEN);
         dictionary.resize(length, 0);
         let mut previous = 0u64;
         for value in dictionary.iter_mut().skip(1) {
-            let gap = self
-                .dictionary_gaps
-                .code(coder, value.wrapping_sub(previous));
+            let gap = self.dictionary_gaps.code(coder, value.wrapping_sub(previous));
             previous = previous.saturating_add(gap);
             *value = previous;
         }
@@ -238,11 +225,7 @@ pub fn build_dictionary(values: &[u64]) -> Vec<u64> {
     let mut dictionary = values.to_vec();
     sort_by(&mut dictionary, Ord::cmp);
     dictionary.dedup();
-    if dictionary.len() > MAX_DICTIONARY_LEN {
-        Vec::new()
-    } else {
-        dictionary
-    }
+    if dictionary.len() > MAX_DICTIONARY_LEN { Vec::new() } else { dictionary }
 }
 
 /// Finds a cheap coding for the first rows. All transforms are tried with the first three contexts,
@@ -256,25 +239,16 @@ fn cheapest_coding(values: &[u64], dictionary: &[u64], contexts: &[Context]) -> 
         .map(with_cost)
         .collect();
     sort_by_key(&mut candidates, |(cost, _)| *cost);
-    let best_transforms: Vec<Transform> = candidates
-        .iter()
-        .take(2)
-        .map(|(_, coding)| coding.transform)
-        .collect();
+    let best_transforms: Vec<Transform> =
+        candidates.iter().take(2).map(|(_, coding)| coding.transform).collect();
     let other_contexts = (3..contexts.len() + 2)
         .flat_map(|context| {
-            best_transforms
-                .iter()
-                .map(move |&transform| Coding { transform, context })
+            best_transforms.iter().map(move |&transform| Coding { transform, context })
         })
         .filter(|coding| is_applicable(*coding, dictionary, contexts))
         .map(with_cost);
-    let best = candidates
-        .first()
-        .copied()
-        .into_iter()
-        .chain(other_contexts)
-        .min_by_key(|(cost, _)| *cost);
+    let best =
+        candidates.first().copied().into_iter().chain(other_contexts).min_by_key(|(cost, _)| *cost);
     best.map_or(Coding::PLAIN, |(_, coding)| coding)
 }
 
@@ -370,10 +344,7 @@ fn code_uniform<C: Coder>(coder: &mut C, max_model: &mut IntegerModel, values: &
 }
 
 impl Coding {
-    const PLAIN: Coding = Coding {
-        transform: Transform::Identity,
-        context: 0,
-    };
+    const PLAIN: Coding = Coding { transform: Transform::Identity, context: 0 };
 
     /// The index of the model for `row`. `previous` is the previous row's value or dictionary
     /// index.
@@ -383,10 +354,7 @@ impl Coding {
             1 => usize::try_from(previous).unwrap_or(MAX_CONTEXTS),
             column => {
                 let context = contexts.get(column - 2);
-                context
-                    .and_then(|context| context.get(row))
-                    .copied()
-                    .unwrap_or(0) as usize
+                context.and_then(|context| context.get(row)).copied().unwrap_or(0) as usize
             }
         };
         symbol.min(MAX_CONTEXTS - 1)

@@ -33,10 +33,8 @@ pub struct Pattern {
 /// share a template with `09`.
 pub fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
     let mut patterns: Vec<Pattern> = texts.iter().map(|text| split(text, false)).collect();
-    let templates: BTreeSet<String> = patterns
-        .iter()
-        .map(|pattern| pattern.template.clone())
-        .collect();
+    let templates: BTreeSet<String> =
+        patterns.iter().map(|pattern| pattern.template.clone()).collect();
     for (pattern, text) in patterns.iter_mut().zip(texts) {
         let padded = split(text, true);
         if templates.contains(&padded.template) || is_known(&padded.template) {
@@ -113,9 +111,7 @@ fn split(text: &str, pad_all: bool) -> Pattern {
 }
 
 fn digits_at_start(text: &str) -> &str {
-    let end = text
-        .find(|c: char| !c.is_ascii_digit())
-        .unwrap_or(text.len());
+    let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
     &text[..end]
 }
 
@@ -147,16 +143,6 @@ mod tests {
 
     #[test]
     fn unusual_strings_round_trip() {
-        check(
-            &[
-                "",
-                "0",
-                "00",
-                "a\u{1}2b\0\u{2}\u{3}7",
-                "12345678901234567890",
-                "ä1ö",
-            ],
-            6,
-        );
+        check(&["", "0", "00", "a\u{1}2b\0\u{2}\u{3}7", "12345678901234567890", "ä1ö"], 6);
     }
 }

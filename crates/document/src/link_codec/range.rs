@@ -88,10 +88,7 @@ const MIN_PROBABILITY: i32 = 24;
 
 impl BitModel {
     /// The initial model, in which both bit values are equally likely.
-    pub const UNTRAINED: BitModel = BitModel {
-        p_one: 1 << 15,
-        seen: 0,
-    };
+    pub const UNTRAINED: BitModel = BitModel { p_one: 1 << 15, seen: 0 };
 
     /// Whether the model has observed any bit.
     pub fn is_trained(self) -> bool {
@@ -99,11 +96,7 @@ impl BitModel {
     }
 
     fn update(&mut self, bit: bool) {
-        let target = if bit {
-            65_536 - MIN_PROBABILITY
-        } else {
-            MIN_PROBABILITY
-        };
+        let target = if bit { 65_536 - MIN_PROBABILITY } else { MIN_PROBABILITY };
         let p_one = i32::from(self.p_one);
         // Move toward the observed bit by 1 / (seen + 1.5), an incremental estimator in the style
         // of Krichevsky and Trofimov.
@@ -123,11 +116,7 @@ pub struct Encoder {
 impl Encoder {
     /// Creates an encoder with empty output.
     pub fn new() -> Encoder {
-        Encoder {
-            low: 0,
-            high: u32::MAX,
-            bytes: Vec::new(),
-        }
+        Encoder { low: 0, high: u32::MAX, bytes: Vec::new() }
     }
 
     /// The shortest byte string that encodes the bits.
@@ -174,12 +163,7 @@ pub struct Decoder<'a> {
 impl<'a> Decoder<'a> {
     /// Creates a decoder for the output of [`Encoder::finish`].
     pub fn new(bytes: &'a [u8]) -> Decoder<'a> {
-        let mut decoder = Decoder {
-            low: 0,
-            high: u32::MAX,
-            code: 0,
-            rest: bytes,
-        };
+        let mut decoder = Decoder { low: 0, high: u32::MAX, code: 0, rest: bytes };
         for _ in 0..4 {
             decoder.take_byte();
         }

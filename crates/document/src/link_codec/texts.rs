@@ -75,11 +75,7 @@ impl TextColumnModel {
         texts: &mut [String],
         contexts: &[Context],
     ) -> Context {
-        let mut dictionary = if coder.is_decoder() {
-            Vec::new()
-        } else {
-            build_dictionary(texts)
-        };
+        let mut dictionary = if coder.is_decoder() { Vec::new() } else { build_dictionary(texts) };
         // Use a dictionary if at most three quarters of the strings are distinct.
         let uses_dictionary = texts.len() > 1 && {
             let uses_dictionary = dictionary.len() * 4 <= texts.len() * 3;
@@ -88,13 +84,9 @@ impl TextColumnModel {
         if !uses_dictionary {
             return self.code_patterns(coder, texts, contexts);
         }
-        let length = self
-            .dictionary_len
-            .count(coder, dictionary.len(), texts.len());
-        let mut indices: Vec<u64> = texts
-            .iter()
-            .map(|text| dictionary_index(&dictionary, text))
-            .collect();
+        let length = self.dictionary_len.count(coder, dictionary.len(), texts.len());
+        let mut indices: Vec<u64> =
+            texts.iter().map(|text| dictionary_index(&dictionary, text)).collect();
         dictionary.resize(length, String::new());
         self.code_patterns(coder, &mut dictionary, &[]);
         self.numbers.code_column(coder, &mut indices, contexts);
@@ -109,11 +101,7 @@ impl TextColumnModel {
     fn copy_within_budget(&mut self, text: Option<&String>) -> String {
         let text = text.map_or("", String::as_str);
         self.budget = self.budget.saturating_sub(text.len());
-        if self.budget == 0 {
-            String::new()
-        } else {
-            text.to_owned()
-        }
+        if self.budget == 0 { String::new() } else { text.to_owned() }
     }
 
     /// Codes the new templates, each row's template index, and then the numbers. Returns the
@@ -124,16 +112,11 @@ impl TextColumnModel {
         texts: &mut [String],
         contexts: &[Context],
     ) -> Context {
-        let patterns = pattern::split_all(texts, |template| {
-            self.template_indices.contains_key(template)
-        });
+        let patterns =
+            pattern::split_all(texts, |template| self.template_indices.contains_key(template));
         self.code_new_templates(coder, &patterns);
-        let template_index = |pattern: &Pattern| {
-            self.template_indices
-                .get(&pattern.template)
-                .copied()
-                .unwrap_or(0)
-        };
+        let template_index =
+            |pattern: &Pattern| self.template_indices.get(&pattern.template).copied().unwrap_or(0);
         let mut indices: Vec<u64> = patterns.iter().map(template_index).collect();
         self.numbers.code_column(coder, &mut indices, contexts);
         let indices = to_context(&indices);
@@ -141,12 +124,8 @@ impl TextColumnModel {
             self.budget = 0;
             return indices;
         }
-        let template_at = |&index: &u32| {
-            self.templates
-                .get(index as usize)
-                .cloned()
-                .unwrap_or_default()
-        };
+        let template_at =
+            |&index: &u32| self.templates.get(index as usize).cloned().unwrap_or_default();
         let templates: Vec<String> = indices.iter().map(template_at).collect();
         let all_contexts: Vec<Context> =
             std::iter::once(&indices).chain(contexts).cloned().collect();
@@ -178,9 +157,7 @@ impl TextColumnModel {
                 new_templates.push(pattern.template.clone());
             }
         }
-        let count = self
-            .new_template_count
-            .count(coder, new_templates.len(), patterns.len());
+        let count = self.new_template_count.count(coder, new_templates.len(), patterns.len());
         new_templates.resize(count, String::new());
         for template in new_templates {
             let template = self.code_template(coder, &template);
@@ -197,20 +174,16 @@ impl TextColumnModel {
         patterns: &[Pattern],
         contexts: &[Context],
     ) -> Vec<Vec<u64>> {
-        let counts: Vec<usize> = templates
-            .iter()
-            .map(|template| pattern::placeholder_count(template))
-            .collect();
+        let counts: Vec<usize> =
+            templates.iter().map(|template| pattern::placeholder_count(template)).collect();
         let mut numbers_by_row: Vec<Vec<u64>> =
             counts.iter().map(|&count| vec![0; count]).collect();
         for from_end in 1..=counts.iter().copied().max().unwrap_or(0) {
-            let rows: Vec<usize> = (0..counts.len())
-                .filter(|&row| counts[row] >= from_end)
-                .collect();
+            let rows: Vec<usize> =
+                (0..counts.len()).filter(|&row| counts[row] >= from_end).collect();
             let value = |&row: &usize| patterns[row].numbers.iter().nth_back(from_end - 1).copied();
             let mut values: Vec<u64> = rows.iter().map(|row| value(row).unwrap_or(0)).collect();
-            self.numbers
-                .code_column(coder, &mut values, &select_rows(contexts, &rows));
+            self.numbers.code_column(coder, &mut values, &select_rows(contexts, &rows));
             self.budget = self.budget.saturating_sub(rows.len());
             for (&row, value) in rows.iter().zip(values) {
                 numbers_by_row[row][counts[row] - from_end] = value;
@@ -244,10 +217,8 @@ impl TextColumnModel {
         let mut node = 1;
         for position in (0..8).rev() {
             let slots = hashes.map(|hash| slot_index(hash, node));
-            let highest_order = slots
-                .iter()
-                .rev()
-                .find(|&&slot| self.byte_models[slot].is_trained());
+            let highest_order =
+                slots.iter().rev().find(|&&slot| self.byte_models[slot].is_trained());
             let mut model = self.byte_models[*highest_order.unwrap_or(&slots[0])];
             let bit = coder.bit(&mut model, (byte >> position) & 1 == 1);
             for slot in slots {
@@ -280,9 +251,7 @@ fn build_dictionary(texts: &[String]) -> Vec<String> {
 }
 
 fn dictionary_index(dictionary: &[String], text: &str) -> u64 {
-    dictionary
-        .binary_search_by(|entry| sort_key(entry).cmp(&sort_key(text)))
-        .unwrap_or(0) as u64
+    dictionary.binary_search_by(|entry| sort_key(entry).cmp(&sort_key(text))).unwrap_or(0) as u64
 }
 
 fn sort_key(text: &str) -> (usize, &str) {
@@ -301,9 +270,7 @@ fn context_hashes(history: &[u8]) -> [u32; ORDERS] {
     std::array::from_fn(|order| {
         let order_hash = hash.wrapping_add(order as u32);
         let byte = recent.next().copied().unwrap_or(0);
-        hash = hash
-            .wrapping_add(u32::from(byte) + 1)
-            .wrapping_mul(0x2f0b_4c47);
+        hash = hash.wrapping_add(u32::from(byte) + 1).wrapping_mul(0x2f0b_4c47);
         order_hash.wrapping_mul(0x85eb_ca6b)
     })
 }

@@ -26,10 +26,8 @@ pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>) {
             removed.insert(vm.name.clone());
         }
     }
-    for (host, memory) in memory_by_host
-        .into_iter()
-        .enumerate()
-        .filter(|(_, memory)| *memory > Memory::ZERO)
+    for (host, memory) in
+        memory_by_host.into_iter().enumerate().filter(|(_, memory)| *memory > Memory::ZERO)
     {
         plan.hosts[host].reserve = Some(host_reserve(plan, &plan.hosts[host]).value.plus(memory));
     }
@@ -40,9 +38,7 @@ pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>) {
 
 /// The position of a running agent's host, if the host's memory is known.
 fn sized_host(plan: &Plan, vm: &VmGroup) -> Option<usize> {
-    let name = vm
-        .current_host(0)
-        .filter(|_| vm.count == 1 && vm.power == Power::Running)?;
+    let name = vm.current_host(0).filter(|_| vm.count == 1 && vm.power == Power::Running)?;
     plan.hosts
         .iter()
         .position(|host| host.name == name && host.count == 1 && host.memory > vm.memory.assigned())

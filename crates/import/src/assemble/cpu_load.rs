@@ -14,11 +14,9 @@ use headroom_document::code;
 /// The plan must already have its VMs.
 pub(super) fn apply(plan: &mut Plan, selection: &Selection<'_>, problems: &mut Problems) {
     let hosts = selection.hosts.iter().map(|(row, _)| row);
-    let Some((load, is_peak)) = total_load(
-        hosts
-            .clone()
-            .filter_map(|row| Some((&row.host, row.cpu_load?))),
-    ) else {
+    let Some((load, is_peak)) =
+        total_load(hosts.clone().filter_map(|row| Some((&row.host, row.cpu_load?))))
+    else {
         return;
     };
     plan.set_cpu_load(load, is_peak);

@@ -61,9 +61,7 @@ pub(crate) fn assemble_for(
     options: &Options,
     current: Option<&Plan>,
 ) -> Result<(Opened, Stated), Problem> {
-    let kept_hosts = current
-        .filter(|_| options.keeps_present)
-        .map_or(&[][..], |plan| &plan.hosts);
+    let kept_hosts = current.filter(|_| options.keeps_present).map_or(&[][..], |plan| &plan.hosts);
     let (opened, mut stated) = assemble(inventory, options, true, kept_hosts)?;
     let keeps_hosts = keeps_hosts(inventory, options, current);
     stated.has_hosts = !keeps_hosts && (stated.has_hosts || options.hosts.is_some());

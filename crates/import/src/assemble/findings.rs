@@ -15,13 +15,8 @@ pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems
     let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings, false));
     report_by_issue(hosts, PlanPart::Hosts, problems);
     let vms = selection.vms.iter();
-    let vms = vms.map(|(record, _)| {
-        (
-            &record.vm.name,
-            &record.findings,
-            record.vm.power == Power::Stopped,
-        )
-    });
+    let vms = vms
+        .map(|(record, _)| (&record.vm.name, &record.findings, record.vm.power == Power::Stopped));
     report_by_issue(vms, PlanPart::Vms, problems);
 }
 
@@ -44,28 +39,17 @@ fn report_by_issue<'a>(
     let mut groups: Vec<IssueGroup> = Vec::new();
     for (name, findings, is_stopped) in records {
         for issue in distinct_issues(findings) {
-            let check = issue
-                .note
-                .map(|(check, _)| check)
-                .or(unconfirmed_check(issue.code));
+            let check = issue.note.map(|(check, _)| check).or(unconfirmed_check(issue.code));
             let group = find_or_add(&mut groups, issue, check.filter(|_| is_stopped));
             group.names.push(name.clone());
             group.labels.push(label(name, findings, issue));
         }
     }
-    for IssueGroup {
-        issue,
-        check_if_counted,
-        names,
-        labels,
-    } in groups
-    {
+    for IssueGroup { issue, check_if_counted, names, labels } in groups {
         let text = counted(names.len() as u64, issue.text.0, issue.text.1);
         let cause = format!("{text}: {}.", first_few(labels.into_iter()));
-        let (problem, mark) = (
-            Problem::warning(issue.code, Place::Text, cause, issue.action),
-            problems.mark(),
-        );
+        let (problem, mark) =
+            (Problem::warning(issue.code, Place::Text, cause, issue.action), problems.mark());
         match check_if_counted {
             Some(check) => problems.push_about_stopped(problem, check),
             None => problems.push_for(Origin::default(), problem, issue.note),
@@ -94,20 +78,14 @@ fn find_or_add<'a>(
         .position(|group| group.issue == issue && group.check_if_counted == check_if_counted)
         .unwrap_or(groups.len());
     if position == groups.len() {
-        groups.push(IssueGroup {
-            issue,
-            check_if_counted,
-            names: Vec::new(),
-            labels: Vec::new(),
-        });
+        groups.push(IssueGroup { issue, check_if_counted, names: Vec::new(), labels: Vec::new() });
     }
     &mut groups[position]
 }
 
 fn label(name: &str, findings: &[Finding], issue: &Issue) -> String {
-    let with_values = findings
-        .iter()
-        .filter(|finding| finding.issue == issue && !finding.value.is_empty());
+    let with_values =
+        findings.iter().filter(|finding| finding.issue == issue && !finding.value.is_empty());
     let values: Vec<&str> = with_values.map(|finding| &*finding.value).collect();
     if values.is_empty() {
         excerpt(name)

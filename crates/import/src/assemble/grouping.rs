@@ -25,10 +25,7 @@ pub(crate) fn group_identical(vms: Vec<VmGroup>) -> Vec<VmGroup> {
         }
     }
     let mut name_counts = BTreeMap::new();
-    groups
-        .into_iter()
-        .filter_map(|group| group.finish(&mut name_counts))
-        .collect()
+    groups.into_iter().filter_map(|group| group.finish(&mut name_counts)).collect()
 }
 
 /// Accumulates the members of one group. Memory and disk values are sums over all members.
@@ -54,32 +51,24 @@ impl GroupBuilder {
         if u64::from(self.count) <= MAX_VMS {
             self.hosts.extend(member_hosts(&vm));
             let ids = (0..vm.count).map(|index| vm.id(index).filter(|id| is_proxmox_id(id)));
-            self.ids
-                .extend(ids.map(|id| id.unwrap_or_default().to_owned()));
+            self.ids.extend(ids.map(|id| id.unwrap_or_default().to_owned()));
         } else {
             self.ids.clear();
             self.hosts.clear();
         }
         self.has_memory_in_use |= vm.memory_in_use.is_some();
         let memory_in_use = vm.memory_in_use.unwrap_or(memory_size(&vm));
-        self.memory_in_use = self
-            .memory_in_use
-            .plus(memory_in_use.times(vm.count.into()));
+        self.memory_in_use = self.memory_in_use.plus(memory_in_use.times(vm.count.into()));
         let count = u64::from(vm.count);
         let add_space = |total: &mut Option<DiskSpace>, space: Option<DiskSpace>| {
             let before = total.unwrap_or_default();
-            *total = space
-                .map(|space| before.plus(space.times(count)))
-                .or(*total);
+            *total = space.map(|space| before.plus(space.times(count))).or(*total);
         };
         add_space(&mut self.disk, vm.disk);
         add_space(&mut self.disk_used, vm.disk_used.or(vm.disk));
         if let Some(load) = vm.cpu_load {
             let (sum, measured_count) = self.cpu_load;
-            self.cpu_load = (
-                sum.saturating_add(load.times(count).mhz()),
-                measured_count + count,
-            );
+            self.cpu_load = (sum.saturating_add(load.times(count).mhz()), measured_count + count);
         }
         self.first.get_or_insert(vm);
     }
@@ -90,21 +79,14 @@ impl GroupBuilder {
         let mut vm = self.first?;
         vm.name = group_name(&vm, self.count, name_counts);
         vm.memory_in_use = self.has_memory_in_use.then(|| {
-            Memory::from_kib(
-                self.memory_in_use
-                    .kib()
-                    .div_ceil(u64::from(self.count.max(1))),
-            )
+            Memory::from_kib(self.memory_in_use.kib().div_ceil(u64::from(self.count.max(1))))
         });
         let count = u64::from(self.count.max(1));
         let average = |total: DiskSpace| DiskSpace::from_bytes(total.bytes().div_ceil(count));
         let (load, measured_count) = self.cpu_load;
         vm.cpu_load = (measured_count > 0).then(|| Megahertz::new(load.div_ceil(measured_count)));
         vm.disk = self.disk.map(average);
-        vm.disk_used = self
-            .disk_used
-            .filter(|_| self.disk_used != self.disk)
-            .map(average);
+        vm.disk_used = self.disk_used.filter(|_| self.disk_used != self.disk).map(average);
         if self.hosts.iter().all(String::is_empty) {
             self.hosts.clear();
         }
@@ -143,9 +125,7 @@ fn grouping_key(vm: &VmGroup) -> VmGroup {
 fn memory_size(vm: &VmGroup) -> Memory {
     match vm.memory {
         VmMemory::Static(memory) => memory,
-        VmMemory::Dynamic {
-            startup, assigned, ..
-        } => assigned.unwrap_or(startup),
+        VmMemory::Dynamic { startup, assigned, .. } => assigned.unwrap_or(startup),
     }
 }
 
@@ -223,10 +203,7 @@ struct Aliases {
 
 impl Aliases {
     fn new(prefix: &'static str) -> Aliases {
-        Aliases {
-            prefix,
-            originals: Interner::default(),
-        }
+        Aliases { prefix, originals: Interner::default() }
     }
 
     fn alias(&mut self, name: &str) -> String {

@@ -59,10 +59,7 @@ impl HostNames {
 
     /// Registers an alias. An alias that two hosts share resolves to neither.
     fn add(&mut self, alias: String, name: &str) {
-        let existing = self
-            .by_alias
-            .entry(alias)
-            .or_insert_with(|| name.to_owned());
+        let existing = self.by_alias.entry(alias).or_insert_with(|| name.to_owned());
         if existing != name {
             existing.clear();
         }

@@ -40,15 +40,10 @@ pub(crate) fn apply(hosts: &mut [HostGroup], options: &Options, problems: &mut P
 /// Returns the number of hosts with unknown memory, and the number with unknown cores.
 pub(crate) fn count_unknown(hosts: &[HostGroup]) -> (u64, u64) {
     let count = |is_missing: fn(&HostGroup) -> bool| {
-        let incomplete_hosts = hosts
-            .iter()
-            .filter(|host| needs_size(host) && is_missing(host));
+        let incomplete_hosts = hosts.iter().filter(|host| needs_size(host) && is_missing(host));
         incomplete_hosts.map(|host| u64::from(host.count)).sum()
     };
-    (
-        count(|host| host.memory == Memory::ZERO),
-        count(|host| host.cores == 0),
-    )
+    (count(|host| host.memory == Memory::ZERO), count(|host| host.cores == 0))
 }
 
 /// Whether a host is in service and its memory or cores are unknown. Other hosts run no VMs and

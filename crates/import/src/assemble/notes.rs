@@ -13,12 +13,8 @@ use crate::problems::{PlanPart, Problems};
 use headroom_document::code;
 
 /// Problems that fail no requirement, but after which the inventory is not known to be complete.
-const INCOMPLETE_CODES: [u16; 4] = [
-    code::NO_ROWS,
-    code::UNLISTED_HOST,
-    code::UNLISTED_NODE,
-    code::LONGER_ROWS,
-];
+const INCOMPLETE_CODES: [u16; 4] =
+    [code::NO_ROWS, code::UNLISTED_HOST, code::UNLISTED_NODE, code::LONGER_ROWS];
 
 /// Clears the subjects of a note unless each names exactly one host or VM. Duplicates have been numbered.
 fn drop_unclear_subjects(plan: &mut Plan) {
@@ -44,9 +40,7 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
         };
         let half = reported.part.or(only_half);
         // An inventory note can concern either half, so an update needs the prefix.
-        let prefix = half
-            .filter(|_| check == CheckKind::Inventory)
-            .map(PlanPart::note_prefix);
+        let prefix = half.filter(|_| check == CheckKind::Inventory).map(PlanPart::note_prefix);
         let text = format!("{}{}", prefix.unwrap_or_default(), reported.problem.cause);
         let mut note = ImportNote::new(check, result, text);
         note.code = Some(reported.problem.code.0.into());

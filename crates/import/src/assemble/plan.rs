@@ -52,10 +52,7 @@ pub(crate) fn assemble(
     let ganeti_part = inventory.ganeti_settings(&selection.cluster_names());
     let mut problems = inventory.problems.for_clusters(&selection.cluster_indexes);
     let assembly_mark = problems.mark();
-    for problem in ganeti_part
-        .iter()
-        .flat_map(|ganeti_part| &ganeti_part.problems)
-    {
+    for problem in ganeti_part.iter().flat_map(|ganeti_part| &ganeti_part.problems) {
         problems.push(problem.clone());
     }
     if selection.hosts.is_empty() && selection.vms.is_empty() {
@@ -115,14 +112,7 @@ pub(crate) fn assemble(
         clear_unrestricted_owners(&mut plan);
     }
     group_and_anonymize(&mut plan, options, &mut problems);
-    Ok((
-        Opened {
-            plan,
-            problems: problems.into_list(),
-            kind: import_kind(inventory),
-        },
-        stated,
-    ))
+    Ok((Opened { plan, problems: problems.into_list(), kind: import_kind(inventory) }, stated))
 }
 
 /// Fails if the inventory has a fatal error, or if an error left it empty.
@@ -130,11 +120,9 @@ fn check_readable(inventory: &Inventory) -> Result<(), Problem> {
     if let Some(refusal) = inventory.problems.refusal() {
         return Err(refusal.clone());
     }
-    if let (true, true, Some(refusal)) = (
-        inventory.hosts.is_empty(),
-        inventory.vms.is_empty(),
-        &inventory.refusal,
-    ) {
+    if let (true, true, Some(refusal)) =
+        (inventory.hosts.is_empty(), inventory.vms.is_empty(), &inventory.refusal)
+    {
         return Err(refusal.clone());
     }
     Ok(())
@@ -190,10 +178,7 @@ fn report_ha(
     let mut vms = selection.vms.iter();
     let is_managed = vms.any(|(record, _)| record.ha_state == Some(true));
     // On these platforms, HA restarts only the guests that were added to it.
-    let is_opt_in = matches!(
-        inventory.platform,
-        Some(PlatformId::Proxmox | PlatformId::XcpNg)
-    );
+    let is_opt_in = matches!(inventory.platform, Some(PlatformId::Proxmox | PlatformId::XcpNg));
     match plan.policy.ha_enabled {
         Some(false) if !problems.has(code::HA_IS_OFF) => problems.warn_input(
             code::HA_IS_OFF,
@@ -232,18 +217,12 @@ fn set_hosts(
     plan.hosts = Vec::new();
     for (record, _) in &selection.hosts {
         let name = names.register_or_warn(record.host.name.clone(), record.line, problems);
-        plan.hosts.push(HostGroup {
-            name,
-            ..record.host.clone()
-        });
+        plan.hosts.push(HostGroup { name, ..record.host.clone() });
     }
     host_sizes::apply(&mut plan.hosts, options, problems);
     let records = selection.hosts.iter().map(|(record, _)| *record);
     processors::apply_compatibility(plan, records);
-    let with_assumed_cores = selection
-        .hosts
-        .iter()
-        .filter(|(host, _)| host.cores_assumed);
+    let with_assumed_cores = selection.hosts.iter().filter(|(host, _)| host.cores_assumed);
     match with_assumed_cores.count() {
         0 => {}
         count => problems.warn_input(
@@ -256,11 +235,7 @@ fn set_hosts(
             "If the hosts use hyper-threading, enter half that number as cores.",
         ),
     }
-    HostNames::new(
-        plan.hosts
-            .iter()
-            .zip(selection.hosts.iter().copied().map(Some)),
-    )
+    HostNames::new(plan.hosts.iter().zip(selection.hosts.iter().copied().map(Some)))
 }
 
 /// Replaces the plan's VMs with the selected ones, unless the inventory has no VMs.
@@ -278,10 +253,7 @@ fn set_vms(
     row_states::report_ft_secondaries(selection.skipped_secondaries as u64, problems);
     // `ha_state` is whether HA manages a VM, and `is_protected` whether vSphere HA currently
     // protects it. Each is used only if it is true for some VM.
-    let is_ha_known = selection
-        .vms
-        .iter()
-        .any(|(record, _)| record.ha_state == Some(true));
+    let is_ha_known = selection.vms.iter().any(|(record, _)| record.ha_state == Some(true));
     let is_protection_known = selection.has_protected_vms();
     let mut names = UniqueNames::default();
     plan.vms = Vec::new();
@@ -361,11 +333,7 @@ fn warn_about_omissions(selection: &Selection<'_>, problems: &mut Problems) {
             "row is a template or placeholder and is",
             "rows are templates or placeholders and are",
         ),
-        (
-            selection.skipped_stopped,
-            "VM is stopped and is",
-            "VMs are stopped and are",
-        ),
+        (selection.skipped_stopped, "VM is stopped and is", "VMs are stopped and are"),
     ];
     for (count, singular, plural) in omissions.into_iter().filter(|(count, ..)| *count > 0) {
         problems.warn_input(
@@ -387,11 +355,7 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
             code::EMPTY_CELL,
             format!(
                 "{}, so 1 vCPU is assumed.",
-                counted(
-                    without_vcpus as u64,
-                    "VM has no vCPU count",
-                    "VMs have no vCPU count"
-                )
+                counted(without_vcpus as u64, "VM has no vCPU count", "VMs have no vCPU count")
             ),
             "Fill in the vCPUs column and import again.",
         );
@@ -469,18 +433,11 @@ fn resolve_host_names(
         } else {
             "not listed"
         };
-        by_reason
-            .entry(reason)
-            .or_default()
-            .push((host, count, line));
+        by_reason.entry(reason).or_default().push((host, count, line));
     }
     for (reason, hosts) in by_reason {
         let vm_count = hosts.iter().map(|(_, count, _)| u64::from(*count)).sum();
-        let line = hosts
-            .iter()
-            .map(|(.., line)| *line)
-            .min()
-            .unwrap_or_default();
+        let line = hosts.iter().map(|(.., line)| *line).min().unwrap_or_default();
         let names: Vec<&str> = hosts.iter().map(|(host, ..)| host.as_str()).collect();
         let problem = Problem::warning(
             code::UNLISTED_HOST,
@@ -488,11 +445,7 @@ fn resolve_host_names(
             format!(
                 "{} on {} {reason}: {}{}.",
                 counted(vm_count, "VM runs", "VMs run"),
-                if names.len() == 1 {
-                    "a host that is"
-                } else {
-                    "hosts that are"
-                },
+                if names.len() == 1 { "a host that is" } else { "hosts that are" },
                 list_names(&names),
                 match line {
                     0 => String::new(),
@@ -503,9 +456,7 @@ fn resolve_host_names(
              include them in the preview.",
         );
         // A running VM on an unresolved host shows that the host table is incomplete.
-        let is_incomplete = names
-            .iter()
-            .any(|name| hosts_with_running_vms.contains(*name));
+        let is_incomplete = names.iter().any(|name| hosts_with_running_vms.contains(*name));
         let mark = problems.mark();
         problems.push_for(
             Origin::default(),

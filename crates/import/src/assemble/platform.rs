@@ -32,25 +32,17 @@ impl PlatformEvidence {
     ) -> PlatformEvidence {
         // During an upgrade, the oldest version applies.
         let common_platform = |field: fn(&HostPlatform) -> Option<PlatformId>| {
-            let mut platforms = selection
-                .hosts
-                .iter()
-                .filter_map(|(host, _)| field(&host.platform));
+            let mut platforms =
+                selection.hosts.iter().filter_map(|(host, _)| field(&host.platform));
             let oldest = platforms.clone().min_by_key(|id| id.facts().key)?;
-            platforms
-                .all(|id| id.is_same_product(oldest))
-                .then_some(oldest)
+            platforms.all(|id| id.is_same_product(oldest)).then_some(oldest)
         };
         let from_format = common_platform(|host| host.from_format).or(inventory.platform);
-        let likely = from_format
-            .or(common_platform(|host| host.likely))
-            .or(inventory.likely_platform);
+        let likely =
+            from_format.or(common_platform(|host| host.likely)).or(inventory.likely_platform);
         let is_consistent = |named: &PlatformId| likely.is_none_or(|id| id.is_same_product(*named));
         let named = common_platform(|host| host.named).or(inventory.named_platform);
-        let mut versions = selection
-            .hosts
-            .iter()
-            .map(|(host, _)| host.platform.version);
+        let mut versions = selection.hosts.iter().map(|(host, _)| host.platform.version);
         PlatformEvidence {
             version: versions.next().flatten().filter(|&first| {
                 options.platform.is_none() && versions.all(|other| other == Some(first))

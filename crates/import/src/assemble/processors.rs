@@ -14,11 +14,7 @@ pub(crate) fn apply_compatibility<'a>(
 ) {
     let records = records.filter(|record| is_in_service(&record.host));
     let settings: BTreeSet<Option<bool>> = records.map(|record| record.evc_enabled).collect();
-    let common_setting = settings
-        .first()
-        .copied()
-        .flatten()
-        .filter(|_| settings.len() == 1);
+    let common_setting = settings.first().copied().flatten().filter(|_| settings.len() == 1);
     if processors(plan).len() > 1 && common_setting.is_some() {
         plan.policy.processor_compatibility = common_setting;
     }

@@ -36,10 +36,7 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
         names.register(rule.name.clone());
     }
     // Reserve the group names from the VMs' own rows, so that no rule merges with such a group.
-    let groups = plan
-        .vms
-        .iter()
-        .flat_map(|vm| [&vm.affinity, &vm.anti_affinity]);
+    let groups = plan.vms.iter().flat_map(|vm| [&vm.affinity, &vm.anti_affinity]);
     for group in groups.flatten().collect::<BTreeSet<_>>() {
         names.register(group.clone());
     }
@@ -67,11 +64,7 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
             }
         }
         if !fits_vm_field {
-            plan.rules.push(PlacementRule {
-                name,
-                hard,
-                ..rule.clone()
-            });
+            plan.rules.push(PlacementRule { name, hard, ..rule.clone() });
         }
     }
 }

@@ -36,14 +36,8 @@ impl<'a> Selection<'a> {
         let clusters = &inventory.clusters;
         let selected = selected_index(&clusters.all, &options.cluster)?;
         let is_selected = |cluster: &u32| selected.is_none_or(|selected| selected == *cluster);
-        let hosts = inventory
-            .hosts
-            .iter()
-            .zip(clusters.host_clusters.iter().copied());
-        let vms = inventory
-            .vms
-            .iter()
-            .zip(clusters.vm_clusters.iter().copied());
+        let hosts = inventory.hosts.iter().zip(clusters.host_clusters.iter().copied());
+        let vms = inventory.vms.iter().zip(clusters.vm_clusters.iter().copied());
         let indexed_clusters = (0..).zip(&clusters.all);
         let mut selection = Selection {
             hosts: hosts.filter(|(_, cluster)| is_selected(cluster)).collect(),
@@ -114,9 +108,7 @@ impl<'a> Selection<'a> {
         let selected = self.named_clusters();
         let is_selected = |record: &ClusterRecord| {
             selected.is_empty()
-                || selected
-                    .iter()
-                    .any(|cluster| cluster.matches_reference(&record.cluster))
+                || selected.iter().any(|cluster| cluster.matches_reference(&record.cluster))
         };
         let records = inventory.cluster_records.iter();
         for record in records.filter(|record| !record.summary.is_empty() && is_selected(record)) {
@@ -139,9 +131,7 @@ impl<'a> Selection<'a> {
         let is_only_cluster = inventory.clusters.all.len() < 2;
         let is_selected = |record: &&ClusterRecord| {
             is_only_cluster
-                || selected
-                    .iter()
-                    .any(|cluster| cluster.matches_reference(&record.cluster))
+                || selected.iter().any(|cluster| cluster.matches_reference(&record.cluster))
         };
         let records = inventory.cluster_records.iter().filter(is_selected);
         let mut witnesses = records.filter_map(|record| record.witness);
@@ -170,11 +160,8 @@ fn selected_index(
 /// The error that asks the user to choose one of several clusters.
 pub(crate) fn multiple_clusters_error(clusters: &[Cluster]) -> Problem {
     const MAX_SHOWN: usize = 12;
-    let mut summaries: Vec<String> = clusters
-        .iter()
-        .take(MAX_SHOWN)
-        .map(Cluster::summary)
-        .collect();
+    let mut summaries: Vec<String> =
+        clusters.iter().take(MAX_SHOWN).map(Cluster::summary).collect();
     let omitted = clusters.len().saturating_sub(MAX_SHOWN);
     if omitted > 0 {
         summaries.push(format!("and {omitted} more"));

@@ -15,24 +15,10 @@ use crate::settings::choices::Choice;
 /// The fields that a column of a VM table states even with their default values.
 const VM_COLUMNS: [(&str, &[Column]); 13] = [
     ("vms[].currentHosts", &[Column::CurrentHost]),
-    (
-        "vms[].power",
-        &[
-            Column::Power,
-            Column::PowerCli,
-            Column::PowerScvmm,
-            Column::NebulaVm,
-        ],
-    ),
+    ("vms[].power", &[Column::Power, Column::PowerCli, Column::PowerScvmm, Column::NebulaVm]),
     ("vms[].priority", &[Column::Priority]),
-    (
-        "vms[].highlyAvailable",
-        &[Column::HighlyAvailable, Column::HaState, Column::Protected],
-    ),
-    (
-        "vms[].antiAffinity",
-        &[Column::AntiAffinity, Column::NotWith],
-    ),
+    ("vms[].highlyAvailable", &[Column::HighlyAvailable, Column::HaState, Column::Protected]),
+    ("vms[].antiAffinity", &[Column::AntiAffinity, Column::NotWith]),
     ("vms[].affinity", &[Column::Affinity]),
     ("vms[].possibleOwners", &[Column::PossibleOwners]),
     ("vms[].preferredOwners", &[Column::PreferredOwners]),
@@ -85,10 +71,7 @@ fn collected_fields(platform: PlatformId) -> [&'static str; 2] {
             ACCESS,
             "hosts[].failoverOnly vms[].possibleOwners vms[].priority vms[].restartsToMove vms[].cpuReservationMhz vms[].memoryReservationMib",
         ],
-        _ => [
-            ACCESS,
-            "vms[].possibleOwners vms[].priority vms[].dynamicMemory.maximumMib",
-        ],
+        _ => [ACCESS, "vms[].possibleOwners vms[].priority vms[].dynamicMemory.maximumMib"],
     }
 }
 
@@ -112,10 +95,8 @@ pub(super) fn describe(
         .filter(|host| host.cores_assumed)
         .map(|record| short_name(&record.host.name))
         .collect();
-    stated.assumed_vcpus = vms()
-        .filter(|vm| !vm.has_vcpus)
-        .map(|record| record.vm.name.clone())
-        .collect();
+    stated.assumed_vcpus =
+        vms().filter(|vm| !vm.has_vcpus).map(|record| record.vm.name.clone()).collect();
 
     let mut fields = table_fields(inventory, vms().any(|vm| !vm.datastore.is_empty()));
     fields.extend((!options.name.is_empty()).then_some("name"));
@@ -128,33 +109,19 @@ pub(super) fn describe(
         fields.extend(plan.storage.protection.map(|_| "storage.degradedVolumes"));
         stated.checks.extend(CheckKind::ALL);
     }
-    let has_rules = plan
-        .import_notes
-        .contains(&ImportNote::read(CheckKind::Rules));
+    let has_rules = plan.import_notes.contains(&ImportNote::read(CheckKind::Rules));
     let has_ha_states = fields.contains(&"vms[].highlyAvailable");
     let checks = [
         (CheckKind::Rules, stated.has_vms && has_rules),
-        (
-            CheckKind::Storage,
-            fields.contains(&"vms[].limitedBy.datastores"),
-        ),
-        (
-            CheckKind::Ha,
-            has_ha_states || plan.policy.ha_enabled.is_some(),
-        ),
+        (CheckKind::Storage, fields.contains(&"vms[].limitedBy.datastores")),
+        (CheckKind::Ha, has_ha_states || plan.policy.ha_enabled.is_some()),
         (CheckKind::Quorum, plan.policy.witness.is_some()),
         (CheckKind::Cpu, plan.policy.cpu_load.is_some()),
     ];
-    stated.checks.extend(
-        checks
-            .into_iter()
-            .filter_map(|(check, has_data)| has_data.then_some(check)),
-    );
-    stated.fields = fields
-        .into_iter()
-        .flat_map(str::split_whitespace)
-        .map(str::to_owned)
-        .collect();
+    stated
+        .checks
+        .extend(checks.into_iter().filter_map(|(check, has_data)| has_data.then_some(check)));
+    stated.fields = fields.into_iter().flat_map(str::split_whitespace).map(str::to_owned).collect();
     stated
 }
 

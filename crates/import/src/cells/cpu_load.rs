@@ -11,23 +11,15 @@ const FULL_LOAD: u32 = 1_000_000;
 
 /// Whether a column of a host table contains the CPU load.
 pub(crate) fn is_load_column(header: &ColumnHeader) -> bool {
-    const KEYS: [&str; 5] = [
-        "cpuusage",
-        "vhostoverallcpuusage",
-        "cpuutilization",
-        "consumedcpu",
-        "peakcpu",
-    ];
+    const KEYS: [&str; 5] =
+        ["cpuusage", "vhostoverallcpuusage", "cpuutilization", "consumedcpu", "peakcpu"];
     KEYS.contains(&header.key.trim_matches('%'))
 }
 
 impl CpuLoad {
     /// Reads a column that [`is_load_column`] accepts. Returns `None` for a number without a unit.
     pub(crate) fn read(entry: &Entry<'_>, index: usize, host: &HostGroup) -> Option<CpuLoad> {
-        let (header, cell) = (
-            entry.table().header.columns().nth(index)?,
-            entry.cell(index),
-        );
+        let (header, cell) = (entry.table().header.columns().nth(index)?, entry.cell(index));
         let number = entry.parse_decimal(cell.trim_end_matches(['%', ' ']))?;
         let capacity = host.clock.times(host.cores.into()).mhz() as f64;
         let share = match header.unit.as_str() {
@@ -56,21 +48,14 @@ pub(crate) fn set_vm_load(vm: &mut VmGroup, mhz: Option<f64>) {
         && mhz >= 0.0
         && vm.power == Power::Running
     {
-        vm.cpu_load = vm
-            .cpu_load
-            .max(Some(Megahertz::new(libm::round(mhz) as u64)));
+        vm.cpu_load = vm.cpu_load.max(Some(Megahertz::new(libm::round(mhz) as u64)));
     }
 }
 
 /// Sets the load from the share of its vCPUs that a VM uses, at the default clock of a host.
 pub(crate) fn set_vm_share(vm: &mut VmGroup, share: Option<f64>) {
-    let capacity = HostGroup::new("", Memory::ZERO, 0)
-        .clock
-        .times(vm.vcpus.into());
-    set_vm_load(
-        vm,
-        share.map(|share| share.clamp(-1.0, 1.0) * capacity.mhz() as f64),
-    );
+    let capacity = HostGroup::new("", Memory::ZERO, 0).clock.times(vm.vcpus.into());
+    set_vm_load(vm, share.map(|share| share.clamp(-1.0, 1.0) * capacity.mhz() as f64));
 }
 
 /// The total load of the hosts, and whether all values are peaks. Returns `None` if the total is
@@ -80,9 +65,7 @@ pub(crate) fn total_load<'a>(
 ) -> Option<(Megahertz, bool)> {
     let (mut sum, mut are_peaks) = (0_u64, true);
     for (host, load) in hosts {
-        let capacity = host
-            .clock
-            .times(u64::from(host.cores) * u64::from(host.count));
+        let capacity = host.clock.times(u64::from(host.cores) * u64::from(host.count));
         sum = sum.saturating_add(capacity.mhz().saturating_mul(load.share.into()));
         are_peaks &= load.is_peak;
     }

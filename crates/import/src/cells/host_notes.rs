@@ -78,22 +78,13 @@ impl Inventory {
                 && !host.notes.text.is_empty()
                 && !runs_vms(&host.host.name)
         };
-        let hosts_without_note = self
-            .hosts
-            .iter()
-            .filter(|host| host.notes.text.is_empty())
-            .count();
+        let hosts_without_note =
+            self.hosts.iter().filter(|host| host.notes.text.is_empty()).count();
         let idle_hosts: Vec<String> = self
             .hosts
             .iter()
             .filter(is_idle_with_note)
-            .map(|host| {
-                format!(
-                    "{} (“{}”)",
-                    excerpt(&host.host.name),
-                    excerpt(&host.notes.text)
-                )
-            })
+            .map(|host| format!("{} (“{}”)", excerpt(&host.host.name), excerpt(&host.notes.text)))
             .collect();
         let notes_are_unusual = 2 * hosts_without_note >= self.hosts.len();
         if !busy_hosts.is_empty() && !idle_hosts.is_empty() && notes_are_unusual {

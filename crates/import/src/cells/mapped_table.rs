@@ -68,12 +68,7 @@ impl<'a> MappedTable<'a> {
         body: TableBody<'a>,
         problems: &mut Problems,
     ) -> MappedTable<'a> {
-        let TableBody {
-            sheet,
-            rows,
-            separator,
-            decimal,
-        } = body;
+        let TableBody { sheet, rows, separator, decimal } = body;
         let mut table = MappedTable {
             kind,
             // Assigned when the table is added to the inventory.
@@ -90,9 +85,8 @@ impl<'a> MappedTable<'a> {
         };
         let are_hosts = mapping.iter().any(|(column, _)| column.is_host_only());
         // Map the unit column first, because it affects the units of the other columns.
-        let (unit_columns, other_columns): (Vec<_>, Vec<_>) = mapping
-            .into_iter()
-            .partition(|(column, _)| *column == Column::Unit);
+        let (unit_columns, other_columns): (Vec<_>, Vec<_>) =
+            mapping.into_iter().partition(|(column, _)| *column == Column::Unit);
         for (column, index) in unit_columns.into_iter().chain(other_columns) {
             let Some(column) = table.refine_column(column, index, are_hosts) else {
                 continue;
@@ -122,10 +116,7 @@ impl<'a> MappedTable<'a> {
 
     /// The origin for facts about the whole table: the cluster of its file, or else every cluster.
     pub(crate) fn origin(&self) -> Origin {
-        Origin {
-            file: self.cluster.clone(),
-            ..Origin::default()
-        }
+        Origin { file: self.cluster.clone(), ..Origin::default() }
     }
 
     pub(crate) fn has(&self, column: Column) -> bool {
@@ -150,10 +141,7 @@ impl<'a> MappedTable<'a> {
     /// The non-blank rows.
     pub(crate) fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
         let rows = self.rows.iter().filter(|row| !row.is_blank());
-        rows.map(|row| Entry {
-            table: self,
-            row: *row,
-        })
+        rows.map(|row| Entry { table: self, row: *row })
     }
 
     /// Corrects the meaning of a column by its cells. Returns `None` if the column must be ignored.
@@ -237,10 +225,8 @@ impl<'a> MappedTable<'a> {
     /// For two host rows, 1 and 2 are more likely row numbers than counts. For two VM rows they are
     /// read as counts, which gives the larger demand.
     fn is_row_numbering(&self, index: usize, are_hosts: bool) -> bool {
-        let cells = self
-            .rows
-            .iter()
-            .map(|row| values::parse_count_cell(row.cell(index).trim()).ok());
+        let cells =
+            self.rows.iter().map(|row| values::parse_count_cell(row.cell(index).trim()).ok());
         let cells: Vec<Option<u32>> = cells.collect();
         let mut pairs = cells.iter().zip(cells.iter().skip(1));
         let min_rows = if are_hosts { 2 } else { 3 };
@@ -274,13 +260,9 @@ impl<'a> MappedTable<'a> {
     /// Warns about the first number, such as `1,024`, whose separator could mark decimals or
     /// thousands.
     fn warn_about_ambiguous_numbers(&self, problems: &mut Problems) {
-        let numeric = self
-            .columns
-            .iter()
-            .filter(|mapped| mapped.column.is_quantity());
-        let numeric: Vec<(usize, &str)> = numeric
-            .map(|mapped| (mapped.index, mapped.unit.as_str()))
-            .collect();
+        let numeric = self.columns.iter().filter(|mapped| mapped.column.is_quantity());
+        let numeric: Vec<(usize, &str)> =
+            numeric.map(|mapped| (mapped.index, mapped.unit.as_str())).collect();
         for row in &self.rows {
             for &(index, unit) in &numeric {
                 let cell = row.cell(index);
@@ -355,10 +337,7 @@ impl<'a> Entry<'a> {
 
     /// The first non-empty cell of the row.
     pub(crate) fn first_non_empty(&self) -> Option<&'a str> {
-        self.row
-            .cells()
-            .map(str::trim)
-            .find(|cell| !cell.is_empty())
+        self.row.cells().map(str::trim).find(|cell| !cell.is_empty())
     }
 
     /// All non-empty cells with this meaning.
@@ -423,10 +402,7 @@ impl<'a> Entry<'a> {
     /// The number of machines in the row. An unreadable count refuses the whole table, because any
     /// number of machines could be missing.
     pub(crate) fn machine_count(&self, problems: &mut Problems) -> u32 {
-        let parsed = self
-            .text(Column::Count)
-            .map(values::parse_count_cell)
-            .transpose();
+        let parsed = self.text(Column::Count).map(values::parse_count_cell).transpose();
         parsed
             .unwrap_or_else(|cause| {
                 problems.refuse(Problem::error(
@@ -497,8 +473,7 @@ impl<'a> Entry<'a> {
         parse: fn(&str) -> Result<T, String>,
     ) -> Result<Option<T>, String> {
         let cell = self.cells(column).next();
-        cell.map(|(cell, unit)| self.parse_amount(cell, unit, parse))
-            .transpose()
+        cell.map(|(cell, unit)| self.parse_amount(cell, unit, parse)).transpose()
     }
 
     /// Parses an amount, using the column's `unit` if the cell has none.
@@ -563,10 +538,7 @@ impl<'a> Entry<'a> {
         Problem::warning(
             code::EMPTY_CELL,
             Place::Row(self.line()),
-            format!(
-                "{}: the {field} is empty or 0, so the row is left out.",
-                self.location()
-            ),
+            format!("{}: the {field} is empty or 0, so the row is left out.", self.location()),
             "Fill in the cell and import again.",
         )
     }
@@ -574,10 +546,7 @@ impl<'a> Entry<'a> {
     /// The non-empty cells with this meaning, as (text, default unit).
     fn cells(&self, column: Column) -> impl Iterator<Item = (&'a str, &'a str)> {
         let (table, row) = (self.table, self.row);
-        let columns = table
-            .columns
-            .iter()
-            .filter(move |mapped| mapped.column == column);
+        let columns = table.columns.iter().filter(move |mapped| mapped.column == column);
         let row_unit = table.unit_column.map_or("", |index| row.cell(index).trim());
         columns
             .map(move |mapped| {
@@ -586,14 +555,7 @@ impl<'a> Entry<'a> {
                     cell => cell,
                 };
                 let uses_unit_column = mapped.unit.is_empty() && column.is_memory();
-                (
-                    cell,
-                    if uses_unit_column {
-                        row_unit
-                    } else {
-                        mapped.unit.as_str()
-                    },
-                )
+                (cell, if uses_unit_column { row_unit } else { mapped.unit.as_str() })
             })
             .filter(|(cell, _)| !["", "n/a", "N/A"].contains(cell))
     }

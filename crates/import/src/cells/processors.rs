@@ -27,7 +27,5 @@ pub(crate) fn read_evc_enabled(entry: &Entry<'_>) -> Option<bool> {
     let evc_mode = entry.text(Column::SeenProcessor);
     let is_enabled =
         evc_mode.is_some_and(|evc_mode| !states::means_none(evc_mode) && !states::is_off(evc_mode));
-    entry
-        .has_column(Column::SeenProcessor)
-        .then_some(is_enabled)
+    entry.has_column(Column::SeenProcessor).then_some(is_enabled)
 }

@@ -73,9 +73,7 @@ pub(crate) fn parse_host(
     host.threads = threads;
     host.clock = read_clock(entry, cores, problems).unwrap_or(host.clock);
     host.reserve = entry.optional_amount(Column::Reserve, read_memory, problems);
-    host.fault_domain = entry
-        .text(Column::FaultDomain)
-        .and_then(|cell| fault_domain(cell).name);
+    host.fault_domain = entry.text(Column::FaultDomain).and_then(|cell| fault_domain(cell).name);
     host.state = state;
     host.processor = processors::read_model(entry);
     Ok(HostRecord {
@@ -102,9 +100,7 @@ pub(crate) fn cluster_name(entry: &Entry<'_>) -> ClusterName {
     // In vSphere, standalone hosts are in this folder of their datacenter, in every locale.
     const FOLDER: &str = "host";
     let is_standalone = entry.text(Column::StandAlone).map(states::parse_bool) == Some(Ok(true));
-    let parent = entry
-        .text(Column::Parent)
-        .filter(|name| *name != FOLDER && !is_standalone);
+    let parent = entry.text(Column::Parent).filter(|name| *name != FOLDER && !is_standalone);
     let name = entry.text(Column::Cluster).or(parent);
     let name = name.filter(|name| !states::means_none(name));
     ClusterName {
@@ -122,17 +118,12 @@ impl Entry<'_> {
             _ => Column::CurrentHost,
         };
         let cluster = match self.table().kind {
-            RowKind::Clusters => ClusterName {
-                name: self.text_or_empty(Column::Name),
-                ..cluster_name(self)
-            },
+            RowKind::Clusters => {
+                ClusterName { name: self.text_or_empty(Column::Name), ..cluster_name(self) }
+            }
             _ => cluster_name(self),
         };
-        Origin {
-            cluster,
-            host: self.text_or_empty(host),
-            file: self.table().cluster.clone(),
-        }
+        Origin { cluster, host: self.text_or_empty(host), file: self.table().cluster.clone() }
     }
 }
 
@@ -190,9 +181,7 @@ fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Pr
     }
     let threads_per_core =
         read(Column::ThreadsPerCore)?.filter(|&threads_per_core| threads_per_core > 0);
-    Ok(threads
-        .zip(threads_per_core)
-        .map(|(threads, threads_per_core)| threads / threads_per_core))
+    Ok(threads.zip(threads_per_core).map(|(threads, threads_per_core)| threads / threads_per_core))
 }
 
 fn threads_from_cores(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, Problem> {
@@ -228,9 +217,7 @@ fn read_vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
     let cores_per_socket = read(Column::CoresPerSocket)?;
     let threads = read(Column::ThreadsPerCore)?.unwrap_or(1);
     let is_specified = sockets.is_some() || cores_per_socket.is_some();
-    let cores = sockets
-        .unwrap_or(1)
-        .saturating_mul(cores_per_socket.unwrap_or(1));
+    let cores = sockets.unwrap_or(1).saturating_mul(cores_per_socket.unwrap_or(1));
     Ok(is_specified.then_some(cores.saturating_mul(threads)))
 }
 
@@ -275,19 +262,12 @@ pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmR
         table_number: 0,
         is_from_tool: true,
         role: vm_role(entry),
-        special_state: if is_agent {
-            Some(SpecialState::Agent)
-        } else {
-            special_state
-        },
+        special_state: if is_agent { Some(SpecialState::Agent) } else { special_state },
         has_vcpus: vcpus.is_some(),
         flavor_names: size_names,
         ha_state: entry.text(Column::HaState).map(states::is_ha_managed),
         is_protected,
-        datastore: entry
-            .text(Column::Path)
-            .and_then(values::datastore)
-            .unwrap_or_default(),
+        datastore: entry.text(Column::Path).and_then(values::datastore).unwrap_or_default(),
         rules: Vec::new(),
         findings: Vec::new(),
     })
@@ -295,13 +275,8 @@ pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmR
 
 /// The VM of a row that has a name and vCPUs, in a table without memory.
 pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
-    let mut vm = VmGroup::new(
-        entry.text(Column::Name)?,
-        Memory::ZERO,
-        read_vcpus(entry).ok()??,
-    );
-    vm.current_hosts
-        .extend(entry.text(Column::CurrentHost).map(str::to_owned));
+    let mut vm = VmGroup::new(entry.text(Column::Name)?, Memory::ZERO, read_vcpus(entry).ok()??);
+    vm.current_hosts.extend(entry.text(Column::CurrentHost).map(str::to_owned));
     Some(VmRecord {
         cluster: cluster_name(entry),
         line: entry.line(),
@@ -312,12 +287,7 @@ pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
 
 /// Reads a VM's optional columns, such as its placement, rules, reservations, disks and priority.
 fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Problems) {
-    let names = |column| {
-        entry
-            .text(column)
-            .map(values::split_names)
-            .unwrap_or_default()
-    };
+    let names = |column| entry.text(column).map(values::split_names).unwrap_or_default();
     vm.current_hosts = names(Column::CurrentHost);
     // For a halted VM, Xen Orchestra reports the pool instead of a host.
     let is_pool = vm.current_hosts.first().map(String::as_str) == entry.text(Column::Cluster);
@@ -332,11 +302,8 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
     let mut memory = |column| entry.optional_amount(column, read_memory, problems);
     vm.memory_in_use = memory(Column::MemoryInUse).filter(|&amount| amount > Memory::ZERO);
     vm.memory_reservation = memory(Column::MemoryReservation).unwrap_or_default();
-    let mut disk = |columns: &[Column]| {
-        columns
-            .iter()
-            .find_map(|&column| entry.disk(column, problems))
-    };
+    let mut disk =
+        |columns: &[Column]| columns.iter().find_map(|&column| entry.disk(column, problems));
     vm.disk = disk(&[Column::Disk, Column::FirstDisk]);
     vm.disk_used = disk(&[Column::DiskUsed]);
     let reserved = entry.optional_amount(Column::CpuReservation, read_megahertz, problems);
@@ -351,9 +318,7 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
     }
     let is_bound = entry.optional(Column::HostBound, states::parse_bool, problems);
     vm.host_bound = is_bound.unwrap_or_default();
-    vm.restarts_to_move = entry
-        .text(Column::Container)
-        .is_some_and(values::is_container);
+    vm.restarts_to_move = entry.text(Column::Container).is_some_and(values::is_container);
     let parse_rate = |text: &str| units::parse_byte_rate(text).map_err(|error| error.to_string());
     vm.workload.dirty_rate = entry.optional_amount(Column::DirtyRate, parse_rate, problems);
 }
@@ -380,18 +345,11 @@ fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
     let is_dynamic = is_dynamic.unwrap_or(has_changed || has_limits && minimum.is_some());
     if is_dynamic && let (Some(startup), Some(minimum), Some(maximum)) = (startup, minimum, maximum)
     {
-        return Ok(VmMemory::Dynamic {
-            startup,
-            minimum,
-            maximum,
-            assigned,
-        });
+        return Ok(VmMemory::Dynamic { startup, minimum, maximum, assigned });
     }
     let fixed = entry.nonzero_memory(Column::Memory)?;
     let fixed = fixed.or(startup.max(assigned));
-    fixed
-        .map(VmMemory::Static)
-        .ok_or_else(|| entry.missing("memory"))
+    fixed.map(VmMemory::Static).ok_or_else(|| entry.missing("memory"))
 }
 
 /// Applies a parsed priority cell. `None` means that it is empty, and `Some(None)` that restarts
@@ -500,17 +458,11 @@ fn fault_domain(cell: &str) -> FaultDomain {
     }
     if names.is_empty() {
         let is_name = !cell.starts_with("System.");
-        return FaultDomain {
-            name: is_name.then(|| cell.to_owned()),
-            has_multiple_levels: false,
-        };
+        return FaultDomain { name: is_name.then(|| cell.to_owned()), has_multiple_levels: false };
     }
     names.retain(|name| !name.is_empty());
     let has_multiple_levels = names.len() > 1;
-    FaultDomain {
-        name: names.into_iter().next(),
-        has_multiple_levels,
-    }
+    FaultDomain { name: names.into_iter().next(), has_multiple_levels }
 }
 
 /// Merges a row of another table into a host's record. Returns whether the row names several levels
@@ -530,10 +482,7 @@ pub(crate) fn add_to_host(
     if let Some(cluster) = entry.text(Column::Cluster) {
         record.cluster.name = cluster.to_owned();
     }
-    let domain = entry
-        .text(Column::FaultDomain)
-        .map(fault_domain)
-        .unwrap_or_default();
+    let domain = entry.text(Column::FaultDomain).map(fault_domain).unwrap_or_default();
     if domain.name.is_some() {
         record.host.fault_domain = domain.name;
     }
@@ -549,11 +498,7 @@ pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem>
         Some(_) => entry.text_or_empty(Column::Name),
     };
     let mut details = Vec::new();
-    let flag = |column| {
-        entry
-            .text(column)
-            .and_then(|cell| states::parse_bool(cell).ok())
-    };
+    let flag = |column| entry.text(column).and_then(|cell| states::parse_bool(cell).ok());
     if flag(Column::AdmissionControl) == Some(false) {
         details.push("admission control is off".to_owned());
     }
@@ -579,10 +524,7 @@ pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem>
         details.push(slots);
     }
     Ok(ClusterRecord {
-        cluster: ClusterName {
-            name,
-            ..cluster_name(entry)
-        },
+        cluster: ClusterName { name, ..cluster_name(entry) },
         id: entry.text_or_empty(Column::Id),
         summary: details.join(", "),
         has_slots: total.is_some(),
@@ -603,10 +545,7 @@ fn state_from_name(name: &str) -> Option<HostState> {
             return Some(state);
         }
         let note = folded(in_brackets);
-        if FUTURE_PREFIXES
-            .split('|')
-            .any(|prefix| note.starts_with(prefix))
-        {
+        if FUTURE_PREFIXES.split('|').any(|prefix| note.starts_with(prefix)) {
             return Some(HostState::Maintenance);
         }
     }
@@ -651,15 +590,9 @@ mod tests {
         for (cell, expected) in [
             ("MemoryPressure:False, Ready:True", HostState::InService),
             ("MemoryPressure:Unknown, Ready:Unknown", HostState::Offline),
-            (
-                "node-role.kubernetes.io/control-plane:NoSchedule",
-                HostState::Maintenance,
-            ),
+            ("node-role.kubernetes.io/control-plane:NoSchedule", HostState::Maintenance),
             ("dedicated:PreferNoSchedule", HostState::InService),
-            (
-                "node.kubernetes.io/unreachable:NoExecute",
-                HostState::Offline,
-            ),
+            ("node.kubernetes.io/unreachable:NoExecute", HostState::Offline),
         ] {
             assert_eq!(node_conditions(cell), Ok(expected), "{cell}");
         }

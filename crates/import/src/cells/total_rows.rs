@@ -76,12 +76,7 @@ pub(crate) fn find_total_rows(
     let mut is_below_total = false;
     for (index, entry) in rows.entries.iter().enumerate() {
         let name = entry.text(Column::Name).unwrap_or_default();
-        let describe_row = || {
-            (
-                entry.line(),
-                format!("row {} ({})", entry.line(), excerpt(name)),
-            )
-        };
+        let describe_row = || (entry.line(), format!("row {} ({})", entry.line(), excerpt(name)));
         let label = rows.labels.get(index).copied().flatten();
         // Rows that are kept `continue`. A total yields the cluster that it heads, if any.
         let cluster = match label {
@@ -139,9 +134,7 @@ impl<'a> LabeledRows<'a> {
         let entries: Vec<Entry> = table.entries().collect();
         let identity_columns = table.attribute_columns();
         // In a VM table, a row named after a host may be the subtotal of that host's VMs.
-        let hosts = entries
-            .iter()
-            .filter_map(|entry| entry.text(Column::CurrentHost));
+        let hosts = entries.iter().filter_map(|entry| entry.text(Column::CurrentHost));
         let hosts: Interner<&str> = hosts.filter(|_| kind == RowKind::Vms).collect();
         let label_for = |entry: &Entry<'_>| {
             let name = entry.text(Column::Name);
@@ -164,10 +157,7 @@ impl<'a> LabeledRows<'a> {
         LabeledRows {
             labels,
             values: values.collect(),
-            has_identity: entries
-                .iter()
-                .map(|entry| entry.has_any(&identity_columns))
-                .collect(),
+            has_identity: entries.iter().map(|entry| entry.has_any(&identity_columns)).collect(),
             entries,
         }
     }
@@ -177,15 +167,9 @@ impl<'a> LabeledRows<'a> {
     fn mark_group_headings(&mut self) -> BTreeSet<usize> {
         let is_group = |entry: &Entry<'_>| entry.text(Column::Name).is_some_and(is_group);
         let entries = self.entries.iter().enumerate();
-        let candidates: Vec<usize> = entries
-            .filter(|(_, entry)| is_group(entry))
-            .map(|(index, _)| index)
-            .collect();
-        let ends = candidates
-            .iter()
-            .skip(1)
-            .copied()
-            .chain([self.entries.len()]);
+        let candidates: Vec<usize> =
+            entries.filter(|(_, entry)| is_group(entry)).map(|(index, _)| index).collect();
+        let ends = candidates.iter().skip(1).copied().chain([self.entries.len()]);
         let mut headings = BTreeSet::new();
         for (&index, end) in candidates.iter().zip(ends) {
             let rows_below = self.labels.iter().zip(&self.values);
@@ -221,9 +205,7 @@ impl<'a> LabeledRows<'a> {
         const MIN_SHARE_OF_SUM: f64 = 0.98;
         let name = name.to_lowercase();
         // As in “Subtotal” and the German “Zwischensumme”.
-        let is_subtotal = ["sub", "zwischen"]
-            .iter()
-            .any(|marker| name.contains(marker));
+        let is_subtotal = ["sub", "zwischen"].iter().any(|marker| name.contains(marker));
         let memory = |index: usize| self.values.get(index).and_then(|values| values.memory);
         let rows_above = self.labels.iter().take(index).enumerate();
         let data_rows = rows_above.filter(|(_, label)| label.is_none());
@@ -251,12 +233,8 @@ impl<'a> LabeledRows<'a> {
         let rows_above = self.labels.iter().zip(&self.values).take(index);
         let rows_above = rows_above.filter(|(label, _)| label.is_none());
         let rows_above: Vec<&RowValues> = rows_above.map(|(_, values)| values).collect();
-        let statistics = [
-            Statistic::Sum,
-            Statistic::Average,
-            Statistic::Minimum,
-            Statistic::Maximum,
-        ];
+        let statistics =
+            [Statistic::Sum, Statistic::Average, Statistic::Minimum, Statistic::Maximum];
         self.values.get(index).is_some_and(|candidate| {
             statistics.into_iter().any(|statistic| {
                 matches_statistic(candidate.memory, statistic, &rows_above, |row| row.memory)
@@ -310,11 +288,7 @@ impl<'a> LabeledRows<'a> {
         let entry = self.entries.last()?;
         let (candidate, rows_above) = self.values.split_last()?;
         let is_sum = |value_of: fn(&RowValues) -> Option<f64>| {
-            let values = || {
-                rows_above
-                    .iter()
-                    .map(|row| (value_of(row).unwrap_or(0.0), row.count))
-            };
+            let values = || rows_above.iter().map(|row| (value_of(row).unwrap_or(0.0), row.count));
             let sum: f64 = values().map(|(value, _)| value).sum();
             let weighted: f64 = values().map(|(value, count)| value * count).sum();
             value_of(candidate).is_some_and(|candidate| {
@@ -324,12 +298,8 @@ impl<'a> LabeledRows<'a> {
         let name = entry.text(Column::Name).unwrap_or_default();
         // A row without a name is a total already.
         let is_nameless = entry.text(Column::Name).is_none();
-        let has_explicit_total = is_nameless
-            || self
-                .labels
-                .iter()
-                .flatten()
-                .any(|label| label.is_unambiguous);
+        let has_explicit_total =
+            is_nameless || self.labels.iter().flatten().any(|label| label.is_unambiguous);
         let is_total = is_sum(|row| row.memory) && is_sum(|row| row.cpus);
         let is_remainder = !is_total && self.is_capacity_after_failure(name);
         if has_explicit_total || rows_above.len() < 2 || !(is_total || is_remainder) {
@@ -340,11 +310,7 @@ impl<'a> LabeledRows<'a> {
             self.labels.push(Some(UNNAMED));
             return None;
         }
-        let summed_rows = if is_total {
-            "all rows"
-        } else {
-            "all rows but one"
-        };
+        let summed_rows = if is_total { "all rows" } else { "all rows but one" };
         Some(Problem::warning(
             code::DOUBTFUL_HOST,
             Place::Row(entry.line()),
@@ -383,9 +349,7 @@ impl<'a> LabeledRows<'a> {
             let is_counted = !totals.contains_key(&entry.line());
             self.labels[index].is_none() && !self.has_identity(index) && is_counted
         });
-        let names: Vec<&str> = suspects
-            .filter_map(|(_, entry)| entry.text(Column::Name))
-            .collect();
+        let names: Vec<&str> = suspects.filter_map(|(_, entry)| entry.text(Column::Name)).collect();
         let are_last = rows_below.all(|(_, entry)| !is_numbered(entry));
         if numbered_count > 1 && are_last && !names.is_empty() {
             problems.warn_input(
@@ -453,10 +417,8 @@ impl<'a> LabeledRows<'a> {
         scopes.into_iter().any(|scope| {
             let rows = self.labels.iter().zip(&self.values);
             let rows = rows.skip(scope.start).take(scope.len());
-            let rows: Vec<&RowValues> = rows
-                .filter(|(label, _)| label.is_none())
-                .map(|(_, values)| values)
-                .collect();
+            let rows: Vec<&RowValues> =
+                rows.filter(|(label, _)| label.is_none()).map(|(_, values)| values).collect();
             rows.len() >= min_rows
                 && matches_statistic(candidate.memory, statistic, &rows, |row| row.memory)
                 && matches_statistic(candidate.cpus, statistic, &rows, |row| row.cpus)
@@ -481,10 +443,7 @@ fn matches_statistic(
     let Some(total) = total else {
         return true;
     };
-    let filled = || {
-        rows.iter()
-            .filter_map(|row| Some((value_of(row)?, row.count)))
-    };
+    let filled = || rows.iter().filter_map(|row| Some((value_of(row)?, row.count)));
     let row_count = filled().count() as f64;
     let sum: f64 = filled().map(|(value, _)| value).sum();
     let weighted: f64 = filled().map(|(value, count)| value * count).sum();
@@ -505,12 +464,8 @@ fn matches_statistic(
 /// column.
 fn row_label(entry: &Entry<'_>) -> Option<SummaryLabel> {
     let name = entry.text(Column::Name);
-    let first = || {
-        entry
-            .first_non_empty()
-            .and_then(parse_label)
-            .filter(|label| label.is_unambiguous)
-    };
+    let first =
+        || entry.first_non_empty().and_then(parse_label).filter(|label| label.is_unambiguous);
     let unnamed = name.is_none().then_some(UNNAMED);
     name.and_then(parse_label).or_else(first).or(unnamed)
 }
@@ -534,11 +489,7 @@ fn report(
             Place::Row(*line),
             format!(
                 "{prefix}{} left out: {}.",
-                counted(
-                    skipped.len() as u64,
-                    "row of totals is",
-                    "rows of totals are"
-                ),
+                counted(skipped.len() as u64, "row of totals is", "rows of totals are"),
                 summarize(skipped)
             ),
             "If a row is a host or a VM, rename it.",

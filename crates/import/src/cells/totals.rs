@@ -16,9 +16,7 @@ const VM_MEMORY: &str = "vram";
 
 /// Whether a column of a host table has one of the totals.
 pub(crate) fn is_total_column(header: &ColumnHeader) -> bool {
-    [VM_COUNTS, ALL_VMS, VM_MEMORY]
-        .iter()
-        .any(|keys| header.is_one_of(keys))
+    [VM_COUNTS, ALL_VMS, VM_MEMORY].iter().any(|keys| header.is_one_of(keys))
         || is_memory_usage(header)
 }
 
@@ -39,26 +37,17 @@ impl<'a> TotalColumns<'a> {
     pub(crate) fn new(table: &MappedTable<'a>) -> TotalColumns<'a> {
         let header = table.header;
         TotalColumns {
-            vms: header
-                .columns()
-                .position(|header| header.is_one_of(VM_COUNTS)),
+            vms: header.columns().position(|header| header.is_one_of(VM_COUNTS)),
             all_vms: header.find_key(ALL_VMS),
-            vm_memory: header
-                .find_key(VM_MEMORY)
-                .filter(|_| table.format.starts_with("RVTools")),
-            usage: header
-                .columns()
-                .enumerate()
-                .find(|(_, header)| is_memory_usage(header)),
+            vm_memory: header.find_key(VM_MEMORY).filter(|_| table.format.starts_with("RVTools")),
+            usage: header.columns().enumerate().find(|(_, header)| is_memory_usage(header)),
         }
     }
 
     /// Reads the totals of one host, which has `installed` memory.
     pub(crate) fn read(&self, entry: &Entry<'_>, installed: Memory) -> HostTotals {
         let number = |index: Option<usize>| {
-            index
-                .and_then(|index| entry.parse_integer(entry.cell(index)))
-                .unwrap_or(0)
+            index.and_then(|index| entry.parse_integer(entry.cell(index))).unwrap_or(0)
         };
         let used = self
             .usage

@@ -12,11 +12,7 @@ pub(crate) fn source_key(cluster: &ClusterName, id: &str) -> String {
 
 /// The lookup key for a VM's name or ID, qualified by vCenter, datacenter and cluster.
 pub(crate) fn cluster_key(cluster: &ClusterName, name: &str) -> String {
-    let ClusterName {
-        name: cluster,
-        datacenter,
-        source,
-    } = cluster;
+    let ClusterName { name: cluster, datacenter, source } = cluster;
     [source, datacenter, cluster, name].join("\0")
 }
 

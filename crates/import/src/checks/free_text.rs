@@ -72,26 +72,17 @@ fn is_caption(line: &str) -> bool {
 
 /// The rows of a sheet that belong to no table and have at most two non-empty cells.
 fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
-    let source_tables = tables
-        .iter()
-        .filter(|table| std::ptr::eq(table.source, source));
+    let source_tables = tables.iter().filter(|table| std::ptr::eq(table.source, source));
     let table_lines: BTreeSet<usize> = source_tables
         .flat_map(|table| table.rows.iter().map(|row| row.line()).chain([table.line]))
         .collect();
     if table_lines.len() > MAX_ROWS {
         return Vec::new();
     }
-    let other_rows = source
-        .sheet
-        .rows()
-        .take(MAX_ROWS)
-        .filter(|row| !table_lines.contains(&row.line()));
+    let other_rows =
+        source.sheet.rows().take(MAX_ROWS).filter(|row| !table_lines.contains(&row.line()));
     let lines = other_rows.filter_map(|row| {
-        let cells: Vec<&str> = row
-            .cells()
-            .map(str::trim)
-            .filter(|cell| !cell.is_empty())
-            .collect();
+        let cells: Vec<&str> = row.cells().map(str::trim).filter(|cell| !cell.is_empty()).collect();
         let header = crate::headers::header_row::HeaderRow::new(&row);
         (cells.len() <= 2 && !formats::is_known(&header)).then(|| cells.join(" "))
     });
@@ -103,17 +94,11 @@ fn indicates_truncation(line: &str) -> bool {
     const PAGE_WORDS: &str = "page seite pagina strona";
     const TRUNCATION_WORDS: &str = "truncated abgeschnitten gekurzt tronque truncado troncato";
     let line = folded(line);
-    let words: Vec<&str> = line
-        .split(|c: char| !c.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect();
-    let is_page = words
-        .windows(2)
-        .any(|pair| PAGE_WORDS.split(' ').any(|page| page == pair[0]));
+    let words: Vec<&str> =
+        line.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+    let is_page = words.windows(2).any(|pair| PAGE_WORDS.split(' ').any(|page| page == pair[0]));
     let numbers: Vec<u32> = words.iter().filter_map(|word| word.parse().ok()).collect();
     let has_multiple_pages = matches!(numbers.as_slice(), [_, total] if *total > 1);
     is_page && has_multiple_pages
-        || words
-            .iter()
-            .any(|word| TRUNCATION_WORDS.split(' ').any(|keyword| keyword == *word))
+        || words.iter().any(|word| TRUNCATION_WORDS.split(' ').any(|keyword| keyword == *word))
 }

@@ -31,10 +31,7 @@ impl Inventory {
         let mut flavors: BTreeMap<String, (Memory, u32, Option<DiskSpace>)> = BTreeMap::new();
         for entry in tables.flat_map(MappedTable::entries) {
             let memory = entry.nonzero_memory(Column::Memory).ok().flatten();
-            let vcpus = entry
-                .read(Column::Vcpus, values::parse_count_cell)
-                .ok()
-                .flatten();
+            let vcpus = entry.read(Column::Vcpus, values::parse_count_cell).ok().flatten();
             let disk = entry.disk(Column::Disk, &mut self.problems);
             for column in [Column::Id, Column::Name] {
                 if let (Some(name), Some((memory, vcpus))) = (entry.text(column), memory.zip(vcpus))
@@ -89,10 +86,7 @@ impl Inventory {
              virtualmachineclusterinstancetypes,virtualmachineinstancetypes -A -o json”.",
         );
         if self.vms.is_empty() {
-            self.problems.refuse(Problem {
-                severity: Severity::Error,
-                ..problem
-            });
+            self.problems.refuse(Problem { severity: Severity::Error, ..problem });
         } else {
             crate::base::sorting::sort_by(&mut origins, Origin::cmp);
             origins.dedup();
@@ -115,9 +109,7 @@ impl Inventory {
             per_node_tables.partition(|table| table.header.has_key("type"));
         let covered_nodes = vms.len().max(containers.len());
         let hosts = self.hosts.iter().map(|record| &record.host);
-        let nodes = hosts
-            .filter(|host| host.state != HostState::Offline)
-            .count();
+        let nodes = hosts.filter(|host| host.state != HostState::Offline).count();
         if covered_nodes == 0 || covered_nodes >= nodes {
             return;
         }

@@ -67,9 +67,7 @@ pub(crate) fn report_special_states(vms: &[&VmRecord], problems: &mut Problems) 
         ),
     ];
     for (kind, singular, plural) in kinds {
-        let matching = vms
-            .iter()
-            .filter(|record| record.special_state == Some(kind));
+        let matching = vms.iter().filter(|record| record.special_state == Some(kind));
         let names: Vec<&str> = matching.map(|record| record.vm.name.as_str()).collect();
         if !names.is_empty() {
             problems.warn_input(

@@ -34,10 +34,7 @@ struct StorageAccess {
 impl StorageAccess {
     fn add(&mut self, entry: &Entry<'_>) {
         if let Some(hosts) = entry.text(Column::HostCount) {
-            let instances = self
-                .datastores
-                .entry(entry.text_or_empty(Column::Name))
-                .or_default();
+            let instances = self.datastores.entry(entry.text_or_empty(Column::Name)).or_default();
             instances.push((
                 entry.text_or_empty(Column::Source),
                 values::parse_count_cell(hosts) == Ok(1),
@@ -49,8 +46,7 @@ impl StorageAccess {
         match entry.text(Column::Shared).map(states::parse_bool) {
             Some(Ok(true)) if stores_disks => self.any_is_shared = true,
             Some(Ok(false)) if stores_disks => {
-                self.nodes_with_local_storage
-                    .insert(entry.text_or_empty(Column::CurrentHost));
+                self.nodes_with_local_storage.insert(entry.text_or_empty(Column::CurrentHost));
             }
             _ => {}
         }
@@ -60,12 +56,7 @@ impl StorageAccess {
     fn all_local(&self) -> bool {
         let mut instances = self.datastores.values().flatten();
         let has_shared = self.any_is_shared || instances.any(|(_, is_local)| !is_local);
-        !has_shared
-            && self
-                .datastores
-                .len()
-                .max(self.nodes_with_local_storage.len())
-                > 1
+        !has_shared && self.datastores.len().max(self.nodes_with_local_storage.len()) > 1
     }
 
     /// Whether the VM is on a datastore that only one host reaches. Ignores VMs that are bound to
@@ -76,11 +67,8 @@ impl StorageAccess {
         let source = &vm.cluster.source;
         let matches_source =
             |vcenter: &String| vcenter == source || vcenter.is_empty() || source.is_empty();
-        let mut candidates = storage
-            .into_iter()
-            .flatten()
-            .filter(|(vcenter, _)| matches_source(vcenter))
-            .peekable();
+        let mut candidates =
+            storage.into_iter().flatten().filter(|(vcenter, _)| matches_source(vcenter)).peekable();
         !vm.is_bound_by_design()
             && candidates.peek().is_some()
             && candidates.all(|(_, is_local)| *is_local)
@@ -150,17 +138,9 @@ impl Inventory {
             access.add(&entry);
         }
         let mut any_is_bound = false;
-        for record in self
-            .vms
-            .iter_mut()
-            .filter(|record| access.binds_to_host(record))
-        {
+        for record in self.vms.iter_mut().filter(|record| access.binds_to_host(record)) {
             any_is_bound = true;
-            record.bind_to_host(
-                &LOCAL_DISKS,
-                AccessKind::Datastore,
-                &record.datastore.clone(),
-            );
+            record.bind_to_host(&LOCAL_DISKS, AccessKind::Datastore, &record.datastore.clone());
         }
         let all_are_local = access.all_local() && !self.vms.is_empty() && self.hosts.len() > 1;
         if !any_is_bound && all_are_local {

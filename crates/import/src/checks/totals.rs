@@ -65,10 +65,7 @@ impl Inventory {
             );
             // A host table can be imported by itself.
             if !self.vms.is_empty() {
-                report(
-                    PlanPart::Vms,
-                    members.missing_vms().or_else(|| members.missing_memory()),
-                );
+                report(PlanPart::Vms, members.missing_vms().or_else(|| members.missing_memory()));
             }
         }
     }
@@ -88,11 +85,8 @@ impl ClusterMembers<'_> {
 
     /// How many platform agents the hosts may count although the export omits them.
     fn max_hidden_agents(&self) -> u64 {
-        let is_from = |platform| {
-            self.hosts
-                .iter()
-                .all(|row| row.platform.from_format == Some(platform))
-        };
+        let is_from =
+            |platform| self.hosts.iter().all(|row| row.platform.from_format == Some(platform));
         if self.vms.iter().any(|row| is_agent_name(&row.vm.name)) {
             0
         } else if is_from(PlatformId::Vsphere8) {
@@ -110,16 +104,9 @@ impl ClusterMembers<'_> {
     fn missing_vms(&self) -> Option<String> {
         let reported: u64 = self.hosts.iter().map(|row| u64::from(row.totals.vms)).sum();
         let running_only = self.hosts.iter().all(|row| row.totals.running_only);
-        let counted = self
-            .vms
-            .iter()
-            .filter(|row| !running_only || row.vm.power == Power::Running);
+        let counted = self.vms.iter().filter(|row| !running_only || row.vm.power == Power::Running);
         let listed: u64 = counted.map(|row| u64::from(row.vm.count)).sum();
-        let agents = if listed > 0 {
-            self.max_hidden_agents()
-        } else {
-            0
-        };
+        let agents = if listed > 0 { self.max_hidden_agents() } else { 0 };
         (reported > listed + agents + listed / DRIFT_DIVISOR).then(|| {
             format!(
                 "The host table reports {}, but {listed} {} listed.",
@@ -133,20 +120,11 @@ impl ClusterMembers<'_> {
     /// explain.
     fn missing_memory(&self) -> Option<String> {
         let sum = |field: fn(&HostRecord) -> Memory| {
-            self.hosts
-                .iter()
-                .map(|row| field(row))
-                .fold(Memory::ZERO, Memory::plus)
+            self.hosts.iter().map(|row| field(row)).fold(Memory::ZERO, Memory::plus)
         };
-        let sizes = self
-            .vms
-            .iter()
-            .map(|row| row.vm.memory.assigned().times(row.vm.count.into()));
+        let sizes = self.vms.iter().map(|row| row.vm.memory.assigned().times(row.vm.count.into()));
         let listed = sizes.fold(Memory::ZERO, Memory::plus);
-        let (assigned, used) = (
-            sum(|row| row.totals.vm_memory),
-            sum(|row| row.totals.used_memory),
-        );
+        let (assigned, used) = (sum(|row| row.totals.vm_memory), sum(|row| row.totals.used_memory));
         // The gibibyte covers hidden agents.
         let allowance = Memory::from_kib(listed.kib() / DRIFT_DIVISOR).plus(Memory::from_gib(1));
         // Allow a quarter of the hosts' memory for the hypervisor and its storage services.
@@ -158,8 +136,6 @@ impl ClusterMembers<'_> {
         } else {
             return None;
         };
-        Some(format!(
-            "The host table reports {reported}, but the listed VMs have only {listed}."
-        ))
+        Some(format!("The host table reports {reported}, but the listed VMs have only {listed}."))
     }
 }

@@ -253,13 +253,10 @@ pub(crate) fn flag(
     tables: &[Table<'_>],
     mapped_tables: &[MappedTable<'_>],
 ) {
-    let rule_tables = mapped_tables
-        .iter()
-        .filter(|mapped| mapped.kind == RowKind::Rules);
+    let rule_tables = mapped_tables.iter().filter(|mapped| mapped.kind == RowKind::Rules);
     let described_rules = rule_tables.flat_map(MappedTable::entries);
-    let described_rules: BTreeSet<String> = described_rules
-        .map(|rule| rule.text_or_empty(Column::Name))
-        .collect();
+    let described_rules: BTreeSet<String> =
+        described_rules.map(|rule| rule.text_or_empty(Column::Name)).collect();
     let mut vm_index = None;
     // A mapped table borrows the header of its source table, so the address identifies that table.
     let lists_devices = |table: &Table<'_>| {
@@ -275,11 +272,7 @@ pub(crate) fn flag(
         let is_drs = warning.keys == DRS_RULES;
         let has_rule_names = is_drs && table.header.has_key("clusterrulenames");
         let indexes = table.unread_columns(|header| {
-            if has_rule_names {
-                header.key == "clusterrulenames"
-            } else {
-                warning.matches(header)
-            }
+            if has_rule_names { header.key == "clusterrulenames" } else { warning.matches(header) }
         });
         let is_rule = warning.issue.code == code::RULE_NOT_TAKEN;
         // Without rule names, DRS cells cannot be compared with a rule table. If there is such a
@@ -292,9 +285,7 @@ pub(crate) fn flag(
         }
         let is_described = |cell: &str| {
             described_rules.contains(cell)
-                || cell
-                    .split(',')
-                    .all(|name| described_rules.contains(name.trim()))
+                || cell.split(',').all(|name| described_rules.contains(name.trim()))
         };
         // Rows are removed as they are handled. A value is empty if the warning does not show it.
         let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
@@ -303,15 +294,15 @@ pub(crate) fn flag(
             for cell in
                 cells.filter(|cell| (warning.applies)(cell) && !(is_drs && is_described(cell)))
             {
-                values_by_line
-                    .entry(row.line())
-                    .or_default()
-                    .push(if warning.shows_values { cell } else { "" });
+                values_by_line.entry(row.line()).or_default().push(if warning.shows_values {
+                    cell
+                } else {
+                    ""
+                });
             }
         }
-        let matching_tables = mapped_tables
-            .iter()
-            .filter(|mapped| std::ptr::eq(mapped.header, &table.header));
+        let matching_tables =
+            mapped_tables.iter().filter(|mapped| std::ptr::eq(mapped.header, &table.header));
         for entry in matching_tables.flat_map(MappedTable::entries) {
             let Some(values) = values_by_line.remove(&entry.line()) else {
                 continue;
@@ -354,14 +345,11 @@ fn flag_row(
             RowKind::Hosts => (record.table_number, record.line) == (mapped.number, entry.line()),
             _ => record.host.name.eq_ignore_ascii_case(&name),
         });
-        return host
-            .map(|host| values.iter().for_each(|value| host.flag(issue, value)))
-            .is_some();
+        return host.map(|host| values.iter().for_each(|value| host.flag(issue, value))).is_some();
     }
     let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
     let vm = index.and_then(|index| inventory.vms.get_mut(index as usize));
-    vm.map(|vm| values.iter().for_each(|value| vm.flag(issue, value)))
-        .is_some()
+    vm.map(|vm| values.iter().for_each(|value| vm.flag(issue, value))).is_some()
 }
 
 /// Whether the rows are hosts. Their devices do not restrict placement.

@@ -31,9 +31,8 @@ impl Inventory {
     /// VMs.
     pub(crate) fn check_columns_with_names(&self, tables: &[Table<'_>], problems: &mut Problems) {
         let candidates = tables.iter().map(|table| (table, candidate_columns(table)));
-        let candidates: Vec<(&Table, Vec<usize>)> = candidates
-            .filter(|(_, indexes)| !indexes.is_empty())
-            .collect();
+        let candidates: Vec<(&Table, Vec<usize>)> =
+            candidates.filter(|(_, indexes)| !indexes.is_empty()).collect();
         if candidates.is_empty() {
             return;
         }
@@ -51,14 +50,11 @@ impl Inventory {
         for (table, indexes) in candidates {
             let headers = indexes.into_iter().filter(|&index| {
                 let rows = table.rows.iter();
-                let mut rows = rows
-                    .filter(|row| !row.cell(index).trim().is_empty())
-                    .peekable();
+                let mut rows = rows.filter(|row| !row.cell(index).trim().is_empty()).peekable();
                 rows.peek().is_some() && rows.all(|row| names_other_machines(row, index))
             });
-            let headers: Vec<&str> = headers
-                .filter_map(|index| table.header.raw().nth(index))
-                .collect();
+            let headers: Vec<&str> =
+                headers.filter_map(|index| table.header.raw().nth(index)).collect();
             if !headers.is_empty() {
                 let (table_name, headers) = (table.message_prefix(), list_names(&headers));
                 problems.warn_input(
@@ -157,12 +153,8 @@ impl Inventory {
             let headers = table.header.raw().collect::<Vec<_>>().join(" ");
             let texts = [table.message_prefix(), table.caption.clone(), headers];
             let rows = table.rows.iter().take(SAMPLE_ROWS);
-            texts
-                .iter()
-                .any(|text| unread_columns::mentions_rules(text))
-                || rows
-                    .flat_map(|row| row.cells())
-                    .any(unread_columns::mentions_rules)
+            texts.iter().any(|text| unread_columns::mentions_rules(text))
+                || rows.flat_map(|row| row.cells()).any(unread_columns::mentions_rules)
         };
         let rule_tables = tables.iter().filter(is_unread);
         let rule_tables =

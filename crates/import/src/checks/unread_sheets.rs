@@ -85,10 +85,7 @@ impl Inventory {
                 Some(near_match) => {
                     let warning = missing_column_warning(source, near_match);
                     if warning.code.0 == code::INCOMPLETE {
-                        let refusal = Problem {
-                            severity: Severity::Error,
-                            ..warning.clone()
-                        };
+                        let refusal = Problem { severity: Severity::Error, ..warning.clone() };
                         self.no_vms_error.get_or_insert(refusal);
                     }
                     self.problems.push(warning);
@@ -157,22 +154,15 @@ impl Inventory {
                 mapping.kind.is_none() && options.table_mapping(&mapping.fingerprint).is_none()
             })
         };
-        for file in sources
-            .sheets
-            .chunk_by(|a, b| a.file == b.file)
-            .filter(|file| !file[0].file.is_empty())
+        for file in
+            sources.sheets.chunk_by(|a, b| a.file == b.file).filter(|file| !file[0].file.is_empty())
         {
             let locations: Vec<String> = file.iter().map(|source| source.location()).collect();
-            let mut tables = self
-                .tables
-                .iter()
-                .filter(|table| locations.contains(&table.location))
-                .peekable();
+            let mut tables =
+                self.tables.iter().filter(|table| locations.contains(&table.location)).peekable();
             if tables.peek().is_some() && tables.all(is_unrecognized) {
-                let cause = format!(
-                    "Nothing in {} was read.",
-                    crate::units::excerpt(&file[0].file)
-                );
+                let cause =
+                    format!("Nothing in {} was read.", crate::units::excerpt(&file[0].file));
                 let problem = Problem::warning(
                     code::UNREAD_LIST,
                     Place::Text,

@@ -21,16 +21,14 @@ impl Inventory {
     /// Warns about zone columns in generic host and VM tables.
     pub(crate) fn check_zones(&self, tables: &[Table<'_>], problems: &mut Problems) {
         let generic_tables = |kind| {
-            let matching = tables
-                .iter()
-                .filter(move |table| table.recognized() == Recognized::As(kind));
+            let matching =
+                tables.iter().filter(move |table| table.recognized() == Recognized::As(kind));
             matching.filter(|table| formats::matching_formats(&table.header).is_empty())
         };
         let pairs = generic_tables(RowKind::Hosts)
             .flat_map(|hosts| generic_tables(RowKind::Vms).map(move |vms| (hosts, vms)));
-        let headers: BTreeSet<&str> = pairs
-            .flat_map(|(hosts, vms)| zone_headers(hosts, vms))
-            .collect();
+        let headers: BTreeSet<&str> =
+            pairs.flat_map(|(hosts, vms)| zone_headers(hosts, vms)).collect();
         let headers: Vec<&str> = headers.into_iter().collect();
         if !headers.is_empty() {
             problems.warn_input(
@@ -55,9 +53,7 @@ fn zone_headers<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
     const EXCLUDED: &str =
         "cluster site standort rack chassis datacenter rechenzentrum host state status os location";
     let name_column = hosts.header.find_phrase(columns::HOST_NAMES);
-    let host_column = vms
-        .header
-        .find_phrase("host, current host, on, host on, host name");
+    let host_column = vms.header.find_phrase("host, current host, on, host on, host name");
     let (Some(name_column), Some(host_column)) = (name_column, host_column) else {
         return Vec::new();
     };
@@ -66,26 +62,15 @@ fn zone_headers<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
     let indexes = hosts.header.indexes_where(may_be_zone).into_iter();
     let shared_columns = indexes.filter_map(|index| {
         let header = hosts.header.columns().nth(index)?;
-        Some((
-            index,
-            vms.header.find_key(&header.key)?,
-            header.raw.as_str(),
-        ))
+        Some((index, vms.header.find_key(&header.key)?, header.raw.as_str()))
     });
     let is_zone = |&(host_zone_column, vm_zone_column, _): &(usize, usize, &str)| {
         let rows = hosts.rows.iter();
-        let zone_by_host = rows.map(|row| {
-            (
-                short_name(row.cell(name_column)),
-                row.cell(host_zone_column).trim(),
-            )
-        });
+        let zone_by_host =
+            rows.map(|row| (short_name(row.cell(name_column)), row.cell(host_zone_column).trim()));
         let zone_by_host: BTreeMap<String, &str> = zone_by_host.collect();
-        let zones: BTreeSet<&str> = zone_by_host
-            .values()
-            .copied()
-            .filter(|zone| !zone.is_empty())
-            .collect();
+        let zones: BTreeSet<&str> =
+            zone_by_host.values().copied().filter(|zone| !zone.is_empty()).collect();
         let rows = vms.rows.iter();
         let mut zone_pairs = rows.filter_map(|row| {
             Some((
@@ -98,8 +83,5 @@ fn zone_headers<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
             && zone_pairs.clone().count() > 1
             && zone_pairs.all(|(host_zone, vm_zone)| *host_zone == vm_zone)
     };
-    shared_columns
-        .filter(is_zone)
-        .map(|(.., header)| header)
-        .collect()
+    shared_columns.filter(is_zone).map(|(.., header)| header).collect()
 }

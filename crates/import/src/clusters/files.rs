@@ -46,14 +46,9 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
     let mut originals: Vec<&Table<'_>> = Vec::new();
     let mut original_locations = BTreeMap::new();
     for table in cluster_tables(RowKind::Hosts) {
-        let original = originals
-            .iter()
-            .copied()
-            .find(|original| is_copy(original, table));
-        original_locations.insert(
-            table.source.location(),
-            original.unwrap_or(table).source.location(),
-        );
+        let original = originals.iter().copied().find(|original| is_copy(original, table));
+        original_locations
+            .insert(table.source.location(), original.unwrap_or(table).source.location());
         if original.is_none() {
             originals.push(table);
         }
@@ -61,9 +56,7 @@ pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
     FileClusters {
         distinct_tables: original_locations.values().collect::<BTreeSet<_>>().len(),
         tables: original_locations,
-        files: cluster_tables(RowKind::HostFacts)
-            .map(|table| table.source.file.clone())
-            .collect(),
+        files: cluster_tables(RowKind::HostFacts).map(|table| table.source.file.clone()).collect(),
     }
 }
 
@@ -116,10 +109,7 @@ impl Inventory {
                 .filter(|cluster| cluster.source.is_empty())
                 .for_each(|cluster| cluster.source.clone_from(&table.file));
         }
-        let names: Vec<&str> = shared_names
-            .iter()
-            .map(|cluster| cluster.name.as_str())
-            .collect();
+        let names: Vec<&str> = shared_names.iter().map(|cluster| cluster.name.as_str()).collect();
         if !names.is_empty() {
             self.problems.warn_input(
                 code::SEVERAL_CLUSTERS,
@@ -160,10 +150,7 @@ impl Inventory {
                 && host_files(&host.host.name).is_some_and(|files| files.len() == 1)
         };
         let mut clusters: BTreeMap<ClusterName, ClusterFiles<'t>> = BTreeMap::new();
-        for table in tables
-            .iter()
-            .filter(|table| self_contained.contains(&*table.file))
-        {
+        for table in tables.iter().filter(|table| self_contained.contains(&*table.file)) {
             let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
             for host in hosts.iter().filter(is_in_one_file) {
                 let new_entry = || ClusterFiles {
@@ -205,9 +192,7 @@ impl Inventory {
         let values = vms.iter().filter_map(|vm| vm.vm.current_hosts.first());
         let values: Vec<&String> = values.collect();
         let distinct: BTreeSet<&&String> = values.iter().collect();
-        let first_has_value = vms
-            .first()
-            .is_some_and(|vm| !vm.vm.current_hosts.is_empty());
+        let first_has_value = vms.first().is_some_and(|vm| !vm.vm.current_hosts.is_empty());
         // A stopped VM may have no host.
         let is_gap = |vm: &VmRecord| {
             vm.vm.current_hosts.is_empty()
@@ -238,9 +223,7 @@ impl Inventory {
     /// Fills the empty cluster cells of hosts or VMs from the row above.
     pub(crate) fn fill_clusters_down(&mut self, first_host: usize, first_vm: usize) {
         let hosts = self.hosts.get_mut(first_host..).unwrap_or_default();
-        let hosts = hosts
-            .iter_mut()
-            .map(|host| (&mut host.cluster, &host.host.name));
+        let hosts = hosts.iter_mut().map(|host| (&mut host.cluster, &host.host.name));
         let vms = self.vms.get_mut(first_vm..).unwrap_or_default();
         let vms = vms.iter_mut().map(|vm| (&mut vm.cluster, &vm.vm.name));
         let filled = [fill_down(hosts.collect()), fill_down(vms.collect())];
@@ -293,9 +276,7 @@ fn fill_down(rows: Vec<(&mut ClusterName, &String)>) -> Vec<String> {
     let values = rows.iter().map(|(cluster, _)| cluster.name.as_str());
     let values: Vec<&str> = values.filter(|name| !name.is_empty()).collect();
     let distinct: BTreeSet<&str> = values.iter().copied().collect();
-    let first_has_value = rows
-        .first()
-        .is_some_and(|(cluster, _)| !cluster.name.is_empty());
+    let first_has_value = rows.first().is_some_and(|(cluster, _)| !cluster.name.is_empty());
     let are_merged = first_has_value && distinct.len() == values.len() && values.len() < rows.len();
     if !are_merged {
         return Vec::new();

@@ -40,12 +40,8 @@ impl Inventory {
     /// that share a name keep their ids, so that they remain distinct.
     pub(crate) fn resolve_cluster_ids(&mut self) {
         let records = || self.cluster_records.iter();
-        let is_unique = |name: &str| {
-            records()
-                .filter(|record| record.cluster.name == name)
-                .count()
-                == 1
-        };
+        let is_unique =
+            |name: &str| records().filter(|record| record.cluster.name == name).count() == 1;
         let with_id =
             records().filter(|record| !record.id.is_empty() && is_unique(&record.cluster.name));
         let names = with_id.map(|record| (record.id.clone(), record.cluster.name.clone()));
@@ -82,10 +78,7 @@ impl Inventory {
                 }
             }
         }
-        if cluster_by_host
-            .values()
-            .any(|matched| *matched == Match::Ambiguous)
-        {
+        if cluster_by_host.values().any(|matched| *matched == Match::Ambiguous) {
             let vms = self.vms.iter_mut();
             vms.for_each(|vm| vm.cluster.name.clear());
         }
@@ -99,20 +92,11 @@ impl Inventory {
             return;
         }
         type PartGetter = fn(&ClusterName) -> &String;
-        let parts: [(&str, PartGetter); 2] = [
-            ("datacenter", |name| &name.datacenter),
-            ("vCenter", |name| &name.source),
-        ];
+        let parts: [(&str, PartGetter); 2] =
+            [("datacenter", |name| &name.datacenter), ("vCenter", |name| &name.source)];
         let has_multiple_values = |(_, part): &(&str, PartGetter)| {
-            let names = self
-                .hosts
-                .iter()
-                .map(|host| part(&host.cluster).to_lowercase());
-            names
-                .filter(|name| !name.is_empty())
-                .collect::<BTreeSet<_>>()
-                .len()
-                > 1
+            let names = self.hosts.iter().map(|host| part(&host.cluster).to_lowercase());
+            names.filter(|name| !name.is_empty()).collect::<BTreeSet<_>>().len() > 1
         };
         let Some((label, part)) = parts.into_iter().find(has_multiple_values) else {
             return;
@@ -135,12 +119,7 @@ impl Inventory {
         let is_tool_export =
             self.hosts.iter().any(|host| host.is_from_tool) || self.platform.is_some();
         let mut counts: BTreeMap<String, u32> = BTreeMap::new();
-        for cluster in self
-            .clusters
-            .all
-            .iter()
-            .filter(|cluster| !cluster.datacenter.is_empty())
-        {
+        for cluster in self.clusters.all.iter().filter(|cluster| !cluster.datacenter.is_empty()) {
             *counts.entry(cluster.name.clone()).or_default() += 1;
         }
         let duplicates = counts.iter().filter(|(_, count)| **count > 1);
@@ -269,14 +248,10 @@ impl ClusterFinder {
     }
 
     fn standalone_cluster(&mut self, host: &HostRecord) -> u32 {
-        let name = ClusterName {
-            name: host.host.name.clone(),
-            ..host.cluster.clone()
-        };
+        let name = ClusterName { name: host.host.name.clone(), ..host.cluster.clone() };
         let index = self.clusters.len() as u32;
         *self.standalone.entry(name.normalized()).or_insert_with(|| {
-            self.clusters
-                .push(Cluster::new(ClusterKind::StandAlone, &name));
+            self.clusters.push(Cluster::new(ClusterKind::StandAlone, &name));
             index
         })
     }
@@ -285,8 +260,7 @@ impl ClusterFinder {
         let index = self.clusters.len() as u32;
         *self.unnamed.get_or_insert_with(|| {
             let empty_name = ClusterName::default();
-            self.clusters
-                .push(Cluster::new(ClusterKind::Unnamed, &empty_name));
+            self.clusters.push(Cluster::new(ClusterKind::Unnamed, &empty_name));
             index
         })
     }
@@ -317,9 +291,7 @@ impl ClusterFinder {
         };
         let mut indexes = Vec::new();
         for host in hosts {
-            let resolved = self
-                .find_named(&host.cluster)
-                .or_else(|| cluster_from_vms(host));
+            let resolved = self.find_named(&host.cluster).or_else(|| cluster_from_vms(host));
             indexes.push(match resolved {
                 Some(cluster) => cluster,
                 None if is_named(host) => self.add_ambiguous(&host.cluster),
@@ -358,9 +330,7 @@ impl ClusterFinder {
         for vm in vms {
             let cluster_from_host = || host_index.find(vm);
             let cluster = if vm.cluster.name.trim().is_empty() {
-                cluster_from_host()
-                    .or(only_cluster)
-                    .unwrap_or_else(|| self.unnamed_cluster())
+                cluster_from_host().or(only_cluster).unwrap_or_else(|| self.unnamed_cluster())
             } else {
                 match self.find_named(&vm.cluster).or_else(cluster_from_host) {
                     Some(cluster) => aliases.get(&cluster).copied().unwrap_or(cluster),
@@ -404,10 +374,7 @@ impl ClusterFinder {
     /// Gives cluster `to` the name of its alias `from` if its own name is a UUID.
     fn prefer_name(&mut self, from: u32, to: u32) {
         let is_uuid = |name: &str| name.len() == 36 && name.matches('-').count() == 4;
-        let name = self
-            .clusters
-            .get(from as usize)
-            .map(|cluster| cluster.name.clone());
+        let name = self.clusters.get(from as usize).map(|cluster| cluster.name.clone());
         if let (Some(name), Some(to)) = (name, self.clusters.get_mut(to as usize))
             && is_uuid(&to.name)
         {
@@ -474,14 +441,9 @@ fn assign_labels(mut clusters: Vec<Cluster>) -> Vec<Cluster> {
     for depth in 0..3 {
         let mut counts: BTreeMap<String, u32> = BTreeMap::new();
         for cluster in &clusters {
-            *counts
-                .entry(cluster.qualified_name(depth).to_lowercase())
-                .or_default() += 1;
+            *counts.entry(cluster.qualified_name(depth).to_lowercase()).or_default() += 1;
         }
-        for cluster in clusters
-            .iter_mut()
-            .filter(|cluster| cluster.label.is_empty())
-        {
+        for cluster in clusters.iter_mut().filter(|cluster| cluster.label.is_empty()) {
             let label = cluster.qualified_name(depth);
             if depth == 2 || counts.get(&label.to_lowercase()) == Some(&1) {
                 cluster.label = label;
@@ -532,10 +494,7 @@ pub(crate) fn scope_keys(name: &ClusterName) -> Vec<String> {
     let name = name.normalized();
     let mut scopes = Vec::new();
     for part in std::iter::once(&name).chain(&name.partial_names()) {
-        scopes.push(format!(
-            "{}\0{}\0{}",
-            part.name, part.datacenter, part.source
-        ));
+        scopes.push(format!("{}\0{}\0{}", part.name, part.datacenter, part.source));
     }
     let (datacenter, source) = (&name.datacenter, &name.source);
     scopes.push(format!("\0{datacenter}\0{source}"));

@@ -13,11 +13,7 @@ use crate::model::{AccessKind, ImportNote, NoteResult, Plan};
 
 impl HostRecord {
     pub(crate) fn origin(&self) -> Origin {
-        Origin {
-            cluster: self.cluster.clone(),
-            host: self.host.name.clone(),
-            file: String::new(),
-        }
+        Origin { cluster: self.cluster.clone(), host: self.host.name.clone(), file: String::new() }
     }
 
     /// Reports an issue of this host. `value` is shown after its name, unless it is empty.
@@ -70,12 +66,7 @@ impl Inventory {
         origin: Origin,
         edit: impl Fn(&mut Plan) + Send + Sync + UnwindSafe + RefUnwindSafe + 'static,
     ) {
-        self.facts.push(Fact {
-            origin,
-            scope: Scope::All,
-            is_gap: false,
-            edit: Box::new(edit),
-        });
+        self.facts.push(Fact { origin, scope: Scope::All, is_gap: false, edit: Box::new(edit) });
     }
 
     /// Adds a note to the plan of a cluster, without a warning.
@@ -90,20 +81,14 @@ impl Inventory {
 
     /// The distinct origins of a table's hosts or VMs.
     pub(crate) fn origins_of(&self, table: &MappedTable<'_>) -> Vec<Origin> {
-        let vms = self
-            .vms
-            .iter()
-            .filter(|record| record.table_number == table.number);
+        let vms = self.vms.iter().filter(|record| record.table_number == table.number);
         let mut seen = Interner::default();
         let distinct_vms = vms.filter(|record| {
             let key = (&record.cluster, record.vm.current_hosts.first());
             seen.insert_full(key).1
         });
         let mut origins: Vec<Origin> = distinct_vms.map(VmRecord::origin).collect();
-        let hosts = self
-            .hosts
-            .iter()
-            .filter(|record| record.table_number == table.number);
+        let hosts = self.hosts.iter().filter(|record| record.table_number == table.number);
         origins.extend(hosts.map(HostRecord::origin));
         // A stopped VM may name neither a cluster nor a host.
         if origins.iter().any(|origin| *origin != Origin::default()) {
@@ -132,10 +117,8 @@ impl Inventory {
 
     /// Resolves the origin of every fact and problem. The clusters must be known.
     pub(crate) fn resolve_origins(&mut self) {
-        let (mut facts, mut problems) = (
-            std::mem::take(&mut self.facts),
-            std::mem::take(&mut self.problems),
-        );
+        let (mut facts, mut problems) =
+            (std::mem::take(&mut self.facts), std::mem::take(&mut self.problems));
         let mut resolver = OriginResolver::new(self);
         for fact in &mut facts {
             fact.scope = resolver.fact_scope(&fact.origin);
@@ -159,21 +142,13 @@ struct OriginResolver<'a> {
 impl<'a> OriginResolver<'a> {
     fn new(inventory: &'a Inventory) -> OriginResolver<'a> {
         let mut by_host: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-        for (record, &cluster) in inventory
-            .hosts
-            .iter()
-            .zip(&inventory.clusters.host_clusters)
-        {
+        for (record, &cluster) in inventory.hosts.iter().zip(&inventory.clusters.host_clusters) {
             for name in [&record.host.name, &record.id] {
                 by_host.entry(short_name(name)).or_default().push(cluster);
             }
         }
         by_host.remove("");
-        OriginResolver {
-            inventory,
-            by_host,
-            name_cache: BTreeMap::new(),
-        }
+        OriginResolver { inventory, by_host, name_cache: BTreeMap::new() }
     }
 
     /// The clusters that a row may belong to; empty if that is unknown.
@@ -211,10 +186,7 @@ impl<'a> OriginResolver<'a> {
                 .map(|(index, _)| index)
                 .collect()
         };
-        self.name_cache
-            .entry(name.clone())
-            .or_insert_with(find)
-            .clone()
+        self.name_cache.entry(name.clone()).or_insert_with(find).clone()
     }
 
     /// The clusters that a fact applies to. A fact about a named cluster without rows never applies

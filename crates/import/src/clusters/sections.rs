@@ -57,10 +57,7 @@ impl Inventory {
         }
         let mut hosts_by_file: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for table in tables {
-            hosts_by_file
-                .entry(&table.file)
-                .or_default()
-                .extend(table.hosts.clone());
+            hosts_by_file.entry(&table.file).or_default().extend(table.hosts.clone());
         }
         if hosts_by_file.len() < 2 {
             return;
@@ -87,12 +84,9 @@ impl Inventory {
     /// Assigns records to clusters if the captions or the order of the tables indicate several.
     /// Otherwise warns about ambiguous host tables.
     pub(crate) fn infer_clusters(&mut self, tables: &[TableSpan]) {
-        let tables = tables
-            .iter()
-            .flat_map(|table| self.split_at_subheadings(table));
-        let tables: Vec<TableSpan> = tables
-            .filter(|table| !table.hosts.is_empty() || !table.vms.is_empty())
-            .collect();
+        let tables = tables.iter().flat_map(|table| self.split_at_subheadings(table));
+        let tables: Vec<TableSpan> =
+            tables.filter(|table| !table.hosts.is_empty() || !table.vms.is_empty()).collect();
         let Some(sections) = self.cluster_sections(&tables) else {
             self.warn_about_possible_clusters(&tables);
             self.warn_about_idle_host_tables(&tables);
@@ -106,10 +100,8 @@ impl Inventory {
             }
             // A VM is in the cluster of its host, wherever it is listed.
             for &index in &section.vms {
-                if let Some(vm) = self
-                    .vms
-                    .get_mut(index)
-                    .filter(|vm| vm.vm.current_hosts.is_empty())
+                if let Some(vm) =
+                    self.vms.get_mut(index).filter(|vm| vm.vm.current_hosts.is_empty())
                 {
                     vm.cluster.name.clone_from(&section.name);
                 }
@@ -143,10 +135,7 @@ impl Inventory {
         let hosts_before = |line: usize| hosts.iter().take_while(|host| host.line < line).count();
         // `starts` and `ends` are relative to the table's first host. The first part keeps the
         // table's caption, and each later part has its subheading.
-        let starts = table
-            .subheadings
-            .iter()
-            .map(|(line, _)| hosts_before(*line));
+        let starts = table.subheadings.iter().map(|(line, _)| hosts_before(*line));
         let starts: Vec<usize> = std::iter::once(0).chain(starts).collect();
         let ends = starts.iter().skip(1).copied().chain([hosts.len()]);
         let later_parts = table.subheadings.iter().map(|(_, subheading)| TableSpan {
@@ -155,12 +144,10 @@ impl Inventory {
             ..table.clone()
         });
         let parts = std::iter::once(table.clone()).chain(later_parts);
-        let parts = parts
-            .zip(starts.iter().zip(ends))
-            .map(|(part, (start, end))| TableSpan {
-                hosts: table.hosts.start + start..table.hosts.start + end,
-                ..part
-            });
+        let parts = parts.zip(starts.iter().zip(ends)).map(|(part, (start, end))| TableSpan {
+            hosts: table.hosts.start + start..table.hosts.start + end,
+            ..part
+        });
         parts.collect()
     }
 
@@ -181,10 +168,7 @@ impl Inventory {
         // Hosts that are exported one per table form one cluster.
         let has_multi_host_table = sections.iter().any(|section| section.hosts.len() > 1);
         if has_multi_host_table && vms_have_no_cluster && self.are_clusters(&sections, 1) {
-            let names: Vec<&str> = sections
-                .iter()
-                .map(|section| section.name.as_str())
-                .collect();
+            let names: Vec<&str> = sections.iter().map(|section| section.name.as_str()).collect();
             self.problems.warn_input(
                 code::UNCLEAR_CLUSTERS,
                 format!(
@@ -213,12 +197,8 @@ impl Inventory {
             caption => caption.to_owned(),
         };
         let named_tables = host_tables().filter(|table| !name(table).is_empty());
-        let hosts = |table: &TableSpan| {
-            self.hosts
-                .get(table.hosts.clone())
-                .unwrap_or_default()
-                .iter()
-        };
+        let hosts =
+            |table: &TableSpan| self.hosts.get(table.hosts.clone()).unwrap_or_default().iter();
         let is_idle = |table: &&TableSpan| {
             hosts(table).all(|host| {
                 let is_single_in_service =
@@ -245,10 +225,7 @@ impl Inventory {
     /// There must be at least two sections, and none may be named like a part of a cluster.
     fn are_clusters(&self, sections: &[Section], min_hosts: u64) -> bool {
         let are_large_enough_and_unnamed = sections.iter().all(|section| {
-            let hosts = section
-                .hosts
-                .iter()
-                .filter_map(|&index| self.hosts.get(index));
+            let hosts = section.hosts.iter().filter_map(|&index| self.hosts.get(index));
             let hosts: Vec<&HostRecord> = hosts.collect();
             let host_count: u64 = hosts.iter().map(|host| u64::from(host.host.count)).sum();
             let is_unnamed =
@@ -272,9 +249,8 @@ impl Inventory {
         let names = self.names_of_hosts(sections);
         let is_elsewhere = |section: &Section, section_hosts: &BTreeSet<String>| {
             let vms = section.vms.iter().filter_map(|&index| self.vms.get(index));
-            let mut current_hosts = vms
-                .flat_map(|vm| &vm.vm.current_hosts)
-                .map(|host| short_name(host));
+            let mut current_hosts =
+                vms.flat_map(|vm| &vm.vm.current_hosts).map(|host| short_name(host));
             current_hosts.any(|host| {
                 !section_hosts.contains(&host) && names.iter().any(|names| names.contains(&host))
             })
@@ -286,10 +262,7 @@ impl Inventory {
     /// The short host names of each section.
     fn names_of_hosts(&self, sections: &[Section]) -> Vec<BTreeSet<String>> {
         let names = |section: &Section| {
-            let hosts = section
-                .hosts
-                .iter()
-                .filter_map(|&index| self.hosts.get(index));
+            let hosts = section.hosts.iter().filter_map(|&index| self.hosts.get(index));
             hosts.map(|host| short_name(&host.host.name)).collect()
         };
         sections.iter().map(names).collect()
@@ -307,14 +280,9 @@ fn sections_by_caption(tables: &[TableSpan]) -> Option<Vec<Section>> {
             }
             continue;
         }
-        let existing = sections
-            .iter()
-            .position(|section| section.name == table.cluster);
+        let existing = sections.iter().position(|section| section.name == table.cluster);
         let index = existing.unwrap_or_else(|| {
-            sections.push(Section {
-                name: table.cluster.clone(),
-                ..Section::default()
-            });
+            sections.push(Section { name: table.cluster.clone(), ..Section::default() });
             sections.len() - 1
         });
         sections.get_mut(index)?.add_table(table);
@@ -328,20 +296,12 @@ fn sections_by_order(tables: &[TableSpan]) -> Vec<Section> {
     let hosts_first = tables.first().is_some_and(|table| !table.hosts.is_empty());
     let mut sections: Vec<Section> = Vec::new();
     for table in tables {
-        let may_start_section = if hosts_first {
-            !table.hosts.is_empty()
-        } else {
-            !table.vms.is_empty()
-        };
+        let may_start_section =
+            if hosts_first { !table.hosts.is_empty() } else { !table.vms.is_empty() };
         let is_complete = |section: &Section| !section.hosts.is_empty() && !section.vms.is_empty();
-        if sections
-            .last()
-            .is_none_or(|last| may_start_section && is_complete(last))
-        {
-            let same_name_count = sections
-                .iter()
-                .filter(|section| section.name == table.location)
-                .count();
+        if sections.last().is_none_or(|last| may_start_section && is_complete(last)) {
+            let same_name_count =
+                sections.iter().filter(|section| section.name == table.location).count();
             let needs_generated_name = same_name_count > 0 || table.location.is_empty();
             sections.push(Section {
                 name: if needs_generated_name {
@@ -357,11 +317,7 @@ fn sections_by_order(tables: &[TableSpan]) -> Vec<Section> {
         }
     }
     // If any section has no VMs, all hosts are assumed to be one cluster.
-    if sections.iter().all(|section| !section.vms.is_empty()) {
-        sections
-    } else {
-        Vec::new()
-    }
+    if sections.iter().all(|section| !section.vms.is_empty()) { sections } else { Vec::new() }
 }
 
 impl Section {

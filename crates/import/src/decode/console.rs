@@ -34,30 +34,17 @@ pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
             sheet.end_row(number);
             continue;
         }
-        let Some(delimiter) = line
-            .chars()
-            .next()
-            .filter(|first| CELL_BORDERS.contains(first))
+        let Some(delimiter) = line.chars().next().filter(|first| CELL_BORDERS.contains(first))
         else {
             continue;
         };
         // Jira separates header cells with `||`.
-        let line = if line.starts_with("||") {
-            line.replace("||", "|")
-        } else {
-            line.to_owned()
-        };
+        let line = if line.starts_with("||") { line.replace("||", "|") } else { line.to_owned() };
         let cells = line.trim_matches(delimiter).split(delimiter);
         let cells = cells.map(|cell| without_markup(cell.trim()));
-        let is_border = |cell: &str| {
-            cell.chars()
-                .all(|c| matches!(c, '-' | ':' | '=' | '─' | '═'))
-        };
+        let is_border = |cell: &str| cell.chars().all(|c| matches!(c, '-' | ':' | '=' | '─' | '═'));
         // Skip the row of dashes below a Markdown header.
-        if cells
-            .clone()
-            .all(|cell| !cell.is_empty() && is_border(cell))
-        {
+        if cells.clone().all(|cell| !cell.is_empty() && is_border(cell)) {
             continue;
         }
         cells.for_each(|cell| sheet.push(cell));
@@ -70,11 +57,8 @@ pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
 /// Removes Markdown's bold, code and link markup from a cell.
 fn without_markup(cell: &str) -> &str {
     let cell = cell.trim_matches(['*', '`']);
-    let link = cell
-        .strip_prefix('[')
-        .and_then(|cell| cell.strip_suffix(')'));
-    link.and_then(|link| link.split_once("]("))
-        .map_or(cell, |(text, _)| text)
+    let link = cell.strip_prefix('[').and_then(|cell| cell.strip_suffix(')'));
+    link.and_then(|link| link.split_once("](")).map_or(cell, |(text, _)| text)
 }
 
 /// Converts a MediaWiki table to lines of `|`-separated cells. Returns `None` for any other text.
@@ -88,9 +72,7 @@ pub(crate) fn convert_mediawiki(text: &str) -> Option<String> {
         return None;
     }
     for line in text.lines().map(str::trim) {
-        let is_end = ["{|", "|}", "|-"]
-            .iter()
-            .any(|delimiter| line.starts_with(delimiter));
+        let is_end = ["{|", "|}", "|-"].iter().any(|delimiter| line.starts_with(delimiter));
         if is_end && !row.is_empty() {
             output += &format!("| {} |\n", row.join(" | "));
             row.clear();
@@ -148,14 +130,8 @@ const UNSUPPORTED_LISTINGS: [(&str, &str); 12] = [
          kubectl get nodes = NAME, STATUS, ROLES, AGE; kubectl get vm = NAME, AGE, STATUS, READY; \
          kubectl get vmi = NAME, AGE, PHASE, NODENAME",
     ),
-    (
-        "ncli vm list (for hosts, ncli host list)",
-        "acli vm.list = VM name, VM UUID",
-    ),
-    (
-        "ncli host list (for VMs, ncli vm list)",
-        "acli host.list = Hypervisor IP, Host UUID",
-    ),
+    ("ncli vm list (for hosts, ncli host list)", "acli vm.list = VM name, VM UUID"),
+    ("ncli host list (for VMs, ncli vm list)", "acli host.list = Hypervisor IP, Host UUID"),
     (
         "hscan, which writes the text format of Ganeti",
         "gnt-instance list = Instance, Primary_node; gnt-node list = Node, DTotal, MTotal",
@@ -174,22 +150,15 @@ const UNSUPPORTED_LISTINGS: [(&str, &str); 12] = [
 /// for any other text.
 pub(crate) fn unsupported_listing_error(text: &str) -> Option<Problem> {
     const MAX_LINES: usize = 4;
-    let head: Vec<&str> = text
-        .lines()
-        .filter(|line| !line.trim().is_empty())
-        .take(MAX_LINES)
-        .collect();
+    let head: Vec<&str> =
+        text.lines().filter(|line| !line.trim().is_empty()).take(MAX_LINES).collect();
     let head = head.join("\n");
-    let (command, name) = UNSUPPORTED_LISTINGS
-        .iter()
-        .find_map(|(command, listings)| {
-            let mut listings = listings
-                .split("; ")
-                .filter_map(|listing| listing.split_once(" = "));
-            let matched = listings
-                .find(|(_, keywords)| keywords.split(", ").all(|keyword| head.contains(keyword)));
-            matched.map(|(name, _)| (command, name))
-        })?;
+    let (command, name) = UNSUPPORTED_LISTINGS.iter().find_map(|(command, listings)| {
+        let mut listings = listings.split("; ").filter_map(|listing| listing.split_once(" = "));
+        let matched = listings
+            .find(|(_, keywords)| keywords.split(", ").all(|keyword| head.contains(keyword)));
+        matched.map(|(name, _)| (command, name))
+    })?;
     Some(refusal(
         code::UNKNOWN_KIND,
         format!("This looks like the console output of {name}, which cannot be imported."),

@@ -226,10 +226,7 @@ impl CsvReader {
 pub(crate) fn too_many_columns() -> Problem {
     refusal(
         code::TOO_MANY_ROWS,
-        format!(
-            "The text has more than {} columns or tables.",
-            limits::COLUMNS
-        ),
+        format!("The text has more than {} columns or tables.", limits::COLUMNS),
         "Remove the columns that the plan does not need.",
     )
 }

@@ -42,11 +42,7 @@ impl RecordTable {
             self.body.push(&cell.unwrap_or_default());
         }
         self.body.end_row(self.body.row_count() + 1);
-        if self.body.size() > limits::SHEETS_BYTES {
-            Err(ExceededLimit::Bytes)
-        } else {
-            Ok(())
-        }
+        if self.body.size() > limits::SHEETS_BYTES { Err(ExceededLimit::Bytes) } else { Ok(()) }
     }
 
     /// The number of data rows.

@@ -41,10 +41,7 @@ pub struct Row<'a> {
 impl Sheet {
     /// A sheet without rows.
     pub fn new(name: &str) -> Sheet {
-        Sheet {
-            name: name.to_owned(),
-            ..Sheet::default()
-        }
+        Sheet { name: name.to_owned(), ..Sheet::default() }
     }
 
     /// Adds a cell to the current row.
@@ -71,11 +68,7 @@ impl Sheet {
     /// Ends the row; `line` is its number in the file, from 1.
     pub fn end_row(&mut self, line: usize) {
         let last = self.ends.len() as u32;
-        self.rows.push(Span {
-            line: line as u32,
-            first: self.begun,
-            last,
-        });
+        self.rows.push(Span { line: line as u32, first: self.begun, last });
         self.begun = last;
     }
 
@@ -155,8 +148,6 @@ impl Sheet {
             index => self.ends.get(index - 1).copied().unwrap_or(0),
         };
         let end = self.ends.get(index).copied().unwrap_or(start);
-        self.text
-            .get(start as usize..end as usize)
-            .unwrap_or_default()
+        self.text.get(start as usize..end as usize).unwrap_or_default()
     }
 }

@@ -39,10 +39,7 @@ fn utf8_or_windows(bytes: &[u8]) -> Result<DecodedText, Problem> {
         return Err(not_text_error());
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
-        return Ok(DecodedText {
-            text: text.to_owned(),
-            problem: None,
-        });
+        return Ok(DecodedText { text: text.to_owned(), problem: None });
     }
     Ok(DecodedText {
         text: bytes.iter().map(|&byte| windows_1252(byte)).collect(),
@@ -60,10 +57,9 @@ fn utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> Result<DecodedText, 
     let units = pairs.iter().map(|&pair| to_code_unit(pair));
     let text: Result<String, _> = char::decode_utf16(units).collect();
     match text {
-        Ok(text) if rest.is_empty() && !text.contains('\0') => Ok(DecodedText {
-            text,
-            problem: None,
-        }),
+        Ok(text) if rest.is_empty() && !text.contains('\0') => {
+            Ok(DecodedText { text, problem: None })
+        }
         _ => Err(not_text_error()),
     }
 }
@@ -92,13 +88,9 @@ fn windows_1252(byte: u8) -> char {
 /// Whether a text begins with a line such as `[hypervisors]`.
 pub(crate) fn starts_with_ini_section(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default().trim();
-    let name = first
-        .strip_prefix('[')
-        .and_then(|name| name.strip_suffix(']'));
-    let is_name = |name: &str| {
-        name.chars()
-            .all(|c| c.is_alphabetic() || matches!(c, '_' | ':' | '-'))
-    };
+    let name = first.strip_prefix('[').and_then(|name| name.strip_suffix(']'));
+    let is_name =
+        |name: &str| name.chars().all(|c| c.is_alphabetic() || matches!(c, '_' | ':' | '-'));
     text.lines().count() > 1 && name.is_some_and(|name| !name.is_empty() && is_name(name))
 }
 

@@ -13,12 +13,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: "machines that Azure Migrate has assessed",
         rows: RowKind::Vms,
         required: "machine; azurevmreadiness, recommendedsize; cores; memory",
-        reads: &[
-            (Name, "machine"),
-            (Memory, "memory"),
-            (Vcpus, "cores"),
-            (CurrentHost, "vmhost"),
-        ],
+        reads: &[(Name, "machine"), (Memory, "memory"), (Vcpus, "cores"), (CurrentHost, "vmhost")],
         memory_unit: "mib",
         ..Format::ANY
     },

@@ -57,11 +57,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: OFFERINGS,
         rows: RowKind::Sizes,
         required: "id; name; offerha, storagetype; cpunumber, iscustomized",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Detail, "hosttags, storagetype"),
-        ],
+        reads: &[(Id, "id"), (Name, "name"), (Detail, "hosttags, storagetype")],
         ..KVM
     },
     Format {

@@ -15,12 +15,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: "rules of govc",
         rows: RowKind::Rules,
         required: "name; enabled; type; vm",
-        reads: &[
-            (Name, "name"),
-            (Enabled, "enabled"),
-            (KeepTogether, "type"),
-            (Members, "vm"),
-        ],
+        reads: &[(Name, "name"), (Enabled, "enabled"), (KeepTogether, "type"), (Members, "vm")],
         ..VSPHERE
     },
     Format {
@@ -71,10 +66,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Threads, "summaryhardwarenumcputhreads"),
             (Clock, "summaryhardwarecpu"),
             (Maintenance, "summaryruntimeinmaintenancemode"),
-            (
-                HostState,
-                "summaryruntimeconnectionstate, summaryruntimepowerstate",
-            ),
+            (HostState, "summaryruntimeconnectionstate, summaryruntimepowerstate"),
             (Processor, "summarymaxevcmodekey, summaryhardwarecpumodel"),
             (SeenProcessor, "summarycurrentevcmodekey"),
             (Cluster, "parentvalue"),

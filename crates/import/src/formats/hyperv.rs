@@ -37,10 +37,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Maximum, "memorymaximum"),
             (Dynamic, "dynamicmemoryenabled, dynamicmemory"),
             (Vcpus, "processorcount"),
-            (
-                Disk,
-                "vhdsize, disksize, disk, harddisksize, provisioneddisk",
-            ),
+            (Disk, "vhdsize, disksize, disk, harddisksize, provisioneddisk"),
             (DiskUsed, "vhdfilesize, filesize, diskused"),
             (Power, "state, statevalue"),
             (HighlyAvailable, "isclustered"),
@@ -145,10 +142,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: "Get-ClusterOwnerNode",
         rows: RowKind::VmFacts,
         required: "clusterobjectname, clusterobject; ownernodes",
-        reads: &[
-            (Name, "clusterobjectname, clusterobject"),
-            (PossibleOwners, "ownernodes"),
-        ],
+        reads: &[(Name, "clusterobjectname, clusterobject"), (PossibleOwners, "ownernodes")],
         ..HYPER_V
     },
     Format {

@@ -106,11 +106,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: "instance types of KubeVirt",
         rows: RowKind::Sizes,
         required: "metadataname; specmemoryguest; speccpuguest",
-        reads: &[
-            (Name, "metadataname"),
-            (Memory, "specmemoryguest"),
-            (Vcpus, "speccpuguest"),
-        ],
+        reads: &[(Name, "metadataname"), (Memory, "specmemoryguest"), (Vcpus, "speccpuguest")],
         memory_unit: "b",
         row_filter: "kind: VirtualMachineClusterInstancetype, VirtualMachineInstancetype",
         ..KVM
@@ -125,10 +121,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Threads, "statuscapacitycpu"),
             (Maintenance, "specunschedulable"),
             (NodeConditions, "statusconditions, spectaints"),
-            (
-                Detail,
-                "statusallocatablememory, metadatalabelskubevirtio/schedulable",
-            ),
+            (Detail, "statusallocatablememory, metadatalabelskubevirtio/schedulable"),
         ],
         memory_unit: "b",
         row_filter: "kind: Node",

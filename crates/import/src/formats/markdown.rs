@@ -11,9 +11,7 @@ pub fn formats_markdown() -> String {
         text += &format!("## {tool}\n\n");
         text += "| Format | Identified by | Columns read | Memory unit |\n|---|---|---|---|\n";
         for format in formats {
-            let required = format
-                .required_headers()
-                .map(|headers| code_spans(headers, " or "));
+            let required = format.required_headers().map(|headers| code_spans(headers, " or "));
             let required: Vec<String> = required.collect();
             let columns = format.reads.iter();
             let columns = columns.map(|&(column, headers)| {
@@ -28,10 +26,7 @@ pub fn formats_markdown() -> String {
                 _ => "–",
             };
             let row_filter = format.row_filter().map_or(String::new(), |(key, values)| {
-                format!(
-                    "; only rows whose `{key}` is {}",
-                    code_spans(values, " or ")
-                )
+                format!("; only rows whose `{key}` is {}", code_spans(values, " or "))
             });
             let never = match format.forbidden {
                 "" => String::new(),
@@ -49,9 +44,7 @@ pub fn formats_markdown() -> String {
 }
 
 fn code_spans(headers: &str, separator: &str) -> String {
-    let headers: Vec<String> = split_commas(headers)
-        .map(|header| format!("`{header}`"))
-        .collect();
+    let headers: Vec<String> = split_commas(headers).map(|header| format!("`{header}`")).collect();
     headers.join(separator)
 }
 

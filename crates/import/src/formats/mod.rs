@@ -65,10 +65,7 @@ impl Format {
 
     /// Default values for the formats of a platform.
     const fn for_platform(platform: PlatformId) -> Format {
-        Format {
-            platform: Some(platform),
-            ..Format::ANY
-        }
+        Format { platform: Some(platform), ..Format::ANY }
     }
 
     /// The required headers, each with its alternatives.
@@ -87,10 +84,8 @@ impl Format {
         let mut columns = self.reads.iter();
         let names_clusters = columns.any(|(column, _)| *column == Column::Cluster);
         let lists_all = [xen::XE_HOSTS, openstack::HOSTS].contains(&self.name);
-        let has_votes = self
-            .required_headers()
-            .flat_map(split_commas)
-            .any(|header| header == "nodeweight");
+        let has_votes =
+            self.required_headers().flat_map(split_commas).any(|header| header == "nodeweight");
         !self.row_filter.is_empty() && !names_clusters || lists_all || has_votes
     }
 
@@ -131,9 +126,7 @@ fn all_formats() -> impl Iterator<Item = &'static Format> {
 pub(crate) fn near_match(header: &HeaderRow) -> Option<(&'static Format, &'static str)> {
     const MIN_MATCHING_HEADERS: usize = 3;
     all_formats().find_map(|format| {
-        let mut missing = format
-            .required_headers()
-            .filter(|headers| !header.has_key(headers));
+        let mut missing = format.required_headers().filter(|headers| !header.has_key(headers));
         let first = split_commas(missing.next()?).next()?;
         let is_near =
             format.required_headers().count() > MIN_MATCHING_HEADERS && missing.next().is_none();
@@ -182,9 +175,7 @@ static FORMATS_BY_KEY: LazyLock<Lookup<&str, Vec<FormatSignature>>> = LazyLock::
 
 /// The formats of a table: one, or one for each kind of its rows.
 pub(crate) fn matching_formats(header: &HeaderRow) -> Vec<&'static Format> {
-    let candidates = header
-        .columns()
-        .filter_map(|column| FORMATS_BY_KEY.get(column.key.as_str()));
+    let candidates = header.columns().filter_map(|column| FORMATS_BY_KEY.get(column.key.as_str()));
     let mut candidates: Vec<&FormatSignature> = candidates.flatten().collect();
     candidates.sort_unstable_by_key(|signature| signature.rank);
     // A header may occur in thousands of columns.
@@ -200,10 +191,7 @@ pub(crate) fn matching_formats(header: &HeaderRow) -> Vec<&'static Format> {
     if first.row_filter().is_some() {
         // The first format for a kind of rows is the right one.
         for format in matching.filter(|format| format.row_filter().is_some()) {
-            if !formats
-                .iter()
-                .any(|existing| existing.row_filter == format.row_filter)
-            {
+            if !formats.iter().any(|existing| existing.row_filter == format.row_filter) {
                 formats.push(format);
             }
         }

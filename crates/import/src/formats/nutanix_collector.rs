@@ -29,12 +29,7 @@ pub(crate) const FORMATS: &[Format] = &[
         rows: RowKind::VmFacts,
         required: "vmname; powerstate; vcpus; peak; moid, uuid",
         forbidden: "memory, ram",
-        reads: &[
-            (Id, "moid, uuid"),
-            (Name, "vmname"),
-            (Vcpus, "vcpus"),
-            (Cluster, "clustername"),
-        ],
+        reads: &[(Id, "moid, uuid"), (Name, "vmname"), (Vcpus, "vcpus"), (Cluster, "clustername")],
         ..Format::ANY
     },
     Format {

@@ -47,10 +47,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Vcpus, "flavorvcpus"),
             (Disk, "flavordisk"),
             (Power, "status"),
-            (
-                CurrentHost,
-                "osextsrvattrhypervisorhostname, osextsrvattrhost, hypervisorhostname",
-            ),
+            (CurrentHost, "osextsrvattrhypervisorhostname, osextsrvattrhost, hypervisorhostname"),
         ],
         memory_unit: "mib",
         ..KVM
@@ -65,10 +62,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Name, "name"),
             (SizeName, "flavorid, flavorname, flavor"),
             (Power, "status"),
-            (
-                CurrentHost,
-                "osextsrvattrhypervisorhostname, osextsrvattrhost, host",
-            ),
+            (CurrentHost, "osextsrvattrhypervisorhostname, osextsrvattrhost, host"),
         ],
         memory_unit: "mib",
         ..KVM
@@ -90,13 +84,7 @@ pub(crate) const FORMATS: &[Format] = &[
         rows: RowKind::Sizes,
         required: "name; ram; vcpus; \
                 ispublic, ephemeral, rxtxfactor, osflavoraccessispublic, osflvextdataephemeral",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "ram"),
-            (Disk, "disk"),
-            (Vcpus, "vcpus"),
-        ],
+        reads: &[(Id, "id"), (Name, "name"), (Memory, "ram"), (Disk, "disk"), (Vcpus, "vcpus")],
         memory_unit: "mib",
         ..KVM
     },

@@ -169,11 +169,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: GROUPS,
         rows: RowKind::Rules,
         required: "group; nodes; restricted, nofailback, type, digest",
-        reads: &[
-            (Name, "group"),
-            (RuleHosts, "nodes"),
-            (Strict, "restricted"),
-        ],
+        reads: &[(Name, "group"), (RuleHosts, "nodes"), (Strict, "restricted")],
         ..PROXMOX
     },
     Format {

@@ -146,11 +146,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: PORT_GROUPS,
         rows: RowKind::Devices,
         required: "host; switch; portgroup",
-        reads: &[
-            (CurrentHost, "host"),
-            VCENTER,
-            (Detail, "portgroup, switch"),
-        ],
+        reads: &[(CurrentHost, "host"), VCENTER, (Detail, "portgroup, switch")],
         ..VSPHERE
     },
     Format {
@@ -171,12 +167,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: DATASTORES,
         rows: RowKind::Storage,
         required: "name; hosts; accessible; capacity",
-        reads: &[
-            (Name, "name"),
-            (HostCount, "hosts"),
-            (Detail, "type, accessible, free"),
-            VCENTER,
-        ],
+        reads: &[(Name, "name"), (HostCount, "hosts"), (Detail, "type, accessible, free"), VCENTER],
         ..VSPHERE
     },
     Format {

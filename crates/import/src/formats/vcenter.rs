@@ -42,10 +42,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Memory, "memorysize, arbeitsspeichergrosse, tailledememoire"),
             (Vcpus, "cpus, cpu"),
             (Power, "state, zustand, etat"),
-            (
-                Disk,
-                "provisionedspace, bereitgestellterspeicherplatz, espaceprovisionne",
-            ),
+            (Disk, "provisionedspace, bereitgestellterspeicherplatz, espaceprovisionne"),
             (DiskUsed, "usedspace, belegterspeicherplatz, espaceutilise"),
             (CurrentHost, "host, hote"),
             (Cluster, "cluster"),
@@ -59,11 +56,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: "hosts of vCenter's REST interface",
         rows: RowKind::Hosts,
         required: "host; name; connectionstate; powerstate",
-        reads: &[
-            (Id, "host"),
-            (Name, "name"),
-            (HostState, "connectionstate, powerstate"),
-        ],
+        reads: &[(Id, "host"), (Name, "name"), (HostState, "connectionstate, powerstate")],
         ..VSPHERE
     },
     Format {

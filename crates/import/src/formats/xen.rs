@@ -58,11 +58,7 @@ pub(crate) const FORMATS: &[Format] = &[
         name: ORCHESTRA_POOLS,
         rows: RowKind::Clusters,
         required: "namelabel; haenabled, master, autopoweron",
-        reads: &[
-            (Id, "id, uuid"),
-            (Name, "namelabel"),
-            (HaEnabled, "haenabled"),
-        ],
+        reads: &[(Id, "id, uuid"), (Name, "namelabel"), (HaEnabled, "haenabled")],
         row_filter: "type: pool",
         ..XCP_NG
     },

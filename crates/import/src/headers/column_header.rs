@@ -77,12 +77,7 @@ impl ColumnHeader {
         };
         words.extend(implied_word);
         words.sort_unstable();
-        ColumnHeader {
-            raw: raw.trim().to_owned(),
-            words,
-            key,
-            unit,
-        }
+        ColumnHeader { raw: raw.trim().to_owned(), words, key, unit }
     }
 
     /// Whether the header matches one of these comma-separated phrases, such as `memory, host
@@ -154,10 +149,8 @@ impl ColumnHeader {
         const EXCLUDED_PATHS: [&str; 6] = ["gpu", "video", "usage", "used", "free", "stat"];
         let (path, field) = self.raw.rsplit_once(['.', '|'])?;
         let path = path.to_lowercase();
-        let is_path = !path.contains(' ')
-            && !EXCLUDED_PATHS
-                .iter()
-                .any(|excluded| path.contains(excluded));
+        let is_path =
+            !path.contains(' ') && !EXCLUDED_PATHS.iter().any(|excluded| path.contains(excluded));
         is_path.then(|| ColumnHeader {
             raw: self.raw.clone(),
             key: self.key.clone(),
@@ -227,10 +220,7 @@ fn key_and_unit(raw: &str) -> (String, String) {
 /// `None` for any other header.
 fn letter_unit(raw: &str) -> Option<(&str, &'static str)> {
     const AMOUNTS: &str = "mem ram disk size storage startup assigned demand speicher";
-    let (header, letter) = raw
-        .trim()
-        .strip_suffix([')', ']'])?
-        .rsplit_once(['(', '['])?;
+    let (header, letter) = raw.trim().strip_suffix([')', ']'])?.rsplit_once(['(', '['])?;
     let unit = match letter.trim() {
         "B" => "bytes",
         "K" | "k" => "kib",
@@ -345,9 +335,7 @@ static MEANINGS: LazyLock<Lookup<&'static str, &'static str>> = LazyLock::new(||
     let meanings = WORDS.split(';').filter_map(|entry| entry.split_once(':'));
     let mut index: Vec<_> = meanings
         .flat_map(|(meaning, words)| {
-            words
-                .split_whitespace()
-                .map(move |word| (word, meaning.trim()))
+            words.split_whitespace().map(move |word| (word, meaning.trim()))
         })
         .collect();
     // Sorting makes the result independent of the entry order if a spelling occurs twice.
@@ -370,23 +358,9 @@ mod tests {
 
     #[test]
     fn spelling_variants_have_the_same_meaning() {
-        let vcpus = [
-            "vCPU(s)",
-            "num_vcpus",
-            "NumVCpu",
-            "Virtual CPUs",
-            "# vCPU",
-            "vCores",
-        ];
+        let vcpus = ["vCPU(s)", "num_vcpus", "NumVCpu", "Virtual CPUs", "# vCPU", "vCores"];
         check(&vcpus, "vcpu", "");
-        let cpus = [
-            "CPUCount",
-            "cpuCount",
-            "CPU Count",
-            "NumberOfCPUs",
-            "CPU(s)",
-            "Anzahl CPUs",
-        ];
+        let cpus = ["CPUCount", "cpuCount", "CPU Count", "NumberOfCPUs", "CPU(s)", "Anzahl CPUs"];
         check(&cpus, "cpu", "");
         let gigabytes = [
             "Memory (GB)",
@@ -400,17 +374,9 @@ mod tests {
         check(&gigabytes, "memory", "gb");
         check(&["Mémoire (Go)", "mémoire vive, Go"], "memory", "go");
         check(&["Память, ГБ"], "memory", "гб");
-        check(
-            &["Startup GB", "Startup memory in GB"],
-            "startup memory",
-            "gb",
-        );
+        check(&["Startup GB", "Startup memory in GB"], "startup memory", "gb");
         check(&["Min GB", "MemoryMinGB"], "minimum memory", "gb");
-        check(
-            &["Assigned memory", "MemoryAssigned", "Allocated RAM"],
-            "assigned memory",
-            "",
-        );
+        check(&["Assigned memory", "MemoryAssigned", "Allocated RAM"], "assigned memory", "");
         check(&["Nombre de cœurs", "核数", "Number of cores"], "core", "");
         check(&["Nom de l'hôte", "Host FQDN", "主机名"], "host name", "");
         check(&["# VMs", "Number of VMs", "VM count"], "vm count", "");
@@ -418,14 +384,7 @@ mod tests {
 
     #[test]
     fn header_with_an_unknown_word_has_no_meaning() {
-        for raw in [
-            "Memory vendor",
-            "Guest OS",
-            "Disk size (GB)",
-            "Memory usage %",
-            "¿",
-            "",
-        ] {
+        for raw in ["Memory vendor", "Guest OS", "Disk size (GB)", "Memory usage %", "¿", ""] {
             let header = ColumnHeader::new(raw);
             assert!(!header.matches("memory, vm, memory used"), "{header:?}");
         }

@@ -198,10 +198,7 @@ impl Column {
     /// Whether the values are sizes, frequencies or rates, whose unit may be omitted.
     pub(crate) fn is_quantity(self) -> bool {
         self.is_memory()
-            || matches!(
-                self,
-                Column::Clock | Column::CpuReservation | Column::DirtyRate
-            )
+            || matches!(self, Column::Clock | Column::CpuReservation | Column::DirtyRate)
     }
 
     /// Whether the values are yes or no.
@@ -260,32 +257,17 @@ pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
         "host memory per, memory, host memory, configured memory, maximum memory, current \
              memory, old memory",
     ),
-    (
-        Cores,
-        "core host per, core, cpu core, core host, core per thread",
-    ),
+    (Cores, "core host per, core, cpu core, core host, core per thread"),
     (Cpus, "cpu, cpu host, cpu model, cpu type"),
     (Threads, "thread, thread host, cpu maximum"),
     (Sockets, "socket"),
     (CoresPerSocket, "core per socket, core per cpu"),
     (ThreadsPerCore, "thread per core"),
     (Clock, "clock, cpu clock, clock core"),
-    (
-        Reserve,
-        "reserved, host reserved, memory reserved, host memory reserved, host overhead",
-    ),
-    (
-        FaultDomain,
-        "faultdomain, faultdomain name, rack, site, chassis, zone",
-    ),
-    (
-        HostState,
-        "connection state, host state, state, power state",
-    ),
-    (
-        Maintenance,
-        "maintenance, maintenance state, host maintenance, host maintenance state",
-    ),
+    (Reserve, "reserved, host reserved, memory reserved, host memory reserved, host overhead"),
+    (FaultDomain, "faultdomain, faultdomain name, rack, site, chassis, zone"),
+    (HostState, "connection state, host state, state, power state"),
+    (Maintenance, "maintenance, maintenance state, host maintenance, host maintenance state"),
     (Enabled, "enabled, host enabled"),
     (Live, "live, host live, live metrics"),
     (Cluster, "cluster, cluster name, cluster parent, cluster id"),
@@ -309,10 +291,7 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     (Minimum, "minimum memory"),
     (Maximum, "maximum memory"),
     (MemoryInUse, "memory used, memory used vm"),
-    (
-        Disk,
-        "configured disk, disk, disk vm, assigned disk, maximum disk",
-    ),
+    (Disk, "configured disk, disk, disk vm, assigned disk, maximum disk"),
     (DiskUsed, "disk used, disk used vm"),
     (
         Vcpus,
@@ -321,27 +300,18 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
              new vcpu, cpu new, planned vcpu, cpu planned, thread, thread vm, cpu vcpu",
     ),
     (Sockets, "socket"),
-    (
-        CoresPerSocket,
-        "core per socket, core per cpu, core per vcpu",
-    ),
+    (CoresPerSocket, "core per socket, core per cpu, core per vcpu"),
     (
         CurrentHost,
         "current host, on, host on, current host name, host name on, host, host name, server \
              host, parent",
     ),
-    (
-        Priority,
-        "priority, priority restart, ha priority, ha priority restart",
-    ),
+    (Priority, "priority, priority restart, ha priority, ha priority restart"),
     (HighlyAvailable, "ha, enabled ha"),
     (AntiAffinity, "apart"),
     (NotWith, "notwith"),
     (Affinity, "together"),
-    (
-        Power,
-        "power state, power, state, state vm, running, power state vm, power vm",
-    ),
+    (Power, "power state, power, state, state vm, running, power state vm, power vm"),
     (MemoryReservation, "memory reserved"),
     (CpuReservation, "cpu reserved"),
     (PossibleOwners, "possible"),
@@ -373,11 +343,7 @@ pub(crate) const CHOICES: &[(Column, &str, &str)] = &[
     (Count, "count", "Count"),
     (Memory, "memory", "Memory"),
     (MemoryInUse, "memory-in-use", "Memory in use"),
-    (
-        MemoryReservation,
-        "memory-reservation",
-        "Memory reservation",
-    ),
+    (MemoryReservation, "memory-reservation", "Memory reservation"),
     (Disk, "disk", "Disks"),
     (DiskUsed, "disk-used", "Used disk space"),
     (Vcpus, "vcpus", "vCPUs"),

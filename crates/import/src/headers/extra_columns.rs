@@ -19,11 +19,7 @@ impl HeaderRow {
             RowKind::Vms => self.extra_vm_columns(&mapping),
             _ => Vec::new(),
         };
-        ignored.retain(|raw| {
-            !extra
-                .iter()
-                .any(|(_, index)| self.raw().nth(*index) == Some(raw))
-        });
+        ignored.retain(|raw| !extra.iter().any(|(_, index)| self.raw().nth(*index) == Some(raw)));
         mapping.extend(extra);
         (mapping, ignored)
     }
@@ -31,20 +27,13 @@ impl HeaderRow {
     /// The columns that the user added to a tool's VM table, for meanings that are not in
     /// `mapping`.
     fn extra_vm_columns(&self, mapping: &[(Column, usize)]) -> Vec<(Column, usize)> {
-        let power_columns = [
-            Column::Power,
-            Column::PowerCli,
-            Column::PowerScvmm,
-            Column::NebulaVm,
-        ];
+        let power_columns = [Column::Power, Column::PowerCli, Column::PowerScvmm, Column::NebulaVm];
         let is_same = |a: Column, b: Column| {
             a == b || power_columns.contains(&a) && power_columns.contains(&b)
         };
         let is_mapped = |column| mapping.iter().any(|(mapped, _)| is_same(*mapped, column));
         let is_read = |index| mapping.iter().any(|(_, mapped)| *mapped == index);
-        let candidates = EXTRA_VM_COLUMNS
-            .iter()
-            .filter(|(column, _)| !is_mapped(*column));
+        let candidates = EXTRA_VM_COLUMNS.iter().filter(|(column, _)| !is_mapped(*column));
         let indexes = candidates.flat_map(|&(column, phrases)| {
             let indexes = self.indexes_matching(phrases).into_iter();
             indexes.map(move |index| (column, index))
@@ -62,9 +51,7 @@ impl HeaderRow {
         let headers = self.columns().enumerate();
         let headers = headers.filter(|(_, header)| header.unit.is_empty());
         let states = headers.filter_map(|(index, header)| {
-            let matched = STATE_COLUMNS
-                .iter()
-                .find(|(_, keys)| header.is_one_of(keys));
+            let matched = STATE_COLUMNS.iter().find(|(_, keys)| header.is_one_of(keys));
             matched.map(|(column, _)| (*column, index))
         });
         let by_words = HOST_COLUMNS.iter();
@@ -77,38 +64,26 @@ impl HeaderRow {
                 && !header.has_part(UNRELATED_PARTS)
         });
         let is_matched = |index: &usize| states.iter().any(|(_, mapped)| mapped == index);
-        let status_columns: Vec<usize> = status_columns
-            .into_iter()
-            .filter(|index| !is_matched(index))
-            .collect();
+        let status_columns: Vec<usize> =
+            status_columns.into_iter().filter(|index| !is_matched(index)).collect();
         // Under “vCenter maintenance state”, the value “active” means in maintenance.
         let column = |index| match self.columns().nth(index) {
             Some(header) if header.has_part(MAINTENANCE) => Column::Maintenance,
             _ => Column::Condition,
         };
-        states.extend(
-            status_columns
-                .into_iter()
-                .map(|index| (column(index), index)),
-        );
+        states.extend(status_columns.into_iter().map(|index| (column(index), index)));
         let date_columns = self.indexes_where(|header| {
             header.has_part(OUT_OF_SERVICE_PARTS) && header.has_part(SINCE_PARTS)
         });
         states.retain(|(_, index)| !date_columns.contains(index));
-        states.extend(
-            date_columns
-                .into_iter()
-                .map(|index| (Column::OutOfServiceSince, index)),
-        );
+        states.extend(date_columns.into_iter().map(|index| (Column::OutOfServiceSince, index)));
         states.retain(|(_, index)| !mapping.iter().any(|(_, mapped)| mapped == index));
         states
     }
 
     /// The columns with notes on hosts.
     pub(crate) fn note_columns(&self) -> impl Iterator<Item = (Column, usize)> {
-        let indexes = self
-            .indexes_where(|header| header.is_one_of(NOTE_KEYS))
-            .into_iter();
+        let indexes = self.indexes_where(|header| header.is_one_of(NOTE_KEYS)).into_iter();
         indexes.map(|index| (Column::Note, index))
     }
 }
@@ -125,10 +100,7 @@ const EXTRA_VM_COLUMNS: ColumnPatterns = &[
     (Column::Template, "template"),
     (Column::FaultToleranceRole, "copy"),
     (Column::Contact, "contact"),
-    (
-        Column::Power,
-        "power state, power, power state vm, state, state vm, running",
-    ),
+    (Column::Power, "power state, power, power state vm, state, state vm, running"),
 ];
 
 /// Space-separated header keys for host states. For a yes/no column, the [`Column`] determines what
@@ -153,10 +125,7 @@ const STATE_COLUMNS: ColumnPatterns = &[
         "available availableforplacement inuse placement scheduling inservice inbetrieb enservice \
          active schedulable usable memberofcluster",
     ),
-    (
-        Column::Live,
-        "online responding reachable up connected alive pingable powered poweredon",
-    ),
+    (Column::Live, "online responding reachable up connected alive pingable powered poweredon"),
     (
         Column::Note,
         "role roles rolle hostrole noderole environment umgebung purpose zweck function funktion usage \

@@ -74,10 +74,7 @@ impl HeaderRow {
 
     /// Builds the row, and resolves the headers whose meaning depends on the others.
     fn from_headers(headers: Vec<ColumnHeader>) -> HeaderRow {
-        let mut row = HeaderRow {
-            headers,
-            may_be_vms: false,
-        };
+        let mut row = HeaderRow { headers, may_be_vms: false };
         // vSphere's “Guest name” is the name of the operating system.
         if row.has_key("name") {
             let headers = row.headers.iter_mut();
@@ -105,10 +102,7 @@ impl HeaderRow {
         const PHRASES: &str =
             "memory, vcpu, cpu, core, thread, power state, state, host, host name";
         for index in 0..self.headers.len() {
-            let header = self
-                .headers
-                .get(index)
-                .filter(|header| !header.has_meaning());
+            let header = self.headers.get(index).filter(|header| !header.has_meaning());
             let Some(field) = header.and_then(ColumnHeader::last_segment) else {
                 continue;
             };
@@ -186,11 +180,7 @@ impl HeaderRow {
         if !(first < left && left < last && last < right) {
             return;
         }
-        let host_columns = if host < vm {
-            host + 1..vm
-        } else {
-            host + 1..self.headers.len()
-        };
+        let host_columns = if host < vm { host + 1..vm } else { host + 1..self.headers.len() };
         for header in self.headers.get_mut(host_columns).unwrap_or_default() {
             header.add_word("host");
         }
@@ -229,10 +219,7 @@ impl HeaderRow {
             && !self.has("name")
             && (self.has(HOST_NAMES) || self.has(ONLY_VMS) && !self.has(ONLY_HOSTS));
         self.may_be_vms = !is_vm && !self.has_strong_host_evidence();
-        let servers = self
-            .headers
-            .iter_mut()
-            .filter(|header| header.matches(SERVER_NAMES));
+        let servers = self.headers.iter_mut().filter(|header| header.matches(SERVER_NAMES));
         servers.for_each(|header| header.replace_word("server", if is_vm { "vm" } else { "host" }));
     }
 
@@ -257,10 +244,7 @@ impl HeaderRow {
         let mut row = self.clone();
         // In a table of both hosts and VMs, the host column applies only to the VM rows.
         if kind == RowKind::Hosts && self.has(VM_NAMES) {
-            let host_headers = row
-                .headers
-                .iter_mut()
-                .filter(|header| header.matches(HOST_NAMES));
+            let host_headers = row.headers.iter_mut().filter(|header| header.matches(HOST_NAMES));
             host_headers.for_each(ColumnHeader::clear_meaning);
         }
         // The arm for hosts tests `row`, so that the host columns cleared above do not count. For
@@ -356,9 +340,7 @@ impl HeaderRow {
 
     /// The index of the first column that matches one of these phrases.
     pub(crate) fn find_phrase(&self, phrases: &str) -> Option<usize> {
-        self.headers
-            .iter()
-            .position(|header| header.matches(phrases))
+        self.headers.iter().position(|header| header.matches(phrases))
     }
 
     /// Classifies the table's rows as hosts or VMs. The first matching rule applies:
@@ -379,11 +361,7 @@ impl HeaderRow {
             // A VM table whose name column was removed.
             let are_vms =
                 !has_host_columns && (self.has("template, id vm") || self.lists_unnamed_vms());
-            return Recognized::As(if are_vms {
-                RowKind::Vms
-            } else {
-                RowKind::Hosts
-            });
+            return Recognized::As(if are_vms { RowKind::Vms } else { RowKind::Hosts });
         }
         if has_name {
             let has_vm_columns = self.has(ONLY_VMS);
@@ -397,11 +375,7 @@ impl HeaderRow {
                 return Recognized::Ambiguous;
             }
         }
-        if self.lists_unnamed_vms() {
-            Recognized::As(RowKind::Vms)
-        } else {
-            Recognized::No
-        }
+        if self.lists_unnamed_vms() { Recognized::As(RowKind::Vms) } else { Recognized::No }
     }
 
     /// Whether the size columns are those of single VMs, and no column can be their name.
@@ -476,15 +450,11 @@ impl HeaderRow {
             mapping.any(|(mapped, index)| *mapped == column && !id_columns.contains(index))
         };
         let qualifiers = [Column::Source, Column::Datacenter];
-        let free_qualifier = qualifiers
-            .into_iter()
-            .find(|&column| !has_non_id(&mapping, column));
+        let free_qualifier = qualifiers.into_iter().find(|&column| !has_non_id(&mapping, column));
         if has_non_id(&mapping, Column::Cluster)
             && let Some(free_qualifier) = free_qualifier
         {
-            let id_mappings = mapping
-                .iter_mut()
-                .filter(|(_, index)| id_columns.contains(index));
+            let id_mappings = mapping.iter_mut().filter(|(_, index)| id_columns.contains(index));
             id_mappings.for_each(|(column, _)| *column = free_qualifier);
         }
         // The maximum memory is not used as a VM's size if its startup memory is known.
@@ -528,9 +498,8 @@ impl HeaderRow {
             }
             // Order the matches by phrase, not by position, so that earlier phrases are preferred.
             for phrase in split_commas(phrases) {
-                let matching = indexes
-                    .iter()
-                    .filter(|&&index| matches(&self.headers[index], phrase));
+                let matching =
+                    indexes.iter().filter(|&&index| matches(&self.headers[index], phrase));
                 mapping.extend(matching.map(|&index| (column, index)));
             }
         }
@@ -555,9 +524,7 @@ impl HeaderRow {
 
     /// The unit in a column's header; empty if there is none.
     pub(crate) fn unit(&self, index: usize) -> &str {
-        self.headers
-            .get(index)
-            .map_or("", |header| header.unit.as_str())
+        self.headers.get(index).map_or("", |header| header.unit.as_str())
     }
 
     /// Whether one of the columns has one of these keys.

@@ -5,9 +5,7 @@ pub(crate) fn is_one_of(word: &str, words: &str) -> bool {
     // Each cell is looked up in many word lists and is in few, so searching is faster than splitting.
     !word.is_empty()
         && contains(words, word)
-        && words
-            .split_ascii_whitespace()
-            .any(|candidate| candidate == word)
+        && words.split_ascii_whitespace().any(|candidate| candidate == word)
 }
 
 /// Whether `text` contains one of the space-separated `parts`.

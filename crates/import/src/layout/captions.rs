@@ -28,9 +28,7 @@ pub(crate) fn parse_cluster_name(line: &str) -> Option<String> {
     let name = name.trim_matches([' ', ':', '"', '\'']);
     let is_cluster =
         ["cluster", "pool", "failovercluster"].contains(&first.to_lowercase().as_str());
-    let is_name = !NON_NAME_WORDS
-        .split(' ')
-        .any(|word| folded(name).starts_with(word));
+    let is_name = !NON_NAME_WORDS.split(' ').any(|word| folded(name).starts_with(word));
     (is_cluster && is_name && !name.is_empty()).then(|| name.to_owned())
 }
 
@@ -85,9 +83,7 @@ pub(crate) fn host(row: &HeaderRow) -> String {
     }
     let line = single_cell(row).unwrap_or_default();
     let separators = [" on ", " auf ", " sur ", " en ", " su ", " op ", ": "];
-    let name = separators
-        .iter()
-        .find_map(|separator| line.split_once(separator));
+    let name = separators.iter().find_map(|separator| line.split_once(separator));
     name.map_or(String::new(), |(_, name)| name.trim().to_owned())
 }
 

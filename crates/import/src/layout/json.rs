@@ -41,10 +41,8 @@ pub(crate) fn extract_tables(text: &str) -> Result<JsonTables, Problem> {
     let text = text.trim_start_matches('\u{feff}');
     let tables = read(text)?;
     let mut headers = tables.arrays.iter().filter_map(|sheet| sheet.rows().next());
-    let are_nested = headers.any(|row| {
-        row.cells()
-            .any(|header| header.ends_with(nested::ARRAY_MARKER))
-    });
+    let are_nested =
+        headers.any(|row| row.cells().any(|header| header.ends_with(nested::ARRAY_MARKER)));
     if are_nested && let Some(hoisted) = nested::hoist_arrays(text) {
         return read(&hoisted);
     }
@@ -69,14 +67,8 @@ fn parse(text: &str, abort: &AbortReason) -> serde_json::Result<JsonTables> {
     let mut deserializer = serde_json::Deserializer::from_str(text);
     let mut state = ParseState::default();
     let mut root = Object::default();
-    Seed(MemberSink {
-        state: &mut state,
-        parent: &mut root,
-        name: "",
-        depth: 0,
-        abort,
-    })
-    .deserialize(&mut deserializer)?;
+    Seed(MemberSink { state: &mut state, parent: &mut root, name: "", depth: 0, abort })
+        .deserialize(&mut deserializer)?;
     root.collect_tables(&mut state.tables)
         .map_err(|limit| abort.error::<serde_json::Error>(limit))?;
     deserializer.end()?;
@@ -133,8 +125,7 @@ impl Object {
         if !self.cells.is_empty() {
             let is_table = |object: &mut Object| object.is_machine_map();
             let maps: Vec<Object> = self.objects.extract_if(.., is_table).collect();
-            maps.into_iter()
-                .try_for_each(|map| map.collect_tables(tables))?;
+            maps.into_iter().try_for_each(|map| map.collect_tables(tables))?;
         }
         if self.cells.is_empty() && !(self.has_uniform_children() || self.is_machine_map()) {
             let mut objects = self.objects.into_iter();
@@ -163,12 +154,8 @@ impl Object {
     /// Whether the object has a name such as “hosts” or “vms”, and contains only objects with a
     /// memory field.
     fn is_machine_map(&self) -> bool {
-        let has_size = |object: &Object| {
-            object
-                .cells
-                .iter()
-                .any(|(key, _)| nested::is_memory_field(key))
-        };
+        let has_size =
+            |object: &Object| object.cells.iter().any(|(key, _)| nested::is_memory_field(key));
         captions::parse_row_kind(&self.name).is_some()
             && self.cells.is_empty()
             && !self.objects.is_empty()
@@ -182,9 +169,7 @@ impl Object {
         const MIN_SIMILAR: usize = 2;
         let field_names = |object: &Object| -> Vec<String> {
             let cells = object.cells.iter().map(|(key, _)| key.clone());
-            cells
-                .chain(object.objects.iter().map(|child| child.name.clone()))
-                .collect()
+            cells.chain(object.objects.iter().map(|child| child.name.clone())).collect()
         };
         let Some(first_keys) = self.objects.first().map(field_names) else {
             return false;
@@ -204,11 +189,7 @@ impl Object {
             ("", name) => name.to_owned(),
             (path, name) => format!("{path}.{name}"),
         };
-        cells.extend(
-            self.cells
-                .into_iter()
-                .map(|(name, text)| (join_path(&name), text)),
-        );
+        cells.extend(self.cells.into_iter().map(|(name, text)| (join_path(&name), text)));
         for object in self.objects {
             let path = join_path(&object.name);
             object.flatten(&path, cells);
@@ -310,9 +291,7 @@ impl<'de> ValueSink<'de> for MemberSink<'_> {
                 return Err(self.abort.error(ExceededLimit::Rows));
             }
             // A scalar element yields a cell with an empty path.
-            let is_object = cells
-                .iter()
-                .all(|(path, _): &(String, String)| !path.is_empty());
+            let is_object = cells.iter().all(|(path, _): &(String, String)| !path.is_empty());
             if is_object && !cells.is_empty() {
                 let added = table.add(cells.drain(..));
                 added.map_err(|limit| self.abort.error::<A::Error>(limit))?;
@@ -339,10 +318,7 @@ impl<'de> ValueSink<'de> for MemberSink<'_> {
             while fields.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
             return Ok(());
         }
-        let mut object = Object {
-            name: self.name.to_owned(),
-            ..Object::default()
-        };
+        let mut object = Object { name: self.name.to_owned(), ..Object::default() };
         while let Some(name) = fields.next_key::<String>()? {
             // Windows PowerShell may wrap an array or an enum in an object with this field.
             let is_wrapper_value = self.depth > 0 && name.eq_ignore_ascii_case("value");
@@ -457,12 +433,7 @@ fn flatten<'de, A: MapAccess<'de>>(
             "" => name,
             path => format!("{path}.{name}"),
         };
-        fields.next_value_seed(Seed(RowSink {
-            path,
-            depth: depth + 1,
-            cells,
-            abort,
-        }))?;
+        fields.next_value_seed(Seed(RowSink { path, depth: depth + 1, cells, abort }))?;
     }
     Ok(())
 }
@@ -480,9 +451,7 @@ mod tests {
             .iter()
             .chain(&tables.objects)
             .map(|sheet| {
-                let rows = sheet
-                    .rows()
-                    .map(|row| row.cells().collect::<Vec<_>>().join("|"));
+                let rows = sheet.rows().map(|row| row.cells().collect::<Vec<_>>().join("|"));
                 (sheet.name.clone(), rows.collect())
             })
             .collect();
@@ -498,19 +467,13 @@ mod tests {
 
     #[test]
     fn arrays_and_single_objects_become_tables() {
-        check(
-            r#"[{"a":1,"b":"x"},{"b":"y","c":true}]"#,
-            &[("", &["a|b|c", "1|x", "|y|true"])],
-        );
+        check(r#"[{"a":1,"b":"x"},{"b":"y","c":true}]"#, &[("", &["a|b|c", "1|x", "|y|true"])]);
         check(r#"{"a":1.5,"b":{"c":"x"}}"#, &[("", &["a|b.c", "1.5|x"])]);
         check(
             r#"{"Get-VM":[{"n":1}],"Get-VMHost":{"n":2,"o":{"p":3}},"Get-ClusterNode":null}"#,
             &[("Get-VM", &["n", "1"]), ("Get-VMHost", &["n|o.p", "2|3"])],
         );
-        check(
-            r#"[{"n":["a","b"],"d":[{"x":1}],"e":[]}]"#,
-            &[("", &["n", "a, b"])],
-        );
+        check(r#"[{"n":["a","b"],"d":[{"x":1}],"e":[]}]"#, &[("", &["n", "a, b"])]);
         check(
             r#"[{"n":1,"c":[{"status":"True","type":"Ready","at":{"x":1}},{"id":"h1","href":"/h1"}]}]"#,
             &[("", &["n|c", "1|Ready:True, h1"])],
@@ -519,10 +482,7 @@ mod tests {
             r#"{"a":{"value":[{"n":1},{"n":2}],"Count":2}}"#,
             &[("a", &["n", "1", "2"]), ("a", &["Count", "2"])],
         );
-        check(
-            r#"{"n":"x","State":{"value":2,"Value":"On"}}"#,
-            &[("", &["n|State", "x|On"])],
-        );
+        check(r#"{"n":"x","State":{"value":2,"Value":"On"}}"#, &[("", &["n|State", "x|On"])]);
         // Beyond the maximum depth, the column appears without its content.
         check(
             r#"[{"n":1,"a":{"b":{"c":{"d":{"e":{"f":{"g":{"h":1}}}}}}}}]"#,

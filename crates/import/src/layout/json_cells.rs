@@ -101,11 +101,7 @@ fn format_selector(value: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or("?").to_owned();
     let mut parts = Vec::new();
     if let Some(labels) = value.get("matchLabels").and_then(Value::as_object) {
-        parts.extend(
-            labels
-                .iter()
-                .map(|(key, label)| format!("{key}={}", text(label))),
-        );
+        parts.extend(labels.iter().map(|(key, label)| format!("{key}={}", text(label))));
     }
     let expressions = value.get("matchExpressions").unwrap_or(value).as_array();
     for expression in expressions.into_iter().flatten() {

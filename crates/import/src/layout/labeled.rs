@@ -28,15 +28,8 @@ const NODE_FIELDS: [&str; 9] = [
 ];
 
 /// The fields of `virsh dominfo` that are read, and the host above it.
-const DOMAIN_FIELDS: [&str; 7] = [
-    "Name",
-    "UUID",
-    "State",
-    "CPU(s)",
-    "Max memory",
-    "Used memory",
-    HOST,
-];
+const DOMAIN_FIELDS: [&str; 7] =
+    ["Name", "UUID", "State", "CPU(s)", "Max memory", "Used memory", HOST];
 
 /// A synthetic column. A domain runs on the host of the preceding `virsh nodeinfo`.
 const HOST: &str = "Host";
@@ -59,9 +52,7 @@ pub(crate) fn parse(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Proble
     /// The memory of the first record is near the top, below any shell prompts.
     const MAX_SCANNED_LINES: usize = 60;
     let is_virsh_line = |line: &str| {
-        ["Memory size:", "Max memory:"]
-            .iter()
-            .any(|label| line.trim_start().starts_with(label))
+        ["Memory size:", "Max memory:"].iter().any(|label| line.trim_start().starts_with(label))
     };
     if !text.lines().take(MAX_SCANNED_LINES).any(is_virsh_line) {
         let sheets = parse_generic_records(text);
@@ -115,9 +106,7 @@ impl VirshRecord<'_> {
     fn flush(&mut self, nodes: &mut Sheet, domains: &mut Sheet) {
         let value = |label: &str| {
             let mut fields = self.fields.iter();
-            fields
-                .find(|(existing, _)| *existing == label)
-                .map(|&(_, text)| text)
+            fields.find(|(existing, _)| *existing == label).map(|&(_, text)| text)
         };
         let (sheet, headers): (_, &[&str]) = match (value("Memory size"), value("Max memory")) {
             (Some(_), _) => (nodes, &NODE_FIELDS),
@@ -182,10 +171,7 @@ fn parse_generic_records(text: &str) -> Vec<Sheet> {
     if other_lines > field_lines || grouped.exceeds_limit {
         return Vec::new();
     }
-    let sheets = grouped
-        .tables
-        .into_iter()
-        .map(|(_, table)| table.finish(""));
+    let sheets = grouped.tables.into_iter().map(|(_, table)| table.finish(""));
     let is_inventory_table = |sheet: &Sheet| {
         let header = sheet.rows().next().map(|row| HeaderRow::new(&row));
         header.is_some_and(|header| {
@@ -213,34 +199,21 @@ impl RecordTables {
         }
         let labels: Vec<String> = record.iter().map(|(label, _)| label.clone()).collect();
         let is_similar = |table_labels: &[String]| {
-            let shared = labels
-                .iter()
-                .filter(|label| table_labels.contains(label))
-                .count();
+            let shared = labels.iter().filter(|label| table_labels.contains(label)).count();
             // Records with different first labels, such as “Host: h1” and “VM: a”, never share a
             // table.
             let same_first_label = table_labels.first() == labels.first();
             let smaller_count = labels.len().min(table_labels.len());
             // `shared` must exceed the threshold, so the full count rules out a match.
-            let threshold = if same_first_label {
-                smaller_count / 2
-            } else {
-                smaller_count
-            };
+            let threshold = if same_first_label { smaller_count / 2 } else { smaller_count };
             shared > threshold
         };
-        let index = self
-            .tables
-            .iter()
-            .position(|(table_labels, _)| is_similar(table_labels));
+        let index = self.tables.iter().position(|(table_labels, _)| is_similar(table_labels));
         let index = index.unwrap_or(self.tables.len());
         if index == self.tables.len() {
             self.tables.push((labels, RecordTable::default()));
         }
-        let added = self
-            .tables
-            .get_mut(index)
-            .map(|(_, table)| table.add(record.into_iter()));
+        let added = self.tables.get_mut(index).map(|(_, table)| table.add(record.into_iter()));
         self.rows += 1;
         let is_full = self.rows > limits::ROWS || self.tables.len() > MAX_TABLES;
         self.exceeds_limit = is_full || matches!(added, Some(Err(_)));

@@ -25,10 +25,7 @@ const STATISTICS: &[(Statistic, &str)] = &[
          totalsum součet soucet disponible disponibles σ ∑ used free available remaining reserved usable \
          belegt frei reserviert verfügbar rest",
     ),
-    (
-        Statistic::Average,
-        "average averages avg mean durchschnitt mittelwert moyenne gemiddelde ø",
-    ),
+    (Statistic::Average, "average averages avg mean durchschnitt mittelwert moyenne gemiddelde ø"),
     (Statistic::Minimum, "min minimum"),
     (Statistic::Maximum, "max maximum"),
 ];
@@ -61,8 +58,7 @@ struct WordInfo {
 static WORDS: LazyLock<Lookup<&str, WordInfo>> = LazyLock::new(|| {
     let mut words: Lookup<&str, WordInfo> = Lookup::default();
     let mut mark = |list: &'static str, mark: &dyn Fn(&mut WordInfo)| {
-        list.split_ascii_whitespace()
-            .for_each(|word| mark(words.entry(word).or_default()));
+        list.split_ascii_whitespace().for_each(|word| mark(words.entry(word).or_default()));
     };
     for (statistic, list) in STATISTICS {
         mark(list, &|word| word.statistic = Some(*statistic));
@@ -88,11 +84,8 @@ pub(crate) struct SummaryLabel {
 }
 
 /// The label for a row that counts as a total only if its values add up.
-pub(crate) const UNNAMED: SummaryLabel = SummaryLabel {
-    statistic: Statistic::Sum,
-    is_unambiguous: false,
-    has_number: false,
-};
+pub(crate) const UNNAMED: SummaryLabel =
+    SummaryLabel { statistic: Statistic::Sum, is_unambiguous: false, has_number: false };
 
 /// Words for groups of hosts.
 const GROUPS: &str = "cluster pool rack site standort datacenter rechenzentrum group gruppe farm";
@@ -177,22 +170,11 @@ mod tests {
     #[test]
     fn distinguishes_summary_labels_from_machine_names() {
         check(
-            &[
-                "Total",
-                "TOTAL:",
-                "Grand Total",
-                "Summe",
-                "Total VMs: 12",
-                "Sub-total",
-                "Σ",
-            ],
+            &["Total", "TOTAL:", "Grand Total", "Summe", "Total VMs: 12", "Sub-total", "Σ"],
             Some((Statistic::Sum, true)),
         );
         check(&["Ø", "Average of hosts"], Some((Statistic::Average, true)));
-        check(
-            &["sum-server01", "total recall", "my total"],
-            Some((Statistic::Sum, false)),
-        );
+        check(&["sum-server01", "total recall", "my total"], Some((Statistic::Sum, false)));
         check(&["Max"], Some((Statistic::Maximum, false)));
         check(&["web1", "subtotaler", "", "host"], None);
     }

@@ -84,10 +84,7 @@ fn has_row_kind(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
 fn skip_planned_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
     for kind in [RowKind::Hosts, RowKind::Vms] {
         let is_of_kind = has_row_kind(kind);
-        if tables
-            .iter()
-            .any(|table| is_of_kind(table) && !table.is_planned)
-        {
+        if tables.iter().any(|table| is_of_kind(table) && !table.is_planned) {
             let planned = tables.extract_if(.., |table| {
                 let has_runtime_state =
                     table.header.has_power_state() || !table.hosts_of_vms().is_empty();
@@ -106,10 +103,7 @@ fn skip_device_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
     let is_host_table = has_row_kind(RowKind::Hosts);
     let lists_devices =
         |table: &Table<'_>| !table.has_vendor_format() && table.header.lists_host_components();
-    if tables
-        .iter()
-        .any(|table| is_host_table(table) && !lists_devices(table))
-    {
+    if tables.iter().any(|table| is_host_table(table) && !lists_devices(table)) {
         let device_tables =
             tables.extract_if(.., |table| is_host_table(table) && lists_devices(table));
         device_tables.for_each(|table| problems.push(table.skipped_warning()));
@@ -147,10 +141,7 @@ impl Table<'_> {
             let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
             cells.peek().is_some() && !cells.any(is_amount)
         };
-        self.header
-            .indexes_where(is_name_or_count)
-            .into_iter()
-            .find(contains_names)
+        self.header.indexes_where(is_name_or_count).into_iter().find(contains_names)
     }
 
     /// Whether a table with vCPUs and no VM names lists a host more than once.
@@ -161,9 +152,7 @@ impl Table<'_> {
         let cells = self.rows.iter().map(|row| row.cell(index).trim());
         let mut seen = BTreeSet::new();
         !self.has_vendor_format()
-            && cells
-                .filter(|cell| !cell.is_empty())
-                .any(|cell| !seen.insert(cell))
+            && cells.filter(|cell| !cell.is_empty()).any(|cell| !seen.insert(cell))
     }
 
     /// The lowercase names of the hosts on which this table's VMs run.
@@ -176,14 +165,9 @@ impl Table<'_> {
             }
             None => Vec::new(),
         };
-        let indices = columns
-            .into_iter()
-            .filter(|(column, _)| *column == Column::CurrentHost);
+        let indices = columns.into_iter().filter(|(column, _)| *column == Column::CurrentHost);
         let indices: Vec<usize> = indices.map(|(_, index)| index).collect();
-        let cells = self
-            .rows
-            .iter()
-            .flat_map(|row| indices.iter().map(|&index| row.cell(index)));
+        let cells = self.rows.iter().flat_map(|row| indices.iter().map(|&index| row.cell(index)));
         // Remove duplicates first, so that each name is converted only once.
         let cells = cells.collect::<Interner<_>>().into_iter();
         let names = cells.map(|cell| cell.trim().to_lowercase());
@@ -193,10 +177,7 @@ impl Table<'_> {
     /// The lowercase name of each row.
     fn row_names(&self) -> impl Iterator<Item = String> + '_ {
         let index = self.header.find_phrase("name");
-        let cells = self
-            .rows
-            .iter()
-            .filter_map(move |row| Some(row.cell(index?).trim()));
+        let cells = self.rows.iter().filter_map(move |row| Some(row.cell(index?).trim()));
         cells.map(str::to_lowercase)
     }
 
@@ -221,9 +202,7 @@ impl Table<'_> {
         }
         // The rows are hosts if VMs in another table run on them.
         if self.recognized() == Recognized::Ambiguous
-            && self
-                .row_names()
-                .any(|name| evidence.referenced_hosts.contains(&name))
+            && self.row_names().any(|name| evidence.referenced_hosts.contains(&name))
         {
             self.header = self.header.with_row_kind(RowKind::Hosts);
             self.row_kind = Some(RowKind::Hosts);
@@ -283,9 +262,7 @@ impl Table<'_> {
                 && is_product(&without_digits)
                 && cells(*index).all(|cell| cell == first)
         };
-        let indices = self
-            .header
-            .indexes_where(|header| header.matches("host, host type"));
+        let indices = self.header.indexes_where(|header| header.matches("host, host type"));
         let mut indices = indices.into_iter();
         indices.find(|index| contains_products(index) || repeats_one_product(index))
     }

@@ -83,11 +83,7 @@ impl HoistedRows {
             || !arrays.is_empty() && !contains_hosts && has_memory;
         let mut child_parents = parents.clone();
         if let Some(name) = name_of(fields) {
-            if is_host {
-                child_parents.host = name
-            } else {
-                child_parents.cluster = name
-            }
+            if is_host { child_parents.host = name } else { child_parents.cluster = name }
         }
         for (key, kind) in &arrays {
             let Some(Value::Array(items)) = fields.remove(key) else {
@@ -104,11 +100,7 @@ impl HoistedRows {
                 }
             }
         }
-        let parents = if arrays.is_empty() {
-            parents
-        } else {
-            &child_parents
-        };
+        let parents = if arrays.is_empty() { parents } else { &child_parents };
         for value in fields.values_mut() {
             self.extract(value, None, parents);
         }
@@ -147,8 +139,6 @@ fn array_kind(name: &str, value: &Value, is_in_host: bool) -> Option<RowKind> {
 fn name_of(fields: &Map<String, Value>) -> Option<String> {
     const NAME_KEYS: &str = "name hostname host node fqdn server cluster clustername pool";
     let field = |name: &str| fields.iter().find(|(key, _)| compact(key) == name);
-    let value = NAME_KEYS
-        .split(' ')
-        .find_map(|name| field(name)?.1.as_str());
+    let value = NAME_KEYS.split(' ').find_map(|name| field(name)?.1.as_str());
     value.map(str::to_owned)
 }

@@ -23,21 +23,12 @@ impl Table<'_> {
         if self.has_vendor_format() || self.recognized() != Recognized::As(RowKind::Vms) {
             return None;
         }
-        let name_index = self
-            .header
-            .find_phrase(VM_NAMES)
-            .or(self.header.find_key("name"))?;
-        let index = self
-            .header
-            .columns()
-            .position(|header| header.has_part(HEADER_PARTS));
+        let name_index = self.header.find_phrase(VM_NAMES).or(self.header.find_key("name"))?;
+        let index = self.header.columns().position(|header| header.has_part(HEADER_PARTS));
         index.filter(|index| {
             let rows = self.rows.iter();
             let groups = rows.map(|row| {
-                (
-                    row.cell(name_index).trim(),
-                    group_members(row.cell(name_index), row.cell(*index)),
-                )
+                (row.cell(name_index).trim(), group_members(row.cell(name_index), row.cell(*index)))
             });
             let groups: BTreeMap<&str, BTreeSet<String>> = groups.collect();
             let is_mutual = |group: &BTreeSet<String>| {

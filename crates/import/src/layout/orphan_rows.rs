@@ -18,18 +18,10 @@ pub(crate) struct OrphanRow {
 
 /// Warns if an orphan row reports that HA is off, as in “HA status: disabled”.
 fn warn_if_ha_is_off(source: &Source, orphan_rows: &[OrphanRow], problems: &mut Problems) {
-    let is_orphan = |line| {
-        orphan_rows
-            .binary_search_by_key(&line, |orphan| orphan.line)
-            .is_ok()
-    };
+    let is_orphan = |line| orphan_rows.binary_search_by_key(&line, |orphan| orphan.line).is_ok();
     let mut lines = source.sheet.rows().filter(|row| is_orphan(row.line()));
     let ha_off_line = lines.find_map(|row| {
-        let cells: Vec<&str> = row
-            .cells()
-            .map(str::trim)
-            .filter(|cell| !cell.is_empty())
-            .collect();
+        let cells: Vec<&str> = row.cells().map(str::trim).filter(|cell| !cell.is_empty()).collect();
         let line = cells.join(" ");
         ha::mentions_ha_off(&line).then_some(line)
     });
@@ -56,9 +48,8 @@ pub(crate) fn warn_about_orphan_rows(
     }
     sort_by_key(&mut orphan_rows, |orphan| orphan.line);
     warn_if_ha_is_off(source, &orphan_rows, problems);
-    let descriptions = orphan_rows
-        .iter()
-        .map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt));
+    let descriptions =
+        orphan_rows.iter().map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt));
     let descriptions = first_few(descriptions);
     let location = source.message_prefix();
     problems.warn(

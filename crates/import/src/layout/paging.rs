@@ -49,14 +49,13 @@ impl Page {
     pub(crate) fn detect(file: &str, tables: &JsonTables) -> Option<Page> {
         let lists = tables.arrays.iter().filter(|sheet| has_entries(sheet));
         let rows: u64 = lists.map(entry_count).sum();
-        let hints = tables
-            .objects
-            .iter()
-            .map(|object| paging_hint(object, rows));
-        let hints = hints.chain(tables.arrays.iter().map(|sheet| PagingHint {
-            missing: 0,
-            has_next: has_next_link(sheet),
-        }));
+        let hints = tables.objects.iter().map(|object| paging_hint(object, rows));
+        let hints = hints.chain(
+            tables
+                .arrays
+                .iter()
+                .map(|sheet| PagingHint { missing: 0, has_next: has_next_link(sheet) }),
+        );
         let PagingHint { missing, has_next } = hints.fold(PagingHint::default(), merge_hints);
         ((missing > 0 || has_next) && rows > 0).then(|| Page {
             file: file.to_owned(),
@@ -74,10 +73,7 @@ struct PagingHint {
 }
 
 fn merge_hints(a: PagingHint, b: PagingHint) -> PagingHint {
-    PagingHint {
-        missing: a.missing.max(b.missing),
-        has_next: a.has_next || b.has_next,
-    }
+    PagingHint { missing: a.missing.max(b.missing), has_next: a.has_next || b.has_next }
 }
 
 /// Whether a sheet contains entries, rather than metadata of the response.
@@ -100,10 +96,7 @@ fn paging_hint(object: &Sheet, rows: u64) -> PagingHint {
     const MAX_TOTAL: u64 = 10_000_000;
     // “total” alone may be the total of anything.
     let is_paged = headers.cells().any(|header| {
-        is_one_of(
-            &compact(header.rsplit('.').next().unwrap_or(header)),
-            PAGING_KEYS,
-        )
+        is_one_of(&compact(header.rsplit('.').next().unwrap_or(header)), PAGING_KEYS)
     });
     let hints = headers.cells().zip(cells.cells()).map(|(header, cell)| {
         let path = format!("{}.{header}", object.name);
@@ -117,30 +110,22 @@ fn paging_hint(object: &Sheet, rows: u64) -> PagingHint {
         }
         let number = cell.parse::<u64>().ok();
         match (compact(name).as_str(), number) {
-            ("remainingitemcount", Some(remaining)) => PagingHint {
-                missing: remaining,
-                has_next: false,
-            },
+            ("remainingitemcount", Some(remaining)) => {
+                PagingHint { missing: remaining, has_next: false }
+            }
             ("total" | "count", Some(_))
                 if !is_paged && !parent_path.to_lowercase().ends_with("response") =>
             {
                 PagingHint::default()
             }
-            (name, Some(total)) if is_one_of(name, TOTAL_KEYS) && total < MAX_TOTAL => PagingHint {
-                missing: total.saturating_sub(rows),
-                has_next: false,
-            },
+            (name, Some(total)) if is_one_of(name, TOTAL_KEYS) && total < MAX_TOTAL => {
+                PagingHint { missing: total.saturating_sub(rows), has_next: false }
+            }
             // “next” counts only if it looks like a link, such as `/vms?page=2`.
-            ("next", _) => PagingHint {
-                missing: 0,
-                has_next: cell.contains(['/', '?', '=']),
-            },
+            ("next", _) => PagingHint { missing: 0, has_next: cell.contains(['/', '?', '=']) },
             (name, _) => {
                 let is_set = !["", "false", "0", "null"].contains(&cell.trim());
-                PagingHint {
-                    missing: 0,
-                    has_next: is_set && is_one_of(name, NEXT_PAGE_KEYS),
-                }
+                PagingHint { missing: 0, has_next: is_set && is_one_of(name, NEXT_PAGE_KEYS) }
             }
         }
     });
@@ -166,40 +151,24 @@ fn list_identity(sheet: &Sheet) -> Option<(&str, String)> {
 
 /// Warns about each page whose other pages were not imported. `sheets` are (file name, sheet).
 pub(crate) fn report_missing(pages: &[Page], sheets: &[(&str, &Sheet)], problems: &mut Problems) {
-    let lists = sheets
-        .iter()
-        .filter(|(_, sheet)| !pages.is_empty() && has_entries(sheet));
-    let lists: Vec<_> = lists
-        .map(|&(file, sheet)| (file, sheet, list_identity(sheet)))
-        .collect();
+    let lists = sheets.iter().filter(|(_, sheet)| !pages.is_empty() && has_entries(sheet));
+    let lists: Vec<_> = lists.map(|&(file, sheet)| (file, sheet, list_identity(sheet))).collect();
     for page in pages {
         let page_lists = || lists.iter().filter(|(file, ..)| *file == page.file);
         // A page that is opened twice counts once.
-        let first_row = |sheet: &Sheet| {
-            sheet
-                .rows()
-                .nth(1)
-                .map(|row| row.cells().collect::<String>())
-        };
+        let first_row =
+            |sheet: &Sheet| sheet.rows().nth(1).map(|row| row.cells().collect::<String>());
         let mut seen: BTreeSet<_> = page_lists().map(|(_, sheet, _)| first_row(sheet)).collect();
         let other_pages = lists.iter().filter(|(_, sheet, kind)| {
             page_lists().any(|(.., page_kind)| page_kind == kind) && seen.insert(first_row(sheet))
         });
         let other_pages: Vec<_> = other_pages.collect();
-        let is_last = |file: &str| {
-            !pages
-                .iter()
-                .any(|other| other.file == file && other.has_next)
-        };
+        let is_last = |file: &str| !pages.iter().any(|other| other.file == file && other.has_next);
         let missing = match page.missing {
             // Without a total, at least one entry is missing unless the last page was imported.
             0 => u64::from(!other_pages.iter().any(|(file, ..)| is_last(file))),
-            count => count.saturating_sub(
-                other_pages
-                    .iter()
-                    .map(|(_, sheet, _)| entry_count(sheet))
-                    .sum(),
-            ),
+            count => count
+                .saturating_sub(other_pages.iter().map(|(_, sheet, _)| entry_count(sheet)).sum()),
         };
         if missing == 0 {
             continue;

@@ -50,22 +50,14 @@ impl HostPlatform {
         if named.is_none() && has_vsphere_format {
             named = cells.clone().find_map(from_bare_esxi_version);
         }
-        let version = named.and_then(|platform| {
-            cells
-                .clone()
-                .find_map(|cell| xenserver_release(platform, cell))
-        });
+        let version = named
+            .and_then(|platform| cells.clone().find_map(|cell| xenserver_release(platform, cell)));
         let from_format = match named.or(likely) {
             // Tools for other platforms imitate RVTools, and only the cells show whose export it is.
             Some(platform) if has_vsphere_format && !is_vsphere(platform) => Some(platform),
             _ => from_format,
         };
-        HostPlatform {
-            from_format,
-            named,
-            likely,
-            version,
-        }
+        HostPlatform { from_format, named, likely, version }
     }
 
     /// Fills in missing values from another row of the same host.
@@ -160,11 +152,7 @@ impl Mentions {
 /// Like [`likely_platform`], but ignores host names such as “esxi01”, which a “Hypervisor” column may
 /// contain.
 fn likely_platform_in_cell(cell: &str) -> Option<PlatformId> {
-    if is_product(cell) {
-        likely_platform(cell)
-    } else {
-        None
-    }
+    if is_product(cell) { likely_platform(cell) } else { None }
 }
 
 fn is_vsphere(platform: PlatformId) -> bool {
@@ -173,24 +161,15 @@ fn is_vsphere(platform: PlatformId) -> bool {
 
 /// Whether a table's hosts run hypervisors from different vendors, and so cannot be one cluster.
 pub(crate) fn has_mixed_vendors(table: &Table<'_>) -> bool {
-    let indexes = table
-        .header
-        .indexes_where(|header| header.key == "os" || header.has_part(HEADER_PARTS));
-    let cells = table
-        .rows
-        .iter()
-        .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
+    let indexes =
+        table.header.indexes_where(|header| header.key == "os" || header.has_part(HEADER_PARTS));
+    let cells = table.rows.iter().flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
     cells.filter_map(vendor).collect::<BTreeSet<_>>().len() > 1
 }
 
 /// Whether any cell under this header names a platform.
 pub(crate) fn column_names_platform(table: &Table<'_>, header: &str) -> bool {
-    let indexes = table
-        .header
-        .indexes_where(|candidate| candidate.raw == header);
-    let mut cells = table
-        .rows
-        .iter()
-        .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
+    let indexes = table.header.indexes_where(|candidate| candidate.raw == header);
+    let mut cells = table.rows.iter().flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
     cells.any(|cell| named_platform(cell).is_some() || is_product(cell))
 }

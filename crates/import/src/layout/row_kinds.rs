@@ -58,15 +58,8 @@ const ROLE_HEADERS: &str = "\
 const IS_VIRTUAL_HEADERS: &str = "virtual isvirtual virtuell virtualized virtualised isvm";
 
 /// Prefixes of the hardware models that VMs report.
-const VM_MODEL_PREFIXES: [&str; 7] = [
-    "vmware",
-    "virtualmachine",
-    "kvm",
-    "hvmdomu",
-    "standardpc",
-    "virtualbox",
-    "ahv",
-];
+const VM_MODEL_PREFIXES: [&str; 7] =
+    ["vmware", "virtualmachine", "kvm", "hvmdomu", "standardpc", "virtualbox", "ahv"];
 
 /// Derives a row's label from one cell.
 type LabelParser = fn(&str) -> Option<RowLabel>;
@@ -89,14 +82,8 @@ impl LabelColumn {
                 },
                 label_from_keyword,
             ),
-            (
-                |header| header.is_one_of(IS_VIRTUAL_HEADERS),
-                label_from_yes_no,
-            ),
-            (
-                |header| header.matches("model, host model"),
-                label_from_model,
-            ),
+            (|header| header.is_one_of(IS_VIRTUAL_HEADERS), label_from_yes_no),
+            (|header| header.matches("model, host model"), label_from_model),
         ];
         STRATEGIES.into_iter().find_map(|(matches_header, parse)| {
             let indices = table.header.indexes_where(matches_header).into_iter();
@@ -125,26 +112,18 @@ impl LabelColumn {
 
 fn label_from_keyword(cell: &str) -> Option<RowLabel> {
     let keyword = compact(cell);
-    let entry = LABEL_KEYWORDS
-        .iter()
-        .find(|(_, keywords)| is_one_of(&keyword, keywords));
+    let entry = LABEL_KEYWORDS.iter().find(|(_, keywords)| is_one_of(&keyword, keywords));
     entry.map(|(label, _)| *label)
 }
 
 fn label_from_yes_no(cell: &str) -> Option<RowLabel> {
     let is_virtual = parse_bool(cell).ok()?;
-    Some(if is_virtual {
-        RowLabel::Vm
-    } else {
-        RowLabel::Hypervisor
-    })
+    Some(if is_virtual { RowLabel::Vm } else { RowLabel::Hypervisor })
 }
 
 fn label_from_model(cell: &str) -> Option<RowLabel> {
     let model = compact(cell);
-    let is_vm = VM_MODEL_PREFIXES
-        .iter()
-        .any(|prefix| model.starts_with(prefix));
+    let is_vm = VM_MODEL_PREFIXES.iter().any(|prefix| model.starts_with(prefix));
     if is_vm {
         Some(RowLabel::Vm)
     } else if model.is_empty() {
@@ -157,20 +136,11 @@ fn label_from_model(cell: &str) -> Option<RowLabel> {
 /// Splits a table with a type column into hosts, by cluster, and VMs. Other rows are left out with a
 /// warning. A table without such a column is returned unchanged.
 pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -> Vec<Table<'a>> {
-    let column = if table.has_vendor_format() {
-        None
-    } else {
-        LabelColumn::find(&table)
-    };
+    let column = if table.has_vendor_format() { None } else { LabelColumn::find(&table) };
     let Some(column) = column else {
         return vec![table];
     };
-    let has_label = |label| {
-        table
-            .rows
-            .iter()
-            .any(|row| column.label(row) == Some(label))
-    };
+    let has_label = |label| table.rows.iter().any(|row| column.label(row) == Some(label));
     let (has_hypervisors, has_vms) = (has_label(RowLabel::Hypervisor), has_label(RowLabel::Vm));
     // The host rows under each cluster heading. The first group has no heading.
     let mut hosts: Vec<(String, Vec<Row<'a>>)> = vec![(String::new(), Vec::new())];
@@ -225,10 +195,7 @@ pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -
 impl LabelColumn {
     /// The first non-empty cell outside the label column.
     fn row_name<'a>(&self, row: &Row<'a>) -> &'a str {
-        let cells = row
-            .cells()
-            .enumerate()
-            .filter(|(index, _)| *index != self.index);
+        let cells = row.cells().enumerate().filter(|(index, _)| *index != self.index);
         let mut cells = cells.map(|(_, cell)| cell.trim());
         cells.find(|cell| !cell.is_empty()).unwrap_or_default()
     }

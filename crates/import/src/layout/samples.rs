@@ -68,13 +68,11 @@ impl<'a> Series<'a> {
     /// usage.
     fn p95_and_peak(&mut self) -> [&'a str; 2] {
         // Sort from the lowest usage to the highest.
-        self.samples.sort_by(|a, b| {
-            if self.is_free {
-                b.0.total_cmp(&a.0)
-            } else {
-                a.0.total_cmp(&b.0)
-            }
-        });
+        self.samples.sort_by(
+            |a, b| {
+                if self.is_free { b.0.total_cmp(&a.0) } else { a.0.total_cmp(&b.0) }
+            },
+        );
         let p95_index = (self.samples.len() * 95).div_ceil(100).saturating_sub(1);
         let cell = |sample: Option<&(f64, &'a str)>| sample.map_or("", |(_, cell)| *cell);
         [cell(self.samples.get(p95_index)), cell(self.samples.last())]
@@ -96,25 +94,16 @@ fn summary_sheet(
     mut servers: Vec<Server<'_>>,
 ) -> Option<Sheet> {
     let mut sheet = Sheet::new(name);
-    constant_headers
-        .iter()
-        .for_each(|column_header| sheet.push(column_header));
+    constant_headers.iter().for_each(|column_header| sheet.push(column_header));
     for series in &servers.first()?.series {
         sheet.push(&format!("p95 {}", series.column_header));
         sheet.push(&format!("peak {}", series.column_header));
     }
     sheet.end_row(1);
     for (server, line) in servers.iter_mut().zip(2..) {
-        server
-            .constant_cells
-            .iter()
-            .for_each(|cell| sheet.push(cell));
+        server.constant_cells.iter().for_each(|cell| sheet.push(cell));
         for series in &mut server.series {
-            let unit = if series.is_free && series.samples.is_empty() {
-                ""
-            } else {
-                series.unit
-            };
+            let unit = if series.is_free && series.samples.is_empty() { "" } else { series.unit };
             let statistics = series.p95_and_peak().map(|cell| format!("{cell}{unit}"));
             statistics.iter().for_each(|cell| sheet.push(cell));
         }
@@ -137,10 +126,7 @@ struct Counter<'a> {
 
 impl<'a> Counter<'a> {
     fn parse(column_header: &'a str) -> Option<Counter<'a>> {
-        let (server, path) = column_header
-            .trim()
-            .strip_prefix("\\\\")?
-            .split_once('\\')?;
+        let (server, path) = column_header.trim().strip_prefix("\\\\")?.split_once('\\')?;
         let (object, counter) = path.rsplit_once('\\')?;
         let (object, counter) = (folded(object), folded(counter));
         let cpu_keywords = ["processor time", "prozessorzeit"];
@@ -155,24 +141,15 @@ impl<'a> Counter<'a> {
         } else {
             return None;
         };
-        Some(Counter {
-            server,
-            series_index,
-            unit,
-        })
+        Some(Counter { server, series_index, unit })
     }
 }
 
 /// The unit with which the name of a counter ends.
 fn counter_unit(counter: &str) -> Option<&'static str> {
     // The first match wins, so “bytes” must follow “mbytes” and “kbytes”.
-    const UNITS: [(&str, &str); 5] = [
-        ("mbytes", "MiB"),
-        ("mb", "MiB"),
-        ("kbytes", "KiB"),
-        ("kb", "KiB"),
-        ("bytes", "bytes"),
-    ];
+    const UNITS: [(&str, &str); 5] =
+        [("mbytes", "MiB"), ("mb", "MiB"), ("kbytes", "KiB"), ("kb", "KiB"), ("bytes", "bytes")];
     let entry = UNITS.iter().find(|(suffix, _)| counter.ends_with(suffix));
     entry.map(|(_, unit)| *unit)
 }
@@ -181,10 +158,8 @@ fn counter_unit(counter: &str) -> Option<&'static str> {
 fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
     let mut rows = sheet.rows().filter(|row| !row.is_blank());
     // Another header row may precede the log's own.
-    let header = rows
-        .by_ref()
-        .take(2)
-        .find(|row| row.cell(0).trim().starts_with(COUNTER_LOG_PREFIX))?;
+    let header =
+        rows.by_ref().take(2).find(|row| row.cell(0).trim().starts_with(COUNTER_LOG_PREFIX))?;
     let mut servers: Vec<Server<'_>> = Vec::new();
     // (column index, server index, series index)
     let mut counter_columns = Vec::new();
@@ -194,11 +169,7 @@ fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
         };
         let is_same_server = |server: &Server<'_>| server.name.eq_ignore_ascii_case(counter.server);
         let server_index = servers.iter().position(is_same_server).unwrap_or_else(|| {
-            let cpu = Series {
-                column_header: "CPU %".to_owned(),
-                unit: "%",
-                ..Series::default()
-            };
+            let cpu = Series { column_header: "CPU %".to_owned(), unit: "%", ..Series::default() };
             let free_memory = Series {
                 column_header: "memory free (MiB)".to_owned(),
                 is_free: true,
@@ -260,10 +231,8 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
         .filter(|index| !time_columns.contains(index) && !usage_columns.contains(index));
     let constant_columns: Vec<usize> = constant_columns.collect();
     let rows: Vec<Row<'_>> = rows.collect();
-    let distinct_names: BTreeSet<&str> = rows
-        .iter()
-        .map(|row| row.cell(name_column).trim())
-        .collect();
+    let distinct_names: BTreeSet<&str> =
+        rows.iter().map(|row| row.cell(name_column).trim()).collect();
     // If no name repeats, this is an ordinary host table with a date column.
     if usage_columns.is_empty() || distinct_names.len() >= rows.len() {
         return None;
@@ -275,10 +244,7 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
         let server_index = *server_indices.entry(server_name).or_insert_with(|| {
             servers.push(Server {
                 name: server_name,
-                constant_cells: constant_columns
-                    .iter()
-                    .map(|index| row.cell(*index))
-                    .collect(),
+                constant_cells: constant_columns.iter().map(|index| row.cell(*index)).collect(),
                 series: usage_columns
                     .iter()
                     .map(|index| Series {
@@ -297,10 +263,8 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
             series.add_sample(row.cell(*index));
         }
     }
-    let constant_headers: Vec<&str> = constant_columns
-        .iter()
-        .map(|index| headers[*index])
-        .collect();
+    let constant_headers: Vec<&str> =
+        constant_columns.iter().map(|index| headers[*index]).collect();
     summary_sheet(&sheet.name, &constant_headers, servers)
 }
 

@@ -16,10 +16,7 @@ pub(crate) const ALL_COLUMNS: Range<usize> = 0..usize::MAX;
 pub(crate) fn column_ranges(sheet: &Sheet) -> Vec<Range<usize>> {
     /// The header is near the top, below any captions.
     const MAX_SCANNED_ROWS: usize = 30;
-    let rows = sheet
-        .rows()
-        .filter(|row| !row.is_blank())
-        .take(MAX_SCANNED_ROWS);
+    let rows = sheet.rows().filter(|row| !row.is_blank()).take(MAX_SCANNED_ROWS);
     let header_rows = rows.filter(has_no_amount);
     let mut starts = header_rows.map(|row| {
         table_starts(&row.cells().collect::<Vec<_>>(), |columns| {
@@ -29,12 +26,8 @@ pub(crate) fn column_ranges(sheet: &Sheet) -> Vec<Range<usize>> {
     });
     let starts = starts.find(|starts| starts.len() > 1).unwrap_or_default();
     let ends = starts.iter().skip(1).copied().chain([usize::MAX]);
-    let mut columns: Vec<Range<usize>> = starts
-        .iter()
-        .copied()
-        .zip(ends)
-        .map(|(start, end)| start..end)
-        .collect();
+    let mut columns: Vec<Range<usize>> =
+        starts.iter().copied().zip(ends).map(|(start, end)| start..end).collect();
     match columns.first_mut() {
         Some(first) => first.start = 0,
         None => columns.push(ALL_COLUMNS),
@@ -46,9 +39,7 @@ pub(crate) fn column_ranges(sheet: &Sheet) -> Vec<Range<usize>> {
 /// fewer than two runs.
 fn table_starts(headers: &[&str], is_table: impl Fn(&Range<usize>) -> bool) -> Vec<usize> {
     let is_blank = |index: usize| {
-        headers
-            .get(index)
-            .is_none_or(|column_header| column_header.trim().is_empty())
+        headers.get(index).is_none_or(|column_header| column_header.trim().is_empty())
     };
     let mut runs = Vec::new();
     let mut start = 0;

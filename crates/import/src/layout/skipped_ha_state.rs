@@ -52,9 +52,5 @@ pub(crate) fn note_skipped_ha_state(header: &HeaderRow, location: &str, problems
         ),
         "Export the table again with all its columns.",
     );
-    problems.push_for(
-        Origin::default(),
-        problem,
-        Some((CheckKind::Ha, NoteResult::Unread)),
-    );
+    problems.push_for(Origin::default(), problem, Some((CheckKind::Ha, NoteResult::Unread)));
 }

@@ -35,11 +35,7 @@ impl Source {
         let is_envelope = self.layout == Layout::Records
             && !self.file.is_empty()
             && ENVELOPE_KEYS.contains(&self.sheet.name.as_str());
-        let sheet = if is_envelope {
-            ""
-        } else {
-            self.sheet.name.as_str()
-        };
+        let sheet = if is_envelope { "" } else { self.sheet.name.as_str() };
         match (self.file.as_str(), sheet) {
             (file, "") => excerpt(file),
             ("", sheet) => excerpt(sheet),

@@ -94,10 +94,7 @@ fn tables_in<'a>(
         let skips_lines = source.layout == Layout::Workbook && row.line() > previous_line + 1;
         let is_after_gap = after_blank || skips_lines;
         (after_blank, previous_line) = (false, row.line());
-        match (
-            RowRole::classify(&row, is_after_gap, tables.last()),
-            tables.last_mut(),
-        ) {
+        match (RowRole::classify(&row, is_after_gap, tables.last()), tables.last_mut()) {
             (RowRole::Data, Some(last)) if !is_after_gap && last.header_continues_in(&row) => {
                 last.header = last.header.with_row_below(&row);
             }
@@ -112,10 +109,8 @@ fn tables_in<'a>(
                 }
             }
             (RowRole::Data, Some(last)) => last.rows.push(row),
-            (RowRole::RepeatedHeader, Some(_)) => orphan_rows.push(OrphanRow {
-                line: row.line(),
-                excerpt: "the titles again".to_owned(),
-            }),
+            (RowRole::RepeatedHeader, Some(_)) => orphan_rows
+                .push(OrphanRow { line: row.line(), excerpt: "the titles again".to_owned() }),
             (RowRole::Header(header), _) => {
                 tables.push(context.start_table(source, header, row.line()))
             }
@@ -209,11 +204,7 @@ impl RowRole {
         // May”, cannot be data of a table whose rows have numbers.
         let starts_table = is_certain_header(&header)
             || may_start_table && (is_known(&header) || table_above.rows_have_amounts());
-        if starts_table {
-            RowRole::Header(header)
-        } else {
-            RowRole::Data
-        }
+        if starts_table { RowRole::Header(header) } else { RowRole::Data }
     }
 }
 
@@ -245,17 +236,12 @@ impl<'a> Table<'a> {
         let next_has_amounts = self.rows.iter().skip(1).map(|row| !has_no_amount(row));
         let next_has_amounts: Vec<bool> = next_has_amounts.chain([false]).collect();
         let (mut orphan_rows, mut rows) = (Vec::new(), Vec::new());
-        for (row, precedes_data) in std::mem::take(&mut self.rows)
-            .into_iter()
-            .zip(next_has_amounts)
+        for (row, precedes_data) in std::mem::take(&mut self.rows).into_iter().zip(next_has_amounts)
         {
             match only_cell(&row) {
                 Some(subheading) if precedes_data && has_no_amount(&row) => {
                     self.subheadings.push((row.line(), subheading.to_owned()));
-                    orphan_rows.push(OrphanRow {
-                        line: row.line(),
-                        excerpt: excerpt(subheading),
-                    });
+                    orphan_rows.push(OrphanRow { line: row.line(), excerpt: excerpt(subheading) });
                 }
                 _ => rows.push(row),
             }
@@ -289,10 +275,7 @@ impl<'a> Table<'a> {
         let filled = |row: &Row<'_>| row.cells().filter(|cell| !cell.trim().is_empty()).count();
         let cell_count = filled(row);
         cell_count > 1
-            && self
-                .rows
-                .last()
-                .is_some_and(|last| filled(last).abs_diff(cell_count) <= 1)
+            && self.rows.last().is_some_and(|last| filled(last).abs_diff(cell_count) <= 1)
     }
 
     /// Whether this is only a single line of text, such as the name of the next table.
@@ -347,17 +330,11 @@ impl<'a> Table<'a> {
     /// Every line of a note, including its header, identified by its first non-empty cell.
     fn orphan_rows(&self) -> impl Iterator<Item = OrphanRow> {
         let first = self.header.raw().find(|header| !header.is_empty());
-        let head = OrphanRow {
-            line: self.line,
-            excerpt: excerpt(first.unwrap_or_default()),
-        };
+        let head = OrphanRow { line: self.line, excerpt: excerpt(first.unwrap_or_default()) };
         let rows = self.rows.iter().map(|row| {
             let mut cells = row.cells().map(str::trim);
             let first = cells.find(|cell| !cell.is_empty());
-            OrphanRow {
-                line: row.line(),
-                excerpt: excerpt(first.unwrap_or_default()),
-            }
+            OrphanRow { line: row.line(), excerpt: excerpt(first.unwrap_or_default()) }
         });
         std::iter::once(head).chain(rows)
     }
@@ -366,11 +343,8 @@ impl<'a> Table<'a> {
     /// a decimal comma, which shifts all later cells.
     pub(crate) fn warn_about_longer_rows(&self, problems: &mut Problems) {
         let column_count = self.header.raw().count();
-        let is_longer = |row: &&Row<'_>| {
-            row.cells()
-                .skip(column_count)
-                .any(|cell| !cell.trim().is_empty())
-        };
+        let is_longer =
+            |row: &&Row<'_>| row.cells().skip(column_count).any(|cell| !cell.trim().is_empty());
         let mut longer = self.rows.iter().filter(is_longer);
         let Some(first) = longer.next() else {
             return;
@@ -414,14 +388,9 @@ impl<'a> Table<'a> {
     /// Whether another table reads this column, or it is empty.
     pub(crate) fn is_read_elsewhere(&self, header: &str) -> bool {
         let is_same_header = |read_header: &String| read_header == header;
-        let indices = self
-            .header
-            .indexes_where(|candidate| candidate.raw == header);
-        let is_empty = |index: &usize| {
-            self.rows
-                .iter()
-                .all(|row| row.cell(*index).trim().is_empty())
-        };
+        let indices = self.header.indexes_where(|candidate| candidate.raw == header);
+        let is_empty =
+            |index: &usize| self.rows.iter().all(|row| row.cell(*index).trim().is_empty());
         self.read_elsewhere.iter().any(is_same_header) || indices.iter().all(is_empty)
     }
 
@@ -499,9 +468,8 @@ fn refuse_other_separator(source: &Source, notes: &[Table<'_>], problems: &mut P
     });
     let first_cells: Vec<(usize, &str)> = first_cells.collect();
     let separators = [',', ';', '\t'].into_iter();
-    let separators: Vec<char> = separators
-        .filter(|&separator| separator != source.separator)
-        .collect();
+    let separators: Vec<char> =
+        separators.filter(|&separator| separator != source.separator).collect();
     let pairs = first_cells.iter().zip(first_cells.iter().skip(1));
     let mut adjacent = pairs.filter(|((line, _), (next, _))| line + 1 == *next);
     let table_start = adjacent.find(|((_, headers), (_, cells))| {
@@ -535,14 +503,11 @@ fn is_table_with_separator(separator: char, headers: &str, cells: &str) -> bool 
 /// The rows that pass the format's row filter, or all rows if no filter applies.
 pub(crate) fn rows_for_format<'a>(table: &Table<'a>, format: &Format) -> Vec<Row<'a>> {
     let rows = table.rows.iter().copied();
-    let row_filter = format
-        .row_filter()
-        .map(|(key, kinds)| (table.header.find_key(key), kinds));
+    let row_filter = format.row_filter().map(|(key, kinds)| (table.header.find_key(key), kinds));
     let Some((Some(index), kinds)) = row_filter else {
         return rows.collect();
     };
-    rows.filter(|row| split_commas(kinds).any(|kind| kind == row.cell(index).trim()))
-        .collect()
+    rows.filter(|row| split_commas(kinds).any(|kind| kind == row.cell(index).trim())).collect()
 }
 
 /// The data rows of a table, with its cell and decimal separators.

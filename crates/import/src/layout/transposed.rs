@@ -9,11 +9,7 @@ const MAX_HEADERS: usize = 40;
 
 /// Returns the sheet with one host or VM per row in every table.
 pub(crate) fn normalize_orientation(sheet: Sheet) -> Sheet {
-    let transposed = if sheet.is_unread {
-        None
-    } else {
-        transpose_blocks(&sheet)
-    };
+    let transposed = if sheet.is_unread { None } else { transpose_blocks(&sheet) };
     transposed.unwrap_or(sheet)
 }
 

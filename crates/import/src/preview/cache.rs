@@ -26,10 +26,7 @@ pub struct InventoryCache {
 impl InventoryCache {
     /// Creates an empty cache. Rows are parsed on first use.
     pub fn new(sources: Sources) -> InventoryCache {
-        InventoryCache {
-            sources,
-            cached: None,
-        }
+        InventoryCache { sources, cached: None }
     }
 
     /// Previews an import with these options.
@@ -61,11 +58,7 @@ impl InventoryCache {
         options: &Options,
         current: Option<&Plan>,
     ) -> Result<(Opened, Stated), Problem> {
-        assemble_for(
-            self.inventory(options, &mut Progress::new(&mut |_| {})),
-            options,
-            current,
-        )
+        assemble_for(self.inventory(options, &mut Progress::new(&mut |_| {})), options, current)
     }
 
     /// Imports each cluster as a separate plan, and empties the cache.
@@ -88,10 +81,8 @@ impl InventoryCache {
 
     fn inventory(&mut self, options: &Options, progress: &mut Progress<'_>) -> &Inventory {
         let parse_options = options.parse_options();
-        let cached = self
-            .cached
-            .take()
-            .filter(|(cached_options, _)| *cached_options == parse_options);
+        let cached =
+            self.cached.take().filter(|(cached_options, _)| *cached_options == parse_options);
         let cached = cached.unwrap_or_else(|| {
             let inventory = Inventory::from_sources(&self.sources, options, progress);
             (parse_options, inventory)

@@ -49,20 +49,8 @@ fn size_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
         |count| counted(count, "host without this value", "hosts without this value");
     // (hosts without the value, field name, label, example, entered text)
     let inputs = [
-        (
-            without_memory,
-            "host-memory",
-            "Memory",
-            "512 GiB",
-            &options.host_memory,
-        ),
-        (
-            without_cores,
-            "host-cores",
-            "Number of cores",
-            "32",
-            &options.host_cores,
-        ),
+        (without_memory, "host-memory", "Memory", "512 GiB", &options.host_memory),
+        (without_cores, "host-cores", "Number of cores", "32", &options.host_cores),
     ];
     let needed = inputs.into_iter().filter(|(count, ..)| *count > 0);
     needed
@@ -85,10 +73,8 @@ fn host_sources(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, S
     let mut values = Vec::new();
     if has_host_table(inventory) {
         if !names.is_empty() {
-            let referenced_label = format!(
-                "also {count} named only by VMs or the cluster: {}",
-                list_names(&names)
-            );
+            let referenced_label =
+                format!("also {count} named only by VMs or the cluster: {}", list_names(&names));
             let tables_label = "those in the host tables".to_owned();
             values.push(value(HostsFrom::Lists, tables_label));
             values.push(value(HostsFrom::Named, referenced_label));
@@ -98,17 +84,11 @@ fn host_sources(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, S
     values.push(if names.is_empty() {
         value(HostsFrom::Lists, "none (add them later)".to_owned())
     } else {
-        value(
-            HostsFrom::Named,
-            format!("{count} named by the VMs: {}", list_names(&names)),
-        )
+        value(HostsFrom::Named, format!("{count} named by the VMs: {}", list_names(&names)))
     });
     if let Some(plan) = current.filter(|plan| !plan.hosts.is_empty()) {
         let hosts = counted(plan.host_count(), "host", "hosts");
-        values.push(value(
-            HostsFrom::Present,
-            format!("{hosts} from the current plan"),
-        ));
+        values.push(value(HostsFrom::Present, format!("{hosts} from the current plan")));
     }
     values
 }

@@ -95,24 +95,14 @@ pub(crate) fn preview_inventory(
     let mut controls = form_controls(inventory, options, current);
     controls.push(Controls::expanded("Plan", target_inputs(options, plan)));
     let note = match &opened {
-        Ok(opened) => partial_import_note(
-            inventory,
-            keeps_hosts(inventory, options, current),
-            &opened.plan,
-        ),
+        Ok(opened) => {
+            partial_import_note(inventory, keeps_hosts(inventory, options, current), &opened.plan)
+        }
         Err(problem) => Some(problem.action.clone()),
     };
     let (outcome, slots) = describe_outcome(inventory, opened);
-    let preview = Preview {
-        controls,
-        outcome,
-        clusters: inventory.clusters.all.len(),
-    };
-    Draft {
-        preview,
-        note,
-        slots,
-    }
+    let preview = Preview { controls, outcome, clusters: inventory.clusters.all.len() };
+    Draft { preview, note, slots }
 }
 
 /// Builds the form, omitting inputs that would have no effect.
@@ -123,19 +113,10 @@ fn form_controls(
 ) -> Vec<Controls> {
     let mut groups = Vec::new();
     if inventory.clusters.has_multiple() {
-        groups.push(Controls::expanded(
-            "Cluster",
-            cluster_inputs(inventory, &options.cluster),
-        ));
+        groups.push(Controls::expanded("Cluster", cluster_inputs(inventory, &options.cluster)));
     }
-    groups.push(Controls::expanded(
-        "Import options",
-        option_inputs(inventory, options),
-    ));
-    groups.push(Controls::expanded(
-        "Hosts",
-        host_inputs(inventory, options, current),
-    ));
+    groups.push(Controls::expanded("Import options", option_inputs(inventory, options)));
+    groups.push(Controls::expanded("Hosts", host_inputs(inventory, options, current)));
     let tables = inventory.tables.iter();
     let mappings =
         tables.filter_map(|table| Some(mapping_controls(table, table.mapping.as_ref()?)));
@@ -167,14 +148,10 @@ fn cluster_inputs(inventory: &Inventory, selection: &ClusterSelection) -> Vec<In
 /// Inputs for the general import options that apply to this inventory.
 fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
     let vms_by_template_flag = |is_template| {
-        inventory
-            .vms
-            .iter()
-            .filter(move |vm| (vm.role == VmRole::Template) == is_template)
+        inventory.vms.iter().filter(move |vm| (vm.role == VmRole::Template) == is_template)
     };
-    let stopped = vms_by_template_flag(false)
-        .filter(|record| record.vm.power == Power::Stopped)
-        .count();
+    let stopped =
+        vms_by_template_flag(false).filter(|record| record.vm.power == Power::Stopped).count();
     let templates = vms_by_template_flag(true).count();
     let mut inputs = Vec::new();
     let mut add_checkbox = |name: &str, label: String, value| {
@@ -185,11 +162,7 @@ fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
         });
     };
     if stopped > 0 {
-        add_checkbox(
-            "stopped",
-            format!("Stopped VMs ({stopped})"),
-            options.stopped,
-        );
+        add_checkbox("stopped", format!("Stopped VMs ({stopped})"), options.stopped);
     }
     if templates > 0 {
         let label = format!("Templates and placeholders ({templates}), as stopped VMs");
@@ -200,36 +173,17 @@ fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
         let label = format!("Expand names such as db[1-4] into several machines ({rows})");
         add_checkbox("ranges", label, options.expand_ranges);
     }
-    if inventory
-        .vms
-        .iter()
-        .any(|record| record.vm.memory_in_use.is_some())
-    {
-        let values = [
-            ("all", "as provisioned"),
-            ("used", "as used at the time of export"),
-        ];
-        inputs.push(Input::binary_select(
-            "memory",
-            "VM memory",
-            &values,
-            options.used_memory,
-        ));
+    if inventory.vms.iter().any(|record| record.vm.memory_in_use.is_some()) {
+        let values = [("all", "as provisioned"), ("used", "as used at the time of export")];
+        inputs.push(Input::binary_select("memory", "VM memory", &values, options.used_memory));
     }
     if !inventory.vms.is_empty() {
-        let values = [
-            ("single", "listed individually"),
-            ("grouped", "grouped by size, without names"),
-        ];
+        let values =
+            [("single", "listed individually"), ("grouped", "grouped by size, without names")];
         inputs.push(Input::binary_select("vms", "VMs", &values, options.grouped));
     }
     let values = [("kept", "unchanged"), ("new", "replaced by numbers")];
-    inputs.push(Input::binary_select(
-        "names",
-        "Names",
-        &values,
-        options.new_names,
-    ));
+    inputs.push(Input::binary_select("names", "Names", &values, options.new_names));
     inputs
 }
 
@@ -241,26 +195,16 @@ fn mapping_controls(table: &TableRecord, mapping: &GenericMapping) -> Controls {
         Some(_) => "vms",
         None => "none",
     };
-    let kinds = [
-        ("vms", "VMs"),
-        ("hosts", "hosts"),
-        ("none", "neither (skip this table)"),
-    ];
+    let kinds = [("vms", "VMs"), ("hosts", "hosts"), ("none", "neither (skip this table)")];
     let mut inputs = vec![Input {
         name: format!("table-{}", mapping.fingerprint),
         label: "Rows describe".to_owned(),
         choice: Choice::One(owned_options(&kinds), kind.to_owned()),
     }];
     let mut fields = vec![(String::new(), "ignored".to_owned())];
-    fields.extend(
-        CHOICES
-            .iter()
-            .map(|&(_, key, label)| (key.to_owned(), label.to_owned())),
-    );
+    fields.extend(CHOICES.iter().map(|&(_, key, label)| (key.to_owned(), label.to_owned())));
     for (index, (header, column, sample)) in mapping.columns.iter().enumerate().take(MAX_COLUMNS) {
-        let key = CHOICES
-            .iter()
-            .find(|(candidate, ..)| Some(*candidate) == *column);
+        let key = CHOICES.iter().find(|(candidate, ..)| Some(*candidate) == *column);
         inputs.push(Input {
             name: format!("column-{}-{index}", mapping.fingerprint),
             label: match sample.as_str() {
@@ -306,16 +250,12 @@ fn describe_outcome(
         let mut other_problems = inventory.problems.clone().into_list();
         // The fatal error is already in the headline.
         other_problems.retain(|problem| {
-            opened
-                .as_ref()
-                .err()
-                .is_none_or(|error| error.cause != problem.cause)
+            opened.as_ref().err().is_none_or(|error| error.cause != problem.cause)
         });
         push_warnings(&mut text.blocks, &other_problems);
     }
     text.blocks.push(Block::Table(table_overview(inventory)));
-    text.blocks
-        .extend(truncation_note(inventory).map(Block::Note));
+    text.blocks.extend(truncation_note(inventory).map(Block::Note));
     let ignored: Vec<Vec<String>> = inventory
         .tables
         .iter()
@@ -326,8 +266,7 @@ fn describe_outcome(
     if !ignored.is_empty() {
         let table = Table::new("Ignored columns", ["Table", "Columns"], ignored);
         let summary = "Ignored columns";
-        text.blocks
-            .push(Block::details(summary, vec![Block::Table(table)]));
+        text.blocks.push(Block::details(summary, vec![Block::Table(table)]));
     }
     (text, slots)
 }
@@ -372,45 +311,32 @@ fn ignored_columns(table: &TableRecord) -> String {
 }
 
 fn headline(plan: &Plan) -> String {
-    let host_memory: Memory = plan.hosts.iter().fold(Memory::ZERO, |sum, host| {
-        sum.plus(host.memory.times(host.count.into()))
-    });
-    let running: u64 = plan
-        .vms
+    let host_memory: Memory = plan
+        .hosts
         .iter()
-        .filter(|vm| vm.power == Power::Running)
-        .map(|vm| u64::from(vm.count))
-        .sum();
+        .fold(Memory::ZERO, |sum, host| sum.plus(host.memory.times(host.count.into())));
+    let running: u64 =
+        plan.vms.iter().filter(|vm| vm.power == Power::Running).map(|vm| u64::from(vm.count)).sum();
     let host_count = plan.host_count();
     // The pair counts the hosts with unknown memory and those with unknown cores.
     let hosts_text = match host_sizes::count_unknown(&plan.hosts) {
         _ if host_count == 0 => "no hosts".to_owned(),
-        (0, _) => format!(
-            "{} with {host_memory} of memory",
-            counted(host_count, "host", "hosts")
-        ),
+        (0, _) => format!("{} with {host_memory} of memory", counted(host_count, "host", "hosts")),
         (unknown, _) if unknown == host_count => {
-            format!(
-                "{} with unknown memory",
-                counted(host_count, "host", "hosts")
-            )
+            format!("{} with unknown memory", counted(host_count, "host", "hosts"))
         }
         (unknown, _) => format!(
             "{host_count} hosts with {host_memory} of memory (unknown for {unknown} of them)"
         ),
     };
-    format!(
-        "The plan will have {hosts_text}, and {} ({running} running).",
-        vms(plan.vm_count()),
-    )
+    format!("The plan will have {hosts_text}, and {} ({running} running).", vms(plan.vm_count()),)
 }
 
 /// Appends a note for each problem, and collapses all but the first few.
 fn push_warnings(blocks: &mut Vec<Block>, problems: &[Problem]) {
     const MAX_VISIBLE: usize = 4;
-    let (minor, urgent): (Vec<&Problem>, Vec<&Problem>) = problems
-        .iter()
-        .partition(|problem| is_informational(problem));
+    let (minor, urgent): (Vec<&Problem>, Vec<&Problem>) =
+        problems.iter().partition(|problem| is_informational(problem));
     let sentences: Vec<String> = urgent
         .iter()
         .chain(&minor)

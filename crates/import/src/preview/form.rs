@@ -15,11 +15,7 @@ pub struct Controls {
 
 impl Controls {
     pub(crate) fn expanded(legend: &str, inputs: Vec<Input>) -> Controls {
-        Controls {
-            legend: legend.to_owned(),
-            inputs,
-            closed: false,
-        }
+        Controls { legend: legend.to_owned(), inputs, closed: false }
     }
 }
 
@@ -66,7 +62,5 @@ pub enum Choice {
 
 pub(crate) fn owned_options(values: &[(&str, &str)]) -> Vec<(String, String)> {
     let values = values.iter();
-    values
-        .map(|(value, label)| ((*value).to_owned(), (*label).to_owned()))
-        .collect()
+    values.map(|(value, label)| ((*value).to_owned(), (*label).to_owned())).collect()
 }

@@ -187,9 +187,7 @@ pub(crate) fn find_ambiguous_flag(
         hosts: if always_warn {
             Default::default()
         } else {
-            partition_hosts(table, mapping, &|row| {
-                parse_flag(row.cell(index).trim()) == Ok(true)
-            })
+            partition_hosts(table, mapping, &|row| parse_flag(row.cell(index).trim()) == Ok(true))
         },
     })
 }
@@ -220,9 +218,7 @@ fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option
 
 /// Warns if a column shows that HA is off on any host.
 pub(crate) fn warn_if_ha_off(table: &Table<'_>, problems: &mut Problems) {
-    let indexes = table
-        .header
-        .indexes_where(|header| header.is_one_of(HA_KEYS));
+    let indexes = table.header.indexes_where(|header| header.is_one_of(HA_KEYS));
     let off_column = indexes.into_iter().find(|index| {
         let mut cells = table.rows.iter().map(|row| row.cell(*index));
         cells.any(ha::is_ha_off)
@@ -260,9 +256,7 @@ pub(crate) fn warn_about_possible_clusters(
         let names: BTreeSet<&str> = cells.iter().copied().collect();
         names.len() > 1 && names.len() < cells.len()
     };
-    let indexes = table
-        .header
-        .indexes_where(|header| header.is_one_of(KEYWORDS));
+    let indexes = table.header.indexes_where(|header| header.is_one_of(KEYWORDS));
     if platform::has_mixed_vendors(table) {
         problems.warn_input(
             code::UNCLEAR_CLUSTERS,
@@ -272,10 +266,8 @@ pub(crate) fn warn_about_possible_clusters(
             "Add a “Cluster” column, or import the hosts of one vendor at a time.",
         );
     }
-    let header = indexes
-        .into_iter()
-        .find(forms_groups)
-        .and_then(|index| table.header.raw().nth(index));
+    let header =
+        indexes.into_iter().find(forms_groups).and_then(|index| table.header.raw().nth(index));
     if let Some(header) = header {
         problems.warn_input(
             code::UNCLEAR_CLUSTERS,
@@ -298,21 +290,13 @@ pub(crate) fn warn_about_total_memory(
     problems: &mut Problems,
 ) {
     const TOTAL: &str = "gesamt total summe sum insgesamt overall";
-    let index_of = |wanted| {
-        mapping
-            .iter()
-            .find(|(column, _)| *column == wanted)
-            .map(|(_, index)| *index)
-    };
+    let index_of =
+        |wanted| mapping.iter().find(|(column, _)| *column == wanted).map(|(_, index)| *index);
     let (Some(count), Some(memory)) = (index_of(Column::Count), index_of(Column::Memory)) else {
         return;
     };
-    let has_multiple_hosts = |row: &Row<'_>| {
-        row.cell(count)
-            .trim()
-            .parse()
-            .is_ok_and(|count: u32| count > 1)
-    };
+    let has_multiple_hosts =
+        |row: &Row<'_>| row.cell(count).trim().parse().is_ok_and(|count: u32| count > 1);
     if let Some(header) = table.header.columns().nth(memory)
         && header.has_part(TOTAL)
         && table.rows.iter().any(has_multiple_hosts)
@@ -344,10 +328,8 @@ pub(crate) fn warn_about_non_hypervisors(table: &Table<'_>, problems: &mut Probl
             && cells(*index).any(|cell| contains_any(cell, OTHER_SYSTEMS))
     };
     let index = (0..table.header.raw().count()).find(is_mixed);
-    let systems = index
-        .into_iter()
-        .flat_map(cells)
-        .filter(|cell| contains_any(cell, OTHER_SYSTEMS));
+    let systems =
+        index.into_iter().flat_map(cells).filter(|cell| contains_any(cell, OTHER_SYSTEMS));
     let systems: BTreeSet<&str> = systems.collect();
     let systems: Vec<&str> = systems.into_iter().collect();
     if !systems.is_empty() {
@@ -434,10 +416,7 @@ fn remap_pinned_hosts(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
     let is_host = |name: &String| hosts.contains(&short_name(name));
     let columns = mapping.iter_mut();
     for (column, index) in columns.filter(|(column, _)| *column == Column::HostBound) {
-        let mut cells = table
-            .rows
-            .iter()
-            .map(|row| values::split_names(row.cell(*index)));
+        let mut cells = table.rows.iter().map(|row| values::split_names(row.cell(*index)));
         if cells.any(|names| names.iter().any(is_host)) {
             *column = Column::PossibleOwners;
         }
@@ -464,19 +443,10 @@ pub(crate) fn preview_columns(
 /// Ignores a “Guest” column with repeated values if “Name” is unique. It is the operating system.
 fn prefer_unique_names(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     let is_unique = |index: usize| {
-        let names: BTreeSet<&str> = table
-            .rows
-            .iter()
-            .map(|row| row.cell(index).trim())
-            .collect();
+        let names: BTreeSet<&str> = table.rows.iter().map(|row| row.cell(index).trim()).collect();
         names.len() == table.rows.len()
     };
-    let find = |name: &str| {
-        table
-            .header
-            .raw()
-            .position(|header| compact(header) == name)
-    };
+    let find = |name: &str| table.header.raw().position(|header| compact(header) == name);
     if let Some((name, guest)) = find("name").zip(find("guest"))
         && mapping.contains(&(Column::Name, name))
         && is_unique(name)

@@ -38,11 +38,7 @@ struct HostColumns<'a> {
 
 impl<'a> RowParser<'a> {
     fn new(table: &MappedTable<'_>, format: Option<&'a Format>) -> RowParser<'a> {
-        RowParser {
-            format,
-            vendor: vendors::for_table(table),
-            host_columns: OnceCell::new(),
-        }
+        RowParser { format, vendor: vendors::for_table(table), host_columns: OnceCell::new() }
     }
 
     /// Parses a host, which is in `default_cluster` unless its row names one.
@@ -62,10 +58,8 @@ impl<'a> RowParser<'a> {
                 .indexes_where(|header| platform::is_platform_column(header, true)),
         });
         record.table_number = table.number;
-        record.cpu_load = columns
-            .cpu_load
-            .iter()
-            .find_map(|&index| CpuLoad::read(entry, index, &record.host));
+        record.cpu_load =
+            columns.cpu_load.iter().find_map(|&index| CpuLoad::read(entry, index, &record.host));
         record.totals = columns.totals.read(entry, record.host.memory);
         record.platform = HostPlatform::new(
             self.format.and_then(|format| format.platform),
@@ -121,21 +115,17 @@ impl Inventory {
             }
             let mark = self.problems.mark();
             let result = match kind {
-                RowKind::Hosts => parser
-                    .host(&entry, &cluster, &mut self.problems)
-                    .map(|host| {
-                        if host_notes::is_absent(&entry) {
-                            absent_hosts.push(self.hosts.len());
-                        }
-                        self.hosts.push(host);
-                    }),
+                RowKind::Hosts => parser.host(&entry, &cluster, &mut self.problems).map(|host| {
+                    if host_notes::is_absent(&entry) {
+                        absent_hosts.push(self.hosts.len());
+                    }
+                    self.hosts.push(host);
+                }),
                 RowKind::Vms if host_notes::is_struck_through(&entry) => {
                     struck_through.push(entry.text_or_empty(Column::Name));
                     Ok(())
                 }
-                RowKind::Vms => parser
-                    .vm(&entry, &mut self.problems)
-                    .map(|vm| self.vms.push(vm)),
+                RowKind::Vms => parser.vm(&entry, &mut self.problems).map(|vm| self.vms.push(vm)),
                 RowKind::Clusters => {
                     self.read_ha(&entry);
                     records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
@@ -179,13 +169,11 @@ impl Inventory {
     fn skip_row(&mut self, entry: &Entry<'_>, cluster: &str, problem: Problem) {
         let kind = entry.table().kind;
         if kind == RowKind::Hosts {
-            self.unread_hosts
-                .extend(named_hosts::skipped_host_placeholder(entry, cluster));
+            self.unread_hosts.extend(named_hosts::skipped_host_placeholder(entry, cluster));
         }
         if kind == RowKind::Vms && matches!(state_codes::read_power(entry), Ok((Power::Stopped, _)))
         {
-            self.problems
-                .push_about_stopped(into_warning(problem), CheckKind::Inventory);
+            self.problems.push_about_stopped(into_warning(problem), CheckKind::Inventory);
         } else {
             self.problems.push(into_warning(problem));
         }

@@ -90,9 +90,7 @@ impl Inventory {
         if formats.is_empty() {
             return self.read_generic_table(table, options, mapped_tables, steps);
         }
-        let parts = formats
-            .into_iter()
-            .map(|format| (format, rows_for_format(table, format)));
+        let parts = formats.into_iter().map(|format| (format, rows_for_format(table, format)));
         let mut parts: Vec<_> = parts.collect();
         // Proxmox VE's `/nodes` has no guests, although its headers match the format for both nodes
         // and guests.
@@ -182,15 +180,8 @@ impl Inventory {
         }
         // A generic table has no format name and no default memory unit, so both are empty.
         let body = table.body(table.rows.clone());
-        let mut mapped = MappedTable::new(
-            &table.header,
-            kind,
-            "",
-            mapping,
-            "",
-            body,
-            &mut self.problems,
-        );
+        let mut mapped =
+            MappedTable::new(&table.header, kind, "", mapping, "", body, &mut self.problems);
         mapped.number = self.tables.len();
         self.read_generic_rows(mapped, mapped_tables, steps);
     }
@@ -209,17 +200,13 @@ impl Inventory {
             ignored.retain(|header| !cpu_load::is_load_column(&ColumnHeader::new(header)));
         }
         // `ReportedState` is the variant of the host state for generic tables.
-        for (column, _) in mapping
-            .iter_mut()
-            .filter(|(column, _)| *column == Column::HostState)
-        {
+        for (column, _) in mapping.iter_mut().filter(|(column, _)| *column == Column::HostState) {
             *column = Column::ReportedState;
         }
         if kind == Some(RowKind::Hosts) && choice.is_none() {
             let ambiguous = inference::map_extra_host_columns(table, &mut mapping, &mut ignored);
             self.ambiguous_columns.extend(ambiguous);
-            self.ambiguous_columns
-                .extend(inference::find_ambiguous_flag(table, &mapping));
+            self.ambiguous_columns.extend(inference::find_ambiguous_flag(table, &mapping));
             inference::warn_if_ha_off(table, &mut self.problems);
             inference::warn_about_possible_clusters(table, &mapping, &mut self.problems);
             inference::warn_about_total_memory(table, &mapping, &mut self.problems);
@@ -230,16 +217,10 @@ impl Inventory {
 
     /// Reports a table whose rows are not known to be hosts or VMs.
     fn reject_unrecognized_table(&mut self, table: &Table<'_>, recognized: Recognized) {
-        self.no_vms_error = self
-            .no_vms_error
-            .take()
-            .or_else(|| table.unrecognized_vms_error());
+        self.no_vms_error = self.no_vms_error.take().or_else(|| table.unrecognized_vms_error());
         let warning = if table.may_list_more_vms() {
             // The skipped rows may be VMs, so the results may not cover the whole cluster.
-            Problem {
-                code: Code(code::INCOMPLETE),
-                ..table.skipped_warning()
-            }
+            Problem { code: Code(code::INCOMPLETE), ..table.skipped_warning() }
         } else {
             table.skipped_warning()
         };
@@ -268,14 +249,10 @@ impl Inventory {
                 self.no_vms_error.get_or_insert_with(|| problem.clone());
                 self.reject_table(problem.clone(), into_warning(problem));
                 if kind == RowKind::Vms {
-                    let names = mapped
-                        .entries()
-                        .filter_map(|entry| entry.text(Column::Name));
+                    let names = mapped.entries().filter_map(|entry| entry.text(Column::Name));
                     self.vms_without_memory.extend(names.map(str::to_owned));
                     self.vcpu_rows.extend(
-                        mapped
-                            .entries()
-                            .filter_map(|entry| records::vm_without_memory(&entry)),
+                        mapped.entries().filter_map(|entry| records::vm_without_memory(&entry)),
                     );
                     self.problems.attribute_to_part(mark, PlanPart::Vms);
                 }
@@ -318,11 +295,7 @@ fn has_only_host_states(mapped: &MappedTable<'_>) -> bool {
     ];
     const SIZES: [Column; 4] = [Column::Memory, Column::Cores, Column::Cpus, Column::Threads];
     let has = |columns: &[Column]| columns.iter().any(|&column| mapped.has(column));
-    let names = || {
-        mapped
-            .entries()
-            .filter_map(|entry| entry.text(Column::Name))
-    };
+    let names = || mapped.entries().filter_map(|entry| entry.text(Column::Name));
     // Repeated names suggest components such as adapters, whose states are not those of the host.
     let names_are_unique = names().collect::<BTreeSet<_>>().len() == names().count();
     has(&STATES) && !has(&SIZES) && names_are_unique
@@ -340,20 +313,14 @@ fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Pro
         RowKind::Hosts if has_memory && has_cores => return None,
         RowKind::Hosts if has_memory => ("hosts", "cores, such as “Cores” or “# Cores”"),
         RowKind::Hosts if has_cores => ("hosts", "memory, such as “Memory (GiB)” or “# Memory”"),
-        RowKind::Hosts => (
-            "hosts",
-            "memory or cores, such as “Memory (GiB)” and “Cores”",
-        ),
+        RowKind::Hosts => ("hosts", "memory or cores, such as “Memory (GiB)” and “Cores”"),
         _ if has_memory => return None,
         _ if has(Column::MemoryInUse) => ("VMs", "configured memory, such as “Memory (GiB)”"),
         _ => ("VMs", "memory, such as “Memory (GiB)”"),
     };
     let problem = refusal(
         code::MISSING_COLUMN,
-        format!(
-            "{}The table of {subject} has no column for {missing}.",
-            mapped.message_prefix()
-        ),
+        format!("{}The table of {subject} has no column for {missing}.", mapped.message_prefix()),
         "Add the column, or rename the one that contains these values.",
     );
     match kind {
@@ -366,10 +333,7 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
     if let Some((format, missing)) = formats::near_match(&table.header) {
         return refusal(
             code::MISSING_COLUMN,
-            format!(
-                "This looks like {}, but the column “{missing}” is missing.",
-                format.name
-            ),
+            format!("This looks like {}, but the column “{missing}” is missing.", format.name),
             "Add the column to the view or command, and export again.",
         );
     }

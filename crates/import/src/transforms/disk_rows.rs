@@ -36,9 +36,8 @@ impl<'a> DiskNames<'a> {
     pub(super) fn new(tables: &'a [MappedTable<'_>]) -> DiskNames<'a> {
         let mut names = BTreeMap::new();
         for table in tables.iter().filter(|table| table.kind == RowKind::Vms) {
-            let columns = table
-                .header
-                .indexes_where(|header| is_one_of(&header.key, DISK_NAME_KEYS));
+            let columns =
+                table.header.indexes_where(|header| is_one_of(&header.key, DISK_NAME_KEYS));
             for entry in table.entries() {
                 let cells = columns.iter().map(|&index| entry.cell(index));
                 names.insert((table.number, entry.line()), cells.collect());
@@ -52,21 +51,13 @@ impl<'a> DiskNames<'a> {
 pub(super) fn add_disks(first: &mut VmRecord, later: &[VmRecord], names: &DiskNames<'_>) {
     let rows = std::iter::once(&*first).chain(later);
     let mut rows: Vec<&VmRecord> = rows.filter(|row| row.vm.disk.is_some()).collect();
-    let disks = rows
-        .iter()
-        .map(|row| (row.vm.disk, names.0.get(&(row.table_number, row.line))));
+    let disks = rows.iter().map(|row| (row.vm.disk, names.0.get(&(row.table_number, row.line))));
     let repeats_size = rows.len() > 1 && disks.collect::<BTreeSet<_>>().len() == 1;
     if repeats_size {
         rows.truncate(1);
     }
-    let size = rows
-        .iter()
-        .filter_map(|row| row.vm.disk)
-        .reduce(DiskSpace::plus);
-    let used = rows
-        .iter()
-        .filter_map(|row| row.vm.disk_used)
-        .reduce(DiskSpace::plus);
+    let size = rows.iter().filter_map(|row| row.vm.disk).reduce(DiskSpace::plus);
+    let used = rows.iter().filter_map(|row| row.vm.disk_used).reduce(DiskSpace::plus);
     first.vm.disk = size;
     first.vm.disk_used = used.or(first.vm.disk_used);
     if repeats_size && !first.is_from_tool {

@@ -20,10 +20,7 @@ use headroom_document::code;
 
 /// Joins the parts of a cluster's name with NUL, for use as a map key.
 fn cluster_key(cluster: &ClusterName) -> String {
-    format!(
-        "{}\0{}\0{}",
-        cluster.source, cluster.datacenter, cluster.name
-    )
+    format!("{}\0{}\0{}", cluster.source, cluster.datacenter, cluster.name)
 }
 
 /// Whether everything that one name specifies is also in the other.
@@ -33,9 +30,7 @@ pub(super) fn is_part_of(part: &ClusterName, full: &ClusterName) -> bool {
         (&part.datacenter, &full.datacenter),
         (&part.source, &full.source),
     ];
-    pairs
-        .iter()
-        .all(|(part, full)| part.is_empty() || part.eq_ignore_ascii_case(full))
+    pairs.iter().all(|(part, full)| part.is_empty() || part.eq_ignore_ascii_case(full))
 }
 
 /// Whether two rows with the same cluster and short name describe one host. Case and a missing
@@ -48,10 +43,7 @@ fn is_same_host(existing: &HostRecord, host: &HostRecord) -> bool {
         name(existing) == name(host) || has_no_domain(existing) || has_no_domain(host);
     let ids_match = existing.id == host.id || existing.id.is_empty() || host.id.is_empty();
     // With the same name, `==` compares only the other values.
-    let renamed = HostGroup {
-        name: existing.host.name.clone(),
-        ..host.host.clone()
-    };
+    let renamed = HostGroup { name: existing.host.name.clone(), ..host.host.clone() };
     let are_single = existing.host.count == 1 && host.host.count == 1;
     names_match
         && ids_match
@@ -77,9 +69,7 @@ fn merge_host(existing: &mut HostGroup, host: &HostGroup) -> bool {
     existing.processor = existing.processor.take().or_else(|| host.processor.clone());
     // A host without a clock value has the default one.
     let unspecified = HostGroup::new("", Memory::ZERO, 0).clock;
-    let clocks = [existing.clock, host.clock]
-        .into_iter()
-        .filter(|&clock| clock != unspecified);
+    let clocks = [existing.clock, host.clock].into_iter().filter(|&clock| clock != unspecified);
     existing.clock = clocks.min().unwrap_or(unspecified);
     if existing.fault_domain.is_none() {
         existing.fault_domain.clone_from(&host.fault_domain);
@@ -90,11 +80,7 @@ fn merge_host(existing: &mut HostGroup, host: &HostGroup) -> bool {
 /// Whether two rows with the same name, ID and cluster describe one VM, which requires all values
 /// except disk sizes to match. Some exports have a row per disk or per address.
 fn is_same_vm(existing: &VmRecord, vm: &VmRecord) -> bool {
-    let without_disks = |vm: &VmRecord| VmGroup {
-        disk: None,
-        disk_used: None,
-        ..vm.vm.clone()
-    };
+    let without_disks = |vm: &VmRecord| VmGroup { disk: None, disk_used: None, ..vm.vm.clone() };
     // In a generic table, identical rows are separate VMs with the same name.
     let may_have_row_per_device = vm.is_from_tool || vm.vm.disk.is_some();
     let is_identifiable =
@@ -182,11 +168,7 @@ impl Inventory {
     fn complete_cluster_names(&mut self) {
         // The most specific cluster names that occur with each short host name.
         let mut clusters: BTreeMap<String, Vec<ClusterName>> = BTreeMap::new();
-        for host in self
-            .hosts
-            .iter()
-            .filter(|host| !host.cluster.name.is_empty())
-        {
+        for host in self.hosts.iter().filter(|host| !host.cluster.name.is_empty()) {
             let existing = clusters.entry(short_name(&host.host.name)).or_default();
             if !existing.iter().any(|full| is_part_of(&host.cluster, full)) {
                 existing.retain(|part| !is_part_of(part, &host.cluster));
@@ -198,10 +180,7 @@ impl Inventory {
             if host.cluster.name.is_empty() && host.has_cluster_column {
                 continue;
             }
-            let candidates = clusters
-                .get(&short_name(&host.host.name))
-                .into_iter()
-                .flatten();
+            let candidates = clusters.get(&short_name(&host.host.name)).into_iter().flatten();
             let mut more_specific = candidates
                 .filter(|full| !is_part_of(full, &host.cluster) && is_part_of(&host.cluster, full));
             if let (Some(only), None) = (more_specific.next(), more_specific.next()) {
@@ -222,9 +201,7 @@ impl Inventory {
                 indices_by_key.entry(format!("{}\0{cluster}", short_name(&host.host.name)));
             let indices = indices.or_default();
             let is_duplicate = |&&index: &&usize| {
-                hosts
-                    .get(index)
-                    .is_some_and(|existing| is_same_host(existing, &host))
+                hosts.get(index).is_some_and(|existing| is_same_host(existing, &host))
             };
             let existing = indices.iter().find(is_duplicate).copied();
             match existing.and_then(|index| hosts.get_mut(index)) {

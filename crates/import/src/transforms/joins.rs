@@ -110,11 +110,8 @@ impl Inventory {
         for entry in table.entries() {
             steps.advance();
             // PowerShell's CSV export writes the type name of a list instead of its items.
-            type_name_cells += u64::from(
-                entry
-                    .text_or_empty(Column::AntiAffinity)
-                    .starts_with("System."),
-            );
+            type_name_cells +=
+                u64::from(entry.text_or_empty(Column::AntiAffinity).starts_with("System."));
             let index = entry.find_vm(vm_indices);
             let record = index.and_then(|index| self.vms.get_mut(index as usize));
             // Failover cluster groups also include disks, witnesses and other roles.
@@ -134,8 +131,7 @@ impl Inventory {
             {
                 let mark = self.problems.mark();
                 self.problems.push(into_warning(problem));
-                self.problems
-                    .attribute_to_row(mark, || (record.vm.name.clone(), record.origin()));
+                self.problems.attribute_to_row(mark, || (record.vm.name.clone(), record.origin()));
                 self.problems.attribute_to_part(mark, PlanPart::Vms);
             }
         }
@@ -162,14 +158,7 @@ impl Inventory {
             );
             let action = "Also import the table that lists these VMs.";
             let problem = Problem::warning(code::LEFT_OUT_ROWS, Place::Text, cause, action);
-            self.problems.push_for(
-                Origin {
-                    cluster,
-                    ..table.origin()
-                },
-                problem,
-                None,
-            );
+            self.problems.push_for(Origin { cluster, ..table.origin() }, problem, None);
         }
         if type_name_cells > 0 {
             let cells = counted(type_name_cells, "cell contains", "cells contain");
@@ -206,9 +195,7 @@ impl Inventory {
     fn join_host_table(&mut self, table: &MappedTable<'_>, steps: &mut RowProgress<'_, '_>) {
         let mut host_indices: BTreeMap<String, u32> = BTreeMap::new();
         for (index, record) in (0..).zip(&self.hosts) {
-            host_indices
-                .entry(short_name(&record.host.name))
-                .or_insert(index);
+            host_indices.entry(short_name(&record.host.name)).or_insert(index);
         }
         let (mut missing, mut in_several_domains) = (Vec::new(), Vec::new());
         for entry in table.entries() {
@@ -227,8 +214,7 @@ impl Inventory {
             if records::add_to_host(record, &entry, &mut self.problems) {
                 in_several_domains.push(name);
             }
-            self.problems
-                .attribute_to_row(mark, || (record.host.name.clone(), record.origin()));
+            self.problems.attribute_to_row(mark, || (record.host.name.clone(), record.origin()));
             self.problems.attribute_to_part(mark, PlanPart::Hosts);
         }
         self.warn_about_nodes(&missing, &in_several_domains);

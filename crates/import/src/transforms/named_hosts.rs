@@ -95,10 +95,8 @@ pub(crate) fn skipped_host_placeholder(
     if cluster.name.is_empty() {
         caption_cluster.clone_into(&mut cluster.name);
     }
-    let placeholder = HostGroup {
-        count: 0,
-        ..HostGroup::new(entry.text(Column::Name)?, Memory::ZERO, 0)
-    };
+    let placeholder =
+        HostGroup { count: 0, ..HostGroup::new(entry.text(Column::Name)?, Memory::ZERO, 0) };
     (!cluster.name.is_empty()).then(|| HostRecord {
         cluster,
         id: entry.text_or_empty(Column::Id),
@@ -108,11 +106,7 @@ pub(crate) fn skipped_host_placeholder(
 
 impl ReferencedHost {
     fn from_vm(name: &str, cluster: &ClusterName) -> ReferencedHost {
-        ReferencedHost {
-            name: name.to_owned(),
-            cluster: cluster.clone(),
-            is_offline: false,
-        }
+        ReferencedHost { name: name.to_owned(), cluster: cluster.clone(), is_offline: false }
     }
 }
 
@@ -141,10 +135,8 @@ struct KnownHosts {
 
 impl KnownHosts {
     fn new(hosts: &[HostRecord]) -> KnownHosts {
-        let mut known_hosts = KnownHosts {
-            by_full_scope: BTreeSet::new(),
-            by_any_scope: BTreeSet::new(),
-        };
+        let mut known_hosts =
+            KnownHosts { by_full_scope: BTreeSet::new(), by_any_scope: BTreeSet::new() };
         for record in hosts {
             for name in [&record.host.name, &record.id] {
                 known_hosts.add(&name.trim().to_lowercase(), &record.cluster);
@@ -159,8 +151,7 @@ impl KnownHosts {
             let full_scope = scopes.next().unwrap_or_default();
             self.by_any_scope.insert(format!("{full_scope}\0{alias}"));
             self.by_full_scope.insert(format!("{full_scope}\0{alias}"));
-            self.by_any_scope
-                .extend(scopes.map(|scope| format!("{scope}\0{alias}")));
+            self.by_any_scope.extend(scopes.map(|scope| format!("{scope}\0{alias}")));
         }
     }
 

@@ -166,8 +166,7 @@ impl Inventory {
         tables: &[Table<'_>],
         peaks: &BTreeMap<String, PeakUsage>,
     ) {
-        self.problems
-            .withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
+        self.problems.withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
         let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
         let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
         let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();
@@ -184,15 +183,10 @@ impl Inventory {
             server_tables(tables).flat_map(peak_headers).collect();
         let usage_headers: Vec<&str> = usage_headers.iter().map(String::as_str).collect();
         let assumption = if self.hosts.is_empty() {
-            let host = HostGroup {
-                count: 0,
-                ..HostGroup::new("host", DEFAULT_HOST.0, DEFAULT_HOST.1)
-            };
+            let host =
+                HostGroup { count: 0, ..HostGroup::new("host", DEFAULT_HOST.0, DEFAULT_HOST.1) };
             self.hosts.push(HostRecord::from(host));
-            format!(
-                " Hosts with {} and {} cores are assumed.",
-                DEFAULT_HOST.0, DEFAULT_HOST.1
-            )
+            format!(" Hosts with {} and {} cores are assumed.", DEFAULT_HOST.0, DEFAULT_HOST.1)
         } else {
             String::new()
         };
@@ -292,9 +286,7 @@ fn server_tables<'t, 'a>(tables: &'t [Table<'a>]) -> impl Iterator<Item = &'t Ta
 /// cores at 30% give 16 × 0.3 × 1.25 = 6 vCPUs. An unmeasured resource keeps its full size.
 fn as_vm(server: &HostGroup, peak: PeakUsage) -> VmGroup {
     let needed = |installed: f64, share: Option<f64>| match share {
-        Some(share) => libm::ceil(installed * share * SIZING_FACTOR)
-            .min(installed)
-            .max(1.0),
+        Some(share) => libm::ceil(installed * share * SIZING_FACTOR).min(installed).max(1.0),
         None => installed,
     };
     let gib = Memory::from_gib(1).kib() as f64;
@@ -338,12 +330,8 @@ fn read_peaks(table: &Table<'_>) -> Vec<(String, PeakUsage)> {
     let [cpu, memory] = peak_columns(&table.header)
         .map(|index| index.map(|index| (index, has_percents(table, index))));
     let (columns, _) = table.header.map_by_words(RowKind::Hosts);
-    let column_index = |wanted| {
-        columns
-            .iter()
-            .find(|(column, _)| *column == wanted)
-            .map(|(_, index)| *index)
-    };
+    let column_index =
+        |wanted| columns.iter().find(|(column, _)| *column == wanted).map(|(_, index)| *index);
     let (Some(name_column), true) = (column_index(Column::Name), cpu.or(memory).is_some()) else {
         return Vec::new();
     };
@@ -353,10 +341,7 @@ fn read_peaks(table: &Table<'_>) -> Vec<(String, PeakUsage)> {
             cpu: cpu.and_then(|(index, is_percent)| parse_share(row.cell(index), is_percent)),
             memory: memory.and_then(|(index, is_percent)| {
                 let share = || parse_share(row.cell(index), is_percent);
-                match (
-                    parse_amount(&table.header, row, index),
-                    free_columns.contains(&index),
-                ) {
+                match (parse_amount(&table.header, row, index), free_columns.contains(&index)) {
                     (Some(amount), true) => Some(MemoryUsage::Free(amount)),
                     (Some(amount), false) => Some(MemoryUsage::Amount(amount)),
                     (None, true) => Some(MemoryUsage::Share(1.0 - share()?)),
@@ -376,11 +361,8 @@ fn has_percents(table: &Table<'_>, index: usize) -> bool {
     let percent_columns = table.header.indexes_where(|header| {
         header.raw.contains('%') && (header.has_part(CPU) || header.has_part(MEMORY))
     });
-    let related_columns = if percent_columns.contains(&index) {
-        percent_columns
-    } else {
-        vec![index]
-    };
+    let related_columns =
+        if percent_columns.contains(&index) { percent_columns } else { vec![index] };
     let cells = table.rows.iter();
     let mut cells = cells.flat_map(|row| related_columns.iter().map(|index| row.cell(*index)));
     cells.any(|cell| cell.contains('%') || parse_usage(cell).is_some_and(|number| number > 1.0))
@@ -397,11 +379,7 @@ fn parse_share(cell: &str, is_percent: bool) -> Option<f64> {
 fn parse_amount(header: &HeaderRow, row: &Row<'_>, index: usize) -> Option<Memory> {
     let (cell, unit) = (row.cell(index).trim(), header.unit(index));
     let has_unit = cell.ends_with(char::is_alphabetic);
-    let text = if has_unit {
-        cell.to_owned()
-    } else {
-        format!("{cell} {unit}")
-    };
+    let text = if has_unit { cell.to_owned() } else { format!("{cell} {unit}") };
     let is_amount = has_unit || !unit.is_empty();
     is_amount.then(|| amounts::read_memory(&text).ok())?
 }

@@ -49,9 +49,8 @@ impl Inventory {
             tables_with_counts.map(|table| table.number).collect();
         let referenced_hosts = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
         let referenced_hosts = referenced_hosts.collect::<Interner<_>>().into_iter();
-        let referenced_hosts: BTreeSet<String> = referenced_hosts
-            .map(|host| host.trim().to_lowercase())
-            .collect();
+        let referenced_hosts: BTreeSet<String> =
+            referenced_hosts.map(|host| host.trim().to_lowercase()).collect();
         let is_referenced =
             |host: &HostGroup| referenced_hosts.contains(&host.name.trim().to_lowercase());
         // If one row looks like several hosts but is referenced as one, every row of its table is a
@@ -63,11 +62,8 @@ impl Inventory {
             let keeps_name = member_name(&host.name, host.count, 0) == host.name;
             is_referenced_generic && (!keeps_name || parse_pattern(&host.name).is_some())
         };
-        let single_host_tables = self
-            .hosts
-            .iter()
-            .filter(proves_single_hosts)
-            .map(|record| record.table_number);
+        let single_host_tables =
+            self.hosts.iter().filter(proves_single_hosts).map(|record| record.table_number);
         let single_host_tables: BTreeSet<usize> = single_host_tables.collect();
         let hosts = self
             .hosts
@@ -85,13 +81,8 @@ impl Inventory {
             generic_vms.map(|record| record.table_number).collect();
         // The (table number, line) of each row that specifies a power state.
         let mut rows_with_power = BTreeSet::new();
-        for table in tables
-            .iter()
-            .filter(|table| generic_vm_tables.contains(&table.number))
-        {
-            let rows = table
-                .entries()
-                .filter(|row| row.text(Column::Power).is_some());
+        for table in tables.iter().filter(|table| generic_vm_tables.contains(&table.number)) {
+            let rows = table.entries().filter(|row| row.text(Column::Power).is_some());
             rows_with_power.extend(rows.map(|row| (table.number, row.line())));
         }
         let vm_pattern = |record: &VmRecord| {
@@ -112,13 +103,7 @@ impl Inventory {
                 HostRecord::flag,
                 expand,
             ),
-            expand_or_flag(
-                &mut self.vms,
-                vm_name_and_count,
-                vm_pattern,
-                VmRecord::flag,
-                expand,
-            ),
+            expand_or_flag(&mut self.vms, vm_name_and_count, vm_pattern, VmRecord::flag, expand),
         );
         self.possible_ranges = host_matches + vm_matches;
     }
@@ -141,9 +126,7 @@ fn expand_or_flag<T: Clone>(
     expand: bool,
 ) -> usize {
     // Records before the first match stay in place. The rest are removed and appended again.
-    let first_match = records
-        .iter()
-        .position(|record| pattern_of(record).is_some());
+    let first_match = records.iter().position(|record| pattern_of(record).is_some());
     let mut match_count = 0;
     for mut record in records.split_off(first_match.unwrap_or(records.len())) {
         let pattern = pattern_of(&record);
@@ -178,9 +161,7 @@ fn parse_vm_pattern(name: &str) -> Option<NamePattern> {
     let pattern = parse_pattern(name).or_else(|| parse_name_list(name).map(NamePattern::Names));
     pattern
         .or_else(|| {
-            parse_dotted_range(name)
-                .or_else(|| parse_short_range(name))
-                .map(NamePattern::Names)
+            parse_dotted_range(name).or_else(|| parse_short_range(name)).map(NamePattern::Names)
         })
         .or_else(|| parse_count_suffix(name).map(NamePattern::Count))
 }
@@ -192,9 +173,7 @@ fn parse_name_list(name: &str) -> Option<Vec<String>> {
         return None;
     }
     let name = name.replace(" und ", "+").replace(" and ", "+");
-    let separator = separators
-        .into_iter()
-        .find(|separator| name.contains(*separator))?;
+    let separator = separators.into_iter().find(|separator| name.contains(*separator))?;
     let names = name.split(separator).map(str::trim);
     let (stem, _) = split_trailing_number(names.clone().next()?);
     let is_digits = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_digit());
@@ -224,11 +203,8 @@ fn parse_short_range(name: &str) -> Option<Vec<String>> {
 fn parse_dotted_range(name: &str) -> Option<Vec<String>> {
     let (first, last) = name.split_once("..")?;
     let (stem, first) = split_trailing_number(first);
-    let stem = if name.starts_with(&format!("{stem} ")) {
-        format!("{stem} ")
-    } else {
-        stem.to_owned()
-    };
+    let stem =
+        if name.starts_with(&format!("{stem} ")) { format!("{stem} ") } else { stem.to_owned() };
     expand_range(first, last, |number| format!("{stem}{number}"))
 }
 
@@ -237,9 +213,7 @@ fn parse_count_suffix(name: &str) -> Option<u32> {
     const COUNT_UNITS: [&str; 5] = ["stuck", "stk", "pcs", "pieces", "x"];
     /// `x32`, `x64` and `x86` are CPU architectures, not counts.
     const ARCHITECTURES: [u32; 3] = [32, 64, 86];
-    let after_x = name
-        .rsplit_once(' ')
-        .and_then(|(_, last)| last.strip_prefix(['x', '×']));
+    let after_x = name.rsplit_once(' ').and_then(|(_, last)| last.strip_prefix(['x', '×']));
     let in_parentheses = || {
         let (_, inner) = name.strip_suffix(')')?.rsplit_once('(')?;
         let inner = crate::headers::column_header::folded(inner);
@@ -248,9 +222,8 @@ fn parse_count_suffix(name: &str) -> Option<u32> {
         let is_unit = COUNT_UNITS.contains(&unit.trim().trim_end_matches('.'));
         is_unit.then(|| number.parse().ok())?
     };
-    let number: Option<u32> = after_x
-        .and_then(|number| number.parse().ok())
-        .or_else(in_parentheses);
+    let number: Option<u32> =
+        after_x.and_then(|number| number.parse().ok()).or_else(in_parentheses);
     number.filter(|number| (2..=MAX_EXPANSION).contains(number) && !ARCHITECTURES.contains(number))
 }
 
@@ -267,16 +240,13 @@ fn parse_bracket_range(name: &str) -> Option<Vec<String>> {
 /// Parses `web01 - web10`, `web01 to web10` and `web01..web10`.
 fn parse_full_range(name: &str) -> Option<Vec<String>> {
     const SEPARATORS: [&str; 7] = [" - ", " – ", "..", " to ", " bis ", " à ", "-"];
-    SEPARATORS
-        .iter()
-        .filter(|separator| name.contains(*separator))
-        .find_map(|separator| {
-            let (first, last) = name.split_once(separator)?;
-            let ((stem, first), (last_stem, last)) =
-                (split_trailing_number(first), split_trailing_number(last));
-            let is_series = stem.len() > 1 && stem == last_stem;
-            is_series.then(|| expand_range(first, last, |number| format!("{stem}{number}")))?
-        })
+    SEPARATORS.iter().filter(|separator| name.contains(*separator)).find_map(|separator| {
+        let (first, last) = name.split_once(separator)?;
+        let ((stem, first), (last_stem, last)) =
+            (split_trailing_number(first), split_trailing_number(last));
+        let is_series = stem.len() > 1 && stem == last_stem;
+        is_series.then(|| expand_range(first, last, |number| format!("{stem}{number}")))?
+    })
 }
 
 /// Splits a name into its stem and its trailing digits.
@@ -296,24 +266,19 @@ fn expand_range(
     let is_valid = first < last && last - first < MAX_EXPANSION;
     is_valid.then(|| {
         let numbers = first..=last;
-        numbers
-            .map(|number| make_name(format!("{number:0width$}")))
-            .collect()
+        numbers.map(|number| make_name(format!("{number:0width$}"))).collect()
     })
 }
 
 /// Parses `10x Terminal server` and `Web server (12x)`, but not the architecture in “(x64)”.
 fn parse_multiplier(name: &str) -> Option<u32> {
     let first_word = name.split(' ').next()?;
-    let inner = name
-        .strip_suffix(')')
-        .and_then(|name| name.rsplit_once('('));
+    let inner = name.strip_suffix(')').and_then(|name| name.rsplit_once('('));
     let inner = inner.map(|(_, inner)| inner.trim());
     let count_before_x = |text: &str| text.strip_suffix(['x', '×'])?.trim().parse().ok();
     let has_more_words = first_word.len() < name.len();
-    let number: Option<u32> = count_before_x(first_word)
-        .filter(|_| has_more_words)
-        .or_else(|| count_before_x(inner?));
+    let number: Option<u32> =
+        count_before_x(first_word).filter(|_| has_more_words).or_else(|| count_before_x(inner?));
     number.filter(|number| (2..=MAX_EXPANSION).contains(number))
 }
 

@@ -51,15 +51,11 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
     let (rules, groups): (Vec<&MappedTable>, Vec<&MappedTable>) =
         tables.iter().partition(|table| is_rule_table(table));
     let groups = groups.into_iter().flat_map(MappedTable::entries);
-    let groups: Vec<(String, RuleEffect)> = groups
-        .map(|entry| (entry.text_or_empty(Column::Name), host_affinity(&entry)))
-        .collect();
+    let groups: Vec<(String, RuleEffect)> =
+        groups.map(|entry| (entry.text_or_empty(Column::Name), host_affinity(&entry))).collect();
     // Reversed, so that the first group with a name wins.
-    let by_name: BTreeMap<&str, &RuleEffect> = groups
-        .iter()
-        .rev()
-        .map(|(name, effect)| (name.as_str(), effect))
-        .collect();
+    let by_name: BTreeMap<&str, &RuleEffect> =
+        groups.iter().rev().map(|(name, effect)| (name.as_str(), effect)).collect();
     let has_rule_tables = !rules.is_empty();
     let ambiguous = ambiguous_ids(vms);
     for entry in rules.into_iter().flat_map(MappedTable::entries) {
@@ -73,12 +69,9 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
             in_file.or_else(anywhere).copied()
         };
         let parsed = match entry.text(Column::HostGroup) {
-            Some(name) => by_name
-                .get(name)
-                .map(|&effect| Some(effect.clone()))
-                .ok_or_else(|| {
-                    not_imported(&entry, "the nodes of this Proxmox VE group are not listed")
-                }),
+            Some(name) => by_name.get(name).map(|&effect| Some(effect.clone())).ok_or_else(|| {
+                not_imported(&entry, "the nodes of this Proxmox VE group are not listed")
+            }),
             None => parse_rule(&entry),
         };
         match parsed {
@@ -91,15 +84,10 @@ pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'
         }
     }
     // Without a rule table, no VM is assigned to these groups, so their restrictions are lost.
-    let strict_groups = groups
-        .iter()
-        .filter(|(_, effect)| matches!(effect, RuleEffect::MustRunOn(_)));
+    let strict_groups =
+        groups.iter().filter(|(_, effect)| matches!(effect, RuleEffect::MustRunOn(_)));
     for (name, _) in strict_groups.filter(|_| !has_rule_tables) {
-        problems.push(rule_warning(
-            0,
-            name,
-            "no table lists the guests of this group",
-        ));
+        problems.push(rule_warning(0, name, "no table lists the guests of this group"));
     }
 }
 
@@ -210,20 +198,13 @@ pub(crate) fn apply(
         if parts == 1 {
             apply_to_vm(record, effect, &name);
         } else if member_indices.len() > parts {
-            apply_to_vm(
-                record,
-                effect,
-                &format!("{name}, part {}", index % parts + 1),
-            );
+            apply_to_vm(record, effect, &format!("{name}, part {}", index % parts + 1));
             record.flag(&SPLIT_GROUP, &name);
         }
     }
     if !missing.is_empty() {
         let missing: Vec<&str> = missing.iter().map(String::as_str).collect();
-        let reason = format!(
-            "it names VMs that are not listed ({})",
-            list_names(&missing)
-        );
+        let reason = format!("it names VMs that are not listed ({})", list_names(&missing));
         problems.push_for(origin, not_imported(entry, &reason), None);
     }
 }
@@ -257,11 +238,9 @@ pub(crate) fn join_groups(record: &mut VmRecord, entry: &Entry<'_>) {
         let kind = kind.to_ascii_lowercase();
         let hard = Some(!kind.starts_with("non-strict "));
         match kind.trim_start_matches("non-strict ") {
-            "host anti-affinity" => apply_to_vm(
-                record,
-                &RuleEffect::Rule(RuleKind::AntiAffinity, hard),
-                name,
-            ),
+            "host anti-affinity" => {
+                apply_to_vm(record, &RuleEffect::Rule(RuleKind::AntiAffinity, hard), name)
+            }
             "host affinity" => {
                 apply_to_vm(record, &RuleEffect::Rule(RuleKind::Affinity, hard), name)
             }
@@ -311,10 +290,7 @@ fn rule_warning(line: usize, name: &str, reason: &str) -> Problem {
     Problem::warning(
         code::RULE_NOT_TAKEN,
         Place::Row(line),
-        format!(
-            "The rule {} could not be imported completely: {reason}.",
-            excerpt(name)
-        ),
+        format!("The rule {} could not be imported completely: {reason}.", excerpt(name)),
         UNSUPPORTED.action,
     )
 }

@@ -24,12 +24,8 @@ const MAX_NAMESAKES: usize = 256;
 /// Memory sizes that differ by at most one part in this many are assumed to differ only by rounding.
 const ROUNDING: u64 = 100;
 
-const POWER_COLUMNS: &[Column] = &[
-    Column::Power,
-    Column::PowerCli,
-    Column::PowerScvmm,
-    Column::NebulaVm,
-];
+const POWER_COLUMNS: &[Column] =
+    &[Column::Power, Column::PowerCli, Column::PowerScvmm, Column::NebulaVm];
 
 const CONFLICT: Issue = Issue {
     code: code::DUPLICATE_NAME,
@@ -56,23 +52,11 @@ struct VmMatcher {
 
 impl VmMatcher {
     fn new(inventory: &Inventory) -> VmMatcher {
-        let by_id = inventory
-            .hosts
-            .iter()
-            .map(|row| (row.id.clone(), short_name(&row.host.name)));
-        let mut matcher = VmMatcher {
-            host_names: by_id.collect(),
-            ..VmMatcher::default()
-        };
+        let by_id = inventory.hosts.iter().map(|row| (row.id.clone(), short_name(&row.host.name)));
+        let mut matcher = VmMatcher { host_names: by_id.collect(), ..VmMatcher::default() };
         for row in &inventory.vms {
-            matcher
-                .names
-                .entry(row.table_number)
-                .or_default()
-                .insert(row.vm.name.to_lowercase());
-            matcher
-                .hosts
-                .extend(matcher.host(row).map(|host| (row.table_number, host)));
+            matcher.names.entry(row.table_number).or_default().insert(row.vm.name.to_lowercase());
+            matcher.hosts.extend(matcher.host(row).map(|host| (row.table_number, host)));
         }
         matcher
     }
@@ -80,12 +64,7 @@ impl VmMatcher {
     /// The short name of a VM's current host, which the row may specify by id.
     fn host(&self, row: &VmRecord) -> Option<String> {
         let host = row.vm.current_host(0)?;
-        Some(
-            self.host_names
-                .get(host)
-                .cloned()
-                .unwrap_or_else(|| short_name(host)),
-        )
+        Some(self.host_names.get(host).cloned().unwrap_or_else(|| short_name(host)))
     }
 
     /// Whether two rows of the same name in different tables are one VM.
@@ -114,10 +93,7 @@ impl VmMatcher {
                 let has_other_evidence = |row: &VmRecord| {
                     !row.id.is_empty()
                         || !row.vm.current_hosts.is_empty()
-                        || self
-                            .names
-                            .get(&row.table_number)
-                            .is_some_and(|names| names.len() > 1)
+                        || self.names.get(&row.table_number).is_some_and(|names| names.len() > 1)
                 };
                 (has_other_evidence(left) || has_other_evidence(right))
                     && self.overlap(left.table_number, right.table_number)
@@ -139,17 +115,11 @@ impl VmMatcher {
 impl Inventory {
     /// Merges each row into a matching VM from other tables, or else keeps it as a new VM.
     pub(super) fn merge_vm_tables(&mut self, mapped_tables: &[MappedTable<'_>]) {
-        if self
-            .vms
-            .windows(2)
-            .all(|pair| pair[0].table_number == pair[1].table_number)
-        {
+        if self.vms.windows(2).all(|pair| pair[0].table_number == pair[1].table_number) {
             return;
         }
-        let mapped_tables: BTreeMap<usize, &MappedTable<'_>> = mapped_tables
-            .iter()
-            .map(|table| (table.number, table))
-            .collect();
+        let mapped_tables: BTreeMap<usize, &MappedTable<'_>> =
+            mapped_tables.iter().map(|table| (table.number, table)).collect();
         let have_column = |tables: &[usize], columns: &[Column]| {
             let mut tables = tables.iter().filter_map(|number| mapped_tables.get(number));
             tables.any(|table| columns.iter().any(|&column| table.has(column)))
@@ -164,21 +134,13 @@ impl Inventory {
             let candidates = namesakes.entry(row.vm.name.to_lowercase()).or_default();
             // Each match has both rows' hosts (if both are known), the VM's index and its tables.
             let matching =
-                candidates
-                    .iter_mut()
-                    .take(MAX_NAMESAKES)
-                    .filter_map(|(index, tables)| {
-                        let existing = &self.vms[*index];
-                        let is_same =
-                            !tables.contains(&row.table_number) && matcher.is_same(existing, &row);
-                        is_same.then(|| {
-                            (
-                                matcher.host(existing).zip(matcher.host(&row)),
-                                *index,
-                                tables,
-                            )
-                        })
-                    });
+                candidates.iter_mut().take(MAX_NAMESAKES).filter_map(|(index, tables)| {
+                    let existing = &self.vms[*index];
+                    let is_same =
+                        !tables.contains(&row.table_number) && matcher.is_same(existing, &row);
+                    is_same
+                        .then(|| (matcher.host(existing).zip(matcher.host(&row)), *index, tables))
+                });
             let hosts_differ = |hosts: &Option<(String, String)>| {
                 hosts.as_ref().is_some_and(|(left, right)| left != right)
             };
@@ -218,10 +180,7 @@ impl Inventory {
             }
             let demand_differs = merge_sizes(existing, &row);
             merge_details(existing, row, is_ha_disputed);
-            for (table, memory) in sources
-                .into_iter()
-                .filter(|_| is_disputed || demand_differs)
-            {
+            for (table, memory) in sources.into_iter().filter(|_| is_disputed || demand_differs) {
                 let mut source = self.table_location(table);
                 if sources[0].1 != sources[1].1 {
                     source = format!("{memory} in {source}");

@@ -79,11 +79,8 @@ fn warn_about_assumed_unit(
     unit: &str,
     problems: &mut Problems,
 ) {
-    let (subject, example_header) = if column.is_disk() {
-        ("disks", "Disk (GiB)")
-    } else {
-        ("memory", "Memory (GiB)")
-    };
+    let (subject, example_header) =
+        if column.is_disk() { ("disks", "Disk (GiB)") } else { ("memory", "Memory (GiB)") };
     let cause = match header_unit {
         "" => {
             format!("A column of {subject} has no unit, so its {count} values were read as {unit}.")
@@ -136,11 +133,7 @@ fn median(amounts: &[f64]) -> Option<f64> {
 
 /// The unit in which `median` is a typical memory size for a host or a VM.
 fn guess_memory_unit(median: f64, is_host: bool) -> &'static str {
-    let min_mib = if is_host {
-        MIN_HOST_MEDIAN_MIB
-    } else {
-        MIN_VM_MEDIAN_MIB
-    };
+    let min_mib = if is_host { MIN_HOST_MEDIAN_MIB } else { MIN_VM_MEDIAN_MIB };
     match median {
         median if median >= MIN_MEDIAN_BYTES => "bytes",
         median if median >= min_mib => "MiB",
@@ -171,17 +164,9 @@ fn is_implausible(unit: &str, are_hosts: bool, amounts: &[f64]) -> bool {
         "tib" | "tb" | "to" => 1_048_576.0,
         _ => 1024.0,
     };
-    let min_mib = if are_hosts {
-        MIN_HOST_MEDIAN_MIB
-    } else {
-        MIN_VM_MIB
-    };
-    let too_small = amounts
-        .iter()
-        .filter(|&&amount| amount * mib_per_unit < min_mib);
-    let all_too_large = amounts
-        .iter()
-        .all(|&amount| amount * mib_per_unit >= MAX_HOST_MIB);
+    let min_mib = if are_hosts { MIN_HOST_MEDIAN_MIB } else { MIN_VM_MIB };
+    let too_small = amounts.iter().filter(|&&amount| amount * mib_per_unit < min_mib);
+    let all_too_large = amounts.iter().all(|&amount| amount * mib_per_unit >= MAX_HOST_MIB);
     !amounts.is_empty() && (2 * too_small.count() > amounts.len() || all_too_large)
 }
 

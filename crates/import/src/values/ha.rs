@@ -62,9 +62,5 @@ pub(crate) fn parse_protected(cell: &str) -> Result<bool, String> {
 /// Derives a host's state from its “HA state” cell, which may show that it is unreachable. A host
 /// with HA turned off is still in service.
 pub(crate) fn parse_host_ha_state(cell: &str) -> Result<HostState, String> {
-    if is_ha_off(cell) {
-        Ok(HostState::InService)
-    } else {
-        parse_state_from_note(cell)
-    }
+    if is_ha_off(cell) { Ok(HostState::InService) } else { parse_state_from_note(cell) }
 }

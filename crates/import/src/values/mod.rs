@@ -88,10 +88,7 @@ pub(crate) fn normalize_number(
     decimal: DecimalSeparator,
     separator: char,
 ) -> NormalizedNumber {
-    let unambiguous = |text| NormalizedNumber {
-        text,
-        is_ambiguous: false,
-    };
+    let unambiguous = |text| NormalizedNumber { text, is_ambiguous: false };
     if is_digits(cell) {
         return unambiguous(cell.to_owned());
     }
@@ -100,9 +97,8 @@ pub(crate) fn normalize_number(
     if let Some(number) = expand_exponent(cell) {
         return unambiguous(number);
     }
-    let end = cell
-        .find(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | ',')))
-        .unwrap_or(cell.len());
+    let end =
+        cell.find(|c: char| !(c.is_ascii_digit() || matches!(c, '.' | ','))).unwrap_or(cell.len());
     let (number, rest) = cell.split_at(end);
     let mut marks = number.chars().filter(|c| matches!(c, '.' | ','));
     let (Some(mark), None) = (marks.next(), marks.next()) else {
@@ -117,10 +113,7 @@ pub(crate) fn normalize_number(
         && is_small_unit(if rest.trim().is_empty() { unit } else { rest })
     {
         let is_unambiguous = decimal == DecimalSeparator::Point && mark == ',' && separator != '\t';
-        return NormalizedNumber {
-            text: without_mark(),
-            is_ambiguous: !is_unambiguous,
-        };
+        return NormalizedNumber { text: without_mark(), is_ambiguous: !is_unambiguous };
     }
     let may_be_thousands = after_mark.len() == 3 && !integer.starts_with('0');
     match (decimal, mark) {
@@ -128,14 +121,12 @@ pub(crate) fn normalize_number(
             text: format!("{integer}.{after_mark}{rest}"),
             is_ambiguous: may_be_thousands,
         },
-        (DecimalSeparator::Comma, '.') if may_be_thousands => NormalizedNumber {
-            text: without_mark(),
-            is_ambiguous: true,
-        },
-        (DecimalSeparator::Point, ',') if may_be_thousands => NormalizedNumber {
-            text: without_mark(),
-            is_ambiguous: separator == '\t',
-        },
+        (DecimalSeparator::Comma, '.') if may_be_thousands => {
+            NormalizedNumber { text: without_mark(), is_ambiguous: true }
+        }
+        (DecimalSeparator::Point, ',') if may_be_thousands => {
+            NormalizedNumber { text: without_mark(), is_ambiguous: separator == '\t' }
+        }
         _ => unambiguous(cell.to_owned()),
     }
 }
@@ -163,10 +154,7 @@ fn expand_exponent(cell: &str) -> Option<String> {
         return None;
     }
     let is_number = |text: &str, marks: &[char]| {
-        !text.is_empty()
-            && text
-                .chars()
-                .all(|c| c.is_ascii_digit() || marks.contains(&c))
+        !text.is_empty() && text.chars().all(|c| c.is_ascii_digit() || marks.contains(&c))
     };
     let is_valid = is_number(number, &['.', ',']) && is_number(digits, &[]);
     if !is_valid {
@@ -262,9 +250,7 @@ fn starts_with_digit(text: &str) -> bool {
 fn starts_with_socket_count(text: &str) -> bool {
     let starts_with_times = |text: &str| text.starts_with(TIMES_SIGNS) && !text.starts_with("xe");
     let after_number = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    let after_word = after_number
-        .trim_start_matches(char::is_alphabetic)
-        .trim_start();
+    let after_word = after_number.trim_start_matches(char::is_alphabetic).trim_start();
     starts_with_times(after_number) || starts_with_times(after_word)
 }
 
@@ -308,17 +294,14 @@ pub(crate) fn parse_count_cell(cell: &str) -> Result<u32, String> {
         return Ok(cores);
     }
     // Cores and their threads: “32/64”.
-    let parts = cell
-        .split_once('/')
-        .map(|(cores, threads)| (cores.trim().parse(), threads.trim().parse()));
+    let parts =
+        cell.split_once('/').map(|(cores, threads)| (cores.trim().parse(), threads.trim().parse()));
     if let Some((Ok(cores), Ok(threads))) = parts {
         return Ok(std::cmp::min::<u32>(cores, threads));
     }
     // Integers may be written as 4.0 or 4,00, with any kind of space between thousands.
     let zero_fractions = [".0", ".00", ",0", ",00"].iter();
-    let integer = zero_fractions
-        .filter_map(|suffix| cell.strip_suffix(suffix))
-        .next();
+    let integer = zero_fractions.filter_map(|suffix| cell.strip_suffix(suffix)).next();
     let normalized = to_ascii_forms(integer.unwrap_or(cell));
     let integer: &str = &normalized.replace(char::is_whitespace, "");
     let value = parse_count(integer).map_err(|error| error.to_string())?;
@@ -342,9 +325,7 @@ pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
     let amount = parts.map_or(cell, |(_, module_size)| module_size);
     let unit = amount.trim_start_matches(|c: char| !c.is_alphabetic());
     let number = &amount[..amount.len() - unit.len()];
-    let end = unit
-        .find(|c: char| !c.is_alphabetic())
-        .unwrap_or(unit.len());
+    let end = unit.find(|c: char| !c.is_alphabetic()).unwrap_or(unit.len());
     let (unit, suffix) = unit.split_at(end);
     // “8 GB / 16 GB” is two amounts.
     let is_second_amount = |word: &str| {
@@ -381,10 +362,9 @@ fn sum_or_total(cell: &str) -> Option<String> {
         return None;
     }
     let total = match parts[..] {
-        [_, _, ..] if is_sum => parts
-            .iter()
-            .map(|&(number, _)| number)
-            .fold(0, u64::saturating_add),
+        [_, _, ..] if is_sum => {
+            parts.iter().map(|&(number, _)| number).fold(0, u64::saturating_add)
+        }
         [(used, _), (total, _)] if used <= total => total,
         _ => return None,
     };
@@ -394,13 +374,10 @@ fn sum_or_total(cell: &str) -> Option<String> {
 /// Removes a leading “about”, a footnote mark and a note in parentheses from an amount. For “90 /
 /// 128 GB”, returns the total.
 fn strip_annotations(cell: &str) -> &str {
-    const APPROXIMATELY: [&str; 8] = [
-        "~", "≈", "ca.", "ca ", "circa ", "approx.", "about ", "env.",
-    ];
+    const APPROXIMATELY: [&str; 8] =
+        ["~", "≈", "ca.", "ca ", "circa ", "approx.", "about ", "env."];
     let cell = cell.trim_end_matches(['*', '†', '¹', '²', '³']).trim();
-    let qualifier = APPROXIMATELY
-        .iter()
-        .find_map(|qualifier| cell.strip_prefix(qualifier));
+    let qualifier = APPROXIMATELY.iter().find_map(|qualifier| cell.strip_prefix(qualifier));
     let cell = qualifier.unwrap_or(cell).trim();
     let is_number = |text: &str| text.trim().parse::<f64>().is_ok();
     if let Some((_, total)) = cell.split_once(" / ").filter(|(used, _)| is_number(used)) {
@@ -416,9 +393,8 @@ fn strip_annotations(cell: &str) -> &str {
 
 /// Whether the text next to a size reduces it.
 fn reduces_size(suffix: &str) -> bool {
-    const DEFECT_WORDS: [&str; 8] = [
-        "defe", "broken", "failed", "faulty", "kaputt", "disabled", "missing", "fehlt",
-    ];
+    const DEFECT_WORDS: [&str; 8] =
+        ["defe", "broken", "failed", "faulty", "kaputt", "disabled", "missing", "fehlt"];
     let suffix = folded(suffix);
     suffix.contains(|c: char| c.is_ascii_digit())
         && DEFECT_WORDS.iter().any(|word| suffix.contains(word))
@@ -428,18 +404,12 @@ fn reduces_size(suffix: &str) -> bool {
 pub(crate) fn parse_priority(cell: &str) -> Result<Option<Priority>, String> {
     // 3000, 2000, 1000 and 0 are the priorities of Windows failover clusters. 1 to 3 are ranks.
     const WORDS: [(Priority, &str); 4] = [
-        (
-            Priority::High,
-            "high highest 3000 1 hoch haute alta hoog wysoki",
-        ),
+        (Priority::High, "high highest 3000 1 hoch haute alta hoog wysoki"),
         (
             Priority::Medium,
             "medium normal default 2000 2 clusterrestartpriority mittel moyenne media normaal",
         ),
-        (
-            Priority::Low,
-            "low lowest 1000 3 niedrig basse baja bassa baixa laag niski",
-        ),
+        (Priority::Low, "low lowest 1000 3 niedrig basse baja bassa baixa laag niski"),
         (Priority::NoAutoStart, "noautostart 0"),
     ];
     let word = compact(cell);
@@ -510,10 +480,7 @@ mod tests {
         ] {
             assert_eq!(parse_count_cell(cell), Ok(expected), "{cell}");
         }
-        for cell in [
-            "Intel(R) Xeon(R) Gold 6248 CPU @ 2.50GHz",
-            "2 x Xeon Silver 4314",
-        ] {
+        for cell in ["Intel(R) Xeon(R) Gold 6248 CPU @ 2.50GHz", "2 x Xeon Silver 4314"] {
             assert!(is_cpu_model(cell), "{cell}");
         }
         assert!(parse_count_cell("-7").is_err() && !is_cpu_model("-7"));

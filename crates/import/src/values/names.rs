@@ -96,12 +96,7 @@ pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
         ),
         _ => return Ok(name.to_owned()),
     };
-    Err(Problem::error(
-        code::BAD_NAME,
-        Place::Row(row),
-        cause,
-        "Use a shorter name.",
-    ))
+    Err(Problem::error(code::BAD_NAME, Place::Row(row), cause, "Use a shorter name."))
 }
 
 /// Whether a name is that of a platform agent, which is bound to its host: a vSphere Cluster
@@ -112,7 +107,5 @@ pub(crate) fn is_agent_name(name: &str) -> bool {
 
 /// Whether a name is that of a vSphere Cluster Services VM, which the host reserve covers.
 pub(crate) fn is_cluster_service(name: &str) -> bool {
-    ["vCLS-", "vCLS ("]
-        .iter()
-        .any(|prefix| name.starts_with(prefix))
+    ["vCLS-", "vCLS ("].iter().any(|prefix| name.starts_with(prefix))
 }

@@ -91,9 +91,7 @@ pub(crate) fn named_platform(text: &str) -> Option<PlatformId> {
 
 /// Reads the major version in a lowercase text such as “esxi 7.0.3” or “vsphere v8”.
 fn vsphere_platform(text: &str) -> Option<PlatformId> {
-    let (_, version) = text
-        .split_once("esxi")
-        .or_else(|| text.split_once("vsphere"))?;
+    let (_, version) = text.split_once("esxi").or_else(|| text.split_once("vsphere"))?;
     match version.trim_start_matches([' ', 'v']).chars().next()? {
         '6' => Some(PlatformId::Vsphere6),
         '7' => Some(PlatformId::Vsphere7),
@@ -115,9 +113,7 @@ pub(crate) fn likely_platform(text: &str) -> Option<PlatformId> {
 }
 
 fn first_match(keywords: &[(&str, PlatformId)], text: &str) -> Option<PlatformId> {
-    let (_, platform) = keywords
-        .iter()
-        .find(|(keyword, _)| text.contains(keyword))?;
+    let (_, platform) = keywords.iter().find(|(keyword, _)| text.contains(keyword))?;
     Some(*platform)
 }
 
@@ -155,19 +151,14 @@ pub(crate) fn is_product(cell: &str) -> bool {
     let has_release = cell.contains('.');
     let has_year = cell.contains("20");
     (!has_digits || has_release || has_year)
-        && PRODUCT_PREFIXES
-            .split(' ')
-            .any(|prefix| letters.starts_with(prefix))
+        && PRODUCT_PREFIXES.split(' ').any(|prefix| letters.starts_with(prefix))
 }
 
 /// Whether a platform is one version of its product, such as vSphere 8, so that the product's name
 /// does not identify it.
 pub(crate) fn is_version_specific(platform: PlatformId) -> bool {
     use PlatformId::{AzureLocal, Ganeti, KvmPacemaker, NutanixAhv, Proxmox, XcpNg};
-    !matches!(
-        platform,
-        AzureLocal | Ganeti | KvmPacemaker | NutanixAhv | Proxmox | XcpNg
-    )
+    !matches!(platform, AzureLocal | Ganeti | KvmPacemaker | NutanixAhv | Proxmox | XcpNg)
 }
 
 #[cfg(test)]
@@ -179,10 +170,7 @@ mod tests {
         for (text, expected) in [
             ("Proxmox VE 8.2", Some("proxmox-ve")),
             ("VMware ESXi 7.0.3 build-20328353", Some("vsphere-7")),
-            (
-                "Microsoft Windows Server 2012 R2 Datacenter",
-                Some("hyper-v-2012-r2"),
-            ),
+            ("Microsoft Windows Server 2012 R2 Datacenter", Some("hyper-v-2012-r2")),
             ("Hyper-V 2019", Some("hyper-v-2019")),
             ("VMware ESXi", None),
             ("Ubuntu 24.04", None),

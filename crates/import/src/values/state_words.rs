@@ -129,16 +129,10 @@ const HEALTH_WORDS: &str = "\
 
 /// The state that a negated word means, such as “not active” or “nicht gestartet”.
 pub(crate) fn negated_state(word: &str) -> Option<MachineState> {
-    let mut stems = NEGATIONS
-        .split(' ')
-        .filter_map(|negation| word.strip_prefix(negation));
+    let mut stems = NEGATIONS.split(' ').filter_map(|negation| word.strip_prefix(negation));
     // The minimum length keeps “noon” from being read as “no” and “on”.
     let stem = stems.find(|rest| rest.len() > 2 && exact_state(rest) == Some(MachineState::On))?;
-    Some(if is_one_of(stem, HEALTH_WORDS) {
-        MachineState::Unreachable
-    } else {
-        MachineState::Off
-    })
+    Some(if is_one_of(stem, HEALTH_WORDS) { MachineState::Unreachable } else { MachineState::Off })
 }
 
 /// Looks up a word in `STATES`.
@@ -156,19 +150,15 @@ pub(crate) fn state_of(word: &str) -> Option<MachineState> {
     let word = word.strip_suffix("critical").unwrap_or(word);
     // Azure writes “PowerState/running”.
     let word = word.strip_prefix("powerstate").unwrap_or(word);
-    exact_state(word)
-        .or_else(|| negated_state(word))
-        .or_else(|| {
-            let prefix = MAINTENANCE
-                .split(' ')
-                .find_map(|stem| word.split_once(stem));
-            let prefix = prefix?.0.trim_end_matches("in");
-            Some(if is_one_of(prefix, NEGATIONS) {
-                MachineState::On
-            } else {
-                MachineState::Maintenance
-            })
+    exact_state(word).or_else(|| negated_state(word)).or_else(|| {
+        let prefix = MAINTENANCE.split(' ').find_map(|stem| word.split_once(stem));
+        let prefix = prefix?.0.trim_end_matches("in");
+        Some(if is_one_of(prefix, NEGATIONS) {
+            MachineState::On
+        } else {
+            MachineState::Maintenance
         })
+    })
 }
 
 #[cfg(test)]
@@ -179,10 +169,7 @@ mod tests {
     #[test]
     fn state_words_are_normalized_and_unique() {
         let mut seen = std::collections::BTreeSet::new();
-        for word in STATES
-            .iter()
-            .flat_map(|(_, words)| words.split_whitespace())
-        {
+        for word in STATES.iter().flat_map(|(_, words)| words.split_whitespace()) {
             assert_eq!(compact(word), word);
             assert!(seen.insert(word), "{word}");
         }

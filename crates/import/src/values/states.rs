@@ -31,8 +31,7 @@ const NO: &str = "\
 /// Removes the `k` from Nutanix constants such as `kEnteredMaintenanceMode`.
 fn strip_constant_prefix(cell: &str) -> &str {
     let name = cell.strip_prefix('k');
-    name.filter(|name| name.starts_with(|c: char| c.is_ascii_uppercase()))
-        .unwrap_or(cell)
+    name.filter(|name| name.starts_with(|c: char| c.is_ascii_uppercase())).unwrap_or(cell)
 }
 
 /// Looks up the whole cell in the word lists, and then its first clause.
@@ -56,17 +55,13 @@ pub(crate) fn find_host_state(cell: &str) -> Option<HostState> {
     let phrases = (1..=MAX_PHRASE_WORDS).flat_map(|length| {
         let parts = words.windows(length).enumerate();
         parts.filter(|(start, _)| {
-            let previous = start
-                .checked_sub(1)
-                .and_then(|previous| words.get(previous));
+            let previous = start.checked_sub(1).and_then(|previous| words.get(previous));
             !previous.is_some_and(|word| is_one_of(word, NEGATIONS))
         })
     });
     let phrases = phrases.map(|(_, part)| part.concat());
     let phrases = phrases.filter(|word| word.len() >= MIN_PHRASE_LEN && state_of(word).is_some());
-    phrases
-        .filter_map(|word| host_state(&word).ok())
-        .reduce(worse)
+    phrases.filter_map(|word| host_state(&word).ok()).reduce(worse)
 }
 
 /// The worse of two states of a host.
@@ -189,10 +184,7 @@ pub(crate) fn is_ft_secondary(cell: &str) -> bool {
 
 /// Whether HA manages a VM, according to Proxmox VE's `hastate` or XenServer's restart priority.
 pub(crate) fn is_ha_managed(cell: &str) -> bool {
-    !matches!(
-        compact(cell).as_str(),
-        "" | "ignored" | "disabled" | "none" | "false"
-    )
+    !matches!(compact(cell).as_str(), "" | "ignored" | "disabled" | "none" | "false")
 }
 
 /// Parses a host state or a yes/no maintenance flag. A host in maintenance is a cluster member that
@@ -344,10 +336,7 @@ pub(crate) fn parse_state_from_note(cell: &str) -> Result<HostState, String> {
     const IRRELEVANT_PHRASES: &str = "contract|vertrag|contrat|support| was | were | will |replaced|repaired| fixed|\
                           ersetzt|repariert|getauscht|behoben| war | wird | wurde | etait | sera |remplace";
     // The padding lets a phrase with spaces, such as “ rma ”, match a whole word at either end.
-    let text = format!(
-        " {} ",
-        folded(cell).replace(|c: char| !c.is_alphanumeric(), " ")
-    );
+    let text = format!(" {} ", folded(cell).replace(|c: char| !c.is_alphanumeric(), " "));
     let contains_any = |phrases: &str| phrases.split('|').any(|phrase| text.contains(phrase));
     let word = compact(cell);
     let is_state = state_of(&word).is_some() && !is_one_of(&word, INCONCLUSIVE);
@@ -383,10 +372,7 @@ pub(crate) fn condition_state(cell: &str) -> Result<HostState, String> {
 
 /// Whether a word means off or unreachable.
 pub(crate) fn is_off(word: &str) -> bool {
-    matches!(
-        state_of(word),
-        Some(MachineState::Off | MachineState::Unreachable)
-    )
+    matches!(state_of(word), Some(MachineState::Off | MachineState::Unreachable))
 }
 
 /// Parses a `live` flag. A host that does not respond is offline.
@@ -416,11 +402,7 @@ mod tests {
             ("Выключена", Power::Stopped),
             ("CrashLoopBackOff", Power::Running),
         ] {
-            assert_eq!(
-                parse_power(word).map(|status| status.0),
-                Ok(expected),
-                "{word}"
-            );
+            assert_eq!(parse_power(word).map(|status| status.0), Ok(expected), "{word}");
         }
         for (word, expected) in [
             ("ENTERED_MAINTENANCE_MODE", HostState::Maintenance),

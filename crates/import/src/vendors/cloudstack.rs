@@ -53,35 +53,22 @@ fn host_tags(entry: &Entry<'_>) -> BTreeSet<String> {
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_manager(inventory, tables, FORMATS, ClusterManager::CloudStack);
     let offerings = super::rows(tables, OFFERINGS);
-    let offerings: BTreeMap<String, Entry<'_>> = offerings
-        .map(|offering| (offering.text_or_empty(Id), offering))
-        .collect();
+    let offerings: BTreeMap<String, Entry<'_>> =
+        offerings.map(|offering| (offering.text_or_empty(Id), offering)).collect();
     // The name and tags of each host, by cluster.
     let mut clusters: BTreeMap<String, Vec<(String, BTreeSet<String>)>> = BTreeMap::new();
     let mut cluster_of = BTreeMap::new();
     for host in super::rows(tables, HOSTS) {
-        let cluster = host
-            .field("clusterid, clustername")
-            .unwrap_or_default()
-            .to_owned();
+        let cluster = host.field("clusterid, clustername").unwrap_or_default().to_owned();
         cluster_of.extend([Id, Name].map(|column| (host.text_or_empty(column), cluster.clone())));
-        clusters
-            .entry(cluster)
-            .or_default()
-            .push((host.text_or_empty(Name), host_tags(&host)));
+        clusters.entry(cluster).or_default().push((host.text_or_empty(Name), host_tags(&host)));
     }
     inventory.edit_vms(super::rows(tables, VMS), |entry, record| {
-        let offering = entry
-            .field("serviceofferingid")
-            .and_then(|id| offerings.get(id));
+        let offering = entry.field("serviceofferingid").and_then(|id| offerings.get(id));
         if offering.and_then(|offering| offering.field("storagetype")) == Some("local") {
             record.bind_to_host(&LOCAL_DISKS, AccessKind::Datastore, "");
         }
-        let cluster = record
-            .vm
-            .current_hosts
-            .first()
-            .and_then(|host| cluster_of.get(host));
+        let cluster = record.vm.current_hosts.first().and_then(|host| cluster_of.get(host));
         let Some(hosts) = cluster.and_then(|cluster| clusters.get(cluster)) else {
             return;
         };
@@ -89,17 +76,12 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         match offering.map(host_tags) {
             Some(required_tags) if required_tags.is_empty() => {}
             Some(required_tags) => {
-                let tagged = hosts
-                    .iter()
-                    .filter(|(_, tags)| required_tags.is_subset(tags));
+                let tagged = hosts.iter().filter(|(_, tags)| required_tags.is_subset(tags));
                 let tagged = tagged.map(|(host, _)| host.clone()).collect();
                 rules::apply_to_vm(record, &RuleEffect::MustRunOn(tagged), name);
             }
             // An unknown offering matters only if the hosts have different tags.
-            None if hosts
-                .windows(2)
-                .any(|pair| matches!(pair, [a, b] if a.1 != b.1)) =>
-            {
+            None if hosts.windows(2).any(|pair| matches!(pair, [a, b] if a.1 != b.1)) => {
                 record.flag(&UNKNOWN_OFFERING, name);
             }
             None => {}

@@ -23,10 +23,8 @@ impl Inventory {
     /// Adds each node group as a selectable cluster.
     pub(crate) fn add_ganeti(&mut self, file: &str, text: &str) {
         // The text was already validated when it was decoded.
-        let Ok(ganeti::GanetiCluster {
-            opened,
-            group_of_host,
-        }) = ganeti::open_groups(text, &|_| true)
+        let Ok(ganeti::GanetiCluster { opened, group_of_host }) =
+            ganeti::open_groups(text, &|_| true)
         else {
             return;
         };
@@ -37,13 +35,10 @@ impl Inventory {
             ..TableRecord::default()
         });
         for (host, group) in opened.plan.hosts.into_iter().zip(group_of_host) {
-            self.hosts.push(HostRecord {
-                cluster: ClusterName::new(&group),
-                ..HostRecord::from(host)
-            });
+            self.hosts
+                .push(HostRecord { cluster: ClusterName::new(&group), ..HostRecord::from(host) });
         }
-        self.vms
-            .extend(opened.plan.vms.into_iter().map(VmRecord::from));
+        self.vms.extend(opened.plan.vms.into_iter().map(VmRecord::from));
         self.platform = Some(opened.plan.platform);
         self.ganeti = Some(text.to_owned());
     }
@@ -55,11 +50,7 @@ impl Inventory {
         let cluster = ganeti::open_groups(text, &is_selected).ok()?;
         Some(GanetiSettings {
             problems: cluster.opened.problems,
-            plan: Plan {
-                hosts: Vec::new(),
-                vms: Vec::new(),
-                ..cluster.opened.plan
-            },
+            plan: Plan { hosts: Vec::new(), vms: Vec::new(), ..cluster.opened.plan },
         })
     }
 }

@@ -7,11 +7,7 @@ use crate::model::{CheckKind, ImportNote, NoteResult};
 /// Missing data, as (affected check, formats that would supply it, description).
 pub(super) type Gap = (CheckKind, &'static [&'static str], &'static str);
 
-pub(super) const STORAGE: Gap = (
-    CheckKind::Storage,
-    &[],
-    "which hosts can reach each VM's disks",
-);
+pub(super) const STORAGE: Gap = (CheckKind::Storage, &[], "which hosts can reach each VM's disks");
 
 /// Adds a note for each gap to the clusters that have VMs in one of the formats.
 pub(super) fn add_notes(
@@ -21,10 +17,7 @@ pub(super) fn add_notes(
     gaps: &[Gap],
     collector: &str,
 ) {
-    for vm_table in tables
-        .iter()
-        .filter(|table| formats.contains(&table.format))
-    {
+    for vm_table in tables.iter().filter(|table| formats.contains(&table.format)) {
         for (check, sources, missing) in gaps {
             let is_source = |table: &MappedTable<'_>| {
                 sources.contains(&table.format)

@@ -7,11 +7,7 @@ use crate::formats::powercli;
 use crate::model::CheckKind;
 
 const GAPS: [Gap; 3] = [
-    (
-        CheckKind::Ha,
-        &[powercli::CLUSTERS],
-        "whether HA is enabled",
-    ),
+    (CheckKind::Ha, &[powercli::CLUSTERS], "whether HA is enabled"),
     (CheckKind::Rules, &[], "all placement rules"),
     gaps::STORAGE,
 ];

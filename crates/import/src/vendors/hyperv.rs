@@ -7,16 +7,8 @@ use crate::model::CheckKind;
 use crate::values::states;
 
 const GAPS: [Gap; 3] = [
-    (
-        CheckKind::Inventory,
-        &[NODES],
-        "which nodes are paused or down",
-    ),
-    (
-        CheckKind::Quorum,
-        &[QUORUM],
-        "whether the cluster has a witness",
-    ),
+    (CheckKind::Inventory, &[NODES], "which nodes are paused or down"),
+    (CheckKind::Quorum, &[QUORUM], "whether the cluster has a witness"),
     gaps::STORAGE,
 ];
 

@@ -88,12 +88,7 @@ pub(crate) fn apply_selectors(inventory: &mut Inventory, tables: &[Table<'_>]) {
     );
     // A preference that cannot be expressed changes no result.
     let soft = RuleEffect::Rule(RuleKind::AntiAffinity, Some(false));
-    objects.apply_pod_terms(
-        vms,
-        |guest| &guest.soft_anti_affinity,
-        soft,
-        &mut BTreeSet::new(),
-    );
+    objects.apply_pod_terms(vms, |guest| &guest.soft_anti_affinity, soft, &mut BTreeSet::new());
     for vm_index in unsupported {
         if let Some(record) = vms.get_mut(vm_index as usize) {
             record.flag(&UNSUPPORTED, "");
@@ -108,18 +103,13 @@ fn lists_objects(table: &Table<'_>) -> bool {
 
 impl KubernetesObjects {
     fn add_table(&mut self, table: &Table<'_>, cluster: &str, vm_indices: &VmLookup) {
-        let vm_columns = SelectorColumns::new(
-            table,
-            "spec.template.spec.",
-            "spec.template.metadata.labels.",
-        );
+        let vm_columns =
+            SelectorColumns::new(table, "spec.template.spec.", "spec.template.metadata.labels.");
         let instance_columns = SelectorColumns::new(table, "spec.", "metadata.labels.");
         // A key is a normalized header, such as `metadataname` for `metadata.name`.
         let cell = |row: &Row<'_>, key: &str| {
             let column = table.header.find_key(key);
-            column
-                .map_or("", |column| row.cell(column).trim())
-                .to_owned()
+            column.map_or("", |column| row.cell(column).trim()).to_owned()
         };
         for row in &table.rows {
             let name = cell(row, "metadataname");
@@ -128,11 +118,7 @@ impl KubernetesObjects {
                     let mut labels = read_labels(row, &instance_columns.labels);
                     // This lets a requirement on the node's name match like one on a label.
                     labels.insert("metadata.name".to_owned(), name.clone());
-                    self.nodes.push(Node {
-                        name,
-                        cluster: cluster.to_owned(),
-                        labels,
-                    });
+                    self.nodes.push(Node { name, cluster: cluster.to_owned(), labels });
                     continue;
                 }
                 "VirtualMachine" => &vm_columns,
@@ -239,10 +225,7 @@ impl KubernetesObjects {
         let mut guests_by_label: BTreeMap<(&str, &str), Vec<&Guest>> = BTreeMap::new();
         for guest in &self.guests {
             for (label, value) in &guest.labels {
-                guests_by_label
-                    .entry((label, value))
-                    .or_default()
-                    .push(guest);
+                guests_by_label.entry((label, value)).or_default().push(guest);
             }
         }
         guests_by_label
@@ -284,9 +267,7 @@ impl<'t> SelectorColumns<'t> {
 
     fn read_guest(&self, row: &Row<'_>, vm_index: u32, cluster: &str) -> Guest {
         let terms = |columns: &[(usize, &str)]| {
-            let terms = columns
-                .iter()
-                .flat_map(|&(index, _)| row.cell(index).split(", "));
+            let terms = columns.iter().flat_map(|&(index, _)| row.cell(index).split(", "));
             let terms = terms.filter(|term| !term.is_empty());
             terms.map(str::to_owned).collect()
         };
@@ -309,13 +290,9 @@ fn may_be_same_cluster(left: &str, right: &str) -> bool {
 }
 
 fn read_labels(row: &Row<'_>, columns: &[(usize, &str)]) -> Labels {
-    let cells = columns
-        .iter()
-        .map(|&(index, label)| (label, row.cell(index)));
+    let cells = columns.iter().map(|&(index, label)| (label, row.cell(index)));
     let cells = cells.filter(|(_, cell)| !cell.is_empty());
-    cells
-        .map(|(label, cell)| (label.to_owned(), cell.to_owned()))
-        .collect()
+    cells.map(|(label, cell)| (label.to_owned(), cell.to_owned())).collect()
 }
 
 /// Expands a requirement such as `tier=a|b` to its (label, value) pairs.

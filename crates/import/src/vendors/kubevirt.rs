@@ -32,11 +32,7 @@ use headroom_document::code;
 const SCHEDULABLE: &str = "metadatalabelskubevirtio/schedulable";
 const OWNERS: &str = "metadataownerreferences";
 
-pub(super) const VENDOR: Vendor = Vendor {
-    on_host: read_node,
-    finish,
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor = Vendor { on_host: read_node, finish, ..Vendor::new(FORMATS) };
 
 const UNREADABLE_AMOUNT: Issue = Issue {
     code: code::UNREADABLE_CELL,
@@ -120,13 +116,9 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
                 record.vm.ids = vec![record.id.clone()];
                 inventory.vms.push(record);
             }
-            Err(problem) => inventory
-                .problems
-                .push(crate::report::into_warning(problem)),
+            Err(problem) => inventory.problems.push(crate::report::into_warning(problem)),
         }
-        inventory
-            .problems
-            .attribute_to_row(mark, || (entry.text_or_empty(Name), entry.origin()));
+        inventory.problems.attribute_to_row(mark, || (entry.text_or_empty(Name), entry.origin()));
         inventory.problems.attribute_to_part(mark, PlanPart::Vms);
     }
 }
@@ -134,9 +126,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
 /// Applies the settings that depend on several tables, and warns that fencing is assumed.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::set_manager(inventory, tables, FORMATS, ClusterManager::KubeVirt);
-    let vm_ids: BTreeSet<String> = super::rows(tables, VMS)
-        .map(|entry| vm_id(&entry))
-        .collect();
+    let vm_ids: BTreeSet<String> = super::rows(tables, VMS).map(|entry| vm_id(&entry)).collect();
     inventory.edit_vms(instances(tables), |entry, record| {
         // Only an owner, such as a VirtualMachine or a replica set, starts an instance again.
         let shows_owners = !vm_ids.is_empty() || entry.table().header.has_key(OWNERS);
@@ -144,16 +134,10 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             record.vm.highly_available = false;
         }
     });
-    inventory.edit_vms(
-        super::rows(tables, VMS).chain(instances(tables)),
-        read_guest,
-    );
+    inventory.edit_vms(super::rows(tables, VMS).chain(instances(tables)), read_guest);
     apply_huge_pages(inventory, tables);
     requests::apply(inventory, tables);
-    for table in tables
-        .iter()
-        .filter(|table| [VMS, INSTANCES].contains(&table.format))
-    {
+    for table in tables.iter().filter(|table| [VMS, INSTANCES].contains(&table.format)) {
         inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         let problem = Problem::warning(
             code::ASSUMED_HA,
@@ -213,17 +197,14 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             super::rows(tables, NODES).filter(|entry| is_in_cluster(&entry.table().cluster));
         let nodes: BTreeMap<String, Entry<'_>> =
             nodes.map(|node| (node.text_or_empty(Name), node)).collect();
-        for record in inventory
-            .hosts
-            .iter_mut()
-            .filter(|record| is_in_cluster(&record.cluster.name))
+        for record in
+            inventory.hosts.iter_mut().filter(|record| is_in_cluster(&record.cluster.name))
         {
             let Some(node) = nodes.get(&record.host.name) else {
                 continue;
             };
-            let pools = node
-                .fields_with_prefix("status.allocatable.")
-                .filter(|(pool, _)| match *pool {
+            let pools =
+                node.fields_with_prefix("status.allocatable.").filter(|(pool, _)| match *pool {
                     "memory" => used_sizes.contains(""),
                     pool => pool
                         .strip_prefix("hugepages-")
@@ -236,23 +217,15 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             let usable = pools.filter_map(|(_, cell)| parse_quantity(cell));
             if node.field("statusallocatablememory").is_some() {
                 // Replace the reserve from `read_node` with all memory that the VMs cannot use.
-                record.host.reserve = Some(
-                    usable
-                        .fold(record.host.memory, units::Memory::minus)
-                        .plus(pod_memory),
-                );
+                record.host.reserve =
+                    Some(usable.fold(record.host.memory, units::Memory::minus).plus(pod_memory));
             }
         }
         let is_exact = used_sizes.len() == 1
-            && nodes
-                .values()
-                .any(|node| node.field("statusallocatablememory").is_some());
+            && nodes.values().any(|node| node.field("statusallocatablememory").is_some());
         if is_exact {
             // The overhead is ordinary memory, so it takes no huge pages.
-            let origin = Origin {
-                file: cluster.to_owned(),
-                ..Origin::default()
-            };
+            let origin = Origin { file: cluster.to_owned(), ..Origin::default() };
             inventory.add_fact(origin, |plan| {
                 plan.policy.vm_overhead = Some(VmOverhead::Fixed(units::Memory::ZERO))
             });
@@ -262,10 +235,7 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             .iter_mut()
             .filter(|record| !is_exact && is_in_cluster(&record.cluster.name))
         {
-            if let Some(size) = vm_page_sizes
-                .get(&record.id)
-                .filter(|size| !size.is_empty())
-            {
+            if let Some(size) = vm_page_sizes.get(&record.id).filter(|size| !size.is_empty()) {
                 record.flag(&MIXED_PAGES, size);
             }
         }

@@ -6,10 +6,7 @@ use crate::formats::misc_tools::{FORMATS, INCUS};
 use crate::inventory::Inventory;
 use crate::model::{ClusterManager, PlatformId};
 
-pub(super) const VENDOR: Vendor = Vendor {
-    finish,
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
 
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::note_no_rules(inventory, tables, FORMATS);

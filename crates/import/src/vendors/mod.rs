@@ -64,11 +64,8 @@ impl Vendor {
     }
 
     fn note_rules(&self, inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-        let tables_of_kind = |kind| {
-            tables
-                .iter()
-                .filter(move |table| table.kind == kind && self.exported(table))
-        };
+        let tables_of_kind =
+            |kind| tables.iter().filter(move |table| table.kind == kind && self.exported(table));
         for vms in tables_of_kind(RowKind::Vms) {
             let covers_cluster =
                 |rules: &MappedTable<'_>| rules.cluster.is_empty() || rules.cluster == vms.cluster;

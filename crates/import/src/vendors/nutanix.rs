@@ -11,10 +11,7 @@ use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Protection, StorageK
 use crate::settings::storage_memory::is_controller;
 use crate::units;
 
-pub(super) const VENDOR: Vendor = Vendor {
-    finish,
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
 
 /// Records the redundancy that each cluster has now.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
@@ -29,10 +26,8 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         let Some(tolerated) = tolerated.filter(|_| !is_prism_central) else {
             continue;
         };
-        let origin = Origin {
-            cluster: ClusterName::new(&entry.text_or_empty(Id)),
-            ..Origin::default()
-        };
+        let origin =
+            Origin { cluster: ClusterName::new(&entry.text_or_empty(Id)), ..Origin::default() };
         if tolerated == 0 {
             let text = "Nutanix reports that the cluster cannot tolerate a node failure.";
             let note = ImportNote::new(CheckKind::Storage, NoteResult::Failed, text);
@@ -50,10 +45,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 
 /// Sets Nutanix storage for each cluster that has controller VMs, regardless of its hypervisor.
 pub(crate) fn record_controllers(inventory: &mut Inventory) {
-    let controllers = inventory
-        .vms
-        .iter()
-        .filter(|record| is_controller(&record.vm.name));
+    let controllers = inventory.vms.iter().filter(|record| is_controller(&record.vm.name));
     let origins: Vec<Origin> = controllers.map(|record| record.origin()).collect();
     for origin in origins {
         inventory.add_fact(origin, count_controllers_once);

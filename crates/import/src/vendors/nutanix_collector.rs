@@ -10,10 +10,7 @@ pub(crate) fn is_summary(sheet: &Source, sources: &[Source]) -> bool {
     let is_memory_sheet = |other: &Source| {
         let header = other.sheet.rows().next().map(|row| HeaderRow::new(&row));
         let formats = header.map(|header| formats::matching_formats(&header));
-        formats
-            .into_iter()
-            .flatten()
-            .any(|format| format.name == MEMORY)
+        formats.into_iter().flatten().any(|format| format.name == MEMORY)
     };
     let mut siblings = sources.iter().filter(|other| other.file == sheet.file);
     sheet.sheet.name.eq_ignore_ascii_case("vmList") && siblings.any(is_memory_sheet)

@@ -18,10 +18,7 @@ pub(super) const VENDOR: Vendor = Vendor {
 /// The hosted engine is not marked as highly available, because its own agents restart it. It then
 /// restarts the other VMs.
 fn read_vm(entry: &Entry<'_>, record: &mut VmRecord) {
-    if matches!(
-        entry.field("origin"),
-        Some("hosted_engine" | "managed_hosted_engine")
-    ) {
+    if matches!(entry.field("origin"), Some("hosted_engine" | "managed_hosted_engine")) {
         record.vm.highly_available = true;
         record.vm.priority = model::Priority::High;
     }
@@ -47,19 +44,14 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
                 &mut inventory.problems,
             );
         }
-        let reason = if entry
-            .field("vmlabelsaffinitylabel, hostlabelsaffinitylabel")
-            .is_some()
-        {
+        let reason = if entry.field("vmlabelsaffinitylabel, hostlabelsaffinitylabel").is_some() {
             "it selects VMs or hosts by label"
         } else if !entry.table().header.has_key("vmsvm") {
             "the export does not list its VMs"
         } else {
             continue;
         };
-        inventory
-            .problems
-            .push_for(entry.origin(), rules::not_imported(&entry, reason), None);
+        inventory.problems.push_for(entry.origin(), rules::not_imported(&entry, reason), None);
     }
 }
 
@@ -77,10 +69,7 @@ fn vm_rule(entry: &Entry<'_>) -> Option<RuleEffect> {
     } else {
         RuleKind::AntiAffinity
     };
-    Some(RuleEffect::Rule(
-        kind,
-        flag(entry, "vmsruleenforcing, enforcing"),
-    ))
+    Some(RuleEffect::Rule(kind, flag(entry, "vmsruleenforcing, enforcing")))
 }
 
 /// The rule between the VMs of a group and its hosts.
@@ -92,16 +81,12 @@ fn host_rule(entry: &Entry<'_>, hosts: &[HostRecord]) -> Option<RuleEffect> {
     let is_enforced = flag(entry, "hostsruleenforcing") != Some(false);
     if host_ids.is_empty() {
         // Without hosts the rule has no effect, unless labels select them.
-        return entry
-            .field("hostlabelsaffinitylabel")
-            .map(|_| RuleEffect::ShouldRunOn(host_ids));
+        return entry.field("hostlabelsaffinitylabel").map(|_| RuleEffect::ShouldRunOn(host_ids));
     }
     if flag(entry, "hostsrulepositive") == Some(false) {
         let is_named = |host: &&HostRecord| host_ids.contains(&host.id);
         let cluster = hosts.iter().find(is_named).map(|host| &host.cluster);
-        let others = hosts
-            .iter()
-            .filter(|host| Some(&host.cluster) == cluster && !is_named(host));
+        let others = hosts.iter().filter(|host| Some(&host.cluster) == cluster && !is_named(host));
         host_ids = others.map(|host| host.id.clone()).collect();
     }
     Some(if is_enforced {

@@ -12,10 +12,7 @@ use crate::model::CheckKind;
 use crate::transforms::rules::UNSUPPORTED;
 use crate::values::{self, states};
 
-const GAPS: [Gap; 2] = [
-    (CheckKind::Ha, &[CLUSTERS], "whether HA is enabled"),
-    gaps::STORAGE,
-];
+const GAPS: [Gap; 2] = [(CheckKind::Ha, &[CLUSTERS], "whether HA is enabled"), gaps::STORAGE];
 
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     gaps::add_notes(inventory, tables, &[VMS], &GAPS, "vsphere-powercli.ps1");
@@ -47,8 +44,5 @@ fn flag_ambiguous_members(inventory: &mut Inventory, tables: &[MappedTable<'_>])
     }
 }
 
-pub(super) const VENDOR: Vendor = Vendor {
-    finish,
-    rules_source: "the output of vsphere-powercli.ps1",
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor =
+    Vendor { finish, rules_source: "the output of vsphere-powercli.ps1", ..Vendor::new(FORMATS) };

@@ -17,16 +17,9 @@ fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
 
 /// Stores the id by which HA addresses a guest.
 fn set_id(entry: &Entry<'_>, record: &mut VmRecord) {
-    let kind = if record.vm.restarts_to_move {
-        "ct"
-    } else {
-        "vm"
-    };
+    let kind = if record.vm.restarts_to_move { "ct" } else { "vm" };
     let from_vmid = || Some(format!("{kind}:{}", entry.field("vmid")?));
-    record.vm.ids = service_id(&record.id)
-        .or_else(from_vmid)
-        .into_iter()
-        .collect();
+    record.vm.ids = service_id(&record.id).or_else(from_vmid).into_iter().collect();
 }
 
 pub(super) const VENDOR: Vendor = Vendor {

@@ -29,30 +29,17 @@ fn records(tables: &[&MappedTable<'_>], format: &str) -> Vec<Value> {
             .map(|(header, cell)| (header.to_owned(), Value::from(cell)));
         Value::Object(fields.collect())
     };
-    tables
-        .flat_map(|table| table.entries())
-        .map(record)
-        .collect()
+    tables.flat_map(|table| table.entries()).map(record).collect()
 }
 
 /// Builds a temporary collected cluster from the tables, applies HA states, rules and storage to
 /// it, and copies the results back to the inventory.
 fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&MappedTable<'_>]) {
     let mut cluster = CollectedCluster::new("", PlatformId::Proxmox);
-    let is_node_table = |number: usize| {
-        tables
-            .iter()
-            .any(|table| table.number == number && table.format == NODES)
-    };
-    for record in inventory
-        .hosts
-        .iter()
-        .filter(|record| is_node_table(record.table_number))
-    {
-        if cluster
-            .add_host(&record.host.name, record.host.clone())
-            .is_err()
-        {
+    let is_node_table =
+        |number: usize| tables.iter().any(|table| table.number == number && table.format == NODES);
+    for record in inventory.hosts.iter().filter(|record| is_node_table(record.table_number)) {
+        if cluster.add_host(&record.host.name, record.host.clone()).is_err() {
             return;
         }
     }
@@ -61,9 +48,7 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
     let mut guest_records: Vec<_> = guest_records
         .filter(|record| record.table_number == guests.number && record.role == VmRole::Vm)
         .collect();
-    let is_ha_used = guest_records
-        .iter()
-        .any(|record| record.ha_state == Some(true));
+    let is_ha_used = guest_records.iter().any(|record| record.ha_state == Some(true));
     let mut indices = Vec::new();
     for record in &guest_records {
         let mut vm = record.vm.clone();
@@ -75,9 +60,8 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
     }
     proxmox::flag_ha_states(&mut cluster, &records(&[guests], GUESTS));
     if !cluster.plan.hosts.is_empty() {
-        for rule in records(tables, RULES)
-            .iter()
-            .filter(|rule| rule.text("type") == "node-affinity")
+        for rule in
+            records(tables, RULES).iter().filter(|rule| rule.text("type") == "node-affinity")
         {
             proxmox::add_rule(&mut cluster, rule);
         }

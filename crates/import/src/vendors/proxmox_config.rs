@@ -24,15 +24,7 @@ pub(crate) fn too_many_rules() -> Problem {
 const FILES: [(&[&str], &[&str]); 3] = [
     (
         &["node-affinity", "resource-affinity"],
-        &[
-            "rule",
-            "type",
-            "resources",
-            "nodes",
-            "strict",
-            "affinity",
-            "disable",
-        ],
+        &["rule", "type", "resources", "nodes", "strict", "affinity", "disable"],
     ),
     (&["group"], &["group", "type", "nodes", "restricted"]),
     (&["vm", "ct"], &["sid", "type", "state", "group"]),
@@ -58,25 +50,19 @@ fn parse_section_header(line: &str) -> Option<(&str, &str)> {
 fn parse_option(line: &str) -> Option<(&str, &str)> {
     let line = line.strip_prefix([' ', '\t'])?.trim_start();
     let (name, value) = line.split_once([' ', '\t']).unwrap_or((line, "1"));
-    let is_name = name
-        .chars()
-        .all(|letter| letter.is_ascii_lowercase() || "-_".contains(letter));
+    let is_name = name.chars().all(|letter| letter.is_ascii_lowercase() || "-_".contains(letter));
     is_name.then_some((name, value.trim()))
 }
 
 /// The columns of a text's table, or `None` if the text is not one of these files.
 fn detect_columns(text: &str) -> Option<&'static [&'static str]> {
     let (first_kind, _) = parse_section_header(content_lines(text).next()?.1)?;
-    let (kinds, columns) = FILES
-        .iter()
-        .find(|(kinds, _)| kinds.contains(&first_kind))?;
+    let (kinds, columns) = FILES.iter().find(|(kinds, _)| kinds.contains(&first_kind))?;
     let is_valid = |line: &str| {
         parse_option(line).is_some()
             || parse_section_header(line).is_some_and(|(kind, _)| kinds.contains(&kind))
     };
-    content_lines(text)
-        .all(|(_, line)| is_valid(line))
-        .then_some(*columns)
+    content_lines(text).all(|(_, line)| is_valid(line)).then_some(*columns)
 }
 
 pub(crate) fn detect(text: &str) -> bool {
@@ -85,13 +71,8 @@ pub(crate) fn detect(text: &str) -> bool {
 
 /// The table of a `rules.cfg` or `groups.cfg` without sections, which only its name identifies.
 pub(crate) fn read_empty(name: &str, text: &str) -> Option<Sheet> {
-    let file = ["rules.cfg", "groups.cfg"]
-        .iter()
-        .position(|file| name.ends_with(file))?;
-    content_lines(text)
-        .next()
-        .is_none()
-        .then(|| empty_table(FILES[file].1))
+    let file = ["rules.cfg", "groups.cfg"].iter().position(|file| name.ends_with(file))?;
+    content_lines(text).next().is_none().then(|| empty_table(FILES[file].1))
 }
 
 fn empty_table(columns: &[&str]) -> Sheet {

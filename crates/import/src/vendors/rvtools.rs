@@ -16,24 +16,17 @@ use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote};
 
-pub(super) const VENDOR: Vendor = Vendor {
-    finish,
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
 
 /// Applies CPU loads, DRS rules, datastores and networks once all hosts and VMs have been read.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    let first_live_optics = FORMATS
-        .iter()
-        .position(|format| format.name.starts_with("Live Optics"));
+    let first_live_optics =
+        FORMATS.iter().position(|format| format.name.starts_with("Live Optics"));
     let (rvtools_formats, live_optics_formats) =
         FORMATS.split_at(first_live_optics.unwrap_or_default());
     super::note_no_rules(inventory, tables, live_optics_formats);
     // The column names each VM's rules. Those that no other table describes are reported as unread.
-    for table in tables
-        .iter()
-        .filter(|table| super::has_format(table, rvtools_formats))
-    {
+    for table in tables.iter().filter(|table| super::has_format(table, rvtools_formats)) {
         if table.header.has_key("clusterrules, clusterrulenames") {
             inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         }
@@ -54,9 +47,7 @@ fn read_vm_loads(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             VM_PERFORMANCE => ("peakvcpu", "ghz", 1000.0),
             _ => continue,
         };
-        for column in table
-            .header
-            .indexes_where(|header| header.key == key && header.unit == unit)
+        for column in table.header.indexes_where(|header| header.key == key && header.unit == unit)
         {
             inventory.edit_vms(table.entries(), |entry, record| {
                 let load = entry.parse_decimal(entry.cell(column));
@@ -68,24 +59,14 @@ fn read_vm_loads(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 
 /// Gives each host its peak CPU load from Live Optics.
 fn read_host_peaks(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    for table in tables
-        .iter()
-        .filter(|table| table.format == HOST_PERFORMANCE)
-    {
+    for table in tables.iter().filter(|table| table.format == HOST_PERFORMANCE) {
         let load_columns = table.header.indexes_where(cpu_load::is_load_column);
         let mut rows_by_host: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for entry in table.entries() {
-            rows_by_host
-                .entry(short_name(&entry.text_or_empty(Name)))
-                .or_default()
-                .push(entry);
+            rows_by_host.entry(short_name(&entry.text_or_empty(Name))).or_default().push(entry);
         }
         for record in &mut inventory.hosts {
-            for entry in rows_by_host
-                .get(&short_name(&record.host.name))
-                .into_iter()
-                .flatten()
-            {
+            for entry in rows_by_host.get(&short_name(&record.host.name)).into_iter().flatten() {
                 let peak = load_columns
                     .iter()
                     .find_map(|&column| CpuLoad::read(entry, column, &record.host));

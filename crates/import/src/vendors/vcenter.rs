@@ -3,7 +3,5 @@
 use super::Vendor;
 use crate::formats::vcenter::FORMATS;
 
-pub(super) const VENDOR: Vendor = Vendor {
-    rules_source: "the output of vsphere-powercli.ps1",
-    ..Vendor::new(FORMATS)
-};
+pub(super) const VENDOR: Vendor =
+    Vendor { rules_source: "the output of vsphere-powercli.ps1", ..Vendor::new(FORMATS) };

@@ -9,10 +9,7 @@ use test_support::wording;
 /// Asserts that the import reports no missing or ambiguous data.
 #[track_caller]
 fn assert_complete(opened: &Opened) {
-    let warnings = opened
-        .problems
-        .iter()
-        .filter(|problem| leaves_rows_out(problem));
+    let warnings = opened.problems.iter().filter(|problem| leaves_rows_out(problem));
     assert_eq!(warnings.count(), 0, "{:#?}", opened.problems);
 }
 
@@ -31,18 +28,9 @@ fn disabled_features_leave_ovirt_hosts_in_service() {
     };
     let vm = r#"{"id":"7","name":"web","memory":"8589934592","status":"up","host":{"id":"b1"},
         "cpu":{"topology":{"cores":"2","sockets":"1","threads":"1"}}}"#;
-    let hosts = format!(
-        "{{\"host\":[{},{}]}}",
-        host("a1", "spm"),
-        host("b1", "none")
-    );
-    let imported = open_with_form(
-        &[
-            ("h.json", &hosts),
-            ("v.json", &format!("{{\"vm\":[{vm}]}}")),
-        ],
-        "",
-    );
+    let hosts = format!("{{\"host\":[{},{}]}}", host("a1", "spm"), host("b1", "none"));
+    let imported =
+        open_with_form(&[("h.json", &hosts), ("v.json", &format!("{{\"vm\":[{vm}]}}"))], "");
     assert_eq!(host_states(&imported), [HostState::InService; 2]);
     assert_complete(&imported);
 }
@@ -58,19 +46,9 @@ fn disabled_host_ha_leaves_cloudstack_hosts_in_service() {
         )
     };
     let hosts = [host("c1", "Up"), host("c2", "Up"), host("c3", "Down")];
-    let response = format!(
-        "{{\"listhostsresponse\":{{\"host\":[{}]}}}}",
-        hosts.join(",")
-    );
-    let expected = [
-        HostState::InService,
-        HostState::InService,
-        HostState::Offline,
-    ];
-    assert_eq!(
-        host_states(&open_with_form(&[("h.json", &response)], "")),
-        expected
-    );
+    let response = format!("{{\"listhostsresponse\":{{\"host\":[{}]}}}}", hosts.join(","));
+    let expected = [HostState::InService, HostState::InService, HostState::Offline];
+    assert_eq!(host_states(&open_with_form(&[("h.json", &response)], "")), expected);
 }
 
 #[test]
@@ -89,42 +67,19 @@ fn decodes_numeric_scvmm_states() {
         )
     };
     let hosts = [host("s1", 2), host("s2", 3), host("s3", 4), host("s4", 8)].join(",");
-    let vms = [
-        vm("on", 0),
-        vm("off", 1),
-        vm("saved", 3),
-        vm("paused", 6),
-        vm("starts", 11),
-    ];
-    let files = [
-        ("h.json", format!("[{hosts}]")),
-        ("v.json", format!("[{}]", vms.join(","))),
-    ];
+    let vms = [vm("on", 0), vm("off", 1), vm("saved", 3), vm("paused", 6), vm("starts", 11)];
+    let files = [("h.json", format!("[{hosts}]")), ("v.json", format!("[{}]", vms.join(",")))];
     let files = files.each_ref().map(|(name, text)| (*name, text.as_str()));
     let imported = open_with_form(&files, "stopped=1");
-    let expected = [
-        HostState::InService,
-        HostState::Offline,
-        HostState::Offline,
-        HostState::Maintenance,
-    ];
+    let expected =
+        [HostState::InService, HostState::Offline, HostState::Offline, HostState::Maintenance];
     assert_eq!(host_states(&imported), expected);
-    let is_running = imported
-        .plan
-        .vms
-        .iter()
-        .map(|vm| vm.power == Power::Running);
-    assert_eq!(
-        is_running.collect::<Vec<_>>(),
-        [true, false, false, true, true]
-    );
+    let is_running = imported.plan.vms.iter().map(|vm| vm.power == Power::Running);
+    assert_eq!(is_running.collect::<Vec<_>>(), [true, false, false, true, true]);
     let csv = "Name,TotalMemory,MemoryReserveMB,CoresPerCPU,PhysicalCPUCount,HostCluster,OverallState,CommunicationState\n\
                s1,68719476736,4096,8,2,C,OK,Responding\ns2,68719476736,4096,8,2,C,OK,NotResponding\n";
     let imported = open_with_form(&[("h.csv", csv)], "");
-    assert_eq!(
-        host_states(&imported),
-        [HostState::InService, HostState::Offline]
-    );
+    assert_eq!(host_states(&imported), [HostState::InService, HostState::Offline]);
     assert_complete(&imported);
 }
 
@@ -142,10 +97,7 @@ fn ignores_numeric_powercli_priorities() {
         assert!(imported.plan.vms[0].highly_available);
         assert_complete(&imported);
     }
-    assert_eq!(
-        import_with_priority("\"High\"").plan.vms[0].priority,
-        Priority::High
-    );
+    assert_eq!(import_with_priority("\"High\"").plan.vms[0].priority, Priority::High);
 }
 
 /// Xen Orchestra keys all objects by ID, and VMs refer to their host by ID.
@@ -164,10 +116,7 @@ fn resolves_host_references_by_id() {
         )
     };
     let objects = [host("h-1"), host("h-2"), vm("v-1", "h-1"), vm("v-2", "h-2")];
-    assert_complete(&open_with_form(
-        &[("all.json", &format!("{{{}}}", objects.join(",")))],
-        "",
-    ));
+    assert_complete(&open_with_form(&[("all.json", &format!("{{{}}}", objects.join(",")))], ""));
 }
 
 #[test]
@@ -182,12 +131,7 @@ fn proxmox_datacenter_manager_has_a_cluster_for_each_remote() {
             r#"{{"type":"pve-{kind}","id":"g/{name}","name":"{name}","node":"{node_name}","vmid":100,"maxcpu":2,"mem":1,"maxmem":8589934592,"status":"running","template":false}}"#
         )
     };
-    let graz = [
-        node("a1"),
-        node("a2"),
-        guest("qemu", "db", "a1"),
-        guest("lxc", "dns", "a2"),
-    ];
+    let graz = [node("a1"), node("a2"), guest("qemu", "db", "a1"), guest("lxc", "dns", "a2")];
     let linz = [node("b1"), node("b2"), guest("qemu", "web", "b2")];
     let response = format!(
         r#"{{"data":[{{"remote":"graz","resources":[{}]}},{{"remote":"linz","resources":[{}]}}]}}"#,
@@ -217,12 +161,7 @@ fn reads_prism_central_group_results_as_tables() {
     let vm = |name, power| {
         let memory = ("memory_size_bytes", "8589934592");
         let location_fields = [("node_name", "ahv-1"), ("cluster_name", "C")];
-        let vm_fields = [
-            ("vm_name", name),
-            ("num_vcpus", "2"),
-            memory,
-            ("power_state", power),
-        ];
+        let vm_fields = [("vm_name", name), ("num_vcpus", "2"), memory, ("power_state", power)];
         entity(name, &[vm_fields.as_slice(), &location_fields].concat())
     };
     let response = |total_count: u32| {
@@ -234,10 +173,7 @@ fn reads_prism_central_group_results_as_tables() {
     };
     let imported = open_with_form(&[("groups.json", &response(2))], "stopped=1");
     let vms = plan_lines(&imported.plan);
-    assert!(
-        vms.contains("db 8 GiB 2 vCPU on ahv-1\nold 8 GiB 2 vCPU on ahv-1, stopped"),
-        "{vms}"
-    );
+    assert!(vms.contains("db 8 GiB 2 vCPU on ahv-1\nold 8 GiB 2 vCPU on ahv-1, stopped"), "{vms}");
     // The other pages are missing.
     let page = open_with_form(&[("groups.json", &response(40))], "");
     wording::check_problem(&page.problems, 3427, &["38"]);

@@ -37,10 +37,7 @@ const GANETI: &str = "one|u1|preferred||\ntwo|u2|last_resort||\nempty|u3|unalloc
 /// The preview's cluster choices as `(label, is selected)`. The last choice, which combines all
 /// clusters, is recorded in the snapshot instead.
 fn cluster_choices(import_preview: &Preview) -> Vec<(String, bool)> {
-    let clusters = import_preview
-        .controls
-        .iter()
-        .find(|group| group.legend == "Cluster");
+    let clusters = import_preview.controls.iter().find(|group| group.legend == "Cluster");
     let inputs = clusters.map_or(&[][..], |clusters| &clusters.inputs);
     let labels = inputs.iter().map(|input| match &input.choice {
         Choice::Either(_, is_chosen) => (input.label.clone(), *is_chosen),
@@ -64,9 +61,7 @@ fn offered_clusters(files: &[(&str, &str)]) -> Vec<String> {
 /// Each cluster's label and the text summary of its plan.
 fn plans(files: &[(&str, &str)]) -> Vec<(String, String)> {
     let clusters = import_clusters(files).clusters.into_iter();
-    clusters
-        .map(|entry| (entry.cluster.label, plan_lines(&entry.opened.unwrap().plan)))
-        .collect()
+    clusters.map(|entry| (entry.cluster.label, plan_lines(&entry.opened.unwrap().plan))).collect()
 }
 
 #[test]
@@ -93,17 +88,11 @@ fn node_groups_of_ganeti_are_clusters() {
     wording::record(&first.plan.name);
     assert!(first.plan.vms[1].possible_owners.is_empty());
     let import_preview = preview(&sources, &Options::from_form(&form), None);
-    let chosen = [
-        (first_label.to_owned(), true),
-        (second_label.to_owned(), false),
-    ];
+    let chosen = [(first_label.to_owned(), true), (second_label.to_owned(), false)];
     assert_eq!(cluster_choices(&import_preview), chosen);
 
     let second = open_with_form(&files, &form_for_cluster(&files, "two", "stopped=on"));
-    assert_eq!(
-        plan_lines(&second.plan),
-        "c 8 GiB 4 cores 2.5 GHz\np 2 GiB 1 vCPU on c\n"
-    );
+    assert_eq!(plan_lines(&second.plan), "c 8 GiB 4 cores 2.5 GHz\np 2 GiB 1 vCPU on c\n");
     assert_eq!(codes(&second), ["E3308", "E3314"]);
     let per_cluster = import_clusters(&files).clusters.into_iter();
     let per_cluster: Vec<_> = per_cluster.map(|entry| entry.opened.unwrap()).collect();
@@ -129,15 +118,9 @@ fn proxmox_resources(node: &str, vm: &str) -> String {
 #[test]
 fn each_file_of_proxmox_is_a_cluster_when_there_are_several() {
     let _wording = wording::snapshot!();
-    let (a, b) = (
-        proxmox_resources("pve1", "x"),
-        proxmox_resources("pve1", "y"),
-    );
+    let (a, b) = (proxmox_resources("pve1", "x"), proxmox_resources("pve1", "y"));
     let files = [("berlin.json", a.as_str()), ("bonn.json", b.as_str())];
-    assert_eq!(
-        offered_clusters(&files),
-        ["berlin.json: 1 host, 1 VM", "bonn.json: 1 host, 1 VM"]
-    );
+    assert_eq!(offered_clusters(&files), ["berlin.json: 1 host, 1 VM", "bonn.json: 1 host, 1 VM"]);
     let both = open_with_form(&files, MERGE_CLUSTERS);
     assert_eq!(
         plan_lines(&both.plan).lines().skip(2).collect::<Vec<_>>(),
@@ -208,11 +191,7 @@ fn a_vm_runs_on_the_host_of_its_own_cluster() {
             "e 1 GiB 1 vCPU on n2",
         ]
     );
-    let problem = opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3413)
-        .unwrap();
+    let problem = opened.problems.iter().find(|problem| problem.code.0 == 3413).unwrap();
     wording::check(&problem.cause, &["n1", "5"]);
 }
 
@@ -241,30 +220,16 @@ fn combines_clusters_only_on_request() {
     assert_eq!(error.code.to_string(), "E3410");
     let combined = open_with_form(&files, MERGE_CLUSTERS);
     assert_eq!(codes(&combined), ["E3410"]);
-    let problem = combined
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3410);
+    let problem = combined.problems.iter().find(|problem| problem.code.0 == 3410);
     wording::check(&problem.unwrap().cause, &["A", "B"]);
     assert_eq!(combined.plan.hosts.len(), 3);
     let expected = [
-        (
-            "A",
-            "a1 64 GiB 8 cores 2.5 GHz\na2 64 GiB 8 cores 2.5 GHz\nv 4 GiB 2 vCPU on a1\n",
-        ),
+        ("A", "a1 64 GiB 8 cores 2.5 GHz\na2 64 GiB 8 cores 2.5 GHz\nv 4 GiB 2 vCPU on a1\n"),
         ("B", "b1 64 GiB 8 cores 2.5 GHz\nw 4 GiB 2 vCPU on b1\n"),
     ];
     let expected = expected.map(|(name, text)| (name.to_owned(), text.to_owned()));
     assert_eq!(plans(&files), expected);
-    assert_eq!(
-        import_clusters(&files).clusters[0]
-            .opened
-            .as_ref()
-            .unwrap()
-            .plan
-            .name,
-        "A"
-    );
+    assert_eq!(import_clusters(&files).clusters[0].opened.as_ref().unwrap().plan.name, "A");
 }
 
 #[test]
@@ -281,35 +246,19 @@ fn separates_same_name_clusters_by_datacenter() {
     let files = [("h", hosts), ("v", vms), ("m", memory)];
     let host = |name: &str| format!("{name} 64 GiB 16 cores 2.5 GHz\n");
     let expected = [
-        (
-            "Bonn/Prod",
-            host("h1") + host("h2").as_str() + "web 4 GiB 2 vCPU on h1, uses 2 GiB\n",
-        ),
+        ("Bonn/Prod", host("h1") + host("h2").as_str() + "web 4 GiB 2 vCPU on h1, uses 2 GiB\n"),
         ("vc1/Kiel/prod", host("h1") + "db 8 GiB 2 vCPU on h1\n"),
-        (
-            "vc2/Kiel/Prod",
-            host("h1") + "web 4 GiB 2 vCPU on h1, uses 1 GiB\n",
-        ),
+        ("vc2/Kiel/Prod", host("h1") + "web 4 GiB 2 vCPU on h1, uses 1 GiB\n"),
     ];
     let mut actual = plans(&files);
     actual.sort();
     assert_eq!(actual, expected.map(|(name, text)| (name.to_owned(), text)));
     // Duplicate files do not add clusters.
-    let twice = [
-        ("h", hosts),
-        ("v", vms),
-        ("m", memory),
-        ("i", hosts),
-        ("w", vms),
-    ];
+    let twice = [("h", hosts), ("v", vms), ("m", memory), ("i", hosts), ("w", vms)];
     assert_eq!(plans(&twice).len(), 3);
     let clusters = import_clusters(&files).clusters;
-    let count_named = |name: &str| {
-        clusters
-            .iter()
-            .filter(|entry| entry.cluster.matches_name(name))
-            .count()
-    };
+    let count_named =
+        |name: &str| clusters.iter().filter(|entry| entry.cluster.matches_name(name)).count();
     assert_eq!(count_named("Prod"), 3);
     assert_eq!(count_named("kiel/prod"), 2);
     assert_eq!(count_named("vc2/Kiel/Prod"), 1);
@@ -327,12 +276,7 @@ fn resolves_partially_qualified_cluster_names() {
     let names = offered_clusters(&[("h", hosts), ("v", vms)]);
     assert_eq!(
         names,
-        [
-            "A: 1 host, 1 VM",
-            "B: 0 hosts, 1 VM",
-            "x/B: 1 host, 0 VMs",
-            "y/B: 1 host, 1 VM"
-        ]
+        ["A: 1 host, 1 VM", "B: 0 hosts, 1 VM", "x/B: 1 host, 0 VMs", "y/B: 1 host, 1 VM"]
     );
     // Only the VM table has a cluster column.
     let hosts = "Host,Memory (GiB),Cores\na1,64,8\nb1,64,8\nb2,64,8\n";
@@ -356,9 +300,7 @@ fn standalone_hosts_become_single_host_clusters() {
     // Cluster C, the two standalone hosts, and an entry with 0 hosts for the VM `lost`.
     assert_eq!(clusters.len(), 4);
     for (label, values) in
-        clusters
-            .iter()
-            .zip([["C", "2"], ["lab1", "1"], ["lab2", "0"], ["0", "1"]])
+        clusters.iter().zip([["C", "2"], ["lab1", "1"], ["lab2", "0"], ["0", "1"]])
     {
         wording::check(label, &values);
     }
@@ -373,10 +315,7 @@ fn standalone_hosts_become_single_host_clusters() {
     );
     // In a manually maintained table, an empty cluster column is ignored.
     let manual_table = "Host,Memory (GiB),Cores,Cluster\nx,64,8,\ny,64,8,\n";
-    assert_eq!(
-        open_with_form(&[("h", manual_table)], "").plan.hosts.len(),
-        2
-    );
+    assert_eq!(open_with_form(&[("h", manual_table)], "").plan.hosts.len(), 2);
 }
 
 #[test]
@@ -400,10 +339,7 @@ fn files_of_several_failover_clusters_are_several_clusters() {
     };
     let (a, b) = (file("n1", "x"), file("n2", "y"));
     let files = [("one.json", a.as_str()), ("two.json", b.as_str())];
-    assert_eq!(
-        offered_clusters(&files),
-        ["one.json: 1 host, 1 VM", "two.json: 1 host, 1 VM"]
-    );
+    assert_eq!(offered_clusters(&files), ["one.json: 1 host, 1 VM", "two.json: 1 host, 1 VM"]);
     assert_eq!(open_with_form(&files[..1], "").kind, Kind::HostAndVmLists);
     // Nodes with a `Cluster` field are separated even within one file.
     let named = r#"{"Get-VMHost":[{"Name":"n1","LogicalProcessorCount":8,"MemoryCapacity":68719476736},
@@ -486,12 +422,7 @@ fn takes_cluster_names_from_cluster_table() {
         )
     };
     let names = |first: &str, second: &str| {
-        let rows = [
-            pool("p1", first),
-            pool("p2", second),
-            host("h1", "p1"),
-            host("h2", "p2"),
-        ];
+        let rows = [pool("p1", first), pool("p2", second), host("h1", "p1"), host("h2", "p2")];
         let text = format!("[{}]", rows.join(","));
         let labels = offered_clusters(&[("x.json", &text)]).into_iter();
         let names = labels.filter_map(|label| Some(label.split_once(':')?.0.to_owned()));

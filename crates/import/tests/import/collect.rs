@@ -30,20 +30,12 @@ const README: &str = include_str!("../../../../docs/collect/README.md");
 type Case = (&'static str, &'static str, CheckKind, CheckState);
 
 fn script(name: &str) -> String {
-    std::fs::read_to_string(
-        Path::new(test_support::ROOT)
-            .join("docs/collect")
-            .join(name),
-    )
-    .unwrap()
+    std::fs::read_to_string(Path::new(test_support::ROOT).join("docs/collect").join(name)).unwrap()
 }
 
 /// The README's one-line command that uses `tool` and prints an inventory link (`#i1…`).
 fn one_liner(tool: &str) -> &'static str {
-    README
-        .lines()
-        .find(|line| line.contains(tool) && line.contains("#i1"))
-        .unwrap()
+    README.lines().find(|line| line.contains(tool) && line.contains("#i1")).unwrap()
 }
 
 /// Replaces every occurrence of `from`. Panics if there is none.
@@ -72,22 +64,12 @@ impl MockTool {
         // A child process writes the program, because a file that this process has open for writing
         // cannot be run.
         let status = Command::new("sh")
-            .args([
-                "-c",
-                r#"printf '#!/bin/sh\n%s\n%s\n' "$1" "$2" > "$3""#,
-                "-",
-                fail,
-                code,
-                tool,
-            ])
+            .args(["-c", r#"printf '#!/bin/sh\n%s\n%s\n' "$1" "$2" > "$3""#, "-", fail, code, tool])
             .current_dir(&directory)
             .status();
         assert!(status.unwrap().success());
         std::fs::set_permissions(directory.join(tool), PermissionsExt::from_mode(0o755)).unwrap();
-        MockTool {
-            directory,
-            fixture: fixture.to_owned(),
-        }
+        MockTool { directory, fixture: fixture.to_owned() }
     }
 
     /// Writes the fixture's files and runs the commands. Returns whether they succeeded, and their
@@ -103,14 +85,7 @@ impl MockTool {
         let output = Command::new("sh")
             .args(["-c", commands])
             .current_dir(&self.directory)
-            .env(
-                "PATH",
-                format!(
-                    "{}:{}",
-                    self.directory.display(),
-                    std::env::var("PATH").unwrap()
-                ),
-            )
+            .env("PATH", format!("{}:{}", self.directory.display(), std::env::var("PATH").unwrap()))
             .env("HEADROOM_PAGE", "https://example.org/")
             .env("HEADROOM_PVE_DIR", "files/etc")
             .env("HEADROOM_COROSYNC_CONF", "files/etc/corosync.conf")
@@ -118,10 +93,7 @@ impl MockTool {
             .env("FAIL", failing_call)
             .output()
             .unwrap();
-        (
-            output.status.success(),
-            String::from_utf8(output.stdout).unwrap(),
-        )
+        (output.status.success(), String::from_utf8(output.stdout).unwrap())
     }
 
     /// Runs the commands on the fixture with these `(from, to)` edits, and imports the link that
@@ -130,9 +102,7 @@ impl MockTool {
     fn collect_plan(&self, commands: &str, edits: &[(&str, &str)]) -> Plan {
         let fixture = edits
             .iter()
-            .fold(self.fixture.clone(), |fixture, (from, to)| {
-                replace_text(&fixture, from, to)
-            });
+            .fold(self.fixture.clone(), |fixture, (from, to)| replace_text(&fixture, from, to));
         let (is_success, link) = self.run(commands, &fixture, "");
         assert!(is_success, "{edits:?}");
         open(&link)
@@ -144,12 +114,7 @@ impl MockTool {
         let healthy = self.collect_plan(commands, &[]);
         assert_safe(&healthy);
         for &(from, to, check, state) in cases {
-            assert_unsafe(
-                &self.collect_plan(commands, &[(from, to)]),
-                check,
-                state,
-                to,
-            );
+            assert_unsafe(&self.collect_plan(commands, &[(from, to)]), check, state, to);
         }
         healthy
     }
@@ -158,11 +123,9 @@ impl MockTool {
     /// the secrets and still yields the same plan.
     #[track_caller]
     fn check_secrets(&self, commands: &str, edits: &[(&str, &str)]) {
-        let fixture = edits
-            .iter()
-            .fold(self.fixture.clone(), |fixture, (anchor, secret)| {
-                replace_text(&fixture, anchor, &format!("{secret}{anchor}"))
-            });
+        let fixture = edits.iter().fold(self.fixture.clone(), |fixture, (anchor, secret)| {
+            replace_text(&fixture, anchor, &format!("{secret}{anchor}"))
+        });
         let (is_success, link) = self.run(commands, &fixture, "");
         assert!(is_success && fixture.contains(SECRET));
         assert_no_secret(&link);
@@ -173,11 +136,7 @@ impl MockTool {
     #[track_caller]
     fn check_failures(&self, commands: &str, calls: &[&str]) {
         for call in calls {
-            assert_eq!(
-                self.run(commands, &self.fixture, call),
-                (false, String::new()),
-                "{call}"
-            );
+            assert_eq!(self.run(commands, &self.fixture, call), (false, String::new()), "{call}");
         }
     }
 }
@@ -188,21 +147,10 @@ const SECRET: &str = "S3CRET";
 /// Decodes a link's payload (gzip in base64url) and asserts that it does not contain `SECRET`.
 #[track_caller]
 fn assert_no_secret(link: &str) {
-    let data = link
-        .split_once("#i1")
-        .unwrap()
-        .1
-        .trim()
-        .replace('-', "+")
-        .replace('_', "/");
+    let data = link.split_once("#i1").unwrap().1.trim().replace('-', "+").replace('_', "/");
     let padded = format!("{data:=<0$}", data.len().next_multiple_of(4));
     let output = Command::new("sh")
-        .args([
-            "-c",
-            r#"printf %s "$1" | base64 -d | gzip -d"#,
-            "-",
-            &padded,
-        ])
+        .args(["-c", r#"printf %s "$1" | base64 -d | gzip -d"#, "-", &padded])
         .output()
         .unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
@@ -218,9 +166,7 @@ fn open(text: &str) -> Plan {
 fn summary(plan: &Plan) -> Summary {
     let assessment = assess(plan, Effort::INTERACTIVE);
     let answers = assessment.answers.as_ref();
-    answers
-        .unwrap_or_else(|| panic!("{:#?}", assessment.problems))
-        .summary()
+    answers.unwrap_or_else(|| panic!("{:#?}", assessment.problems)).summary()
 }
 
 #[track_caller]
@@ -243,11 +189,7 @@ fn assert_unsafe(plan: &Plan, check: CheckKind, state: CheckState, case: &str) {
 fn assert_unconfirmed(plan: &Plan, checks: &[CheckKind]) {
     let summary = summary(plan);
     let concerns: Vec<CheckKind> = summary.concerns().map(|check| check.kind).collect();
-    assert_eq!(
-        (summary.status, &*concerns),
-        (SummaryStatus::Unconfirmed, checks),
-        "{summary:#?}"
-    );
+    assert_eq!((summary.status, &*concerns), (SummaryStatus::Unconfirmed, checks), "{summary:#?}");
 }
 
 fn vm<'a>(plan: &'a Plan, name: &str) -> &'a VmGroup {

@@ -10,10 +10,7 @@ use crate::helpers::assert_problem;
 
 fn open(texts: &[&str]) -> Opened {
     let names = ["a", "b"].into_iter();
-    open_with_form(
-        &names.zip(texts.iter().copied()).collect::<Vec<_>>(),
-        MERGE_CLUSTERS,
-    )
+    open_with_form(&names.zip(texts.iter().copied()).collect::<Vec<_>>(), MERGE_CLUSTERS)
 }
 
 fn host_states(plan: &Plan) -> Vec<HostState> {
@@ -31,17 +28,9 @@ fn unready_or_tainted_nodes_are_out_of_service() {
     };
     let taint =
         r#""taints":[{"effect":"NoSchedule","key":"node-role.kubernetes.io/control-plane"}]"#;
-    let nodes = [
-        node("n1", "", "True"),
-        node("n2", taint, "True"),
-        node("n3", "", "Unknown"),
-    ];
+    let nodes = [node("n1", "", "True"), node("n2", taint, "True"), node("n3", "", "Unknown")];
     let plan = open(&[&format!(r#"{{"items":[{}]}}"#, nodes.join(","))]).plan;
-    let expected = [
-        HostState::InService,
-        HostState::Maintenance,
-        HostState::Offline,
-    ];
+    let expected = [HostState::InService, HostState::Maintenance, HostState::Offline];
     assert_eq!(host_states(&plan), expected);
     // Kubernetes restarts VMs without a quorum among these hosts.
     assert_eq!(plan.policy.quorum, Some(QuorumRule::NotNeeded));
@@ -63,11 +52,7 @@ fn host_state_combines_all_state_fields() {
             r#"{{"type":"Routing","name":"{name}","cpunumber":16,"memorytotal":68719476736,"state":"{state}","resourcestate":"Enabled"}}"#
         )
     };
-    let cloudstack = format!(
-        r#"{{"host":[{},{}]}}"#,
-        host("c1", "Up"),
-        host("c2", "Alert")
-    );
+    let cloudstack = format!(r#"{{"host":[{},{}]}}"#, host("c1", "Up"), host("c2", "Alert"));
     let expected = [HostState::InService, HostState::Offline];
     assert_eq!(host_states(&open(&[&cloudstack]).plan), expected);
     // An unrecognized state is reported, and leaves the host in service.
@@ -97,22 +82,13 @@ fn reports_ha_as_off_when_no_vm_is_protected() {
                 r#"{{"name":"{name}","cpunumber":2,"memory":4096,"state":"Running","haenable":{ha},"hostname":"c1"}}"#
             )
         };
-        format!(
-            r#"{{"virtualmachine":[{},{}]}}"#,
-            vm("a", ha[0]),
-            vm("b", ha[1])
-        )
+        format!(r#"{{"virtualmachine":[{},{}]}}"#, vm("a", ha[0]), vm("b", ha[1]))
     };
     let all_off = open(&[&vms(["false", "false"])]);
     assert!(all_off.plan.vms.iter().all(|vm| vm.highly_available));
     assert_problem(&all_off, 3431, &[]);
     let one_off = open(&[&vms(["true", "false"])]);
-    let is_protected: Vec<bool> = one_off
-        .plan
-        .vms
-        .iter()
-        .map(|vm| vm.highly_available)
-        .collect();
+    let is_protected: Vec<bool> = one_off.plan.vms.iter().map(|vm| vm.highly_available).collect();
     assert_eq!(is_protected, [true, false]);
     assert_problem(&one_off, 3415, &["b"]);
 }
@@ -175,10 +151,8 @@ fn strips_markdown_code_fences() {
     assert_eq!(open(&[table]).plan.vms.len(), 1);
     let plan = "```json\n{\"format\": \"headroom-plan\", \"version\": 1, \"platform\": \"kvm-pacemaker\", \"hosts\": [], \
                 \"vms\": [{\"name\": \"web\", \"memoryMib\": 1024, \"vcpus\": 1}]}\n```";
-    let file = File {
-        name: "plan.md".to_owned(),
-        content: Content::Bytes(plan.as_bytes().to_vec()),
-    };
+    let file =
+        File { name: "plan.md".to_owned(), content: Content::Bytes(plan.as_bytes().to_vec()) };
     assert!(
         matches!(decode_files(vec![file]), Ok(DecodedInput::Plan(opened)) if opened.plan.vms.len() == 1)
     );
@@ -189,11 +163,7 @@ fn strips_markdown_code_fences() {
 fn applies_separate_state_table_to_hosts() {
     let hosts =
         "Host,Memory (GB),Cores\nn1,64,8\nn2,64,8\nn3,64,8\n\nVM,Memory (GB),vCPUs\nv,4,1\n";
-    let expected = [
-        HostState::InService,
-        HostState::InService,
-        HostState::Maintenance,
-    ];
+    let expected = [HostState::InService, HostState::InService, HostState::Maintenance];
     for table in [
         "Host,Status\nn1,OK\nn2,OK\nn3,In maintenance\n",
         "Host,Binary,Status,State\nn1,nova-compute,enabled,up\nn2,nova-compute,enabled,up\n\
@@ -205,24 +175,13 @@ fn applies_separate_state_table_to_hosts() {
             {"server_name":"n3","status":"Evacuated","message":"Unavailable"}]"#,
     ] {
         let opened = open(&[hosts, table]);
-        assert_eq!(
-            host_states(&opened.plan),
-            expected,
-            "{table}: {:#?}",
-            opened.problems
-        );
+        assert_eq!(host_states(&opened.plan), expected, "{table}: {:#?}", opened.problems);
     }
     let nodes = r#"[{"type":"cluster","id":"cluster","name":"k","nodes":3,"quorate":1},
         {"type":"node","id":"node/n3","name":"n3","nodeid":3,"online":0,"ip":"::1"}]"#;
-    assert_eq!(
-        host_states(&open(&[hosts, nodes]).plan)[2],
-        HostState::Offline
-    );
+    assert_eq!(host_states(&open(&[hosts, nodes]).plan)[2], HostState::Offline);
     // Several rows per host describe adapters. An adapter that is down does not make its host
     // offline.
     let adapters = "Host,Status\nn1,Up\nn1,Down\nn2,Up\nn3,Up\n";
-    assert_eq!(
-        host_states(&open(&[hosts, adapters]).plan)[0],
-        HostState::InService
-    );
+    assert_eq!(host_states(&open(&[hosts, adapters]).plan)[0], HostState::InService);
 }

@@ -20,13 +20,7 @@ fn assert_clusters(files: &[(&str, &str)], expected: &[(&str, u64, u64)]) {
     let ImportedClusters { clusters, .. } = all_clusters;
     let actual: Vec<(&str, u64, u64)> = clusters
         .iter()
-        .map(|entry| {
-            (
-                entry.cluster.name.as_str(),
-                entry.cluster.hosts,
-                entry.cluster.vms,
-            )
-        })
+        .map(|entry| (entry.cluster.name.as_str(), entry.cluster.hosts, entry.cluster.vms))
         .collect();
     assert_eq!(actual, expected);
 }
@@ -49,16 +43,9 @@ fn self_contained_files_are_separate_clusters() {
     };
     let cluster_json =
         |name: &str| format!(r#"{{"Get-VMHost":{},"Get-VM":{}}}"#, hosts(name), vms(name));
-    let text = format!(
-        r#"{{"Bonn":{},"Kiel":{}}}"#,
-        cluster_json("b"),
-        cluster_json("k")
-    );
-    let all_clusters = open_each(
-        &sources(&[("all.json", &text)]).unwrap(),
-        &Options::default(),
-    )
-    .unwrap();
+    let text = format!(r#"{{"Bonn":{},"Kiel":{}}}"#, cluster_json("b"), cluster_json("k"));
+    let all_clusters =
+        open_each(&sources(&[("all.json", &text)]).unwrap(), &Options::default()).unwrap();
     assert_eq!(all_clusters.clusters.len(), 2);
 }
 
@@ -75,10 +62,7 @@ fn single_host_files_form_one_cluster() {
     let host_file = |name: &str| {
         format!("Host,Memory GB,Cores\n{name},128,32\n\nVM,Memory GB,vCPU\nvm-{name},16,2\n")
     };
-    assert_clusters(
-        &[("h1.csv", &host_file("h1")), ("h2.csv", &host_file("h2"))],
-        &[("", 2, 2)],
-    );
+    assert_clusters(&[("h1.csv", &host_file("h1")), ("h2.csv", &host_file("h2"))], &[("", 2, 2)]);
 }
 
 #[test]
@@ -100,10 +84,7 @@ fn splits_server_table_into_hosts_and_vms() {
     assert_eq!((plan.hosts.len(), plan.vms.len()), (2, 2));
     let systems = "System,Host,RAM (GB),Processors\nsql,e1,96,8\nweb,e2,4,2\ndns,e2,2,1\n";
     let plan = open_with_form(
-        &[
-            ("", systems),
-            ("hosts", "Host,RAM (GB),Cores\ne1,128,32\ne2,128,32\n"),
-        ],
+        &[("", systems), ("hosts", "Host,RAM (GB),Cores\ne1,128,32\ne2,128,32\n")],
         MERGE_CLUSTERS,
     )
     .plan;
@@ -121,11 +102,7 @@ fn reads_host_state_under_many_headers() {
         ("Health", "Degraded", HostState::InService),
         ("Health", "Offline", HostState::Offline),
         ("Power", "off", HostState::Offline),
-        (
-            "hypervisor_state",
-            "kEnteredMaintenanceMode",
-            HostState::Maintenance,
-        ),
+        ("hypervisor_state", "kEnteredMaintenanceMode", HostState::Maintenance),
     ] {
         for headers in ["Host,Memory GB,Cores", "Name,MemoryTotalGB,NumCpu"] {
             let text = format!("{headers},{header}\ne1,128,32,{state}\n");
@@ -157,22 +134,13 @@ fn reports_missing_pages() {
     let hosts = ("hosts", "Host,Memory GB,Cores\nh,128,32\ni,128,32\n");
     let total_three = r#""metadata":{"grand_total_entities":3,"count":2}"#;
     let (first, second) = (page(&["a", "b"], total_three), page(&["c"], total_three));
-    wording::check(
-        &missing_data_warnings(&[("1.json", &first), hosts]).join("\n"),
-        &["1.json"],
-    );
+    wording::check(&missing_data_warnings(&[("1.json", &first), hosts]).join("\n"), &["1.json"]);
     let both = [("1.json", first.as_str()), ("2.json", &second), hosts];
     assert_eq!(missing_data_warnings(&both), [""; 0]);
     let complete_page = page(&["a", "b"], r#""metadata":{"total_matches":2,"length":2}"#);
-    assert_eq!(
-        missing_data_warnings(&[("1.json", &complete_page), hosts]),
-        [""; 0]
-    );
+    assert_eq!(missing_data_warnings(&[("1.json", &complete_page), hosts]), [""; 0]);
     let continued_page = page(&["a"], r#""metadata":{"continue":"eyJ2"}"#);
-    assert_eq!(
-        missing_data_warnings(&[("1.json", &continued_page), hosts]).len(),
-        1
-    );
+    assert_eq!(missing_data_warnings(&[("1.json", &continued_page), hosts]).len(), 1);
 }
 
 #[test]
@@ -198,10 +166,7 @@ fn detects_converted_units_in_tool_export() {
     let hosts = "ComputerName,LogicalProcessorCount,MemoryCapacity\nhv1,32,137438953472\n";
     let vms = "VMName,State,ProcessorCount,MemoryAssigned,ComputerName\na,Running,4,8192,hv1\nb,Running,4,4096,hv1\n";
     let plan = open_with_form(&[("h", hosts), ("v", vms)], MERGE_CLUSTERS).plan;
-    assert_eq!(
-        plan_lines(&plan).lines().nth(1),
-        Some("a 8 GiB 4 vCPU on hv1")
-    );
+    assert_eq!(plan_lines(&plan).lines().nth(1), Some("a 8 GiB 4 vCPU on hv1"));
 }
 
 const HOSTS: &str = "Host,Memory (GB),Cores\na,128,24\nb,128,24\nc,128,24\n";
@@ -227,10 +192,7 @@ fn skips_rows_below_host_total() {
     }
     let racks = "Host,Memory (GB),Cores\na,128,24\nb,128,24\nSubtotal rack 1,256,48\nc,128,24\nd,128,24\n\
                  Subtotal rack 2,256,48\n";
-    assert_eq!(
-        host_and_vm_counts(&format!("{racks}\nVM,Memory (GB)\nx,8\n")),
-        (4, 1)
-    );
+    assert_eq!(host_and_vm_counts(&format!("{racks}\nVM,Memory (GB)\nx,8\n")), (4, 1));
 }
 
 #[test]
@@ -239,32 +201,18 @@ fn row_numbers_are_not_host_counts() {
     let plan = open_with_form(&[("", text)], MERGE_CLUSTERS).plan;
     assert_eq!(plan.host_count(), 3);
     let with_count = "Count,Host,Memory (GB),Cores\n2,a,128,24\n4,b,128,24\n";
-    assert_eq!(
-        open_with_form(&[("", with_count)], MERGE_CLUSTERS)
-            .plan
-            .host_count(),
-        6
-    );
+    assert_eq!(open_with_form(&[("", with_count)], MERGE_CLUSTERS).plan.host_count(), 6);
 }
 
 /// Departments may be sections of one table, or separate tables with different headers.
 #[test]
 fn vms_of_all_departments_are_read() {
     let caption_after_blank = "VM,RAM (GB),vCPU\nw1,50,4\n\nLinux\nl1,50,4\nl2,50,4\n";
-    assert_eq!(
-        host_and_vm_counts(&format!("{HOSTS}\n{caption_after_blank}")),
-        (3, 3)
-    );
+    assert_eq!(host_and_vm_counts(&format!("{HOSTS}\n{caption_after_blank}")), (3, 3));
     let inline_captions = "VM,RAM (GB),vCPU\nIT\nw1,50,4\nSales\nl1,50,4\n";
-    assert_eq!(
-        host_and_vm_counts(&format!("{HOSTS}\n{inline_captions}")),
-        (3, 2)
-    );
+    assert_eq!(host_and_vm_counts(&format!("{HOSTS}\n{inline_captions}")), (3, 2));
     let separate_tables = "VM,RAM (GB),vCPU\nw1,50,4\n\nLinux\nName,RAM (GB),CPU\nl1,50,4\n";
-    assert_eq!(
-        host_and_vm_counts(&format!("{HOSTS}\n{separate_tables}")),
-        (3, 2)
-    );
+    assert_eq!(host_and_vm_counts(&format!("{HOSTS}\n{separate_tables}")), (3, 2));
     let servers = "VM,RAM (GB),vCPU\nw1,50,4\n\nServer,OS,RAM (GB),CPU\nl1,Ubuntu,50,4\n";
     assert_eq!(host_and_vm_counts(&format!("{HOSTS}\n{servers}")), (3, 2));
 }
@@ -338,19 +286,12 @@ fn flags_multiple_host_tables() {
     let headers = "Host,Memory GB,Cores\n";
     let is_flagged = |files: &[(&str, &str)]| {
         let problems = open_with_form(files, MERGE_CLUSTERS).problems;
-        let warning = problems
-            .iter()
-            .find(|problem| problem.code.0 == 3429 && leaves_rows_out(problem));
-        warning
-            .inspect(|problem| wording::check(&problem.cause, &["2"]))
-            .is_some()
+        let warning =
+            problems.iter().find(|problem| problem.code.0 == 3429 && leaves_rows_out(problem));
+        warning.inspect(|problem| wording::check(&problem.cause, &["2"])).is_some()
     };
     let (first, second) = (format!("{headers}{prod}"), format!("{headers}{test}"));
-    assert!(is_flagged(&[
-        ("prod.csv", &first),
-        ("test.csv", &second),
-        ("vms.csv", VMS)
-    ]));
+    assert!(is_flagged(&[("prod.csv", &first), ("test.csv", &second), ("vms.csv", VMS)]));
     let captioned = format!("Prod\n{first}\nTest\n{second}\n{VMS}");
     assert!(is_flagged(&[("", &captioned)]));
     let inline_captions = format!("{headers}Prod,,\n{prod}Test,,\n{test}\n{VMS}");
@@ -358,23 +299,14 @@ fn flags_multiple_host_tables() {
     // Neither rack captions nor a duplicate file suggest a second cluster.
     let racks = format!("Rack 1\n{first}\nRack 2\n{second}\n{VMS}");
     assert!(!is_flagged(&[("", &racks)]));
-    assert!(!is_flagged(&[
-        ("a", &first),
-        ("b", &first),
-        ("vms.csv", VMS)
-    ]));
+    assert!(!is_flagged(&[("a", &first), ("b", &first), ("vms.csv", VMS)]));
 }
 
 #[test]
 fn recognizes_synonyms_for_cluster_header() {
-    for header in [
-        "Server pool",
-        "Cluster/Pool",
-        "Cluster (vCenter)",
-        "Farm",
-        "Host group",
-        "Parent",
-    ] {
+    for header in
+        ["Server pool", "Cluster/Pool", "Cluster (vCenter)", "Farm", "Host group", "Parent"]
+    {
         let text = format!(
             "Host,{header},Memory GB,Cores\np1,Prod,128,32\np2,Prod,128,32\nt1,Test,512,32\nt2,Test,512,32\n\n{VMS}"
         );

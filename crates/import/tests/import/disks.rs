@@ -14,12 +14,7 @@ fn assert_disks(files: &[&str], expected: &[(&str, u64, u64)]) {
     let mib = |space: Option<DiskSpace>| space.unwrap_or_default().bytes() >> 20;
     let vms = opened.plan.vms.iter();
     let actual = vms.map(|vm| (vm.name.as_str(), mib(vm.disk), mib(vm.disk_used)));
-    assert_eq!(
-        actual.collect::<Vec<_>>(),
-        expected,
-        "{:#?}",
-        opened.problems
-    );
+    assert_eq!(actual.collect::<Vec<_>>(), expected, "{:#?}", opened.problems);
 }
 
 #[test]
@@ -47,10 +42,7 @@ fn warns_that_proxmox_reports_only_the_first_disk() {
     let text = r#"[{"vmid":1,"name":"a","status":"running","cpus":2,"maxmem":4294967296,"disk":0,"maxdisk":34359738368}]"#;
     assert_disks(&[text], &[("a", 32_768, 0)]);
     let problem_codes = codes(&open_with_form(&[("a", text)], MERGE_CLUSTERS));
-    assert!(
-        problem_codes.contains(&"E3425".to_owned()),
-        "{problem_codes:?}"
-    );
+    assert!(problem_codes.contains(&"E3425".to_owned()), "{problem_codes:?}");
 }
 
 #[test]
@@ -83,14 +75,8 @@ fn totals_the_disks_of_a_vm_with_several_rows() {
             text += &format!("a,1,4,h1,{size},device{index}\n");
         }
         assert_disks(&[&text], &[("a", total_gib * 1024, 0)]);
-        let notes = open_with_form(&[("a", &text)], MERGE_CLUSTERS)
-            .plan
-            .import_notes;
+        let notes = open_with_form(&[("a", &text)], MERGE_CLUSTERS).plan.import_notes;
         let is_unconfirmed = notes.iter().any(|note| note.check == CheckKind::Storage);
-        assert_eq!(
-            is_unconfirmed,
-            total_gib < sizes.iter().sum::<u64>(),
-            "{notes:?}"
-        );
+        assert_eq!(is_unconfirmed, total_gib < sizes.iter().sum::<u64>(), "{notes:?}");
     }
 }

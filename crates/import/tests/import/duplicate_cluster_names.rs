@@ -9,9 +9,8 @@ use crate::helpers::import_clusters;
 fn assert_clusters(files: &[(&str, &str)], expected: &[(&str, u64, u64)]) {
     let imported = import_clusters(files);
     let clusters = imported.clusters.iter().map(|entry| &entry.cluster);
-    let actual: Vec<_> = clusters
-        .map(|cluster| (cluster.label.as_str(), cluster.hosts, cluster.vms))
-        .collect();
+    let actual: Vec<_> =
+        clusters.map(|cluster| (cluster.label.as_str(), cluster.hosts, cluster.vms)).collect();
     assert_eq!(actual, expected, "{:#?}", imported.problems);
 }
 
@@ -116,17 +115,9 @@ fn reads_cluster_ids_from_generic_table() {
         let expected = [(names[0], 2, 2), (names[1], 1, 1)];
         assert_clusters(&[("", &table(headers, cells))], &expected);
     };
-    check(
-        "Cluster,Cluster ID",
-        ["Prod,1", "Prod,2"],
-        ["1/Prod", "2/Prod"],
-    );
+    check("Cluster,Cluster ID", ["Prod,1", "Prod,2"], ["1/Prod", "2/Prod"]);
     check("Cluster ID", ["1", "2"], ["1", "2"]);
-    check(
-        "vCenter,Cluster Name,Cluster ID",
-        ["vc,Prod,1", "vc,Prod,2"],
-        ["1/Prod", "2/Prod"],
-    );
+    check("vCenter,Cluster Name,Cluster ID", ["vc,Prod,1", "vc,Prod,2"], ["1/Prod", "2/Prod"]);
 }
 
 /// A file with hosts of a cluster “Prod”, each of which runs a VM.
@@ -145,27 +136,18 @@ fn distinguishes_same_name_clusters_by_file() {
     let _wording = wording::snapshot!();
     let (north, south) = (prod_cluster_file(&["a1", "a2"]), prod_cluster_file(&["b1"]));
     let files = [("north.csv", north.as_str()), ("south.csv", south.as_str())];
-    assert_clusters(
-        &files,
-        &[("north.csv/Prod", 2, 2), ("south.csv/Prod", 1, 1)],
-    );
+    assert_clusters(&files, &[("north.csv/Prod", 2, 2), ("south.csv/Prod", 1, 1)]);
     let problems = import_clusters(&files).problems;
     wording::check_problem(&problems, 3410, &["Prod"]);
     // Files form one cluster if each has a single host, or if a VM runs on a host of the other
     // file.
     let single_host = prod_cluster_file(&["a1"]);
-    assert_clusters(
-        &[("one", &single_host), ("other", &south)],
-        &[("Prod", 2, 2)],
-    );
+    assert_clusters(&[("one", &single_host), ("other", &south)], &[("Prod", 2, 2)]);
     let mixed = south.replace("4,2,b1", "4,2,a1");
     assert_clusters(&[("one", &north), ("other", &mixed)], &[("Prod", 3, 3)]);
     // Files with overlapping hosts are two exports of the same cluster.
     let later_export = prod_cluster_file(&["a1", "a2", "a3"]);
-    assert_clusters(
-        &[("june", &north), ("july", &later_export)],
-        &[("Prod", 3, 3)],
-    );
+    assert_clusters(&[("june", &north), ("july", &later_export)], &[("Prod", 3, 3)]);
 }
 
 #[test]
@@ -177,10 +159,7 @@ fn vms_stay_in_the_cluster_of_a_skipped_host() {
         )
     };
     assert_clusters(&[("", &table(""))], &[("Prod", 2, 2), ("Test", 0, 1)]);
-    assert_clusters(
-        &[("", &table("g2,Test,64,16\n"))],
-        &[("Prod", 2, 2), ("Test", 1, 1)],
-    );
+    assert_clusters(&[("", &table("g2,Test,64,16\n"))], &[("Prod", 2, 2), ("Test", 1, 1)]);
 }
 
 /// Uses the cmdlet output of two failover clusters. The first file may list a host that is not a
@@ -198,26 +177,17 @@ fn hosts_are_compared_with_the_nodes_of_their_own_cluster() {
             table(hosts, &|name| format!(
                 r#"{{"Name":"{name}","LogicalProcessorCount":32,"MemoryCapacity":68719476736}}"#
             )),
-            table(nodes, &|name| format!(
-                r#"{{"Name":"{name}","State":0,"NodeWeight":1}}"#
-            )),
+            table(nodes, &|name| format!(r#"{{"Name":"{name}","State":0,"NodeWeight":1}}"#)),
         )
     };
     let non_member_warnings = |first: &str| {
         let second = file(&["b1", "b2"], &["b1", "b2"]);
-        let clusters = import_clusters(&[("a", first), ("b", &second)])
-            .clusters
-            .into_iter();
+        let clusters = import_clusters(&[("a", first), ("b", &second)]).clusters.into_iter();
         let problems = clusters.flat_map(|cluster| cluster.opened.unwrap().problems);
         let warnings = problems.filter(|problem| problem.code.0 == 3428);
-        warnings
-            .map(|problem| problem.cause)
-            .collect::<Vec<String>>()
+        warnings.map(|problem| problem.cause).collect::<Vec<String>>()
     };
-    assert_eq!(
-        non_member_warnings(&file(&["a1", "a2"], &["a1", "a2"])),
-        [""; 0]
-    );
+    assert_eq!(non_member_warnings(&file(&["a1", "a2"], &["a1", "a2"])), [""; 0]);
     let warnings = non_member_warnings(&file(&["a1", "a2"], &["a1", "a2", "a3"]));
     assert_eq!(warnings.len(), 1, "{warnings:?}");
     wording::check(&warnings[0], &["a3"]);

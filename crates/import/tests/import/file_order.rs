@@ -20,11 +20,7 @@ fn table(header: &str, rows: impl Iterator<Item = String>) -> String {
 fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
     let (hosts, vms) = (hosts.iter().enumerate(), vms.iter().enumerate());
     let power = |is_running: &bool| {
-        if *is_running {
-            "poweredOn"
-        } else {
-            "poweredOff"
-        }
+        if *is_running { "poweredOn" } else { "poweredOff" }
     };
     match format {
         0 => vec![
@@ -75,10 +71,7 @@ fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
             vec![json!(hosts.chain(vms).collect::<Vec<_>>()).to_string()]
         }
         _ => {
-            let ids: Vec<_> = hosts
-                .clone()
-                .map(|(index, _)| format!("h{index}"))
-                .collect();
+            let ids: Vec<_> = hosts.clone().map(|(index, _)| format!("h{index}")).collect();
             let hosts = hosts.map(|(index, gib)| {
                 json!({
                     "id": ids[index], "cluster": "c", "state": "connected",
@@ -97,31 +90,18 @@ fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
                 "datastores": [{"id": "san", "hosts": ids}],
                 "hosts": hosts.collect::<Vec<_>>(), "vms": vms.collect::<Vec<_>>(),
             });
-            vec![format!(
-                "#headroom-inventory 1 vsphere\n#section inventory\n{inventory}\n#end\n"
-            )]
+            vec![format!("#headroom-inventory 1 vsphere\n#section inventory\n{inventory}\n#end\n")]
         }
     }
 }
 
 /// The status and the numbers of hosts and VMs of each cluster.
 fn results(files: &[String]) -> Vec<(SummaryStatus, u64, u64)> {
-    let names: Vec<_> = (0..files.len())
-        .map(|index| format!("file{index}"))
-        .collect();
-    let files: Vec<_> = names
-        .iter()
-        .zip(files)
-        .map(|(name, text)| (&**name, &**text))
-        .collect();
+    let names: Vec<_> = (0..files.len()).map(|index| format!("file{index}")).collect();
+    let files: Vec<_> = names.iter().zip(files).map(|(name, text)| (&**name, &**text)).collect();
     let imported = open_each(&sources(&files).unwrap(), &Options::default()).unwrap();
-    let plans = imported
-        .clusters
-        .into_iter()
-        .map(|cluster| cluster.opened.unwrap().plan);
-    plans
-        .map(|plan| (summary(&plan).status, plan.host_count(), plan.vm_count()))
-        .collect()
+    let plans = imported.clusters.into_iter().map(|cluster| cluster.opened.unwrap().plan);
+    plans.map(|plan| (summary(&plan).status, plan.host_count(), plan.vm_count())).collect()
 }
 
 proptest! {
@@ -176,22 +156,15 @@ proptest! {
 #[test]
 fn tables_that_disagree_about_a_host_are_unconfirmed_in_either_order() {
     let export_with_host = |host| export(0, &[128; 3], &[(8, host, true), (8, 1, true)]);
-    for files in [
-        [export_with_host(0), export_with_host(1)],
-        [export_with_host(1), export_with_host(0)],
-    ] {
-        assert_eq!(
-            results(&files.concat()),
-            [(SummaryStatus::Unconfirmed, 3, 2)]
-        );
+    for files in
+        [[export_with_host(0), export_with_host(1)], [export_with_host(1), export_with_host(0)]]
+    {
+        assert_eq!(results(&files.concat()), [(SummaryStatus::Unconfirmed, 3, 2)]);
     }
 }
 
 #[test]
 fn per_host_tables_keep_vms_with_the_same_name() {
     let export_with_host = |host| export(0, &[128; 3], &[(8, host, true); 2]);
-    assert_eq!(
-        results(&[export_with_host(0), export_with_host(1)].concat())[0].2,
-        4
-    );
+    assert_eq!(results(&[export_with_host(0), export_with_host(1)].concat())[0].2, 4);
 }

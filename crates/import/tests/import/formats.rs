@@ -11,11 +11,8 @@ use test_support::inventories::{
 fn assert_import(files: &[(&str, &str)], platform: PlatformId, problems: &[&str], expected: &str) {
     // Combine all clusters into one plan.
     let opened = open_with_form(files, MERGE_CLUSTERS);
-    let expected: String = expected
-        .trim()
-        .lines()
-        .map(|line| format!("{}\n", line.trim()))
-        .collect();
+    let expected: String =
+        expected.trim().lines().map(|line| format!("{}\n", line.trim())).collect();
     assert_eq!(plan_lines(&opened.plan), expected, "{:#?}", opened.problems);
     assert_eq!(codes(&opened), problems, "{:#?}", opened.problems);
     assert_eq!(opened.plan.platform, platform);
@@ -193,10 +190,7 @@ fn reads_hypervtoolsx_units_from_headers() {
                 "Name,VM Id,Host Name,Cluster Name,State,Processor Count,Memory Assigned (GB),Memory Startup (GB),Dynamic Memory Enabled,Is Clustered\n\
                    a,1,h,C,Running,2,4,4,False,True\n",
             ),
-            (
-                "h",
-                "Name,Logical Processor Count,Memory Capacity (GB),Cluster Name\nh,16,64,C\n",
-            ),
+            ("h", "Name,Logical Processor Count,Memory Capacity (GB),Cluster Name\nh,16,64,C\n"),
         ],
         PlatformId::HyperV2022,
         &["E3416"],
@@ -256,11 +250,7 @@ fn vcenter_rest_govc_and_powercli_are_read() {
         let mut at_string_start = true;
         text.chars()
             .map(|c| {
-                let output = if at_string_start {
-                    c.to_ascii_uppercase()
-                } else {
-                    c
-                };
+                let output = if at_string_start { c.to_ascii_uppercase() } else { c };
                 at_string_start = c == '"';
                 output
             })
@@ -268,21 +258,10 @@ fn vcenter_rest_govc_and_powercli_are_read() {
             .replace("POWEREDON", "poweredOn")
     };
     let expected = "esx1 128 GiB 16 cores 32 threads 2.6 GHz\na 4 GiB 2 vCPU on esx1, reserves 1 GiB and 500 MHz\n";
-    assert_import(
-        &[("v", govc), ("h", hosts)],
-        PlatformId::Vsphere8,
-        &[],
-        expected,
-    );
-    let legacy_govc = capitalize(govc)
-        .replace("\"A\"", "\"a\"")
-        .replace("\"Host-9\"", "\"host-9\"");
-    assert_import(
-        &[("v", &legacy_govc), ("h", hosts)],
-        PlatformId::Vsphere8,
-        &[],
-        expected,
-    );
+    assert_import(&[("v", govc), ("h", hosts)], PlatformId::Vsphere8, &[], expected);
+    let legacy_govc =
+        capitalize(govc).replace("\"A\"", "\"a\"").replace("\"Host-9\"", "\"host-9\"");
+    assert_import(&[("v", &legacy_govc), ("h", hosts)], PlatformId::Vsphere8, &[], expected);
     assert_import(
         &[
             (

@@ -23,11 +23,7 @@ fn inventory_with_host_column(header: &str, [normal_cell, last_cell]: [&str; 2])
 fn assert_flagged(text: &str, code: &str) {
     let imported = open(text);
     let problem_codes = codes(&imported);
-    assert!(
-        problem_codes.contains(&code.to_owned()),
-        "{text}\n{:#?}",
-        imported.problems
-    );
+    assert!(problem_codes.contains(&code.to_owned()), "{text}\n{:#?}", imported.problems);
     assert!(imported.problems.iter().any(leaves_rows_out));
 }
 
@@ -41,56 +37,30 @@ fn reads_host_state_from_status_columns_and_name_suffixes() {
     ] {
         let imported = open(&inventory_with_host_column(header, cells));
         let last_state = imported.plan.hosts.last().map(|host| host.state);
-        assert_eq!(
-            last_state,
-            Some(HostState::Offline),
-            "{header}: {:#?}",
-            imported.problems
-        );
+        assert_eq!(last_state, Some(HostState::Offline), "{header}: {:#?}", imported.problems);
     }
-    for name in [
-        "k3 - offline",
-        "k3: defekt",
-        "k3_decommissioned",
-        "k3 / down",
-    ] {
-        let imported = open(&format!(
-            "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n{name},24,192\n{VMS}"
-        ));
+    for name in ["k3 - offline", "k3: defekt", "k3_decommissioned", "k3 / down"] {
+        let imported =
+            open(&format!("Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n{name},24,192\n{VMS}"));
         let last_host = imported.plan.hosts.last().unwrap();
         assert_ne!(last_host.state, HostState::InService, "{name}");
     }
     // “up” and “down” are flagged if the column header does not suggest a state.
-    assert_flagged(
-        &inventory_with_host_column("Management card", ["up", "down"]),
-        "E3428",
-    );
+    assert_flagged(&inventory_with_host_column("Management card", ["up", "down"]), "E3428");
 }
 
 #[test]
 fn flags_disabled_ha_in_columns_and_captions() {
-    assert_flagged(
-        &inventory_with_host_column("vSphere HA", ["off", "off"]),
-        "E3431",
-    );
+    assert_flagged(&inventory_with_host_column("vSphere HA", ["off", "off"]), "E3431");
     let host_table = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n";
-    for line in [
-        "Hochverfügbarkeit: deaktiviert",
-        "Cluster North, HA: off, DRS: on",
-    ] {
+    for line in ["Hochverfügbarkeit: deaktiviert", "Cluster North, HA: off, DRS: on"] {
         assert_flagged(&format!("{line}\n\n{host_table}{VMS}"), "E3431");
     }
     let unprotected_vms = "\nVM,vCPU,RAM (GB),Host,HA\nmail,4,64,k1,no\nweb,2,64,k2,no\n";
     assert_flagged(&format!("{host_table}{unprotected_vms}"), "E3431");
     // HA being off on one host does not take that host out of service.
     let imported = open(&inventory_with_host_column("HA status", ["on", "off"]));
-    assert!(
-        imported
-            .plan
-            .hosts
-            .iter()
-            .all(|host| host.state == HostState::InService)
-    );
+    assert!(imported.plan.hosts.iter().all(|host| host.state == HostState::InService));
 }
 
 #[test]
@@ -117,11 +87,7 @@ fn flags_column_that_may_identify_clusters() {
     // A table that only maps hosts to clusters is joined with the table of host sizes.
     let sizes = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\nk3,24,192\n";
     let clusters = "Host,Cluster\nk1,North\nk2,North\nk3,South\n";
-    let files = [
-        ("sizes.csv", sizes),
-        ("clusters.csv", clusters),
-        ("vms.csv", VMS.trim_start()),
-    ];
+    let files = [("sizes.csv", sizes), ("clusters.csv", clusters), ("vms.csv", VMS.trim_start())];
     let result = headroom::format::import::open(
         &test_support::inventories::sources(&files).unwrap(),
         &headroom::format::import::Options::default(),
@@ -133,11 +99,7 @@ fn flags_column_that_may_identify_clusters() {
 
 #[test]
 fn service_memory_becomes_host_reserve() {
-    for header in [
-        "Controller VM memory (GB)",
-        "ZFS ARC (GB)",
-        "Eigenbedarf (GB)",
-    ] {
+    for header in ["Controller VM memory (GB)", "ZFS ARC (GB)", "Eigenbedarf (GB)"] {
         let imported = open(&inventory_with_host_column(header, ["32", "32"]));
         let reserves = imported.plan.hosts.iter().map(|host| host.reserve);
         let expected = vec![Some(Memory::from_gib(32)); 3];
@@ -157,18 +119,10 @@ fn rule_tables_are_read_or_flagged() {
     let rules = "Rule,Type,Members\nsql,Separate Virtual Machines,\"mail, web\"\n";
     let hosts = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n";
     let imported = open_with_form(
-        &[
-            ("hosts.csv", hosts),
-            ("vms.csv", VMS.trim_start()),
-            ("more.csv", rules),
-        ],
+        &[("hosts.csv", hosts), ("vms.csv", VMS.trim_start()), ("more.csv", rules)],
         "",
     );
-    let has_anti_affinity = imported
-        .plan
-        .vms
-        .iter()
-        .all(|vm| vm.anti_affinity.is_some());
+    let has_anti_affinity = imported.plan.vms.iter().all(|vm| vm.anti_affinity.is_some());
     assert!(
         has_anti_affinity || codes(&imported).contains(&"E3418".to_owned()),
         "{:#?}",
@@ -189,29 +143,14 @@ fn ambiguous_notes_affect_only_hosts_without_vms() {
     let state = |imported: &Opened| imported.plan.hosts[2].state;
     // Both notes mention maintenance, but k3 runs a VM only in the first case.
     assert_eq!(
-        state(&import_with_note(
-            "maintenance by the maker until 2029",
-            "k3"
-        )),
+        state(&import_with_note("maintenance by the maker until 2029", "k3")),
         HostState::InService
     );
-    assert_eq!(
-        state(&import_with_note("in maintenance since May", "k2")),
-        HostState::Maintenance
-    );
+    assert_eq!(state(&import_with_note("in maintenance since May", "k2")), HostState::Maintenance);
     // An unrecognized note is flagged only if the host is empty.
     let unknown = import_with_note("fell off the truck", "k2");
-    assert!(
-        codes(&unknown).contains(&"E3428".to_owned()),
-        "{:#?}",
-        unknown.problems
-    );
-    assert!(
-        !import_with_note("fell off the truck", "k3")
-            .problems
-            .iter()
-            .any(leaves_rows_out)
-    );
+    assert!(codes(&unknown).contains(&"E3428".to_owned()), "{:#?}", unknown.problems);
+    assert!(!import_with_note("fell off the truck", "k3").problems.iter().any(leaves_rows_out));
 }
 
 #[test]
@@ -229,19 +168,10 @@ fn flags_footer_that_mentions_hosts_or_more_pages() {
     let with_footer = |line: &str| {
         format!("Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\nk3,24,192\n{VMS}\n{line}\n")
     };
-    assert_flagged(
-        &with_footer("Please note: k3 goes back to the shop"),
-        "E3428",
-    );
+    assert_flagged(&with_footer("Please note: k3 goes back to the shop"), "E3428");
     assert_flagged(&with_footer("Page 1 of 4"), "E3427");
     for line in ["Page 1 of 1", "Printed by the infrastructure team"] {
-        assert!(
-            !open(&with_footer(line))
-                .problems
-                .iter()
-                .any(leaves_rows_out),
-            "{line}"
-        );
+        assert!(!open(&with_footer(line)).problems.iter().any(leaves_rows_out), "{line}");
     }
 }
 
@@ -257,10 +187,5 @@ fn flags_mixed_hypervisor_vendors() {
     let with_product =
         |product: &str| inventory_with_host_column("Hypervisor", ["Proxmox VE 8.4", product]);
     assert_flagged(&with_product("VMware ESXi 8.0"), "E3429");
-    assert!(
-        !open(&with_product("Proxmox VE 8.3"))
-            .problems
-            .iter()
-            .any(leaves_rows_out)
-    );
+    assert!(!open(&with_product("Proxmox VE 8.3")).problems.iter().any(leaves_rows_out));
 }

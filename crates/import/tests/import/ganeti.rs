@@ -58,10 +58,7 @@ fn open(text: &str) -> Opened {
 }
 
 fn codes(problems: &[Problem]) -> Vec<String> {
-    problems
-        .iter()
-        .map(|problem| problem.code.to_string())
-        .collect()
+    problems.iter().map(|problem| problem.code.to_string()).collect()
 }
 
 fn vm<'a>(opened: &'a Opened, name: &str) -> &'a VmGroup {
@@ -77,9 +74,7 @@ fn shared_n1_failure() -> String {
     let mut instances = Vec::new();
     for node in ["A", "B", "D"] {
         for number in 1..=3 {
-            instances.push(format!(
-                "vm{node}{number}|1000|0|1|running|Y|node{node}||ext||1"
-            ));
+            instances.push(format!("vm{node}{number}|1000|0|1|running|Y|node{node}||ext||1"));
         }
     }
     instances.push("vmC|3000|0|3|running|Y|nodeC||ext||3".to_owned());
@@ -151,35 +146,20 @@ fn unaccounted_memory_becomes_node_reserve() {
     let reserve = |node: &str, status: &str| {
         let instance = format!("i|3000|0|1|{status}|Y|a||ext||1");
         let opened = open(&cluster_text(&[node], &[&instance]));
-        (
-            opened.plan.hosts[0].reserve.unwrap(),
-            codes(&opened.problems).join(" "),
-        )
+        (opened.plan.hosts[0].reserve.unwrap(), codes(&opened.problems).join(" "))
     };
     let mib = Memory::from_mib;
     let fully_accounted = "a|4096|0|1096|200|200|4|N|uuid-1|1";
     assert_eq!(reserve(fully_accounted, "running"), (mib(0), String::new()));
-    assert_eq!(
-        reserve(fully_accounted, "ADMIN_down"),
-        (mib(3000), "E3305".to_owned())
-    );
+    assert_eq!(reserve(fully_accounted, "ADMIN_down"), (mib(3000), "E3305".to_owned()));
     // hcheck does not warn about up to 512 MiB, but that memory is still unavailable.
     let at_threshold = "a|4096|84|500|200|200|4|N|uuid-1|1";
-    assert_eq!(
-        reserve(at_threshold, "running"),
-        (mib(84 + 512), String::new())
-    );
+    assert_eq!(reserve(at_threshold, "running"), (mib(84 + 512), String::new()));
     let above_threshold = "a|4097|84|500|200|200|4|N|uuid-1|1";
-    assert_eq!(
-        reserve(above_threshold, "running"),
-        (mib(84 + 513), "E3305".to_owned())
-    );
+    assert_eq!(reserve(above_threshold, "running"), (mib(84 + 513), "E3305".to_owned()));
     // If the reported free memory is impossibly large, the instance sizes take precedence.
     let excess_free = "a|4096|96|4000|200|200|4|N|uuid-1|1";
-    assert_eq!(
-        reserve(excess_free, "running"),
-        (mib(96), "E3306".to_owned())
-    );
+    assert_eq!(reserve(excess_free, "running"), (mib(96), "E3306".to_owned()));
 }
 
 /// node2 has 1024 MiB of memory and 95367 MiB of disk. None of it is free, although it has no
@@ -188,10 +168,7 @@ fn unaccounted_memory_becomes_node_reserve() {
 fn missing_resources_are_a_warning_that_names_the_node() {
     let _wording = wording::snapshot!();
     let opened = open(&cluster_text(
-        &[
-            "node1|1024|0|1024|95367|95367|4|N|uuid-1|1",
-            "node2|1024|0|0|95367|0|4|N|uuid-1|1",
-        ],
+        &["node1|1024|0|1024|95367|95367|4|N|uuid-1|1", "node2|1024|0|0|95367|0|4|N|uuid-1|1"],
         &[],
     ));
     assert_eq!(codes(&opened.problems), ["E3305"]);
@@ -213,10 +190,7 @@ fn stopped_instances_are_stopped_vms() {
         ("ERROR_down", Power::Stopped),
     ] {
         let instance = format!("i|100|0|1|{status}|Y|a||ext||1");
-        let opened = open(&cluster_text(
-            &["a|4096|0|3996|200|200|4|N|uuid-1"],
-            &[&instance],
-        ));
+        let opened = open(&cluster_text(&["a|4096|0|3996|200|200|4|N|uuid-1"], &[&instance]));
         assert_eq!(vm(&opened, "i").power, power, "{status}");
     }
 }
@@ -232,10 +206,7 @@ fn a_node_that_cannot_be_reached_is_offline() {
         &["i|100|0|1|ERROR_nodedown|Y|a||ext||1"],
     ));
     let states: Vec<HostState> = opened.plan.hosts.iter().map(|host| host.state).collect();
-    assert_eq!(
-        states,
-        [HostState::Offline, HostState::Offline, HostState::InService]
-    );
+    assert_eq!(states, [HostState::Offline, HostState::Offline, HostState::InService]);
     assert_eq!(codes(&opened.problems), ["E3307", "E3307", "E3307"]);
 }
 
@@ -299,14 +270,8 @@ fn migration_tags_restrict_possible_owners() {
 #[test]
 fn vcpu_ratio_never_blocks_a_restart() {
     let text = cluster_text(
-        &[
-            "a|8192|0|7168|200|200|4|N|uuid-1|1",
-            "b|8192|0|7168|200|200|4|N|uuid-1|1",
-        ],
-        &[
-            "i1|1024|0|4|running|Y|a||ext||1",
-            "i2|1024|0|4|running|Y|b||ext||1",
-        ],
+        &["a|8192|0|7168|200|200|4|N|uuid-1|1", "b|8192|0|7168|200|200|4|N|uuid-1|1"],
+        &["i1|1024|0|4|running|Y|a||ext||1", "i2|1024|0|4|running|Y|b||ext||1"],
     );
     // After a failure, 8 vCPUs run on 4 cores, so the importer raises the ratio to 2.
     let tight = open(&text.replace("|4.0|", "|1.0|"));
@@ -334,10 +299,7 @@ fn duplicate_names_get_a_number_and_a_warning() {
 fn skips_forthcoming_instances_and_warns_without_auto_balance() {
     let opened = open(&cluster_text(
         &["a|4096|0|3996|200|200|4|N|uuid-1|1"],
-        &[
-            "i|100|0|1|running|N|a||ext||1",
-            "f|1000|0|1|running|Y|a||ext||1|-|Y",
-        ],
+        &["i|100|0|1|running|N|a||ext||1", "f|1000|0|1|running|Y|a||ext||1|-|Y"],
     ));
     assert_eq!(opened.plan.vm_count(), 1);
     assert!(vm(&opened, "i").highly_available);
@@ -360,13 +322,7 @@ fn each_inconsistency_has_a_specific_error() {
     let _wording = wording::snapshot!();
     let node = "a|4096|0|4096|200|200|4|N|uuid-1|1";
     let unknown_primary = "new-0|128|1024|1|running|Y|no-such-node||plain|";
-    assert_rejected(
-        &[node],
-        &[unknown_primary],
-        "E3302",
-        5,
-        &["new-0", "no-such-node"],
-    );
+    assert_rejected(&[node], &[unknown_primary], "E3302", 5, &["new-0", "no-such-node"]);
     let unknown_secondary = "i|128|1024|1|running|Y|a|z|drbd|";
     assert_rejected(&[node], &[unknown_secondary], "E3302", 5, &["z"]);
     let same_node_twice = "i|128|1024|1|running|Y|a|a|drbd|";
@@ -376,20 +332,8 @@ fn each_inconsistency_has_a_specific_error() {
     assert_rejected(&["a|1|0|1|1|1|4|N"], &[], "E3301", 3, &["8"]);
     assert_rejected(&["a|x|0|1|1|1|4|N|u"], &[], "E3301", 3, &["x"]);
     assert_rejected(&["a|1|0|-5|1|1|4|N|u"], &[], "E3301", 3, &["-5"]);
-    assert_rejected(
-        &[node],
-        &["i|1|1|1|RUNNING|Y|a||ext|"],
-        "E3301",
-        5,
-        &["RUNNING"],
-    );
-    assert_rejected(
-        &[node],
-        &["i|1|1|1|running|Y|a||zfs|"],
-        "E3301",
-        5,
-        &["zfs"],
-    );
+    assert_rejected(&[node], &["i|1|1|1|RUNNING|Y|a||ext|"], "E3301", 5, &["RUNNING"]);
+    assert_rejected(&[node], &["i|1|1|1|running|Y|a||zfs|"], "E3301", 5, &["zfs"]);
 }
 
 #[test]

@@ -22,10 +22,7 @@ const HOSTS: &str = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n\n";
 /// Like `assert_import`, for a VM table that follows `HOSTS`.
 #[track_caller]
 fn assert_vms(text: &str, expected: &str) -> Opened {
-    assert_import(
-        &format!("{HOSTS}{text}"),
-        &format!("{EXPECTED_HOSTS}{expected}"),
-    )
+    assert_import(&format!("{HOSTS}{text}"), &format!("{EXPECTED_HOSTS}{expected}"))
 }
 
 #[test]
@@ -66,57 +63,27 @@ fn expands_name_ranges_and_multipliers() {
         "web08 8 GiB 2 vCPU\nweb09 8 GiB 2 vCPU\nweb10 8 GiB 2 vCPU\ndb1 32 GiB 4 vCPU\n\
          db2 32 GiB 4 vCPU\n5 × 5x Desktop 4 GiB 2 vCPU\nsql-01-02 1 GiB 1 vCPU\n",
     );
-    assert_eq!(
-        codes(&open_with_form(&[("l", table)], "")),
-        [UNEXPANDED_NAME_RANGE]
-    );
+    assert_eq!(codes(&open_with_form(&[("l", table)], "")), [UNEXPANDED_NAME_RANGE]);
     // Names in a tool's export are never expanded.
     let tool_export = "Name,PowerState,NumCpu,MemoryGB,VMHost\ndb1-db2,PoweredOn,2,8,k1\n";
-    assert_eq!(
-        assert_vms(tool_export, "db1-db2 8 GiB 2 vCPU on k1\n")
-            .plan
-            .vms
-            .len(),
-        1
-    );
+    assert_eq!(assert_vms(tool_export, "db1-db2 8 GiB 2 vCPU on k1\n").plan.vms.len(), 1);
 }
 
 #[test]
 fn detects_unavailable_hosts_from_any_column() {
     for (table, state) in [
-        (
-            "Host,Cores,RAM (GB)\nk1,24,192\nk2 (offline),24,192\n",
-            " offline",
-        ),
-        (
-            "Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,defective board - RMA\n",
-            " offline",
-        ),
-        (
-            "Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,switched off in summer\n",
-            " offline",
-        ),
+        ("Host,Cores,RAM (GB)\nk1,24,192\nk2 (offline),24,192\n", " offline"),
+        ("Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,defective board - RMA\n", " offline"),
+        ("Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,switched off in summer\n", " offline"),
         (
             "Host,Cores,RAM (GB),Usage\nk1,24,192,Cluster\nk2,24,192,Standby (powered off)\n",
             " offline",
         ),
-        (
-            "Host,Cores,RAM (GB),Active\nk1,24,192,x\nk2,24,192,\n",
-            " maintenance",
-        ),
+        ("Host,Cores,RAM (GB),Active\nk1,24,192,x\nk2,24,192,\n", " maintenance"),
         // Notes about the past or the future leave a host in service.
-        (
-            "Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,replaced broken disk in March\n",
-            "",
-        ),
-        (
-            "Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,will be in maintenance in May\n",
-            "",
-        ),
-        (
-            "Host,Cores,RAM (GB),Status\nk1,24,192,Busy\nk2,24,192,Idle\n",
-            "",
-        ),
+        ("Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,replaced broken disk in March\n", ""),
+        ("Host,Cores,RAM (GB),Notes\nk1,24,192,\nk2,24,192,will be in maintenance in May\n", ""),
+        ("Host,Cores,RAM (GB),Status\nk1,24,192,Busy\nk2,24,192,Idle\n", ""),
     ] {
         let imported = detect_and_open_text(table, None).unwrap();
         let summary = plan_lines(&imported.plan);
@@ -138,31 +105,18 @@ fn splits_mixed_table_into_hosts_and_vms() {
         assert_import(table, &expected);
     }
     // VM names may equal keywords, here the German abbreviations for yes and no.
-    assert_vms(
-        "VM,vCPU,RAM (GB)\nj,1,4\nn,1,4\n",
-        "j 4 GiB 1 vCPU\nn 4 GiB 1 vCPU\n",
-    );
+    assert_vms("VM,vCPU,RAM (GB)\nj,1,4\nn,1,4\n", "j 4 GiB 1 vCPU\nn 4 GiB 1 vCPU\n");
     let servers = "Server,Cores,RAM (GB),Role\nk1,24,192,Hypervisor\nk2,24,192,Hypervisor\nb1,24,192,Backup server\n";
     assert_import(servers, EXPECTED_HOSTS);
 }
 
 #[test]
 fn no_cluster_spans_two_vcenters_or_datacenters() {
-    for header in [
-        "vCenter",
-        "Datacenter",
-        "Cluster no.",
-        "Cluster ID",
-        "Member of cluster",
-    ] {
+    for header in ["vCenter", "Datacenter", "Cluster no.", "Cluster ID", "Member of cluster"] {
         let table =
             format!("Host,Cores,RAM (GB),{header}\nk1,24,192,7\nk2,24,192,7\nk3,24,192,8\n");
         let problem = detect_and_open_text(&table, None).unwrap_err();
-        assert_eq!(
-            problem.code.to_string(),
-            SEVERAL_CLUSTERS,
-            "{header}: {problem}"
-        );
+        assert_eq!(problem.code.to_string(), SEVERAL_CLUSTERS, "{header}: {problem}");
     }
 }
 
@@ -188,16 +142,9 @@ fn reads_wiki_markdown_json_and_key_value_layouts() {
     // Headers with line breaks also work in a VM table without a host table.
     let vms_only = "\"VM\nname\";vCPU;\"RAM\n(GB)\";Host\npost;4;16;k1\n";
     assert_eq!(open_with_form(&[("list", vms_only)], "").plan.vms.len(), 1);
-    for text in [
-        pipe_separated,
-        wiki,
-        jira,
-        markdown,
-        json_lines,
-        keyed_json,
-        key_value,
-        multiline_headers,
-    ] {
+    for text in
+        [pipe_separated, wiki, jira, markdown, json_lines, keyed_json, key_value, multiline_headers]
+    {
         assert_import(text, &expected);
     }
 }
@@ -218,14 +165,8 @@ fn reads_count_columns() {
 #[test]
 fn detects_platform_from_caption_or_column() {
     for (table, platform) in [
-        (
-            "Proxmox VE cluster\nNode,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n",
-            PlatformId::Proxmox,
-        ),
-        (
-            "Host,Cores,RAM (GB),Hypervisor\nk1,24,192,VMware ESXi 7.0.3\n",
-            PlatformId::Vsphere7,
-        ),
+        ("Proxmox VE cluster\nNode,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n", PlatformId::Proxmox),
+        ("Host,Cores,RAM (GB),Hypervisor\nk1,24,192,VMware ESXi 7.0.3\n", PlatformId::Vsphere7),
         (
             "Host,Cores,RAM (GB),Operating system\nk1,24,192,Windows Server 2019\n",
             PlatformId::HyperV2019,
@@ -233,10 +174,7 @@ fn detects_platform_from_caption_or_column() {
     ] {
         let imported = detect_and_open_text(table, None).unwrap();
         assert_eq!(imported.plan.platform, platform, "{table}");
-        assert!(
-            !codes(&imported).contains(&ASSUMED_PLATFORM.to_owned()),
-            "{table}"
-        );
+        assert!(!codes(&imported).contains(&ASSUMED_PLATFORM.to_owned()), "{table}");
     }
 }
 
@@ -252,12 +190,7 @@ fn row_referenced_by_a_vm_is_a_single_host() {
         let first_host = hosts.lines().nth(1).unwrap().split(',').next().unwrap();
         let table = format!("{hosts}\nVM,vCPU,RAM (GB),Host\npost,4,16,{first_host}\n");
         let imported = detect_and_open_text(&table, None).unwrap();
-        assert_eq!(
-            imported.plan.host_count(),
-            2,
-            "{table}{:#?}",
-            imported.problems
-        );
+        assert_eq!(imported.plan.host_count(), 2, "{table}{:#?}", imported.problems);
         assert_eq!(imported.plan.vms[0].current_hosts, [first_host], "{table}");
     }
 }
@@ -265,13 +198,8 @@ fn row_referenced_by_a_vm_is_a_single_host() {
 /// A skipped total is not also flagged as a suspicious host (E3428).
 #[test]
 fn skips_localized_totals_without_second_warning() {
-    for total in [
-        "Gesamtergebnis",
-        "Total général",
-        "Totalsumma",
-        "Totale complessivo",
-        "總計",
-    ] {
+    for total in ["Gesamtergebnis", "Total général", "Totalsumma", "Totale complessivo", "總計"]
+    {
         let table = format!("Host;Kerne;RAM (GB)\nanna;24;192\nbert;24;192\n{total};48;384\n");
         let imported = open_with_form(&[("list", &table)], "");
         assert_eq!(imported.plan.host_count(), 2, "{total}");

@@ -12,10 +12,7 @@ const HOSTS: &str = "Host;RAM (GB);Cores\na;128;32\nb;128;32\n\n";
 /// real cluster.
 #[track_caller]
 fn is_flagged(table: &str) -> bool {
-    open_with_form(&[("list.csv", table)], "")
-        .problems
-        .iter()
-        .any(leaves_rows_out)
+    open_with_form(&[("list.csv", table)], "").problems.iter().any(leaves_rows_out)
 }
 
 /// Imports `HOSTS` followed by this table, and returns a one-line summary of the VMs.
@@ -63,35 +60,23 @@ fn one_row_may_name_several_vms() {
         vm_summary("VM;vCPU;RAM\nweb1, web2;2;8 GB\n"),
         "web1 8 GiB 2 vCPU; web2 8 GiB 2 vCPU"
     );
-    assert_eq!(
-        vm_summary("VM;vCPU;RAM\nweb x3;2;8 GB\n"),
-        "3 × web x3 8 GiB 2 vCPU"
-    );
+    assert_eq!(vm_summary("VM;vCPU;RAM\nweb x3;2;8 GB\n"), "3 × web x3 8 GiB 2 vCPU");
 }
 
 #[test]
 fn startup_and_maximum_columns_imply_dynamic_memory() {
     let table = format!("{HOSTS}VM;vCPU;Startup RAM;Maximum RAM\nv1;2;16 GB;100 GB\n");
     let imported = open_with_form(&[("list.csv", &table)], "");
-    let VmMemory::Dynamic {
-        startup, maximum, ..
-    } = imported.plan.vms[0].memory
-    else {
+    let VmMemory::Dynamic { startup, maximum, .. } = imported.plan.vms[0].memory else {
         panic!("{:?}", imported.plan.vms[0]);
     };
-    assert_eq!(
-        (startup, maximum),
-        (Memory::from_gib(16), Memory::from_gib(100))
-    );
+    assert_eq!((startup, maximum), (Memory::from_gib(16), Memory::from_gib(100)));
 }
 
 #[test]
 fn reads_localized_unit_names() {
     for unit in ["Gio", "GByte", "Gigabyte"] {
-        assert_eq!(
-            vm_summary(&format!("VM;vCPU;RAM\nv;2;16 {unit}\n")),
-            "v 16 GiB 2 vCPU"
-        );
+        assert_eq!(vm_summary(&format!("VM;vCPU;RAM\nv;2;16 {unit}\n")), "v 16 GiB 2 vCPU");
     }
 }
 

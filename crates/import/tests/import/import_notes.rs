@@ -17,28 +17,21 @@ pub fn apply_edits(files: &[&str], edits: &[(&str, &str)]) -> Vec<String> {
     let mut files: Vec<String> = files.iter().map(|&text| text.to_owned()).collect();
     for (from, to) in edits {
         assert!(files.iter().any(|text| text.contains(from)), "no {from}");
-        files
-            .iter_mut()
-            .for_each(|text| *text = text.replace(from, to));
+        files.iter_mut().for_each(|text| *text = text.replace(from, to));
     }
     files
 }
 
 pub fn with_file_names(files: &[String]) -> Vec<(&str, &str)> {
     let names = ["a", "b", "c", "d", "e", "f"];
-    names
-        .into_iter()
-        .zip(files.iter().map(String::as_str))
-        .collect()
+    names.into_iter().zip(files.iter().map(String::as_str)).collect()
 }
 
 /// The results of the plan's import notes for one check, except for the note about a guessed
 /// platform.
 pub fn note_results(plan: &Plan, check: CheckKind) -> Vec<NoteResult> {
-    let notes = plan
-        .import_notes
-        .iter()
-        .filter(|note| note.check == check && !note.is_platform_guess());
+    let notes =
+        plan.import_notes.iter().filter(|note| note.check == check && !note.is_platform_guess());
     notes.map(|note| note.result).collect()
 }
 
@@ -53,24 +46,14 @@ fn import_clusters(edits: &[(&str, &str)]) -> (Opened, Opened, Vec<String>) {
     let ImportedClusters { problems, clusters } = open_each(&sources, &Options::default()).unwrap();
     let mut opened = clusters.into_iter().map(|cluster| cluster.opened.unwrap());
     let shared_problems = problems.iter().map(ToString::to_string).collect();
-    (
-        opened.next().unwrap(),
-        opened.next().unwrap(),
-        shared_problems,
-    )
+    (opened.next().unwrap(), opened.next().unwrap(), shared_problems)
 }
 
 #[test]
 fn a_complete_export_confirms_inventory_rules_and_ha() {
     let (north, ..) = import_clusters(&[]);
-    assert_eq!(
-        note_results(&north.plan, CheckKind::Inventory),
-        [NoteResult::Read]
-    );
-    assert_eq!(
-        note_results(&north.plan, CheckKind::Rules),
-        [NoteResult::Read]
-    );
+    assert_eq!(note_results(&north.plan, CheckKind::Inventory), [NoteResult::Read]);
+    assert_eq!(note_results(&north.plan, CheckKind::Rules), [NoteResult::Read]);
     assert_eq!(north.plan.policy.ha_enabled, Some(true));
     assert_eq!(north.plan.vms[0].ids, ["vm-1"]);
     assert_eq!(summary(&north.plan).status, SummaryStatus::Safe);
@@ -87,24 +70,12 @@ fn a_problem_of_one_cluster_changes_only_its_plan_and_survives_saving() {
         (("South,3,True", "South,3,False"), NotSafe, "HA is off"),
         ((",2,1024,", ",2,,"), Unconfirmed, "(wiki)"),
         ((",2,1024,", ",2,plenty,"), Unconfirmed, "plenty"),
-        (
-            ("s3,South,8,16,131072", "s3,South,8,16,"),
-            Unconfirmed,
-            "(s3)",
-        ),
-        (
-            ("blog.vmx,,", "blog.vmx,keep-away,"),
-            Unconfirmed,
-            "blog (keep-away)",
-        ),
+        (("s3,South,8,16,131072", "s3,South,8,16,"), Unconfirmed, "(s3)"),
+        (("blog.vmx,,", "blog.vmx,keep-away,"), Unconfirmed, "blog (keep-away)"),
         (("3,\"s1, s2, s3\"", "1,s2"), Unconfirmed, "wiki (nas)"),
     ] {
         let (north, south, shared_after_edit) = import_clusters(&[edit]);
-        assert_eq!(
-            (&north, &shared_after_edit),
-            (&healthy, &shared_problems),
-            "{edit:?}"
-        );
+        assert_eq!((&north, &shared_after_edit), (&healthy, &shared_problems), "{edit:?}");
         assert_eq!(summary(&south.plan).status, status, "{edit:?}");
         let mut problems = south.problems.iter();
         assert!(
@@ -112,32 +83,19 @@ fn a_problem_of_one_cluster_changes_only_its_plan_and_survives_saving() {
             "{:#?}",
             south.problems
         );
-        assert_eq!(
-            document::decode(&document::encode(&south.plan)).unwrap(),
-            south.plan
-        );
-        assert_eq!(
-            link::decode(&link::encode(&south.plan)).unwrap(),
-            south.plan
-        );
+        assert_eq!(document::decode(&document::encode(&south.plan)).unwrap(), south.plan);
+        assert_eq!(link::decode(&link::encode(&south.plan)).unwrap(), south.plan);
 
         let files = apply_edits(&RVTOOLS, &[edit]);
         let files = with_file_names(&files);
         let north_only = open_with_form(&files, &form_for_cluster(&files, "North", ""));
         assert_eq!(north_only.plan, healthy.plan, "{edit:?}");
-        let anonymous = open_with_form(
-            &files,
-            &form_for_cluster(&files, "South", "names=new&vms=grouped"),
-        )
-        .plan;
+        let anonymous =
+            open_with_form(&files, &form_for_cluster(&files, "South", "names=new&vms=grouped"))
+                .plan;
         assert_eq!(summary(&anonymous).status, status, "{edit:?}");
         let text = document::encode(&anonymous);
-        assert!(
-            ["wiki", "blog", "vm-2", "s3"]
-                .iter()
-                .all(|name| !text.contains(name)),
-            "{text}"
-        );
+        assert!(["wiki", "blog", "vm-2", "s3"].iter().all(|name| !text.contains(name)), "{text}");
     }
 }
 
@@ -146,20 +104,10 @@ fn skipped_row_affects_its_cluster_or_all_if_unknown() {
     let row = "2,1024,[nas] wiki/wiki.vmx,,South,s2";
     let inventory = |cluster: &Opened| note_results(&cluster.plan, CheckKind::Inventory);
     let (north, south, _) = import_clusters(&[(row, "2,,,,,s2")]);
-    assert_eq!(
-        [inventory(&north), inventory(&south)],
-        [[NoteResult::Read], [NoteResult::Unread]]
-    );
+    assert_eq!([inventory(&north), inventory(&south)], [[NoteResult::Read], [NoteResult::Unread]]);
     let (north, south, shared_problems) = import_clusters(&[(row, "2,,,,,")]);
-    assert_eq!(
-        [inventory(&north), inventory(&south)],
-        [[NoteResult::Unread]; 2]
-    );
-    assert!(
-        shared_problems
-            .iter()
-            .any(|problem| problem.starts_with("E3406"))
-    );
+    assert_eq!([inventory(&north), inventory(&south)], [[NoteResult::Unread]; 2]);
+    assert!(shared_problems.iter().any(|problem| problem.starts_with("E3406")));
     assert!(!codes(&north).contains(&"E3406".to_owned()));
 }
 
@@ -167,18 +115,13 @@ fn skipped_row_affects_its_cluster_or_all_if_unknown() {
 fn a_cluster_without_rows_affects_no_other() {
     let (north, south, _) =
         import_clusters(&[("South,3,True,1\n", "South,3,True,1\nWest,0,False,1\n")]);
-    assert_eq!(
-        [north, south].map(|cluster| cluster.plan.policy.ha_enabled),
-        [Some(true); 2]
-    );
+    assert_eq!([north, south].map(|cluster| cluster.plan.policy.ha_enabled), [Some(true); 2]);
 }
 
 #[test]
 fn datastores_restrict_restarts_and_show_vsan() {
-    let (north, south, _) = import_clusters(&[
-        ("3,\"s1, s2, s3\"", "2,\"s2, s3\""),
-        ("nas,NFS", "nas,vsan"),
-    ]);
+    let (north, south, _) =
+        import_clusters(&[("3,\"s1, s2, s3\"", "2,\"s2, s3\""), ("nas,NFS", "nas,vsan")]);
     assert_eq!(south.plan.vms[1].storage_hosts, ["s2", "s3"]);
     assert!(south.plan.vms[0].storage_hosts.is_empty());
     let kinds = [north, south].map(|cluster| cluster.plan.storage.kind);
@@ -191,10 +134,7 @@ fn rows_with_the_same_problem_are_reported_together() {
     let imported = detect_and_open_text(text, None).unwrap();
     assert_eq!(codes(&imported), ["E3406"]);
     let cause = &imported.problems[0].cause;
-    assert!(
-        cause.starts_with("Row 3 (b) and 2 more rows (c, d): "),
-        "{cause}"
-    );
+    assert!(cause.starts_with("Row 3 (b) and 2 more rows (c, d): "), "{cause}");
 }
 
 #[test]
@@ -203,9 +143,7 @@ fn importing_hosts_or_vms_replaces_only_their_notes() {
     const VMS: &str = "VM,vCPUs,Memory (GiB)\na,1,4\n";
     let import_into = |text: &str, current: Option<&Plan>, form: &str| {
         let sources = sources(&[("list", text)]).unwrap();
-        open(&sources, &Options::from_form(form), current)
-            .unwrap()
-            .plan
+        open(&sources, &Options::from_form(form), current).unwrap().plan
     };
     let inventory = |plan: &Plan| note_results(plan, CheckKind::Inventory);
     let both_incomplete = import_into(&format!("{HOSTS}h3,8,\n\n{VMS}b,1,\n"), None, "");
@@ -213,14 +151,8 @@ fn importing_hosts_or_vms_replaces_only_their_notes() {
     for (first, second) in [(HOSTS, VMS), (VMS, HOSTS)] {
         let partly_fixed = import_into(first, Some(&both_incomplete), "");
         assert_eq!(inventory(&partly_fixed), [NoteResult::Unread]);
-        assert_eq!(
-            inventory(&import_into(first, Some(&partly_fixed), "")),
-            [NoteResult::Unread]
-        );
-        assert_eq!(
-            inventory(&import_into(second, Some(&partly_fixed), "")),
-            [NoteResult::Read]
-        );
+        assert_eq!(inventory(&import_into(first, Some(&partly_fixed), "")), [NoteResult::Unread]);
+        assert_eq!(inventory(&import_into(second, Some(&partly_fixed), "")), [NoteResult::Read]);
     }
     let added = import_into(VMS, Some(&both_incomplete), "present=kept");
     assert_eq!(inventory(&added), [NoteResult::Unread; 2]);
@@ -240,20 +172,13 @@ fn importing_hosts_or_vms_replaces_only_their_notes() {
 fn a_name_is_expanded_only_on_request() {
     let table = "VM,vCPUs,Memory (GiB)\ndb[1-3],1,4\nubuntu22-104,1,4\n";
     let unexpanded = open_with_form(&[("list", table)], "");
-    assert_eq!(
-        (unexpanded.plan.vm_count(), codes(&unexpanded)),
-        (2, vec!["E3430".to_owned()])
-    );
-    assert_eq!(
-        note_results(&unexpanded.plan, CheckKind::Inventory),
-        [NoteResult::Unread]
-    );
+    assert_eq!((unexpanded.plan.vm_count(), codes(&unexpanded)), (2, vec!["E3430".to_owned()]));
+    assert_eq!(note_results(&unexpanded.plan, CheckKind::Inventory), [NoteResult::Unread]);
     let expanded = open_with_form(&[("list", table)], "ranges=on");
     assert_eq!((expanded.plan.vm_count(), codes(&expanded)), (4, vec![]));
-    for single in [
-        "VM,vCPUs,Memory (GiB),Count\ndb[1-3],1,4,1\n",
-        "VM,vCPUs,Memory (GiB)\nwin10-22,1,4\n",
-    ] {
+    for single in
+        ["VM,vCPUs,Memory (GiB),Count\ndb[1-3],1,4,1\n", "VM,vCPUs,Memory (GiB)\nwin10-22,1,4\n"]
+    {
         let imported = open_with_form(&[("list", single)], "");
         assert_eq!((imported.plan.vm_count(), codes(&imported)), (1, vec![]));
     }
@@ -274,11 +199,7 @@ fn a_row_with_a_host_and_a_power_state_is_one_machine() {
         let imported = open_with_form(&[("list", &table)], "");
         let is_unread =
             note_results(&imported.plan, CheckKind::Inventory).contains(&NoteResult::Unread);
-        assert_eq!(
-            (imported.plan.vm_count(), is_unread),
-            (1, is_ambiguous),
-            "{row}"
-        );
+        assert_eq!((imported.plan.vm_count(), is_unread), (1, is_ambiguous), "{row}");
     }
 }
 
@@ -290,32 +211,18 @@ fn a_unit_may_be_one_letter() {
     // Hyper-V migrates the assigned memory, whatever the demand.
     assert_eq!(vm.memory_in_use, None);
     let imported = open_with_form(&[("list", "VM,vCPUs,RAM [G]\nbig,8,768\n")], "");
-    assert_eq!(
-        imported.plan.vms[0].memory.assigned().to_string(),
-        "768 GiB"
-    );
+    assert_eq!(imported.plan.vms[0].memory.assigned().to_string(), "768 GiB");
 }
 
 #[test]
 fn reports_json_comment_with_its_line() {
     let row = r#"{"vm":"a//b","memory_gib":4}"#;
     for (text, line, comment) in [
-        (
-            format!("// exported today\n[{row}]"),
-            1,
-            "// exported today",
-        ),
-        (
-            format!("\u{feff}[\r\n{row} /* test */\r\n]"),
-            2,
-            "/* test */",
-        ),
+        (format!("// exported today\n[{row}]"), 1, "// exported today"),
+        (format!("\u{feff}[\r\n{row} /* test */\r\n]"), 2, "/* test */"),
         (format!("{{\"vms\":[\r{row}\r# end\r]}}"), 3, "# end"),
     ] {
         let cause = detect_and_open_text(&text, None).unwrap_err().cause;
-        assert!(
-            cause.starts_with(&format!("Line {line} ")) && cause.contains(comment),
-            "{cause}"
-        );
+        assert!(cause.starts_with(&format!("Line {line} ")) && cause.contains(comment), "{cause}");
     }
 }

@@ -48,28 +48,15 @@ fn reads_localized_maintenance_columns() {
     ] {
         let opened = import_with_host_column(header, [no, no, yes]);
         let states = opened.plan.hosts.iter().map(|host| host.state);
-        let expected = [
-            HostState::InService,
-            HostState::InService,
-            HostState::Maintenance,
-        ];
+        let expected = [HostState::InService, HostState::InService, HostState::Maintenance];
         assert_eq!(states.collect::<Vec<_>>(), expected, "{header}");
         assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
     }
     // An unrecognized maintenance column is flagged if some hosts have "yes". Maintenance contracts
     // and windows are not.
-    assert!(is_incomplete(&import_with_host_column(
-        "Maintenance flagged",
-        ["no", "no", "yes"]
-    )));
-    assert!(!is_incomplete(&import_with_host_column(
-        "Wartungsvertrag",
-        ["nein", "nein", "ja"]
-    )));
-    assert!(!is_incomplete(&import_with_host_column(
-        "Wartungsfenster",
-        ["Sa 2-4", "So 2-4", ""]
-    )));
+    assert!(is_incomplete(&import_with_host_column("Maintenance flagged", ["no", "no", "yes"])));
+    assert!(!is_incomplete(&import_with_host_column("Wartungsvertrag", ["nein", "nein", "ja"])));
+    assert!(!is_incomplete(&import_with_host_column("Wartungsfenster", ["Sa 2-4", "So 2-4", ""])));
 }
 
 /// A disabled feature, such as SNMP, leaves its host in service.
@@ -85,17 +72,12 @@ fn unrelated_status_columns_do_not_affect_host_state() {
     ] {
         let opened = import_with_host_column(header, cells);
         let mut hosts = opened.plan.hosts.iter();
-        assert!(
-            hosts.all(|host| host.state == HostState::InService),
-            "{header}"
-        );
+        assert!(hosts.all(|host| host.state == HostState::InService), "{header}");
         assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
     }
-    for (header, cell) in [
-        ("vCenter status", "disconnected"),
-        ("Status", "disabled"),
-        ("Corosync", "stopped"),
-    ] {
+    for (header, cell) in
+        [("vCenter status", "disconnected"), ("Status", "disabled"), ("Corosync", "stopped")]
+    {
         let opened = import_with_host_column(header, ["ok", "ok", cell]);
         assert_ne!(opened.plan.hosts[2].state, HostState::InService, "{header}");
     }
@@ -138,23 +120,10 @@ fn reads_localized_power_states() {
         "PowerState/deallocated",
         "PWRD OFF",
     ] {
-        assert_eq!(
-            vms_with_column("Status", ["ok", cell])[1].power,
-            Power::Stopped,
-            "{cell}"
-        );
+        assert_eq!(vms_with_column("Status", ["ok", cell])[1].power, Power::Stopped, "{cell}");
     }
-    for cell in [
-        "PowerState/running",
-        "PWRD ON",
-        "nicht verbunden",
-        "not available",
-    ] {
-        assert_eq!(
-            vms_with_column("Status", ["ok", cell])[1].power,
-            Power::Running,
-            "{cell}"
-        );
+    for cell in ["PowerState/running", "PWRD ON", "nicht verbunden", "not available"] {
+        assert_eq!(vms_with_column("Status", ["ok", cell])[1].power, Power::Running, "{cell}");
     }
 }
 
@@ -180,11 +149,7 @@ fn reads_localized_ha_protection_headers() {
         for (no, yes) in [("No", "Yes"), ("unprotected", "Protected"), ("off", "OK")] {
             let vms = vms_with_column(header, [no, yes]);
             let is_protected = vms.iter().map(|vm| vm.highly_available);
-            assert_eq!(
-                is_protected.collect::<Vec<_>>(),
-                [false, true],
-                "{header}: {no}"
-            );
+            assert_eq!(is_protected.collect::<Vec<_>>(), [false, true], "{header}: {no}");
         }
     }
     // An HA column in a host table does not turn the rows into VMs.
@@ -203,11 +168,7 @@ fn rules_are_read_in_each_language() {
         "Anti-affiniteit",
     ] {
         let vms = vms_with_column(header, ["AD", "AD"]);
-        assert!(
-            vms.iter()
-                .all(|vm| vm.anti_affinity.as_deref() == Some("AD")),
-            "{header}"
-        );
+        assert!(vms.iter().all(|vm| vm.anti_affinity.as_deref() == Some("AD")), "{header}");
     }
     // A host in the “Pinned to” column is the VM's only possible owner.
     let pinned = vms_with_column("Pinned to", ["", "n2"]);
@@ -220,12 +181,7 @@ fn rules_are_read_in_each_language() {
 
 #[test]
 fn mutual_exclusions_become_anti_affinity_group() {
-    for header in [
-        "Darf nicht zusammen mit",
-        "Not with",
-        "Pas avec",
-        "Nicht mit",
-    ] {
+    for header in ["Darf nicht zusammen mit", "Not with", "Pas avec", "Nicht mit"] {
         let vms = vms_with_column(header, ["v2", "v1"]);
         assert!(vms[0].anti_affinity.is_some(), "{header}");
         assert_eq!(vms[0].anti_affinity, vms[1].anti_affinity, "{header}");
@@ -272,11 +228,7 @@ fn hypervisor_column_of_products_is_not_read_as_host_names() {
                 format!("Server;{header};Cores;RAM (GB)\nn1;{product};16;64\nn2;{product};16;64\n");
             let hosts = open(&table).plan.hosts;
             let names = hosts.iter().map(|host| host.name.as_str());
-            assert_eq!(
-                names.collect::<Vec<_>>(),
-                ["n1", "n2"],
-                "{header}: {product}"
-            );
+            assert_eq!(names.collect::<Vec<_>>(), ["n1", "n2"], "{header}: {product}");
         }
     }
 }
@@ -285,9 +237,7 @@ fn hypervisor_column_of_products_is_not_read_as_host_names() {
 #[test]
 fn cell_values_resolve_ambiguous_header() {
     let hosts = "Host;Cores;RAM (GB)\nn1;16;64\nn2;16;64\n\n";
-    let spanish = open(&format!(
-        "{hosts}Nombre de VM;vCPU;RAM (GB);Host\nweb;2;8;n1\ndb;2;8;n2\n"
-    ));
+    let spanish = open(&format!("{hosts}Nombre de VM;vCPU;RAM (GB);Host\nweb;2;8;n1\ndb;2;8;n2\n"));
     let names = spanish.plan.vms.iter().map(|vm| vm.name.as_str());
     assert_eq!(names.collect::<Vec<_>>(), ["web", "db"]);
     let french = "Hôte;Cœurs;RAM (Go);Nombre de VM\nn1;16;64;12\nn2;16;64;9\n";
@@ -297,17 +247,8 @@ fn cell_values_resolve_ambiguous_header() {
 
 #[test]
 fn recognizes_localized_container_types() {
-    for cell in [
-        "Conteneur",
-        "Contenedor LXC",
-        "Contenitore",
-        "Contêiner",
-        "LXD",
-    ] {
+    for cell in ["Conteneur", "Contenedor LXC", "Contenitore", "Contêiner", "LXD"] {
         let vms = vms_with_column("Type", ["VM", cell]);
-        assert!(
-            vms[1].restarts_to_move && !vms[0].restarts_to_move,
-            "{cell}"
-        );
+        assert!(vms[1].restarts_to_move && !vms[0].restarts_to_move, "{cell}");
     }
 }

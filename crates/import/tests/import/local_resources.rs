@@ -15,10 +15,7 @@ const STORAGE: &str = "Name,Accessible,Type,Capacity MiB,# Hosts,Hosts\nsan-1,Tr
 #[test]
 fn flags_vm_on_local_datastore() {
     let imported = open_with_form(&[("h", HOSTS), ("v", VMS), ("d", STORAGE)], "");
-    let problem = imported
-        .problems
-        .iter()
-        .find(|problem| problem.code.to_string() == "E3433");
+    let problem = imported.problems.iter().find(|problem| problem.code.to_string() == "E3433");
     assert!(
         problem.is_some_and(
             |problem| problem.cause.contains("scan") && !problem.cause.contains("mail")
@@ -62,13 +59,9 @@ fn flags_notes_about_local_disks_or_devices() {
         let imported = open_with_form(&[("list.csv", &table)], "");
         imported.problems.iter().any(leaves_rows_out)
     };
-    for note in [
-        "on local SSD",
-        "lokale Platte",
-        "stockage local",
-        "licence dongle",
-        "vGPU passthrough",
-    ] {
+    for note in
+        ["on local SSD", "lokale Platte", "stockage local", "licence dongle", "vGPU passthrough"]
+    {
         assert!(is_flagged(note), "{note}");
     }
     for note in [

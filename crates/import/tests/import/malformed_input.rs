@@ -12,12 +12,7 @@ use test_support::wording;
 fn assert_import(text: &str, expected: &[&str], expected_codes: &[&str]) {
     let imported = open_with_form(&[("list", text)], "");
     let lines = plan_lines(&imported.plan);
-    assert_eq!(
-        lines.lines().collect::<Vec<_>>(),
-        expected,
-        "{:#?}",
-        imported.problems
-    );
+    assert_eq!(lines.lines().collect::<Vec<_>>(), expected, "{:#?}", imported.problems);
     assert_eq!(codes(&imported), expected_codes, "{:#?}", imported.problems);
 }
 
@@ -44,31 +39,16 @@ fn thousands_are_separated_by_any_space_and_apostrophe() {
         let text = format!("VM;Memory (MiB);vCPUs\na;4{separator}096;1{separator}024\n");
         assert_import(&text, &["a 4 GiB 1024 vCPU"], &[]);
     }
-    assert_import(
-        "VM;Memory (MiB);vCPUs\na;1.048.576;2\n",
-        &["a 1,024 GiB 2 vCPU"],
-        &[],
-    );
-    assert_import(
-        "VM,Memory (MiB),vCPUs\na,\"1,048,576\",2\n",
-        &["a 1,024 GiB 2 vCPU"],
-        &[],
-    );
-    assert_import(
-        "VM;Memory (MiB);vCPUs\na;1.024,5;2\n",
-        &["a 1 GiB 2 vCPU"],
-        &[],
-    );
+    assert_import("VM;Memory (MiB);vCPUs\na;1.048.576;2\n", &["a 1,024 GiB 2 vCPU"], &[]);
+    assert_import("VM,Memory (MiB),vCPUs\na,\"1,048,576\",2\n", &["a 1,024 GiB 2 vCPU"], &[]);
+    assert_import("VM;Memory (MiB);vCPUs\na;1.024,5;2\n", &["a 1 GiB 2 vCPU"], &[]);
 }
 
 #[test]
 fn cell_unit_overrides_column_unit() {
-    for (cell, size) in [
-        ("4096 MB", "4 GiB"),
-        ("4096 MiB", "4 GiB"),
-        ("4 GB", "4 GiB"),
-        ("1 TB", "1,024 GiB"),
-    ] {
+    for (cell, size) in
+        [("4096 MB", "4 GiB"), ("4096 MiB", "4 GiB"), ("4 GB", "4 GiB"), ("1 TB", "1,024 GiB")]
+    {
         assert_import(
             &format!("VM,Memory (KiB),vCPUs\na,{cell},2\n"),
             &[&format!("a {size} 2 vCPU")],
@@ -92,16 +72,11 @@ fn skips_and_reports_row_with_invalid_memory() {
         "45413 as a date",
         "0",
     ] {
-        let imported = open_with_form(
-            &[("l", &format!("VM,Memory (GiB),vCPUs\na,{cell},2\nb,2,1\n"))],
-            "",
-        );
+        let imported =
+            open_with_form(&[("l", &format!("VM,Memory (GiB),vCPUs\na,{cell},2\nb,2,1\n"))], "");
         assert_eq!(plan_lines(&imported.plan), "b 2 GiB 1 vCPU\n", "{cell}");
         let [code] = codes(&imported).try_into().unwrap();
-        assert!(
-            ["E3405", "E3406"].contains(&code.as_str()),
-            "{cell}: {code}"
-        );
+        assert!(["E3405", "E3406"].contains(&code.as_str()), "{cell}: {code}");
     }
 }
 
@@ -114,16 +89,8 @@ fn reports_rows_longer_than_the_header() {
     );
     let wide = format!("VM,Memory (GiB),vCPUs\na,1,2{}\n", ",x".repeat(200));
     assert_import(&wide, &["a 1 GiB 2 vCPU"], &["E3421"]);
-    assert_import(
-        "VM,Memory (GiB),vCPUs\na,1,2,,,\n",
-        &["a 1 GiB 2 vCPU"],
-        &[],
-    );
-    assert_import(
-        "VM,Memory (GiB),vCPUs\na,1\nb\n",
-        &["a 1 GiB 1 vCPU"],
-        &["E3406", "E3406"],
-    );
+    assert_import("VM,Memory (GiB),vCPUs\na,1,2,,,\n", &["a 1 GiB 2 vCPU"], &[]);
+    assert_import("VM,Memory (GiB),vCPUs\na,1\nb\n", &["a 1 GiB 1 vCPU"], &["E3406", "E3406"]);
 }
 
 #[test]
@@ -138,25 +105,13 @@ fn skips_repeated_header() {
 
 #[test]
 fn accepts_mixed_line_endings_and_utf16() {
-    let expected = [
-        "a 1 GiB 2 vCPU",
-        "b 1 GiB 2 vCPU",
-        "c 1 GiB 2 vCPU",
-        "d 1 GiB 2 vCPU",
-    ];
-    assert_import(
-        "VM,Memory (GiB),vCPUs\ra,1,2\nb,1,2\r\nc,1,2\n\r\nd,1,2",
-        &expected,
-        &[],
-    );
+    let expected = ["a 1 GiB 2 vCPU", "b 1 GiB 2 vCPU", "c 1 GiB 2 vCPU", "d 1 GiB 2 vCPU"];
+    assert_import("VM,Memory (GiB),vCPUs\ra,1,2\nb,1,2\r\nc,1,2\n\r\nd,1,2", &expected, &[]);
     let text = "VM;Memory (GiB);vCPUs\r\nä;1,5;2\r\n";
     let bom = [0xfe, 0xff].into_iter();
     let bytes = bom.chain(text.encode_utf16().flat_map(u16::to_be_bytes));
     let content = Content::Bytes(bytes.collect());
-    let file = File {
-        name: "list.csv".to_owned(),
-        content,
-    };
+    let file = File { name: "list.csv".to_owned(), content };
     let Ok(DecodedInput::Sources(input)) = decode_files(vec![file]) else {
         unreachable!("a list is no plan")
     };
@@ -168,11 +123,7 @@ fn accepts_mixed_line_endings_and_utf16() {
 fn reports_line_of_unclosed_quote() {
     let _wording = wording::snapshot!();
     assert_rejected("VM,Memory (GiB),vCPUs\na,\"1,2\nb,1,2\n", "E3401", &["2"]);
-    assert_import(
-        "VM,Memory (GiB),vCPUs\na\"b,1,2\n",
-        &["a\"b 1 GiB 2 vCPU"],
-        &[],
-    );
+    assert_import("VM,Memory (GiB),vCPUs\na\"b,1,2\n", &["a\"b 1 GiB 2 vCPU"], &[]);
 }
 
 #[test]
@@ -197,30 +148,18 @@ fn counts_duplicate_rows_once() {
 fn reports_rows_that_refer_to_unlisted_vms() {
     let _wording = wording::snapshot!();
     let v_cpu = "VM,Sockets,Cores p/s,Reservation,VM ID\nweb,1,2,500,vm-1\ngone,1,2,500,vm-77\n";
-    let imported = open_with_form(
-        &[("i", V_INFO), ("h", V_HOST), ("c", v_cpu)],
-        MERGE_CLUSTERS,
-    );
+    let imported = open_with_form(&[("i", V_INFO), ("h", V_HOST), ("c", v_cpu)], MERGE_CLUSTERS);
     wording::check_problem(&imported.problems, 3409, &[]);
     let vms = "Name,ProcessorCount,MemoryStartup,State\na,2,4294967296,Running\n";
     let groups = "Name,OwnerNode,State,Priority,AntiAffinityClassNames\na,h,Online,2000,System.Collections.Specialized.StringCollection\nCluster Group,h,Online,2000,\n";
     let imported = open_with_form(&[("v", vms), ("g", groups)], "");
-    assert_eq!(
-        codes(&imported),
-        ["E3405", "E3423"],
-        "{:#?}",
-        imported.problems
-    );
+    assert_eq!(codes(&imported), ["E3405", "E3423"], "{:#?}", imported.problems);
 }
 
 #[test]
 fn distinguishes_truncated_oversized_and_unknown_json() {
     let _wording = wording::snapshot!();
-    assert_rejected(
-        r#"[{"Name":"a","ProcessorCount":2},{"Name":"b","Proc"#,
-        "E3201",
-        &[],
-    );
+    assert_rejected(r#"[{"Name":"a","ProcessorCount":2},{"Name":"b","Proc"#, "E3201", &[]);
     assert_rejected("[1,2]", "E3201", &[]);
     let row = r#"{"Name":"a","ProcessorCount":2,"MemoryStartup":4294967296,"State":2}"#;
     let rows = vec![row; 250_002].join(",");
@@ -248,11 +187,7 @@ fn failed_import_reports_each_invalid_row() {
 fn rejects_invalid_ganeti_numbers() {
     let _wording = wording::snapshot!();
     for cell in ["-1", "NaN", "inf", "", "1e300"] {
-        assert_rejected(
-            &format!("g|u|preferred||\n\nn|{cell}|0|0|0|0|4|N|u\n\n\n"),
-            "E3301",
-            &[],
-        );
+        assert_rejected(&format!("g|u|preferred||\n\nn|{cell}|0|0|0|0|4|N|u\n\n\n"), "E3301", &[]);
     }
 }
 

@@ -22,15 +22,9 @@ fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
         });
         format!("<utilization>{}</utilization>", pairs.concat())
     };
-    let for_each_node = |xml: &str| {
-        ["1", "2", "3"]
-            .map(|number| xml.replace('#', number))
-            .concat()
-    };
-    let nodes = for_each_node(&format!(
-        r##"<node id="#" uname="n#">{}</node>"##,
-        utilization(node)
-    ));
+    let for_each_node = |xml: &str| ["1", "2", "3"].map(|number| xml.replace('#', number)).concat();
+    let nodes =
+        for_each_node(&format!(r##"<node id="#" uname="n#">{}</node>"##, utilization(node)));
     let vms = for_each_node(&format!(
         r#"<primitive id="vm#" class="ocf" type="VirtualDomain">{}
         <meta_attributes><nvpair name="allow-migrate" value="true"/></meta_attributes>
@@ -53,11 +47,7 @@ fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
 }
 
 fn status(plan: &Plan) -> SummaryStatus {
-    assess(plan, Effort::INTERACTIVE)
-        .answers
-        .unwrap()
-        .summary()
-        .status
+    assess(plan, Effort::INTERACTIVE).answers.unwrap().summary().status
 }
 
 fn clusters_in_preview(files: &[(&str, &str)]) -> usize {
@@ -91,9 +81,7 @@ fn assert_warning(opened: &Opened, parts: &[&str]) {
 }
 
 fn has_unresolved_note(plan: &Plan, check: CheckKind) -> bool {
-    plan.import_notes
-        .iter()
-        .any(|note| note.check == check && note.result != NoteResult::Read)
+    plan.import_notes.iter().any(|note| note.check == check && note.result != NoteResult::Read)
 }
 
 #[test]
@@ -102,43 +90,23 @@ fn repeated_facts_change_no_collected_plan() {
     for text in COLLECTED.into_iter().chain([&*full_cib]) {
         let baseline = open_with_form(&[("a", text)], "").plan;
         let mut hosts = "Host,Memory (MiB)\n".to_owned();
-        for host in baseline
-            .hosts
-            .iter()
-            .filter(|host| host.memory > Memory::ZERO)
-        {
-            hosts += &format!(
-                "{}.example.org,{}\n",
-                host.name.to_uppercase(),
-                host.memory.kib() / 1024
-            );
+        for host in baseline.hosts.iter().filter(|host| host.memory > Memory::ZERO) {
+            hosts +=
+                &format!("{}.example.org,{}\n", host.name.to_uppercase(), host.memory.kib() / 1024);
         }
         let mut vms = "VM,Memory (MiB),vCPUs,Host\n".to_owned();
         for vm in &baseline.vms {
-            let (mib, host) = (
-                vm.memory.assigned().kib() / 1024,
-                vm.current_host(0).unwrap_or_default(),
-            );
+            let (mib, host) =
+                (vm.memory.assigned().kib() / 1024, vm.current_host(0).unwrap_or_default());
             vms += &format!("{},{mib},{},{host}\n", vm.name, vm.vcpus);
         }
-        for extra_files in [
-            &[text][..],
-            &[&hosts],
-            &[&vms],
-            &[&hosts, &vms],
-            &[&vms, &hosts, text, &vms, &hosts],
-        ] {
+        for extra_files in
+            [&[text][..], &[&hosts], &[&vms], &[&hosts, &vms], &[&vms, &hosts, text, &vms, &hosts]]
+        {
             for name in ["a", ""] {
-                let files: Vec<_> = [text]
-                    .iter()
-                    .chain(extra_files)
-                    .map(|text| (name, *text))
-                    .collect();
-                assert_eq!(
-                    import_in_any_order(&files).plan,
-                    baseline,
-                    "{extra_files:?}"
-                );
+                let files: Vec<_> =
+                    [text].iter().chain(extra_files).map(|text| (name, *text)).collect();
+                assert_eq!(import_in_any_order(&files).plan, baseline, "{extra_files:?}");
             }
         }
     }
@@ -159,21 +127,12 @@ fn tables_supply_missing_sizes() {
             (&*host.name, host.memory, host.cores, host.reserve),
             ("n1", Memory::from_gib(64), 16, None)
         );
-        assert_eq!(
-            (&*vm.name, vm.memory.assigned(), vm.vcpus),
-            ("vm1", Memory::from_gib(8), 2)
-        );
+        assert_eq!((&*vm.name, vm.memory.assigned(), vm.vcpus), ("vm1", Memory::from_gib(8), 2));
         assert_eq!(vm.current_hosts, ["n1"]);
         assert_eq!(vm.possible_owners, ["n1", "n2"]);
         assert_eq!(status(&plan), SummaryStatus::Safe);
     }
-    assert_eq!(
-        detect_and_open_text(&cib_without_sizes, None)
-            .unwrap_err()
-            .code
-            .0,
-        3403
-    );
+    assert_eq!(detect_and_open_text(&cib_without_sizes, None).unwrap_err().code.0, 3403);
     let partial = import_in_any_order(&[
         ("cib", &cib_without_sizes),
         ("hosts", HOSTS),
@@ -185,28 +144,19 @@ fn tables_supply_missing_sizes() {
 #[test]
 fn tables_supply_cpus_alone() {
     let text = cib((64, 0), (8, 0));
-    assert!(has_unresolved_note(
-        &import_in_any_order(&[("cib", &text)]).plan,
-        CheckKind::Cpu
-    ));
+    assert!(has_unresolved_note(&import_in_any_order(&[("cib", &text)]).plan, CheckKind::Cpu));
     let imported = import_in_any_order(&[
         ("cib", &text),
         ("hosts", "Host,Cores\nn1,16\nn2,16\nn3,16\n"),
         ("vms", "VM,vCPUs\nvm1,4\nvm2,4\nvm3,4\n"),
     ]);
     assert_eq!(imported.problems, []);
-    assert_eq!(
-        (imported.plan.hosts[2].cores, imported.plan.vms[2].vcpus),
-        (16, 4)
-    );
+    assert_eq!((imported.plan.hosts[2].cores, imported.plan.vms[2].vcpus), (16, 4));
     assert!(!has_unresolved_note(&imported.plan, CheckKind::Cpu));
 
     let proxmox =
         import_in_any_order(&[("pve", COLLECTED[0]), ("hosts", "Host,Cores\na,4\nb,4\n")]).plan;
-    assert_eq!(
-        (proxmox.hosts[0].cores, proxmox.hosts[0].threads),
-        (4, Some(8))
-    );
+    assert_eq!((proxmox.hosts[0].cores, proxmox.hosts[0].threads), (4, Some(8)));
     assert!(!has_unresolved_note(&proxmox, CheckKind::Inventory));
 }
 
@@ -214,40 +164,20 @@ fn tables_supply_cpus_alone() {
 fn conflicts_name_both_files_and_never_improve_the_status() {
     use SummaryStatus::{NotSafe, Safe, Unconfirmed};
     for (table, subject, expected) in [
-        (
-            "Host,Memory (GiB),Cores\nn1,512,16\nn2,512,16\nn3,512,16",
-            "512 GiB",
-            Safe,
-        ),
+        ("Host,Memory (GiB),Cores\nn1,512,16\nn2,512,16\nn3,512,16", "512 GiB", Safe),
         ("Host,Memory (GiB),Cores\nn1,48,16", "48 GiB", Unconfirmed),
         ("Host,Memory (GiB),Cores\nn2,12,16", "12 GiB", NotSafe),
         ("Host,Memory (GiB),Cores\nn1,64,8", "8 cores", Unconfirmed),
-        (
-            "Host,Memory (GiB),Cores,State\nn1,64,16,offline",
-            "n1",
-            Unconfirmed,
-        ),
-        (
-            "Host,Memory (GiB),Cores\nn1,64,16\nspare,512,16",
-            "spare",
-            Safe,
-        ),
-        (
-            "Host,Memory (GiB),Cores,Cluster\nn1,64,16,lab\nspare,512,16,lab",
-            "spare",
-            Safe,
-        ),
+        ("Host,Memory (GiB),Cores,State\nn1,64,16,offline", "n1", Unconfirmed),
+        ("Host,Memory (GiB),Cores\nn1,64,16\nspare,512,16", "spare", Safe),
+        ("Host,Memory (GiB),Cores,Cluster\nn1,64,16,lab\nspare,512,16,lab", "spare", Safe),
         ("VM,Memory (GiB)\nvm1,1\nvm2,1\nvm3,1", "1 GiB", Safe),
         ("VM,Memory (GiB)\nvm1,60", "60 GiB", NotSafe),
         ("VM,Memory (GiB),Host\nvm1,8,n2", "on n2", Safe),
         ("VM,Memory (GiB),Host\nvm1,8,retired", "retired", Safe),
         ("VM,Memory (GiB),Host\nother,1,n2", "other", Unconfirmed),
         ("VM,Memory (GiB)\nother,1", "other", Unconfirmed),
-        (
-            "VM,Memory (GiB),Anti-affinity\nvm2,8,x\nvm3,8,x",
-            "vm2",
-            Unconfirmed,
-        ),
+        ("VM,Memory (GiB),Anti-affinity\nvm2,8,x\nvm3,8,x", "vm2", Unconfirmed),
     ] {
         let import_with_vm_gib = |gib| {
             import_in_any_order(&[("cib.xml", &cib((64, 16), (gib, 2))), ("table.csv", table)])
@@ -276,22 +206,12 @@ fn other_clusters_and_snapshots_add_no_capacity() {
     let text = cib((64, 16), (40, 2));
     for (first, second) in [
         (&*text, &*cib((64, 16), (8, 2))),
-        (
-            &text,
-            "Host,Memory (GiB),Cores,Cluster\nn1,64,16,remote\nn2,64,16,remote",
-        ),
-        (
-            &text,
-            "Host,Memory (GiB),Cores,Cluster\n10.0.0.1,64,16,lab\n10.0.0.2,64,16,lab",
-        ),
+        (&text, "Host,Memory (GiB),Cores,Cluster\nn1,64,16,remote\nn2,64,16,remote"),
+        (&text, "Host,Memory (GiB),Cores,Cluster\n10.0.0.1,64,16,lab\n10.0.0.2,64,16,lab"),
         (COLLECTED[3], &COLLECTED[3].replace("4096", "2048")),
     ] {
         for name in ["a", ""] {
-            assert_eq!(
-                clusters_in_preview(&[(name, first), (name, second)]),
-                2,
-                "{second}"
-            );
+            assert_eq!(clusters_in_preview(&[(name, first), (name, second)]), 2, "{second}");
         }
     }
 }
@@ -310,23 +230,11 @@ fn the_pacemaker_configuration_follows_its_hosts_and_vms() {
                 .map(|node| &node.name)
                 .eq(plan.hosts.iter().map(|host| &host.name))
         );
-        assert!(
-            configuration
-                .vms()
-                .map(|vm| &vm.name)
-                .eq(plan.vms.iter().map(|vm| &vm.name))
-        );
+        assert!(configuration.vms().map(|vm| &vm.name).eq(plan.vms.iter().map(|vm| &vm.name)));
         assert_eq!(plan.hosts[0].name == "n1", form.is_empty());
         let updated = detect_and_open_text(VMS, Some(&plan)).unwrap().plan;
         let is_in_plan = |name: &String| updated.vms.iter().any(|vm| vm.name == *name);
-        assert!(
-            updated
-                .pacemaker
-                .as_ref()
-                .unwrap()
-                .vms()
-                .all(|vm| is_in_plan(&vm.name))
-        );
+        assert!(updated.pacemaker.as_ref().unwrap().vms().all(|vm| is_in_plan(&vm.name)));
     }
 }
 

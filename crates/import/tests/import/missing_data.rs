@@ -60,10 +60,7 @@ fn kubevirt_vms_take_size_from_instance_or_instance_type() {
         summary.contains("8 GiB 4 vCPU on k1") && summary.contains("1 GiB 1 vCPU on k2"),
         "{summary}"
     );
-    assert!(
-        summary.ends_with("b 8 GiB 4 vCPU, stopped, reserves 0 GiB and 1 GHz\n"),
-        "{summary}"
-    );
+    assert!(summary.ends_with("b 8 GiB 4 vCPU, stopped, reserves 0 GiB and 1 GHz\n"), "{summary}");
     let without_types = open_with_form(&[("k", &items.replace("TYPE", ""))], "");
     assert!(is_incomplete(&without_types) && without_types.plan.vms.len() == 2);
 }
@@ -83,11 +80,7 @@ fn guests_of_only_one_node_are_flagged_as_incomplete() {
     assert!(is_incomplete(&imported));
     let mut problems = imported.problems.iter();
     assert!(problems.any(|problem| problem.action.contains("/cluster/resources")));
-    assert!(
-        !codes(&imported).contains(&"E3411".to_owned()),
-        "{:#?}",
-        imported.problems
-    );
+    assert!(!codes(&imported).contains(&"E3411".to_owned()), "{:#?}", imported.problems);
     let complete = open_with_form(&[("n", NODES), ("a", &first), ("b", &second)], "");
     assert!(!is_incomplete(&complete), "{:#?}", complete.problems);
 }
@@ -122,10 +115,7 @@ fn reads_available_fields_of_console_exports() {
         "Name,State,Status,Cluster,Consumed CPU %,Consumed Memory %,HA State,Uptime,Memory Size,CPUs\nn1,Connected,Normal,C,12%,11%,Connected,1 day,64 GB,2\n",
         "Name,State,Status,Provisioned Space,Used Space,Host CPU,Host Mem,Memory Size,CPUs,Host,Cluster\na,Powered On,Normal,9 GB,8 GB,1 GHz,1 GB,4 GB,2,n1,C\n",
     ];
-    for (files, platform) in [
-        (prism, PlatformId::NutanixAhv),
-        (vcenter, PlatformId::Vsphere8),
-    ] {
+    for (files, platform) in [(prism, PlatformId::NutanixAhv), (vcenter, PlatformId::Vsphere8)] {
         let imported = open_with_form(&[("h", files[0]), ("v", files[1])], "");
         let expected = "n1 64 GiB 0 cores 2.5 GHz\na 4 GiB 2 vCPU on n1\n";
         assert_eq!(plan_lines(&imported.plan), expected);
@@ -172,10 +162,7 @@ fn unsupported_output_suggests_a_supported_command() {
             "Name      ID   Mem VCPUs\tState\tTime(s)\nDomain-0   0  4096     8     r-----    1234.5\n",
             "xe vm-list params=all",
         ),
-        (
-            "Domain: 'a'\n  state.state=1\n  balloon.current=50331648\n",
-            "virsh dominfo",
-        ),
+        ("Domain: 'a'\n  state.state=1\n  balloon.current=50331648\n", "virsh dominfo"),
         (
             "apiVersion: v1\nitems:\n- apiVersion: kubevirt.io/v1\n  kind: VirtualMachineInstance\n  metadata:\n    name: a\n",
             "-o json",

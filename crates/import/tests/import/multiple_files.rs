@@ -13,10 +13,7 @@ const VMS: &str = "Name,PowerState,NumCpu,MemoryGB,VMHost,Id\n\
 
 /// Imports `HOSTS`, `VMS` and a third file.
 fn import_with_file(extra_file: &str) -> Opened {
-    open_with_form(
-        &[("hosts.csv", HOSTS), ("vms.csv", VMS), ("more", extra_file)],
-        "",
-    )
+    open_with_form(&[("hosts.csv", HOSTS), ("vms.csv", VMS), ("more", extra_file)], "")
 }
 
 /// Silently dropping a rule could hide that a host is a single point of failure.
@@ -24,11 +21,7 @@ fn import_with_file(extra_file: &str) -> Opened {
 fn reports_rule_with_unlisted_members() {
     let rule = "Name,Cluster,Enabled,Type,VMGroup,VMHostGroup\nlicence,Prod,True,MustRunOn,oracle,licensed\n";
     let imported = import_with_file(rule);
-    assert!(
-        codes(&imported).contains(&"E3418".to_owned()),
-        "{:#?}",
-        imported.problems
-    );
+    assert!(codes(&imported).contains(&"E3418".to_owned()), "{:#?}", imported.problems);
 }
 
 #[test]
@@ -40,21 +33,10 @@ fn reads_openstack_anti_affinity_groups() {
     let hosts = r#"[{"ID":"1","Hypervisor Hostname":"c1","State":"up","vCPUs":32,"Memory MB":131072},
         {"ID":"2","Hypervisor Hostname":"c2","State":"up","vCPUs":32,"Memory MB":131072}]"#;
     let groups = r#"[{"ID":"g1","Name":"ha-db","Policy":"anti-affinity","Members":"sa, sb"}]"#;
-    let imported = open_with_form(
-        &[("s", servers), ("f", flavors), ("h", hosts), ("g", groups)],
-        "",
-    );
-    let anti_affinity = imported
-        .plan
-        .vms
-        .iter()
-        .map(|vm| vm.anti_affinity.as_deref());
-    assert_eq!(
-        anti_affinity.collect::<Vec<_>>(),
-        [Some("ha-db"); 2],
-        "{:#?}",
-        imported.problems
-    );
+    let imported =
+        open_with_form(&[("s", servers), ("f", flavors), ("h", hosts), ("g", groups)], "");
+    let anti_affinity = imported.plan.vms.iter().map(|vm| vm.anti_affinity.as_deref());
+    assert_eq!(anti_affinity.collect::<Vec<_>>(), [Some("ha-db"); 2], "{:#?}", imported.problems);
 }
 
 #[test]
@@ -63,12 +45,7 @@ fn possible_owners_of_a_failover_cluster_are_read() {
     let vms = "VMName,State,ProcessorCount,MemoryStartup,MemoryAssigned,IsClustered,ComputerName\nSQL,Running,4,8589934592,8589934592,True,HV1\n";
     let owners = r#"[{"ClusterObject":{"Name":"Virtual Machine SQL","OwnerGroup":"SQL"},"OwnerNodes":[{"Name":"HV1"}]}]"#;
     let imported = open_with_form(&[("h", hosts), ("v", vms), ("o", owners)], "");
-    assert_eq!(
-        imported.plan.vms[0].possible_owners,
-        ["HV1"],
-        "{:#?}",
-        imported.problems
-    );
+    assert_eq!(imported.plan.vms[0].possible_owners, ["HV1"], "{:#?}", imported.problems);
 }
 
 /// Two exports of one vCenter from different days have the same VMs, of which some have moved or grown.
@@ -76,10 +53,8 @@ fn possible_owners_of_a_failover_cluster_are_read() {
 fn merges_vm_that_appears_in_two_exports() {
     let _wording = wording::snapshot!();
     let later_export = VMS.replace("64,k1", "96,k2");
-    let imported = open_with_form(
-        &[("a.csv", HOSTS), ("b.csv", VMS), ("c.csv", &later_export)],
-        "",
-    );
+    let imported =
+        open_with_form(&[("a.csv", HOSTS), ("b.csv", VMS), ("c.csv", &later_export)], "");
     assert!(
         plan_lines(&imported.plan).contains("ora 96 GiB 4 vCPU on k1\nweb 8 GiB 2 vCPU on k2\n")
     );
@@ -90,11 +65,7 @@ fn merges_vm_that_appears_in_two_exports() {
 fn flags_cluster_with_ha_disabled() {
     let clusters = "Name,HAEnabled,HAAdmissionControlEnabled,HAFailoverLevel\nProd,False,False,0\n";
     let imported = import_with_file(clusters);
-    assert!(
-        codes(&imported).contains(&"E3431".to_owned()),
-        "{:#?}",
-        imported.problems
-    );
+    assert!(codes(&imported).contains(&"E3431".to_owned()), "{:#?}", imported.problems);
     assert!(imported.problems.iter().any(leaves_rows_out));
     let ha_enabled = import_with_file(&clusters.replacen("Prod,False", "Prod,True", 1));
     assert!(!codes(&ha_enabled).contains(&"E3431".to_owned()));

@@ -20,19 +20,10 @@ fn options_select_cluster_and_filter_vms() {
     assert_eq!(plan_lines("C2", ""), "esx3 512 GiB 32 cores 2.6 GHz\n");
     assert_eq!(codes(&choose("C1", "")), ["E3409", "E3413"]);
     let with_stopped = plan_lines("C2", "stopped=on");
-    assert!(
-        with_stopped.ends_with("old 2 GiB 1 vCPU on esx3, stopped\n"),
-        "{with_stopped}"
-    );
+    assert!(with_stopped.ends_with("old 2 GiB 1 vCPU on esx3, stopped\n"), "{with_stopped}");
     let templates = plan_lines("C1", "templates=on");
-    assert!(
-        templates.contains("gold 2 GiB 1 vCPU on esx1, stopped\n"),
-        "{templates}"
-    );
-    assert!(
-        templates.contains("far 2 GiB 1 vCPU on esx1, stopped\n"),
-        "{templates}"
-    );
+    assert!(templates.contains("gold 2 GiB 1 vCPU on esx1, stopped\n"), "{templates}");
+    assert!(templates.contains("far 2 GiB 1 vCPU on esx1, stopped\n"), "{templates}");
     let anonymized = plan_lines("C1", "names=new&vms=single");
     assert_eq!(
         anonymized,
@@ -51,9 +42,7 @@ fn options_select_cluster_and_filter_vms() {
 #[test]
 fn import_merges_with_or_replaces_current_plan() {
     let current = "Host,Memory (GiB),Cores\nh1,64,8\nh2,64,8\n\nVM,Memory (GiB),vCPUs,Host\na,8,2,h1\nb,8,2,h2\n";
-    let mut current = headroom::format::import::detect_and_open_text(current, None)
-        .unwrap()
-        .plan;
+    let mut current = headroom::format::import::detect_and_open_text(current, None).unwrap().plan;
     current.name = "Mine".to_owned();
     let hosts = "Host,Memory (GiB),Cores\nh2,128,16\nh3,128,16\n";
     let vms = "VM,Memory (GiB),vCPUs,Host\nb,16,4,h3\nc,4,1,h1\n";
@@ -80,10 +69,7 @@ fn import_merges_with_or_replaces_current_plan() {
     );
     // Importing only VMs leaves the hosts unchanged.
     let vms_added = open(&[("v", vms)], "form=1&present=kept");
-    assert_eq!(
-        (vms_added.plan.hosts.len(), vms_added.plan.vms.len()),
-        (2, 3)
-    );
+    assert_eq!((vms_added.plan.hosts.len(), vms_added.plan.vms.len()), (2, 3));
     let named = open(&both, "form=1&plan-name=+North+&platform=proxmox-ve");
     assert_eq!(named.plan.name, "North");
     assert_eq!(named.plan.platform, headroom::model::PlatformId::Proxmox);
@@ -112,11 +98,7 @@ fn reports_vcenter_slot_values() {
     let files = [("i", V_INFO), ("h", V_HOST), ("c", cluster)];
     let form = form_for_cluster(&files, "C1", "");
     let opened = open_with_form(&files, &form);
-    let problem = opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3414)
-        .unwrap();
+    let problem = opened.problems.iter().find(|problem| problem.code.0 == 3414).unwrap();
     wording::check(&problem.cause, &["C1", "70", "2 GiB", "500 MHz", "40"]);
     let sources = sources(&files).unwrap();
     let import_preview = preview(&sources, &Options::from_form(&form), None);
@@ -134,11 +116,8 @@ fn reads_any_table_with_manual_column_mapping() {
     let text = "Maschine;Arbeitsspeicher (GB);Kerne\nalpha;1,5;2\nbeta;4;1\n";
     let sources = sources(&[("liste.csv", text)]).unwrap();
     let import_preview = preview(&sources, &Options::default(), None);
-    let table = import_preview
-        .controls
-        .iter()
-        .find(|group| group.legend.contains("columns"))
-        .unwrap();
+    let table =
+        import_preview.controls.iter().find(|group| group.legend.contains("columns")).unwrap();
     let name = &table.inputs.first().unwrap().name;
     let fingerprint = name.strip_prefix("table-").unwrap();
     let form = format!(
@@ -147,10 +126,7 @@ fn reads_any_table_with_manual_column_mapping() {
     let saved_form = Options::merge_mappings(&format!("form=1&stopped=on&{form}"), "");
     let opened =
         headroom::format::import::open(&sources, &Options::from_form(&saved_form), None).unwrap();
-    assert_eq!(
-        plan_lines(&opened.plan),
-        "alpha 1.5 GiB 2 vCPU\nbeta 4 GiB 1 vCPU\n"
-    );
+    assert_eq!(plan_lines(&opened.plan), "alpha 1.5 GiB 2 vCPU\nbeta 4 GiB 1 vCPU\n");
     wording::record(&import_preview.outcome.headline);
 }
 
@@ -158,23 +134,15 @@ fn reads_any_table_with_manual_column_mapping() {
 fn reads_every_row_of_headerless_table() {
     let sources = sources(&[("", "web1\t8\t2\nweb2\t16\t4\n")]).unwrap();
     let import_preview = preview(&sources, &Options::default(), None);
-    let mut inputs = import_preview
-        .controls
-        .iter()
-        .flat_map(|group| &group.inputs);
-    let table = inputs
-        .find(|input| input.name.starts_with("table-"))
-        .unwrap();
+    let mut inputs = import_preview.controls.iter().flat_map(|group| &group.inputs);
+    let table = inputs.find(|input| input.name.starts_with("table-")).unwrap();
     let fingerprint = table.name.strip_prefix("table-").unwrap();
     let form = format!(
         "form=1&table-{fingerprint}=vms&column-{fingerprint}-0=name&column-{fingerprint}-1=memory&column-{fingerprint}-2=vcpus"
     );
     let opened =
         headroom::format::import::open(&sources, &Options::from_form(&form), None).unwrap();
-    assert_eq!(
-        plan_lines(&opened.plan),
-        "web1 8 GiB 2 vCPU\nweb2 16 GiB 4 vCPU\n"
-    );
+    assert_eq!(plan_lines(&opened.plan), "web1 8 GiB 2 vCPU\nweb2 16 GiB 4 vCPU\n");
 }
 
 #[test]
@@ -182,20 +150,13 @@ fn preview_shows_clusters_options_and_totals() {
     let _wording = wording::snapshot!();
     let sources = sources(&[("i", V_INFO), ("h", V_HOST)]).unwrap();
     let import_preview = preview(&sources, &Options::from_form(MERGE_CLUSTERS), None);
-    let legends: Vec<&str> = import_preview
-        .controls
-        .iter()
-        .map(|group| group.legend.as_str())
-        .collect();
+    let legends: Vec<&str> =
+        import_preview.controls.iter().map(|group| group.legend.as_str()).collect();
     // One VM runs on an unlisted host, so the preview also offers to add that host by name.
     assert_eq!(legends.len(), 4);
     wording::record(&legends.join("\n"));
     let clusters = import_preview.controls.first().unwrap();
-    let labels: Vec<&str> = clusters
-        .inputs
-        .iter()
-        .map(|input| input.label.as_str())
-        .collect();
+    let labels: Vec<&str> = clusters.inputs.iter().map(|input| input.label.as_str()).collect();
     assert_eq!(labels.len(), 3);
     assert_eq!(labels[..2], ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM"]);
     wording::record(labels[2]);
@@ -217,10 +178,7 @@ fn vm_only_import_keeps_current_hosts_and_reports_it() {
     wording::record_advice(&import_preview.outcome);
     let opened = headroom::format::import::open(&sources, &all_clusters, Some(&current));
     let plan = opened.unwrap().plan;
-    assert_eq!(
-        (plan.hosts, plan.platform),
-        (current.hosts, current.platform)
-    );
+    assert_eq!((plan.hosts, plan.platform), (current.hosts, current.platform));
 }
 
 #[test]
@@ -229,17 +187,12 @@ fn scales_to_many_distinct_clusters_and_groups() {
     for row in 0..20_000 {
         text += &format!("v{},4,2,c{row},h{row},a{row}\n", row / 2);
     }
-    let hosts: String = (0..5_000)
-        .map(|row| format!("h{row},64,8,c{row}\n"))
-        .collect();
+    let hosts: String = (0..5_000).map(|row| format!("h{row},64,8,c{row}\n")).collect();
     let hosts = format!("Host,Memory (GiB),Cores,Cluster\n{hosts}");
     let files = [("v", text.as_str()), ("h", hosts.as_str())];
     for form in [MERGE_CLUSTERS, "form=1&cluster=all&vms=grouped&names=new"] {
         let opened = open_with_form(&files, form);
-        assert_eq!(
-            (opened.plan.hosts.len(), opened.plan.vm_count()),
-            (5_000, 20_000)
-        );
+        assert_eq!((opened.plan.hosts.len(), opened.plan.vm_count()), (5_000, 20_000));
         assert_eq!(opened.problems.len(), 201);
     }
     let import_preview = preview(&sources(&files).unwrap(), &Options::default(), None);
@@ -324,19 +277,13 @@ mod arbitrary_input {
             let opened = open(&sources, &options, None);
             assert_eq!(
                 opened.is_err(),
-                import_preview
-                    .outcome
-                    .headline
-                    .starts_with(&*super::ERROR_PREFIX)
+                import_preview.outcome.headline.starts_with(&*super::ERROR_PREFIX)
             );
         }
     }
 
     fn file(bytes: Vec<u8>) -> File {
-        File {
-            name: String::new(),
-            content: Content::Bytes(bytes),
-        }
+        File { name: String::new(), content: Content::Bytes(bytes) }
     }
 
     fn tokens() -> impl Strategy<Value = Vec<&'static str>> {
@@ -425,9 +372,8 @@ mod arbitrary_input {
 /// The text that precedes the cause in the headline of a preview that imports nothing.
 static ERROR_PREFIX: LazyLock<String> = LazyLock::new(|| {
     let empty = sources(&[("list", "VM,Memory (GiB),vCPUs\n")]).unwrap();
-    let cause = headroom::format::import::open(&empty, &Options::default(), None)
-        .unwrap_err()
-        .cause;
+    let cause =
+        headroom::format::import::open(&empty, &Options::default(), None).unwrap_err().cause;
     let headline = preview(&empty, &Options::default(), None).outcome.headline;
     headline.split_once(&cause).unwrap().0.to_owned()
 });

@@ -98,16 +98,9 @@ fn reads_vm_table() {
     );
     assert_eq!(opened.kind, Kind::VmList);
     assert_eq!(codes(&opened), ["E3404", "E3423"]);
-    let hosts: Vec<&str> = opened
-        .plan
-        .hosts
-        .iter()
-        .map(|host| host.name.as_str())
-        .collect();
+    let hosts: Vec<&str> = opened.plan.hosts.iter().map(|host| host.name.as_str()).collect();
     assert_eq!(hosts, ["esx1", "esx2"]);
-    let [web, db] = opened.plan.vms.as_slice() else {
-        unreachable!("two VMs")
-    };
+    let [web, db] = opened.plan.vms.as_slice() else { unreachable!("two VMs") };
     let expected = VmGroup {
         priority: Priority::High,
         current_hosts: vec!["esx1".to_owned()],
@@ -174,24 +167,13 @@ fn reads_two_tables_separated_by_blank_line() {
 #[test]
 fn vm_table_replaces_only_the_vms_of_current_plan() {
     let mut current = Plan::empty("Mine", PlatformId::Proxmox);
-    current
-        .hosts
-        .push(HostGroup::new("n1", Memory::from_gib(64), 8));
-    current
-        .vms
-        .push(VmGroup::new("old", Memory::from_gib(1), 1));
+    current.hosts.push(HostGroup::new("n1", Memory::from_gib(64), 8));
+    current.vms.push(VmGroup::new("old", Memory::from_gib(1), 1));
     current.policy.tolerate = Some(2);
     let text = "VM,Memory\nnew,4 GiB\n";
     let opened = detect_and_open_text(text, Some(&current)).unwrap();
-    assert_eq!(
-        opened.plan.vms,
-        [VmGroup::new("new", Memory::from_gib(4), 1)]
-    );
-    let restored = Plan {
-        vms: current.vms.clone(),
-        import_notes: Vec::new(),
-        ..opened.plan
-    };
+    assert_eq!(opened.plan.vms, [VmGroup::new("new", Memory::from_gib(4), 1)]);
+    let restored = Plan { vms: current.vms.clone(), import_notes: Vec::new(), ..opened.plan };
     assert_eq!(restored, current);
 }
 
@@ -199,11 +181,7 @@ fn vm_table_replaces_only_the_vms_of_current_plan() {
 #[track_caller]
 fn assert_memory(text: &str, expected: Memory, problems: &[&str]) {
     let opened = open(text);
-    assert_eq!(
-        opened.plan.vms[0].memory,
-        VmMemory::Static(expected),
-        "{text}"
-    );
+    assert_eq!(opened.plan.vms[0].memory, VmMemory::Static(expected), "{text}");
     assert_eq!(codes(&opened), problems, "{text}: {:?}", opened.problems);
 }
 
@@ -227,11 +205,7 @@ fn decimal_commas_are_read_where_the_separator_allows_them() {
     let mib = Memory::from_mib;
     assert_memory("VM;vCPU;Memory (GB)\nv;1;1,5", mib(1536), &[]);
     assert_memory("VM;vCPU;Memory (MB)\nv;1;1.024", mib(1024), &["E3408"]);
-    assert_memory(
-        "VM;vCPU;Memory (MB)\nv;1;1.024,5",
-        Memory::from_kib(1024 * 1024 + 512),
-        &[],
-    );
+    assert_memory("VM;vCPU;Memory (MB)\nv;1;1.024,5", Memory::from_kib(1024 * 1024 + 512), &[]);
     assert_memory("VM\tvCPU\tMemory (GB)\nv\t1\t1,5", mib(1536), &[]);
     assert_memory("VM\tvCPU\tMemory (MB)\nv\t1\t1,024", mib(1024), &["E3408"]);
     assert_memory("VM,vCPU,Memory (MB)\nv,1,\"1,024\"", mib(1024), &[]);
@@ -265,16 +239,8 @@ fn skips_unreadable_row_and_reports_its_line() {
     );
     let names: Vec<&str> = opened.plan.vms.iter().map(|vm| vm.name.as_str()).collect();
     assert_eq!(names, ["good", "odd", "good (2)"]);
-    assert_eq!(
-        codes(&opened),
-        ["E3405", "E3406", "E3204", "E3405", "E3205", "E3425"]
-    );
-    assert!(
-        opened
-            .problems
-            .iter()
-            .all(|problem| problem.severity == Severity::Warning)
-    );
+    assert_eq!(codes(&opened), ["E3405", "E3406", "E3204", "E3405", "E3205", "E3425"]);
+    assert!(opened.problems.iter().all(|problem| problem.severity == Severity::Warning));
     let cause = &opened.problems[0].cause;
     wording::check(cause, &["lots"]);
     wording::record(cause);
@@ -291,9 +257,7 @@ fn reads_rvtools_csv() {
          ,,,,,,,,,\r\n",
     );
     assert_eq!(opened.plan.platform, PlatformId::Vsphere8);
-    let [a, b] = opened.plan.vms.as_slice() else {
-        unreachable!("two VMs")
-    };
+    let [a, b] = opened.plan.vms.as_slice() else { unreachable!("two VMs") };
     assert_eq!(a.memory, VmMemory::Static(Memory::from_mib(4096)));
     assert_eq!(a.memory_in_use, None);
     assert_eq!((b.power, b.highly_available), (Power::Stopped, false));
@@ -324,16 +288,8 @@ fn each_invalid_input_has_a_specific_error() {
     assert_rejected("Host,Cluster\na,1", "E3403", &["Cores"]);
     assert_rejected("VM,Memory (GB)\n,\n", "E3411", &[]);
     assert_rejected("VM,Memory (GB)\nv,\"4\nw,5\n", "E3401", &["2"]);
-    assert_rejected(
-        &format!("VM,Memory\n{}", "a,1\n".repeat(250_001)),
-        "E3203",
-        &["250000"],
-    );
-    assert_rejected(
-        &format!("VM,Memory\n{}", "a".repeat(32 << 20)),
-        "E3006",
-        &["33554432"],
-    );
+    assert_rejected(&format!("VM,Memory\n{}", "a,1\n".repeat(250_001)), "E3203", &["250000"]);
+    assert_rejected(&format!("VM,Memory\n{}", "a".repeat(32 << 20)), "E3006", &["33554432"]);
     assert_rejected("https://example.org/#1AAAA", "E3102", &[]);
     let zip = detect_and_open(b"PK\x03\x04rest", None).unwrap_err();
     assert!(zip.cause.contains("Excel"), "{zip}");
@@ -347,10 +303,7 @@ fn a_long_name_is_shortened_and_its_row_counts() {
     assert_eq!(opened.plan.vms.len(), 2);
     assert_eq!(opened.plan.vms[0].name, "n".repeat(200));
     assert_eq!(codes(&opened), ["E3204", "E3406"]);
-    let problem = opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3204);
+    let problem = opened.problems.iter().find(|problem| problem.code.0 == 3204);
     wording::check(&problem.unwrap().cause, &["201"]);
 }
 
@@ -358,37 +311,27 @@ fn a_long_name_is_shortened_and_its_row_counts() {
 #[test]
 fn rejects_input_beyond_limits() {
     let _wording = wording::snapshot!();
-    let extra_headers = |count: usize| {
-        (0..count)
-            .map(|index| format!(",t{index}"))
-            .collect::<String>()
-    };
+    let extra_headers =
+        |count: usize| (0..count).map(|index| format!(",t{index}")).collect::<String>();
     let wide_table = |count: usize| format!("VM,Memory (GB){}\na,1\n", extra_headers(count));
     assert_eq!(open(&wide_table(4_094)).plan.vms.len(), 1);
     assert_rejected(&wide_table(4_095), "E3203", &["4096"]);
     let cells = ",".repeat(4_096);
     assert_rejected(&format!("VM,Memory (GB)\na,1{cells}\n"), "E3203", &["4096"]);
 
-    let fields = |count: usize| {
-        (0..count)
-            .map(|index| format!(",\"t{index}\":1"))
-            .collect::<String>()
-    };
+    let fields =
+        |count: usize| (0..count).map(|index| format!(",\"t{index}\":1")).collect::<String>();
     let row =
         |extra_fields: usize| format!(r#"{{"vm":"a","memory_gib":1{}}}"#, fields(extra_fields));
     assert_eq!(open(&format!("[{}]", row(4_094))).plan.vms.len(), 1);
     assert_rejected(&format!("[{}]", row(4_095)), "E3203", &["4096"]);
     assert_rejected(&format!(r#"{{"a":{}}}"#, row(4_095)), "E3203", &["4096"]);
-    let tables: String = (0..4_097)
-        .map(|index| format!("\"l{index}\":[{{\"x\":1}}],"))
-        .collect();
+    let tables: String = (0..4_097).map(|index| format!("\"l{index}\":[{{\"x\":1}}],")).collect();
     let vms = r#""vms":[{"vm":"a","memory_gib":1}]"#;
     assert_rejected(&format!("{{{tables}{vms}}}"), "E3203", &["4096"]);
     let rows = ",{\"t3999\":1}".repeat(5_000);
     assert_rejected(&format!("[{}{rows}]", row(4_000)), "E3006", &["64 MiB"]);
-    let nodes: String = (0..257)
-        .map(|index| format!("n{index}|1|0|1|1|1|1|N|u\n"))
-        .collect();
+    let nodes: String = (0..257).map(|index| format!("n{index}|1|0|1|1|1|1|N|u\n")).collect();
     assert_rejected(&format!("g|u|preferred||\n\n{nodes}"), "E3203", &["257"]);
 }
 
@@ -406,10 +349,7 @@ fn summarizes_problems_beyond_the_limit() {
 #[test]
 fn a_link_within_a_message_opens() {
     let plan = Plan::empty("p", PlatformId::Ganeti);
-    let text = format!(
-        "Hi, the plan:\nhttps://example.org/#{}\nRegards",
-        link::encode(&plan)
-    );
+    let text = format!("Hi, the plan:\nhttps://example.org/#{}\nRegards", link::encode(&plan));
     let opened = open(&text);
     assert_eq!((opened.kind, opened.plan), (Kind::Link, plan));
 }
@@ -420,10 +360,7 @@ fn files_in_other_encodings_open() {
     let utf16 =
         |order: fn(u16) -> [u8; 2]| -> Vec<u8> { text.encode_utf16().flat_map(order).collect() };
     let with_bom = |bom: &[u8], bytes: Vec<u8>| [bom, bytes.as_slice()].concat();
-    let latin: Vec<u8> = text
-        .chars()
-        .map(|c| u8::try_from(c as u32).unwrap())
-        .collect();
+    let latin: Vec<u8> = text.chars().map(|c| u8::try_from(c as u32).unwrap()).collect();
     for (bytes, is_encoding_assumed) in [
         (text.as_bytes().to_vec(), false),
         (with_bom(b"\xef\xbb\xbf", text.as_bytes().to_vec()), false),
@@ -434,10 +371,7 @@ fn files_in_other_encodings_open() {
     ] {
         let opened = detect_and_open(&bytes, None).unwrap();
         assert_eq!(opened.plan.vms[0].name, "müll");
-        assert_eq!(
-            codes(&opened).contains(&"E3202".to_owned()),
-            is_encoding_assumed
-        );
+        assert_eq!(codes(&opened).contains(&"E3202".to_owned()), is_encoding_assumed);
     }
     assert_eq!(decode_text(b"\x80").unwrap().text, "€");
     assert!(decode_text(b"\x01\x02\0\0").is_err());

@@ -23,11 +23,7 @@ fn sizes_vm_from_peak_usage() {
         "host 512 GiB 32 cores 2.5 GHz\ndc1 10 GiB 3 vCPU\ndc2 10 GiB 1 vCPU\n\
          erp 125 GiB 16 vCPU\nold 32 GiB 8 vCPU\n"
     );
-    let causes: String = imported
-        .problems
-        .iter()
-        .map(|problem| problem.cause.as_str())
-        .collect();
+    let causes: String = imported.problems.iter().map(|problem| problem.cause.as_str()).collect();
     wording::check(&causes, &["4"]);
     // dc1 and dc2 are reported, because they ran on separate machines and could now share a host.
     wording::check(&causes, &["dc1", "dc2"]);
@@ -39,10 +35,7 @@ fn sizes_vm_from_peak_usage() {
 
 /// The causes of all problems, one per line.
 fn problem_causes(imported: &Opened) -> String {
-    let causes = imported
-        .problems
-        .iter()
-        .map(|problem| problem.cause.as_str());
+    let causes = imported.problems.iter().map(|problem| problem.cause.as_str());
     causes.collect::<Vec<_>>().join("\n")
 }
 
@@ -50,17 +43,12 @@ fn problem_causes(imported: &Opened) -> String {
 #[test]
 fn prefers_percentile_to_peak_in_any_column_order() {
     let _wording = wording::snapshot!();
-    for (headers, cells) in [
-        ("CPU peak %,CPU p95 %", "100,20"),
-        ("CPU p95 %,CPU peak %", "20,100"),
-    ] {
+    for (headers, cells) in [("CPU peak %,CPU p95 %", "100,20"), ("CPU p95 %,CPU peak %", "20,100")]
+    {
         let text =
             format!("Server,Cores,RAM (GB),{headers}\nerp,16,128,{cells}\nweb,16,128,{cells}\n");
         let imported = detect_and_open_text(&text, None).unwrap();
-        assert!(
-            imported.plan.vms.iter().all(|vm| vm.vcpus == 4),
-            "{headers}"
-        );
+        assert!(imported.plan.vms.iter().all(|vm| vm.vcpus == 4), "{headers}");
         let causes = problem_causes(&imported);
         wording::check(&causes, &["CPU p95 %"]);
     }
@@ -91,10 +79,8 @@ fn samples_become_a_percentile_for_each_server() {
         let row = |server: &str| format!("{server},10:00,{cpu},{},16,8\n", 16 - free_gib);
         [row("a"), row("b")]
     });
-    let text = format!(
-        "Server,Time,CPU %,Memory used GB,RAM GB,Cores\n{}",
-        rows.collect::<String>()
-    );
+    let text =
+        format!("Server,Time,CPU %,Memory used GB,RAM GB,Cores\n{}", rows.collect::<String>());
     let imported = detect_and_open_text(&text, None).unwrap();
     // 8 cores × 40% × 1.25 = 4 vCPUs, and 8 GiB in use × 1.25 = 10 GiB.
     assert_eq!(
@@ -150,10 +136,7 @@ fn cpu_demand_increases_required_hosts() {
     let _wording = wording::snapshot!();
     let servers = ["aa", "ba", "ca", "da", "ea", "fa", "ga", "ha", "ia", "ja"];
     let rows = servers.map(|name| format!("{name},16,16,75,40\n"));
-    let text = format!(
-        "Server,Cores,RAM (GB),CPU peak %,Memory peak %\n{}",
-        rows.concat()
-    );
+    let text = format!("Server,Cores,RAM (GB),CPU peak %,Memory peak %\n{}", rows.concat());
     let imported = detect_and_open_text(&text, None).unwrap();
     let purchases = hosts_to_buy(&imported.plan, Effort::THOROUGH);
     let sufficient = purchases[0].classes[0].hosts.above.as_ref().unwrap();
@@ -179,21 +162,10 @@ fn distinguishes_small_percentages_from_fractions() {
         vms.collect::<Vec<_>>()
     };
     let headers = "Server,Cores,RAM (GB),CPU p95 %,Memory p95 %\n";
-    assert_eq!(
-        vcpus(&format!("{headers}file,16,64,0.6,50\nshop,16,64,20,50\n")),
-        [1, 4]
-    );
+    assert_eq!(vcpus(&format!("{headers}file,16,64,0.6,50\nshop,16,64,20,50\n")), [1, 4]);
     assert_eq!(vcpus(&format!("{headers}file,16,64,0.6,50\n")), [1]);
-    assert_eq!(
-        vcpus(&format!(
-            "{headers}file,16,64,0.6,0.5\nshop,16,64,0.2,0.5\n"
-        )),
-        [12, 4]
-    );
-    assert_eq!(
-        vcpus("Server,Cores,RAM (GB),CPU peak\nfile,16,64,0.6 %\nshop,16,64,1\n"),
-        [1, 1]
-    );
+    assert_eq!(vcpus(&format!("{headers}file,16,64,0.6,0.5\nshop,16,64,0.2,0.5\n")), [12, 4]);
+    assert_eq!(vcpus("Server,Cores,RAM (GB),CPU peak\nfile,16,64,0.6 %\nshop,16,64,1\n"), [1, 1]);
 }
 
 /// Processor counters are always percentages, even below 1. The log has no sizes, so the table must
@@ -206,25 +178,13 @@ fn joins_performance_log_of_idle_servers_with_size_table() {
         )
     });
     let row = "\"12/01/2026\",\"0.4\",\"8192\",\"0.7\",\"8192\"\n";
-    let log = format!(
-        "\"(PDH-CSV 4.0) (UTC)(0)\",{}\n{row}{row}",
-        counters.join(",")
-    );
+    let log = format!("\"(PDH-CSV 4.0) (UTC)(0)\",{}\n{row}{row}", counters.join(","));
     let imported = import_log_and_table(&log, "Server,Cores,RAM (GB)\na,16,16\nb,16,16\n");
     let text = plan_lines(&imported.plan);
-    assert!(
-        text.ends_with("a 10 GiB 1 vCPU\nb 10 GiB 1 vCPU\n"),
-        "{text}"
-    );
-    assert!(
-        !codes(&imported).contains(&"E3403".to_owned()),
-        "{imported:?}"
-    );
+    assert!(text.ends_with("a 10 GiB 1 vCPU\nb 10 GiB 1 vCPU\n"), "{text}");
+    assert!(!codes(&imported).contains(&"E3403".to_owned()), "{imported:?}");
     let imported = import_log_and_table(&log, "Server,Cores,RAM (GB)\na,16,16\n");
-    assert!(
-        codes(&imported).contains(&"E3403".to_owned()),
-        "{imported:?}"
-    );
+    assert!(codes(&imported).contains(&"E3403".to_owned()), "{imported:?}");
 }
 
 /// Both servers have 8 of 16 GiB free.
@@ -238,8 +198,5 @@ fn reads_each_free_memory_counter_in_its_own_unit() {
     ];
     let sizes = "Server,Cores,RAM (GB)\na,16,16\nb,16,16\n";
     let text = plan_lines(&import_log_and_table(&log.concat(), sizes).plan);
-    assert!(
-        text.ends_with("a 10 GiB 1 vCPU\nb 10 GiB 1 vCPU\n"),
-        "{text}"
-    );
+    assert!(text.ends_with("a 10 GiB 1 vCPU\nb 10 GiB 1 vCPU\n"), "{text}");
 }

@@ -49,21 +49,13 @@ fn node_selectors_become_possible_owners() {
     let terms = r#"{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["k1","k3"]}]}]}"#;
     let unsupported_terms = r#"{"nodeSelectorTerms":[{"matchExpressions":[{"key":"zone","operator":"NotIn","values":["b"]}]}]}"#;
     let machines = [
-        virtual_machine(
-            "a",
-            "x",
-            r#","nodeSelector":{"kubernetes.io/hostname":"k1"}"#,
-        ),
+        virtual_machine("a", "x", r#","nodeSelector":{"kubernetes.io/hostname":"k1"}"#),
         virtual_machine("b", "x", r#","nodeSelector":{"zone":"a"}"#),
         virtual_machine("c", "x", &required_affinity("nodeAffinity", terms)),
         virtual_machine("d", "x", ""),
     ];
     let imported = import_kubevirt(&machines);
-    let owners = imported
-        .plan
-        .vms
-        .iter()
-        .map(|vm| vm.possible_owners.join("+"));
+    let owners = imported.plan.vms.iter().map(|vm| vm.possible_owners.join("+"));
     assert_eq!(owners.collect::<Vec<_>>(), ["k1", "k1+k2", "k1+k3", ""]);
     assert!(!is_incomplete(&imported), "{:#?}", imported.problems);
     assert!(is_incomplete(&import_kubevirt(&[virtual_machine(
@@ -88,10 +80,7 @@ fn imports_pod_anti_affinity() {
         virtual_machine("c", "web", ""),
         virtual_machine("d", "one", &term("one", host)),
     ]);
-    assert_eq!(
-        anti_affinity_groups(&imported),
-        [Some("app=db"), Some("app=db"), None, None]
-    );
+    assert_eq!(anti_affinity_groups(&imported), [Some("app=db"), Some("app=db"), None, None]);
     assert!(!is_incomplete(&imported), "{:#?}", imported.problems);
     // Two rules are flagged as unsupported: anti-affinity by zone, and anti-affinity to a label
     // that the VM does not have.
@@ -116,19 +105,12 @@ fn resolves_kubernetes_names_per_cluster() {
         format!(r#"{{"kind":"List","items":[{first},{second},{vm_spec},{instance}]}}"#)
     };
     let (first_cluster, second_cluster) = (cluster("m", 8), cluster("n", 16));
-    let files = [
-        ("one", first_cluster.as_str()),
-        ("two", second_cluster.as_str()),
-    ];
+    let files = [("one", first_cluster.as_str()), ("two", second_cluster.as_str())];
     for (name, host, memory) in [("one", "m", "8 GiB"), ("two", "n", "16 GiB")] {
         let imported = open_with_form(&files, &form_for_cluster(&files, name, ""));
         assert_eq!(vm(&imported, "a").possible_owners, [host], "{name}");
         let vms = format!("a {memory} 2 vCPU on {host}, reserves 0 GiB and 500 MHz\n");
-        assert!(
-            plan_lines(&imported.plan).ends_with(&vms),
-            "{}",
-            plan_lines(&imported.plan)
-        );
+        assert!(plan_lines(&imported.plan).ends_with(&vms), "{}", plan_lines(&imported.plan));
     }
 }
 
@@ -151,16 +133,10 @@ fn imports_cloudstack_affinity_groups() {
         vm_json("c", &soft_group),
     ]);
     let imported = open_with_form(&[("v", &vms)], "");
-    assert_eq!(
-        anti_affinity_groups(&imported),
-        [Some("dbs"), Some("dbs"), None]
-    );
+    assert_eq!(anti_affinity_groups(&imported), [Some("dbs"), Some("dbs"), None]);
     assert_eq!(vm(&imported, "b").affinity.as_deref(), Some("near"));
     assert!(!is_incomplete(&imported), "{:#?}", imported.problems);
-    let two_groups = format!(
-        "{anti_affinity_group},{}",
-        group("more", "host anti-affinity")
-    );
+    let two_groups = format!("{anti_affinity_group},{}", group("more", "host anti-affinity"));
     let in_two_groups = open_with_form(&[("v", &response(&[vm_json("a", &two_groups)]))], "");
     assert_eq!(anti_affinity_groups(&in_two_groups), [Some("dbs")]);
     assert_eq!(vm(&in_two_groups, "a").rules, ["more"]);
@@ -192,10 +168,7 @@ fn imports_proxmox_ha_groups_and_rules() {
     assert_eq!(anti_affinity_groups(&from_rules), [Some("r3"), Some("r3")]);
     assert_eq!(vm(&from_rules, "a").affinity, None);
     for partial_config in [members, groups] {
-        assert!(is_incomplete(&open_with_form(
-            &[("r", RESOURCES), ("h", partial_config)],
-            ""
-        )));
+        assert!(is_incomplete(&open_with_form(&[("r", RESOURCES), ("h", partial_config)], "")));
     }
 }
 
@@ -223,14 +196,8 @@ fn reads_failover_cluster_witness() {
     for (quorum, expected) in [
         (r#","QuorumResource":null"#, Some(Witness::None)),
         (r#","QuorumResource":"Cluster Disk 1""#, Some(Witness::Disk)),
-        (
-            r#","QuorumResource":{"Name":"Cloud Witness"}"#,
-            Some(Witness::Cloud),
-        ),
-        (
-            r#","QuorumResource":{"Name":"File Share Witness","State":2}"#,
-            Some(Witness::FileShare),
-        ),
+        (r#","QuorumResource":{"Name":"Cloud Witness"}"#, Some(Witness::Cloud)),
+        (r#","QuorumResource":{"Name":"File Share Witness","State":2}"#, Some(Witness::FileShare)),
         ("", None),
     ] {
         let imported = open_with_form(&[("i", &hyper_v("h", quorum))], "");

@@ -15,10 +15,7 @@ fn every_sample_row_is_used_or_reported() {
             check_rows(&[(name, text)]);
         }
     }
-    for files in platforms::PLATFORMS
-        .into_iter()
-        .flat_map(|(_, file_sets)| file_sets)
-    {
+    for files in platforms::PLATFORMS.into_iter().flat_map(|(_, file_sets)| file_sets) {
         let named_files: Vec<(&str, &str)> =
             ["a", "b"].into_iter().zip(files.iter().copied()).collect();
         check_rows(&named_files);
@@ -37,11 +34,7 @@ const TABLES: [&str; 4] = [
 fn count_rows_and_problems(text: &str) -> Option<(u64, usize)> {
     let opened = detect_and_open_text(text, None).ok()?;
     let plan = &opened.plan;
-    let hosts = if text.starts_with("Host") {
-        plan.host_count()
-    } else {
-        0
-    };
+    let hosts = if text.starts_with("Host") { plan.host_count() } else { 0 };
     Some((hosts + plan.vm_count(), opened.problems.len()))
 }
 
@@ -65,10 +58,7 @@ fn row_with_invalid_cell_is_imported_or_reported() {
                     changed_lines[line_index] = &changed_line;
                     let text = changed_lines.join("\n");
                     if let Some((rows, problems)) = count_rows_and_problems(&text) {
-                        assert!(
-                            rows >= original_rows || problems > original_problems,
-                            "{text}"
-                        );
+                        assert!(rows >= original_rows || problems > original_problems, "{text}");
                     }
                 }
             }

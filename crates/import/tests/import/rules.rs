@@ -40,10 +40,7 @@ fn nodes_are_in_the_smallest_fault_domain_that_has_a_name() {
 fn fault_domains_are_the_parents_of_nodes() {
     let domain_table = "Name,Type,ParentName,ChildrenNames,Location\nhv1,Node,Rack A,,\nhv2,Node,Rack B,,\nRack A,Rack,Bonn,,Room 1\nhv3,Node,,,\n";
     let imported = open_with_form(&[("h", HYPER_V_HOSTS), ("d", domain_table)], "");
-    assert_eq!(
-        fault_domains(&imported.plan),
-        [Some("Rack A"), Some("Rack B"), None]
-    );
+    assert_eq!(fault_domains(&imported.plan), [Some("Rack A"), Some("Rack B"), None]);
     assert_eq!(codes(&imported), [""; 0]);
 }
 
@@ -56,23 +53,14 @@ fn reads_owners_priority_and_anti_affinity_from_cluster_groups() {
         {"Name":"Cluster Group","OwnerNode":"hv1","State":0,"Priority":1000,"AntiAffinityClassNames":[]}]"#;
     let imported = open_with_form(&[("h", HYPER_V_HOSTS), ("v", vms), ("g", groups)], "");
     let a = vm(&imported.plan, "a");
-    assert_eq!(
-        (a.priority, a.anti_affinity.as_deref()),
-        (Priority::High, Some("dc"))
-    );
+    assert_eq!((a.priority, a.anti_affinity.as_deref()), (Priority::High, Some("dc")));
     assert_eq!(a.current_hosts, ["hv2"]);
     assert_eq!(
         (&*a.preferred_owners, &*a.possible_owners),
-        (
-            &["hv2".to_owned(), "hv1".to_owned()][..],
-            &["hv1".to_owned(), "hv2".to_owned()][..]
-        )
+        (&["hv2".to_owned(), "hv1".to_owned()][..], &["hv1".to_owned(), "hv2".to_owned()][..])
     );
     let b = vm(&imported.plan, "b");
-    assert!(
-        b.possible_owners.is_empty(),
-        "allowing all nodes is not a restriction"
-    );
+    assert!(b.possible_owners.is_empty(), "allowing all nodes is not a restriction");
     assert_eq!(b.priority, Priority::NoAutoStart);
     assert_eq!(codes(&imported), [""; 0]);
 }
@@ -98,27 +86,12 @@ const POWER_CLI: &str = r#"{"Get-VM":[
 fn imports_drs_rules() {
     let _wording = wording::snapshot!();
     let imported = open_with_form(&[("i", POWER_CLI)], "");
-    let (a, b, c) = (
-        vm(&imported.plan, "a"),
-        vm(&imported.plan, "b"),
-        vm(&imported.plan, "c"),
-    );
+    let (a, b, c) = (vm(&imported.plan, "a"), vm(&imported.plan, "b"), vm(&imported.plan, "c"));
     let anti_affinity = [a, b, c].map(|vm| vm.anti_affinity.as_deref());
     assert_eq!(anti_affinity, [Some("apart"), Some("apart"), None]);
     assert!(b.rules == c.rules && b.rules.len() == 2 && a.rules.is_empty());
-    let is_hard = |name| {
-        imported
-            .plan
-            .rules
-            .iter()
-            .find(|rule| rule.name == name)
-            .unwrap()
-            .hard
-    };
-    assert_eq!(
-        (is_hard("second"), is_hard("together")),
-        (None, Some(false))
-    );
+    let is_hard = |name| imported.plan.rules.iter().find(|rule| rule.name == name).unwrap().hard;
+    assert_eq!((is_hard("second"), is_hard("together")), (None, Some(false)));
     assert_eq!(
         (&*a.possible_owners, &*c.preferred_owners),
         (&["esx1".to_owned()][..], &["esx2".to_owned()][..])
@@ -138,10 +111,7 @@ fn imports_drs_rules() {
 #[test]
 fn reports_rules_without_members_and_resolves_short_ids() {
     let rules = "Name,Enabled,KeepTogether,VMIds\nlost,True,False,System.String[]\nkept,True,True,vm-1;vm-2\n";
-    let imported = open_with_form(
-        &[("i", V_INFO), ("h", V_HOST), ("r", rules)],
-        MERGE_CLUSTERS,
-    );
+    let imported = open_with_form(&[("i", V_INFO), ("h", V_HOST), ("r", rules)], MERGE_CLUSTERS);
     assert!(plan_lines(&imported.plan).contains("web 4 GiB 2 vCPU on esx1, High"));
     assert_eq!(vm(&imported.plan, "web").rules, ["kept"]);
     assert_eq!(vm(&imported.plan, "db").rules, ["kept"]);
@@ -162,37 +132,17 @@ fn custom_rule_columns_are_read_or_reported() {
         open_with_form(&[("v", &vms)], MERGE_CLUSTERS)
     };
     let anti_affinity = import_with_column("Anti-affinity", ["db", "db"]);
-    assert_eq!(
-        vm(&anti_affinity.plan, "a").anti_affinity.as_deref(),
-        Some("db")
-    );
+    assert_eq!(vm(&anti_affinity.plan, "a").anti_affinity.as_deref(), Some("db"));
     let restricted = import_with_column("Must run on", ["e1", "e2"]);
     assert_eq!(vm(&restricted.plan, "b").possible_owners, ["e2"]);
-    assert!(
-        vm(
-            &import_with_column("Pinned to host", ["yes", "no"]).plan,
-            "a"
-        )
-        .host_bound
-    );
+    assert!(vm(&import_with_column("Pinned to host", ["yes", "no"]).plan, "a").host_bound);
     assert!(!vm(&import_with_column("HA protected", ["yes", "no"]).plan, "b").highly_available);
-    for header in [
-        "Separate from",
-        "Keep together with",
-        "Must not run on",
-        "DRS rules",
-    ] {
+    for header in ["Separate from", "Keep together with", "Must not run on", "DRS rules"] {
         let imported = import_with_column(header, ["b", ""]);
-        let mut problems = imported
-            .problems
-            .iter()
-            .filter(|problem| problem.code.0 == 3418);
+        let mut problems = imported.problems.iter().filter(|problem| problem.code.0 == 3418);
         let cause = &problems.next().unwrap().cause;
         wording::check(cause, &["b"]);
     }
     let without_rule = import_with_column("Separate from", ["-", "no"]);
-    assert!(
-        !codes(&without_rule).contains(&"E3418".to_owned()),
-        "{without_rule:#?}"
-    );
+    assert!(!codes(&without_rule).contains(&"E3418".to_owned()), "{without_rule:#?}");
 }

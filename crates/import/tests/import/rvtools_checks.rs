@@ -43,16 +43,9 @@ own,True,900000,1,e1",
 #[track_caller]
 fn plans(edits: &[(&str, &str)]) -> Vec<Plan> {
     let sheets = apply_edits(&SHEETS, edits);
-    let files: Vec<_> = sheets
-        .iter()
-        .map(|text| ("export", text.as_str()))
-        .collect();
+    let files: Vec<_> = sheets.iter().map(|text| ("export", text.as_str())).collect();
     let imported = open_each(&sources(&files).unwrap(), &Options::default()).unwrap();
-    imported
-        .clusters
-        .into_iter()
-        .map(|cluster| cluster.opened.unwrap().plan)
-        .collect()
+    imported.clusters.into_iter().map(|cluster| cluster.opened.unwrap().plan).collect()
 }
 
 #[test]
@@ -60,10 +53,7 @@ fn each_cluster_has_its_own_version_link_speed_and_rules() {
     let plans = plans(&[]);
     let (a, b) = (&plans[0], &plans[1]);
     assert_eq!(summary(a).status, SummaryStatus::Safe, "{:#?}", summary(a));
-    assert_eq!(
-        (a.platform, b.platform),
-        (PlatformId::Vsphere8, PlatformId::Vsphere7)
-    );
+    assert_eq!((a.platform, b.platform), (PlatformId::Vsphere8, PlatformId::Vsphere7));
     assert_eq!(
         (a.network.link_speed, b.network.link_speed),
         (Some(BitRate::from_gigabits(1)), None)
@@ -92,31 +82,19 @@ fn each_fault_affects_one_check_in_one_cluster() {
         ("A,e2,", "A,e1,", Rules, Unconfirmed),
     ] {
         let plans = plans(&[(from, to)]);
-        let concerns: Vec<_> = summary(&plans[0])
-            .concerns()
-            .map(|concern| (concern.kind, concern.state))
-            .collect();
+        let concerns: Vec<_> =
+            summary(&plans[0]).concerns().map(|concern| (concern.kind, concern.state)).collect();
         assert_eq!(concerns, [(check, state)], "{to}");
-        assert_eq!(
-            summary(&plans[1]).status,
-            SummaryStatus::NotApplicable,
-            "{to}"
-        );
+        assert_eq!(summary(&plans[1]).status, SummaryStatus::NotApplicable, "{to}");
     }
 }
 
 #[test]
 fn a_vm_restarts_only_where_its_disks_and_networks_are() {
-    for edit in [
-        ("[san] data", "[pair] data"),
-        ("Edge,dvs", "Pair,vSwitch0"),
-        ("e3, e2, e1", "e3, e1"),
-    ] {
-        assert_eq!(
-            plans(&[edit])[0].vms[0].storage_hosts,
-            ["e1", "e3"],
-            "{edit:?}"
-        );
+    for edit in
+        [("[san] data", "[pair] data"), ("Edge,dvs", "Pair,vSwitch0"), ("e3, e2, e1", "e3, e1")]
+    {
+        assert_eq!(plans(&[edit])[0].vms[0].storage_hosts, ["e1", "e3"], "{edit:?}");
     }
 }
 
@@ -144,10 +122,7 @@ fn a_cluster_whose_hosts_report_vms_is_not_empty() {
 
 #[test]
 fn a_stopped_vm_matters_only_if_the_plan_counts_it() {
-    for (edit, check) in [
-        (("[san] old", "[own] old"), Storage),
-        (("2,2048", "2,0"), Inventory),
-    ] {
+    for (edit, check) in [(("[san] old", "[own] old"), Storage), (("2,2048", "2,0"), Inventory)] {
         let mut plan = plans(&[edit]).remove(0);
         assert_eq!(summary(&plan).status, SummaryStatus::Safe);
         plan.policy.count_stopped = Some(true);
@@ -193,10 +168,9 @@ fn vms_without_names_are_numbered() {
 #[test]
 fn repeated_hosts_with_vcpus_are_vms_without_names() {
     let hosts = "Host,Cores,Memory (GiB)\na,16,128\nb,16,128";
-    for vms in [
-        "Memory (GiB),vCPUs,Host\n8,2,a\n8,2,b\n8,2,b",
-        "Node,vCPU,RAM GB\na,2,4\nb,2,8\nb,4,16",
-    ] {
+    for vms in
+        ["Memory (GiB),vCPUs,Host\n8,2,a\n8,2,b\n8,2,b", "Node,vCPU,RAM GB\na,2,4\nb,2,8\nb,4,16"]
+    {
         let plan = open_with_form(&[("one", hosts), ("two", vms)], "").plan;
         assert_eq!((plan.host_count(), plan.vm_count()), (2, 3), "{vms}");
         assert_eq!(plan.hosts[1].memory, headroom::units::Memory::from_gib(128));
@@ -206,26 +180,16 @@ fn repeated_hosts_with_vcpus_are_vms_without_names() {
 
 #[test]
 fn cpu_load_is_a_snapshot_or_a_peak() {
-    let load = |plan: &Plan| {
-        (
-            plan.policy.cpu_load.map(Megahertz::mhz),
-            plan.policy.cpu_load_is_peak,
-        )
-    };
+    let load =
+        |plan: &Plan| (plan.policy.cpu_load.map(Megahertz::mhz), plan.policy.cpu_load_is_peak);
     assert_eq!(load(&plans(&[])[0]), (Some(10_560), None));
     let peaks = "Host,Peak CPU %,Peak CPU (GHz),Average CPU %,Average CPU (GHz)\ne1,50,16,25,8\ne2,25,8,5,1.6";
     let files = [
-        (
-            "hosts",
-            "Host,Memory (GiB),Cores,Clock (GHz)\ne1,64,16,2\ne2,64,16,2",
-        ),
+        ("hosts", "Host,Memory (GiB),Cores,Clock (GHz)\ne1,64,16,2\ne2,64,16,2"),
         ("vms", SHEETS[0]),
         ("peaks", peaks),
     ];
-    assert_eq!(
-        load(&open_with_form(&files, "").plan),
-        (Some(24_000), Some(true))
-    );
+    assert_eq!(load(&open_with_form(&files, "").plan), (Some(24_000), Some(true)));
 }
 
 #[test]
@@ -235,22 +199,12 @@ fn host_load_is_split_in_proportion_to_vm_loads() {
         "VM,Sockets,Cores p/s,Reservation,Overall,VM ID\ndb,1,2,0,3000,vm-1\nweb,1,2,0,1000,vm-2\nold,1,2,0,0,vm-3",
         "VM Name,Peak vCPU %,Peak vCPU (GHz),Average vCPU (GHz)\ndb,75,3,1\nweb,25,1,1\nold,0,0,0",
     ] {
-        let plan = open_with_form(
-            &[("hosts", hosts), ("vms", SHEETS[0]), ("loads", loads)],
-            "",
-        )
-        .plan;
-        let vm_loads: Vec<_> = plan
-            .vms
-            .iter()
-            .map(|vm| vm.cpu_load.map(Megahertz::mhz))
-            .collect();
+        let plan =
+            open_with_form(&[("hosts", hosts), ("vms", SHEETS[0]), ("loads", loads)], "").plan;
+        let vm_loads: Vec<_> = plan.vms.iter().map(|vm| vm.cpu_load.map(Megahertz::mhz)).collect();
         assert_eq!(vm_loads, [Some(3000), Some(1000), None], "{loads}");
         assert_eq!(plan.running_cpu_load(), Some(Megahertz::new(8000)));
-        assert_eq!(
-            plan.cpu_load_of_vms(&plan.vms[..1]),
-            Some(Megahertz::new(6000))
-        );
+        assert_eq!(plan.cpu_load_of_vms(&plan.vms[..1]), Some(Megahertz::new(6000)));
     }
 }
 
@@ -270,10 +224,7 @@ b,poweredOn,False,2,4096,[san] b.vmx,1000,1100,1050";
 fn a_host_table_names_a_platform_version() {
     let hosts =
         "Host,Memory (GiB),Cores,Product\nx1,64,16,XenServer 9.0.0\nx2,64,16,XenServer 9.0.0";
-    assert_eq!(
-        open_with_form(&[("hosts", hosts)], "").plan.platform_key(),
-        "xenserver-9"
-    );
+    assert_eq!(open_with_form(&[("hosts", hosts)], "").plan.platform_key(), "xenserver-9");
 }
 
 #[test]
@@ -284,11 +235,7 @@ fn only_accessible_shared_datastores_add_free_space() {
 san,True,900000,3,31000,\"e1, e2\"
 lost,False,900000,50,450000,\"e1, e2\"
 own,True,900000,50,450000,e1";
-    let plan = open_with_form(
-        &[("vms", vms), ("hosts", hosts), ("stores", datastores)],
-        "",
-    )
-    .plan;
+    let plan = open_with_form(&[("vms", vms), ("hosts", hosts), ("stores", datastores)], "").plan;
     assert_eq!(
         headroom::Analysis::new(&plan, headroom::Effort::THOROUGH)
             .answers()

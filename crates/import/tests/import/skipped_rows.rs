@@ -68,10 +68,7 @@ fn reports_unrelated_tables() {
          LUN,Size,Used,Paths\nlun1,8192,4096,4\nlun2,8192,100,4\n\nPort,VLAN\n1,20\n"
     );
     let opened = open(&text);
-    assert_eq!(
-        names(&opened),
-        (vec!["alpha", "beta", "gamma"], vec!["mail"])
-    );
+    assert_eq!(names(&opened), (vec!["alpha", "beta", "gamma"], vec!["mail"]));
     assert_problem(&opened, 3422, &["9", "LUN", "Paths"]);
     assert_problem(&opened, 3422, &["2"]);
     assert_problem(&opened, 3422, &["13", "Port", "VLAN"]);
@@ -87,10 +84,7 @@ fn reports_notes_and_captions() {
     .replace(';', ",")
         + "mail,4,24\n\nRemarks,,\nGrowth expected,20,128\nAsk Kim,,\n";
     let opened = open(&text);
-    assert_eq!(
-        names(&opened),
-        (vec!["alpha", "beta", "gamma"], vec!["mail"])
-    );
+    assert_eq!(names(&opened), (vec!["alpha", "beta", "gamma"], vec!["mail"]));
     assert_problem(&opened, 3409, &["1", "Inventory of the east wing"]);
     assert_problem(&opened, 3409, &["7"]);
     assert_problem(&opened, 3409, &["12"]);
@@ -134,11 +128,7 @@ fn splits_legacy_rvtools_tables_in_one_file() {
          vMemoryVMName,vMemorySizeMiB,vMemoryConsumed\na,4096,100\nb,8192,100\n",
     );
     assert_eq!(names(&opened).1, ["a"]);
-    assert_problem(
-        &opened,
-        3422,
-        &["vMemoryVMName", "vMemorySizeMiB", "vMemoryConsumed"],
-    );
+    assert_problem(&opened, 3422, &["vMemoryVMName", "vMemorySizeMiB", "vMemoryConsumed"]);
 }
 
 #[test]
@@ -146,11 +136,8 @@ fn second_table_can_be_mapped_manually() {
     let text = format!("{HOSTS}\nMaschine,Kerne,Speicher (GB)\nmail,4,24\n");
     let sources = sources(&[("a.csv", &text)]).unwrap();
     let import_preview = preview(&sources, &Options::default(), None);
-    let group = import_preview
-        .controls
-        .iter()
-        .rfind(|group| group.legend.contains("columns"))
-        .unwrap();
+    let group =
+        import_preview.controls.iter().rfind(|group| group.legend.contains("columns")).unwrap();
     assert!(group.closed);
     let name = &group.inputs.first().unwrap().name;
     let id = name.strip_prefix("table-").unwrap();
@@ -224,36 +211,25 @@ fn reads_proxmox_used_and_configured_memory() {
     let hosts = "Host,Cores,Memory (GB)\npve1,16,64\n";
     for text in [
         format!("{hosts}\n{guests}"),
-        format!(
-            "{hosts}\n{}",
-            guests.replace("vmid,", "note,").replace("cpus", "vcpus")
-        ),
+        format!("{hosts}\n{}", guests.replace("vmid,", "note,").replace("cpus", "vcpus")),
     ] {
         let opened = open(&text);
         let summary = plan_lines(&opened.plan);
-        assert!(
-            summary.contains("mail 8 GiB 4 vCPU on pve1, uses 2 GiB"),
-            "{summary}"
-        );
+        assert!(summary.contains("mail 8 GiB 4 vCPU on pve1, uses 2 GiB"), "{summary}");
     }
     let ansible = r#"{"proxmox_vms":[{"cpu":0.5,"cpus":2,"disk":0,"maxdisk":1,"maxmem":4294967296,
         "mem":10485760,"name":"a","node":"pve1","status":"running","template":false,"vmid":100}]}"#;
     let opened = open(ansible);
     assert_eq!(opened.plan.platform, PlatformId::Proxmox);
     let summary = plan_lines(&opened.plan);
-    assert!(
-        summary.contains("a 4 GiB 2 vCPU on pve1, uses 10 MiB"),
-        "{summary}"
-    );
+    assert!(summary.contains("a 4 GiB 2 vCPU on pve1, uses 10 MiB"), "{summary}");
 }
 
 #[test]
 fn memory_in_use_above_the_size_is_capped_or_reported_once() {
     let _wording = wording::snapshot!();
     let problems = |used: &str| {
-        let vms: String = ('a'..='l')
-            .map(|name| format!("{name},2,8,{used}\n"))
-            .collect();
+        let vms: String = ('a'..='l').map(|name| format!("{name},2,8,{used}\n")).collect();
         let plan = open(&format!(
             "Host,Cores,Memory (GB)\nh1,16,256\n\nVM,vCPU,Memory (GB),Used memory (GB)\n{vms}"
         ))
@@ -271,10 +247,9 @@ fn memory_in_use_above_the_size_is_capped_or_reported_once() {
 #[test]
 fn rejects_table_with_only_used_memory() {
     let _wording = wording::snapshot!();
-    for text in [
-        "vmid,name,vcpus,mem\n100,mail,4,2147483648\n",
-        "VM,vCPU,Used memory (GB)\nmail,4,2\n",
-    ] {
+    for text in
+        ["vmid,name,vcpus,mem\n100,mail,4,2147483648\n", "VM,vCPU,Used memory (GB)\nmail,4,2\n"]
+    {
         let error = detect_and_open_text(text, None).unwrap_err();
         assert_eq!(error.code.to_string(), "E3403", "{error}");
         wording::record(&error.cause);
@@ -284,15 +259,10 @@ fn rejects_table_with_only_used_memory() {
 #[test]
 fn skips_failover_reserve_rows() {
     let _wording = wording::snapshot!();
-    for row in [
-        "N+1,48,384",
-        "Failover capacity,48,384",
-        "Spare capacity,24,192",
-        "HA reserve,24,192",
-    ] {
-        let opened = open(&format!(
-            "Host,Cores,RAM (GB)\na,24,192\nb,24,192\nc,24,192\n{row}\n"
-        ));
+    for row in
+        ["N+1,48,384", "Failover capacity,48,384", "Spare capacity,24,192", "HA reserve,24,192"]
+    {
+        let opened = open(&format!("Host,Cores,RAM (GB)\na,24,192\nb,24,192\nc,24,192\n{row}\n"));
         assert_eq!(names(&opened).0, ["a", "b", "c"], "{row}");
         assert_problem(&opened, 3409, &["5"]);
     }
@@ -307,9 +277,8 @@ fn skips_failover_reserve_rows() {
 fn skips_per_host_subtotals() {
     let hosts = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n\nVM,vCPU,RAM (GB),Host\n";
     for (first, second) in [("k1 Total", "k2 Total"), ("k1", "k2")] {
-        let opened = open(&format!(
-            "{hosts}a,4,16,k1\nb,2,8,k1\n{first},6,24,\nc,2,8,k2\n{second},2,8,\n"
-        ));
+        let opened =
+            open(&format!("{hosts}a,4,16,k1\nb,2,8,k1\n{first},6,24,\nc,2,8,k2\n{second},2,8,\n"));
         assert_eq!(names(&opened).1, ["a", "b", "c"], "{first}");
     }
     let opened = open(&format!("{hosts}All,6,24,\na,4,16,k1\nb,2,8,k2\n"));

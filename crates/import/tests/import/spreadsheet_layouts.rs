@@ -15,10 +15,7 @@ const EXPECTED_HOSTS: &str = "k1 192 GiB 24 cores 2.5 GHz\nk2 192 GiB 24 cores 2
 /// Like `assert_import`, for a VM table that follows `HOSTS`.
 #[track_caller]
 fn assert_vms(text: &str, expected: &str) -> Opened {
-    assert_import(
-        &format!("{HOSTS}{text}"),
-        &format!("{EXPECTED_HOSTS}{expected}"),
-    )
+    assert_import(&format!("{HOSTS}{text}"), &format!("{EXPECTED_HOSTS}{expected}"))
 }
 
 #[test]
@@ -32,10 +29,7 @@ fn reads_localized_tables() {
         // The first header is unrecognized, but the other columns identify the rows as VMs.
         "Gép neve;vCPU;RAM (GB);Host;Status\nposta;4;16;k1;on\nprova;2;8;k2;off\n",
     ] {
-        assert_vms(
-            vms,
-            "posta 16 GiB 4 vCPU on k1\nprova 8 GiB 2 vCPU on k2, stopped\n",
-        );
+        assert_vms(vms, "posta 16 GiB 4 vCPU on k1\nprova 8 GiB 2 vCPU on k2, stopped\n");
     }
     assert_import(
         "Nazwa hosta;Liczba rdzeni;Pamięć (GB);Status\nk1;24;192;działa\nk2;24;192;konserwacja\n",
@@ -86,18 +80,9 @@ fn vm_is_stopped_only_if_state_starts_with_stop_keyword() {
 
 #[test]
 fn row_numbers_are_not_host_counts() {
-    assert_import(
-        "Nr.;Host;Cores;RAM (GB)\n1;k1;24;192\n2;k2;24;192\n",
-        EXPECTED_HOSTS,
-    );
-    assert_import(
-        "Nr.;Host;Cores;RAM (GB)\n4;k1;24;192\n9;k2;24;192\n",
-        EXPECTED_HOSTS,
-    );
-    assert_import(
-        "Number;Host;Cores;RAM (GB)\n1;k1;24;192\n2;k2;24;192\n",
-        EXPECTED_HOSTS,
-    );
+    assert_import("Nr.;Host;Cores;RAM (GB)\n1;k1;24;192\n2;k2;24;192\n", EXPECTED_HOSTS);
+    assert_import("Nr.;Host;Cores;RAM (GB)\n4;k1;24;192\n9;k2;24;192\n", EXPECTED_HOSTS);
+    assert_import("Number;Host;Cores;RAM (GB)\n1;k1;24;192\n2;k2;24;192\n", EXPECTED_HOSTS);
 }
 
 #[test]
@@ -114,10 +99,8 @@ fn skips_unnamed_total_row() {
 
 #[test]
 fn skips_total_row_above_hosts() {
-    let opened = assert_import(
-        "Host,Cores,RAM GB\nTotal,48,384\nk1,24,192\nk2,24,192\n",
-        EXPECTED_HOSTS,
-    );
+    let opened =
+        assert_import("Host,Cores,RAM GB\nTotal,48,384\nk1,24,192\nk2,24,192\n", EXPECTED_HOSTS);
     assert_eq!(codes(&opened), ["E3409"]);
 }
 
@@ -177,10 +160,8 @@ fn reads_nested_host_and_vm_arrays() {
     let host = |name: &str, vms: &str| {
         format!(r#"{{"name":"{name}","cores":24,"memory_gb":192,"vms":[{vms}]}}"#)
     };
-    let (a, b) = (
-        r#"{"name":"a","vcpus":2,"memory_gb":8}"#,
-        r#"{"name":"b","vcpus":4,"memory_gb":16}"#,
-    );
+    let (a, b) =
+        (r#"{"name":"a","vcpus":2,"memory_gb":8}"#, r#"{"name":"b","vcpus":4,"memory_gb":16}"#);
     let hosts = format!("{},{}", host("k1", a), host("k2", b));
     for text in [
         format!("[{hosts}]"),
@@ -205,10 +186,8 @@ fn reads_nested_json_fields() {
 fn vm_in_two_tables_counts_once() {
     let vms = "VM;vCPU;RAM (GB);Host\na;2;8;k1\n";
     let all_vms = format!("{vms}b;4;16;k2\n");
-    let opened = open_with_form(
-        &[("h", HOSTS), ("critical", vms), ("all", &all_vms)],
-        MERGE_CLUSTERS,
-    );
+    let opened =
+        open_with_form(&[("h", HOSTS), ("critical", vms), ("all", &all_vms)], MERGE_CLUSTERS);
     assert_eq!(
         plan_lines(&opened.plan),
         format!("{EXPECTED_HOSTS}a 8 GiB 2 vCPU on k1\nb 16 GiB 4 vCPU on k2\n")
@@ -254,9 +233,7 @@ fn cluster_summary_row_is_not_a_host() {
     // cluster.
     assert_import(
         "Host;Cores;RAM (GB)\npool-1;24;192\npool-2;24;192\n",
-        &EXPECTED_HOSTS
-            .replace("\nk", "\npool-")
-            .replacen('k', "pool-", 1),
+        &EXPECTED_HOSTS.replace("\nk", "\npool-").replacen('k', "pool-", 1),
     );
 }
 
@@ -277,20 +254,11 @@ fn merges_host_fields_from_two_tables() {
     let cores = "Host;Cores\nK1.example.org;24\nK2.example.org;24\n";
     let vms = "VM;vCPU;RAM (GB);Host\na;2;8;k1\n";
     let imported = open_with_form(&[("m", memory), ("c", cores), ("v", vms)], MERGE_CLUSTERS);
-    assert_eq!(
-        plan_lines(&imported.plan),
-        format!("{EXPECTED_HOSTS}a 8 GiB 2 vCPU on k1\n")
-    );
+    assert_eq!(plan_lines(&imported.plan), format!("{EXPECTED_HOSTS}a 8 GiB 2 vCPU on k1\n"));
     // If the tables disagree, the smaller values are used, with a warning.
     let larger_hosts = "Host;Cores;RAM (GB)\nk1;32;256\nk2;24;192\n";
-    let imported = open_with_form(
-        &[("a", larger_hosts), ("b", HOSTS), ("v", vms)],
-        MERGE_CLUSTERS,
-    );
-    assert_eq!(
-        plan_lines(&imported.plan),
-        format!("{EXPECTED_HOSTS}a 8 GiB 2 vCPU on k1\n")
-    );
+    let imported = open_with_form(&[("a", larger_hosts), ("b", HOSTS), ("v", vms)], MERGE_CLUSTERS);
+    assert_eq!(plan_lines(&imported.plan), format!("{EXPECTED_HOSTS}a 8 GiB 2 vCPU on k1\n"));
     assert!(codes(&imported).contains(&"E3205".to_owned()));
 }
 
@@ -325,17 +293,11 @@ fn reports_missing_memory_column_of_tool_export() {
 
 #[test]
 fn overrides_implausible_header_unit() {
-    for hosts in [
-        "RAM (GB)\nk1;24;196608\nk2;24;196608\n",
-        "RAM (MB)\nk1;24;192\nk2;24;192\n",
-    ] {
+    for hosts in ["RAM (GB)\nk1;24;196608\nk2;24;196608\n", "RAM (MB)\nk1;24;192\nk2;24;192\n"] {
         let opened = assert_import(&format!("Host;Cores;{hosts}"), EXPECTED_HOSTS);
         assert!(codes(&opened).contains(&"E3407".to_owned()), "{opened:#?}");
     }
-    assert_vms(
-        "VM;vCPU;RAM (MB)\na;2;8\nb;4;16\n",
-        "a 8 GiB 2 vCPU\nb 16 GiB 4 vCPU\n",
-    );
+    assert_vms("VM;vCPU;RAM (MB)\na;2;8\nb;4;16\n", "a 8 GiB 2 vCPU\nb 16 GiB 4 vCPU\n");
 }
 
 #[test]
@@ -404,10 +366,7 @@ fn fills_down_host_column() {
 #[test]
 fn planned_and_retired_vms_do_not_count_unless_they_run() {
     let tables = "VM;vCPU;RAM (GB);Host\na;2;8;k1\n\nPlanned\nVM;vCPU;RAM (GB)\nnew;4;64\n\nDecommissioned\n";
-    assert_vms(
-        &format!("{tables}VM;vCPU;RAM (GB)\nold;4;64\n"),
-        "a 8 GiB 2 vCPU on k1\n",
-    );
+    assert_vms(&format!("{tables}VM;vCPU;RAM (GB)\nold;4;64\n"), "a 8 GiB 2 vCPU on k1\n");
     assert_vms(
         &format!("{tables}VM;vCPU;RAM (GB);State\nold;4;64;running\n"),
         "a 8 GiB 2 vCPU on k1\nold 64 GiB 4 vCPU\n",
@@ -434,9 +393,5 @@ fn flags_implausible_memory_without_unit() {
     let vms = |memory: &str| format!("{HOSTS}VM;vCPU;RAM\na;2;8192\nb;2;{memory}\nc;2;4096\n");
     let problem_codes = |memory: &str| codes(&detect_and_open_text(&vms(memory), None).unwrap());
     assert!(problem_codes("96").iter().any(|code| code.contains("3405")));
-    assert!(
-        !problem_codes("512")
-            .iter()
-            .any(|code| code.contains("3405"))
-    );
+    assert!(!problem_codes("512").iter().any(|code| code.contains("3405")));
 }

@@ -45,14 +45,7 @@ fn states_that_occupy_memory_count_as_running() {
         assert_summary(&opened, &["v 1 GiB 1 vCPU"]);
         assert_no_problem(&opened, 3425);
     }
-    for state in [
-        "3",
-        "6",
-        "32779",
-        "\"OffCritical\"",
-        "\"SavedCritical\"",
-        "\"FastSaved\"",
-    ] {
+    for state in ["3", "6", "32779", "\"OffCritical\"", "\"SavedCritical\"", "\"FastSaved\""] {
         assert_summary(&import_hyper_v_vm(state), &["v 1 GiB 1 vCPU, stopped"]);
     }
     for state in ["9", "\"Paused\"", "\"PausedCritical\""] {
@@ -84,14 +77,9 @@ fn guests_of_offline_node_count_as_running_with_one_warning() {
 fn merges_duplicate_hosts_without_cluster_column() {
     let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GB),Cores\nk1,64,8\nk2,64,8\n";
-    let expected = [
-        "k1 64 GiB 8 cores 2.5 GHz",
-        "k2 64 GiB 8 cores 2.5 GHz",
-        "v 8 GiB 2 vCPU on k1",
-    ];
-    let duplicated = open(&format!(
-        "{hosts}\nVM,Memory (GB),vCPUs,Host\nv,8,2,K1\n\n{hosts}"
-    ));
+    let expected =
+        ["k1 64 GiB 8 cores 2.5 GHz", "k2 64 GiB 8 cores 2.5 GHz", "v 8 GiB 2 vCPU on k1"];
+    let duplicated = open(&format!("{hosts}\nVM,Memory (GB),vCPUs,Host\nv,8,2,K1\n\n{hosts}"));
     assert_summary(&duplicated, &expected);
     assert_problem(&duplicated, 3409, &["2"]);
     assert_no_problem(&duplicated, 3413);
@@ -114,12 +102,7 @@ fn keeps_same_name_hosts_with_different_sizes_or_domains() {
 #[test]
 fn yes_and_no_are_read_in_other_languages() {
     let _wording = wording::snapshot!();
-    for (no, yes) in [
-        ("FALSCH", "WAHR"),
-        ("faux", "Vrai"),
-        ("FALSO", "VERDADERO"),
-        ("nee", "ja"),
-    ] {
+    for (no, yes) in [("FALSCH", "WAHR"), ("faux", "Vrai"), ("FALSO", "VERDADERO"), ("nee", "ja")] {
         let opened = open(&format!(
             "Host,Memory (GB),Cores,in Maintenance Mode\nk1,64,8,{no}\nk2,64,8,{yes}\n\n\
              VM,Memory (GB),vCPUs,Template,Powerstate,DAS protection\n\
@@ -149,11 +132,9 @@ fn flags_last_host_equal_to_sum_of_others() {
     let opened = open("Host,Memory (GB),Cores\nk1,64,8\nk2,96,16\nrack,160,24\n");
     assert_eq!(opened.plan.hosts.len(), 3);
     assert_problem(&opened, 3428, &["4"]);
-    for rows in [
-        "k1,64,8\nrack,64,8\n",
-        "k1,64,8\nk2,64,8\nk3,128,32\n",
-        "k1,8,1\nk2,24,3\nk3,8,1\n",
-    ] {
+    for rows in
+        ["k1,64,8\nrack,64,8\n", "k1,64,8\nk2,64,8\nk3,128,32\n", "k1,8,1\nk2,24,3\nk3,8,1\n"]
+    {
         assert_no_problem(&open(&format!("Host,Memory (GB),Cores\n{rows}")), 3428);
     }
 }
@@ -181,11 +162,7 @@ fn evaluates_each_state_column_independently() {
         ("frobbed,OK", (HostState::InService, true)),
         ("frobbed,Offline", (HostState::Offline, true)),
     ] {
-        assert_eq!(
-            second_host_state("Status,Mode", cells, "OK,Normal"),
-            expected,
-            "{cells}"
-        );
+        assert_eq!(second_host_state("Status,Mode", cells, "OK,Normal"), expected, "{cells}");
     }
 }
 
@@ -247,19 +224,9 @@ fn detects_out_of_service_hosts_under_many_headers() {
     for (header, normal_cell, cell, expected) in [
         ("Role", "Compute", "Witness", HostState::Maintenance),
         ("Purpose", "Compute", "Standby", HostState::Maintenance),
-        (
-            "Node role",
-            "Compute",
-            "Storage only",
-            HostState::Maintenance,
-        ),
+        ("Node role", "Compute", "Storage only", HostState::Maintenance),
         ("Whatever", "Prod", "Decommissioned", HostState::Offline),
-        (
-            "HA state",
-            "Connected (Slave)",
-            "Network isolated",
-            HostState::Offline,
-        ),
+        ("HA state", "Connected (Slave)", "Network isolated", HostState::Offline),
         ("Tainted", "no", "yes", HostState::Maintenance),
         ("In use", "yes", "no", HostState::Maintenance),
         ("Status", "✅", "❌", HostState::Maintenance),
@@ -271,14 +238,8 @@ fn detects_out_of_service_hosts_under_many_headers() {
     }
     // “Cleared: no” is ambiguous, so it is flagged. “GPU: no” is not, because mixed hardware is
     // common.
-    assert_eq!(
-        second_host_state("Cleared", "no", "yes"),
-        (HostState::InService, true)
-    );
-    assert_eq!(
-        second_host_state("GPU", "no", "yes"),
-        (HostState::InService, false)
-    );
+    assert_eq!(second_host_state("Cleared", "no", "yes"), (HostState::InService, true));
+    assert_eq!(second_host_state("GPU", "no", "yes"), (HostState::InService, false));
 }
 
 #[test]

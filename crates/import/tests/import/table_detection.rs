@@ -68,9 +68,7 @@ fn reports_guest_not_managed_by_ha() {
 #[test]
 fn placeholders_and_vendor_names_are_not_hosts() {
     for placeholder in ["-", "--", "—", "unassigned", "none"] {
-        let imported = open(&format!(
-            "VM,Memory (GiB),vCPU,Host\na,4,2,h1\nb,4,2,{placeholder}\n"
-        ));
+        let imported = open(&format!("VM,Memory (GiB),vCPU,Host\na,4,2,h1\nb,4,2,{placeholder}\n"));
         assert_eq!(imported.plan.hosts.len(), 1, "{placeholder}");
     }
     let imported = open(
@@ -93,10 +91,7 @@ fn detects_platform_with_or_without_version() {
             "Host,{header},Memory (GiB),Cores\nh1,{name},256,32\nh2,{name},256,32\n"
         ));
         assert_eq!(imported.plan.platform.facts().key, expected, "{name}");
-        let is_assumed = imported
-            .problems
-            .iter()
-            .any(|problem| problem.code.0 == 3412);
+        let is_assumed = imported.problems.iter().any(|problem| problem.code.0 == 3412);
         let is_vague = ["VMware ESXi", "KVM"].contains(&name);
         assert_eq!(is_assumed, is_vague, "{name}: {:#?}", imported.problems);
     }
@@ -109,26 +104,12 @@ fn detects_platform_with_or_without_version() {
 #[test]
 fn version_column_is_read_from_workbooks() {
     let mut sheet = Sheet::new("vHost");
-    for header in [
-        "Host",
-        "# Memory",
-        "# Cores",
-        "Cores per CPU",
-        "Vendor",
-        "ESX Version",
-    ] {
+    for header in ["Host", "# Memory", "# Cores", "Cores per CPU", "Vendor", "ESX Version"] {
         sheet.push(header);
     }
     sheet.end_row(1);
-    let used_columns = sheet
-        .rows()
-        .next()
-        .and_then(|row| columns_read(&row))
-        .unwrap();
-    assert!(
-        used_columns.contains(&5) && !used_columns.contains(&4),
-        "{used_columns:?}"
-    );
+    let used_columns = sheet.rows().next().and_then(|row| columns_read(&row)).unwrap();
+    assert!(used_columns.contains(&5) && !used_columns.contains(&4), "{used_columns:?}");
 }
 
 #[test]
@@ -137,17 +118,10 @@ fn openstack_service_table_is_not_mistaken_for_devices() {
         {"ID":2,"Hypervisor Hostname":"n2","State":"up","vCPUs":16,"Memory MB":65536}]"#;
     let services = r#"[{"Binary":"nova-compute","Host":"n1","Zone":"nova","Status":"enabled","State":"up"},
         {"Binary":"nova-compute","Host":"n2","Zone":"nova","Status":"disabled","State":"up"}]"#;
-    let imported = open_with_form(
-        &[("hosts.json", hosts), ("services.json", services)],
-        MERGE_CLUSTERS,
-    );
+    let imported =
+        open_with_form(&[("hosts.json", hosts), ("services.json", services)], MERGE_CLUSTERS);
     let expected = "n1 64 GiB 16 cores 16 threads 2.5 GHz\nn2 64 GiB 16 cores 16 threads 2.5 GHz maintenance\n";
-    assert_eq!(
-        plan_lines(&imported.plan),
-        expected,
-        "{:?}",
-        codes(&imported)
-    );
+    assert_eq!(plan_lines(&imported.plan), expected, "{:?}", codes(&imported));
 }
 
 #[test]
@@ -180,15 +154,10 @@ fn recognizes_synonyms_for_host_and_power_headers() {
         ("State", "Hibernated"),
         ("State", "Not powered on"),
     ] {
-        let imported = open(&format!(
-            "{HOSTS}VM,Memory (GiB),Logical CPUs,{header}\na,4,2,{stopped_value}\n"
-        ));
+        let imported =
+            open(&format!("{HOSTS}VM,Memory (GiB),Logical CPUs,{header}\na,4,2,{stopped_value}\n"));
         let vm = &imported.plan.vms[0];
-        assert_eq!(
-            (vm.power, vm.vcpus),
-            (Power::Stopped, 2),
-            "{header}: {stopped_value}"
-        );
+        assert_eq!((vm.power, vm.vcpus), (Power::Stopped, 2), "{header}: {stopped_value}");
     }
     // A `Get-VM` export whose `State` column was renamed to `PowerState`.
     let imported = open(
@@ -215,14 +184,8 @@ fn reads_cpu_models_and_evc_mode() {
     assert_eq!(compatibility_with_evc(""), Some(false));
     let generic_table =
         open("Host,RAM (GB),Cores,CPU model\na,128,16,AMD EPYC 7313\nb,128,16,2x AMD EPYC 7313\n");
-    assert_eq!(
-        generic_table.plan.hosts[0].processor.as_deref(),
-        Some("AMD EPYC 7313")
-    );
-    assert_eq!(
-        generic_table.plan.hosts[1].processor,
-        generic_table.plan.hosts[0].processor
-    );
+    assert_eq!(generic_table.plan.hosts[0].processor.as_deref(), Some("AMD EPYC 7313"));
+    assert_eq!(generic_table.plan.hosts[1].processor, generic_table.plan.hosts[0].processor);
     assert_eq!(generic_table.plan.policy.processor_compatibility, None);
 }
 

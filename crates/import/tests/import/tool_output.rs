@@ -121,14 +121,12 @@ fn reads_openstack_ovirt_and_cloudstack() {
 #[test]
 fn reads_mixed_kubernetes_list() {
     assert_import(
-        &[
-            r#"{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":""},"items":[
+        &[r#"{"apiVersion":"v1","kind":"List","metadata":{"resourceVersion":""},"items":[
             {"kind":"VirtualMachine","metadata":{"name":"a"},"spec":{"template":{"spec":{"domain":{"cpu":{"cores":2,"sockets":2},"memory":{"guest":"8Gi"}}}}},"status":{"printableStatus":"Running"}},
             {"kind":"VirtualMachine","metadata":{"name":"b"},"spec":{"template":{"spec":{"domain":{"cpu":{"cores":1},"resources":{"requests":{"memory":"512Mi"}}}}}},"status":{"printableStatus":"Stopped"}},
             {"kind":"VirtualMachineInstance","metadata":{"name":"a"},"spec":{"domain":{"cpu":{"cores":2,"sockets":2},"memory":{"guest":"8Gi"}}},"status":{"phase":"Running","nodeName":"k1"}},
             {"kind":"Node","metadata":{"name":"k1"},"spec":{},"status":{"capacity":{"cpu":"16","memory":"67108864Ki"}}},
-            {"kind":"Node","metadata":{"name":"k2"},"spec":{"unschedulable":true},"status":{"capacity":{"cpu":"16","memory":"67108864Ki"}}}]}"#,
-        ],
+            {"kind":"Node","metadata":{"name":"k2"},"spec":{"unschedulable":true},"status":{"capacity":{"cpu":"16","memory":"67108864Ki"}}}]}"#],
         PlatformId::KvmPacemaker,
         "k1 64 GiB 16 cores 16 threads 2.5 GHz
          k2 64 GiB 16 cores 16 threads 2.5 GHz maintenance
@@ -167,12 +165,7 @@ fn reads_variants_of_headers_units_and_states() {
         let opened = detect_and_open_text(text, None);
         let opened = opened.unwrap_or_else(|problem| panic!("{text}: {problem}"));
         let expected = "h1 64 GiB 16 cores 2.5 GHz\na 4 GiB 2 vCPU on h1\n";
-        assert_eq!(
-            plan_lines(&opened.plan),
-            expected,
-            "{text}: {:#?}",
-            opened.problems
-        );
+        assert_eq!(plan_lines(&opened.plan), expected, "{text}: {:#?}", opened.problems);
     }
 }
 
@@ -181,10 +174,7 @@ fn unknown_power_state_counts_as_running_and_is_reported() {
     let _wording = wording::snapshot!();
     let text = "VM,vCPU,RAM (GB),State\na,2,4,frobnicating\nb,2,4,off\n";
     let opened = detect_and_open_text(text, None).unwrap();
-    assert_eq!(
-        plan_lines(&opened.plan),
-        "a 4 GiB 2 vCPU\nb 4 GiB 2 vCPU, stopped\n"
-    );
+    assert_eq!(plan_lines(&opened.plan), "a 4 GiB 2 vCPU\nb 4 GiB 2 vCPU, stopped\n");
     wording::check_problem(&opened.problems, 3425, &["a"]);
 }
 
@@ -245,24 +235,16 @@ fn distinguishes_agents_containers_and_templates_from_vms() {
 fn host_usage_columns_are_not_vm_size() {
     let vms = "Name;Zustand;Host-CPU;Host-Arbeitsspeicher;Arbeitsspeichergröße;CPUs;Host\n\
                web;Eingeschaltet;100 MHz;4,05 GB;8 GB;2;e1\n";
-    let plan = open_with_form(
-        &[("h", "Host;Kerne;RAM (GB)\ne1;32;256\n"), ("v", vms)],
-        MERGE_CLUSTERS,
-    )
-    .plan;
-    assert_eq!(
-        plan_lines(&plan),
-        "e1 256 GiB 32 cores 2.5 GHz\nweb 8 GiB 2 vCPU on e1\n"
-    );
+    let plan =
+        open_with_form(&[("h", "Host;Kerne;RAM (GB)\ne1;32;256\n"), ("v", vms)], MERGE_CLUSTERS)
+            .plan;
+    assert_eq!(plan_lines(&plan), "e1 256 GiB 32 cores 2.5 GHz\nweb 8 GiB 2 vCPU on e1\n");
 }
 
 #[test]
 fn console_output_suggests_a_supported_command() {
     for (text, expected) in [
-        (
-            "Name  State Type\n----  ----- ----\nn1    Up    Node\n",
-            "Get-VM",
-        ),
+        ("Name  State Type\n----  ----- ----\nn1    Up    Node\n", "Get-VM"),
         (
             "Name State   CPU-Auslastung(%) Zugewiesener Speicher(M)\n---- ----- --- ---\nweb Running 1 8192\n",
             "Get-VM",
@@ -292,11 +274,7 @@ fn reads_opennebula_json() {
                 "TOTAL_CPU":"1600","MAX_CPU":"1600","MEM_USAGE":"4194304"}}}}"#
         )
     };
-    let hosts = format!(
-        r#"{{"HOST_POOL":{{"HOST":[{},{}]}}}}"#,
-        host("n1", 2),
-        host("n2", 4)
-    );
+    let hosts = format!(r#"{{"HOST_POOL":{{"HOST":[{},{}]}}}}"#, host("n1", 2), host("n2", 4));
     let vms = r#"{"VM_POOL":{"VM":[{"ID":"12","NAME":"web","STATE":"3","TEMPLATE":{"CPU":"0.5","MEMORY":"4096","VCPU":"2"},
         "HISTORY_RECORDS":{"HISTORY":{"HOSTNAME":"n1"}}},{"ID":"13","NAME":"old","STATE":"8",
         "TEMPLATE":{"CPU":"1","MEMORY":"8192","VCPU":"4"},"HISTORY_RECORDS":{"HISTORY":{"HOSTNAME":"n2"}}}]}}"#;

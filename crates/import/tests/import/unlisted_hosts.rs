@@ -18,18 +18,14 @@ const VMS: &str = "VM,vCPU,Memory (GB),Host,Cluster\n\
 fn plan_with_hosts(names: &[&str]) -> Plan {
     let mut plan = Plan::empty("mine", PlatformId::Vsphere8);
     let hosts = names.iter();
-    plan.hosts
-        .extend(hosts.map(|name| HostGroup::new(name, Memory::from_gib(64), 8)));
+    plan.hosts.extend(hosts.map(|name| HostGroup::new(name, Memory::from_gib(64), 8)));
     plan
 }
 
 /// The options of the preview's host source selector and the selected one, or `None` if it has no
 /// such selector.
 fn host_source_choices(import_preview: &Preview) -> Option<(Vec<&str>, &str)> {
-    let mut inputs = import_preview
-        .controls
-        .iter()
-        .flat_map(|group| &group.inputs);
+    let mut inputs = import_preview.controls.iter().flat_map(|group| &group.inputs);
     let input = inputs.find(|input| input.name == "hosts")?;
     match &input.choice {
         Choice::One(values, chosen) => {
@@ -51,12 +47,7 @@ fn referenced_hosts_have_no_size_and_block_assessment() {
          wiki 8 GiB 2 vCPU on north2.example.org\n"
     );
     assert_eq!(codes(&opened), ["E3423"]);
-    let cause = &opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3423)
-        .unwrap()
-        .cause;
+    let cause = &opened.problems.iter().find(|problem| problem.code.0 == 3423).unwrap().cause;
     wording::check(cause, &["2", "north1", "north2.example.org"]);
     let assessment = assess(&opened.plan, Effort::INTERACTIVE);
     assert!(assessment.answers.is_none());
@@ -76,16 +67,9 @@ fn referenced_hosts_have_no_size_and_block_assessment() {
 fn one_entered_size_applies_to_all_unlisted_hosts() {
     let sources = sources(&[("v", VMS)]).unwrap();
     let import_preview = preview(&sources, &Options::default(), None);
-    let group = import_preview
-        .controls
-        .iter()
-        .find(|group| group.legend == "Hosts")
-        .unwrap();
-    let inputs: Vec<(&str, &Choice)> = group
-        .inputs
-        .iter()
-        .map(|input| (input.name.as_str(), &input.choice))
-        .collect();
+    let group = import_preview.controls.iter().find(|group| group.legend == "Hosts").unwrap();
+    let inputs: Vec<(&str, &Choice)> =
+        group.inputs.iter().map(|input| (input.name.as_str(), &input.choice)).collect();
     let empty = Choice::Text(String::new());
     assert_eq!(inputs, [("host-memory", &empty), ("host-cores", &empty)]);
     let form = "form=1&stopped=on&cluster=0&host-memory=1%2C5+TiB&host-cores=48";
@@ -104,45 +88,25 @@ fn one_entered_size_applies_to_all_unlisted_hosts() {
 #[test]
 fn host_table_without_memory_supplies_names_and_cores() {
     let _wording = wording::snapshot!();
-    let opened = open_with_form(
-        &[("v", VMS), ("h", "Host,Cores\nnorth1,16\nnorth2,16\n")],
-        "",
-    );
+    let opened = open_with_form(&[("v", VMS), ("h", "Host,Cores\nnorth1,16\nnorth2,16\n")], "");
     assert!(plan_lines(&opened.plan).starts_with("north1 0 GiB 16 cores"));
     assert_eq!(codes(&opened), ["E3403", "E3423"]);
-    let cause = &opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3423)
-        .unwrap()
-        .cause;
+    let cause = &opened.problems.iter().find(|problem| problem.code.0 == 3423).unwrap().cause;
     wording::check(cause, &["2", "north1", "north2"]);
 }
 
 #[test]
 fn offers_to_add_hosts_missing_from_host_table() {
-    let files = [
-        ("v", VMS),
-        ("h", "Host,Cores,Memory (GB),Cluster\nnorth1,16,64,North\n"),
-    ];
+    let files = [("v", VMS), ("h", "Host,Cores,Memory (GB),Cluster\nnorth1,16,64,North\n")];
     let listed = open_with_form(&files, "");
     assert_eq!(listed.plan.hosts.len(), 1);
     assert_eq!(codes(&listed), ["E3413"]);
     let import_preview = preview(&sources(&files).unwrap(), &Options::default(), None);
-    assert_eq!(
-        host_source_choices(&import_preview),
-        Some((vec!["listed", "named"], "listed"))
-    );
+    assert_eq!(host_source_choices(&import_preview), Some((vec!["listed", "named"], "listed")));
     let named = open_with_form(&files, "hosts=named");
     let text = plan_lines(&named.plan);
-    assert!(
-        text.contains("\nnorth2.example.org 0 GiB 0 cores"),
-        "{text}"
-    );
-    assert!(
-        text.contains("wiki 8 GiB 2 vCPU on north2.example.org"),
-        "{text}"
-    );
+    assert!(text.contains("\nnorth2.example.org 0 GiB 0 cores"), "{text}");
+    assert!(text.contains("wiki 8 GiB 2 vCPU on north2.example.org"), "{text}");
 }
 
 #[test]
@@ -155,28 +119,13 @@ fn keeps_current_hosts_if_they_match_or_on_request() {
         hosts.collect::<Vec<String>>()
     };
     let unrelated_plan = plan_with_hosts(&["hv01", "hv02"]);
-    assert_eq!(
-        host_names("", &unrelated_plan),
-        ["north1", "north2.example.org"]
-    );
-    assert_eq!(
-        host_names("hosts=present", &unrelated_plan),
-        ["hv01", "hv02"]
-    );
+    assert_eq!(host_names("", &unrelated_plan), ["north1", "north2.example.org"]);
+    assert_eq!(host_names("hosts=present", &unrelated_plan), ["hv01", "hv02"]);
     let matching_plan = plan_with_hosts(&["north1", "north2", "north3"]);
-    assert_eq!(
-        host_names("", &matching_plan),
-        ["north1", "north2", "north3"]
-    );
-    assert_eq!(
-        host_names("hosts=named", &matching_plan),
-        ["north1", "north2"]
-    );
+    assert_eq!(host_names("", &matching_plan), ["north1", "north2", "north3"]);
+    assert_eq!(host_names("hosts=named", &matching_plan), ["north1", "north2"]);
     let import_preview = preview(&sources, &Options::default(), Some(&unrelated_plan));
-    assert_eq!(
-        host_source_choices(&import_preview),
-        Some((vec!["named", "present"], "named"))
-    );
+    assert_eq!(host_source_choices(&import_preview), Some((vec!["named", "present"], "named")));
 }
 
 #[test]
@@ -192,10 +141,7 @@ fn vms_without_host_column_keep_current_hosts_by_default() {
     assert_eq!(host_count("hosts=listed", Some(&user_plan)), 0);
     assert_eq!(host_count("", None), 0);
     let import_preview = preview(&sources, &Options::default(), Some(&user_plan));
-    assert_eq!(
-        host_source_choices(&import_preview),
-        Some((vec!["listed", "present"], "present"))
-    );
+    assert_eq!(host_source_choices(&import_preview), Some((vec!["listed", "present"], "present")));
     let import_preview = preview(&sources, &Options::default(), None);
     wording::record_advice(&import_preview.outcome);
 }
@@ -203,9 +149,7 @@ fn vms_without_host_column_keep_current_hosts_by_default() {
 #[test]
 fn unchanged_example_data_is_not_user_data() {
     let mut example = plan_with_hosts(&["hv01"]);
-    example
-        .vms
-        .push(VmGroup::new("web", Memory::from_gib(4), 2));
+    example.vms.push(VmGroup::new("web", Memory::from_gib(4), 2));
     let examples = [example.clone()];
     assert_eq!(without_example_data(&example, &examples), None);
     let mut changed = example.clone();
@@ -214,10 +158,7 @@ fn unchanged_example_data_is_not_user_data() {
     assert!(user_plan.hosts.is_empty());
     assert_eq!(user_plan.vms, changed.vms);
     let custom_plan = plan_with_hosts(&["mine"]);
-    assert_eq!(
-        without_example_data(&custom_plan, &examples),
-        Some(custom_plan)
-    );
+    assert_eq!(without_example_data(&custom_plan, &examples), Some(custom_plan));
 }
 
 /// Five Proxmox VE nodes and one guest. Two nodes are offline, and have no size unless
@@ -229,13 +170,7 @@ fn proxmox_resources(offline_fields: &str) -> String {
     let up = r#""status":"online","maxcpu":8,"maxmem":34359738368"#;
     let down = format!(r#""status":"offline"{offline_fields}"#);
     let guest = r#"{"id":"qemu/1","type":"qemu","node":"p1","name":"a","status":"running","maxcpu":2,"maxmem":4294967296,"hastate":"started"}"#;
-    let entries = [
-        node(1, up),
-        node(2, up),
-        node(3, up),
-        node(4, &down),
-        node(5, &down),
-    ];
+    let entries = [node(1, up), node(2, up), node(3, up), node(4, &down), node(5, &down)];
     format!("[{},{guest}]", entries.join(","))
 }
 
@@ -244,23 +179,13 @@ fn keeps_offline_nodes_with_or_without_size() {
     let _wording = wording::snapshot!();
     let opened = open_with_form(&[("r", &proxmox_resources(""))], "");
     let text = plan_lines(&opened.plan);
-    assert!(
-        text.contains("p4 0 GiB 0 cores 2.5 GHz offline\np5 0 GiB"),
-        "{text}"
-    );
-    let problem = opened
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 3426)
-        .unwrap();
+    assert!(text.contains("p4 0 GiB 0 cores 2.5 GHz offline\np5 0 GiB"), "{text}");
+    let problem = opened.problems.iter().find(|problem| problem.code.0 == 3426).unwrap();
     wording::check(&problem.cause, &["2", "p4", "p5"]);
     assert!(assess(&opened.plan, Effort::INTERACTIVE).answers.is_some());
     let with_sizes = proxmox_resources(r#","maxcpu":8,"maxmem":34359738368"#);
     let text = plan_lines(&detect_and_open_text(&with_sizes, None).unwrap().plan);
-    assert!(
-        text.contains("p4 32 GiB 8 cores 8 threads 2.5 GHz offline"),
-        "{text}"
-    );
+    assert!(text.contains("p4 32 GiB 8 cores 8 threads 2.5 GHz offline"), "{text}");
 }
 
 /// Imports the files and asserts that a line of the plan's text summary starts with `expected`.
@@ -268,33 +193,17 @@ fn keeps_offline_nodes_with_or_without_size() {
 fn assert_host_line(files: &[(&str, &str)], expected: &str) {
     let opened = open_with_form(files, "");
     let text = plan_lines(&opened.plan);
-    assert!(
-        text.lines().any(|line| line.starts_with(expected)),
-        "{expected}: {text}"
-    );
+    assert!(text.lines().any(|line| line.starts_with(expected)), "{expected}: {text}");
 }
 
 #[test]
 fn distinguishes_offline_from_maintenance() {
     let host = |state: &str| format!("Host,Cores,Memory (GB),State\nh,8,64,{state}\n");
     let line = "h 64 GiB 8 cores 2.5 GHz";
-    for state in [
-        "down",
-        "Disconnected",
-        "notResponding",
-        "Offline",
-        "Halted",
-        "unreachable",
-    ] {
+    for state in ["down", "Disconnected", "notResponding", "Offline", "Halted", "unreachable"] {
         assert_host_line(&[("h", &host(state))], &format!("{line} offline"));
     }
-    for state in [
-        "Maintenance",
-        "in maintenance mode",
-        "Paused",
-        "drained",
-        "Disabled",
-    ] {
+    for state in ["Maintenance", "in maintenance mode", "Paused", "drained", "Disabled"] {
         assert_host_line(&[("h", &host(state))], &format!("{line} maintenance"));
     }
     let both =
@@ -318,10 +227,7 @@ fn decodes_numeric_host_states_per_tool() {
     let hosts = r#"[{"Name":"n1","LogicalProcessorCount":8,"MemoryCapacity":68719476736}]"#;
     let nodes =
         r#"[{"Name":"n1","State":0,"NodeWeight":1},{"Name":"n2","State":1,"NodeWeight":1}]"#;
-    assert_host_line(
-        &[("h", hosts), ("n", nodes)],
-        "n2 0 GiB 0 cores 2.5 GHz offline",
-    );
+    assert_host_line(&[("h", hosts), ("n", nodes)], "n2 0 GiB 0 cores 2.5 GHz offline");
     let paused = nodes.replace("\"n1\",\"State\":0", "\"n1\",\"State\":2");
     assert_host_line(
         &[("h", hosts), ("n", &paused)],
@@ -337,9 +243,5 @@ fn distinguishes_hosts_named_by_ip_address() {
     let hosts = "Host,Memory (GB),Cores\n10.0.0.1,64,16\n";
     let vms = "VM,vCPU,Memory (GB),Host\nmail,4,24,10.0.0.1\nshop,8,48,10.0.0.2\n";
     let plan = open_with_form(&[("h", hosts), ("v", vms)], "").plan;
-    assert!(
-        plan.vms[1].current_hosts.is_empty(),
-        "{}",
-        plan_lines(&plan)
-    );
+    assert!(plan.vms[1].current_hosts.is_empty(), "{}", plan_lines(&plan));
 }

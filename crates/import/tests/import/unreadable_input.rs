@@ -65,9 +65,8 @@ fn accepts_empty_and_unrelated_tables() {
     let _wording = wording::snapshot!();
     let without_vms = open(&format!("{HOSTS}\nVM,RAM (GB)\n"));
     assert_eq!(without_vms.plan.hosts.len(), 2);
-    let with_datastores = open(&format!(
-        "{HOSTS}\nVM,RAM (GB)\nmail,24\n\nDatastore,Size (TB)\nssd,8\n"
-    ));
+    let with_datastores =
+        open(&format!("{HOSTS}\nVM,RAM (GB)\nmail,24\n\nDatastore,Size (TB)\nssd,8\n"));
     assert_vms(&with_datastores, "mail 24 GiB 1 vCPU");
     assert_problem(&with_datastores, 3422, &[]);
     let with_disks = open(&format!(
@@ -116,9 +115,7 @@ fn rejects_duplicate_json_key() {
 fn warns_about_text_after_quote_and_rejects_unclosed_quote() {
     let _wording = wording::snapshot!();
     let headers = "VM,Notes,RAM (GB),vCPU\n";
-    let trailing_text = open(&format!(
-        "{headers}\"mail\"old,x,24,2\nweb,\"19\"\" rack\" ,8,2\n"
-    ));
+    let trailing_text = open(&format!("{headers}\"mail\"old,x,24,2\nweb,\"19\"\" rack\" ,8,2\n"));
     assert_eq!(trailing_text.plan.vms.len(), 2);
     assert_problem(&trailing_text, 3401, &["2"]);
     let quoted = open(&format!("{headers}mail,\"two\nlines\",24,2\n"));

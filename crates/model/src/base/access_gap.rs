@@ -30,19 +30,13 @@ impl AccessGap {
         for group in groups {
             let vm = &plan.vms[group];
             for (kind, name) in vm.limited_by.objects() {
-                by_object
-                    .entry(Some((kind, name.clone())))
-                    .or_default()
-                    .push(group);
+                by_object.entry(Some((kind, name.clone()))).or_default().push(group);
             }
             if !vm.storage_hosts.is_empty() && vm.limited_by.objects().next().is_none() {
                 by_object.entry(None).or_default().push(group);
             }
         }
-        by_object
-            .into_iter()
-            .map(|(object, groups)| AccessGap::new(plan, object, groups))
-            .collect()
+        by_object.into_iter().map(|(object, groups)| AccessGap::new(plan, object, groups)).collect()
     }
 
     fn new(plan: &Plan, object: Option<(AccessKind, String)>, groups: Vec<usize>) -> AccessGap {
@@ -54,31 +48,15 @@ impl AccessGap {
             }
         }
         let mut hosts = Vec::new();
-        for host in plan
-            .hosts
-            .iter()
-            .filter(|host| host.state != HostState::Offline)
-        {
+        for host in plan.hosts.iter().filter(|host| host.state != HostState::Offline) {
             for name in (0..host.count).map(|member| member_name(&host.name, host.count, member)) {
-                if host_lists
-                    .iter()
-                    .any(|with_access| !with_access.contains(&name))
-                {
+                if host_lists.iter().any(|with_access| !with_access.contains(&name)) {
                     hosts.push(plan.host_label(&name).to_owned());
                 }
             }
         }
-        let is_local = groups
-            .iter()
-            .all(|group| plan.vms[*group].storage_hosts.len() == 1);
-        AccessGap {
-            platform: plan.platform,
-            object,
-            groups,
-            vms,
-            hosts,
-            is_local,
-        }
+        let is_local = groups.iter().all(|group| plan.vms[*group].storage_hosts.len() == 1);
+        AccessGap { platform: plan.platform, object, groups, vms, hosts, is_local }
     }
 
     /// The kind of the object, if the plan names it.

@@ -38,10 +38,6 @@ pub struct Input {
 impl Input {
     /// An input of this name, value and origin.
     pub fn new(name: &str, value: impl ToString, origin: impl ToString) -> Input {
-        Input {
-            name: name.to_owned(),
-            value: value.to_string(),
-            origin: origin.to_string(),
-        }
+        Input { name: name.to_owned(), value: value.to_string(), origin: origin.to_string() }
     }
 }

@@ -13,19 +13,14 @@ pub enum MemoryOwner {
 }
 
 /// The amounts at or above which a number without a unit was probably meant as MiB rather than GiB.
-const MIB_THRESHOLDS: [(MemoryOwner, Memory); 2] = [
-    (MemoryOwner::Host, Memory::from_gib(16 << 10)),
-    (MemoryOwner::Vm, Memory::from_gib(1 << 10)),
-];
+const MIB_THRESHOLDS: [(MemoryOwner, Memory); 2] =
+    [(MemoryOwner::Host, Memory::from_gib(16 << 10)), (MemoryOwner::Vm, Memory::from_gib(1 << 10))];
 
 /// A warning about ambiguous input in a memory field where a bare number means GiB.
 pub fn ambiguous_memory_warning(text: &str, owner: MemoryOwner) -> Option<String> {
     let text = text.trim();
     let entered = excerpt(text);
-    let threshold = MIB_THRESHOLDS
-        .iter()
-        .find(|(candidate, _)| *candidate == owner)?
-        .1;
+    let threshold = MIB_THRESHOLDS.iter().find(|(candidate, _)| *candidate == owner)?.1;
     let parse_bare = |unit| bare_memory(text, unit);
     let as_gib = parse_bare(Memory::from_gib(1)).filter(|as_gib| *as_gib >= threshold);
     if let (Some(as_gib), Some(as_mib)) = (as_gib, parse_bare(Memory::from_mib(1))) {
@@ -50,10 +45,7 @@ pub fn ambiguous_memory_warning(text: &str, owner: MemoryOwner) -> Option<String
 
 /// Parses names separated by commas, semicolons or line breaks, and skips empty ones.
 pub fn names(text: &str) -> Vec<String> {
-    positional_names(text)
-        .into_iter()
-        .filter(|name| !name.is_empty())
-        .collect()
+    positional_names(text).into_iter().filter(|name| !name.is_empty()).collect()
 }
 
 /// Like [`names`], but keeps empty entries, which mark an unknown name at that position.
@@ -61,9 +53,7 @@ pub fn positional_names(text: &str) -> Vec<String> {
     if text.trim_matches([',', ';', ' ']).is_empty() {
         return Vec::new();
     }
-    text.split([',', ';', '\n'])
-        .map(|name| name.trim().to_owned())
-        .collect()
+    text.split([',', ';', '\n']).map(|name| name.trim().to_owned()).collect()
 }
 
 /// Formats a disk for a form, such as “HDD: 40 GB of 2 TB”.
@@ -88,15 +78,9 @@ pub fn disks(text: &str) -> Result<Vec<Disk>, String> {
             Some((used, size)) => (Some(space(used)?), size),
             None => (None, amounts),
         };
-        Ok(Disk {
-            pool: pool.trim().to_owned(),
-            size: space(size)?,
-            used,
-        })
+        Ok(Disk { pool: pool.trim().to_owned(), size: space(size)?, used })
     };
-    let disks = text
-        .split([';', '\n'])
-        .filter(|disk| !disk.trim().is_empty());
+    let disks = text.split([';', '\n']).filter(|disk| !disk.trim().is_empty());
     disks.map(disk).collect()
 }
 
@@ -106,11 +90,7 @@ mod tests {
 
     #[track_caller]
     fn check(text: &str, owner: MemoryOwner, expected: Option<&str>) {
-        assert_eq!(
-            ambiguous_memory_warning(text, owner).as_deref(),
-            expected,
-            "{text}"
-        );
+        assert_eq!(ambiguous_memory_warning(text, owner).as_deref(), expected, "{text}");
     }
 
     #[test]
@@ -148,13 +128,7 @@ mod tests {
             ambiguous_memory_warning("1.024", MemoryOwner::Vm)
                 .is_some_and(|text| text.contains("1024 GiB"))
         );
-        for text in [
-            "1.5 GiB",
-            "0.125 TiB",
-            "1.0245 GiB",
-            "1,024 GiB",
-            "1.024,5 GiB",
-        ] {
+        for text in ["1.5 GiB", "0.125 TiB", "1.0245 GiB", "1,024 GiB", "1.024,5 GiB"] {
             check(text, MemoryOwner::Host, None);
         }
     }

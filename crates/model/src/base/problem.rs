@@ -79,9 +79,6 @@ impl Problem {
 
     /// Creates a problem that still allows a result.
     pub fn warning(code: u16, place: Place, cause: String, action: &str) -> Problem {
-        Problem {
-            severity: Severity::Warning,
-            ..Problem::error(code, place, cause, action)
-        }
+        Problem { severity: Severity::Warning, ..Problem::error(code, place, cause, action) }
     }
 }

@@ -4,11 +4,7 @@ use crate::units::count;
 
 /// A count with its noun: `1 host`, `8,000 hosts`.
 pub fn counted(number: u64, singular: &str, plural: &str) -> String {
-    format!(
-        "{} {}",
-        count(number),
-        if number == 1 { singular } else { plural }
-    )
+    format!("{} {}", count(number), if number == 1 { singular } else { plural })
 }
 
 /// A number of VMs.
@@ -23,11 +19,7 @@ pub fn are(number: u64) -> &'static str {
 
 /// Conjugates a regular verb for a count: `1 VM restarts`, `2 VMs restart`.
 pub fn verb(number: u64, stem: &str) -> String {
-    if number == 1 {
-        format!("{stem}s")
-    } else {
-        stem.to_owned()
-    }
+    if number == 1 { format!("{stem}s") } else { stem.to_owned() }
 }
 
 /// Capitalizes the first letter, if it is ASCII.

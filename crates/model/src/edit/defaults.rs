@@ -25,10 +25,7 @@ impl BuiltStorage {
                     .then_some(pool.protection.value),
             );
         }
-        BuiltStorage {
-            protections,
-            data_locations: data_locations(plan),
-        }
+        BuiltStorage { protections, data_locations: data_locations(plan) }
     }
 
     /// Restores these defaults in the changed plan. A plan that had no hosts describes a new cluster.
@@ -57,11 +54,7 @@ impl BuiltStorage {
 /// The number of hosts, fault domains or sites across which the first pool spreads its copies.
 fn data_locations(plan: &Plan) -> usize {
     let (mut domains, mut single_hosts) = (BTreeSet::new(), 0);
-    for host in plan
-        .hosts
-        .iter()
-        .filter(|host| host.count > 0 && host.drives != Some(0))
-    {
+    for host in plan.hosts.iter().filter(|host| host.count > 0 && host.drives != Some(0)) {
         match host.fails_with(plan.storage.apart.unwrap_or(FailureUnit::Host)) {
             Some(domain) => {
                 domains.insert(domain);

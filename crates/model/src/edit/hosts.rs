@@ -7,9 +7,7 @@ use crate::units::Memory;
 
 /// Sets the memory and cores, and keeps the number of threads per core.
 pub fn resize_host(host: &mut HostGroup, memory_mib: u32, cores: u32) {
-    host.threads = host
-        .threads
-        .map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
+    host.threads = host.threads.map(|threads| (threads / host.cores.max(1)).saturating_mul(cores));
     (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
 }
 
@@ -27,8 +25,7 @@ pub fn remove_host(plan: &mut Plan, name: &String) {
     let (storage, had_monitors) = (BuiltStorage::new(plan), plan.specifies_monitors());
     plan.hosts.retain(|host| host.name != *name);
     storage.restore(plan);
-    plan.import_notes
-        .retain_mut(|note| !remove_subject(&mut note.hosts, name));
+    plan.import_notes.retain_mut(|note| !remove_subject(&mut note.hosts, name));
     if had_monitors && !plan.specifies_monitors() {
         for host in &mut plan.hosts {
             host.ceph_monitor = Some(false);
@@ -49,10 +46,7 @@ pub fn remove_host(plan: &mut Plan, name: &String) {
         let mut owners = vm.preferred_owners.iter();
         vm.owner_priorities.retain(|_| owners.next() != Some(name));
         vm.preferred_owners.retain(|host| host != name);
-        vm.current_hosts
-            .iter_mut()
-            .filter(|host| *host == name)
-            .for_each(String::clear);
+        vm.current_hosts.iter_mut().filter(|host| *host == name).for_each(String::clear);
         // A VM that loses its last replica has its disks only on its own host.
         if vm.copies_on.contains(name) {
             vm.copies_on.retain(|host| host != name);

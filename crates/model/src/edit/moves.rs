@@ -33,21 +33,13 @@ fn replicas_after_move(before: &VmGroup, moved: &VmGroup) -> Option<Vec<String>>
 
 /// The hosts that have the disks of a replicated VM.
 fn disk_hosts<'a>(replicas: &'a [String], current_host: Option<&'a str>) -> BTreeSet<&'a str> {
-    replicas
-        .iter()
-        .map(String::as_str)
-        .chain(current_host)
-        .collect()
+    replicas.iter().map(String::as_str).chain(current_host).collect()
 }
 
 /// Moves one member of a group, as [`move_to`] does.
 pub fn move_member(group: &mut VmGroup, member: u32, host: &str) {
     let host_of = |other: u32| {
-        if other == member {
-            host
-        } else {
-            group.current_host(other).unwrap_or_default()
-        }
+        if other == member { host } else { group.current_host(other).unwrap_or_default() }
     };
     let hosts: Vec<String> = (0..group.count).map(host_of).map(str::to_owned).collect();
     move_to(group, &hosts);

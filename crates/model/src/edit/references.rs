@@ -18,10 +18,7 @@ pub fn hosts(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
 
 /// The rule names in a VM group.
 pub fn rules(vm: &mut VmGroup) -> impl Iterator<Item = &mut String> {
-    vm.anti_affinity
-        .iter_mut()
-        .chain(&mut vm.affinity)
-        .chain(&mut vm.rules)
+    vm.anti_affinity.iter_mut().chain(&mut vm.affinity).chain(&mut vm.rules)
 }
 
 /// The locations of the witness and the storage. Each names either a fault domain or a single host.
@@ -62,15 +59,12 @@ pub fn clear_subjects(plan: &mut Plan) {
 
 /// Removes all references to a VM.
 pub fn forget_vm(plan: &mut Plan, vm: &str) {
-    plan.import_notes
-        .retain_mut(|note| !remove_subject(&mut note.vms, vm));
+    plan.import_notes.retain_mut(|note| !remove_subject(&mut note.vms, vm));
     for service in &mut plan.services {
         service.vms.retain(|name| name != vm);
     }
     if let Some(configuration) = &mut plan.pacemaker {
-        configuration
-            .resources
-            .retain(|resource| resource.name != *vm);
+        configuration.resources.retain(|resource| resource.name != *vm);
     }
 }
 
@@ -90,16 +84,8 @@ pub fn rename<'a>(
 pub fn rename_hosts(plan: &mut Plan, new_names: &Lookup<String, String>) {
     rename(plan.hosts.iter_mut().map(|host| &mut host.name), new_names);
     rename(plan.vms.iter_mut().flat_map(hosts), new_names);
-    rename(
-        plan.pools.iter_mut().flat_map(|pool| &mut pool.hosts),
-        new_names,
-    );
-    rename(
-        plan.import_notes
-            .iter_mut()
-            .flat_map(|note| &mut note.hosts),
-        new_names,
-    );
+    rename(plan.pools.iter_mut().flat_map(|pool| &mut pool.hosts), new_names);
+    rename(plan.import_notes.iter_mut().flat_map(|note| &mut note.hosts), new_names);
     rename(locations(plan), new_names);
     if let Some(configuration) = &mut plan.pacemaker {
         configuration
@@ -109,14 +95,6 @@ pub fn rename_hosts(plan: &mut Plan, new_names: &Lookup<String, String>) {
 
 /// Updates the services and notes of VMs that have been renamed.
 pub fn follow_vm_names(plan: &mut Plan, new_names: &Lookup<String, String>) {
-    rename(
-        plan.services
-            .iter_mut()
-            .flat_map(|service| &mut service.vms),
-        new_names,
-    );
-    rename(
-        plan.import_notes.iter_mut().flat_map(|note| &mut note.vms),
-        new_names,
-    );
+    rename(plan.services.iter_mut().flat_map(|service| &mut service.vms), new_names);
+    rename(plan.import_notes.iter_mut().flat_map(|note| &mut note.vms), new_names);
 }

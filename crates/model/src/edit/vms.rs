@@ -11,19 +11,11 @@ const FIRST_POOL: &str = "";
 
 /// A group of new VMs with the average disks of the plan's VMs. Its names differ from those in the plan and in `pending`.
 pub fn new_vms(plan: &Plan, pending: &[VmGroup], size: ProbeVm, count: u32) -> VmGroup {
-    let used_names = plan
-        .vms
-        .iter()
-        .chain(pending)
-        .map(|vm| (vm.name.as_str(), vm.count));
+    let used_names = plan.vms.iter().chain(pending).map(|vm| (vm.name.as_str(), vm.count));
     VmGroup {
         count,
         disks: mean_disks(plan),
-        ..VmGroup::new(
-            &fresh_name(used_names, "new-vm1", count),
-            size.memory,
-            size.vcpus,
-        )
+        ..VmGroup::new(&fresh_name(used_names, "new-vm1", count), size.memory, size.vcpus)
     }
 }
 
@@ -51,14 +43,9 @@ pub fn mean_disks(plan: &Plan) -> Vec<Disk> {
     let names = std::iter::once(FIRST_POOL.to_owned()).chain(other_pools);
     let mean = names.zip(totals).map(|(pool, sum)| {
         let size = sum.mul_div(1, vm_count.max(1));
-        Disk {
-            pool,
-            size,
-            used: Some(size),
-        }
+        Disk { pool, size, used: Some(size) }
     });
-    mean.filter(|disk| disk.size > DiskSpace::default())
-        .collect()
+    mean.filter(|disk| disk.size > DiskSpace::default()).collect()
 }
 
 /// Removes a VM and all references to it.

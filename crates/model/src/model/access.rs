@@ -55,20 +55,13 @@ impl AccessLimits {
             (AccessKind::Image, &self.images),
             (AccessKind::Device, &self.devices),
         ];
-        lists
-            .into_iter()
-            .flat_map(|(kind, names)| names.iter().map(move |name| (kind, name)))
+        lists.into_iter().flat_map(|(kind, names)| names.iter().map(move |name| (kind, name)))
     }
 
     /// The names of all objects, for renaming.
     pub fn names_mut(&mut self) -> impl Iterator<Item = &mut String> {
-        [
-            &mut self.networks,
-            &mut self.datastores,
-            &mut self.images,
-            &mut self.devices,
-        ]
-        .into_iter()
-        .flatten()
+        [&mut self.networks, &mut self.datastores, &mut self.images, &mut self.devices]
+            .into_iter()
+            .flatten()
     }
 }

@@ -13,9 +13,7 @@ impl Plan {
     #[doc(hidden)]
     pub fn running_vcpus(&self) -> u64 {
         let running = self.vms.iter().filter(|vm| vm.power == Power::Running);
-        running
-            .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-            .fold(0, u64::saturating_add)
+        running.map(|vm| u64::from(vm.vcpus) * u64::from(vm.count)).fold(0, u64::saturating_add)
     }
 
     /// Records the load of all hosts, measured while the plan's present VMs ran.
@@ -67,8 +65,7 @@ impl Plan {
     /// The cores of a host that are available to VMs.
     #[doc(hidden)]
     pub fn cores_for_vms(&self, host: &HostGroup) -> u32 {
-        host.cores
-            .saturating_sub(self.policy.reserved_cores.unwrap_or(0))
+        host.cores.saturating_sub(self.policy.reserved_cores.unwrap_or(0))
     }
 
     /// The expected load of this many vCPUs. `None`: no load was measured.
@@ -108,9 +105,7 @@ impl Plan {
                 vcpus += u128::from(vm.count) * u128::from(vm.vcpus);
             }
         }
-        sum.saturating_mul(all_vcpus)
-            .checked_div(vcpus)
-            .filter(|sum| *sum > 0)
+        sum.saturating_mul(all_vcpus).checked_div(vcpus).filter(|sum| *sum > 0)
     }
 }
 

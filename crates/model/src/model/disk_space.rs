@@ -63,10 +63,7 @@ impl VmGroup {
     #[doc(hidden)]
     pub fn used_disk_space(&self) -> Option<DiskSpace> {
         let listed = self.disks.iter().map(|disk| disk.used.unwrap_or(disk.size));
-        listed
-            .reduce(DiskSpace::plus)
-            .or(self.disk_used)
-            .or(self.disk)
+        listed.reduce(DiskSpace::plus).or(self.disk_used).or(self.disk)
     }
 }
 

@@ -161,20 +161,11 @@ impl ImportNote {
 
     /// Creates a note with a text and no problem code.
     pub fn new(check: CheckKind, result: NoteResult, text: impl Into<String>) -> ImportNote {
-        ImportNote {
-            text: Some(text.into()),
-            check,
-            result,
-            ..ImportNote::default()
-        }
+        ImportNote { text: Some(text.into()), check, result, ..ImportNote::default() }
     }
 
     /// Creates a note that the input has everything that `check` needs.
     pub fn read(check: CheckKind) -> ImportNote {
-        ImportNote {
-            check,
-            result: NoteResult::Read,
-            ..ImportNote::default()
-        }
+        ImportNote { check, result: NoteResult::Read, ..ImportNote::default() }
     }
 }

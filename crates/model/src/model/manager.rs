@@ -31,10 +31,7 @@ impl Plan {
         if self.foreign_manager().is_none() {
             return defaults;
         }
-        let heartbeats = Heartbeats {
-            interval: None,
-            silence: Duration::from_secs(300),
-        };
+        let heartbeats = Heartbeats { interval: None, silence: Duration::from_secs(300) };
         Failover {
             heartbeats: Fact::unverified(heartbeats, ASSUMED_TIMERS_SOURCE),
             decision: Fact::unverified(Duration::ZERO, ASSUMED_TIMERS_SOURCE),
@@ -51,10 +48,7 @@ fn with_imported_timers(mut timers: Failover, configuration: &Configuration) -> 
     const COROSYNC_SOURCE: &str = "the cluster's corosync.conf";
     let duration = |milliseconds: u32| Duration::from_millis(milliseconds.into());
     if let Some(token) = configuration.token_milliseconds {
-        let heartbeats = Heartbeats {
-            interval: None,
-            silence: duration(token),
-        };
+        let heartbeats = Heartbeats { interval: None, silence: duration(token) };
         timers.heartbeats = Fact::verified(heartbeats, COROSYNC_SOURCE);
     }
     if let Some(consensus) = configuration.consensus_milliseconds {

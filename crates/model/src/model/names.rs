@@ -90,16 +90,8 @@ impl<'a> Numbering<'a> {
         let digits = &name[stem.len()..];
         // A digit sequence that could overflow a `u64` is treated as part of the stem.
         match digits.parse() {
-            Ok(first) if digits.len() <= 18 => Numbering {
-                stem,
-                width: digits.len(),
-                first,
-            },
-            _ => Numbering {
-                stem: name,
-                width: 0,
-                first: 1,
-            },
+            Ok(first) if digits.len() <= 18 => Numbering { stem, width: digits.len(), first },
+            _ => Numbering { stem: name, width: 0, first: 1 },
         }
     }
 
@@ -120,9 +112,8 @@ pub fn fresh_name<'a>(
     count: u32,
 ) -> String {
     let numbering = Numbering::from_name(template);
-    let ranges: Vec<(u64, u64)> = taken
-        .filter_map(|(name, count)| numbering.occupied_range(name, count))
-        .collect();
+    let ranges: Vec<(u64, u64)> =
+        taken.filter_map(|(name, count)| numbering.occupied_range(name, count)).collect();
     let number = first_free_number(ranges, numbering.first, count);
     numbering.name(number - numbering.first)
 }
@@ -197,12 +188,7 @@ mod tests {
     #[test]
     fn handles_huge_groups_without_enumerating_members() {
         check(&[("vm1", 1_000_000_000)], "vm1", 1, "vm1000000001");
-        check(
-            &[("vm", u32::MAX), ("vm2", 7)],
-            "vm1",
-            u32::MAX,
-            "vm4294967296",
-        );
+        check(&[("vm", u32::MAX), ("vm2", 7)], "vm1", u32::MAX, "vm4294967296");
         check(&[("vm999999999999999999", u32::MAX)], "vm1", 2, "vm1");
     }
 }

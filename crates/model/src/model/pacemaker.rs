@@ -161,9 +161,7 @@ pub struct Order {
 impl Configuration {
     /// The resources that are VMs.
     pub fn vms(&self) -> impl Iterator<Item = &Resource> + Clone {
-        self.resources
-            .iter()
-            .filter(|resource| resource.kind == ResourceKind::Vm)
+        self.resources.iter().filter(|resource| resource.kind == ResourceKind::Vm)
     }
 
     /// The clones without stickiness that other resources start after. Pacemaker may swap their instances between
@@ -187,9 +185,7 @@ impl Configuration {
             _ => Priority::Medium,
         };
         let numbered = priorities.iter().enumerate();
-        numbered
-            .map(|(position, number)| (*number, level(position)))
-            .collect()
+        numbered.map(|(position, number)| (*number, level(position))).collect()
     }
 
     /// The longest fencing delay among the nodes whose names are selected.
@@ -203,10 +199,7 @@ impl Configuration {
     pub fn attributes(&self) -> BTreeSet<&String> {
         let node_capacities = self.nodes.iter().map(|node| &node.utilization);
         let resource_demands = self.resources.iter().map(|resource| &resource.utilization);
-        node_capacities
-            .chain(resource_demands)
-            .flat_map(BTreeMap::keys)
-            .collect()
+        node_capacities.chain(resource_demands).flat_map(BTreeMap::keys).collect()
     }
 
     /// Whether the numbers of scored nodes and of attributes are both within [`MAX_NAMES`].
@@ -231,10 +224,7 @@ impl Configuration {
             names.extend(&mut resource.indirect_bans);
             names.extend(&mut resource.promoted_hosts);
             for scores in [&mut resource.scores, &mut resource.promotion_scores] {
-                *scores = scores
-                    .iter()
-                    .map(|(node, score)| (rename(node), *score))
-                    .collect();
+                *scores = scores.iter().map(|(node, score)| (rename(node), *score)).collect();
             }
         }
         for name in names {

@@ -102,22 +102,18 @@ impl Plan {
 
     /// The platform's version. It is ignored if a program has since changed `platform` alone.
     pub fn effective_version(&self) -> Option<PlatformVersion> {
-        self.platform_version
-            .filter(|version| version.base() == self.platform)
+        self.platform_version.filter(|version| version.base() == self.platform)
     }
 
     /// The key of the version, or else of the platform.
     pub fn platform_key(&self) -> &'static str {
-        self.effective_version()
-            .map_or(self.platform.facts().key, PlatformVersion::key)
+        self.effective_version().map_or(self.platform.facts().key, PlatformVersion::key)
     }
 
     /// Selects a platform or a version by its key. Returns false if the key is unknown.
     pub fn set_platform_key(&mut self, key: &str) -> bool {
         let version = PlatformVersion::from_key(key);
-        let Some(platform) = version
-            .map(PlatformVersion::base)
-            .or(PlatformId::from_key(key))
+        let Some(platform) = version.map(PlatformVersion::base).or(PlatformId::from_key(key))
         else {
             return false;
         };
@@ -128,8 +124,7 @@ impl Plan {
 
     /// The facts about the plan's platform.
     pub fn platform_facts(&self) -> &'static Platform {
-        self.effective_version()
-            .map_or(self.platform.facts(), PlatformVersion::facts)
+        self.effective_version().map_or(self.platform.facts(), PlatformVersion::facts)
     }
 
     /// Returns the first storage type in the plan that its platform does not support.
@@ -142,9 +137,7 @@ impl Plan {
     /// Whether the plan specifies the hosts of Ceph's monitors.
     #[doc(hidden)]
     pub fn specifies_monitors(&self) -> bool {
-        self.hosts
-            .iter()
-            .any(|host| host.count > 0 && host.ceph_monitor.is_some())
+        self.hosts.iter().any(|host| host.count > 0 && host.ceph_monitor.is_some())
     }
 
     /// The storage that the platform implies. Azure Local with a quorum that excludes the storage pool
@@ -174,10 +167,8 @@ impl Plan {
     /// The effective kind of each pool, in the order of [`Plan::pool_index`].
     pub fn storage_kinds(&self) -> impl Iterator<Item = StorageKind> {
         let first = self.storage_kind();
-        let others = self
-            .pools
-            .iter()
-            .map(move |pool| self.specified_kind(pool.kind).unwrap_or(first));
+        let others =
+            self.pools.iter().map(move |pool| self.specified_kind(pool.kind).unwrap_or(first));
         std::iter::once(first).chain(others)
     }
 
@@ -201,10 +192,7 @@ impl Plan {
     #[doc(hidden)]
     pub fn rule_names(&self) -> BTreeSet<String> {
         let names = self.vms.iter().flat_map(VmGroup::rule_names);
-        names
-            .chain(self.rules.iter().map(|rule| &rule.name))
-            .cloned()
-            .collect()
+        names.chain(self.rules.iter().map(|rule| &rule.name)).cloned().collect()
     }
 
     /// The number of hosts, in service or not.

@@ -38,29 +38,17 @@ pub struct Fact<T> {
 impl<T> Fact<T> {
     /// A value verified in its source.
     pub const fn verified(value: T, source: &'static str) -> Self {
-        Fact {
-            value,
-            source,
-            verified: true,
-        }
+        Fact { value, source, verified: true }
     }
 
     /// Another value from the same source.
     pub fn with<U>(&self, value: U) -> Fact<U> {
-        Fact {
-            value,
-            source: self.source,
-            verified: self.verified,
-        }
+        Fact { value, source: self.source, verified: self.verified }
     }
 
     /// A value that is assumed or not verified.
     pub const fn unverified(value: T, source: &'static str) -> Self {
-        Fact {
-            value,
-            source,
-            verified: false,
-        }
+        Fact { value, source, verified: false }
     }
 }
 
@@ -364,24 +352,19 @@ impl Platform {
     /// The default reserve of a host with this much memory, whose storage services use `storage`.
     pub fn reserve_of(&self, installed: Memory, storage: Memory) -> Memory {
         let reserve = self.host_reserve.value.for_host(installed, storage);
-        self.max_host_reserve
-            .map_or(reserve, |max| reserve.min(max.plus(storage)))
+        self.max_host_reserve.map_or(reserve, |max| reserve.min(max.plus(storage)))
     }
 
     /// Whether the platform supports this storage type.
     pub fn has_storage(&self, kind: StorageKind) -> bool {
-        matches!(
-            kind,
-            StorageKind::NotTold | StorageKind::External | StorageKind::Replicated
-        ) || self.storages.contains(&kind)
+        matches!(kind, StorageKind::NotTold | StorageKind::External | StorageKind::Replicated)
+            || self.storages.contains(&kind)
     }
 
     /// Whether the platform supports this method. Only QEMU has post-copy, and Proxmox VE does not expose it.
     pub fn can_migrate_by(&self, method: MigrationMethod) -> bool {
-        let is_post_copy = matches!(
-            method,
-            MigrationMethod::PostCopy | MigrationMethod::PostCopyAfterPass
-        );
+        let is_post_copy =
+            matches!(method, MigrationMethod::PostCopy | MigrationMethod::PostCopyAfterPass);
         let supports_post_copy = self.migration_loop.value == MigrationLoop::Windows
             && self.move_tool != MoveTool::Proxmox;
         !is_post_copy || supports_post_copy
@@ -394,14 +377,8 @@ impl PlatformId {
     pub fn is_same_product(self, other: PlatformId) -> bool {
         let family = |id: PlatformId| {
             let key = id.facts().key;
-            let key = if id == PlatformId::AzureLocal {
-                "hyper-v"
-            } else {
-                key
-            };
-            key.trim_end_matches(|c: char| !c.is_ascii_alphabetic())
-                .get(..4)
-                .unwrap_or(key)
+            let key = if id == PlatformId::AzureLocal { "hyper-v" } else { key };
+            key.trim_end_matches(|c: char| !c.is_ascii_alphabetic()).get(..4).unwrap_or(key)
         };
         family(self) == family(other)
     }
@@ -448,10 +425,7 @@ impl PlatformId {
 
     /// The platform with this key in documents and links.
     pub fn from_key(key: &str) -> Option<PlatformId> {
-        table::PLATFORMS
-            .iter()
-            .find(|platform| platform.key == key)
-            .map(|platform| platform.id)
+        table::PLATFORMS.iter().find(|platform| platform.key == key).map(|platform| platform.id)
     }
 }
 
@@ -464,10 +438,7 @@ impl HostReserve {
             HostReserve::BasePlusEachGib { base, each_gib } => {
                 base.plus(each_gib.times(installed.kib() >> 20))
             }
-            HostReserve::ShareAtLeast {
-                percent,
-                least: min_reserve,
-            } => {
+            HostReserve::ShareAtLeast { percent, least: min_reserve } => {
                 let share = (u128::from(installed.kib()) * u128::from(percent)).div_ceil(100);
                 let share = Memory::from_gib(share.div_ceil(1 << 20) as u64);
                 return share.max(min_reserve.plus(storage));
@@ -482,10 +453,7 @@ impl OverheadFormula {
     pub fn for_vm(self, memory: Memory, vcpus: u32) -> Memory {
         match self {
             OverheadFormula::None => Memory::ZERO,
-            OverheadFormula::FirstGibAndEachFurther {
-                first,
-                further: each_additional,
-            } => {
+            OverheadFormula::FirstGibAndEachFurther { first, further: each_additional } => {
                 let gib = memory.kib().div_ceil(1 << 20).max(1);
                 first.plus(each_additional.times(gib - 1))
             }

@@ -16,10 +16,7 @@ pub struct Readiness {
 impl Readiness {
     /// The reason for accepting the risk of a check, if it is accepted with one.
     pub fn reason(&self, code: &str) -> Option<&str> {
-        let mut risks = self
-            .accepted
-            .iter()
-            .filter_map(|risk| parse_accepted_risk(risk));
+        let mut risks = self.accepted.iter().filter_map(|risk| parse_accepted_risk(risk));
         risks.find_map(|(risk_code, reason)| (risk_code == code).then_some(reason))
     }
 }

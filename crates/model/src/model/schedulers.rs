@@ -39,8 +39,6 @@ impl Plan {
         self.platform_version = self.effective_version();
         self.import_notes.retain(|note| !note.is_platform_guess());
         let offered = self.schedulers();
-        self.policy
-            .scheduler
-            .take_if(|scheduler| !offered.contains(scheduler));
+        self.policy.scheduler.take_if(|scheduler| !offered.contains(scheduler));
     }
 }

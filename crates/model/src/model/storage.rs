@@ -172,9 +172,6 @@ impl StorageKind {
 
     /// Whether the storage has its own witness between two data locations.
     pub fn has_witness(self) -> bool {
-        matches!(
-            self,
-            StorageKind::VsanOriginal | StorageKind::VsanExpress | StorageKind::Nutanix
-        )
+        matches!(self, StorageKind::VsanOriginal | StorageKind::VsanExpress | StorageKind::Nutanix)
     }
 }

@@ -116,12 +116,9 @@ impl VmMemory {
     pub fn assigned(self) -> Memory {
         match self {
             VmMemory::Static(memory) => memory,
-            VmMemory::Dynamic {
-                startup,
-                minimum,
-                assigned,
-                ..
-            } => assigned.unwrap_or(startup).max(minimum),
+            VmMemory::Dynamic { startup, minimum, assigned, .. } => {
+                assigned.unwrap_or(startup).max(minimum)
+            }
         }
     }
 }
@@ -319,11 +316,7 @@ impl VmGroup {
         }
         let mut usable = self.possible_owners.clone();
         usable.retain(|host| self.storage_hosts.contains(host));
-        if usable.is_empty() {
-            Cow::Borrowed(&self.storage_hosts)
-        } else {
-            Cow::Owned(usable)
-        }
+        if usable.is_empty() { Cow::Borrowed(&self.storage_hosts) } else { Cow::Owned(usable) }
     }
 
     /// The name of the VM's affinity group, if that group has this scope.
@@ -335,10 +328,7 @@ impl VmGroup {
     /// The names of its affinity and anti-affinity rules and groups.
     #[doc(hidden)]
     pub fn rule_names(&self) -> impl Iterator<Item = &String> {
-        self.anti_affinity
-            .iter()
-            .chain(&self.affinity)
-            .chain(&self.rules)
+        self.anti_affinity.iter().chain(&self.affinity).chain(&self.rules)
     }
 
     /// The name and the scope of its group of this kind.
@@ -353,9 +343,8 @@ impl VmGroup {
     /// Limits the memory in use and the reservation to a new size. All memory above `old_size` counts as in use.
     pub(crate) fn fit_usage_to_memory(&mut self, old_size: Memory) {
         let size = self.memory.assigned();
-        self.memory_in_use = self
-            .memory_in_use
-            .map(|used| used.plus(size.minus(old_size)).min(size));
+        self.memory_in_use =
+            self.memory_in_use.map(|used| used.plus(size.minus(old_size)).min(size));
         self.memory_reservation = self.memory_reservation.min(size);
     }
 
@@ -374,9 +363,7 @@ impl VmGroup {
             return None;
         }
         let owners = self.preferred_owners.iter().zip(&self.owner_priorities);
-        owners
-            .map(|(host, priority)| Some((host, priority.parse().ok()?)))
-            .collect()
+        owners.map(|(host, priority)| Some((host, priority.parse().ok()?))).collect()
     }
 
     /// The platform's id of member `index`, if known.

@@ -81,20 +81,14 @@ pub struct Cell {
 impl TextSection {
     /// Creates a section with a headline and notes.
     pub fn new(headline: String, notes: impl IntoIterator<Item = String>) -> TextSection {
-        TextSection {
-            headline,
-            blocks: notes.into_iter().map(Block::Note).collect(),
-        }
+        TextSection { headline, blocks: notes.into_iter().map(Block::Note).collect() }
     }
 }
 
 impl Block {
     /// Creates a collapsed block that contains `blocks`.
     pub fn details(summary: impl Into<String>, blocks: Vec<Block>) -> Block {
-        Block::Details(Details {
-            summary: summary.into(),
-            blocks,
-        })
+        Block::Details(Details { summary: summary.into(), blocks })
     }
 }
 
@@ -122,29 +116,20 @@ impl Row {
 
 impl From<Vec<Cell>> for Row {
     fn from(cells: Vec<Cell>) -> Row {
-        Row {
-            cells,
-            ..Row::default()
-        }
+        Row { cells, ..Row::default() }
     }
 }
 
 impl From<Vec<String>> for Row {
     fn from(texts: Vec<String>) -> Row {
-        Row {
-            cells: texts.into_iter().map(Cell::from).collect(),
-            ..Row::default()
-        }
+        Row { cells: texts.into_iter().map(Cell::from).collect(), ..Row::default() }
     }
 }
 
 impl Cell {
     /// Creates a cell with a status icon and color.
     pub fn with_status(text: impl Into<String>, tone: Status) -> Cell {
-        Cell {
-            tone: Some(tone),
-            ..Cell::from(text)
-        }
+        Cell { tone: Some(tone), ..Cell::from(text) }
     }
 
     /// The full text of the cell on one line, with its range.
@@ -158,10 +143,6 @@ impl Cell {
 
 impl<T: Into<String>> From<T> for Cell {
     fn from(text: T) -> Cell {
-        Cell {
-            text: text.into(),
-            between: String::new(),
-            tone: None,
-        }
+        Cell { text: text.into(), between: String::new(), tone: None }
     }
 }

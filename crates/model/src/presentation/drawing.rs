@@ -207,12 +207,7 @@ impl Shape {
 impl Row {
     /// A row that is `height` pixels high.
     pub fn new(name: impl Into<String>, value: impl Into<String>, height: f64) -> Row {
-        Row {
-            name: name.into(),
-            figure: value.into(),
-            height,
-            ..Row::default()
-        }
+        Row { name: name.into(), figure: value.into(), height, ..Row::default() }
     }
 
     /// Creates a row with the tick labels of a horizontal axis.
@@ -231,23 +226,14 @@ impl Row {
 
     /// Adds a mark with a tooltip, above the others.
     pub fn draw_with_tooltip(&mut self, tone: Tone, shape: Shape, tooltip: String) {
-        self.marks.push(Mark {
-            tone,
-            shape,
-            title: tooltip,
-        });
+        self.marks.push(Mark { tone, shape, title: tooltip });
     }
 
     /// Adds a bar as high as the row, if it has any width.
     pub fn bar(&mut self, tone: Tone, x: f64, width: f64, tooltip: String) {
         if width > 0.0 {
             let (y, height) = (0.0, self.height);
-            let area = Shape::Area {
-                x,
-                width,
-                y,
-                height,
-            };
+            let area = Shape::Area { x, width, y, height };
             self.draw_with_tooltip(tone, area, tooltip);
         }
     }
@@ -255,15 +241,7 @@ impl Row {
     /// Adds a label at a point. See [`Shape::Text`] for the meaning of `offset`.
     pub fn text(&mut self, tone: Tone, (x, y): (f64, f64), offset: f64, text: &str) {
         let text = text.to_owned();
-        self.draw(
-            tone,
-            Shape::Text {
-                x,
-                y,
-                aside: offset,
-                text,
-            },
-        );
+        self.draw(tone, Shape::Text { x, y, aside: offset, text });
     }
 
     /// Adds a vertical grid line at each tick, extended into the gaps to the adjacent rows.
@@ -277,9 +255,7 @@ impl Row {
 /// Builds a [`Drawing::legend`] from tones and their labels.
 pub fn legend<'a>(meanings: impl IntoIterator<Item = (Tone, &'a str)>) -> Vec<(Tone, String)> {
     let meanings = meanings.into_iter();
-    meanings
-        .map(|(tone, meaning)| (tone, meaning.to_owned()))
-        .collect()
+    meanings.map(|(tone, meaning)| (tone, meaning.to_owned())).collect()
 }
 
 /// Builds SVG path data for polylines. `transform` maps each point to output coordinates.
@@ -289,11 +265,7 @@ pub fn path(lines: &[Vec<(f64, f64)>], transform: impl Fn(f64, f64) -> (f64, f64
         for (index, (x, y)) in line.iter().enumerate() {
             let (x, y) = transform(*x, *y);
             path.push(if index == 0 { 'M' } else { 'L' });
-            path += &format!(
-                "{} {}",
-                super::format_position(x),
-                super::format_position(y)
-            );
+            path += &format!("{} {}", super::format_position(x), super::format_position(y));
         }
     }
     path

@@ -68,13 +68,8 @@ impl Drawing {
             Direction::Last => return Some(last),
             Direction::Next => return Some(positions.get(index + 1).copied().unwrap_or(last)),
             Direction::Previous => return Some(positions[index.saturating_sub(1)]),
-            Direction::Down => positions[index..]
-                .iter()
-                .find(|(row, _)| *row > current_row),
-            Direction::Up => positions[..index]
-                .iter()
-                .rev()
-                .find(|(row, _)| *row < current_row),
+            Direction::Down => positions[index..].iter().find(|(row, _)| *row > current_row),
+            Direction::Up => positions[..index].iter().rev().find(|(row, _)| *row < current_row),
         };
         let point = center(&self.rows[current_row].marks[current_mark].shape);
         match other_row {
@@ -106,21 +101,13 @@ impl Drawing {
             let rows = position.0.cmp(&other.0);
             rows.then(point.0.total_cmp(&other_point.0))
         });
-        positions
-            .into_iter()
-            .map(|(_, position)| position)
-            .collect()
+        positions.into_iter().map(|(_, position)| position).collect()
     }
 }
 
 fn center(shape: &Shape) -> (f64, f64) {
     match shape {
-        Shape::Area {
-            x,
-            width,
-            y,
-            height,
-        } => (x + width / 2.0, y + height / 2.0),
+        Shape::Area { x, width, y, height } => (x + width / 2.0, y + height / 2.0),
         Shape::Dot(x, y) | Shape::Text { x, y, .. } => (*x, *y),
         Shape::Lines(_) => (AXIS_LENGTH / 2.0, 0.0),
     }
@@ -130,17 +117,12 @@ fn center(shape: &Shape) -> (f64, f64) {
 fn distance(shape: &Shape, (x, y): (f64, f64)) -> f64 {
     // The distance from a coordinate to an interval, which is zero inside it.
     let gap = |start: f64, length: f64, coordinate: f64| {
-        (start - coordinate)
-            .max(coordinate - start - length)
-            .max(0.0)
+        (start - coordinate).max(coordinate - start - length).max(0.0)
     };
     match shape {
-        Shape::Area {
-            x: left,
-            width,
-            y: top,
-            height,
-        } => gap(*left, *width, x).powi(2) + gap(*top, *height, y).powi(2),
+        Shape::Area { x: left, width, y: top, height } => {
+            gap(*left, *width, x).powi(2) + gap(*top, *height, y).powi(2)
+        }
         // The result is negative within the hit radius, so a dot wins over the area behind it.
         other => {
             let (center_x, center_y) = center(other);
@@ -164,10 +146,7 @@ mod tests {
         first.draw_with_tooltip(Tone::Point, Shape::Dot(520.0, 8.0), "dot".to_owned());
         let mut second = Row::new("", "", 16.0);
         second.bar(Tone::Work, 550.0, 350.0, "alone".to_owned());
-        Drawing {
-            rows: vec![Row::axis(&[]), first, second],
-            ..Drawing::default()
-        }
+        Drawing { rows: vec![Row::axis(&[]), first, second], ..Drawing::default() }
     }
 
     #[test]
@@ -202,11 +181,8 @@ mod tests {
     #[test]
     fn pointer_selects_nearest_mark_and_prefers_dots_to_bars() {
         let drawing = drawing();
-        let tooltip_at = |x: f64| {
-            drawing
-                .nearest(1, (x, 8.0))
-                .and_then(|position| drawing.tooltip(position))
-        };
+        let tooltip_at =
+            |x: f64| drawing.nearest(1, (x, 8.0)).and_then(|position| drawing.tooltip(position));
         for (x, expected) in [
             (50.0, "h1: early"),
             (250.0, "h1: early"),

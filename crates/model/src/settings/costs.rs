@@ -35,13 +35,8 @@ impl EffectiveCosts {
 
 /// The cost of a one-hour cluster outage. It is the plan's value, or else the sum over the services that have one.
 pub fn outage_hour(plan: &Plan) -> Option<u32> {
-    let services = plan
-        .services
-        .iter()
-        .filter_map(|service| service.outage_hour);
-    plan.costs
-        .outage_hour
-        .or_else(|| services.reduce(u32::saturating_add))
+    let services = plan.services.iter().filter_map(|service| service.outage_hour);
+    plan.costs.outage_hour.or_else(|| services.reduce(u32::saturating_add))
 }
 
 /// The average power of a host with this many cores in watts, including cooling.

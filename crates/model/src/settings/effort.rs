@@ -62,11 +62,7 @@ impl Effort {
     };
 
     /// The budget for each cluster of a fleet. It covers all 2,016 pairs of 64 hosts.
-    pub const BRIEF: Effort = Effort {
-        sets: SETS_FOR_PAIRS,
-        counts: false,
-        ..Effort::INTERACTIVE
-    };
+    pub const BRIEF: Effort = Effort { sets: SETS_FOR_PAIRS, counts: false, ..Effort::INTERACTIVE };
 
     /// The first pass of a background job, for cases that patterns decide quickly.
     pub const QUICK: Effort = Effort {
@@ -110,11 +106,7 @@ impl Effort {
     /// hosts, and no sampling. For a higher target, it keeps this budget's sets and sampling.
     pub fn to_decide(self, plan: &Plan) -> Effort {
         let beyond_pairs = EffectivePolicy::from_plan(plan).tolerate.value > 2;
-        let max_sets = if beyond_pairs {
-            u64::MAX
-        } else {
-            SETS_FOR_PAIRS
-        };
+        let max_sets = if beyond_pairs { u64::MAX } else { SETS_FOR_PAIRS };
         Effort {
             sets: self.sets.min(max_sets),
             samples: self.samples && beyond_pairs,
@@ -188,15 +180,9 @@ mod tests {
         let normal = Effort::THOROUGH;
         assert_eq!(normal.for_budget(SearchBudget::Usual), normal);
         let short = normal.for_budget(SearchBudget::Short);
-        assert_eq!(
-            (short.sets, short.rounds),
-            (normal.sets / 4, normal.rounds / 4)
-        );
+        assert_eq!((short.sets, short.rounds), (normal.sets / 4, normal.rounds / 4));
         let long = normal.for_budget(SearchBudget::Long);
-        assert_eq!(
-            (long.states, long.tries),
-            (normal.states * 16, normal.tries * 16)
-        );
+        assert_eq!((long.states, long.tries), (normal.states * 16, normal.tries * 16));
         assert_eq!(long.failures, normal.failures);
         let breadths = [short, normal, long].map(Effort::breadth);
         assert_eq!(breadths, [1, 1, 4]);

@@ -17,10 +17,7 @@ macro_rules! size {
                     plan.$probe = None;
                     return true;
                 }
-                let empty_probe = ProbeVm {
-                    memory: Memory::ZERO,
-                    vcpus: 0,
-                };
+                let empty_probe = ProbeVm { memory: Memory::ZERO, vcpus: 0 };
                 set_required(&mut plan.$probe.get_or_insert(empty_probe).$part, value)
             },
         }
@@ -29,16 +26,8 @@ macro_rules! size {
 
 /// The fields for the probe VMs and the growth rate.
 pub static GROWTH: &[Field<Plan>] = &[
-    Field::new(
-        "probe.memoryMib",
-        "Memory of the VM to add",
-        size!(probe.memory: Memory),
-    ),
-    Field::new(
-        "probe.vcpus",
-        "vCPUs of the VM to add",
-        size!(probe.vcpus: u32),
-    ),
+    Field::new("probe.memoryMib", "Memory of the VM to add", size!(probe.memory: Memory)),
+    Field::new("probe.vcpus", "vCPUs of the VM to add", size!(probe.vcpus: u32)),
     Field::new(
         "secondProbe.memoryMib",
         "Memory of the second VM to add",

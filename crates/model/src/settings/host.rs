@@ -84,10 +84,7 @@ pub fn host_reserve(plan: &Plan, host: &HostGroup) -> Setting<Memory> {
 #[doc(hidden)]
 pub fn hosts_for_renaming(plan: &Plan) -> Vec<HostGroup> {
     let mut hosts = plan.hosts.clone();
-    for host in hosts
-        .iter_mut()
-        .filter(|host| has_controller_vms(plan, host))
-    {
+    for host in hosts.iter_mut().filter(|host| has_controller_vms(plan, host)) {
         host.reserve = Some(host_reserve(plan, host).value);
     }
     hosts

@@ -5,10 +5,8 @@ use crate::model::platform::Fact;
 use crate::model::{Plan, PlatformId, VmGroup, WorkloadProfile};
 use crate::units::{ByteRate, DiskSpace};
 
-const UNKNOWN_SIZE: Fact<DiskSpace> = Fact::unverified(
-    DiskSpace::from_gigabytes(100),
-    "assumption for a VM without a disk size",
-);
+const UNKNOWN_SIZE: Fact<DiskSpace> =
+    Fact::unverified(DiskSpace::from_gigabytes(100), "assumption for a VM without a disk size");
 
 /// The data on a VM's disks. Unused space is not copied.
 pub fn disk_data(vm: &VmGroup) -> Setting<DiskSpace> {
@@ -36,10 +34,9 @@ pub fn disk_write_rate(vm: &VmGroup) -> Setting<ByteRate> {
 /// The seconds between two updates of a replica. Zero means synchronous replication.
 pub fn replication_seconds(plan: &Plan) -> Setting<u32> {
     let default = match plan.platform {
-        PlatformId::Proxmox => Fact::unverified(
-            900,
-            "Proxmox VE's default replication schedule, every 15 minutes",
-        ),
+        PlatformId::Proxmox => {
+            Fact::unverified(900, "Proxmox VE's default replication schedule, every 15 minutes")
+        }
         _ => Fact::unverified(0, "assumption: synchronous replication, as with DRBD"),
     };
     Setting::new(plan.storage.replication_seconds, default)

@@ -166,9 +166,7 @@ pub fn label(path: &str) -> &'static str {
         .chain(paths_and_labels::<PlacementRule>())
         .chain(paths_and_labels::<ImportNote>());
     let mut labels = sections.into_iter().chain(fields);
-    labels
-        .find(|(field_path, _)| *field_path == path)
-        .map_or("", |(_, label)| label)
+    labels.find(|(field_path, _)| *field_path == path).map_or("", |(_, label)| label)
 }
 
 pub use costs::{COSTS, EffectiveCosts};
@@ -205,20 +203,14 @@ impl<T: Copy> Setting<T> {
     /// Uses the plan's value if it is specified, and otherwise `default`.
     pub fn new(specified: Option<T>, default: Fact<T>) -> Setting<T> {
         match specified {
-            Some(value) => Setting {
-                value,
-                origin: Origin::Pinned,
-            },
+            Some(value) => Setting { value, origin: Origin::Pinned },
             None => default.into(),
         }
     }
 
     /// Maps the value and keeps the origin.
     pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Setting<U> {
-        Setting {
-            value: convert(self.value),
-            origin: self.origin,
-        }
+        Setting { value: convert(self.value), origin: self.origin }
     }
 
     /// Whether this is a default.
@@ -239,10 +231,7 @@ impl<T> From<Fact<T>> for Setting<T> {
     fn from(fact: Fact<T>) -> Setting<T> {
         Setting {
             value: fact.value,
-            origin: Origin::Default {
-                source: fact.source,
-                verified: fact.verified,
-            },
+            origin: Origin::Default { source: fact.source, verified: fact.verified },
         }
     }
 }
@@ -252,14 +241,10 @@ impl fmt::Display for Origin {
         use crate::base::explain::DEFAULT;
         match self {
             Origin::Pinned => f.write_str("specified in the plan"),
-            Origin::Default {
-                source,
-                verified: true,
-            } => write!(f, "{DEFAULT} ({source})"),
-            Origin::Default {
-                source,
-                verified: false,
-            } => write!(f, "{DEFAULT}, not verified ({source})"),
+            Origin::Default { source, verified: true } => write!(f, "{DEFAULT} ({source})"),
+            Origin::Default { source, verified: false } => {
+                write!(f, "{DEFAULT}, not verified ({source})")
+            }
         }
     }
 }

@@ -39,10 +39,8 @@ const NO_CHANGEOVER: Fact<Duration> = Fact::unverified(
     Duration::ZERO,
     "assumption: switches learn the VM's new location immediately, although OpenStack guests lost 1 to 7.5 s",
 );
-const GUEST_TICK: Fact<Duration> = Fact::unverified(
-    Duration::from_millis(4),
-    "assumption: a guest timer of 250 Hz",
-);
+const GUEST_TICK: Fact<Duration> =
+    Fact::unverified(Duration::from_millis(4), "assumption: a guest timer of 250 Hz");
 const ZERO_PAGE_SCAN_NANOS: Fact<u32> =
     Fact::verified(200, "QEMU with AVX2 scanned 8 GiB in 0.4 s");
 const NOT_SPECIFIED: &str = "not specified; only the readiness checks use it";
@@ -149,9 +147,7 @@ impl EffectiveNetwork {
             }
             _ => platform.concurrent_migrations,
         };
-        let cap = platform
-            .bandwidth_cap
-            .map_or(NO_CAP, |cap| cap.with(Some(cap.value)));
+        let cap = platform.bandwidth_cap.map_or(NO_CAP, |cap| cap.with(Some(cap.value)));
         EffectiveNetwork {
             link_speed,
             links,
@@ -168,9 +164,7 @@ impl EffectiveNetwork {
             compression_speed: Setting::new(network.compression_speed, compression_speed),
             delta_ratio: Setting::new(network.delta_ratio, NO_COMPRESSION),
             method: Setting::new(
-                network
-                    .method
-                    .filter(|method| platform.can_migrate_by(*method)),
+                network.method.filter(|method| platform.can_migrate_by(*method)),
                 PRE_COPY,
             ),
             downtime_limit: Setting::new(
@@ -214,10 +208,9 @@ impl EffectiveNetwork {
 /// The default number of connections of one migration.
 pub fn default_streams(platform: &Platform, links: u32, link_speed: BitRate) -> Fact<u32> {
     let per_link = match platform.stream_limit.value {
-        Some(limit) if platform.adds_streams => link_speed
-            .bits_per_second()
-            .div_ceil(limit.bits_per_second().max(1))
-            .max(1),
+        Some(limit) if platform.adds_streams => {
+            link_speed.bits_per_second().div_ceil(limit.bits_per_second().max(1)).max(1)
+        }
         _ => 1,
     };
     platform.streams.with(match platform.streams.value {

@@ -10,36 +10,26 @@ use crate::units::{ByteRate, Memory, Percent};
 const PATCHES_PER_YEAR: Fact<u32> = Fact::unverified(12, "assumption: monthly patching");
 const PATCH_MINUTES: Fact<u32> =
     Fact::unverified(30, "assumption: install, restart, rejoin the cluster");
-const HOSTS_PER_WAVE: Fact<Option<u32>> = Fact::unverified(
-    Some(1),
-    "assumption: one host at a time, as in Cluster-Aware Updating",
-);
+const HOSTS_PER_WAVE: Fact<Option<u32>> =
+    Fact::unverified(Some(1), "assumption: one host at a time, as in Cluster-Aware Updating");
 const HOST_MTBF_HOURS: Fact<u32> =
     Fact::unverified(43_800, "assumption: each host fails once in five years");
 const REPAIR_HOURS: Fact<u32> = Fact::unverified(24, "assumption: repaired by the next day");
-const BOOT_STORAGE_SHARE: Fact<Percent> = Fact::unverified(
-    Percent::new(50),
-    "assumption: half of a boot waits for storage",
-);
+const BOOT_STORAGE_SHARE: Fact<Percent> =
+    Fact::unverified(Percent::new(50), "assumption: half of a boot waits for storage");
 const BOOT_READ: Fact<Memory> =
     Fact::unverified(Memory::from_gib(1), "assumption: a boot reads 1 GiB");
 const ONE_SUBNET: Fact<bool> = Fact::unverified(false, "assumption: hosts share a subnet");
-const APPLICATION_SECONDS: Fact<u32> = Fact::unverified(
-    30,
-    "assumption: an application starts on another guest in 30 s",
-);
+const APPLICATION_SECONDS: Fact<u32> =
+    Fact::unverified(30, "assumption: an application starts on another guest in 30 s");
 
 const GUEST_PATCHES: Fact<u32> = Fact::unverified(12, "assumption: guests are patched every month");
 const GUEST_PATCH_MINUTES: Fact<u32> =
     Fact::unverified(5, "assumption: shut down, install, start the application");
-const GUEST_MTBF_HOURS: Fact<u32> = Fact::unverified(
-    8_760,
-    "assumption: a guest or its application fails once a year",
-);
-const LOAD_BALANCER_SECONDS: Fact<u32> = Fact::unverified(
-    10,
-    "assumption: a load balancer probes its nodes every few seconds",
-);
+const GUEST_MTBF_HOURS: Fact<u32> =
+    Fact::unverified(8_760, "assumption: a guest or its application fails once a year");
+const LOAD_BALANCER_SECONDS: Fact<u32> =
+    Fact::unverified(10, "assumption: a load balancer probes its nodes every few seconds");
 
 const DETECTION_BY_TIMERS: Fact<Option<u32>> =
     Fact::verified(None, "calculated from the platform's timers");

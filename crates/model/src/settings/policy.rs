@@ -109,9 +109,7 @@ impl EffectivePolicy {
                 Fact::unverified(true, "assumption: HA is enabled"),
             ),
             memory_basis: or_type_default(
-                policy
-                    .memory_basis
-                    .filter(|_| plan.platform.overcommits_memory()),
+                policy.memory_basis.filter(|_| plan.platform.overcommits_memory()),
             ),
         }
     }
@@ -130,9 +128,7 @@ fn default_quorum(plan: &Plan) -> Fact<QuorumRule> {
             "assumption: the cluster manager needs no quorum of the hosts",
         ),
     };
-    let has_pool = plan
-        .storage_kinds()
-        .any(|kind| kind == StorageKind::StorageSpacesDirect);
+    let has_pool = plan.storage_kinds().any(|kind| kind == StorageKind::StorageSpacesDirect);
     match (has_pool, fact.value) {
         (true, QuorumRule::Dynamic) => Fact::verified(
             QuorumRule::DynamicWithPool,

@@ -125,10 +125,7 @@ fn default_fill_limit(kind: StorageKind) -> Fact<Percent> {
             Percent::new(80),
             "VMware vSAN: rebalancing starts when a disk is 80% full",
         ),
-        _ => Fact::verified(
-            Percent::HUNDRED,
-            "no limit other than the storage's own reserve",
-        ),
+        _ => Fact::verified(Percent::HUNDRED, "no limit other than the storage's own reserve"),
     }
 }
 

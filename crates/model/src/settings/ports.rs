@@ -34,9 +34,7 @@ impl GuestPorts {
             match plan.network.count_and_speed_for(PortRole::Guests) {
                 Some((number, _)) if number == ports => {
                     let guest_ports = plan.network.ports_for(PortRole::Guests);
-                    guest_ports
-                        .map(|ports| (ports.count, ports.speed))
-                        .collect()
+                    guest_ports.map(|ports| (ports.count, ports.speed)).collect()
                 }
                 // The count differs from that of the listed ports, so the slowest speed is assumed.
                 specified => vec![(ports, specified.and_then(|(_, speed)| speed))],
@@ -48,9 +46,7 @@ impl GuestPorts {
         });
         let bits: u128 = bits.sum();
         let saturate = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
-        let is_specified = groups
-            .iter()
-            .all(|(_, speed)| effective_speed(*speed).is_some());
+        let is_specified = groups.iter().all(|(_, speed)| effective_speed(*speed).is_some());
         Some(GuestPorts {
             ports,
             speed: is_specified.then(|| BitRate::from_bits_per_second(saturate(bits))),
@@ -84,11 +80,7 @@ pub fn text(ports: &Ports) -> String {
         text += &format!(" x {}", speed.exact());
     }
     let team = ports.team.map(|team| team.word().key);
-    let keywords = [
-        team,
-        ports.has_rdma.then_some(RDMA),
-        ports.has_sr_iov.then_some(SR_IOV),
-    ];
+    let keywords = [team, ports.has_rdma.then_some(RDMA), ports.has_sr_iov.then_some(SR_IOV)];
     for keyword in keywords.into_iter().flatten() {
         text += " ";
         text += keyword;
@@ -99,10 +91,7 @@ pub fn text(ports: &Ports) -> String {
 /// Parses ports separated by semicolons. The error is a message for the user.
 pub fn read(text: &str) -> Result<Vec<Ports>, String> {
     let entries = text.split([';', '\n']).map(str::trim);
-    entries
-        .filter(|entry| !entry.is_empty())
-        .map(parse_entry)
-        .collect()
+    entries.filter(|entry| !entry.is_empty()).map(parse_entry).collect()
 }
 
 /// Parses one entry of the form `[roles:] count [x speed] [keywords]`.
@@ -110,10 +99,7 @@ fn parse_entry(text: &str) -> Result<Ports, String> {
     let (roles, mut rest) = text.rsplit_once(':').unwrap_or(("", text));
     let roles = roles.split(',').map(str::trim);
     let roles = roles.filter(|role| !role.is_empty()).map(parse_role);
-    let mut ports = Ports {
-        roles: roles.collect::<Result<_, _>>()?,
-        ..Ports::default()
-    };
+    let mut ports = Ports { roles: roles.collect::<Result<_, _>>()?, ..Ports::default() };
     // Strip the teaming and offload keywords from the end, leaving the count and speed.
     while let Some((before, last)) = rest.trim_end().rsplit_once(' ') {
         match last {
@@ -183,12 +169,7 @@ mod tests {
         assert_eq!(round_trip(entered), Ok(canonical.clone()));
         assert_eq!(round_trip(&canonical.join("; ")), Ok(canonical));
         assert_eq!(round_trip(" "), Ok(Vec::new()));
-        for invalid in [
-            "office: 2",
-            "guests: two",
-            "guests: 2 x fast",
-            "99999999999",
-        ] {
+        for invalid in ["office: 2", "guests: two", "guests: 2 x fast", "99999999999"] {
             let result: Result<Vec<String>, String> = round_trip(invalid);
             assert!(result.is_err(), "{invalid}");
         }

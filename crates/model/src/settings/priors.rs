@@ -121,11 +121,7 @@ const fn prior_pair(
 
 /// Marks the default's range as measured, with its source.
 const fn measured([assumed, entered]: [Prior; 2], source: &'static str) -> [Prior; 2] {
-    let measured = Prior {
-        source,
-        mark: PriorEvidence::Measured,
-        ..assumed
-    };
+    let measured = Prior { source, mark: PriorEvidence::Measured, ..assumed };
     [measured, entered]
 }
 
@@ -160,21 +156,11 @@ pub const INPUT_COUNT: usize = 21;
 /// The priors in the order of [`UncertainInput`], each as `[for a default, for an entered value]`.
 pub static PRIORS: [[Prior; 2]; INPUT_COUNT] = [
     measured(
-        prior_pair(
-            UncertainInput::WorkingSet,
-            WORKING_SET,
-            [0.25, 6.0],
-            [0.8, 1.25],
-        ),
+        prior_pair(UncertainInput::WorkingSet, WORKING_SET, [0.25, 6.0], [0.8, 1.25]),
         "up to a quarter of the memory in a Kubernetes worker (KubeVirt VEP 291)",
     ),
     measured(
-        prior_pair(
-            UncertainInput::DirtyRate,
-            DIRTY_RATE,
-            [0.05, 6.0],
-            [0.8, 1.25],
-        ),
+        prior_pair(UncertainInput::DirtyRate, DIRTY_RATE, [0.05, 6.0], [0.8, 1.25]),
         "near zero in idle guests, 13 to 93 MB/s in benchmarks (Jo, Cho, Egger, SoCC 2017), 81 MB/s in a Kubernetes worker (KubeVirt VEP 291)",
     ),
     measured(
@@ -197,12 +183,7 @@ pub static PRIORS: [[Prior; 2]; INPUT_COUNT] = [
     prior_pair(UncertainInput::BootTime, BOOT, [0.5, 2.0], [0.8, 1.25]),
     // The platform's facts give the upper bound.
     measured(
-        prior_pair(
-            UncertainInput::Orchestration,
-            SETUP,
-            [0.5, 2.0],
-            [0.8, 1.25],
-        ),
+        prior_pair(UncertainInput::Orchestration, SETUP, [0.5, 2.0], [0.8, 1.25]),
         "4 to 13 s in Proxmox task logs, 7 s in OpenStack, 2.4 s in Hyper-V",
     ),
     prior_pair(UncertainInput::Storage, STORAGE, [0.5, 1.5], [0.9, 1.0]),
@@ -211,42 +192,17 @@ pub static PRIORS: [[Prior; 2]; INPUT_COUNT] = [
     prior_pair(UncertainInput::Timers, DETECTION, [0.8, 1.25], [0.8, 1.25]),
     prior_pair(UncertainInput::StartUp, BOOT_READ, [0.5, 2.0], [0.8, 1.25]),
     prior_pair(UncertainInput::Repair, REPAIR, [0.5, 2.0], [0.8, 1.25]),
-    prior_pair(
-        UncertainInput::Application,
-        APPLICATION,
-        [0.5, 2.0],
-        [0.8, 1.25],
-    ),
-    prior_pair(
-        UncertainInput::LoadBalancer,
-        LOAD_BALANCER,
-        [0.5, 3.0],
-        [0.8, 1.25],
-    ),
+    prior_pair(UncertainInput::Application, APPLICATION, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::LoadBalancer, LOAD_BALANCER, [0.5, 3.0], [0.8, 1.25]),
     // The default is zero, although OpenStack guests lost 1 to 7.5 s.
-    prior_pair(
-        UncertainInput::ChangeOver,
-        CHANGE_OVER,
-        [1.0, 1.0],
-        [0.8, 1.25],
-    ),
+    prior_pair(UncertainInput::ChangeOver, CHANGE_OVER, [1.0, 1.0], [0.8, 1.25]),
     prior_pair(UncertainInput::Tick, TICK, [0.25, 2.5], [1.0, 1.0]),
     measured(
-        prior_pair(
-            UncertainInput::ZeroPages,
-            EMPTY_PAGE,
-            [1.0, 5.0],
-            [0.8, 1.25],
-        ),
+        prior_pair(UncertainInput::ZeroPages, EMPTY_PAGE, [1.0, 5.0], [0.8, 1.25]),
         "0.2 µs per page with AVX2, up to 1 µs without",
     ),
     measured(
-        prior_pair(
-            UncertainInput::Compression,
-            COMPRESSION,
-            [0.72, 2.85],
-            [0.9, 1.1],
-        ),
+        prior_pair(UncertainInput::Compression, COMPRESSION, [0.72, 2.85], [0.9, 1.1]),
         "from no gain to 4:1 (60 s fell to 15 s in Microsoft's chart for Windows Server 2012 R2)",
     ),
 ];
@@ -302,14 +258,8 @@ pub fn memory_in_use_prior(workload: WorkloadProfile) -> Prior {
     let general = *prior(UncertainInput::MemoryInUse, false);
     match workload {
         General | FileServer => general,
-        Idle => Prior {
-            most: 4.0,
-            ..general
-        },
-        DatabaseRead | DatabaseWrite | Cache => Prior {
-            least: 0.8,
-            ..general
-        },
+        Idle => Prior { most: 4.0, ..general },
+        DatabaseRead | DatabaseWrite | Cache => Prior { least: 0.8, ..general },
     }
 }
 
@@ -337,10 +287,7 @@ mod tests {
         for (index, rows) in PRIORS.iter().enumerate() {
             for (row, is_entered) in rows.iter().zip([false, true]) {
                 assert_eq!((row.input as usize, row.is_entered), (index, is_entered));
-                assert!(
-                    row.least <= 1.0 && row.most >= 1.0 && row.least > 0.0,
-                    "{row:?}"
-                );
+                assert!(row.least <= 1.0 && row.most >= 1.0 && row.least > 0.0, "{row:?}");
                 assert!(row.mark == PriorEvidence::Assumed || !row.source.contains("assumption"));
             }
         }

@@ -22,9 +22,8 @@ pub enum CpuCompatibility {
 pub fn processors(plan: &Plan) -> Vec<&str> {
     let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
     let specified = hosts.filter_map(|host| host.processor.as_deref());
-    let models: BTreeMap<String, &str> = specified
-        .map(|name| (normalize(name), name.trim()))
-        .collect();
+    let models: BTreeMap<String, &str> =
+        specified.map(|name| (normalize(name), name.trim())).collect();
     models.into_values().collect()
 }
 
@@ -47,9 +46,7 @@ pub fn first_vendor_mismatch(plan: &Plan) -> Option<usize> {
     let mut vendors =
         hosts.filter_map(|(index, host)| Some((index, vendor(host.processor.as_deref()?)?)));
     let (_, first) = vendors.next()?;
-    vendors
-        .find(|(_, vendor)| *vendor != first)
-        .map(|(index, _)| index)
+    vendors.find(|(_, vendor)| *vendor != first).map(|(index, _)| index)
 }
 
 /// The compatibility class of a host. VMs migrate live only within a class. `None` is compatible with every class.
@@ -77,10 +74,8 @@ fn normalize(name: &str) -> String {
 
 /// The vendor that a CPU name indicates.
 pub fn vendor(name: &str) -> Option<&'static str> {
-    const VENDORS: [(&str, &[&str]); 2] = [
-        ("intel", &["intel", "xeon"]),
-        ("amd", &["amd", "epyc", "opteron"]),
-    ];
+    const VENDORS: [(&str, &[&str]); 2] =
+        [("intel", &["intel", "xeon"]), ("amd", &["amd", "epyc", "opteron"])];
     let name = normalize(name);
     let matches_name =
         |(_, keywords): &&(&str, &[&str])| keywords.iter().any(|keyword| name.contains(keyword));

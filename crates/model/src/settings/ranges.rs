@@ -78,10 +78,8 @@ static SAMPLES: LazyLock<Vec<Case>> = LazyLock::new(|| (0..DRAWS).map(Case::draw
 
 impl Case {
     /// The case in which every input has its likely value.
-    pub const LIKELY: Case = Case {
-        quantiles: [0.5; INPUT_COUNT],
-        factors: [[1.0; 2]; INPUT_COUNT],
-    };
+    pub const LIKELY: Case =
+        Case { quantiles: [0.5; INPUT_COUNT], factors: [[1.0; 2]; INPUT_COUNT] };
 
     /// Creates a case from the quantile of each input, and precomputes the factors.
     fn from_quantiles(quantiles: [f64; INPUT_COUNT]) -> Case {
@@ -98,11 +96,7 @@ impl Case {
     /// The optimistic case, in which every input deviates toward shorter times.
     pub fn good() -> Case {
         Case::from_quantiles(PRIORS.each_ref().map(|[prior, _]| {
-            if prior.more_is_better {
-                1.0 - GOOD_QUANTILE
-            } else {
-                GOOD_QUANTILE
-            }
+            if prior.more_is_better { 1.0 - GOOD_QUANTILE } else { GOOD_QUANTILE }
         }))
     }
 
@@ -208,11 +202,7 @@ impl Case {
         bounds: [BitRate; 2],
     ) -> BitRate {
         let deviation = 2.0 * self.quantile(input) - 1.0;
-        let bound = if deviation < 0.0 {
-            bounds[0].min(likely)
-        } else {
-            bounds[1].max(likely)
-        };
+        let bound = if deviation < 0.0 { bounds[0].min(likely) } else { bounds[1].max(likely) };
         let [likely, bound] = [likely, bound].map(|speed| speed.bits_per_second() as f64);
         let bits = likely * libm::pow(bound / likely.max(1.0), deviation.abs());
         BitRate::from_bits_per_second(bits as u64)
@@ -231,11 +221,7 @@ impl Case {
 
     /// Scales a storage throughput.
     pub fn storage(&self, setting: Setting<ByteRate>) -> ByteRate {
-        self.rate(
-            UncertainInput::Storage,
-            setting.value,
-            !setting.is_default(),
-        )
+        self.rate(UncertainInput::Storage, setting.value, !setting.is_default())
     }
 
     /// Scales a numeric setting by this case's factor for `input`.
@@ -247,11 +233,7 @@ impl Case {
 impl Range {
     /// A time that is known exactly.
     pub fn exact(time: Duration) -> Range {
-        Range {
-            low: time,
-            likely: time,
-            high: Some(time),
-        }
+        Range { low: time, likely: time, high: Some(time) }
     }
 
     /// Evaluates `time` for every sample, and returns the resulting range.
@@ -276,12 +258,8 @@ impl Range {
         // This runs for every VM, so it uses the faster standard sort.
         times.sort_unstable();
         let last = times.len() - 1;
-        let finite_at = |index: usize| {
-            times
-                .get(index)
-                .copied()
-                .filter(|time| *time < Duration::MAX)
-        };
+        let finite_at =
+            |index: usize| times.get(index).copied().filter(|time| *time < Duration::MAX);
         let low = finite_at(TAIL_SAMPLES.min(last)).unwrap_or(likely);
         Range::around(likely, low, finite_at(last.saturating_sub(TAIL_SAMPLES)))
     }
@@ -289,11 +267,7 @@ impl Range {
     /// A range from a good and a bad case, widened to include the likely time. With shared resources, less work can
     /// still finish later.
     pub fn around(likely: Duration, good: Duration, bad: Option<Duration>) -> Range {
-        Range {
-            low: good.min(likely),
-            likely,
-            high: bad.map(|bad| bad.max(likely)),
-        }
+        Range { low: good.min(likely), likely, high: bad.map(|bad| bad.max(likely)) }
     }
 
     /// The range of two consecutive durations, added bound by bound.

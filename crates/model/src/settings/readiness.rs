@@ -5,9 +5,7 @@ use crate::model::Plan;
 
 /// The readiness fields, each a list of check codes.
 pub static READINESS: &[Field<Plan>] = &[
-    always!(Plan, readiness.met: "readiness.met", "In place")
-        .placeholder("none")
-        .since(2),
+    always!(Plan, readiness.met: "readiness.met", "In place").placeholder("none").since(2),
     always!(Plan, readiness.missing: "readiness.missing", "Known to be missing")
         .placeholder("none")
         .since(2),

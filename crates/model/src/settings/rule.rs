@@ -5,12 +5,8 @@ use crate::model::PlacementRule;
 
 /// The settings of a placement rule.
 pub static RULE: &[Field<PlacementRule>] = &[
-    always!(PlacementRule, name: "rules[].name", "Rule name")
-        .required()
-        .since(3),
-    always!(PlacementRule, kind: "rules[].kind", "Rule type")
-        .required()
-        .since(3),
+    always!(PlacementRule, name: "rules[].name", "Rule name").required().since(3),
+    always!(PlacementRule, kind: "rules[].kind", "Rule type").required().since(3),
     optional!(PlacementRule, hard: "rules[].hard", "Hard rule")
         .placeholder("default")
         .help("A hard rule applies even if a VM must stay down for it.")

@@ -37,10 +37,7 @@ impl EffectiveService {
             takeover,
             needed: Setting::new(
                 service.needed.map(Some),
-                Fact::verified(
-                    needed,
-                    "one node is enough with a guest cluster or load balancer",
-                ),
+                Fact::verified(needed, "one node is enough with a guest cluster or load balancer"),
             ),
             elsewhere: Setting::new(
                 service.elsewhere,
@@ -86,9 +83,7 @@ pub fn groups<'a>(plan: &'a Plan, service: &'a Service) -> impl Iterator<Item = 
 /// Whether a stateful service restarts from a replica, which may lack the latest changes.
 pub fn restarts_from_copy(plan: &Plan, service: &Service) -> bool {
     let is_replicated = |pool: &str| {
-        let kind = plan
-            .pool_index(pool)
-            .and_then(|index| plan.storage_kinds().nth(index));
+        let kind = plan.pool_index(pool).and_then(|index| plan.storage_kinds().nth(index));
         kind == Some(StorageKind::Replicated)
     };
     let mut groups = groups(plan, service).filter(|_| is_stateful(service) != Some(false));
@@ -101,10 +96,8 @@ pub fn restarts_from_copy(plan: &Plan, service: &Service) -> bool {
 
 /// Whether a service stores data, if the plan specifies or implies it.
 pub fn is_stateful(service: &Service) -> Option<bool> {
-    let has_disk = !matches!(
-        service.shared_disk.unwrap_or_default(),
-        SharedDisk::None | SharedDisk::NotTold
-    );
+    let has_disk =
+        !matches!(service.shared_disk.unwrap_or_default(), SharedDisk::None | SharedDisk::NotTold);
     service.keeps_data.or(match service.takeover {
         _ if has_disk => Some(true),
         Some(Takeover::GuestCluster) => Some(true),
@@ -138,10 +131,8 @@ pub fn replica(plan: &Plan, service: &Service) -> Result<Option<u32>, String> {
     let Some(seconds) = service.replica_seconds.filter(|seconds| *seconds > 0) else {
         return Ok(None);
     };
-    let has_unreplicable_disk = matches!(
-        service.shared_disk,
-        Some(SharedDisk::SharedVhdx | SharedDisk::FibreChannel)
-    );
+    let has_unreplicable_disk =
+        matches!(service.shared_disk, Some(SharedDisk::SharedVhdx | SharedDisk::FibreChannel));
     // Hyper-V Replica came with Windows Server 2012, and its other intervals with R2.
     let intervals: &[u32] = match plan.platform {
         PlatformId::HyperV2008 | PlatformId::HyperV2008R2 => &[],
@@ -150,14 +141,12 @@ pub fn replica(plan: &Plan, service: &Service) -> Result<Option<u32>, String> {
         _ => &[seconds],
     };
     match () {
-        () if has_unreplicable_disk => Err(format!(
-            "the shared disk of {} cannot be replicated",
-            service.name
-        )),
-        () if intervals.is_empty() => Err(format!(
-            "{} does not support VM replication",
-            plan.platform_facts().name
-        )),
+        () if has_unreplicable_disk => {
+            Err(format!("the shared disk of {} cannot be replicated", service.name))
+        }
+        () if intervals.is_empty() => {
+            Err(format!("{} does not support VM replication", plan.platform_facts().name))
+        }
         () if plan.platform == PlatformId::Proxmox && seconds < 60 => Err(format!(
             "Proxmox VE replicates at most once a minute, but {} specifies every {seconds} s",
             service.name
@@ -179,10 +168,7 @@ pub const DEFAULT_REPLICA_SECONDS: u32 = 300;
 
 /// Whether the VMs of a service could have a replica on this platform.
 pub fn can_replicate(plan: &Plan, service: &Service) -> bool {
-    let replicated = Service {
-        replica_seconds: Some(DEFAULT_REPLICA_SECONDS),
-        ..service.clone()
-    };
+    let replicated = Service { replica_seconds: Some(DEFAULT_REPLICA_SECONDS), ..service.clone() };
     matches!(replica(plan, &replicated), Ok(Some(_)))
 }
 

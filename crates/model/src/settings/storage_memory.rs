@@ -15,10 +15,8 @@ pub const KINDS: [StorageKind; 5] = [
     StorageKind::Nutanix,
 ];
 
-const PER_OSD: Fact<Memory> = Fact::verified(
-    Memory::from_gib(8),
-    "Proxmox VE administration guide, Ceph: 8 GiB per OSD",
-);
+const PER_OSD: Fact<Memory> =
+    Fact::verified(Memory::from_gib(8), "Proxmox VE administration guide, Ceph: 8 GiB per OSD");
 
 const PER_CACHE_TERABYTE: Fact<Memory> = Fact::verified(
     Memory::from_gib(4),
@@ -28,10 +26,9 @@ const PER_CACHE_TERABYTE: Fact<Memory> = Fact::verified(
 /// The memory of a kind of storage on a large host whose drives the plan does not specify.
 pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
     let (gib, source) = match kind {
-        StorageKind::Ceph => (
-            32,
-            "assumption: four Ceph OSDs of 8 GiB each, at most a quarter of the host",
-        ),
+        StorageKind::Ceph => {
+            (32, "assumption: four Ceph OSDs of 8 GiB each, at most a quarter of the host")
+        }
         StorageKind::StorageSpacesDirect => (
             4,
             "assumption: Storage Spaces Direct with 1 TB of cache, at most a quarter of the host",
@@ -41,10 +38,7 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
             "assumption: vSAN with one all-flash disk group (formula of VMware KB 2113954), at most a quarter of the host",
         ),
         StorageKind::VsanExpress => (32, "assumption: vSAN ESA, at most a quarter of the host"),
-        StorageKind::Nutanix => (
-            32,
-            "assumption: a Nutanix controller VM of 32 GiB on each host",
-        ),
+        StorageKind::Nutanix => (32, "assumption: a Nutanix controller VM of 32 GiB on each host"),
         StorageKind::NotTold | StorageKind::External | StorageKind::Replicated => return None,
     };
     Some(Fact::unverified(Memory::from_gib(gib), source))
@@ -53,9 +47,7 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
 /// The memory of all storage services on a host, or `None` if it runs none.
 pub(super) fn storage_memory(plan: &Plan, host: &HostGroup) -> Option<Fact<Memory>> {
     let kinds = KINDS.into_iter();
-    kinds
-        .filter_map(|kind| memory_for_kind(plan, host, kind))
-        .reduce(sum)
+    kinds.filter_map(|kind| memory_for_kind(plan, host, kind)).reduce(sum)
 }
 
 /// The memory that is assumed for Ceph on this host, because the plan omits its number of OSDs.
@@ -100,16 +92,10 @@ pub fn is_controller(name: &str) -> bool {
 
 /// Whether each host of a group has its controller among the plan's VMs, where it already counts.
 pub(super) fn has_controller_vms(plan: &Plan, host: &HostGroup) -> bool {
-    let running = plan
-        .vms
-        .iter()
-        .filter(|vm| vm.count > 0 && vm.power == Power::Running);
-    let controller_hosts = running
-        .filter(|vm| is_controller(&vm.name))
-        .flat_map(|vm| &vm.current_hosts);
-    let members: BTreeSet<u32> = controller_hosts
-        .filter_map(|name| host.member(name))
-        .collect();
+    let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
+    let controller_hosts =
+        running.filter(|vm| is_controller(&vm.name)).flat_map(|vm| &vm.current_hosts);
+    let members: BTreeSet<u32> = controller_hosts.filter_map(|name| host.member(name)).collect();
     !members.is_empty() && members.len() == host.count as usize
 }
 

@@ -20,11 +20,7 @@ impl<Owner> Field<Owner> {
             Value::Text(text) => text.trim().to_owned(),
             Value::Names(names) => names.join(", "),
             Value::Disks(disks) => disks.iter().map(disk_text).collect::<Vec<_>>().join("; "),
-            Value::Ports(groups) => groups
-                .iter()
-                .map(ports::text)
-                .collect::<Vec<_>>()
-                .join("; "),
+            Value::Ports(groups) => groups.iter().map(ports::text).collect::<Vec<_>>().join("; "),
         }
     }
 
@@ -89,10 +85,7 @@ impl<Owner> Field<Owner> {
                 self.enter(owner, entered) || self.enter(owner, Some(Value::Text(text)))
             }
             _ if text.is_empty() => self.enter(owner, None),
-            kind => self.enter(
-                owner,
-                Some(Value::Number(kind.parse(text, self.default_unit())?)),
-            ),
+            kind => self.enter(owner, Some(Value::Number(kind.parse(text, self.default_unit())?))),
         };
         if is_accepted {
             Ok(())

@@ -84,18 +84,8 @@ pub struct ChoiceOption {
 
 /// The options of a Boolean setting.
 pub const NO_YES: &[ChoiceOption] = &[
-    ChoiceOption {
-        key: "no",
-        label: "No",
-        phrase: "no",
-        since: 1,
-    },
-    ChoiceOption {
-        key: "yes",
-        label: "Yes",
-        phrase: "yes",
-        since: 1,
-    },
+    ChoiceOption { key: "no", label: "No", phrase: "no", since: 1 },
+    ChoiceOption { key: "yes", label: "Yes", phrase: "yes", since: 1 },
 ];
 
 impl Kind {
@@ -110,15 +100,8 @@ impl Kind {
 
     /// Returns the option at `index`, or a blank option if it is out of range.
     pub fn option(self, index: u64) -> ChoiceOption {
-        let option = usize::try_from(index)
-            .ok()
-            .and_then(|index| self.options().get(index));
-        option.copied().unwrap_or(ChoiceOption {
-            key: "",
-            label: "",
-            phrase: "",
-            since: 1,
-        })
+        let option = usize::try_from(index).ok().and_then(|index| self.options().get(index));
+        option.copied().unwrap_or(ChoiceOption { key: "", label: "", phrase: "", since: 1 })
     }
 
     /// The number of internal units per plan file unit, such as 1024 KiB per MiB.

@@ -58,12 +58,8 @@ const ASSIGNED_MEMORY: Accessor<VmGroup> = Accessor {
 /// Converts static memory to dynamic memory whose startup, minimum and maximum equal that amount.
 fn make_dynamic(memory: &mut VmMemory) -> &mut VmMemory {
     if let VmMemory::Static(amount) = *memory {
-        *memory = VmMemory::Dynamic {
-            startup: amount,
-            minimum: amount,
-            maximum: amount,
-            assigned: None,
-        };
+        *memory =
+            VmMemory::Dynamic { startup: amount, minimum: amount, maximum: amount, assigned: None };
     }
     memory
 }

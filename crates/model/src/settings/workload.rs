@@ -23,10 +23,8 @@ pub struct EffectiveWorkload {
     pub boot: Setting<Duration>,
 }
 
-const DATABASE_MEMORY_SHARE: Fact<Percent> = Fact::unverified(
-    Percent::new(85),
-    "assumption: databases and caches use 85% of their memory",
-);
+const DATABASE_MEMORY_SHARE: Fact<Percent> =
+    Fact::unverified(Percent::new(85), "assumption: databases and caches use 85% of their memory");
 
 /// The share that an idle guest uses in addition to [`FRESH_BOOT_MEMORY`].
 const IDLE_MEMORY_SHARE: Fact<Percent> = Fact::unverified(
@@ -55,9 +53,7 @@ impl EffectiveWorkload {
         }
         let (pattern, dirty_megabytes, working_set_percent, boot_seconds) =
             profile_defaults(group.workload.profile);
-        let in_use = memory_in_use(group, platform)
-            .value
-            .min(group.memory.assigned());
+        let in_use = memory_in_use(group, platform).value.min(group.memory.assigned());
         let entered = &group.workload;
         let boot = entered.boot_seconds.map(u64::from).map(Duration::from_secs);
         EffectiveWorkload {

@@ -64,11 +64,7 @@ impl DiskSpace {
             0 => u128::MAX,
             denominator => product / denominator as u128,
         };
-        if quotient > u64::MAX as u128 {
-            DiskSpace(u64::MAX)
-        } else {
-            DiskSpace(quotient as u64)
-        }
+        if quotient > u64::MAX as u128 { DiskSpace(u64::MAX) } else { DiskSpace(quotient as u64) }
     }
 }
 

@@ -18,9 +18,7 @@ pub fn significant(value: f64) -> String {
         _ => 3,
     };
     let text = fixed(value, decimals);
-    let (sign, text) = text
-        .strip_prefix('-')
-        .map_or(("", text.as_str()), |rest| ("-", rest));
+    let (sign, text) = text.strip_prefix('-').map_or(("", text.as_str()), |rest| ("-", rest));
     let (integer, fraction) = text.split_at(text.find('.').unwrap_or(text.len()));
     format!("{sign}{}{fraction}", group_thousands(integer))
 }
@@ -117,11 +115,7 @@ pub fn duration(time: Duration) -> String {
         _ if rounded < 86_400 && rounded % 3600 < 60 => format!("{} h", rounded / 3600),
         _ if rounded < 86_400 => format!("{} h {:02} min", rounded / 3600, rounded % 3600 / 60),
         _ if rounded % 86_400 < 3600 => format!("{} d", count(rounded / 86_400)),
-        _ => format!(
-            "{} d {} h",
-            count(rounded / 86_400),
-            rounded % 86_400 / 3600
-        ),
+        _ => format!("{} d {} h", count(rounded / 86_400), rounded % 86_400 / 3600),
     }
 }
 

@@ -20,10 +20,7 @@ impl Memory {
         let mut shortest = (self.0.to_string(), "KiB");
         for (text, unit) in [
             (round_trip_decimal(self.0, MIB), "MiB"),
-            (
-                round_trip_decimal(self.0, GIB).filter(|_| allows_gib),
-                "GiB",
-            ),
+            (round_trip_decimal(self.0, GIB).filter(|_| allows_gib), "GiB"),
             (exact_decimal(self.0, MIB, 3), "MiB"),
         ] {
             if let Some(text) = text.filter(|text| text.len() <= shortest.0.len()) {
@@ -46,13 +43,10 @@ impl DiskSpace {
             (1_000_000, "MB"),
         ];
         let reaches_unit = |(unit, _): &&(u64, &str)| self.0 >= *unit || self.0 == 0;
-        let texts = UNITS
-            .iter()
-            .filter(reaches_unit)
-            .filter_map(|(unit, name)| {
-                let number = exact_decimal(self.0, *unit, 3)?;
-                Some(format!("{number} {name}"))
-            });
+        let texts = UNITS.iter().filter(reaches_unit).filter_map(|(unit, name)| {
+            let number = exact_decimal(self.0, *unit, 3)?;
+            Some(format!("{number} {name}"))
+        });
         let shortest = texts.min_by_key(String::len);
         shortest.unwrap_or_else(|| format!("{} bytes", self.0))
     }
@@ -75,20 +69,14 @@ impl BitRate {
             bits if bits >= 1_000_000_000 => (1_000_000_000, "Gbit/s"),
             _ => (1_000_000, "Mbit/s"),
         };
-        format!(
-            "{} {name}",
-            exact_decimal(self.0, unit, 9).unwrap_or_default()
-        )
+        format!("{} {name}", exact_decimal(self.0, unit, 9).unwrap_or_default())
     }
 }
 
 impl ByteRate {
     /// Formats the rate so that [`super::parse_byte_rate`] restores it: `400 MB/s`.
     pub fn exact(self) -> String {
-        format!(
-            "{} MB/s",
-            exact_decimal(self.0, 1_000_000, 6).unwrap_or_default()
-        )
+        format!("{} MB/s", exact_decimal(self.0, 1_000_000, 6).unwrap_or_default())
     }
 }
 
@@ -166,9 +154,9 @@ mod tests {
 
     #[test]
     fn disk_space_round_trips() {
-        for text in [
-            "3.84 TB", "960 GB", "200 GiB", "1.5 TiB", "0 TB", "1 TiB", "700 MiB", "7 bytes",
-        ] {
+        for text in
+            ["3.84 TB", "960 GB", "200 GiB", "1.5 TiB", "0 TB", "1 TiB", "700 MiB", "7 bytes"]
+        {
             let space = parse_disk_space(text, DiskSpace::default()).expect(text);
             assert_eq!(space.exact(), text);
         }
@@ -178,10 +166,7 @@ mod tests {
     fn formats_rates_and_shares_exactly() {
         assert_eq!(BitRate::from_megabits(2_500).exact(), "2.5 Gbit/s");
         assert_eq!(BitRate::from_megabits(100).exact(), "100 Mbit/s");
-        assert_eq!(
-            ByteRate::from_bytes_per_second(1_048_576).exact(),
-            "1.048576 MB/s"
-        );
+        assert_eq!(ByteRate::from_bytes_per_second(1_048_576).exact(), "1.048576 MB/s");
         assert_eq!(Percent::from_hundredths(1_250).exact(), "12.5%");
         assert_eq!(CpuRatio::from_thousandths(1_500).exact(), "1.5:1");
         assert_eq!(Megahertz::new(2_600).exact(), "2.6 GHz");

@@ -25,9 +25,7 @@ impl Decimal {
         let divisor = u128::from(denominator).checked_mul(10u128.checked_pow(self.places)?)?;
         let product = self.digits.checked_mul(u128::from(numerator))?;
         let rounded = product.checked_add(divisor / 2)? / divisor;
-        u64::try_from(rounded)
-            .ok()
-            .filter(|amount| *amount < AMOUNT_LIMIT)
+        u64::try_from(rounded).ok().filter(|amount| *amount < AMOUNT_LIMIT)
     }
 
     /// Converts to a float, which preserves up to 15 digits.
@@ -129,10 +127,7 @@ pub(super) fn is_grouped(text: &str) -> bool {
 /// Builds a number from the digits before and after the decimal separator. Separators in `integer`
 /// are ignored.
 fn decimal_from_parts(integer: &str, fraction: &str) -> Option<Decimal> {
-    let mut number = Decimal {
-        digits: 0,
-        places: 0,
-    };
+    let mut number = Decimal { digits: 0, places: 0 };
     let mut digit_budget = MAX_DIGITS;
     for digit in integer.chars().filter_map(|c| c.to_digit(10)) {
         number.digits = number.digits * 10 + u128::from(digit);

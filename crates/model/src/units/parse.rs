@@ -152,10 +152,7 @@ pub fn parse_count(text: &str) -> Result<u64, QuantityError> {
     let is_digits = digits.bytes().all(|byte| byte.is_ascii_digit());
     let number = digits.parse().ok().filter(|_| is_digits);
     number.ok_or_else(|| QuantityError {
-        message: format!(
-            "“{}” is not a whole number: enter digits only.",
-            excerpt(text)
-        ),
+        message: format!("“{}” is not a whole number: enter digits only.", excerpt(text)),
     })
 }
 
@@ -171,7 +168,7 @@ fn split_number(text: &str, expected_input: &str) -> Result<(Decimal, String), Q
         LeadingNumber::NotANumber => "is not a number",
     };
     Err(QuantityError {
-        message: format!("“{}” {cause}: enter {expected_input}.", excerpt(text)),
+        message: format!("“{}” {cause}: enter {expected_input}.", excerpt(text))
     })
 }
 
@@ -190,7 +187,7 @@ fn to_base_units(
 
 fn unknown_unit(text: &str, units: &str) -> QuantityError {
     QuantityError {
-        message: format!("The unit of “{}” is unknown: use {units}.", excerpt(text)),
+        message: format!("The unit of “{}” is unknown: use {units}.", excerpt(text))
     }
 }
 
@@ -210,11 +207,7 @@ mod tests {
 
     #[track_caller]
     fn check_bits(text: &str, megabits: u64) {
-        assert_eq!(
-            parse_bit_rate(text),
-            Ok(BitRate::from_megabits(megabits)),
-            "{text}"
-        );
+        assert_eq!(parse_bit_rate(text), Ok(BitRate::from_megabits(megabits)), "{text}");
     }
 
     #[track_caller]
@@ -226,33 +219,15 @@ mod tests {
     #[track_caller]
     fn assert_rejected<T: std::fmt::Debug>(result: Result<T, QuantityError>, expected: &str) {
         let cause = result.map_err(|error| error.to_string());
-        assert!(
-            cause.as_ref().is_err_and(|cause| cause.contains(expected)),
-            "{cause:?}"
-        );
+        assert!(cause.as_ref().is_err_and(|cause| cause.contains(expected)), "{cause:?}");
     }
 
     #[test]
     fn link_speed_distinguishes_bits_from_bytes() {
-        for text in [
-            "10",
-            "10G",
-            "10 Gbit/s",
-            "10 Gb/s",
-            "10 Gbps",
-            "10gbps",
-            "10GbE",
-            "10GBE",
-        ] {
+        for text in ["10", "10G", "10 Gbit/s", "10 Gb/s", "10 Gbps", "10gbps", "10GbE", "10GBE"] {
             check_bits(text, 10_000);
         }
-        for text in [
-            "10 gb/s",
-            "10 Gb",
-            "10 gigabits per second",
-            "1.25 GB/s",
-            "1,25 GBps",
-        ] {
+        for text in ["10 gb/s", "10 Gb", "10 gigabits per second", "1.25 GB/s", "1,25 GBps"] {
             check_bits(text, 10_000);
         }
         check_bits("1 GB/s", 8_000);
@@ -269,15 +244,7 @@ mod tests {
 
     #[test]
     fn throughput_distinguishes_bytes_from_bits() {
-        for text in [
-            "400",
-            "400M",
-            "400 MB/s",
-            "400 MBps",
-            "400 MB",
-            "0.4 GB/s",
-            "3.2 Gbit/s",
-        ] {
+        for text in ["400", "400M", "400 MB/s", "400 MBps", "400 MB", "0.4 GB/s", "3.2 Gbit/s"] {
             check_bytes(text, 400_000_000);
         }
         check_bytes("400 Mb/s", 50_000_000);
@@ -292,20 +259,8 @@ mod tests {
     #[test]
     fn memory_accepts_one_number_with_optional_unit() {
         let gib = Memory::from_gib(1);
-        for text in [
-            "1024",
-            "1,024",
-            "1 024 GiB",
-            "1'024 gb",
-            "1 TiB",
-            "1024G",
-            "1048576 MiB",
-        ] {
-            assert_eq!(
-                parse_memory(text, gib),
-                Ok(Memory::from_gib(1024)),
-                "{text}"
-            );
+        for text in ["1024", "1,024", "1 024 GiB", "1'024 gb", "1 TiB", "1024G", "1048576 MiB"] {
+            assert_eq!(parse_memory(text, gib), Ok(Memory::from_gib(1024)), "{text}");
         }
         let rounded = Memory::from_kib(1_073_742);
         assert_eq!(parse_memory("1.024 GiB", gib), Ok(rounded));

@@ -68,12 +68,8 @@ fn strip_per_second<'a>(unit: &'a str, lower: &str) -> (&'a str, bool) {
 /// Splits off a decimal or binary prefix. Returns its multiplier (1 if there is none) and the rest
 /// of the unit.
 fn split_prefix(unit: &str) -> (u64, &str) {
-    const PREFIXES: [(&str, char, u32); 4] = [
-        ("kilo", 'k', 1),
-        ("mega", 'm', 2),
-        ("giga", 'g', 3),
-        ("tera", 't', 4),
-    ];
+    const PREFIXES: [(&str, char, u32); 4] =
+        [("kilo", 'k', 1), ("mega", 'm', 2), ("giga", 'g', 3), ("tera", 't', 4)];
     let lower = unit.to_ascii_lowercase();
     for (name, letter, power) in PREFIXES {
         if lower.starts_with(name) {

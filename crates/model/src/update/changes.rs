@@ -29,15 +29,8 @@ const MEASUREMENTS: [&str; 8] = [
 ];
 const SIZES: [&str; 5] = ["memoryMib", "dynamicMemory", "vcpus", "cores", "threads"];
 /// Fields that describe the present state, and are no choice of the user.
-const STATES: [&str; 7] = [
-    "power",
-    "state",
-    "storageHosts",
-    "limitedBy",
-    "clock",
-    "processor",
-    "storage.degraded",
-];
+const STATES: [&str; 7] =
+    ["power", "state", "storageHosts", "limitedBy", "clock", "processor", "storage.degraded"];
 /// Their changes are listed by rule.
 const MEMBERSHIPS: [&str; 3] = ["vms[].rules", "vms[].affinity", "vms[].antiAffinity"];
 
@@ -138,10 +131,7 @@ struct Changes<'a> {
 
 /// The differences between two plans of single hosts and VMs.
 pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Change> {
-    let mut changes = Changes {
-        stated,
-        names: Lookup::default(),
-    };
+    let mut changes = Changes { stated, names: Lookup::default() };
     let pairs = Pairs::new(before, after);
     changes.add_cluster(before, after);
     changes.add_rows(
@@ -151,13 +141,7 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
         |host| &host.name,
         host_size,
     );
-    changes.add_rows(
-        Subject::Vm,
-        [&before.vms, &after.vms],
-        &pairs.vms,
-        |vm| &vm.name,
-        vm_size,
-    );
+    changes.add_rows(Subject::Vm, [&before.vms, &after.vms], &pairs.vms, |vm| &vm.name, vm_size);
     changes.add_named(
         [&before.pools, &after.pools],
         |pool| &pool.name,
@@ -170,20 +154,11 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
     );
     changes.add_rules(before, after, &pairs);
     changes.add_findings(ChangeKind::Added, &after.import_notes, &before.import_notes);
-    changes.add_findings(
-        ChangeKind::Removed,
-        &before.import_notes,
-        &after.import_notes,
-    );
+    changes.add_findings(ChangeKind::Removed, &before.import_notes, &after.import_notes);
     let mut rows: Vec<Change> = changes
         .names
         .into_iter()
-        .map(|((kind, subject, detail), names)| Change {
-            kind,
-            subject,
-            names,
-            detail,
-        })
+        .map(|((kind, subject, detail), names)| Change { kind, subject, names, detail })
         .collect();
     sort_by_key(&mut rows, |change| (change.kind, change.subject));
     rows
@@ -191,19 +166,12 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
 
 impl Changes<'_> {
     fn add(&mut self, kind: ChangeKind, subject: Subject, name: &str, detail: String) {
-        self.names
-            .entry((kind, subject, detail))
-            .or_default()
-            .push(name.to_owned());
+        self.names.entry((kind, subject, detail)).or_default().push(name.to_owned());
     }
 
     /// The kind of a change to a value that the plan had. In a whole plan, every change is deliberate.
     fn replaced(&self) -> ChangeKind {
-        if self.stated.is_whole_plan {
-            ChangeKind::Changed
-        } else {
-            ChangeKind::Overwritten
-        }
+        if self.stated.is_whole_plan { ChangeKind::Changed } else { ChangeKind::Overwritten }
     }
 
     fn add_cluster(&mut self, before: &Plan, after: &Plan) {
@@ -245,10 +213,8 @@ impl Changes<'_> {
         name: fn(&T) -> &String,
         describe: fn(&T) -> String,
     ) {
-        let pairs: Vec<_> = after
-            .iter()
-            .map(|row| before.iter().position(|old| name(old) == name(row)))
-            .collect();
+        let pairs: Vec<_> =
+            after.iter().map(|row| before.iter().position(|old| name(old) == name(row))).collect();
         self.add_rows(Subject::Cluster, [before, after], &pairs, name, describe);
     }
 
@@ -285,10 +251,7 @@ impl Changes<'_> {
         [old, new]: [&T; 2],
         fields: &Fields<T>,
     ) {
-        for field in fields
-            .differing(old, new)
-            .filter(|field| !MEMBERSHIPS.contains(&field.path))
-        {
+        for field in fields.differing(old, new).filter(|field| !MEMBERSHIPS.contains(&field.path)) {
             let kind = match field {
                 _ if is_among(field, &MEASUREMENTS) && !self.stated.is_whole_plan => {
                     ChangeKind::Measured
@@ -304,12 +267,7 @@ impl Changes<'_> {
                 ChangeKind::Moved | ChangeKind::Renamed => {
                     format!("{} → {}", value(field, old), value(field, new))
                 }
-                _ => format!(
-                    "{}: {} → {}",
-                    field.label,
-                    value(field, old),
-                    value(field, new)
-                ),
+                _ => format!("{}: {} → {}", field.label, value(field, old), value(field, new)),
             };
             self.add(kind, subject, name, detail);
         }
@@ -318,20 +276,13 @@ impl Changes<'_> {
     fn add_rules(&mut self, before: &Plan, after: &Plan, pairs: &Pairs) {
         let (old_rules, new_rules) = (rule_members(before), rule_members(after));
         let none = BTreeSet::new();
-        for name in old_rules
-            .keys()
-            .chain(new_rules.keys())
-            .collect::<BTreeSet<_>>()
-        {
+        for name in old_rules.keys().chain(new_rules.keys()).collect::<BTreeSet<_>>() {
             let [old, new] = [&old_rules, &new_rules].map(|rules| rules.get(name).unwrap_or(&none));
             let staying: BTreeSet<usize> = new.iter().filter_map(|vm| pairs.vms[*vm]).collect();
-            let lost: Vec<&String> = old
-                .difference(&staying)
-                .map(|vm| &before.vms[*vm].name)
-                .collect();
-            let gained = new
-                .iter()
-                .filter(|vm| pairs.vms[**vm].is_none_or(|vm| !old.contains(&vm)));
+            let lost: Vec<&String> =
+                old.difference(&staying).map(|vm| &before.vms[*vm].name).collect();
+            let gained =
+                new.iter().filter(|vm| pairs.vms[**vm].is_none_or(|vm| !old.contains(&vm)));
             let gained: Vec<&String> = gained.map(|vm| &after.vms[*vm].name).collect();
             let label = format!("Rule {name}");
             if !lost.is_empty() {
@@ -351,17 +302,10 @@ impl Changes<'_> {
                 );
             }
             if let Some((old, new)) = old.first().zip(new.first()) {
-                let (old, new) = (
-                    describe_rule(before, name, *old),
-                    describe_rule(after, name, *new),
-                );
+                let (old, new) =
+                    (describe_rule(before, name, *old), describe_rule(after, name, *new));
                 if old != new {
-                    self.add(
-                        self.replaced(),
-                        Subject::Cluster,
-                        &label,
-                        format!("{old} → {new}"),
-                    );
+                    self.add(self.replaced(), Subject::Cluster, &label, format!("{old} → {new}"));
                 }
             }
         }
@@ -388,17 +332,11 @@ fn value<T>(field: &Field<T>, owner: &T) -> String {
 }
 
 fn host_size(host: &HostGroup) -> String {
-    format!(
-        "{}, {}",
-        host.memory,
-        counted(host.cores.into(), "core", "cores")
-    )
+    format!("{}, {}", host.memory, counted(host.cores.into(), "core", "cores"))
 }
 
 fn vm_size(vm: &VmGroup) -> String {
-    let host = vm
-        .current_host(0)
-        .map(|host| format!(", on {}", excerpt(host)));
+    let host = vm.current_host(0).map(|host| format!(", on {}", excerpt(host)));
     format!(
         "{}, {}{}",
         vm.memory.assigned(),
@@ -430,29 +368,17 @@ fn describe_rule(plan: &Plan, name: &String, member: usize) -> String {
         .policy
         .anti_affinity_is_hard
         .unwrap_or(plan.platform_facts().anti_affinity_is_hard.value);
-    let verb = if hard.unwrap_or(kind.is_hard_by_default(default)) {
-        "Must"
-    } else {
-        "Should"
-    };
-    let negation = if kind == RuleKind::Affinity {
-        ""
-    } else {
-        " not"
-    };
-    format!(
-        "{verb}{negation} share a {}",
-        unit.word().label.to_lowercase()
-    )
+    let verb = if hard.unwrap_or(kind.is_hard_by_default(default)) { "Must" } else { "Should" };
+    let negation = if kind == RuleKind::Affinity { "" } else { " not" };
+    format!("{verb}{negation} share a {}", unit.word().label.to_lowercase())
 }
 
 /// The settings of an updated plan that did not come from the input.
 pub(super) fn kept(plan: &Plan, input: &Plan, stated: &Stated) -> Vec<KeptSettings> {
     let (pairs, stated_rules) = (Pairs::new(input, plan), input.rule_names());
     let mut kept = Vec::new();
-    for (name, members) in rule_members(plan)
-        .into_iter()
-        .filter(|(name, _)| !stated_rules.contains(*name))
+    for (name, members) in
+        rule_members(plan).into_iter().filter(|(name, _)| !stated_rules.contains(*name))
     {
         kept.push(KeptSettings {
             names: name_list(members.iter().map(|vm| &plan.vms[*vm].name)),
@@ -463,34 +389,18 @@ pub(super) fn kept(plan: &Plan, input: &Plan, stated: &Stated) -> Vec<KeptSettin
                 .collect(),
         });
     }
-    kept.extend(kept_in_rows(
-        [&plan.vms, &input.vms],
-        &pairs.vms,
-        stated,
-        |vm| &vm.name,
-    ));
-    kept.extend(kept_in_rows(
-        [&plan.hosts, &input.hosts],
-        &pairs.hosts,
-        stated,
-        |host| &host.name,
-    ));
+    kept.extend(kept_in_rows([&plan.vms, &input.vms], &pairs.vms, stated, |vm| &vm.name));
+    kept.extend(kept_in_rows([&plan.hosts, &input.hosts], &pairs.hosts, stated, |host| &host.name));
     let [is_guess, input_is_guess] =
         [plan, input].map(|plan| plan.import_notes.iter().any(ImportNote::is_platform_guess));
     let mut settings = Vec::from_iter(
         (input_is_guess && !is_guess).then(|| plan.platform_facts().name.to_owned()),
     );
     settings.extend(kept_fields(&setting_fields(stated), plan, input));
-    settings.extend(
-        plan.services
-            .iter()
-            .map(|service| format!("Service {}", excerpt(&service.name))),
-    );
+    settings
+        .extend(plan.services.iter().map(|service| format!("Service {}", excerpt(&service.name))));
     if !settings.is_empty() {
-        kept.push(KeptSettings {
-            names: "Cluster".to_owned(),
-            settings,
-        });
+        kept.push(KeptSettings { names: "Cluster".to_owned(), settings });
     }
     kept
 }
@@ -502,25 +412,15 @@ fn setting_fields<T: HasSettings>(stated: &Stated) -> Fields<T> {
             &MEASUREMENTS[..],
             &SIZES,
             &STATES,
-            &[
-                "name",
-                "count",
-                "currentHosts",
-                "rules",
-                "affinity",
-                "antiAffinity",
-            ],
+            &["name", "count", "currentHosts", "rules", "affinity", "antiAffinity"],
         ]
         .concat(),
     )
 }
 
 fn kept_fields<T: HasSettings>(fields: &Fields<T>, owner: &T, input: &T) -> Vec<String> {
-    let kept = fields
-        .differing(owner, input)
-        .filter(|field| !fields.is_blank(field, owner));
-    kept.map(|field| format!("{}: {}", field.label, value(field, owner)))
-        .collect()
+    let kept = fields.differing(owner, input).filter(|field| !fields.is_blank(field, owner));
+    kept.map(|field| format!("{}: {}", field.label, value(field, owner))).collect()
 }
 
 fn kept_in_rows<T: HasSettings + PartialEq>(
@@ -534,20 +434,12 @@ fn kept_in_rows<T: HasSettings + PartialEq>(
     for (row, position) in rows.iter().zip(pairs) {
         let stated_row = position.map_or(&blank, |position| &input[position]);
         if row != stated_row {
-            names
-                .entry(kept_fields(&fields, row, stated_row))
-                .or_default()
-                .push(name(row));
+            names.entry(kept_fields(&fields, row, stated_row)).or_default().push(name(row));
         }
     }
-    let with_settings = names
-        .into_iter()
-        .filter(|(settings, _)| !settings.is_empty());
+    let with_settings = names.into_iter().filter(|(settings, _)| !settings.is_empty());
     with_settings
-        .map(|(settings, names)| KeptSettings {
-            names: name_list(names),
-            settings,
-        })
+        .map(|(settings, names)| KeptSettings { names: name_list(names), settings })
         .collect()
 }
 
@@ -558,12 +450,8 @@ pub(super) fn summary(changes: &[Change]) -> String {
             .iter()
             .filter(move |change| change.subject == subject && change.kind != ChangeKind::Measured)
     };
-    let distinct = |subject| {
-        of(subject)
-            .flat_map(|change| &change.names)
-            .collect::<BTreeSet<_>>()
-            .len()
-    };
+    let distinct =
+        |subject| of(subject).flat_map(|change| &change.names).collect::<BTreeSet<_>>().len();
     let counts = [
         (distinct(Subject::Host), "host", "hosts"),
         (distinct(Subject::Vm), "VM", "VMs"),

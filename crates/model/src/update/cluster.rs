@@ -28,24 +28,13 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
 }
 
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
-    let guess = input
-        .import_notes
-        .iter()
-        .find(|note| note.is_platform_guess());
+    let guess = input.import_notes.iter().find(|note| note.is_platform_guess());
     if stated.has_product && !plan.platform.is_same_product(input.platform) {
         plan.set_platform(input.platform);
         plan.import_notes.extend(guess.cloned());
-        (
-            plan.policy.scheduler,
-            plan.policy.quorum,
-            plan.policy.witness,
-        ) = (None, None, None);
+        (plan.policy.scheduler, plan.policy.quorum, plan.policy.witness) = (None, None, None);
         if plan.unsupported_storage().is_some() {
-            plan.storage = SharedStorage {
-                kind: None,
-                protection: None,
-                ..plan.storage.clone()
-            };
+            plan.storage = SharedStorage { kind: None, protection: None, ..plan.storage.clone() };
         }
     } else if guess.is_none()
         && (plan.platform != input.platform
@@ -62,11 +51,8 @@ fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
 fn clear_outdated(plan: &mut Plan, input: &Plan, stated: &Stated) {
     let policy = &mut plan.policy;
     if input.policy.cpu_load.is_some() {
-        (
-            policy.cpu_load_vcpus,
-            policy.cpu_load_vm_sum,
-            policy.cpu_load_is_peak,
-        ) = (None, None, None);
+        (policy.cpu_load_vcpus, policy.cpu_load_vm_sum, policy.cpu_load_is_peak) =
+            (None, None, None);
     }
     if stated.is_collected && input.policy.witness.is_some() {
         policy.two_node = None;
@@ -81,17 +67,13 @@ fn clear_outdated(plan: &mut Plan, input: &Plan, stated: &Stated) {
 
 fn update_pools(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if let Some((old, new)) = plan.storage.name.as_ref().zip(input.storage.name.as_ref()) {
-        for disk in plan
-            .vms
-            .iter_mut()
-            .flat_map(|vm| &mut vm.disks)
-            .filter(|disk| disk.pool == *old)
+        for disk in
+            plan.vms.iter_mut().flat_map(|vm| &mut vm.disks).filter(|disk| disk.pool == *old)
         {
             disk.pool.clone_from(new);
         }
     }
-    plan.pools
-        .retain(|pool| Some(&pool.name) != input.storage.name.as_ref());
+    plan.pools.retain(|pool| Some(&pool.name) != input.storage.name.as_ref());
     let fields = Fields::new(stated, &[]);
     for pool in &input.pools {
         match plan.pools.iter_mut().find(|old| old.name == pool.name) {
@@ -105,11 +87,8 @@ fn update_pools(plan: &mut Plan, input: &Plan, stated: &Stated) {
 pub(super) fn remove_outdated_pools(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if stated.is_collected && input.storage.protection.is_some() {
         plan.pools.retain(|pool| {
-            let is_used = plan
-                .vms
-                .iter()
-                .flat_map(|vm| &vm.disks)
-                .any(|disk| disk.pool == pool.name);
+            let is_used =
+                plan.vms.iter().flat_map(|vm| &vm.disks).any(|disk| disk.pool == pool.name);
             is_used
                 || pool.kind.or(input.storage.kind) != input.storage.kind
                 || input.pool_index(&pool.name).is_some()

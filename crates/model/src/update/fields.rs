@@ -17,9 +17,7 @@ impl<T: HasSettings> Fields<T> {
         let fields = T::fields().filter(|field| !is_among(field, excluded));
         Fields {
             blank: T::plain(),
-            fields: fields
-                .map(|field| (field, stated.has_field(field.path)))
-                .collect(),
+            fields: fields.map(|field| (field, stated.has_field(field.path))).collect(),
         }
     }
 
@@ -48,7 +46,5 @@ impl<T: HasSettings> Fields<T> {
 
 /// Whether the path of a field, without the prefix of its owner, starts with one of `names`.
 pub(super) fn is_among<T: HasSettings>(field: &Field<T>, names: &[&str]) -> bool {
-    names
-        .iter()
-        .any(|name| field.path[T::PREFIX.len()..].starts_with(name))
+    names.iter().any(|name| field.path[T::PREFIX.len()..].starts_with(name))
 }

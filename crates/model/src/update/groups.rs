@@ -40,10 +40,7 @@ fn member_names(service: &Service, vms: &[VmGroup]) -> Vec<String> {
     let mut names = Vec::new();
     for vm in vms {
         names.extend(
-            service
-                .members(vm)
-                .into_iter()
-                .map(|member| member_name(&vm.name, vm.count, member)),
+            service.members(vm).into_iter().map(|member| member_name(&vm.name, vm.count, member)),
         );
     }
     names
@@ -51,29 +48,16 @@ fn member_names(service: &Service, vms: &[VmGroup]) -> Vec<String> {
 
 /// Forms the groups of `input` and `current` again, wherever their members are still identical.
 pub fn rejoin(plan: &mut Plan, input: &Plan, current: &Plan) {
-    let sources = [current, input]
-        .into_iter()
-        .filter(|source| can_split(source));
-    let hosts = sources
-        .clone()
-        .flat_map(|source| &source.hosts)
-        .filter(|group| group.count > 1);
-    let hosts: Lookup<String, &HostGroup> = hosts
-        .map(|group| (member_name(&group.name, group.count, 0), group))
-        .collect();
-    join_runs(&mut plan.hosts, |rest| {
-        join_hosts(hosts.get(&rest[0].name)?, rest)
-    });
+    let sources = [current, input].into_iter().filter(|source| can_split(source));
+    let hosts = sources.clone().flat_map(|source| &source.hosts).filter(|group| group.count > 1);
+    let hosts: Lookup<String, &HostGroup> =
+        hosts.map(|group| (member_name(&group.name, group.count, 0), group)).collect();
+    join_runs(&mut plan.hosts, |rest| join_hosts(hosts.get(&rest[0].name)?, rest));
 
-    let vms = sources
-        .flat_map(|source| &source.vms)
-        .filter(|group| group.count > 1);
-    let vms: Lookup<String, &VmGroup> = vms
-        .map(|group| (member_name(&group.name, group.count, 0), group))
-        .collect();
-    join_runs(&mut plan.vms, |rest| {
-        join_vms(vms.get(&rest[0].name)?, rest, &plan.services)
-    });
+    let vms = sources.flat_map(|source| &source.vms).filter(|group| group.count > 1);
+    let vms: Lookup<String, &VmGroup> =
+        vms.map(|group| (member_name(&group.name, group.count, 0), group)).collect();
+    join_runs(&mut plan.vms, |rest| join_vms(vms.get(&rest[0].name)?, rest, &plan.services));
 
     for (service, original) in plan.services.iter_mut().zip(&current.services) {
         let is_known = |name: &String| {
@@ -98,14 +82,9 @@ fn join_runs<T>(rows: &mut Vec<T>, join: impl Fn(&[T]) -> Option<(T, usize)>) {
 
 fn join_hosts(original: &HostGroup, rest: &[HostGroup]) -> Option<(HostGroup, usize)> {
     let members = rest.get(..original.count as usize)?;
-    let group = HostGroup {
-        name: original.name.clone(),
-        count: original.count,
-        ..members[0].clone()
-    };
-    let is_same = single_hosts(&group)
-        .zip(members)
-        .all(|(single, member)| single == *member);
+    let group =
+        HostGroup { name: original.name.clone(), count: original.count, ..members[0].clone() };
+    let is_same = single_hosts(&group).zip(members).all(|(single, member)| single == *member);
     is_same.then_some((group, members.len()))
 }
 
@@ -127,9 +106,7 @@ fn join_vms(
     let keeps_services = services
         .iter()
         .all(|service| service.members(&group).len() == member_names(service, members).len());
-    let is_same = single_vms(&group)
-        .zip(members)
-        .all(|(single, member)| single == *member);
+    let is_same = single_vms(&group).zip(members).all(|(single, member)| single == *member);
     (keeps_services && is_same).then_some((group, members.len()))
 }
 
@@ -139,13 +116,9 @@ fn per_member(
     members: &[VmGroup],
     value: fn(&VmGroup, u32) -> Option<&str>,
 ) -> Option<Vec<String>> {
-    let differs = (0..)
-        .zip(members)
-        .any(|(index, member)| value(original, index) != value(member, 0));
+    let differs =
+        (0..).zip(members).any(|(index, member)| value(original, index) != value(member, 0));
     differs.then(|| {
-        members
-            .iter()
-            .map(|member| value(member, 0).unwrap_or_default().to_owned())
-            .collect()
+        members.iter().map(|member| value(member, 0).unwrap_or_default().to_owned()).collect()
     })
 }

@@ -11,15 +11,11 @@ use crate::model::{HostGroup, Plan};
 pub(super) fn align_names(plan: &mut Plan, input: &mut Plan, pairs: &Pairs, stated: &Stated) {
     let mut names: Lookup<String, String> = Lookup::default();
     for (host, position) in input.hosts.iter().zip(&pairs.hosts) {
-        if let Some(old) = position
-            .map(|position| &plan.hosts[position].name)
-            .filter(|old| **old != host.name)
+        if let Some(old) =
+            position.map(|position| &plan.hosts[position].name).filter(|old| **old != host.name)
         {
-            let (from, to) = if stated.is_collected {
-                (old, &host.name)
-            } else {
-                (&host.name, old)
-            };
+            let (from, to) =
+                if stated.is_collected { (old, &host.name) } else { (&host.name, old) };
             names.insert(from.clone(), to.clone());
         }
     }
@@ -33,9 +29,8 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
     let names_other_hosts = !input.hosts.is_empty() && pairs.hosts.iter().all(Option::is_none);
     if stated.has_hosts || names_other_hosts && !stated.extends_plan {
         let (storage, count) = (BuiltStorage::new(plan), plan.hosts.len());
-        let missing = unpaired(&pairs.hosts, count)
-            .into_iter()
-            .map(|position| &plan.hosts[position]);
+        let missing =
+            unpaired(&pairs.hosts, count).into_iter().map(|position| &plan.hosts[position]);
         let removed: Vec<String> = missing
             .filter(|host| host.count > 0 && !stated.is_incomplete)
             .map(|host| host.name.clone())
@@ -65,9 +60,7 @@ fn update_host(
 ) {
     let (cores, threads) = (host.cores, host.threads);
     fields.copy(input, host);
-    let is_assumed = stated
-        .assumed_cores
-        .contains(&crate::model::short_name(&input.name));
+    let is_assumed = stated.assumed_cores.contains(&crate::model::short_name(&input.name));
     if is_assumed
         && (1..=input.cores).contains(&cores)
         && threads.is_none_or(|threads| threads == input.cores)
@@ -82,11 +75,7 @@ fn clear_unknown_hosts(plan: &mut Plan) -> Vec<String> {
     let known: Interner<&String> = plan.hosts.iter().map(|host| &host.name).collect();
     let mut unknown = Interner::default();
     for vm in plan.vms.iter_mut().filter(|_| !known.is_empty()) {
-        if vm
-            .current_hosts
-            .first()
-            .is_some_and(|host| !known.contains(host))
-        {
+        if vm.current_hosts.first().is_some_and(|host| !known.contains(host)) {
             unknown.extend(vm.current_hosts.drain(..).filter(|host| !host.is_empty()));
             vm.share_access();
         }

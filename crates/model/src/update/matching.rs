@@ -30,10 +30,7 @@ impl Pairs {
             hosts: pair(
                 &earlier.hosts,
                 &later.hosts,
-                &[
-                    |host| Some(Cow::from(&host.name)),
-                    |host| Some(short_name(&host.name).into()),
-                ],
+                &[|host| Some(Cow::from(&host.name)), |host| Some(short_name(&host.name).into())],
             ),
             vms: pair(
                 &earlier.vms,
@@ -58,11 +55,7 @@ fn pair<T>(earlier: &[T], later: &[T], keys: &[Key<T>]) -> Vec<Option<usize>> {
                 free.entry(key).or_default().push(position);
             }
         }
-        for (pair, row) in pairs
-            .iter_mut()
-            .zip(later)
-            .filter(|(pair, _)| pair.is_none())
-        {
+        for (pair, row) in pairs.iter_mut().zip(later).filter(|(pair, _)| pair.is_none()) {
             *pair = key(row).and_then(|key| free.get_mut(&key)?.pop());
         }
     }
@@ -75,9 +68,7 @@ pub(super) fn unpaired(pairs: &[Option<usize>], count: usize) -> Vec<usize> {
     for position in pairs.iter().flatten() {
         is_paired[*position] = true;
     }
-    (0..count)
-        .filter(|position| !is_paired[*position])
-        .collect()
+    (0..count).filter(|position| !is_paired[*position]).collect()
 }
 
 /// The hosts or the VMs that a plan and an input have in common.
@@ -121,17 +112,13 @@ impl Match {
     }
 
     fn overlaps(self) -> impl Iterator<Item = Overlap> {
-        [self.hosts, self.vms]
-            .into_iter()
-            .filter(|overlap| overlap.is_comparable())
+        [self.hosts, self.vms].into_iter().filter(|overlap| overlap.is_comparable())
     }
 
     /// Whether the input has at least half of the plan's hosts and half of its VMs.
     fn has_most(self) -> bool {
         self.overlaps().count() > 0
-            && self
-                .overlaps()
-                .all(|overlap| 2 * overlap.common >= overlap.in_plan)
+            && self.overlaps().all(|overlap| 2 * overlap.common >= overlap.in_plan)
     }
 
     /// Whether nothing suggests another cluster.
@@ -141,9 +128,7 @@ impl Match {
 
     /// Whether the match is good enough for a command that cannot prompt.
     pub fn is_likely(self) -> bool {
-        let has_most_of_one = self
-            .overlaps()
-            .any(|overlap| 2 * overlap.common >= overlap.in_plan);
+        let has_most_of_one = self.overlaps().any(|overlap| 2 * overlap.common >= overlap.in_plan);
         let is_contradicted = self.has_same_name == Some(false) || self.has_other_product;
         self.has_most() || has_most_of_one && !is_contradicted
     }
@@ -163,14 +148,8 @@ impl Match {
 
     /// For example, "The input has all 4 hosts and 29 of the plan's 30 VMs."
     pub fn sentence(self) -> String {
-        let hosts = self
-            .hosts
-            .is_comparable()
-            .then(|| self.hosts.phrase("host", "hosts"));
-        let vms = self
-            .vms
-            .is_comparable()
-            .then(|| self.vms.phrase("VM", "VMs"));
+        let hosts = self.hosts.is_comparable().then(|| self.hosts.phrase("host", "hosts"));
+        let vms = self.vms.is_comparable().then(|| self.vms.phrase("VM", "VMs"));
         let parts: Vec<String> = hosts.into_iter().chain(vms).collect();
         let caveat = match (self.has_other_product, self.has_same_name) {
             (true, _) => ", but another platform",
@@ -211,13 +190,8 @@ impl<'a> Identity<'a> {
         });
         let mut vms = Lookup::default();
         for (group, member) in members(plan).take(MAX_VMS as usize) {
-            let id = group
-                .id(member)
-                .filter(|id| id.len() >= MIN_UNIQUE_ID_LENGTH);
-            vms.insert(
-                member_name(&group.name, group.count, member).to_lowercase(),
-                id,
-            );
+            let id = group.id(member).filter(|id| id.len() >= MIN_UNIQUE_ID_LENGTH);
+            vms.insert(member_name(&group.name, group.count, member).to_lowercase(), id);
         }
         Identity {
             plan,
@@ -237,11 +211,7 @@ impl<'a> Identity<'a> {
             self.vms.contains_key(*name) || id.is_some_and(|id| self.ids.contains(id))
         });
         let has_names = stated.has_name && self.plan.has_own_name() && input.plan.has_own_name();
-        let is_guess = self
-            .plan
-            .import_notes
-            .iter()
-            .any(|note| note.is_platform_guess());
+        let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
         Match {
             hosts: overlap(
                 input.hosts.intersection(&self.hosts).count(),
@@ -263,10 +233,7 @@ pub fn best_matches(plans: &[&Plan], inputs: &[(&Plan, &Stated)]) -> Vec<Option<
     let mut candidates = Vec::new();
     for (input, (plan, stated)) in inputs.iter().enumerate() {
         let identity = Identity::new(plan);
-        let matches = identities
-            .iter()
-            .map(|known| known.compare(&identity, stated))
-            .enumerate();
+        let matches = identities.iter().map(|known| known.compare(&identity, stated)).enumerate();
         candidates.extend(
             matches
                 .filter(|(_, found)| found.is_possible())

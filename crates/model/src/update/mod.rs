@@ -69,12 +69,7 @@ pub fn update(current: &Plan, input: &Plan, stated: &Stated) -> Update {
     let changes = changes::between(&before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);
     groups::rejoin(&mut plan, input, current);
-    Update {
-        plan,
-        changes,
-        kept,
-        unlisted_hosts,
-    }
+    Update { plan, changes, kept, unlisted_hosts }
 }
 
 impl Update {
@@ -86,16 +81,8 @@ impl Update {
 
     /// The codes of import warnings about values that the plan has supplied.
     pub fn resolved_codes(&self) -> impl Iterator<Item = u16> {
-        let is_guess = self
-            .plan
-            .import_notes
-            .iter()
-            .any(|note| note.is_platform_guess());
-        let has_sizes = self
-            .plan
-            .hosts
-            .iter()
-            .all(|host| host.memory.kib() > 0 && host.cores > 0);
+        let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
+        let has_sizes = self.plan.hosts.iter().all(|host| host.memory.kib() > 0 && host.cores > 0);
         (!is_guess)
             .then_some(code::ASSUMED_PLATFORM)
             .into_iter()
@@ -124,10 +111,8 @@ impl Update {
             .map(Change::sentence)
             .collect();
         for sentences in overwritten.chunks(10).take(20) {
-            let cause = format!(
-                "The input overwrites settings of the plan. {}",
-                sentences.join(" ")
-            );
+            let cause =
+                format!("The input overwrites settings of the plan. {}", sentences.join(" "));
             problems.push(Problem::warning(
                 code::OVERWRITTEN,
                 Place::Text,

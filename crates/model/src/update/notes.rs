@@ -5,10 +5,7 @@ use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart};
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated, adds_vms: bool) {
     let mut notes = std::mem::take(&mut plan.import_notes);
-    let new_notes = input
-        .import_notes
-        .iter()
-        .filter(|note| !note.is_platform_guess());
+    let new_notes = input.import_notes.iter().filter(|note| !note.is_platform_guess());
     // An export that lacks something does not undo a confirmation, as long as it has no new VMs.
     let new_notes: Vec<ImportNote> = new_notes
         .filter(|note| adds_vms || !(note.is_gap() && is_confirmed(&notes, note.check)))

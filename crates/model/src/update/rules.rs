@@ -32,11 +32,7 @@ pub(super) fn prepare(
     for (vm, position) in input.vms.iter().zip(&pairs.vms) {
         let fields = [
             (RuleKind::Affinity, &vm.affinity, "vms[].affinity"),
-            (
-                RuleKind::AntiAffinity,
-                &vm.anti_affinity,
-                "vms[].antiAffinity",
-            ),
+            (RuleKind::AntiAffinity, &vm.anti_affinity, "vms[].antiAffinity"),
         ];
         for (kind, name, path) in fields {
             if let Some(position) = position.filter(|_| name.is_some() && !stated.has_field(path)) {
@@ -45,12 +41,8 @@ pub(super) fn prepare(
         }
     }
     // An incomplete input leaves the members that it does not list.
-    let remaining: BTreeSet<&String> = plan
-        .vms
-        .iter()
-        .filter(|_| stated.is_incomplete)
-        .flat_map(|vm| &vm.rules)
-        .collect();
+    let remaining: BTreeSet<&String> =
+        plan.vms.iter().filter(|_| stated.is_incomplete).flat_map(|vm| &vm.rules).collect();
     plan.rules.retain(|rule| {
         !replaced.contains(&rule.name)
             || remaining.contains(&rule.name) && input.rules.iter().all(|new| new.name != rule.name)
@@ -64,12 +56,7 @@ fn convert_to_named_rule(plan: &mut Plan, position: usize, kind: RuleKind) {
     let (Some(name), by) = plan.vms[position].group_fields(kind) else {
         return;
     };
-    let rule = PlacementRule {
-        name: name.clone(),
-        kind,
-        hard: None,
-        by: *by,
-    };
+    let rule = PlacementRule { name: name.clone(), kind, hard: None, by: *by };
     for vm in &mut plan.vms {
         let (group, unit) = vm.group_fields(kind);
         if let Some(name) = group.take_if(|name| *name == rule.name) {

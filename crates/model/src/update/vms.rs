@@ -9,14 +9,8 @@ use crate::model::{AccessKind, Plan, VmGroup, VmMemory};
 use crate::units::DiskSpace;
 
 /// The fields that depend on others, and so have their own code below.
-const DEPENDENT_FIELDS: [&str; 6] = [
-    "memoryMib",
-    "dynamicMemory",
-    "vcpus",
-    "currentHosts",
-    "limitedBy",
-    "rules",
-];
+const DEPENDENT_FIELDS: [&str; 6] =
+    ["memoryMib", "dynamicMemory", "vcpus", "currentHosts", "limitedBy", "rules"];
 
 /// Updates, adds and removes VMs. The user's rules stay with their VMs.
 pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stated) {
@@ -56,9 +50,7 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
     }
     let mut positions = 0..;
     plan.vms.retain(|_| {
-        positions
-            .next()
-            .is_some_and(|position| removed.binary_search(&position).is_err())
+        positions.next().is_some_and(|position| removed.binary_search(&position).is_err())
     });
     references::follow_vm_names(plan, &renamed);
     if stated.is_collected {
@@ -73,8 +65,7 @@ fn update_vm(vm: &mut VmGroup, input: &VmGroup, fields: &Fields<VmGroup>, stated
     update_host(vm, input, stated);
     update_memory(vm, input, stated);
     if !input.preferred_owners.is_empty() || stated.has_field("vms[].preferredOwners") {
-        vm.owner_priorities
-            .retain(|_| vm.preferred_owners == input.preferred_owners);
+        vm.owner_priorities.retain(|_| vm.preferred_owners == input.preferred_owners);
     }
     if !stated.assumed_vcpus.contains(&input.name) {
         vm.vcpus = input.vcpus;
@@ -134,16 +125,9 @@ fn update_host(vm: &mut VmGroup, input: &VmGroup, stated: &Stated) {
 fn update_memory(vm: &mut VmGroup, input: &VmGroup, stated: &Stated) {
     let before = vm.memory.assigned();
     match (&mut vm.memory, input.memory) {
-        (
-            VmMemory::Dynamic {
-                startup,
-                minimum,
-                maximum,
-                assigned,
-            },
-            VmMemory::Static(size),
-        ) if (*minimum..=*maximum).contains(&size)
-            && !stated.has_field("vms[].dynamicMemory.maximumMib") =>
+        (VmMemory::Dynamic { startup, minimum, maximum, assigned }, VmMemory::Static(size))
+            if (*minimum..=*maximum).contains(&size)
+                && !stated.has_field("vms[].dynamicMemory.maximumMib") =>
         {
             if size != *startup {
                 *assigned = Some(size);
@@ -162,10 +146,7 @@ fn update_disks(vm: &mut VmGroup, input: &VmGroup) {
         (vm.disk, vm.disk_used) = (input.disk, input.disk_used);
     } else if let Some(total) = input.disk {
         vm.disk_used = input.disk_used.or(vm.disk_used.min(Some(total)));
-        let listed = vm
-            .disks
-            .iter()
-            .fold(DiskSpace::default(), |sum, disk| sum.plus(disk.size));
+        let listed = vm.disks.iter().fold(DiskSpace::default(), |sum, disk| sum.plus(disk.size));
         // Assumption: any growth is in the largest disk.
         if let Some(largest) = vm.disks.iter_mut().max_by_key(|disk| disk.size) {
             largest.size = largest.size.plus(total.minus(listed));

@@ -14,10 +14,7 @@ fn storage_cache_increases_host_reserve() {
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.storage.cache = Some(DiskSpace::from_gigabytes(3_200));
     let cache_memory = Memory::from_kib(128 * (1 << 20) / 10);
-    assert_eq!(
-        host_reserve(&plan, &host).value,
-        base_reserve.plus(cache_memory)
-    );
+    assert_eq!(host_reserve(&plan, &host).value, base_reserve.plus(cache_memory));
     plan.storage.kind = Some(StorageKind::External);
     assert_eq!(host_reserve(&plan, &host).value, base_reserve);
 }
@@ -33,11 +30,7 @@ fn azure_local_reserves_larger_of_share_and_cache_formula() {
         plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
         plan.storage.cache = Some(DiskSpace::from_gigabytes(cache * 1_000));
         let actual = host_reserve(&plan, &host).value;
-        assert_eq!(
-            actual,
-            Memory::from_gib(expected_gib),
-            "{installed} GiB, {cache} TB"
-        );
+        assert_eq!(actual, Memory::from_gib(expected_gib), "{installed} GiB, {cache} TB");
     }
 }
 

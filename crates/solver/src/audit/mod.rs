@@ -141,9 +141,7 @@ pub fn planned(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Viola
     // Only affinity groups that are currently split consist of several units.
     for group in &cluster.apart {
         let mut units = group.units.iter();
-        let first_host = units
-            .next()
-            .and_then(|unit| planned.placement.host_of(*unit));
+        let first_host = units.next().and_then(|unit| planned.placement.host_of(*unit));
         let separated = units.find(|unit| planned.placement.host_of(**unit) != first_host);
         violations.extend(separated.map(|unit| Violation::Apart(*unit)));
     }
@@ -178,13 +176,7 @@ fn push_running(
     arrives: bool,
 ) {
     for vm in &cluster.units[unit].vms {
-        running.push(RunningVm {
-            unit,
-            vm: *vm,
-            host,
-            is_restarted: false,
-            arrives,
-        });
+        running.push(RunningVm { unit, vm: *vm, host, is_restarted: false, arrives });
     }
 }
 
@@ -210,13 +202,7 @@ pub struct Claimed<'a> {
 pub fn outcome(cluster: &Cluster, placement: &Placement, outcome: Claimed) -> Vec<Violation> {
     let mut violations = Vec::new();
     let running = running_after(cluster, placement, outcome, &mut violations);
-    check_state(
-        cluster,
-        outcome.failed,
-        &running,
-        Scope::All,
-        &mut violations,
-    );
+    check_state(cluster, outcome.failed, &running, Scope::All, &mut violations);
     violations
 }
 
@@ -228,13 +214,7 @@ pub fn restarts(cluster: &Cluster, placement: &Placement, outcome: Claimed) -> V
     if !outcome.all_restart {
         violations.retain(|violation| !matches!(violation, Violation::NotPlaced(_)));
     }
-    check_state(
-        cluster,
-        outcome.failed,
-        &running,
-        Scope::Arriving,
-        &mut violations,
-    );
+    check_state(cluster, outcome.failed, &running, Scope::Arriving, &mut violations);
     violations
 }
 
@@ -276,24 +256,15 @@ fn running_after(
             let (host, arrives) = match destination {
                 Some(destination) => destination,
                 None => {
-                    let may_stay_down = if is_shed[*vm] {
-                        entry.sheddable
-                    } else {
-                        !entry.restarts
-                    };
+                    let may_stay_down =
+                        if is_shed[*vm] { entry.sheddable } else { !entry.restarts };
                     if !may_stay_down {
                         violations.push(Violation::NotPlaced(unit));
                     }
                     continue;
                 }
             };
-            running.push(RunningVm {
-                unit,
-                vm: *vm,
-                host,
-                is_restarted: host_failed,
-                arrives,
-            });
+            running.push(RunningVm { unit, vm: *vm, host, is_restarted: host_failed, arrives });
         }
     }
     running
@@ -310,9 +281,9 @@ fn host_after_failure(
 ) -> Option<(HostIndex, bool)> {
     let vm = &cluster.vms[vm];
     match (host_failed, target) {
-        (true, target) => target
-            .filter(|_| vm.restarts || vm.restarts_if_room)
-            .map(|host| (host, true)),
+        (true, target) => {
+            target.filter(|_| vm.restarts || vm.restarts_if_room).map(|host| (host, true))
+        }
         (false, Some(host)) => Some((host, true)),
         (false, None) => Some((home, false)),
     }
@@ -331,11 +302,7 @@ fn check_change(
         let vm = &cluster.vms[*vm];
         vm.restarts || vm.restarts_if_room
     });
-    let is_forbidden = if host_failed {
-        !restarts
-    } else {
-        !may_move(cluster, vms)
-    };
+    let is_forbidden = if host_failed { !restarts } else { !may_move(cluster, vms) };
     if is_forbidden {
         violations.push(Violation::Moved(unit));
     }
@@ -384,9 +351,7 @@ pub fn moves(
             }
             for group in &claim.exclusions {
                 let location = cluster.group_location(*group, to);
-                let is_alone = members
-                    .get(&(location, *group))
-                    .is_none_or(|count| *count < 2);
+                let is_alone = members.get(&(location, *group)).is_none_or(|count| *count < 2);
                 if cluster.is_hard(*group) && !is_alone {
                     let name = cluster.exclusion_groups[*group as usize].name.clone();
                     violations.push(Violation::Together(location, name));
@@ -455,26 +420,15 @@ fn check_state(
             violations.push(Violation::Forbidden(instance.unit, instance.host));
         }
         let vm = &cluster.vms[instance.vm];
-        let demand = if instance.is_restarted {
-            &vm.to_restart
-        } else {
-            &vm.claim.demand
-        };
+        let demand = if instance.is_restarted { &vm.to_restart } else { &vm.claim.demand };
         for (sum, amount) in used[host_index].iter_mut().zip(demand.0) {
             *sum += i128::from(amount);
         }
         let groups = &cluster.vms[instance.vm].claim.exclusions;
         let location_of = |group: &u32| cluster.group_location(*group, instance.host);
-        members.extend(
-            groups
-                .iter()
-                .filter(|group| cluster.is_hard(**group))
-                .map(|group| GroupMember {
-                    location: location_of(group),
-                    group: *group,
-                    arrives: instance.arrives,
-                }),
-        );
+        members.extend(groups.iter().filter(|group| cluster.is_hard(**group)).map(|group| {
+            GroupMember { location: location_of(group), group: *group, arrives: instance.arrives }
+        }));
     }
     check_anti_affinity(cluster, members, scope, violations);
     for (host_index, sums) in used.iter().enumerate() {
@@ -516,9 +470,7 @@ fn check_anti_affinity(
     for colocated in members.chunk_by(|a, b| (a.location, a.group) == (b.location, b.group)) {
         let is_checked = scope == Scope::All || colocated.iter().any(|member| member.arrives);
         if colocated.len() > 1 && is_checked {
-            let name = cluster.exclusion_groups[colocated[0].group as usize]
-                .name
-                .clone();
+            let name = cluster.exclusion_groups[colocated[0].group as usize].name.clone();
             violations.push(Violation::Together(colocated[0].location, name));
         }
     }

@@ -36,16 +36,11 @@ pub(super) fn check_spares(cluster: &Cluster, failures: u32, planned: &Planned) 
     let mut violations = Vec::new();
     for hosts in hosts_by_failure_unit(cluster, has_restarts) {
         let replacements = spare_units.iter().filter(|spares| {
-            let mut matching = Matching {
-                spares,
-                replaces: &replaces,
-                replaced: vec![None; spares.len()],
-            };
+            let mut matching =
+                Matching { spares, replaces: &replaces, replaced: vec![None; spares.len()] };
             // A spare that fails together with the hosts cannot replace them.
             !fail_together(cluster, spares[0], hosts[0])
-                && hosts
-                    .iter()
-                    .all(|host| matching.augment(*host, &mut BTreeSet::new()))
+                && hosts.iter().all(|host| matching.augment(*host, &mut BTreeSet::new()))
         });
         if hosts.iter().any(is_spare) || replacements.count() < failures as usize {
             violations.extend(hosts.into_iter().map(Violation::NoStandIn));
@@ -68,10 +63,7 @@ fn hosts_by_failure_unit(
 }
 
 fn fail_together(cluster: &Cluster, a: HostIndex, b: HostIndex) -> bool {
-    let mut domains = cluster
-        .failure_units
-        .iter()
-        .filter(|unit| unit.hosts.len() > 1);
+    let mut domains = cluster.failure_units.iter().filter(|unit| unit.hosts.len() > 1);
     domains.any(|unit| unit.hosts.contains(&a) && unit.hosts.contains(&b))
 }
 

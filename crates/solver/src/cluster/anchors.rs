@@ -78,9 +78,7 @@ impl Builder<'_> {
         let owners = vm.usable_hosts();
         let is_in_location = |host| self.cluster.location_of(scope, host) == location;
         owners.is_empty()
-            || owners
-                .iter()
-                .any(|name| self.host_index(name).is_some_and(is_in_location))
+            || owners.iter().any(|name| self.host_index(name).is_some_and(is_in_location))
     }
 
     /// The locations that have hosts in service, by descending memory capacity.
@@ -88,18 +86,11 @@ impl Builder<'_> {
         let mut locations: BTreeMap<HostIndex, i64> = BTreeMap::new();
         for host in self.cluster.hosts_in_service() {
             let memory = self.cluster.host(host).capacity[Dimension::Memory];
-            *locations
-                .entry(self.cluster.location_of(scope, host))
-                .or_default() += memory;
+            *locations.entry(self.cluster.location_of(scope, host)).or_default() += memory;
         }
         let mut locations: Vec<(HostIndex, i64)> = locations.into_iter().collect();
-        sort_by_key(&mut locations, |(location, memory)| {
-            (Reverse(*memory), *location)
-        });
-        locations
-            .into_iter()
-            .map(|(location, _)| location)
-            .collect()
+        sort_by_key(&mut locations, |(location, memory)| (Reverse(*memory), *location));
+        locations.into_iter().map(|(location, _)| location).collect()
     }
 }
 

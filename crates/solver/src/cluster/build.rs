@@ -86,14 +86,10 @@ impl Cluster {
                 limits: super::limits::LimitInputs::new(plan, policy, probe),
                 hidden_suffix: plan.hidden_domain().to_owned(),
                 host_groups: GroupNames::new(
-                    plan.hosts
-                        .iter()
-                        .map(|group| (group.name.as_str(), group.count)),
+                    plan.hosts.iter().map(|group| (group.name.as_str(), group.count)),
                 ),
                 vm_groups: GroupNames::new(
-                    plan.vms
-                        .iter()
-                        .map(|group| (group.name.as_str(), group.count)),
+                    plan.vms.iter().map(|group| (group.name.as_str(), group.count)),
                 ),
             },
             kinds: Interner::default(),
@@ -111,14 +107,8 @@ impl Cluster {
         let mut cluster = builder.cluster;
         cluster.kinds = builder.kinds.into_iter().collect();
         cluster.allowed_sets = builder.allowed_sets.into_iter().collect();
-        let groups = builder
-            .exclusion_rules
-            .iter()
-            .map(|rule| &builder.rules.all[*rule]);
-        let groups = groups.map(|rule| ExclusionGroup {
-            name: rule.name.to_owned(),
-            by: rule.by,
-        });
+        let groups = builder.exclusion_rules.iter().map(|rule| &builder.rules.all[*rule]);
+        let groups = groups.map(|rule| ExclusionGroup { name: rule.name.to_owned(), by: rule.by });
         cluster.exclusion_groups = groups.collect();
         cluster.soft_affinity = soft_affinity(rules, &cluster.vms);
         cluster.dimensions = limited_dimensions(&cluster);
@@ -129,11 +119,7 @@ impl Cluster {
     /// Builds the cluster of a valid plan with a different failure unit. Host and VM indices are
     /// the same as in the plan's own cluster.
     pub fn failing_by(plan: &Plan, unit: FailureUnit) -> Cluster {
-        Cluster::build(
-            plan,
-            &policy_with_failure_unit(plan, unit),
-            &PlanRules::from_plan(plan),
-        )
+        Cluster::build(plan, &policy_with_failure_unit(plan, unit), &PlanRules::from_plan(plan))
     }
 
     /// Updates the cluster for a plan in which only host states, the failure target and the hosts
@@ -192,11 +178,7 @@ fn expand_hosts(plan: &Plan, policy: &EffectivePolicy) -> Vec<Host> {
     let groups = plan.hosts.iter().zip(cpu_classes(plan));
     for (position, (group, processor)) in groups.enumerate() {
         let in_service = group.state == HostState::InService;
-        let capacity = if in_service {
-            host_capacity(plan, policy, group)
-        } else {
-            Size::ZERO
-        };
+        let capacity = if in_service { host_capacity(plan, policy, group) } else { Size::ZERO };
         let kept_free_at_start = plan.platform_facts().least_free.value.kib() as i64;
         let members = (0..group.count).zip(&mut locations);
         hosts.extend(members.map(|(member, (fault_domain, site))| Host {
@@ -221,10 +203,7 @@ fn limited_dimensions(cluster: &Cluster) -> Vec<Dimension> {
         .filter(|dimension| {
             let is_limited = |host: &Host| host.in_service && host.capacity[*dimension] < UNLIMITED;
             cluster.hosts.iter().any(is_limited)
-                && cluster
-                    .kinds
-                    .iter()
-                    .any(|kind| kind.running.demand[*dimension] > 0)
+                && cluster.kinds.iter().any(|kind| kind.running.demand[*dimension] > 0)
         })
         .collect()
 }
@@ -397,9 +376,7 @@ impl Builder<'_> {
                 })
             });
             let same_kind = KindIndex(index as u32);
-            self.cluster
-                .migration_kinds
-                .push(migration_kind.unwrap_or(same_kind));
+            self.cluster.migration_kinds.push(migration_kind.unwrap_or(same_kind));
         }
         // Each counterpart added above is its own migration kind.
         for added in self.cluster.migration_kinds.len()..self.kinds.len() {
@@ -434,10 +411,7 @@ impl Builder<'_> {
     /// maintenance. If all those hosts are in maintenance, it is not split, because its members
     /// migrate together.
     fn affinity_groups(&mut self) -> AffinityGroups {
-        let mut groups = AffinityGroups {
-            rules: Interner::default(),
-            common_hosts: Vec::new(),
-        };
+        let mut groups = AffinityGroups { rules: Interner::default(), common_hosts: Vec::new() };
         for (group, vm) in self.plan.vms.iter().enumerate() {
             let Some(rule) = self.host_affinity[group] else {
                 continue;
@@ -504,15 +478,10 @@ impl Builder<'_> {
     fn preferred_hosts(&self, vm: &VmGroup) -> Vec<HostIndex> {
         if let Some(owners) = vm.ranked_owners() {
             let highest = owners.iter().map(|(_, priority)| *priority).max();
-            let best = owners
-                .iter()
-                .filter(|(_, priority)| Some(*priority) == highest);
+            let best = owners.iter().filter(|(_, priority)| Some(*priority) == highest);
             return best.filter_map(|(name, _)| self.host_index(name)).collect();
         }
-        vm.preferred_owners
-            .iter()
-            .filter_map(|name| self.host_index(name))
-            .collect()
+        vm.preferred_owners.iter().filter_map(|name| self.host_index(name)).collect()
     }
 
     fn new_unit(
@@ -524,14 +493,7 @@ impl Builder<'_> {
     ) -> UnitIndex {
         let index = UnitIndex(self.cluster.units.len() as u32);
         let [home, leaves, off] = self.split_by_state(current_host);
-        self.cluster.units.push(Unit {
-            kind,
-            vms: vec![vm],
-            home,
-            leaves,
-            off,
-            preferred,
-        });
+        self.cluster.units.push(Unit { kind, vms: vec![vm], home, leaves, off, preferred });
         index
     }
 

@@ -19,11 +19,8 @@ impl Cluster {
     /// Whether the VMs could not be started where they currently run. Either they break a rule, or
     /// they have grown into the memory that must stay free when a VM starts.
     pub fn violates_start_conditions(&self) -> bool {
-        let mut free: Vec<i64> = self
-            .hosts
-            .iter()
-            .map(|host| host.capacity[Dimension::Memory])
-            .collect();
+        let mut free: Vec<i64> =
+            self.hosts.iter().map(|host| host.capacity[Dimension::Memory]).collect();
         for (unit, home) in self.placed_units() {
             free[home] -= self.kind(unit.kind).running.demand[Dimension::Memory];
         }
@@ -50,8 +47,6 @@ impl Cluster {
 
     /// Each unit that runs on a host in service, with that host.
     fn placed_units(&self) -> impl Iterator<Item = (&Unit, HostIndex)> {
-        self.units
-            .iter()
-            .filter_map(|unit| Some((unit, unit.home?)))
+        self.units.iter().filter_map(|unit| Some((unit, unit.home?)))
     }
 }

@@ -46,9 +46,7 @@ impl Cluster {
     /// [`Cluster::hard_groups`] as a slice.
     #[doc(hidden)]
     pub fn hard_exclusions<'a>(&self, claim: &'a Claim) -> &'a [u32] {
-        let hard_count = claim
-            .exclusions
-            .partition_point(|group| self.is_hard(*group));
+        let hard_count = claim.exclusions.partition_point(|group| self.is_hard(*group));
         &claim.exclusions[..hard_count]
     }
 

@@ -22,24 +22,16 @@ impl Failback {
                 && vm.failback != Some(false)
                 && vm.restarts()
         };
-        let groups = plan
-            .vms
-            .iter()
-            .enumerate()
-            .filter(|(_, vm)| may_fail_back(vm));
+        let groups = plan.vms.iter().enumerate().filter(|(_, vm)| may_fail_back(vm));
         Failback(groups.map(|(group, vm)| (group, priorities(vm))).collect())
     }
 }
 
 /// Without stated priorities, the list is taken as a ranking.
 fn priorities(vm: &VmGroup) -> Priorities {
-    let owners = vm
-        .ranked_owners()
-        .unwrap_or_else(|| vm.preferred_owners.iter().rev().zip(0..).collect());
-    owners
-        .into_iter()
-        .map(|(host, priority)| (host.clone(), priority))
-        .collect()
+    let owners =
+        vm.ranked_owners().unwrap_or_else(|| vm.preferred_owners.iter().rev().zip(0..).collect());
+    owners.into_iter().map(|(host, priority)| (host.clone(), priority)).collect()
 }
 
 impl Cluster {
@@ -59,11 +51,6 @@ impl Cluster {
                 .find(|(owner, _)| *owner == name)
                 .map(|(_, priority)| *priority)
         };
-        priority(to)
-            < self
-                .hosts_in_service()
-                .chain([from])
-                .filter_map(priority)
-                .max()
+        priority(to) < self.hosts_in_service().chain([from]).filter_map(priority).max()
     }
 }

@@ -20,9 +20,7 @@ impl Cluster {
         match unit.hosts.first().filter(|_| unit.name.is_some()) {
             Some(first) => {
                 let hosts = self.host_indices();
-                hosts
-                    .filter(|host| location(*host) == location(*first))
-                    .collect()
+                hosts.filter(|host| location(*host) == location(*first)).collect()
             }
             None => unit.hosts.clone(),
         }
@@ -58,10 +56,7 @@ pub(super) fn failure_units_where(
         let (domain_index, is_new) = domains.insert_full(domain.clone());
         if is_new {
             unit_of_domain.push(units.len());
-            units.push(FailureUnit {
-                name: Some(domain.clone()),
-                hosts: Vec::new(),
-            });
+            units.push(FailureUnit { name: Some(domain.clone()), hosts: Vec::new() });
         }
         units[unit_of_domain[domain_index]].hosts.extend(hosts);
     }
@@ -74,10 +69,7 @@ pub(super) fn fault_domains(plan: &Plan, unit: Unit) -> Vec<Option<u32>> {
     let mut names: Interner<String> = Interner::default();
     let mut domains = Vec::new();
     for group in &plan.hosts {
-        let domain = group
-            .fails_with(unit)
-            .cloned()
-            .map(|name| names.insert_full(name).0 as u32);
+        let domain = group.fails_with(unit).cloned().map(|name| names.insert_full(name).0 as u32);
         domains.extend(std::iter::repeat_n(domain, group.count as usize));
     }
     domains

@@ -115,18 +115,13 @@ impl<'a> FreeCapacity<'a> {
     where
         'a: 'b,
     {
-        let mut drained = FreeCapacity {
-            cluster,
-            ..self.without(hosts)
-        };
+        let mut drained = FreeCapacity { cluster, ..self.without(hosts) };
         for host in hosts {
             drained.free[*host] = Size::ZERO;
             drained.group_bits[host.position() * self.words_per_host..][..self.words_per_host]
                 .fill(0);
         }
-        drained
-            .location_members
-            .retain(|(_, host)| !hosts.contains(host));
+        drained.location_members.retain(|(_, host)| !hosts.contains(host));
         drained
     }
 
@@ -135,16 +130,14 @@ impl<'a> FreeCapacity<'a> {
         for host in failed {
             self.close(*host);
         }
-        self.location_members
-            .retain(|(_, host)| !failed.contains(host));
+        self.location_members.retain(|(_, host)| !failed.contains(host));
         if self.has_fallbacks {
             self.failed_hosts.extend(failed);
             let sets = 0..self.cluster.allowed_sets.len();
             let replacements =
                 sets.map(|set| (set, self.cluster.allowed_after(set, &self.failed_hosts)));
-            self.active_fallbacks = replacements
-                .filter(|(set, replacement)| set != replacement)
-                .collect();
+            self.active_fallbacks =
+                replacements.filter(|(set, replacement)| set != replacement).collect();
         }
     }
 
@@ -187,18 +180,14 @@ impl<'a> FreeCapacity<'a> {
 
     /// The hosts on which units may be placed.
     pub fn open_hosts(&self) -> impl Iterator<Item = HostIndex> + '_ {
-        self.cluster
-            .host_indices()
-            .filter(|host| self.is_open(*host))
+        self.cluster.host_indices().filter(|host| self.is_open(*host))
     }
 
     /// Whether the rules allow a unit with this claim on `host`, regardless of capacity.
     #[inline(always)]
     pub fn is_legal(&self, claim: &Claim, host: HostIndex) -> bool {
         self.is_open(host)
-            && self
-                .allowed(claim)
-                .is_none_or(|set| self.cluster.allowed_sets[set].contains(host))
+            && self.allowed(claim).is_none_or(|set| self.cluster.allowed_sets[set].contains(host))
             && !self.has_conflict(claim, host)
     }
 
@@ -242,9 +231,8 @@ impl<'a> FreeCapacity<'a> {
                 let (word, bit) = self.exclusion_bit(host, *group);
                 self.group_bits[word] |= bit;
                 if self.is_location_group(*group) {
-                    let index = self
-                        .location_members
-                        .partition_point(|member| *member < (*group, host));
+                    let index =
+                        self.location_members.partition_point(|member| *member < (*group, host));
                     self.location_members.insert(index, (*group, host));
                 }
             }
@@ -259,8 +247,7 @@ impl<'a> FreeCapacity<'a> {
                 let (word, bit) = self.exclusion_bit(host, *group);
                 self.group_bits[word] &= !bit;
                 if self.is_location_group(*group) {
-                    self.location_members
-                        .retain(|member| *member != (*group, host));
+                    self.location_members.retain(|member| *member != (*group, host));
                 }
             }
         }
@@ -280,9 +267,7 @@ impl<'a> FreeCapacity<'a> {
     /// Whether a member of `group` already runs in the fault domain or site of `host`.
     fn is_location_occupied(&self, group: u32, host: HostIndex) -> bool {
         let location = self.cluster.group_location(group, host);
-        let first = self
-            .location_members
-            .partition_point(|member| member.0 < group);
+        let first = self.location_members.partition_point(|member| member.0 < group);
         let members = self.location_members[first..].iter();
         members
             .take_while(|member| member.0 == group)

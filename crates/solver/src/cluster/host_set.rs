@@ -22,10 +22,7 @@ pub(super) struct Fallback {
 impl HostSet {
     /// The empty set, for a cluster of `host_count` hosts.
     pub fn none(host_count: usize) -> HostSet {
-        HostSet {
-            words: vec![0; host_count.div_ceil(64)],
-            fallback: None,
-        }
+        HostSet { words: vec![0; host_count.div_ceil(64)], fallback: None }
     }
 
     /// The set of `members`, for a cluster of `host_count` hosts.
@@ -47,9 +44,7 @@ impl HostSet {
     /// Whether the host is in the set.
     #[inline(always)]
     pub fn contains(&self, host: HostIndex) -> bool {
-        self.words
-            .get(host.position() / 64)
-            .is_some_and(|word| word >> (host.0 % 64) & 1 == 1)
+        self.words.get(host.position() / 64).is_some_and(|word| word >> (host.0 % 64) & 1 == 1)
     }
 
     /// The first host of the set at this position or after it.
@@ -66,18 +61,12 @@ impl HostSet {
 
     /// Whether every host of this set is in the other.
     pub fn is_within(&self, other: &HostSet) -> bool {
-        self.words
-            .iter()
-            .zip(&other.words)
-            .all(|(ours, theirs)| ours & !theirs == 0)
+        self.words.iter().zip(&other.words).all(|(ours, theirs)| ours & !theirs == 0)
     }
 
     /// How many hosts are in the set.
     pub fn len(&self) -> usize {
-        self.words
-            .iter()
-            .map(|word| word.count_ones() as usize)
-            .sum()
+        self.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
     /// Whether no host is in the set.
@@ -87,9 +76,7 @@ impl HostSet {
 
     /// The hosts of the set, ascending.
     pub fn iter(&self) -> impl Iterator<Item = HostIndex> + '_ {
-        std::iter::successors(self.first_from(0), |host| {
-            self.first_from(host.position() + 1)
-        })
+        std::iter::successors(self.first_from(0), |host| self.first_from(host.position() + 1))
     }
 }
 

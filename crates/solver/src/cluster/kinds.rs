@@ -21,28 +21,18 @@ impl Builder<'_> {
             allowed: self.allowed_set(vm, group.and_then(|group| self.location_affinity[group])),
             exclusions: group.map_or_else(Vec::new, |group| self.exclusions_of(group)),
         };
-        let restarting = Claim {
-            demand: restart_demand(self.plan, self.policy, vm),
-            ..running.clone()
-        };
+        let restarting =
+            Claim { demand: restart_demand(self.plan, self.policy, vm), ..running.clone() };
         let sheddable = is_sheddable(self.policy, vm);
         let restarts = vm.restarts() && !sheddable;
         let claim_if = |condition: bool, claim: &Claim| {
-            if condition {
-                claim.clone()
-            } else {
-                Claim::default()
-            }
+            if condition { claim.clone() } else { Claim::default() }
         };
         Kind {
             restart: claim_if(restarts, &restarting),
             kept: claim_if(!sheddable, &running),
             least: claim_if(restarts, &running),
-            most: if restarts {
-                restarting
-            } else {
-                running.clone()
-            },
+            most: if restarts { restarting } else { running.clone() },
             running,
             restarts,
         }
@@ -86,10 +76,7 @@ impl Builder<'_> {
         let copies = vm.copies_on.iter().filter_map(|name| self.host_index(name));
         let hosts: Vec<HostIndex> = copies.chain(current_host).collect();
         let set = Some(self.intern(HostSet::from_hosts(self.cluster.hosts.len(), hosts)));
-        let replica_constraint = Claim {
-            allowed: set,
-            ..Claim::default()
-        };
+        let replica_constraint = Claim { allowed: set, ..Claim::default() };
         let mut restrict = |claim: &Claim| {
             if *claim == Claim::default() {
                 claim.clone()
@@ -149,12 +136,8 @@ impl Builder<'_> {
             let location = HostSet::from_hosts(host_count, location_hosts);
             let mut set =
                 HostSet::from_hosts(host_count, hosts.iter().copied().filter(is_in_location));
-            set.fallback = next_set.map(|next_set| {
-                Box::new(Fallback {
-                    location,
-                    allowed_set: next_set,
-                })
-            });
+            set.fallback =
+                next_set.map(|next_set| Box::new(Fallback { location, allowed_set: next_set }));
             next_set = Some(self.intern(set));
         }
         next_set
@@ -173,10 +156,7 @@ impl Builder<'_> {
         let fallback = fallback_of(a).or_else(|| fallback_of(b));
         intersection.fallback = fallback.map(|fallback| {
             let allowed_set = self.intersect(a_next, b_next);
-            Box::new(Fallback {
-                allowed_set,
-                ..*fallback
-            })
+            Box::new(Fallback { allowed_set, ..*fallback })
         });
         self.intern(intersection)
     }
@@ -216,10 +196,6 @@ impl Builder<'_> {
             (Some(a), Some(b)) if a != b => Some(self.intersect(a, b)),
             (a, b) => a.or(b),
         };
-        Claim {
-            demand,
-            allowed,
-            exclusions,
-        }
+        Claim { demand, allowed, exclusions }
     }
 }

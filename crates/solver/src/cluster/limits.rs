@@ -129,10 +129,7 @@ impl Cluster {
         self.limits
             .oversized
             .or(by_count.map(|(limit, ..)| limit))
-            .or_else(|| {
-                self.exceeded_vcpus(failures)
-                    .map(PlatformLimit::VcpusPerHost)
-            })
+            .or_else(|| self.exceeded_vcpus(failures).map(PlatformLimit::VcpusPerHost))
     }
 
     /// The largest limit of running vCPUs of any host, if the hosts that remain after `failures` failures cannot
@@ -154,9 +151,7 @@ impl Cluster {
         if let Some(limit) = self.exceeded_after(failures).or_else(too_large) {
             return Some((0, limit));
         }
-        let by_count = self
-            .vm_count_limits()
-            .map(|(limit, max, used)| (max - used, limit));
+        let by_count = self.vm_count_limits().map(|(limit, max, used)| (max - used, limit));
         let by_vcpus = self.largest_vcpu_limit(failures).and_then(|max| {
             let sizes = self.vcpu_histogram();
             let block_sizes = [1, probe.vcpus].into_iter().chain(sizes.keys().copied());
@@ -167,9 +162,8 @@ impl Cluster {
             });
             Some((per_block_size.min()?, PlatformLimit::VcpusPerHost(max)))
         });
-        let (extra_vms, limit) = by_count
-            .chain(by_vcpus)
-            .min_by_key(|(extra_vms, _)| *extra_vms)?;
+        let (extra_vms, limit) =
+            by_count.chain(by_vcpus).min_by_key(|(extra_vms, _)| *extra_vms)?;
         Some((u32::try_from(extra_vms).unwrap_or(u32::MAX), limit))
     }
 
@@ -177,13 +171,8 @@ impl Cluster {
     fn vm_count_limits(&self) -> impl Iterator<Item = (PlatformLimit, u64, u64)> {
         let limits = &self.limits;
         let per_cluster = limits.platform.facts().vms_per_cluster.value;
-        let per_cluster = per_cluster.map(|max| {
-            (
-                PlatformLimit::VmsPerCluster(max),
-                max.into(),
-                limits.counted_vms,
-            )
-        });
+        let per_cluster = per_cluster
+            .map(|max| (PlatformLimit::VmsPerCluster(max), max.into(), limits.counted_vms));
         let vm_count = self.vms.len() as u64;
         let letters = limits
             .drive_letters
@@ -196,9 +185,7 @@ impl Cluster {
     fn largest_vcpu_limit(&self, failures: u32) -> Option<u32> {
         let hosts = self.hosts.iter().filter(|host| host.in_service);
         let limits = hosts.filter_map(|host| self.limits.host_vcpus.get(host.group).copied());
-        limits
-            .max()
-            .filter(|_| self.failure_units.len() > failures as usize)
+        limits.max().filter(|_| self.failure_units.len() > failures as usize)
     }
 
     /// The number of placed VMs with each positive number of vCPUs.
@@ -228,9 +215,7 @@ impl Cluster {
         let mut unit_blocks: Vec<u64> = self.failure_units.iter().map(blocks_in_unit).collect();
         sort_by_key(&mut unit_blocks, |blocks| Reverse(*blocks));
         let available: u64 = unit_blocks.iter().skip(failures as usize).sum();
-        let used = sizes
-            .iter()
-            .map(|(vcpus, vms)| u64::from(vcpus / block_size) * vms);
+        let used = sizes.iter().map(|(vcpus, vms)| u64::from(vcpus / block_size) * vms);
         available.checked_sub(used.sum())
     }
 }

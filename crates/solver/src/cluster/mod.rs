@@ -155,10 +155,7 @@ pub struct FailureUnit {
 impl FailureUnit {
     /// A host that fails alone.
     pub fn host(host: HostIndex) -> FailureUnit {
-        FailureUnit {
-            name: None,
-            hosts: vec![host],
-        }
+        FailureUnit { name: None, hosts: vec![host] }
     }
 }
 
@@ -325,9 +322,7 @@ impl Cluster {
     /// The host's name for sentences, tables and charts. See [`crate::model::HostLabels`].
     pub fn host_label(&self, host: HostIndex) -> String {
         let name = self.host_name(host);
-        name.strip_suffix(&self.hidden_suffix)
-            .unwrap_or(&name)
-            .to_owned()
+        name.strip_suffix(&self.hidden_suffix).unwrap_or(&name).to_owned()
     }
 
     /// The VM's name.
@@ -338,11 +333,7 @@ impl Cluster {
 
     /// The names of a unit's VMs, joined by `+`.
     pub fn unit_name(&self, unit: UnitIndex) -> String {
-        let names: Vec<String> = self.units[unit]
-            .vms
-            .iter()
-            .map(|vm| self.vm_name(*vm))
-            .collect();
+        let names: Vec<String> = self.units[unit].vms.iter().map(|vm| self.vm_name(*vm)).collect();
         names.join(" + ")
     }
 
@@ -353,8 +344,7 @@ impl Cluster {
 
     /// The hosts that are in service.
     pub fn hosts_in_service(&self) -> impl Iterator<Item = HostIndex> + '_ {
-        self.host_indices()
-            .filter(|host| self.hosts[*host].in_service)
+        self.host_indices().filter(|host| self.hosts[*host].in_service)
     }
 
     /// The indices of all units.
@@ -460,8 +450,7 @@ impl Cluster {
             // the original's.
             let migration_kind =
                 Some(self.migration_kind(original)).filter(|kind| *kind != original);
-            self.migration_kinds
-                .push(migration_kind.unwrap_or(restricted));
+            self.migration_kinds.push(migration_kind.unwrap_or(restricted));
         }
         restricted
     }
@@ -469,11 +458,7 @@ impl Cluster {
     /// The resources that a unit uses on the host where it restarts.
     pub fn restarted_claim(&self, kind: KindIndex) -> &Claim {
         let kind = self.kind(kind);
-        if kind.restarts {
-            &kind.restart
-        } else {
-            &kind.running
-        }
+        if kind.restarts { &kind.restart } else { &kind.running }
     }
 
     /// Whether units of a kind may be moved to free capacity after a failure. All their running VMs
@@ -489,18 +474,13 @@ impl Cluster {
     /// if the restart demand exceeds the running demand.
     #[doc(hidden)]
     pub fn migration_kind(&self, kind: KindIndex) -> KindIndex {
-        self.migration_kinds
-            .get(kind.position())
-            .copied()
-            .unwrap_or(kind)
+        self.migration_kinds.get(kind.position()).copied().unwrap_or(kind)
     }
 
     /// Whether any kind needs more to restart than to run.
     pub(crate) fn has_higher_restart_demand(&self) -> bool {
         let kinds = (0..self.migration_kinds.len() as u32).map(KindIndex);
-        kinds
-            .into_iter()
-            .any(|kind| self.migration_kind(kind) != kind)
+        kinds.into_iter().any(|kind| self.migration_kind(kind) != kind)
     }
 
     /// Whether any VM must restart after a failure. If none must, capacity is trivially sufficient.
@@ -522,9 +502,7 @@ impl Cluster {
     /// Whether `host` is in service and in the claim's allowed set.
     pub fn is_allowed(&self, claim: &Claim, host: HostIndex) -> bool {
         self.host(host).in_service
-            && claim
-                .allowed
-                .is_none_or(|set| self.allowed_sets[set].contains(host))
+            && claim.allowed.is_none_or(|set| self.allowed_sets[set].contains(host))
     }
 }
 

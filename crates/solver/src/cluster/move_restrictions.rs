@@ -16,9 +16,7 @@ use crate::settings::processors::class;
 pub(super) fn cpu_classes(plan: &Plan) -> Vec<Option<u32>> {
     let mut classes: Interner<String> = Interner::default();
     let groups = plan.hosts.iter();
-    groups
-        .map(|host| Some(classes.insert_full(class(plan, host)?).0 as u32))
-        .collect()
+    groups.map(|host| Some(classes.insert_full(class(plan, host)?).0 as u32)).collect()
 }
 
 /// Maps a host to the first host of its fault domain or site.
@@ -68,10 +66,7 @@ impl Cluster {
         }
         let mut cluster = self.clone();
         let mut cache: BTreeMap<(KindIndex, u32), KindIndex> = BTreeMap::new();
-        for unit in self
-            .unit_indices()
-            .filter(|unit| self.needs_compatible_cpu(*unit))
-        {
+        for unit in self.unit_indices().filter(|unit| self.needs_compatible_cpu(*unit)) {
             let home = placement.host_of(unit);
             let processor = home.and_then(|home| self.host(home).processor);
             let Some((home, processor)) = home.zip(processor) else {
@@ -111,11 +106,7 @@ impl Cluster {
     pub fn restricted_by_soft_affinity(&self) -> Cluster {
         let current = Placement::given(self);
         let mut cluster = self.clone();
-        for rule in self
-            .soft_affinity
-            .iter()
-            .filter(|rule| rule.is_satisfied(self, &current))
-        {
+        for rule in self.soft_affinity.iter().filter(|rule| rule.is_satisfied(self, &current)) {
             for unit in rule.vms.iter().filter_map(|vm| self.vms[*vm].unit) {
                 let Some(home) = self.unit(unit).home else {
                     continue;

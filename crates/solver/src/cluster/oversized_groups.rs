@@ -25,19 +25,12 @@ impl Cluster {
             }
         }
         let mut divided = None;
-        for (group, units) in (0..)
-            .zip(members)
-            .filter(|(group, _)| !self.is_hard(*group))
-        {
-            let locations = self
-                .hosts_in_service()
-                .map(|host| self.group_location(group, host));
+        for (group, units) in (0..).zip(members).filter(|(group, _)| !self.is_hard(*group)) {
+            let locations = self.hosts_in_service().map(|host| self.group_location(group, host));
             let locations: BTreeSet<HostIndex> = locations.collect();
             if units.len() > locations.len() && !locations.is_empty() {
                 let parts = units.len().div_ceil(locations.len());
-                divided
-                    .get_or_insert_with(|| self.clone())
-                    .split_group(group, &units, parts);
+                divided.get_or_insert_with(|| self.clone()).split_group(group, &units, parts);
             }
         }
         divided
@@ -49,11 +42,7 @@ impl Cluster {
         let first_new_group = self.exclusion_groups.len() as u32;
         let template = self.exclusion_groups[group as usize].clone();
         self.exclusion_groups.extend(vec![template; parts - 1]);
-        for (index, unit) in units
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| index % parts > 0)
-        {
+        for (index, unit) in units.iter().enumerate().filter(|(index, _)| index % parts > 0) {
             let subgroup = first_new_group + (index % parts) as u32 - 1;
             let kind = with_group_replaced(self.kind_of(*unit).clone(), group, subgroup);
             self.units[*unit].kind = KindIndex(find_or_push(&mut self.kinds, kind) as u32);
@@ -63,13 +52,8 @@ impl Cluster {
 
 /// Replaces `group` with `subgroup` in every claim of `kind`.
 fn with_group_replaced(mut kind: Kind, group: u32, subgroup: u32) -> Kind {
-    let claims = [
-        &mut kind.running,
-        &mut kind.restart,
-        &mut kind.kept,
-        &mut kind.least,
-        &mut kind.most,
-    ];
+    let claims =
+        [&mut kind.running, &mut kind.restart, &mut kind.kept, &mut kind.least, &mut kind.most];
     for claim in claims {
         for entry in claim.exclusions.iter_mut().filter(|entry| **entry == group) {
             *entry = subgroup;

@@ -10,13 +10,8 @@ use crate::units::Memory;
 /// The VM size in which headroom is counted. It defaults to the most frequent size in the plan.
 #[doc(hidden)]
 pub fn probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
-    let default_size = ProbeVm {
-        memory: Memory::from_gib(8),
-        vcpus: 2,
-    };
-    plan.probe
-        .or_else(|| most_frequent_size(plan, policy, None))
-        .unwrap_or(default_size)
+    let default_size = ProbeVm { memory: Memory::from_gib(8), vcpus: 2 };
+    plan.probe.or_else(|| most_frequent_size(plan, policy, None)).unwrap_or(default_size)
 }
 
 /// The second VM size, for headroom in a mix of two sizes. It defaults to the most frequent size
@@ -28,9 +23,7 @@ pub fn second_probe_vm(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
         memory: Memory::from_kib(first.memory.kib().saturating_mul(2)).min(MAX_VM_MEMORY),
         vcpus: first.vcpus.saturating_mul(2).min(MAX_CPUS),
     };
-    plan.second_probe
-        .or_else(|| most_frequent_size(plan, policy, Some(first)))
-        .unwrap_or(doubled)
+    plan.second_probe.or_else(|| most_frequent_size(plan, policy, Some(first))).unwrap_or(doubled)
 }
 
 /// The most frequent size among the counted VMs, other than `excluded`. Ties go to the largest.
@@ -53,8 +46,5 @@ fn most_frequent_size(
         excluded.is_none_or(|excluded| **size != (excluded.memory, excluded.vcpus))
     });
     let (_, (memory, vcpus)) = candidates.max()?;
-    Some(ProbeVm {
-        memory: *memory,
-        vcpus: *vcpus,
-    })
+    Some(ProbeVm { memory: *memory, vcpus: *vcpus })
 }

@@ -51,10 +51,7 @@ impl<'a> PlanRules<'a> {
     /// Resolves the rules of a plan.
     pub fn from_plan(plan: &'a Plan) -> PlanRules<'a> {
         let platform_default = plan.platform_facts().anti_affinity_is_hard.value;
-        let anti_affinity_is_hard = plan
-            .policy
-            .anti_affinity_is_hard
-            .unwrap_or(platform_default);
+        let anti_affinity_is_hard = plan.policy.anti_affinity_is_hard.unwrap_or(platform_default);
         let is_hard_by_default = |kind: RuleKind| kind.is_hard_by_default(anti_affinity_is_hard);
         let mut all = Vec::new();
         let mut declared: Lookup<&str, usize> = Lookup::default();
@@ -74,15 +71,10 @@ impl<'a> PlanRules<'a> {
         let mut rules_by_group = Vec::with_capacity(plan.vms.len());
         for (group, vm) in plan.vms.iter().enumerate() {
             let rule_names = vm.rules.iter();
-            let mut group_rules: Vec<usize> = rule_names
-                .filter_map(|name| declared.get(name.as_str()).copied())
-                .collect();
+            let mut group_rules: Vec<usize> =
+                rule_names.filter_map(|name| declared.get(name.as_str()).copied()).collect();
             for (name, kind, by) in [
-                (
-                    &vm.anti_affinity,
-                    RuleKind::AntiAffinity,
-                    vm.anti_affinity_by,
-                ),
+                (&vm.anti_affinity, RuleKind::AntiAffinity, vm.anti_affinity_by),
                 (&vm.affinity, RuleKind::Affinity, vm.affinity_by),
             ] {
                 let Some(name) = name.as_deref() else {

@@ -58,10 +58,7 @@ impl Dimension {
             Dimension::Memory => crate::units::Memory::from_kib(amount).to_string(),
             Dimension::Vcpus if amount == 1000 => "1 vCPU".to_owned(),
             Dimension::Vcpus => {
-                format!(
-                    "{} vCPUs",
-                    crate::units::significant(amount as f64 / 1000.0)
-                )
+                format!("{} vCPUs", crate::units::significant(amount as f64 / 1000.0))
             }
             Dimension::Megahertz => crate::units::Megahertz::new(amount).to_string(),
             Dimension::Vms if amount == 1 => "1 VM".to_owned(),

@@ -47,10 +47,7 @@ pub fn memory_breakdown(
     host: &HostGroup,
 ) -> MemoryBreakdown {
     let reserve = host_reserve(plan, host).value;
-    let overcommitted = host
-        .memory
-        .minus(reserve)
-        .share(policy.memory_overcommit.value);
+    let overcommitted = host.memory.minus(reserve).share(policy.memory_overcommit.value);
     let kept_free = host
         .memory
         .share_up(policy.memory_reserve.value)
@@ -108,9 +105,7 @@ pub fn running_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
 fn configured_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     match vm.memory {
         VmMemory::Static(memory) => memory,
-        VmMemory::Dynamic {
-            startup, maximum, ..
-        } => match policy.dynamic_memory.value {
+        VmMemory::Dynamic { startup, maximum, .. } => match policy.dynamic_memory.value {
             DynamicMemoryCount::Startup => startup,
             DynamicMemoryCount::Maximum => maximum,
             DynamicMemoryCount::Assigned => vm.memory.assigned(),
@@ -140,11 +135,7 @@ fn overhead_of(plan: &Plan, policy: &EffectivePolicy, memory: Memory, vcpus: u32
         VmOverhead::Formula if plan.foreign_manager() == Some(ClusterManager::KubeVirt) => {
             kubevirt_overhead(memory, vcpus)
         }
-        VmOverhead::Formula => plan
-            .platform_facts()
-            .vm_overhead
-            .value
-            .for_vm(memory, vcpus),
+        VmOverhead::Formula => plan.platform_facts().vm_overhead.value.for_vm(memory, vcpus),
     }
 }
 
@@ -161,9 +152,7 @@ pub fn restart_demand(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Si
 fn demand_with(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup, memory: Memory) -> Size {
     let overhead = overhead_of(plan, policy, memory, vm.vcpus);
     let reserved = vm.memory_reservation.min(memory);
-    let memory = memory
-        .plus(overhead)
-        .plus(reservation_surcharge(policy, reserved));
+    let memory = memory.plus(overhead).plus(reservation_surcharge(policy, reserved));
     Size([
         as_amount(memory.kib()),
         i64::from(vm.vcpus) * 1000,

@@ -131,11 +131,7 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             witness: witness_location(plan, policy, kind, &holders, &units),
             protection: settings.protection.value,
             fill: settings.fill.value,
-            drive: holders
-                .iter()
-                .map(|holder| holder.drive)
-                .max()
-                .unwrap_or_default(),
+            drive: holders.iter().map(|holder| holder.drive).max().unwrap_or_default(),
             holders,
             has_named_copies: kind == StorageKind::Replicated
                 && plan.vms.iter().all(|vm| !vm.copies_on.is_empty()),
@@ -150,9 +146,7 @@ pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storag
             // Storage Spaces Direct does not support a disk witness.
             has_tie_breaker: !matches!(policy.witness.value, Witness::None | Witness::Disk),
             units: units.iter().map(|unit| unit.hosts.clone()).collect(),
-            places: (0..units.len())
-                .filter(|index| units[*index].name.is_some())
-                .collect(),
+            places: (0..units.len()).filter(|index| units[*index].name.is_some()).collect(),
             hosts: plan.hosts.iter().map(|group| group.count as usize).sum(),
             used: usage.used,
             written: usage.written,
@@ -184,9 +178,7 @@ fn replica_separation(plan: &Plan, policy: &EffectivePolicy) -> Option<FailureUn
     let unit = policy.failure_unit.value;
     let location_of = |name: &str| {
         let mut groups = plan.hosts.iter();
-        groups
-            .find(|group| group.member(name).is_some())?
-            .fails_with(unit)
+        groups.find(|group| group.member(name).is_some())?.fails_with(unit)
     };
     let has_remote_replica = |group: &VmGroup| {
         (0..group.count).all(|member| {
@@ -195,11 +187,8 @@ fn replica_separation(plan: &Plan, policy: &EffectivePolicy) -> Option<FailureUn
             home_location.is_some() && copies.any(|copy| Some(copy) != home_location)
         })
     };
-    let mut vms = plan
-        .vms
-        .iter()
-        .filter(|group| is_counted(policy, group) && group.restarts())
-        .peekable();
+    let mut vms =
+        plan.vms.iter().filter(|group| is_counted(policy, group) && group.restarts()).peekable();
     (vms.peek().is_some() && vms.all(has_remote_replica)).then_some(unit)
 }
 
@@ -232,11 +221,8 @@ fn pool_usages(plan: &Plan, policy: &EffectivePolicy) -> (Vec<PoolUsage>, u64) {
         let count = u64::from(group.count);
         let size = group.disk.or(group.disk_used);
         // A VM that lists no disks has one in the first pool, even if its size is unknown.
-        let implicit_disk = [Disk {
-            pool: String::new(),
-            size: size.unwrap_or_default(),
-            used: group.disk_used,
-        }];
+        let implicit_disk =
+            [Disk { pool: String::new(), size: size.unwrap_or_default(), used: group.disk_used }];
         let disks = match group.disks.as_slice() {
             [] => &implicit_disk,
             disks => disks,
@@ -245,14 +231,9 @@ fn pool_usages(plan: &Plan, policy: &EffectivePolicy) -> (Vec<PoolUsage>, u64) {
             vms_with_disks += count;
         }
         for disk in disks {
-            let pool = plan
-                .pool_index(&disk.pool)
-                .and_then(|index| usages.get_mut(index));
+            let pool = plan.pool_index(&disk.pool).and_then(|index| usages.get_mut(index));
             if let Some(pool) = pool {
-                let used = disk
-                    .used
-                    .filter(|_| !counts_provisioned)
-                    .unwrap_or(disk.size);
+                let used = disk.used.filter(|_| !counts_provisioned).unwrap_or(disk.size);
                 pool.used = pool.used.plus(used.times(count));
                 let written = disk.used.unwrap_or_default();
                 pool.written = pool.written.plus(written.times(count));
@@ -309,14 +290,8 @@ fn storage_hosts(
         // Without a drive count, the host is assumed to store an unknown amount of data.
         let drives = group.drives.filter(|_| is_first_pool).or(pool.drives);
         let domain = domains[index as usize];
-        let drive = group
-            .drive_size
-            .filter(|_| is_first_pool)
-            .or(pool.drive_size);
-        let raw = plan
-            .storage
-            .raw
-            .filter(|_| is_first_pool && drive.is_none());
+        let drive = group.drive_size.filter(|_| is_first_pool).or(pool.drive_size);
+        let raw = plan.storage.raw.filter(|_| is_first_pool && drive.is_none());
         let (space, drive) = match (raw, drive.unwrap_or_default()) {
             (Some(raw), _) => {
                 let drives = drives.unwrap_or(MIN_DRIVES);

@@ -189,10 +189,7 @@ pub(super) fn voters(plan: &Plan, policy: &EffectivePolicy) -> Voters {
         ballots,
         units: units
             .into_iter()
-            .map(|unit| VotingUnit {
-                name: unit.name,
-                hosts: unit.hosts,
-            })
+            .map(|unit| VotingUnit { name: unit.name, hosts: unit.hosts })
             .collect(),
     }
 }
@@ -300,21 +297,14 @@ fn resolve_in_domain(
 ) -> Location {
     let groups = plan.hosts.iter().filter(|group| group.is_in(name));
     // The failure units that share a host with the named domain or site.
-    let overlapping: Vec<&String> = groups
-        .filter_map(|group| group.fails_with(failure_unit))
-        .collect();
+    let overlapping: Vec<&String> =
+        groups.filter_map(|group| group.fails_with(failure_unit)).collect();
     let is_failure_domain = overlapping.iter().any(|domain| *domain == name);
     let may_contain = |domain: &String| {
-        if is_failure_domain {
-            domain == name
-        } else {
-            overlapping.contains(&domain)
-        }
+        if is_failure_domain { domain == name } else { overlapping.contains(&domain) }
     };
-    let mut candidates = units
-        .iter()
-        .enumerate()
-        .filter(|(_, unit)| unit.name.as_ref().is_some_and(may_contain));
+    let mut candidates =
+        units.iter().enumerate().filter(|(_, unit)| unit.name.as_ref().is_some_and(may_contain));
     match (candidates.next(), candidates.next()) {
         (Some((index, _)), None) => return Location::In(index),
         (Some(_), Some(_)) => return Location::NotTold,

@@ -15,9 +15,7 @@ use std::collections::VecDeque;
 pub fn assign(cluster: &Cluster, assignments: &[Assignment]) -> Placement {
     let units: Vec<UnitIndex> = cluster.unit_indices().collect();
     let kind_of = |unit: UnitIndex| cluster.unit(unit).kind;
-    assign_units(cluster, assignments, units, kind_of, |unit| {
-        cluster.unit(unit).home
-    })
+    assign_units(cluster, assignments, units, kind_of, |unit| cluster.unit(unit).home)
 }
 
 /// Like [`assign`], but only for the `unassigned` units, with the given kinds and current hosts.
@@ -68,11 +66,7 @@ impl Slots {
             next[position] = [None, Some(assignment.host)]
                 .map(|host| first.insert((assignment.kind, host), position));
         }
-        Slots {
-            remaining: assignments.to_vec(),
-            first,
-            next,
-        }
+        Slots { remaining: assignments.to_vec(), first, next }
     }
 
     /// Takes the first free slot for `kind`, on `required_host` if given, and returns its host.

@@ -50,15 +50,7 @@ pub fn fill_hosts(
     }
     let mut totals = Totals::new(cluster, &hosts, batches, need);
     for host in hosts {
-        fill_host(
-            free,
-            host,
-            &mut unplaced,
-            need,
-            score,
-            &mut totals,
-            &mut packing,
-        );
+        fill_host(free, host, &mut unplaced, need, score, &mut totals, &mut packing);
         unplaced.retain(|batch| batch.count > 0);
     }
     packing.left_over = unplaced;
@@ -73,10 +65,8 @@ struct Totals {
 
 impl Totals {
     fn new(cluster: &Cluster, hosts: &[HostIndex], batches: &[Batch], need: Need) -> Totals {
-        let mut totals = Totals {
-            demand: [0.0; Dimension::COUNT],
-            capacity: [0.0; Dimension::COUNT],
-        };
+        let mut totals =
+            Totals { demand: [0.0; Dimension::COUNT], capacity: [0.0; Dimension::COUNT] };
         for dimension in &cluster.dimensions {
             let d = *dimension as usize;
             for host in hosts {
@@ -138,11 +128,7 @@ fn fill_host(
             }
             let fitness: f64 = (0..Dimension::COUNT)
                 .map(|d| {
-                    let ScoreFactors {
-                        scarcity,
-                        free_share,
-                        scale,
-                    } = factors[d];
+                    let ScoreFactors { scarcity, free_share, scale } = factors[d];
                     let share = claim.demand.0[d] as f64 * scale;
                     match score {
                         Score::DotProduct => scarcity * share * free_share,

@@ -45,10 +45,7 @@ pub(crate) fn pack_by_bisection(
     }
     let expanded = batches.iter().flat_map(|batch| {
         let size = need.claim(cluster.kind(batch.kind)).demand;
-        (0..batch.count).map(move |_| Unit {
-            kind: batch.kind,
-            size,
-        })
+        (0..batch.count).map(move |_| Unit { kind: batch.kind, size })
     });
     let units: Vec<Unit> = expanded.collect();
     let mut search = BisectionSearch {
@@ -154,16 +151,7 @@ impl BisectionSearch<'_> {
             parts[side].push(unit);
         }
         let [first, second] = parts;
-        Some([
-            Group {
-                hosts,
-                units: first,
-            },
-            Group {
-                hosts: other_hosts,
-                units: second,
-            },
-        ])
+        Some([Group { hosts, units: first }, Group { hosts: other_hosts, units: second }])
     }
 
     /// Divides the units of `first` and `second` between two sides that already have `loads`, so
@@ -191,9 +179,8 @@ impl BisectionSearch<'_> {
         // This is a hot path, so it uses the faster sort of the standard library.
         second_sums.sort_unstable_by_key(|(size, mask)| (size.0[tightest], *mask));
         let first_sums = subset_sums(first);
-        self.steps_left = self
-            .steps_left
-            .saturating_sub((first_sums.len() + second_sums.len()) as u64);
+        self.steps_left =
+            self.steps_left.saturating_sub((first_sums.len() + second_sums.len()) as u64);
         // The slack and the mask of the best split. Slack is the smallest free share of a side.
         let mut best: Option<(f64, u32)> = None;
         let mut compared = 0;
@@ -279,11 +266,10 @@ fn min_free_share(load: &Size, capacity: &Size) -> f64 {
 /// The dimension in which `load` uses the largest fraction of `capacity`.
 fn tightest_dimension(load: &Size, capacity: &Size) -> usize {
     let share = |d: usize| load.0[d] as f64 / capacity.0[d].max(1) as f64;
-    (1..Dimension::COUNT).fold(0, |tightest, d| {
-        if share(d) > share(tightest) {
-            d
-        } else {
-            tightest
-        }
-    })
+    (1..Dimension::COUNT).fold(
+        0,
+        |tightest, d| {
+            if share(d) > share(tightest) { d } else { tightest }
+        },
+    )
 }

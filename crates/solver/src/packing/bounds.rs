@@ -152,10 +152,7 @@ impl<'a, 'b> DemandSummary<'a, 'b> {
             // shortfall.
             shortage: match self.oversized {
                 Some(oversized) if oversized == kind => shortage.or_else(|| {
-                    let unrestricted = Claim {
-                        demand: claim.demand,
-                        ..Claim::default()
-                    };
+                    let unrestricted = Claim { demand: claim.demand, ..Claim::default() };
                     nearest_shortage(self.free, &unrestricted)
                 }),
                 _ => shortage,
@@ -172,26 +169,21 @@ impl<'a, 'b> DemandSummary<'a, 'b> {
 /// Applies the bounds that ignore rules, which are an oversized unit and the total demand.
 fn refute_by_size(summary: &DemandSummary) -> Option<Reason> {
     let oversized = summary.oversized.map(|kind| summary.fits_nowhere(kind));
-    let sum = if summary.has_hosts {
-        refute_by_sum(summary.free, &summary.needed, None)
-    } else {
-        None
-    };
+    let sum =
+        if summary.has_hosts { refute_by_sum(summary.free, &summary.needed, None) } else { None };
     let oversized_share = match &oversized {
-        Some(Reason::FitsNowhere {
-            shortage: Some(shortage),
-            ..
-        }) => summary.missing_share(shortage.dimension, shortage.missing),
+        Some(Reason::FitsNowhere { shortage: Some(shortage), .. }) => {
+            summary.missing_share(shortage.dimension, shortage.missing)
+        }
         _ => 0.0,
     };
     // The oversized unit wins a tie.
     match &sum {
-        Some(Reason::Sum {
-            dimension,
-            needed,
-            room: capacity,
-            ..
-        }) if summary.missing_share(*dimension, needed - capacity) > oversized_share => sum,
+        Some(Reason::Sum { dimension, needed, room: capacity, .. })
+            if summary.missing_share(*dimension, needed - capacity) > oversized_share =>
+        {
+            sum
+        }
         _ => oversized.or(sum),
     }
 }
@@ -217,11 +209,7 @@ pub fn nearest_shortage(free: &FreeCapacity, claim: &Claim) -> Option<Shortage> 
             }
             if share > worst_share {
                 worst_share = share;
-                worst = Some(Shortage {
-                    dimension,
-                    missing,
-                    host,
-                });
+                worst = Some(Shortage { dimension, missing, host });
             }
         }
         (nearest, best_share) = (worst, worst_share);
@@ -264,25 +252,15 @@ fn refute_by_anti_affinity(free: &FreeCapacity, batches: &[Batch], need: Need) -
     suspect_groups.into_iter().find_map(|(group, count)| {
         let members: Vec<&Batch> = batches
             .iter()
-            .filter(|batch| {
-                need.claim(cluster.kind(batch.kind))
-                    .exclusions
-                    .contains(&group)
-            })
+            .filter(|batch| need.claim(cluster.kind(batch.kind)).exclusions.contains(&group))
             .collect();
         let accepts_a_member = |host: &HostIndex| {
-            members
-                .iter()
-                .any(|batch| free.accepts(need.claim(cluster.kind(batch.kind)), *host))
+            members.iter().any(|batch| free.accepts(need.claim(cluster.kind(batch.kind)), *host))
         };
         let accepting_hosts = free.open_hosts().filter(accepts_a_member);
         let locations = accepting_hosts.map(|host| cluster.group_location(group, host));
         let hosts = HostSet::from_hosts(cluster.hosts.len(), locations).len() as u32;
-        (count > hosts).then_some(Reason::Exclusion {
-            group,
-            members: count,
-            hosts,
-        })
+        (count > hosts).then_some(Reason::Exclusion { group, members: count, hosts })
     })
 }
 
@@ -301,9 +279,8 @@ fn refute_by_allowed_sets(free: &FreeCapacity, batches: &[Batch], need: Need) ->
             demand_by_set[set] += claim.demand.times(batch.count);
         }
     }
-    let mut sets: Vec<usize> = (0..demand_by_set.len())
-        .filter(|set| demand_by_set[*set] != Size::ZERO)
-        .collect();
+    let mut sets: Vec<usize> =
+        (0..demand_by_set.len()).filter(|set| demand_by_set[*set] != Size::ZERO).collect();
     let sizes: Vec<usize> = cluster.allowed_sets.iter().map(HostSet::len).collect();
     sort_by_key(&mut sets, |set| sizes[*set]);
     sets.iter().take(MAX_SETS).find_map(|set| {

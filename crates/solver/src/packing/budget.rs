@@ -39,12 +39,7 @@ pub struct Usage {
 
 /// The budget of one analysis. A `long` search budget has four times the usual one, and a `short` one half.
 pub fn limit(effort: Effort) -> u64 {
-    effort
-        .steps
-        .saturating_add(effort.joint_steps)
-        .max(1)
-        .isqrt()
-        * STEPS_PER_ROOT
+    effort.steps.saturating_add(effort.joint_steps).max(1).isqrt() * STEPS_PER_ROOT
 }
 
 /// The budget of the assessment that gives the verdict.
@@ -78,9 +73,7 @@ impl Drop for RestoreOnDrop {
 
 /// Runs `work` with a budget of its own, whatever remains of an enclosing one.
 pub fn separate<T>(limit: u64, work: impl FnOnce() -> T) -> (T, Usage) {
-    let _guard = RestoreOnDrop {
-        outer: REMAINING.replace(limit),
-    };
+    let _guard = RestoreOnDrop { outer: REMAINING.replace(limit) };
     let result = work();
     let steps = limit - remaining();
     (result, Usage { steps, limit })

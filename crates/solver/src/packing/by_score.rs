@@ -24,12 +24,7 @@ pub(super) struct Scores<'a> {
 
 impl<'a> Scores<'a> {
     pub(super) fn new(weights: &'a Weights, rule: Fit) -> Scores<'a> {
-        Scores {
-            weights,
-            rule,
-            demand: None,
-            ranked: None,
-        }
+        Scores { weights, rule, demand: None, ranked: None }
     }
 
     /// Places the units of a batch, and returns how many found no host.
@@ -53,12 +48,8 @@ impl<'a> Scores<'a> {
             return 0;
         }
         let mut heap = ranked.unwrap_or_else(|| {
-            let hosts = free
-                .open_hosts()
-                .filter(|host| claim.demand.fits(free.on_host(*host)));
-            hosts
-                .map(|host| (self.score(free, claim, host).to_bits(), Reverse(host)))
-                .collect()
+            let hosts = free.open_hosts().filter(|host| claim.demand.fits(free.on_host(*host)));
+            hosts.map(|host| (self.score(free, claim, host).to_bits(), Reverse(host))).collect()
         });
         let (mut remaining, mut forbidden) = (batch.count, Vec::new());
         while remaining > 0

@@ -39,10 +39,7 @@ impl Dive<'_> {
         free: &FreeCapacity,
         batches: &[Batch],
     ) -> Option<Packing> {
-        let root = Node {
-            partial: RoundedSolution::empty(free, batches),
-            fixed_hosts: Vec::new(),
-        };
+        let root = Node { partial: RoundedSolution::empty(free, batches), fixed_hosts: Vec::new() };
         (0..MAX_DISCREPANCIES).find_map(|discrepancies| self.descend(program, &root, discrepancies))
     }
 
@@ -60,9 +57,7 @@ impl Dive<'_> {
             let hosts = &program.classes[used.pattern.class].hosts;
             for host in hosts.iter().take(used.whole_hosts().max(1) as usize) {
                 child.fixed_hosts.push(*host);
-                child
-                    .partial
-                    .place(used.pattern, *host, self.portfolio.need);
+                child.partial.place(used.pattern, *host, self.portfolio.need);
             }
             let unplaced = nonempty(&child.partial.unplaced);
             if let Some(packing) = self.portfolio.pack(&child.partial.free, &unplaced) {

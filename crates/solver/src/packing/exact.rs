@@ -59,18 +59,11 @@ pub fn search_for(
         return SearchResult::Limit;
     }
     let is_large = hosts.len() * batches.len() > LARGE_DEPTH;
-    let max_steps = max_steps.min(if is_large {
-        MAX_STEPS_IF_LARGE
-    } else {
-        u64::MAX
-    });
+    let max_steps = max_steps.min(if is_large { MAX_STEPS_IF_LARGE } else { u64::MAX });
     let mut suffix_demand = vec![Size::ZERO; batches.len() + 1];
     for (position, batch) in batches.iter().enumerate().rev() {
         suffix_demand[position] = suffix_demand[position + 1];
-        suffix_demand[position] += need
-            .claim(cluster.kind(batch.kind))
-            .demand
-            .times(batch.count);
+        suffix_demand[position] += need.claim(cluster.kind(batch.kind)).demand.times(batch.count);
     }
     let mut total_free = Size::ZERO;
     for host in &hosts {
@@ -91,9 +84,7 @@ pub fn search_for(
     let count = batches.first().map_or(0, |batch| batch.count);
     match search.place(free, 0, 0, count, &mut Vec::new()) {
         BranchResult::Found => SearchResult::Arrangement(search.assignments),
-        BranchResult::Infeasible => SearchResult::Nothing {
-            steps: search.steps,
-        },
+        BranchResult::Infeasible => SearchResult::Nothing { steps: search.steps },
         BranchResult::OutOfSteps => SearchResult::Limit,
     }
 }
@@ -139,17 +130,10 @@ impl PackingSearch<'_, '_> {
                 Some(accept) => accept(&self.assignments),
                 None => true,
             };
-            return if accepted {
-                BranchResult::Found
-            } else {
-                BranchResult::Infeasible
-            };
+            return if accepted { BranchResult::Found } else { BranchResult::Infeasible };
         }
         if remaining == 0 {
-            let next_count = self
-                .batches
-                .get(batch_index + 1)
-                .map_or(0, |batch| batch.count);
+            let next_count = self.batches.get(batch_index + 1).map_or(0, |batch| batch.count);
             return self.place(free, batch_index + 1, 0, next_count, &mut Vec::new());
         }
         self.steps += 1;
@@ -161,9 +145,7 @@ impl PackingSearch<'_, '_> {
         }
         let host = self.hosts[host_index];
         let cluster = self.cluster;
-        let claim = self
-            .need
-            .claim(cluster.kind(self.batches[batch_index].kind));
+        let claim = self.need.claim(cluster.kind(self.batches[batch_index].kind));
         let host_free = *free.on_host(host);
         // Take no more units than the nearest earlier host that is interchangeable with this one.
         let symmetry_limit = earlier_hosts
@@ -188,13 +170,8 @@ impl PackingSearch<'_, '_> {
                 });
             }
             earlier_hosts.push((host_free, count));
-            let outcome = self.place(
-                free,
-                batch_index,
-                host_index + 1,
-                remaining - count,
-                earlier_hosts,
-            );
+            let outcome =
+                self.place(free, batch_index, host_index + 1, remaining - count, earlier_hosts);
             earlier_hosts.pop();
             if outcome == BranchResult::Found {
                 return outcome;
@@ -215,11 +192,7 @@ impl PackingSearch<'_, '_> {
     fn are_interchangeable(&self, free: &FreeCapacity, a: HostIndex, b: HostIndex) -> bool {
         self.accept.is_none()
             && !free.obeys_exclusions()
-            && self
-                .cluster
-                .allowed_sets
-                .iter()
-                .all(|set| set.contains(a) == set.contains(b))
+            && self.cluster.allowed_sets.iter().all(|set| set.contains(a) == set.contains(b))
     }
 
     fn remaining_demand_fits(&self, batch_index: usize, remaining: u32) -> bool {

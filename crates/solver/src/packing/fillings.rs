@@ -77,9 +77,7 @@ pub(crate) fn search_fillings(
     match solution {
         Some(assignments) => SearchResult::Arrangement(assignments),
         None if search.is_inconclusive || search.is_out_of_steps => SearchResult::Limit,
-        None => SearchResult::Nothing {
-            steps: search.steps,
-        },
+        None => SearchResult::Nothing { steps: search.steps },
     }
 }
 
@@ -128,10 +126,8 @@ impl FillingSearch<'_> {
         // This host must contain at least the value that the other hosts cannot.
         let total_value = self.values.total(unplaced.iter().copied());
         let min_value = total_value - (hosts_left as i64 - 1) * self.values.max_per_host;
-        let value_of = |filling: &usize| {
-            self.values
-                .total(clamp_filling(&self.fillings[*filling], unplaced))
-        };
+        let value_of =
+            |filling: &usize| self.values.total(clamp_filling(&self.fillings[*filling], unplaced));
         let mut ranked: Vec<(i64, usize)> = candidates
             .iter()
             .map(|filling| (value_of(filling), *filling))
@@ -141,9 +137,8 @@ impl FillingSearch<'_> {
         let candidates: Vec<usize> = ranked.into_iter().map(|(_, filling)| filling).collect();
         // Branch on the batch that appears in the fewest candidates.
         let choices = |index: &usize| {
-            let containing = candidates
-                .iter()
-                .filter(|filling| self.fillings[**filling][*index] > 0);
+            let containing =
+                candidates.iter().filter(|filling| self.fillings[**filling][*index] > 0);
             containing.count()
         };
         let branch_batch = priced.into_iter().min_by_key(choices)?;
@@ -152,11 +147,8 @@ impl FillingSearch<'_> {
                 continue;
             }
             let counts: Vec<u32> = clamp_filling(&self.fillings[*filling], unplaced).collect();
-            let remaining: Vec<u32> = unplaced
-                .iter()
-                .zip(&counts)
-                .map(|(available, count)| available - count)
-                .collect();
+            let remaining: Vec<u32> =
+                unplaced.iter().zip(&counts).map(|(available, count)| available - count).collect();
             self.chosen.push(counts);
             let solution = self.fill(&remaining, &candidates);
             self.chosen.pop();
@@ -175,28 +167,15 @@ impl FillingSearch<'_> {
         let mut free = self.free.clone();
         let mut assignments = Vec::new();
         for (host, counts) in self.hosts.iter().zip(&self.chosen) {
-            for (batch, count) in self
-                .batches
-                .iter()
-                .zip(counts)
-                .filter(|(_, count)| **count > 0)
-            {
+            for (batch, count) in self.batches.iter().zip(counts).filter(|(_, count)| **count > 0) {
                 let (kind, host, count) = (batch.kind, *host, *count);
                 free.put(self.portfolio.need.claim(cluster.kind(kind)), host, count);
                 assignments.push(Assignment { kind, host, count });
             }
         }
-        let remaining = self
-            .batches
-            .iter()
-            .zip(unplaced)
-            .filter(|(_, count)| **count > 0);
-        let remaining: Vec<Batch> = remaining
-            .map(|(batch, count)| Batch {
-                kind: batch.kind,
-                count: *count,
-            })
-            .collect();
+        let remaining = self.batches.iter().zip(unplaced).filter(|(_, count)| **count > 0);
+        let remaining: Vec<Batch> =
+            remaining.map(|(batch, count)| Batch { kind: batch.kind, count: *count }).collect();
         let Some(packing) = self.portfolio.pack(&free, &remaining) else {
             self.is_inconclusive = true;
             return None;
@@ -208,8 +187,5 @@ impl FillingSearch<'_> {
 
 /// Limits each count of a filling to the units that are still unplaced.
 fn clamp_filling<'a>(filling: &'a [u32], unplaced: &'a [u32]) -> impl Iterator<Item = u32> + 'a {
-    filling
-        .iter()
-        .zip(unplaced)
-        .map(|(count, available)| *count.min(available))
+    filling.iter().zip(unplaced).map(|(count, available)| *count.min(available))
 }

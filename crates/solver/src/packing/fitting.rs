@@ -104,12 +104,7 @@ fn fit_by_search(
 ) -> FitResult {
     let mut sorted = batches.to_vec();
     portfolio.ranks.sort(Order::WeightedLargest, &mut sorted);
-    to_fit_result(search(
-        &mut free.clone(),
-        &sorted,
-        portfolio.need,
-        effort.steps,
-    ))
+    to_fit_result(search(&mut free.clone(), &sorted, portfolio.need, effort.steps))
 }
 
 /// Tries recursive bisection, the pattern program and the enumeration of fillings, in that order.
@@ -140,10 +135,9 @@ pub(crate) fn fit_by_patterns(
 /// Converts the result of an exhaustive search.
 fn to_fit_result(result: SearchResult) -> FitResult {
     match result {
-        SearchResult::Arrangement(assignments) => FitResult::Packed(Packing {
-            puts: assignments,
-            left_over: Vec::new(),
-        }),
+        SearchResult::Arrangement(assignments) => {
+            FitResult::Packed(Packing { puts: assignments, left_over: Vec::new() })
+        }
         SearchResult::Nothing { steps } => FitResult::Refuted(Reason::Exhausted { steps }),
         SearchResult::Limit => FitResult::Open,
     }

@@ -69,9 +69,7 @@ impl<'a> Knapsack<'a> {
             .collect();
         let factors = surrogate_factors(items, &capacity, points, &useful);
         let weigh = |size: &Size| -> i128 {
-            (0..Dimension::COUNT)
-                .map(|d| factors[d] * i128::from(size.0[d]))
-                .sum()
+            (0..Dimension::COUNT).map(|d| factors[d] * i128::from(size.0[d])).sum()
         };
         let mut order = useful;
         // Sort by points per weight. Cross-multiplication keeps the comparison exact.
@@ -81,10 +79,7 @@ impl<'a> Knapsack<'a> {
             b_density.cmp(&a_density).then(a.cmp(b))
         });
         Knapsack {
-            weights: order
-                .iter()
-                .map(|index| weigh(&items[*index].size))
-                .collect(),
+            weights: order.iter().map(|index| weigh(&items[*index].size)).collect(),
             max_weight: weigh(&capacity),
             items,
             capacity,
@@ -95,11 +90,7 @@ impl<'a> Knapsack<'a> {
 
     /// The node for an empty host.
     fn root(&self) -> Node {
-        Node {
-            position: 0,
-            free: self.capacity,
-            weight_left: self.max_weight,
-        }
+        Node { position: 0, free: self.capacity, weight_left: self.max_weight }
     }
 
     /// The node after taking `count` units of `item`, which is the item at the position of `node`.
@@ -195,11 +186,7 @@ impl<'a> Knapsack<'a> {
         steps_left: &mut u64,
         fillings: &mut Vec<Vec<u32>>,
     ) -> bool {
-        let Node {
-            position,
-            free,
-            weight_left,
-        } = node;
+        let Node { position, free, weight_left } = node;
         if self.fractional_bound(position, weight_left) < min_value {
             return true;
         }
@@ -238,12 +225,8 @@ impl<'a> Knapsack<'a> {
     /// Finds the optimum by dynamic programming, with one stage per item. Each generated state
     /// costs one unit of `budget`. Returns `incumbent` unchanged if a limit is reached.
     pub(crate) fn dynamic_program(&self, incumbent: Filling, budget: &mut u64) -> Filling {
-        let mut states = vec![PartialFilling {
-            used: Size::ZERO,
-            weight: 0,
-            value: 0,
-            trail_index: 0,
-        }];
+        let mut states =
+            vec![PartialFilling { used: Size::ZERO, weight: 0, value: 0, trail_index: 0 }];
         let mut trail = vec![TrailEntry::default()];
         let mut best_value = incumbent.value;
         // Set once a state beats the incumbent.
@@ -300,10 +283,7 @@ impl<'a> Knapsack<'a> {
         }
         let Some(trail_index) = best_trail_index else {
             // No state beats the incumbent, so it is optimal.
-            return Filling {
-                bound: incumbent.value,
-                ..incumbent
-            };
+            return Filling { bound: incumbent.value, ..incumbent };
         };
         Filling {
             counts: self.counts_along(&trail, trail_index),
@@ -392,15 +372,9 @@ fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
     // This runs for every stage of every search, so it uses the faster sort of the standard
     // library.
     states.sort_unstable_by(|a, b| {
-        a.used
-            .cmp(&b.used)
-            .then(b.value.cmp(&a.value))
-            .then(a.trail_index.cmp(&b.trail_index))
+        a.used.cmp(&b.used).then(b.value.cmp(&a.value)).then(a.trail_index.cmp(&b.trail_index))
     });
-    let mut vcpus: Vec<i64> = states
-        .iter()
-        .map(|state| state.used[Dimension::Vcpus])
-        .collect();
+    let mut vcpus: Vec<i64> = states.iter().map(|state| state.used[Dimension::Vcpus]).collect();
     vcpus.sort_unstable();
     vcpus.dedup();
     // A Fenwick tree over the vCPU ranks. Each node is its most valuable state, as an index into
@@ -450,11 +424,7 @@ struct KnapsackSearch<'a> {
 impl KnapsackSearch<'_> {
     /// Branches on the count of the node's item, largest first.
     fn descend(&mut self, node: Node, value: i64) {
-        let Node {
-            position,
-            free,
-            weight_left,
-        } = node;
+        let Node { position, free, weight_left } = node;
         if value > self.best_value {
             self.best_value = value;
             self.best_counts.copy_from_slice(&self.counts);
@@ -474,11 +444,7 @@ impl KnapsackSearch<'_> {
         let index = self.knapsack.order[position];
         let item = &self.knapsack.items[index];
         let has_conflict = item.groups.iter().any(|group| self.groups.contains(group));
-        let max_count = if has_conflict {
-            0
-        } else {
-            item.size.times_in(&free, item.max_count)
-        };
+        let max_count = if has_conflict { 0 } else { item.size.times_in(&free, item.max_count) };
         for count in (0..=max_count).rev() {
             if count > 0 {
                 self.groups.extend(&item.groups);
@@ -528,11 +494,7 @@ fn surrogate_factors(
                     .sum();
                 let points = points[*index] as f64;
                 // Sort by a precomputed key, because rounded cross products are not a total order.
-                let density = if weight > 0.0 {
-                    points / weight
-                } else {
-                    f64::INFINITY
-                };
+                let density = if weight > 0.0 { points / weight } else { f64::INFINITY };
                 FractionalItem {
                     density,
                     points,
@@ -576,18 +538,8 @@ struct FractionalItem {
 fn fractional_optimum(mut items: Vec<FractionalItem>) -> f64 {
     sort_by(&mut items, |a, b| b.density.total_cmp(&a.density));
     let (mut weight_left, mut value) = (1.0, 0.0);
-    for FractionalItem {
-        points,
-        weight,
-        max_count,
-        ..
-    } in items
-    {
-        let count = if weight > 0.0 {
-            (weight_left / weight).min(max_count)
-        } else {
-            max_count
-        };
+    for FractionalItem { points, weight, max_count, .. } in items {
+        let count = if weight > 0.0 { (weight_left / weight).min(max_count) } else { max_count };
         value += count * points;
         weight_left -= count * weight;
         if count < max_count {

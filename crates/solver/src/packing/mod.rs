@@ -55,11 +55,7 @@ pub struct Batch {
 
 /// The batches that have at least one unit.
 pub(crate) fn nonempty(batches: &[Batch]) -> Vec<Batch> {
-    batches
-        .iter()
-        .copied()
-        .filter(|batch| batch.count > 0)
-        .collect()
+    batches.iter().copied().filter(|batch| batch.count > 0).collect()
 }
 
 /// A batch placed on a host.
@@ -152,10 +148,7 @@ impl Weights {
         };
         let mut demands = [0.0; Dimension::COUNT];
         for batch in into_batches(cluster.units.iter().map(|unit| unit.kind).collect()) {
-            for (sum, demand) in demands
-                .iter_mut()
-                .zip(cluster.kind(batch.kind).running.demand.0)
-            {
+            for (sum, demand) in demands.iter_mut().zip(cluster.kind(batch.kind).running.demand.0) {
                 *sum += demand as f64 * f64::from(batch.count);
             }
         }
@@ -193,9 +186,8 @@ impl Weights {
     fn may_exceed(&self, bound: f64, demand: &Size, free: &Size, capacity: &Size) -> bool {
         // The margin covers rounding.
         let bound = bound * (1.0 - 1e-12);
-        let mut dimensions = self.dimensions[..usize::from(self.dimension_count)]
-            .iter()
-            .map(|d| usize::from(*d));
+        let mut dimensions =
+            self.dimensions[..usize::from(self.dimension_count)].iter().map(|d| usize::from(*d));
         !dimensions.any(|d| ((free.0[d] - demand.0[d]) as f64) < bound * capacity.0[d] as f64)
     }
 
@@ -311,10 +303,7 @@ fn pack_until(
             None => scores.place(free, *batch, need, &mut packing),
         };
         if unplaced > 0 {
-            packing.left_over.push(Batch {
-                kind: batch.kind,
-                count: unplaced,
-            });
+            packing.left_over.push(Batch { kind: batch.kind, count: unplaced });
             if should_stop(&packing) {
                 break;
             }
@@ -336,11 +325,7 @@ struct HostQueue<'a> {
 
 impl HostQueue<'_> {
     fn new<'a>(free: &FreeCapacity, weights: &'a Weights, rule: Fit) -> HostQueue<'a> {
-        let mut queue = HostQueue {
-            weights,
-            rule,
-            hosts: Vec::new(),
-        };
+        let mut queue = HostQueue { weights, rule, hosts: Vec::new() };
         let hosts = free.open_hosts();
         queue.hosts = hosts.map(|host| queue.entry(free, host)).collect();
         // This runs for every failure set, so it uses the faster sort of the standard library.
@@ -352,9 +337,7 @@ impl HostQueue<'_> {
     fn entry(&self, free: &FreeCapacity, host: HostIndex) -> (f64, HostIndex) {
         let capacity = &free.cluster().host(host).capacity;
         let host_free = free.on_host(host);
-        let score = self
-            .weights
-            .score(self.rule, &Size::ZERO, host_free, capacity);
+        let score = self.weights.score(self.rule, &Size::ZERO, host_free, capacity);
         (-score, host)
     }
 
@@ -375,11 +358,7 @@ impl HostQueue<'_> {
                 index += 1;
                 continue;
             }
-            let max_count = if self.rule == Fit::Emptiest {
-                1
-            } else {
-                remaining
-            };
+            let max_count = if self.rule == Fit::Emptiest { 1 } else { remaining };
             let count = free.fit_count(claim, host, max_count);
             if count == 0 {
                 index += 1;
@@ -421,22 +400,12 @@ pub fn into_batches(mut kinds: Vec<KindIndex>) -> Vec<Batch> {
     if kinds.len() * 4 < kind_count {
         kinds.sort_unstable();
         let runs = kinds.chunk_by(PartialEq::eq);
-        return runs
-            .map(|run| Batch {
-                kind: run[0],
-                count: run.len() as u32,
-            })
-            .collect();
+        return runs.map(|run| Batch { kind: run[0], count: run.len() as u32 }).collect();
     }
     let mut counts = vec![0_u32; kind_count];
     for kind in kinds {
         counts[kind] += 1;
     }
     let nonzero = counts.into_iter().zip(0..).filter(|(count, _)| *count > 0);
-    nonzero
-        .map(|(count, kind)| Batch {
-            kind: KindIndex(kind),
-            count,
-        })
-        .collect()
+    nonzero.map(|(count, kind)| Batch { kind: KindIndex(kind), count }).collect()
 }

@@ -105,9 +105,7 @@ impl Valuation {
     /// All maximal fillings of a host with at least `min_value` points, or `None` if they cannot be
     /// enumerated.
     pub(super) fn fillings(&self, min_value: i64, steps: &mut u64) -> Option<Vec<Vec<u32>>> {
-        self.program
-            .knapsack(0, &self.points)
-            .maximal_fillings(min_value, steps)
+        self.program.knapsack(0, &self.points).maximal_fillings(min_value, steps)
     }
 }
 
@@ -166,9 +164,7 @@ impl PatternProgram {
         if batches.is_empty() || batches.len() > limits.kinds || classes.len() > limits.classes {
             return None;
         }
-        let items = classes
-            .iter()
-            .map(|class| knapsack_items(free, batches, need, class));
+        let items = classes.iter().map(|class| knapsack_items(free, batches, need, class));
         let mut right_sides: Vec<f64> =
             batches.iter().map(|batch| f64::from(batch.count)).collect();
         right_sides.extend(classes.iter().map(|class| class.hosts.len() as f64));
@@ -199,13 +195,10 @@ impl PatternProgram {
         let other_hosts: Vec<HostIndex> = free.open_hosts().skip(1).collect();
         // An unplaced unit must cost more than an extra host, on which any unit fits.
         const UNPLACED_COST: f64 = 2.0;
-        let mut program = PatternProgram::new(
-            &free.without(&other_hosts),
-            batches,
-            need,
-            limits,
-            |_, _| UNPLACED_COST,
-        )?;
+        let mut program =
+            PatternProgram::new(&free.without(&other_hosts), batches, need, limits, |_, _| {
+                UNPLACED_COST
+            })?;
         let host_row = program.kind_count();
         // The program starts with one host. This column adds more at a cost of 1 each.
         program.simplex.add_column(1.0, vec![(host_row, -1.0)]);
@@ -215,11 +208,7 @@ impl PatternProgram {
             false
         }) {}
         let (points, max_per_host) = latest?;
-        Some(Valuation {
-            points,
-            max_per_host,
-            program,
-        })
+        Some(Valuation { points, max_per_host, program })
     }
 
     /// Runs one round of column generation, which solves the program and adds patterns with
@@ -250,11 +239,8 @@ impl PatternProgram {
             let knapsack = self.knapsack(class, &points);
             let filling = knapsack.branch_and_bound(self.limits.steps);
             let disjoint = knapsack.disjoint_fillings(&filling.counts).into_iter();
-            extra_patterns.extend(
-                disjoint
-                    .take(MAX_KINDS / class_count)
-                    .map(|counts| (class, counts)),
-            );
+            extra_patterns
+                .extend(disjoint.take(MAX_KINDS / class_count).map(|counts| (class, counts)));
             fillings.push(filling);
         }
         if should_stop(self, &points, &bounds(&fillings)) {
@@ -301,10 +287,7 @@ impl PatternProgram {
         let solution = self.simplex.solution();
         self.patterns
             .iter()
-            .map(|pattern| UsedPattern {
-                pattern,
-                hosts: solution[pattern.column],
-            })
+            .map(|pattern| UsedPattern { pattern, hosts: solution[pattern.column] })
             .filter(|used| used.hosts > TOLERANCE)
             .collect()
     }
@@ -333,9 +316,7 @@ impl PatternProgram {
         for class in 0..self.classes.len() {
             for host in self.classes[class].hosts.clone() {
                 let counts = batches.iter().map(|batch| {
-                    let on_host = assignments
-                        .iter()
-                        .filter(|assignment| assignment.host == host);
+                    let on_host = assignments.iter().filter(|assignment| assignment.host == host);
                     let of_kind = on_host.filter(|assignment| assignment.kind == batch.kind);
                     of_kind.map(|assignment| assignment.count).sum()
                 });
@@ -348,23 +329,16 @@ impl PatternProgram {
     }
 
     fn has_pattern(&self, class: usize, counts: &[u32]) -> bool {
-        self.patterns
-            .iter()
-            .any(|pattern| pattern.class == class && pattern.counts == counts)
+        self.patterns.iter().any(|pattern| pattern.class == class && pattern.counts == counts)
     }
 
     fn add_pattern(&mut self, class: usize, counts: Vec<u32>) {
         let used = counts.iter().enumerate().filter(|(_, count)| **count > 0);
-        let mut entries: Vec<(usize, f64)> = used
-            .map(|(index, count)| (index, f64::from(*count)))
-            .collect();
+        let mut entries: Vec<(usize, f64)> =
+            used.map(|(index, count)| (index, f64::from(*count))).collect();
         entries.push((self.kind_count() + class, 1.0));
         let column = self.simplex.add_column(0.0, entries);
-        self.patterns.push(Pattern {
-            class,
-            counts,
-            column,
-        });
+        self.patterns.push(Pattern { class, counts, column });
     }
 
     /// Adds the filling of each class if it improves the program, and returns whether any did.
@@ -414,11 +388,8 @@ impl PatternProgram {
         round_up_count: usize,
     ) -> RoundedSolution<'b> {
         let mut rounded = RoundedSolution::empty(free, batches);
-        let mut unused_hosts: Vec<_> = self
-            .classes
-            .iter()
-            .map(|class| class.hosts.iter())
-            .collect();
+        let mut unused_hosts: Vec<_> =
+            self.classes.iter().map(|class| class.hosts.iter()).collect();
         for (position, used) in used.iter().enumerate() {
             let host_count = used.whole_hosts() as usize + usize::from(position < round_up_count);
             for host in unused_hosts[used.pattern.class].by_ref().take(host_count) {
@@ -443,11 +414,7 @@ pub(crate) struct RoundedSolution<'a> {
 impl<'a> RoundedSolution<'a> {
     /// Starts with all batches unplaced.
     pub(super) fn empty(free: &FreeCapacity<'a>, batches: &[Batch]) -> RoundedSolution<'a> {
-        RoundedSolution {
-            free: free.clone(),
-            assignments: Vec::new(),
-            unplaced: batches.to_vec(),
-        }
+        RoundedSolution { free: free.clone(), assignments: Vec::new(), unplaced: batches.to_vec() }
     }
 
     /// Places a pattern on `host`, limited to the units that are still unplaced. Batches that become
@@ -459,11 +426,7 @@ impl<'a> RoundedSolution<'a> {
             if count > 0 {
                 self.free.put(claim, host, count);
                 batch.count -= count;
-                self.assignments.push(Assignment {
-                    kind: batch.kind,
-                    host,
-                    count,
-                });
+                self.assignments.push(Assignment { kind: batch.kind, host, count });
             }
         }
     }
@@ -472,10 +435,7 @@ impl<'a> RoundedSolution<'a> {
     pub(crate) fn complete_with(self, remainder: Packing) -> Packing {
         let mut assignments = self.assignments;
         assignments.extend(remainder.puts);
-        Packing {
-            puts: assignments,
-            left_over: remainder.left_over,
-        }
+        Packing { puts: assignments, left_over: remainder.left_over }
     }
 }
 
@@ -494,11 +454,7 @@ fn knapsack_items(
             (true, true) => claim.demand.times_in(&class.capacity, batch.count),
             (true, false) => 1,
         };
-        Item {
-            size: claim.demand,
-            max_count,
-            groups,
-        }
+        Item { size: claim.demand, max_count, groups }
     };
     batches.iter().enumerate().map(item).collect()
 }

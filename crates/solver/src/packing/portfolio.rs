@@ -122,11 +122,8 @@ impl Portfolio {
     /// All heuristics, starting with the one that succeeded most recently.
     fn heuristic_order(&self) -> impl Iterator<Item = Heuristic> + use<> {
         let first = self.last_successful.get();
-        std::iter::once(first).chain(
-            Heuristic::ALL
-                .into_iter()
-                .filter(move |heuristic| *heuristic != first),
-        )
+        std::iter::once(first)
+            .chain(Heuristic::ALL.into_iter().filter(move |heuristic| *heuristic != first))
     }
 
     /// Runs one heuristic, which may leave units unplaced. Returns `None` if it would take too
@@ -168,11 +165,7 @@ impl Portfolio {
     /// Packs as many units as possible. It uses worst fit if `spread` is set, and otherwise the
     /// better of best fit and dot product.
     pub fn best_effort(&self, free: &FreeCapacity, batches: &[Batch], spread: bool) -> Packing {
-        let density = if spread {
-            Density::Spread
-        } else {
-            Density::Tight
-        };
+        let density = if spread { Density::Spread } else { Density::Tight };
         self.pack_partially(free, batches, density)
     }
 
@@ -187,9 +180,8 @@ impl Portfolio {
             Density::Spread => &[Fit::Worst],
             Density::Tight => &[Fit::Best, Fit::DotProduct],
         };
-        let packings = rules
-            .iter()
-            .map(|rule| self.pack_by(free, batches, *rule, Order::WeightedLargest));
+        let packings =
+            rules.iter().map(|rule| self.pack_by(free, batches, *rule, Order::WeightedLargest));
         let unplaced_count =
             |packing: &Packing| -> u32 { packing.left_over.iter().map(|batch| batch.count).sum() };
         packings.min_by_key(unplaced_count).unwrap_or_default()

@@ -104,10 +104,8 @@ impl Row {
         match self {
             Row::Room(dimension) => i128::from(claim.demand[dimension]),
             Row::Count(dimension, q) => {
-                let (size, capacity) = (
-                    i128::from(claim.demand[dimension]),
-                    i128::from(capacity[dimension]),
-                );
+                let (size, capacity) =
+                    (i128::from(claim.demand[dimension]), i128::from(capacity[dimension]));
                 let scaled = i128::from(q + 1) * size;
                 if capacity > 0 && scaled % capacity == 0 {
                     i128::from(q) * size
@@ -149,16 +147,11 @@ pub(crate) fn host_classes(free: &FreeCapacity, batches: &[Batch], need: Need) -
             .iter()
             .map(|batch| free.accepts(need.claim(cluster.kind(batch.kind)), host))
             .collect();
-        let existing = classes
-            .iter_mut()
-            .find(|class| class.capacity == capacity && class.accepts == accepts);
+        let existing =
+            classes.iter_mut().find(|class| class.capacity == capacity && class.accepts == accepts);
         match existing {
             Some(class) => class.hosts.push(host),
-            None => classes.push(HostClass {
-                hosts: vec![host],
-                capacity,
-                accepts,
-            }),
+            None => classes.push(HostClass { hosts: vec![host], capacity, accepts }),
         }
     }
     classes
@@ -184,9 +177,7 @@ pub(crate) fn prove(
             })
         };
         let class_rows = classes.iter().zip(multipliers);
-        let values = class_rows
-            .filter(|(class, _)| class.accepts[index])
-            .map(value_on_class);
+        let values = class_rows.filter(|(class, _)| class.accepts[index]).map(value_on_class);
         points.push(values.collect::<Option<Vec<i128>>>()?.into_iter().min()?);
     }
     let mut max_points: Vec<i128> = Vec::new();
@@ -225,17 +216,13 @@ pub(crate) fn prove_by_divisor(
             .iter()
             .zip(&sizes)
             .map(|(batch, size)| i128::from(batch.count) * (size / divisor));
-        let possible = free
-            .open_hosts()
-            .map(|host| row.bound(free.on_host(host)) / divisor);
+        let possible = free.open_hosts().map(|host| row.bound(free.on_host(host)) / divisor);
         if needed.sum::<i128>() <= possible.sum() {
             return None;
         }
         let classes = host_classes(free, &batches, need);
-        let max_points: Vec<i128> = classes
-            .iter()
-            .map(|class| row.bound(&class.capacity))
-            .collect();
+        let max_points: Vec<i128> =
+            classes.iter().map(|class| row.bound(&class.capacity)).collect();
         let reasons = vec![BoundReason::Rows(vec![(row, 1)]); classes.len()];
         build_scaled_proof(divisor, &batches, &classes, &sizes, &max_points, reasons)
     })
@@ -326,11 +313,7 @@ fn largest_divisor(
     let largest = max_points.iter().copied().max().unwrap_or(0).max(1);
     let coarse = (1..=100).map(|points_per_host| largest / points_per_host);
     let fine = (3..=9).map(|digits| largest / 10i128.pow(digits));
-    coarse
-        .chain(fine)
-        .chain([1])
-        .filter(|divisor| *divisor > 0)
-        .find(proves)
+    coarse.chain(fine).chain([1]).filter(|divisor| *divisor > 0).find(proves)
 }
 
 /// Returns the `(needed, possible)` totals after dividing each value by `divisor` and rounding
@@ -342,17 +325,11 @@ fn totals(
     max_points: &[i128],
     divisor: i128,
 ) -> Option<(i128, i128)> {
-    let needed = batches
-        .iter()
-        .zip(points)
-        .try_fold(0i128, |sum, (batch, points)| {
-            sum.checked_add((points / divisor).checked_mul(i128::from(batch.count))?)
-        })?;
-    let possible = classes
-        .iter()
-        .zip(max_points)
-        .try_fold(0i128, |sum, (class, bound)| {
-            sum.checked_add((bound / divisor).checked_mul(class.hosts.len() as i128)?)
-        })?;
+    let needed = batches.iter().zip(points).try_fold(0i128, |sum, (batch, points)| {
+        sum.checked_add((points / divisor).checked_mul(i128::from(batch.count))?)
+    })?;
+    let possible = classes.iter().zip(max_points).try_fold(0i128, |sum, (class, bound)| {
+        sum.checked_add((bound / divisor).checked_mul(class.hosts.len() as i128)?)
+    })?;
     Some((needed, possible))
 }

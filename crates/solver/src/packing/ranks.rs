@@ -33,15 +33,8 @@ impl Ranks {
             });
             kind_keys.collect()
         };
-        let orders = [
-            Order::Memory,
-            Order::WeightedLargest,
-            Order::WeightedSum,
-            Order::Largest,
-        ];
-        Ranks {
-            ranks: Arc::new(orders.map(keys)),
-        }
+        let orders = [Order::Memory, Order::WeightedLargest, Order::WeightedSum, Order::Largest];
+        Ranks { ranks: Arc::new(orders.map(keys)) }
     }
 
     /// Sorts batches by `order`.

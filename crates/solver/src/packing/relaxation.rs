@@ -125,9 +125,8 @@ pub(crate) fn unplaced_cost(
 /// displacing it does not pay off.
 fn displacement_cost(maximized_size: &Size, claim: &Claim) -> f64 {
     let pairs = maximized_size.0.iter().zip(&claim.demand.0);
-    let ratios = pairs
-        .filter(|(base, _)| **base > 0)
-        .map(|(base, size)| *size as f64 / *base as f64);
+    let ratios =
+        pairs.filter(|(base, _)| **base > 0).map(|(base, size)| *size as f64 / *base as f64);
     // The largest ratio estimates that number, and the factor of 10 is a margin above it.
     (1.0 + 10.0 * ratios.fold(0.0, f64::max)).min(1e6)
 }
@@ -212,11 +211,7 @@ fn class_rows(free: &FreeCapacity, batches: &[Batch], need: Need, strength: Stre
     if free.obeys_exclusions() {
         let mut groups: Vec<u32> = batches
             .iter()
-            .flat_map(|batch| {
-                free.exclusions(need.claim(cluster.kind(batch.kind)))
-                    .iter()
-                    .copied()
-            })
+            .flat_map(|batch| free.exclusions(need.claim(cluster.kind(batch.kind))).iter().copied())
             .collect();
         sort_by(&mut groups, Ord::cmp);
         groups.dedup();
@@ -259,10 +254,8 @@ impl RelaxedProgram {
         }
         // Each row starts with one variable of its own. For a bucket, it is the unplaced units u,
         // at their penalty. For a class row, it is the unused capacity, at no cost.
-        let mut right_sides: Vec<f64> = buckets
-            .iter()
-            .map(|bucket| f64::from(bucket.count))
-            .collect();
+        let mut right_sides: Vec<f64> =
+            buckets.iter().map(|bucket| f64::from(bucket.count)).collect();
         let mut costs: Vec<f64> = buckets.iter().map(cost).collect();
         for class in &classes {
             right_sides.extend(rows.iter().map(|_| class.hosts.len() as f64));
@@ -293,13 +286,7 @@ impl RelaxedProgram {
             simplex.add_column(0.0, vec![(index, -1.0)]);
         }
         simplex.solve(MAX_PIVOTS);
-        Some(RelaxedProgram {
-            simplex,
-            buckets,
-            classes,
-            rows,
-            columns,
-        })
+        Some(RelaxedProgram { simplex, buckets, classes, rows, columns })
     }
 
     /// Converts the dual values of each class to integer multipliers for the unscaled rows.
@@ -337,8 +324,6 @@ impl RelaxedProgram {
             }
             share
         };
-        shares
-            .map(|(class, columns)| (class, share(&columns)))
-            .collect()
+        shares.map(|(class, columns)| (class, share(&columns))).collect()
     }
 }

@@ -31,9 +31,7 @@ pub(crate) fn fit_round_robin(
                 1 => cursor
                     .next_accepting(free, claim)
                     .map(|host| (host, free.fit_count(claim, host, remaining))),
-                _ => cursor
-                    .emptiest_of_next(free, weights, claim, choices)
-                    .map(|host| (host, 1)),
+                _ => cursor.emptiest_of_next(free, weights, claim, choices).map(|host| (host, 1)),
             };
             let Some((host, count)) = chosen else {
                 return false;

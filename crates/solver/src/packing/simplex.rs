@@ -57,11 +57,7 @@ impl Simplex {
         let columns = (0..rows)
             .map(|row| {
                 inverse[row * rows + row] = 1.0;
-                Column {
-                    cost: unit_costs[row],
-                    entries: vec![(row, 1.0)],
-                    basic: true,
-                }
+                Column { cost: unit_costs[row], entries: vec![(row, 1.0)], basic: true }
             })
             .collect();
         Simplex {
@@ -76,11 +72,7 @@ impl Simplex {
 
     /// Adds a column of `(row, coefficient)` entries and returns its index.
     pub fn add_column(&mut self, cost: f64, entries: Vec<(usize, f64)>) -> usize {
-        self.columns.push(Column {
-            cost,
-            entries,
-            basic: false,
-        });
+        self.columns.push(Column { cost, entries, basic: false });
         self.columns.len() - 1
     }
 
@@ -101,9 +93,7 @@ impl Simplex {
     /// The objective value of the current solution.
     pub fn objective(&self) -> f64 {
         let basic = self.basis.iter().zip(&self.values);
-        basic
-            .map(|(column, value)| self.columns[*column].cost * value)
-            .sum()
+        basic.map(|(column, value)| self.columns[*column].cost * value).sum()
     }
 
     /// Pivots until the basis is optimal, at most `max_pivots` times.
@@ -119,22 +109,15 @@ impl Simplex {
                 return Termination::Limit;
             };
             let step = self.values[leaving] / direction[leaving];
-            stalled_pivots = if step > PIVOT_TOLERANCE {
-                0
-            } else {
-                stalled_pivots + 1
-            };
+            stalled_pivots = if step > PIVOT_TOLERANCE { 0 } else { stalled_pivots + 1 };
             self.pivot(entering, leaving, &direction, step);
         }
         Termination::Limit
     }
 
     fn reduced_cost(&self, column: &Column) -> f64 {
-        let dual_cost: f64 = column
-            .entries
-            .iter()
-            .map(|(row, entry)| self.duals[*row] * entry)
-            .sum();
+        let dual_cost: f64 =
+            column.entries.iter().map(|(row, entry)| self.duals[*row] * entry).sum();
         column.cost - dual_cost
     }
 
@@ -162,15 +145,9 @@ impl Simplex {
     /// The entering column multiplied by the basis inverse.
     fn direction(&self, entering: usize) -> Vec<f64> {
         let entries = &self.columns[entering].entries;
-        let product = |row: &[f64]| {
-            entries
-                .iter()
-                .fold(0.0, |sum, (index, entry)| sum + row[*index] * entry)
-        };
-        self.inverse
-            .chunks_exact(self.rows.max(1))
-            .map(product)
-            .collect()
+        let product =
+            |row: &[f64]| entries.iter().fold(0.0, |sum, (index, entry)| sum + row[*index] * entry);
+        self.inverse.chunks_exact(self.rows.max(1)).map(product).collect()
     }
 
     /// The minimum ratio test. Ties go to the row with the largest pivot.
@@ -205,11 +182,7 @@ impl Simplex {
         let other_rows = before
             .chunks_exact_mut(self.rows)
             .zip(&direction[..leaving])
-            .chain(
-                after
-                    .chunks_exact_mut(self.rows)
-                    .zip(&direction[leaving + 1..]),
-            );
+            .chain(after.chunks_exact_mut(self.rows).zip(&direction[leaving + 1..]));
         for (row, factor) in other_rows {
             if *factor != 0.0 {
                 for (entry, pivot) in row.iter_mut().zip(pivot_row.iter()) {

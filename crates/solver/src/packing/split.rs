@@ -56,20 +56,14 @@ pub(crate) fn pack_shares(
             .filter(|batch| batch.count > 0)
             .collect();
         let mut class_free = trial.clone();
-        for host in trial
-            .open_hosts()
-            .filter(|host| !class.hosts.contains(host))
-        {
+        for host in trial.open_hosts().filter(|host| !class.hosts.contains(host)) {
             class_free.close(host);
         }
         let packed = portfolio.pack_partially(&class_free, &class_batches, density);
         for assignment in packed.puts {
             let claim = portfolio.need.claim(free.cluster().kind(assignment.kind));
             trial.put(claim, assignment.host, assignment.count);
-            if let Some(batch) = unplaced
-                .iter_mut()
-                .find(|batch| batch.kind == assignment.kind)
-            {
+            if let Some(batch) = unplaced.iter_mut().find(|batch| batch.kind == assignment.kind) {
                 batch.count -= assignment.count;
             }
             packing.puts.push(assignment);

@@ -115,11 +115,8 @@ impl PartialPacking<'_> {
             if *steps == 0 && matches!(partner, Partner::Only(_)) {
                 return false;
             }
-            let Some(Swap {
-                other_host,
-                outgoing,
-                incoming,
-            }) = self.best_swap(collector, partner, kind, steps)
+            let Some(Swap { other_host, outgoing, incoming }) =
+                self.best_swap(collector, partner, kind, steps)
             else {
                 return false;
             };
@@ -161,16 +158,9 @@ impl PartialPacking<'_> {
                 if !free.is_legal(self.loads.claim(outgoing.kind), other_host) {
                     continue;
                 }
-                let no_incoming = (
-                    Batch {
-                        count: 0,
-                        ..*outgoing
-                    },
-                    Size::ZERO,
-                );
-                let other_kinds = other_batches
-                    .iter()
-                    .filter(|(incoming, _)| incoming.kind != outgoing.kind);
+                let no_incoming = (Batch { count: 0, ..*outgoing }, Size::ZERO);
+                let other_kinds =
+                    other_batches.iter().filter(|(incoming, _)| incoming.kind != outgoing.kind);
                 for (incoming, in_size) in std::iter::once(&no_incoming).chain(other_kinds) {
                     let mut consider = |out_count: u32, in_count: u32| {
                         let mut freed = out_size.times(out_count);
@@ -185,14 +175,8 @@ impl PartialPacking<'_> {
                             min_shortfall = new_shortfall;
                             best = Some(Swap {
                                 other_host,
-                                outgoing: Batch {
-                                    count: out_count,
-                                    ..*outgoing
-                                },
-                                incoming: Batch {
-                                    count: in_count,
-                                    ..*incoming
-                                },
+                                outgoing: Batch { count: out_count, ..*outgoing },
+                                incoming: Batch { count: in_count, ..*incoming },
                             });
                         }
                     };
@@ -212,15 +196,10 @@ impl PartialPacking<'_> {
 
     /// The batches on `host` that have no anti-affinity group, each with the demand of one unit.
     fn swappable_batches(&self, host: HostIndex) -> Vec<(Batch, Size)> {
-        let claims = self
-            .loads
-            .batches_on(host)
-            .iter()
-            .map(|batch| (*batch, self.loads.claim(batch.kind)));
+        let claims =
+            self.loads.batches_on(host).iter().map(|batch| (*batch, self.loads.claim(batch.kind)));
         let swappable = claims.filter(|(_, claim)| claim.exclusions.is_empty());
-        swappable
-            .map(|(batch, claim)| (batch, claim.demand))
-            .collect()
+        swappable.map(|(batch, claim)| (batch, claim.demand)).collect()
     }
 }
 
@@ -233,10 +212,7 @@ fn closest_swap_counts(outgoing: &Size, incoming: &Size) -> Option<(u32, u32)> {
     } else {
         (incoming.checked_div(outgoing)? + 1, 1)
     };
-    Some((
-        u32::try_from(out_count).ok()?,
-        u32::try_from(in_count).ok()?,
-    ))
+    Some((u32::try_from(out_count).ok()?, u32::try_from(in_count).ok()?))
 }
 
 /// The fraction of `demand` that does not fit into `free`, summed over all dimensions.
@@ -262,11 +238,7 @@ mod tests {
         let cluster = cluster(&[(2, 10, 8)], &vms, (4, 1));
         let initial = packing(&cluster, &[(5, 0, 1), (3, 0, 1), (4, 1, 1), (3, 1, 1)], &[]);
         let mut partial = PartialPacking {
-            loads: HostLoads::new(
-                &FreeCapacity::empty(&cluster, true),
-                &initial,
-                Need::Running,
-            ),
+            loads: HostLoads::new(&FreeCapacity::empty(&cluster, true), &initial, Need::Running),
             unplaced: 1,
         };
         let probe = kind(&cluster, 4, 1);
@@ -291,11 +263,7 @@ mod tests {
         let cluster = cluster(&[(3, 31, 64)], &[(20, 3, 1), (3, 10, 1)], (3, 1));
         let initial = packing(&cluster, &[(3, 0, 10), (10, 1, 3), (3, 2, 10)], &[]);
         let mut partial = PartialPacking {
-            loads: HostLoads::new(
-                &FreeCapacity::empty(&cluster, true),
-                &initial,
-                Need::Running,
-            ),
+            loads: HostLoads::new(&FreeCapacity::empty(&cluster, true), &initial, Need::Running),
             unplaced: 2,
         };
         let probe = kind(&cluster, 3, 1);

@@ -43,18 +43,9 @@ impl Planner<'_> {
         batches: &[Batch],
         unit_counts: RangeInclusive<usize>,
     ) -> Decision {
-        match exhaustive::search(
-            self.cluster,
-            batches,
-            self.failures,
-            self.effort,
-            unit_counts,
-        ) {
+        match exhaustive::search(self.cluster, batches, self.failures, self.effort, unit_counts) {
             ExhaustiveResult::Placement(assignments) => Decision::Feasible(Arrangement {
-                packing: Packing {
-                    puts: assignments,
-                    left_over: Vec::new(),
-                },
+                packing: Packing { puts: assignments, left_over: Vec::new() },
                 spares: Vec::new(),
                 by_theorem: false,
             }),
@@ -108,10 +99,7 @@ impl Planner<'_> {
                     }
                 }
                 FitResult::Refuted(reason) if is_pure_packing => {
-                    return Decision::Infeasible(Refutation {
-                        failed: spares.clone(),
-                        reason,
-                    });
+                    return Decision::Infeasible(Refutation { failed: spares.clone(), reason });
                 }
                 FitResult::Refuted(_) | FitResult::Open => {}
             }
@@ -119,10 +107,7 @@ impl Planner<'_> {
         let steps = self.effort.exchanges / spare_sets.len().max(1) as u64;
         let arrangement = spare_sets.iter().find_map(|spares| {
             let free = free.without(spares);
-            to_arrangement(
-                pack_by_bisection(&free, batches, portfolio.need, steps)?,
-                spares,
-            )
+            to_arrangement(pack_by_bisection(&free, batches, portfolio.need, steps)?, spares)
         });
         arrangement.map_or(Decision::Undecided, Decision::Feasible)
     }

@@ -63,10 +63,7 @@ pub fn clusters_preserving_spread(cluster: &Cluster, placement: &Placement) -> V
     if joined.is_empty() {
         return Vec::new();
     }
-    let mut group_sets = vec![
-        groups_by_spread(cluster, placement, |before, _| before > 1),
-        joined,
-    ];
+    let mut group_sets = vec![groups_by_spread(cluster, placement, |before, _| before > 1), joined];
     group_sets.dedup();
     let restricted = group_sets.iter().map(|group_set| {
         let is_member = |unit: &UnitIndex| {
@@ -100,9 +97,8 @@ pub(super) fn preserve_spread(
             && is_valid(cluster, alternative, failures, effort)
     };
     let restricted = clusters_preserving_spread(cluster, &planned.placement);
-    let mut alternatives = restricted
-        .iter()
-        .map(|restricted| plan_in_any_domains(restricted, failures, effort).0);
+    let mut alternatives =
+        restricted.iter().map(|restricted| plan_in_any_domains(restricted, failures, effort).0);
     alternatives
         .find(|alternative| matches!(alternative, Answer::Placed(alternative) if is_better(alternative)))
         .unwrap_or(answer)

@@ -33,10 +33,8 @@ pub(super) fn eject<'a>(
     packing: &Packing,
     ejectable: KindIndex,
 ) -> Option<PartialPacking<'a>> {
-    let mut partial = PartialPacking {
-        loads: HostLoads::new(free, packing, portfolio.need),
-        unplaced: 0,
-    };
+    let mut partial =
+        PartialPacking { loads: HostLoads::new(free, packing, portfolio.need), unplaced: 0 };
     let mut other_batches: Vec<Batch> = Vec::new();
     for batch in &packing.left_over {
         if batch.kind == ejectable {
@@ -126,11 +124,7 @@ mod tests {
         let (probe_gib, large_gib, small_gib) = (3, 4, 1);
         // Each group begins with its count.
         let hosts = [(1, host_gib, cores)];
-        let vms = [
-            (3, probe_gib, vcpus),
-            (1, large_gib, vcpus),
-            (1, small_gib, vcpus),
-        ];
+        let vms = [(3, probe_gib, vcpus), (1, large_gib, vcpus), (1, small_gib, vcpus)];
         let cluster = cluster(&hosts, &vms, (probe_gib, vcpus));
         let portfolio = Portfolio::new(&cluster, Need::Running);
         let obey_exclusions = true;

@@ -82,9 +82,7 @@ pub(super) fn search(
     };
     match search.place_next(&state) {
         BranchResult::Found => ExhaustiveResult::Placement(search.assignments()),
-        BranchResult::Infeasible => ExhaustiveResult::Infeasible {
-            steps: search.steps,
-        },
+        BranchResult::Infeasible => ExhaustiveResult::Infeasible { steps: search.steps },
         BranchResult::Undecided => ExhaustiveResult::Undecided,
     }
 }
@@ -140,11 +138,7 @@ impl PlacementSearch<'_> {
             self.steps_left = self.steps_left.saturating_sub(self.cost_per_test);
             self.steps += 1;
             let mut next = state.clone();
-            next.add(Assignment {
-                kind,
-                host,
-                count: 1,
-            });
+            next.add(Assignment { kind, host, count: 1 });
             self.chosen_hosts.push(host_index);
             let verdict = self.test(&next);
             let outcome = match verdict {
@@ -170,9 +164,7 @@ impl PlacementSearch<'_> {
         let simulated = tests_before - self.test_budget.tests_left;
         budget::spend(simulated.saturating_mul(STEPS_PER_TEST));
         if placed > MAX_SMALL_UNITS {
-            self.steps_left = self
-                .steps_left
-                .saturating_sub(simulated * placed as u64 / 4);
+            self.steps_left = self.steps_left.saturating_sub(simulated * placed as u64 / 4);
         }
         verdict
     }
@@ -183,11 +175,7 @@ impl PlacementSearch<'_> {
         let is_equivalent = |earlier: &usize| {
             let (a, b) = (self.hosts[host_index], self.hosts[*earlier]);
             self.cluster.host(a).capacity == self.cluster.host(b).capacity
-                && self
-                    .cluster
-                    .allowed_sets
-                    .iter()
-                    .all(|set| set.contains(a) == set.contains(b))
+                && self.cluster.allowed_sets.iter().all(|set| set.contains(a) == set.contains(b))
                 && self.cluster.share_locations(a, b)
                 && self.fail_equivalently(a, b)
         };

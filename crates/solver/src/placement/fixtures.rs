@@ -15,10 +15,7 @@ pub(super) fn cluster(hosts: &[Group], vms: &[Group], probe: (u64, u32)) -> Clus
     let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
     plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
-    plan.probe = Some(ProbeVm {
-        memory: Memory::from_gib(probe.0),
-        vcpus: probe.1,
-    });
+    plan.probe = Some(ProbeVm { memory: Memory::from_gib(probe.0), vcpus: probe.1 });
     for (index, (count, gib, cores)) in hosts.iter().enumerate() {
         let name = format!("host{index}-1");
         let mut group = HostGroup::new(&name, Memory::from_gib(*gib), *cores);
@@ -66,10 +63,7 @@ pub(super) fn packing(
             .collect(),
         left_over: unplaced
             .iter()
-            .map(|(gib, count)| Batch {
-                kind: kind(cluster, *gib, 1),
-                count: *count,
-            })
+            .map(|(gib, count)| Batch { kind: kind(cluster, *gib, 1), count: *count })
             .collect(),
     }
 }

@@ -60,23 +60,14 @@ pub(super) fn bound_unplaced(
         }
         min_unplaced >= goal
     }) {}
-    Some(GapBound {
-        min_unplaced,
-        proof,
-        program,
-        batches,
-        need,
-    })
+    Some(GapBound { min_unplaced, proof, program, batches, need })
 }
 
 impl GapBound {
     /// The proof, as a refutation for the failure of the `failed` hosts.
     pub(super) fn refutation(&self, failed: &[HostIndex]) -> Option<Refutation> {
         let proof = self.proof.clone()?;
-        Some(Refutation {
-            failed: failed.to_vec(),
-            reason: Reason::Prices(Box::new(proof)),
-        })
+        Some(Refutation { failed: failed.to_vec(), reason: Reason::Prices(Box::new(proof)) })
     }
 
     /// Rounds and repairs the last fractional solution, and returns the packing with the fewest
@@ -111,10 +102,8 @@ impl Planner<'_> {
             return NarrowedGap::default();
         }
         let limits = PatternLimits::for_effort(self.effort);
-        let Some(spares) = self
-            .dominating_spares
-            .as_ref()
-            .filter(|_| self.is_pure_packing(batches))
+        let Some(spares) =
+            self.dominating_spares.as_ref().filter(|_| self.is_pure_packing(batches))
         else {
             return NarrowedGap {
                 refuted: unplaced_after_failure(
@@ -141,9 +130,7 @@ impl Planner<'_> {
             None
         };
         NarrowedGap {
-            refuted: gap
-                .refutation(spares)
-                .map(|refuted| (gap.min_unplaced, refuted)),
+            refuted: gap.refutation(spares).map(|refuted| (gap.min_unplaced, refuted)),
             packing: rounded.map(|mut partial| {
                 partial.consolidate(kind, &mut self.effort.exchanges.clone());
                 self.finish(&partial, &[])
@@ -188,17 +175,12 @@ fn proved_unplaced(
     bounds: &[i64],
 ) -> u32 {
     let needed = batches.iter().zip(points);
-    let needed: i128 = needed
-        .map(|(batch, points)| i128::from(batch.count) * i128::from(*points))
-        .sum();
+    let needed: i128 =
+        needed.map(|(batch, points)| i128::from(batch.count) * i128::from(*points)).sum();
     let possible = classes.iter().zip(bounds);
-    let possible: i128 = possible
-        .map(|(class, bound)| class.hosts.len() as i128 * i128::from(*bound))
-        .sum();
-    let maximized = batches
-        .iter()
-        .zip(points)
-        .find(|(batch, _)| batch.kind == kind);
+    let possible: i128 =
+        possible.map(|(class, bound)| class.hosts.len() as i128 * i128::from(*bound)).sum();
+    let maximized = batches.iter().zip(points).find(|(batch, _)| batch.kind == kind);
     match maximized {
         Some((batch, points)) if *points > 0 && needed > possible => {
             let points = i128::from(*points);
@@ -240,19 +222,9 @@ pub(super) fn unplaced_after_failure(
             break;
         }
         let free = critical.free_after(failed);
-        let gap = bound_unplaced(
-            &free,
-            &critical.restarting,
-            Need::Least,
-            limits,
-            kind,
-            goal,
-            &[],
-        )?;
-        if let Some(refutation) = gap
-            .refutation(failed)
-            .filter(|_| gap.min_unplaced > best_count)
-        {
+        let gap =
+            bound_unplaced(&free, &critical.restarting, Need::Least, limits, kind, goal, &[])?;
+        if let Some(refutation) = gap.refutation(failed).filter(|_| gap.min_unplaced > best_count) {
             best = Some((gap.min_unplaced, refutation));
         }
     }

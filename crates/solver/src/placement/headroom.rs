@@ -96,15 +96,9 @@ const MAX_HEADROOM: u32 = 1_000_000;
 pub fn headroom(cluster: &Cluster, failures: u32, planned: &Answer, effort: Effort) -> Headroom {
     let storage = StorageModel::from_cluster(cluster);
     let by_pools = storage.and_then(|storage| storage.more_vms(failures));
-    let by_disks = by_pools
-        .into_iter()
-        .chain(cluster.disk_budget.map(DiskBudget::more_vms))
-        .min();
+    let by_disks = by_pools.into_iter().chain(cluster.disk_budget.map(DiskBudget::more_vms)).min();
     let supported = cluster.more_vms_supported(failures);
-    let cap = by_disks
-        .into_iter()
-        .chain(supported.map(|(max_vms, _)| max_vms))
-        .min();
+    let cap = by_disks.into_iter().chain(supported.map(|(max_vms, _)| max_vms)).min();
     by_host_capacity(cluster, failures, planned, cap, effort)
         .within_storage(by_disks)
         .within_platform(supported)
@@ -157,14 +151,8 @@ fn by_host_capacity(
         return bracket;
     }
     // One more shows that the cap is the limit, and not the hosts.
-    if let Some(at_least) = cap
-        .filter(|cap| *cap < at_most)
-        .and_then(|cap| try_place(cap + 1))
-    {
-        return Headroom {
-            at_least: at_least.min(at_most),
-            ..bracket
-        };
+    if let Some(at_least) = cap.filter(|cap| *cap < at_most).and_then(|cap| try_place(cap + 1)) {
+        return Headroom { at_least: at_least.min(at_most), ..bracket };
     }
     let packing = planner.maximize(&batches_with(at_most), cluster.probe);
     let at_least = match &packing {
@@ -305,12 +293,7 @@ fn first_refuted_by_sums(cluster: &Cluster, by_sums: &dyn Fn(u32) -> Option<Refu
             return refuted;
         };
         refuted -= 1;
-        let Reason::Sum {
-            dimension,
-            needed,
-            room: capacity,
-            hosts: None,
-        } = refutation.reason
+        let Reason::Sum { dimension, needed, room: capacity, hosts: None } = refutation.reason
         else {
             break;
         };
@@ -340,10 +323,7 @@ pub(super) fn with_probe_vms(cluster: &Cluster, batches: &[Batch], extra: u32) -
     let mut batches = batches.to_vec();
     match batches.iter_mut().find(|batch| batch.kind == cluster.probe) {
         Some(batch) => batch.count = batch.count.saturating_add(extra),
-        None => batches.push(Batch {
-            kind: cluster.probe,
-            count: extra,
-        }),
+        None => batches.push(Batch { kind: cluster.probe, count: extra }),
     }
     batches
 }

@@ -47,10 +47,7 @@ impl<'a> HostLoads<'a> {
 
     /// The number of units of `kind` on `host`.
     pub(super) fn count(&self, kind: KindIndex, host: HostIndex) -> u32 {
-        let batch = self
-            .batches_on(host)
-            .iter()
-            .find(|batch| batch.kind == kind);
+        let batch = self.batches_on(host).iter().find(|batch| batch.kind == kind);
         batch.map_or(0, |batch| batch.count)
     }
 

@@ -41,9 +41,7 @@ impl Planner<'_> {
     /// batches could not be placed, or if no hosts qualify as spares.
     pub(crate) fn maximize(&self, batches: &[Batch], kind: KindIndex) -> Option<MaxPacking> {
         let with_soft_rules = self.maximize_with_rules(batches, kind, SoftRules::Enforce);
-        let is_complete = with_soft_rules
-            .as_ref()
-            .is_some_and(|packing| packing.unplaced == 0);
+        let is_complete = with_soft_rules.as_ref().is_some_and(|packing| packing.unplaced == 0);
         if is_complete || self.cluster.exclusion_is_hard || self.cluster.exclusion_groups.is_empty()
         {
             return with_soft_rules;
@@ -60,15 +58,8 @@ impl Planner<'_> {
         kind: KindIndex,
         soft_rules: SoftRules,
     ) -> Option<MaxPacking> {
-        let spares = self
-            .dominating_spares
-            .as_ref()
-            .or(self.covering_spares.as_ref())?;
-        let PinnedStart {
-            free,
-            pinned,
-            unpinned,
-        } = self.place_pinned(batches, soft_rules)?;
+        let spares = self.dominating_spares.as_ref().or(self.covering_spares.as_ref())?;
+        let PinnedStart { free, pinned, unpinned } = self.place_pinned(batches, soft_rules)?;
         let mut partial = self.best_packing(&free.without(spares), &unpinned, kind)?;
         partial.consolidate(kind, &mut self.effort.exchanges.clone());
         if self.dominating_spares.is_none() && partial.unplaced > 0 {
@@ -137,12 +128,10 @@ impl Planner<'_> {
         let portfolio = self.theorem_portfolio();
         let shares = shares_maximizing(free, batches, portfolio.need, kind);
         let shares = shares.filter(|shares| shares.len() > 1);
-        let by_relaxation = [Density::Tight, Density::Spread]
-            .into_iter()
-            .filter_map(|density| {
-                let shares = shares.as_ref()?;
-                Some(pack_shares(portfolio, free, batches, shares, density))
-            });
+        let by_relaxation = [Density::Tight, Density::Spread].into_iter().filter_map(|density| {
+            let shares = shares.as_ref()?;
+            Some(pack_shares(portfolio, free, batches, shares, density))
+        });
         // Without dominating spares, only packings guided by the relaxation do well.
         let heuristics = match (&shares, &self.dominating_spares) {
             (Some(_), None) => &[],
@@ -156,10 +145,7 @@ impl Planner<'_> {
             let Some(partial) = eject(portfolio, free, &packing, kind) else {
                 continue;
             };
-            if best
-                .as_ref()
-                .is_none_or(|best| partial.unplaced < best.unplaced)
-            {
+            if best.as_ref().is_none_or(|best| partial.unplaced < best.unplaced) {
                 best = Some(partial);
             }
             if best.as_ref().is_some_and(|best| best.unplaced == 0) {
@@ -198,14 +184,7 @@ impl Planner<'_> {
                 trial.loads.add(kind, spare, count);
                 trial.unplaced -= count;
                 let other_spares = other_spares.concat();
-                self.fill_in_order(
-                    &mut trial,
-                    &other_spares,
-                    pinned,
-                    kind,
-                    best.unplaced,
-                    budget,
-                );
+                self.fill_in_order(&mut trial, &other_spares, pinned, kind, best.unplaced, budget);
                 if trial.unplaced < best.unplaced {
                     best = trial;
                 }
@@ -251,19 +230,12 @@ impl Planner<'_> {
         // An effort too low for patterns also skips the exhaustive restart search, which would take
         // longer than everything else together.
         let effort = match self.effort.rounds {
-            0 => Effort {
-                steps: 0,
-                ..self.effort
-            },
+            0 => Effort { steps: 0, ..self.effort },
             _ => self.effort,
         };
         let mut survives = |count: u32| {
             let mut state = base_state.clone();
-            state.add(Assignment {
-                kind,
-                host: spare,
-                count,
-            });
+            state.add(Assignment { kind, host: spare, count });
             let verdict = survival::survives_within(&state, self.failures, effort, budget);
             verdict == Verdict::Survives
         };
@@ -271,9 +243,7 @@ impl Planner<'_> {
         if max_count < min_count || (min_count > 0 && !survives(min_count)) {
             return;
         }
-        let excess = bisect(0, max_count - min_count, |excess| {
-            survives(max_count - excess)
-        });
+        let excess = bisect(0, max_count - min_count, |excess| survives(max_count - excess));
         let count = max_count - excess;
         partial.loads.add(kind, spare, count);
         partial.unplaced -= count;
@@ -291,10 +261,7 @@ const MAX_FRACTIONS: u32 = 8;
 fn to_packing(partial: &PartialPacking, pinned: &[Assignment]) -> Packing {
     let mut assignments = partial.loads.assignments();
     assignments.extend(pinned);
-    Packing {
-        puts: assignments,
-        left_over: Vec::new(),
-    }
+    Packing { puts: assignments, left_over: Vec::new() }
 }
 
 #[cfg(test)]
@@ -318,26 +285,14 @@ mod tests {
         let result = planner.maximize(&batches, cluster.probe)?;
         let assignments = &result.arrangement.packing.puts;
         for batch in &batches {
-            let placed = assignments
-                .iter()
-                .filter(|assignment| assignment.kind == batch.kind);
+            let placed = assignments.iter().filter(|assignment| assignment.kind == batch.kind);
             let placed: u32 = placed.map(|assignment| assignment.count).sum();
-            let unplaced = if batch.kind == cluster.probe {
-                result.unplaced
-            } else {
-                0
-            };
+            let unplaced = if batch.kind == cluster.probe { result.unplaced } else { 0 };
             assert_eq!(placed + unplaced, batch.count);
         }
         let state = PlacementState::from_assignments(cluster, assignments.iter().copied());
-        assert_eq!(
-            level(&state, 0, Effort::THOROUGH).verdict,
-            Verdict::Survives
-        );
-        assert_eq!(
-            level(&state, 1, Effort::THOROUGH).verdict,
-            Verdict::Survives
-        );
+        assert_eq!(level(&state, 0, Effort::THOROUGH).verdict, Verdict::Survives);
+        assert_eq!(level(&state, 1, Effort::THOROUGH).verdict, Verdict::Survives);
         Some(requested - result.unplaced)
     }
 
@@ -355,10 +310,7 @@ mod tests {
     /// different remainders.
     #[test]
     fn tightening_adds_vms_and_preserves_survival() {
-        let no_tightening = Effort {
-            rounds: 0,
-            ..Effort::QUICK
-        };
+        let no_tightening = Effort { rounds: 0, ..Effort::QUICK };
         let mut improvements = [0, 0];
         for gib in 58..=70 {
             let host_groups = [(6, gib, 64), (6, 3 * gib, 12)];
@@ -371,10 +323,7 @@ mod tests {
                 improvements[group_count - 1] += u32::from(tightened > baseline);
             }
         }
-        assert!(
-            improvements.iter().all(|count| *count > 0),
-            "{improvements:?}"
-        );
+        assert!(improvements.iter().all(|count| *count > 0), "{improvements:?}");
     }
 
     /// Eight hosts have 64 GiB and 8 cores, and eight have 16 GiB and 32 cores. With one spare of

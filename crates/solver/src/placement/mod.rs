@@ -142,10 +142,7 @@ fn plan_with_affinity(
     let mut answer = plan_merged(&cluster.with_merged_affinity(), failures, effort);
     if let Answer::Placed(planned) = &mut answer {
         for group in &cluster.apart {
-            let host = group
-                .units
-                .first()
-                .and_then(|unit| planned.placement.host_of(*unit));
+            let host = group.units.first().and_then(|unit| planned.placement.host_of(*unit));
             for unit in &group.units {
                 planned.placement.0[*unit] = host;
             }
@@ -162,9 +159,7 @@ fn withhold_if_invalid(
     answer: Answer,
 ) -> (Answer, Option<Violation>) {
     let violation = match &answer {
-        Answer::Placed(planned) => audit::planned(cluster, failures, planned)
-            .into_iter()
-            .next(),
+        Answer::Placed(planned) => audit::planned(cluster, failures, planned).into_iter().next(),
         Answer::Impossible(_) | Answer::Undecided => None,
     };
     match violation {
@@ -222,11 +217,7 @@ pub(crate) struct Arrangement {
 impl Arrangement {
     /// An arrangement that survives by the spare-host theorem.
     fn from_theorem(packing: Packing, spares: &[HostIndex]) -> Arrangement {
-        Arrangement {
-            packing,
-            spares: spares.to_vec(),
-            by_theorem: true,
-        }
+        Arrangement { packing, spares: spares.to_vec(), by_theorem: true }
     }
 
     /// Assigns individual units to the hosts.
@@ -317,9 +308,7 @@ impl<'a> Planner<'a> {
         // may include the spares.
         let separates_locations = cluster.has_hard_location_exclusion();
         let theorem_applies = !separates_locations && !cluster.has_fallbacks();
-        let dominating = theorem_applies
-            .then(|| dominating_spares(cluster, spare_count))
-            .flatten();
+        let dominating = theorem_applies.then(|| dominating_spares(cluster, spare_count)).flatten();
         let covering = match dominating {
             None if theorem_applies => covering_spares(cluster, spare_count),
             _ => None,
@@ -339,9 +328,7 @@ impl<'a> Planner<'a> {
 
     /// The portfolio whose packings let an empty spare replace any host.
     fn theorem_portfolio(&self) -> &Portfolio {
-        self.max_demand_portfolio
-            .as_ref()
-            .unwrap_or(&self.portfolio)
+        self.max_demand_portfolio.as_ref().unwrap_or(&self.portfolio)
     }
 
     /// Spreads the batches over all hosts if that survives, or else over all but the dominating
@@ -349,14 +336,14 @@ impl<'a> Planner<'a> {
     fn spread(&self, batches: &[Batch]) -> Option<Arrangement> {
         let start = self.place_pinned(batches, SoftRules::Enforce)?;
         let on_all_hosts = self.portfolio.spread(&start.free, &start.unpinned);
-        on_all_hosts
-            .and_then(|packing| self.if_survives(start.complete(packing), &[]))
-            .or_else(|| {
+        on_all_hosts.and_then(|packing| self.if_survives(start.complete(packing), &[])).or_else(
+            || {
                 let spares = self.dominating_spares.as_ref()?;
                 let free = start.free.without(spares);
                 let packing = self.theorem_portfolio().spread(&free, &start.unpinned)?;
                 Some(Arrangement::from_theorem(start.complete(packing), spares))
-            })
+            },
+        )
     }
 
     /// Searches heuristically for any surviving arrangement, ignoring soft anti-affinity if
@@ -372,9 +359,7 @@ impl<'a> Planner<'a> {
         arrangement.or_else(|| {
             // If nearly everything fits, consolidating fragmented capacity may place the rest.
             let size = |batch: &Batch| self.cluster.kind(batch.kind).most.demand;
-            let most_frequent = batches
-                .iter()
-                .max_by_key(|batch| (batch.count, size(batch)))?;
+            let most_frequent = batches.iter().max_by_key(|batch| (batch.count, size(batch)))?;
             let max_packing = self.maximize(batches, most_frequent.kind)?;
             (max_packing.unplaced == 0).then_some(max_packing.arrangement)
         })
@@ -399,11 +384,7 @@ impl<'a> Planner<'a> {
             free.put(claim, host, count);
             pinned.push(Assignment { kind, host, count });
         }
-        Some(PinnedStart {
-            free,
-            pinned,
-            unpinned,
-        })
+        Some(PinnedStart { free, pinned, unpinned })
     }
 
     /// The number of additional units of `kind` that fit on the non-spare hosts. Returns 0 unless
@@ -414,11 +395,7 @@ impl<'a> Planner<'a> {
         }
         let mut free = FreeCapacity::empty(self.cluster, false);
         for assignment in &arrangement.packing.puts {
-            free.put(
-                &self.cluster.kind(assignment.kind).most,
-                assignment.host,
-                assignment.count,
-            );
+            free.put(&self.cluster.kind(assignment.kind).most, assignment.host, assignment.count);
         }
         let claim = &self.cluster.kind(kind).most;
         free.without(&arrangement.spares)
@@ -437,8 +414,7 @@ impl<'a> Planner<'a> {
                 return arrangement;
             }
         }
-        self.pack_with_covering_spares(&start)
-            .or_else(|| self.pack_and_test(&start))
+        self.pack_with_covering_spares(&start).or_else(|| self.pack_and_test(&start))
     }
 
     fn pack_with_dominating_spares(
@@ -472,9 +448,7 @@ impl<'a> Planner<'a> {
             let spread = portfolio.spread(free, batches);
             spread.clone().and_then(on_all_hosts).or_else(|| {
                 let tight = portfolio.pack(free, batches);
-                tight
-                    .filter(|tight| spread.as_ref() != Some(tight))
-                    .and_then(on_all_hosts)
+                tight.filter(|tight| spread.as_ref() != Some(tight)).and_then(on_all_hosts)
             })
         };
         pack_by_relaxation(portfolio, free, batches, Density::Spread)

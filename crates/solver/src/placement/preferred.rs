@@ -75,11 +75,7 @@ impl<'a> PreferenceSearch<'a> {
         let mut search = PreferenceSearch {
             cluster,
             // Spares stay empty.
-            free: if planned.by_theorem {
-                free.without(&planned.spares)
-            } else {
-                free
-            },
+            free: if planned.by_theorem { free.without(&planned.spares) } else { free },
             host_of: planned.placement.0.clone(),
             units_on_host: vec![Vec::new(); cluster.hosts.len()],
             by_theorem: planned.by_theorem,
@@ -104,9 +100,7 @@ impl<'a> PreferenceSearch<'a> {
             };
             let preferred = &self.cluster.unit(unit).preferred;
             let better_hosts = &preferred[..self.rank(unit, from).min(preferred.len())];
-            let pair = better_hosts
-                .iter()
-                .find_map(|to| self.move_or_swap(unit, from, *to));
+            let pair = better_hosts.iter().find_map(|to| self.move_or_swap(unit, from, *to));
             moves.extend(pair.into_iter().flatten());
         }
         moves
@@ -123,11 +117,7 @@ impl<'a> PreferenceSearch<'a> {
     /// The unit's claim. The spare-host theorem requires the larger of running and restart demand.
     fn claim(&self, unit: UnitIndex) -> &'a Claim {
         let kind = self.cluster.kind_of(unit);
-        if self.by_theorem {
-            &kind.most
-        } else {
-            &kind.running
-        }
+        if self.by_theorem { &kind.most } else { &kind.running }
     }
 
     /// Whether a unit may move for a preference. It must not be pinned or in a soft anti-affinity

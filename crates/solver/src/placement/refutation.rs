@@ -93,10 +93,7 @@ pub(super) fn refute_by_prices(
             let reason = STRENGTHS.into_iter().find_map(|strength| {
                 refute_relaxed(&empty_hosts, batches, Need::Running, strength)
             })?;
-            Some(Refutation {
-                failed: Vec::new(),
-                reason,
-            })
+            Some(Refutation { failed: Vec::new(), reason })
         })
 }
 
@@ -128,9 +125,8 @@ pub(super) fn refute_by_divisor(
 pub fn first_refuted(cluster: &Cluster, batches: &[Batch], from: u32) -> Option<(u32, Refutation)> {
     let max_failures = cluster.failure_units.len() as u32;
     // Sum bounds narrow the range for the slower relaxation.
-    let (sum_failures, sum_proof) = bisect_refuted(from, max_failures, |failures| {
-        refute_by_sums(cluster, batches, failures)
-    })?;
+    let (sum_failures, sum_proof) =
+        bisect_refuted(from, max_failures, |failures| refute_by_sums(cluster, batches, failures))?;
     let below = sum_failures.checked_sub(1).filter(|below| *below >= from);
     let by_relaxation = |failures| refute_all_placements(cluster, batches, failures);
     let tighter = below.and_then(|below| bisect_refuted(from, below, by_relaxation));
@@ -237,21 +233,13 @@ impl<'a> CriticalFailures<'a> {
                 failures as usize,
             )
         };
-        CriticalFailures {
-            free,
-            restarting,
-            pinned,
-            candidates,
-        }
+        CriticalFailures { free, restarting, pinned, candidates }
     }
 
     /// Applies counting and sum bounds without a failure, and then after each candidate failure.
     fn refute_by_sums(&self, all_batches: &[Batch]) -> Option<Refutation> {
         match refute(self.free, all_batches, Need::Running) {
-            Some(reason) => Some(Refutation {
-                failed: Vec::new(),
-                reason,
-            }),
+            Some(reason) => Some(Refutation { failed: Vec::new(), reason }),
             None => self.find_refutation(|free, batches| refute(free, batches, Need::Least)),
         }
     }
@@ -308,11 +296,8 @@ fn candidate_failures(
             return;
         }
         let set = pad_set(set, units.len(), failures);
-        let mut hosts: Vec<HostIndex> = set
-            .iter()
-            .flat_map(|unit| &units[*unit].hosts)
-            .copied()
-            .collect();
+        let mut hosts: Vec<HostIndex> =
+            set.iter().flat_map(|unit| &units[*unit].hosts).copied().collect();
         sort_by(&mut hosts, Ord::cmp);
         if !sets.contains(&hosts) {
             sets.push(hosts);
@@ -387,9 +372,7 @@ fn largest_units(
     let mut sorted: Vec<usize> = (0..units.len())
         .filter(|unit| units[*unit].hosts.iter().any(|host| is_in_set(&host)))
         .collect();
-    sort_by_key(&mut sorted, |unit| {
-        (std::cmp::Reverse(unit_capacity(&units[*unit])), *unit)
-    });
+    sort_by_key(&mut sorted, |unit| (std::cmp::Reverse(unit_capacity(&units[*unit])), *unit));
     sorted.truncate(failures);
     sorted
 }
@@ -401,9 +384,7 @@ fn identical_units(free: &FreeCapacity, failures: usize) -> Vec<Vec<usize>> {
     let capacities = |unit: usize| units[unit].hosts.iter().map(|host| free.on_host(*host));
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for unit in 0..units.len() {
-        let existing = groups
-            .iter_mut()
-            .find(|set| capacities(set[0]).eq(capacities(unit)));
+        let existing = groups.iter_mut().find(|set| capacities(set[0]).eq(capacities(unit)));
         match existing {
             Some(set) if set.len() < failures => set.push(unit),
             Some(_) => {}
@@ -419,10 +400,6 @@ fn pad_set(mut set: Vec<usize>, unit_count: usize, size: usize) -> Vec<usize> {
     let mut is_member = vec![false; unit_count];
     set.iter().for_each(|unit| is_member[*unit] = true);
     let missing = size.saturating_sub(set.len());
-    set.extend(
-        (0..unit_count)
-            .filter(|unit| !is_member[*unit])
-            .take(missing),
-    );
+    set.extend((0..unit_count).filter(|unit| !is_member[*unit]).take(missing));
     set
 }

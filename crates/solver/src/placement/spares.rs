@@ -19,10 +19,7 @@ pub(super) fn dominating_spares(cluster: &Cluster, failures: usize) -> Option<Ve
     let (chosen, others) = units.split_at(failures);
     let replaces_all =
         |spare: &Vec<HostIndex>| others.iter().all(|unit| checker.can_replace(spare, unit));
-    chosen
-        .iter()
-        .all(replaces_all)
-        .then(|| chosen.iter().flatten().copied().collect())
+    chosen.iter().all(replaces_all).then(|| chosen.iter().flatten().copied().collect())
 }
 
 /// Finds spares for a cluster in which no `failures` units dominate all others. It takes that many
@@ -57,11 +54,8 @@ const MIN_HOSTS_PER_SPARE: usize = 4;
 #[doc(hidden)]
 pub fn spare_choices(cluster: &Cluster, failures: usize) -> Vec<Vec<HostIndex>> {
     let checker = SpareChecker::new(cluster);
-    let units: Vec<Vec<HostIndex>> = cluster
-        .failure_units
-        .iter()
-        .map(|unit| checker.largest_first(unit))
-        .collect();
+    let units: Vec<Vec<HostIndex>> =
+        cluster.failure_units.iter().map(|unit| checker.largest_first(unit)).collect();
     let replaces_all =
         |spare: &&Vec<HostIndex>| units.iter().all(|unit| checker.can_replace(spare, unit));
     let choices: Vec<Vec<HostIndex>> = units.iter().filter(replaces_all).cloned().collect();
@@ -126,9 +120,7 @@ impl<'a> SpareChecker<'a> {
 
     fn largest_first(&self, unit: &FailureUnit) -> Vec<HostIndex> {
         let mut hosts = unit.hosts.clone();
-        sort_by_key(&mut hosts, |host| {
-            (std::cmp::Reverse(self.available[*host]), *host)
-        });
+        sort_by_key(&mut hosts, |host| (std::cmp::Reverse(self.available[*host]), *host));
         hosts
     }
 

@@ -44,9 +44,7 @@ pub(super) fn restart_by_priority<'a>(
     };
     let mut units: Vec<UnitIndex> = cluster.unit_indices().filter(must_restart).collect();
     let memory = |unit: UnitIndex| cluster.kind_of(unit).restart.demand[Dimension::Memory];
-    sort_by_key(&mut units, |unit| {
-        (priority(unit), Reverse(memory(*unit)), *unit)
-    });
+    sort_by_key(&mut units, |unit| (priority(unit), Reverse(memory(*unit)), *unit));
     let priorities_differ = units.first().map(priority) != units.last().map(priority);
     let mut free = state.after.obeyed.after_failure_of(failed);
     // No VM is shut down for a unit that fits elsewhere.
@@ -75,12 +73,7 @@ pub(super) fn restart_by_priority<'a>(
         }
     }
     sort_by_key(&mut restarts, |restart| *restart);
-    PriorityRestarts {
-        restarts,
-        left_over,
-        free,
-        priorities_differ,
-    }
+    PriorityRestarts { restarts, left_over, free, priorities_differ }
 }
 
 /// Tracks where the members of soft affinity rules run, so that a restart can follow them.
@@ -104,25 +97,16 @@ impl<'a> SoftAffinityTracker<'a> {
             for unit in rule.vms.iter().filter_map(|vm| cluster.vms[*vm].unit) {
                 rules.entry(unit).or_default().push(index);
             }
-            hosts.push(
-                rule.hosts(cluster, placement)
-                    .find(|host| !failed.contains(host)),
-            );
+            hosts.push(rule.hosts(cluster, placement).find(|host| !failed.contains(host)));
         }
-        SoftAffinityTracker {
-            cluster,
-            rules,
-            hosts,
-        }
+        SoftAffinityTracker { cluster, rules, hosts }
     }
 
     /// How many rules a restart of the unit on this host would break.
     fn broken_by(&self, unit: UnitIndex, host: HostIndex) -> usize {
         let is_broken = |rule: &&usize| {
-            let location = |host| {
-                self.cluster
-                    .location_of(self.cluster.soft_affinity[**rule].by, host)
-            };
+            let location =
+                |host| self.cluster.location_of(self.cluster.soft_affinity[**rule].by, host);
             self.hosts[**rule].is_some_and(|other| location(other) != location(host))
         };
         let rules = self.rules.get(&unit);
@@ -161,11 +145,7 @@ pub(super) fn failing_set_by_priority(
     };
     let shortage = promote_first_shortage(&mut plan.left_over, reason, shortage_of);
     Some(FailingSet {
-        left_over_memory: plan
-            .left_over
-            .iter()
-            .map(memory)
-            .fold(0, i64::saturating_add),
+        left_over_memory: plan.left_over.iter().map(memory).fold(0, i64::saturating_add),
         left_over: plan.left_over,
         hosts: hosts.to_vec(),
         shortage,

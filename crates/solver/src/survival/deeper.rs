@@ -26,10 +26,7 @@ pub fn count_small(state: &PlacementState, levels: &mut Vec<Level>) {
         if find_level(levels, failures).is_some_and(|level| level.tested == level.sets) {
             continue;
         }
-        let effort = Effort {
-            sets: MAX_QUICK_SETS,
-            ..Effort::INTERACTIVE
-        };
+        let effort = Effort { sets: MAX_QUICK_SETS, ..Effort::INTERACTIVE };
         put(levels, level(state, failures, effort));
     }
 }
@@ -73,9 +70,7 @@ pub fn next(state: &PlacementState, levels: &[Level], from: u32) -> Option<u32> 
 
 /// Replaces the level that has the same number of failures, or appends `level` if there is none.
 pub fn put(levels: &mut Vec<Level>, level: Level) {
-    let existing = levels
-        .iter_mut()
-        .find(|existing| existing.failures == level.failures);
+    let existing = levels.iter_mut().find(|existing| existing.failures == level.failures);
     match existing {
         Some(existing) => *existing = level,
         None => levels.push(level),

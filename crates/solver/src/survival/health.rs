@@ -47,10 +47,7 @@ impl Health {
 
 impl ClusterHealth {
     /// Both quorum and storage are available.
-    pub const HEALTHY: ClusterHealth = ClusterHealth {
-        votes: Health::Kept,
-        data: Health::Kept,
-    };
+    pub const HEALTHY: ClusterHealth = ClusterHealth { votes: Health::Kept, data: Health::Kept };
 
     /// The overall state, which is the worse of quorum and storage.
     pub fn overall(self) -> Health {
@@ -59,10 +56,7 @@ impl ClusterHealth {
 
     /// The worse of two states, taken separately for quorum and storage.
     pub fn worse(self, other: ClusterHealth) -> ClusterHealth {
-        ClusterHealth {
-            votes: self.votes.worse(other.votes),
-            data: self.data.worse(other.data),
-        }
+        ClusterHealth { votes: self.votes.worse(other.votes), data: self.data.worse(other.data) }
     }
 
     /// Combines this state with a capacity verdict.

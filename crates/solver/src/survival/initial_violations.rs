@@ -36,11 +36,7 @@ pub(super) fn initial_violation(state: &PlacementState) -> Option<FailingSet> {
         hosts: Vec::new(),
         left_over: vec![excess_unit],
         left_over_memory: memory_of(state, &[excess_unit]),
-        shortage: Some(Shortage {
-            dimension,
-            missing,
-            host,
-        }),
+        shortage: Some(Shortage { dimension, missing, host }),
         reason: Some(Reason::Sum {
             dimension,
             needed: cluster.host(host).capacity[dimension] + missing,
@@ -101,11 +97,7 @@ pub(super) fn level_with_violation(
     Level {
         tested: sets,
         failed: if violation.reason.is_some() { sets } else { 0 },
-        verdict: if violation.reason.is_some() {
-            Verdict::Fails
-        } else {
-            Verdict::Undecided
-        },
+        verdict: if violation.reason.is_some() { Verdict::Fails } else { Verdict::Undecided },
         worst: Some(violation),
         ..untested
     }

@@ -62,9 +62,7 @@ pub fn levels(state: &PlacementState, effort: Effort) -> Vec<Level> {
     let unit_count = state.cluster.failure_units.len() as u32;
     let mut levels = vec![level(state, 0, effort)];
     for failures in 1..=unit_count {
-        let all_survive = levels
-            .last()
-            .is_some_and(|level| level.verdict == Verdict::Survives);
+        let all_survive = levels.last().is_some_and(|level| level.verdict == Verdict::Survives);
         if failures > effort.failures && !all_survive {
             break;
         }
@@ -108,9 +106,7 @@ pub fn level(state: &PlacementState, failures: u32, effort: Effort) -> Level {
     } else {
         test_simultaneous(state, &mut level, effort);
     }
-    level.worst = level
-        .worst
-        .map(|worst| with_root_cause(state, worst, effort));
+    level.worst = level.worst.map(|worst| with_root_cause(state, worst, effort));
     level.verdict = if level.failed > 0 {
         Verdict::Fails
     } else if level.survived == level.sets {
@@ -152,10 +148,7 @@ pub(crate) struct TestBudget {
 
 impl TestBudget {
     pub(crate) fn new(tests: u64) -> TestBudget {
-        TestBudget {
-            tests_left: tests,
-            last_failing: None,
-        }
+        TestBudget { tests_left: tests, last_failing: None }
     }
 }
 
@@ -293,9 +286,7 @@ mod tests {
             vm.current_hosts = vec![format!("h{index}")];
             plan.vms.push(vm);
         }
-        let Some(cluster) = validate::check(&plan).cluster else {
-            unreachable!()
-        };
+        let Some(cluster) = validate::check(&plan).cluster else { unreachable!() };
         let placement = Placement::given(&cluster);
         let state = PlacementState::new(&cluster, &placement);
         let mut budget = TestBudget::new(4);

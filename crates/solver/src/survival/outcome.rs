@@ -152,9 +152,8 @@ impl FailureOutcome {
     /// Discards the restart plan and records a warning if the independent checker finds a
     /// violation.
     fn withhold_if_invalid(&mut self, cluster: &Cluster, placement: &Placement) {
-        let Some(violation) = audit::restarts(cluster, placement, self.claimed())
-            .into_iter()
-            .next()
+        let Some(violation) =
+            audit::restarts(cluster, placement, self.claimed()).into_iter().next()
         else {
             return;
         };
@@ -293,11 +292,7 @@ impl FailureOutcome {
                 continue;
             }
             let claim = Claim {
-                demand: if host_failed {
-                    vm.to_restart
-                } else {
-                    vm.claim.demand
-                },
+                demand: if host_failed { vm.to_restart } else { vm.claim.demand },
                 ..vm.claim.clone()
             };
             let accepts = |host: &HostIndex| free.accepts(&claim, *host);
@@ -341,9 +336,7 @@ impl FailureOutcome {
         let mut vms: Vec<VmIndex> = indices.filter(|vm| cluster.vms[*vm].sheddable).collect();
         sort_by_key(&mut vms, |vm| {
             let entry = &cluster.vms[*vm];
-            let is_down = entry
-                .unit
-                .is_some_and(|unit| self.is_on_failed_host(placement, unit));
+            let is_down = entry.unit.is_some_and(|unit| self.is_on_failed_host(placement, unit));
             (entry.priority, is_down, *vm)
         });
         vms
@@ -351,10 +344,7 @@ impl FailureOutcome {
 
     /// The VMs that have the given outcome.
     pub fn vms(&self, outcome: VmOutcome) -> impl Iterator<Item = VmIndex> + '_ {
-        let matching = self
-            .fates
-            .iter()
-            .filter(move |(_, other)| *other == outcome);
+        let matching = self.fates.iter().filter(move |(_, other)| *other == outcome);
         matching.map(|(vm, _)| *vm)
     }
 

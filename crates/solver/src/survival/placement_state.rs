@@ -84,18 +84,13 @@ impl<'a> PlacementState<'a> {
                 None => unplaced.push(unit),
             }
         }
-        let assignments = kinds_by_host
-            .into_iter()
-            .zip(0..)
-            .flat_map(|(kinds, host)| {
-                into_batches(kinds)
-                    .into_iter()
-                    .map(move |batch| Assignment {
-                        kind: batch.kind,
-                        host: HostIndex(host),
-                        count: batch.count,
-                    })
-            });
+        let assignments = kinds_by_host.into_iter().zip(0..).flat_map(|(kinds, host)| {
+            into_batches(kinds).into_iter().map(move |batch| Assignment {
+                kind: batch.kind,
+                host: HostIndex(host),
+                count: batch.count,
+            })
+        });
         let mut state = PlacementState::from_assignments(cluster, assignments);
         state.placement = Some(placement);
         state.homeless = unplaced;
@@ -145,10 +140,7 @@ impl<'a> PlacementState<'a> {
         let hosts: Vec<HostIndex> = self.cluster.hosts_in_service().filter(is_drained).collect();
         let drained = |views: &CapacityViews<'a>| CapacityViews {
             obeyed: views.obeyed.drained(cluster, &hosts),
-            ignored: views
-                .ignored
-                .as_ref()
-                .map(|free| free.drained(cluster, &hosts)),
+            ignored: views.ignored.as_ref().map(|free| free.drained(cluster, &hosts)),
         };
         let weights = Weights::new(cluster);
         let mut state = PlacementState {
@@ -185,11 +177,7 @@ impl<'a> PlacementState<'a> {
     fn insert(&mut self, kind: KindIndex, host: HostIndex) -> bool {
         let free = self.before.ignored.as_ref().unwrap_or(&self.before.obeyed);
         let is_accepted = free.accepts(&self.cluster.kind(kind).running, host);
-        self.add(Assignment {
-            kind,
-            host,
-            count: 1,
-        });
+        self.add(Assignment { kind, host, count: 1 });
         let batches = &mut self.restarting[host];
         if let Some(added) = batches.pop_if(|batch| batch.kind == kind) {
             match batches.binary_search_by_key(&kind, |batch| batch.kind) {
@@ -203,20 +191,16 @@ impl<'a> PlacementState<'a> {
     /// Adds a batch of units to a host.
     pub(crate) fn add(&mut self, assignment: Assignment) {
         let kind = self.cluster.kind(assignment.kind);
-        self.before
-            .place(&kind.running, assignment.host, assignment.count);
-        self.after
-            .place(&kind.kept, assignment.host, assignment.count);
+        self.before.place(&kind.running, assignment.host, assignment.count);
+        self.after.place(&kind.kept, assignment.host, assignment.count);
         if let Some(fixed) = &mut self.fixed
             && !self.cluster.is_movable(assignment.kind)
         {
             fixed.place(&kind.kept, assignment.host, assignment.count);
         }
         if kind.restarts {
-            self.restarting[assignment.host].push(Batch {
-                kind: assignment.kind,
-                count: assignment.count,
-            });
+            self.restarting[assignment.host]
+                .push(Batch { kind: assignment.kind, count: assignment.count });
         }
     }
 
@@ -234,23 +218,14 @@ impl<'a> PlacementState<'a> {
         }
         if kind.restarts {
             let source_batches = &mut self.restarting[from];
-            if let Some(batch) = source_batches
-                .iter_mut()
-                .find(|batch| batch.kind == kind_index)
-            {
+            if let Some(batch) = source_batches.iter_mut().find(|batch| batch.kind == kind_index) {
                 batch.count = batch.count.saturating_sub(1);
             }
             source_batches.retain(|batch| batch.count > 0);
             let target_batches = &mut self.restarting[to];
-            match target_batches
-                .iter_mut()
-                .find(|batch| batch.kind == kind_index)
-            {
+            match target_batches.iter_mut().find(|batch| batch.kind == kind_index) {
                 Some(batch) => batch.count += 1,
-                None => target_batches.push(Batch {
-                    kind: kind_index,
-                    count: 1,
-                }),
+                None => target_batches.push(Batch { kind: kind_index, count: 1 }),
             }
         }
     }
@@ -258,10 +233,7 @@ impl<'a> PlacementState<'a> {
     /// Ignores soft anti-affinity from now on. Must be called before any unit is placed.
     pub(crate) fn ignore_exclusions(&mut self) {
         let free = FreeCapacity::empty(self.cluster, false);
-        let views = CapacityViews {
-            obeyed: free,
-            ignored: None,
-        };
+        let views = CapacityViews { obeyed: free, ignored: None };
         self.fixed = self.fixed.take().map(|_| views.clone());
         self.before = views.clone();
         self.after = views;
@@ -295,10 +267,8 @@ impl<'a> PlacementState<'a> {
         for assignment in restarts {
             let claim = &self.cluster.kind(assignment.kind).restart;
             state.after.place(claim, assignment.host, assignment.count);
-            state.restarting[assignment.host].push(Batch {
-                kind: assignment.kind,
-                count: assignment.count,
-            });
+            state.restarting[assignment.host]
+                .push(Batch { kind: assignment.kind, count: assignment.count });
         }
         state
     }

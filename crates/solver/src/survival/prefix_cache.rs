@@ -105,15 +105,9 @@ struct ChainState<'a> {
 impl<'a> PrefixCache<'a> {
     #[doc(hidden)]
     pub fn new(state: &'a PlacementState<'a>) -> PrefixCache<'a> {
-        let new_chain = |rules| Chain {
-            rules,
-            steps: Vec::new(),
-        };
+        let new_chain = |rules| Chain { rules, steps: Vec::new() };
         PrefixCache {
-            initial: InitialState {
-                state,
-                sorted: vec![OnceCell::new(); state.restarting.len()],
-            },
+            initial: InitialState { state, sorted: vec![OnceCell::new(); state.restarting.len()] },
             is_applicable: !order_matters(state.cluster),
             chains: [
                 new_chain([Fit::Best, Fit::DotProduct]),

@@ -71,11 +71,9 @@ impl QuorumAndStorage {
     pub fn tolerated_failures(&self) -> Option<u32> {
         let storage_tolerance = self.data.as_ref().map(StorageModel::tolerated_failures);
         match (self.quorum.counts_votes(), storage_tolerance) {
-            (true, Some(storage_tolerance)) => self
-                .quorum
-                .tolerated_failures()
-                .zip(storage_tolerance)
-                .map(|(a, b)| a.min(b)),
+            (true, Some(storage_tolerance)) => {
+                self.quorum.tolerated_failures().zip(storage_tolerance).map(|(a, b)| a.min(b))
+            }
             (true, None) => self.quorum.tolerated_failures(),
             (false, Some(storage_tolerance)) => storage_tolerance,
             (false, None) => Some(u32::MAX),

@@ -81,12 +81,7 @@ impl Rearrangement<'_> {
     /// A unit that already violates a rule may stay on its host. Only two options are tried: all
     /// violators move to legal hosts, or all stay. Mixed cases are left undecided.
     fn solve(&self, demand: MovedDemand) -> Restart {
-        let Rearrangement {
-            state,
-            fixed,
-            failed,
-            ..
-        } = *self;
+        let Rearrangement { state, fixed, failed, .. } = *self;
         let batches = batches_to_place(state, failed, demand);
         let all_moved = self.pack(fixed, &batches, demand);
         let violators = RuleViolators::find(state, fixed, failed);
@@ -211,10 +206,10 @@ fn batches_to_place(
     for host in state.after.obeyed.without(failed).open_hosts() {
         let hosted = state.restarting[host].iter();
         let movable = hosted.filter(|batch| cluster.is_movable(batch.kind));
-        batches.extend(movable.map(|batch| Batch {
-            kind: demand.apply(cluster, batch.kind),
-            count: batch.count,
-        }));
+        batches.extend(
+            movable
+                .map(|batch| Batch { kind: demand.apply(cluster, batch.kind), count: batch.count }),
+        );
     }
     merge_by_kind(batches)
 }
@@ -261,9 +256,9 @@ enum CachedResult {
 impl CachedResult {
     fn new(restart: &Restart) -> CachedResult {
         match restart {
-            Restart::Complete(restarts) => CachedResult::Fits {
-                breaks_soft_exclusion: restarts.breaks_soft_exclusion,
-            },
+            Restart::Complete(restarts) => {
+                CachedResult::Fits { breaks_soft_exclusion: restarts.breaks_soft_exclusion }
+            }
             Restart::Impossible(_, reason) => CachedResult::Refuted(reason.clone()),
             Restart::Undecided(_) => CachedResult::Undecided,
         }
@@ -272,9 +267,7 @@ impl CachedResult {
     /// The result for an equivalent set, after which restarts alone leave `unplaced` down.
     fn to_restart(&self, unplaced: LeftOver) -> Restart {
         match self.clone() {
-            CachedResult::Fits {
-                breaks_soft_exclusion,
-            } => Restart::Complete(Restarts {
+            CachedResult::Fits { breaks_soft_exclusion } => Restart::Complete(Restarts {
                 rearranged: true,
                 breaks_soft_exclusion,
                 ..Restarts::default()
@@ -292,10 +285,7 @@ impl EquivalentHosts {
         let comparable = cluster.after_failure == AfterFailure::Rearrange
             && !cluster.has_higher_restart_demand()
             && !cluster.has_location_exclusion()
-            && cluster
-                .units
-                .iter()
-                .all(|unit| cluster.is_movable(unit.kind));
+            && cluster.units.iter().all(|unit| cluster.is_movable(unit.kind));
         let mut classes: Interner<(Size, Vec<bool>)> = Interner::default();
         let mut class = |host: HostIndex| {
             let may_run = cluster.allowed_sets.iter().map(|set| set.contains(host));
@@ -347,10 +337,8 @@ impl EquivalentHosts {
             Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => unplaced,
         };
         // Bypass the cache if there are violators, because they make equivalent hosts differ.
-        let uses_cache = self.is_enabled()
-            && RuleViolators::find(state, fixed, failed)
-                .assignments
-                .is_empty();
+        let uses_cache =
+            self.is_enabled() && RuleViolators::find(state, fixed, failed).assignments.is_empty();
         if uses_cache {
             let (index, is_new) = self.seen_keys.insert_full(self.key(failed));
             if !is_new {
@@ -383,11 +371,7 @@ impl EquivalentHosts {
         let Some(fixed) = fixed.filter(|_| !self.results.is_empty()) else {
             return false;
         };
-        let has_no_violators = || {
-            RuleViolators::find(state, fixed, &[])
-                .assignments
-                .is_empty()
-        };
+        let has_no_violators = || RuleViolators::find(state, fixed, &[]).assignments.is_empty();
         let cached = self.seen_keys.get_index_of(&self.key(failed));
         cached.is_some_and(|index| matches!(self.results[index], CachedResult::Fits { .. }))
             && *self.has_no_violators.get_or_init(has_no_violators)

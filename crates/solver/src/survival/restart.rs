@@ -54,12 +54,7 @@ pub struct LeftOver {
 impl LeftOver {
     /// The result of an attempt in which every unit restarted.
     pub(super) fn none(assignments: Vec<Assignment>) -> LeftOver {
-        LeftOver {
-            lots: Vec::new(),
-            kind: KindIndex(0),
-            shortage: None,
-            puts: assignments,
-        }
+        LeftOver { lots: Vec::new(), kind: KindIndex(0), shortage: None, puts: assignments }
     }
 }
 
@@ -113,9 +108,7 @@ pub(super) fn try_strict_then_relaxed(
 
 /// The units to restart when these hosts fail, in one batch per kind.
 pub fn restarting_batches(state: &PlacementState, failed: &[HostIndex]) -> Vec<Batch> {
-    let batches = failed
-        .iter()
-        .flat_map(|host| state.restarting[*host].iter().copied());
+    let batches = failed.iter().flat_map(|host| state.restarting[*host].iter().copied());
     merge_by_kind(batches.collect())
 }
 
@@ -171,10 +164,7 @@ fn pack_restarts(
             return complete(packing.puts);
         }
         let unplaced = describe_unplaced(&trial, packing);
-        if best_attempt
-            .as_ref()
-            .is_none_or(|best| leaves_less_unplaced(&trial, &unplaced, best))
-        {
+        if best_attempt.as_ref().is_none_or(|best| leaves_less_unplaced(&trial, &unplaced, best)) {
             best_attempt = Some(unplaced);
         }
         if position == 0 {
@@ -240,11 +230,7 @@ pub(super) fn promote_first_shortage<T>(
     shortage_of: impl Fn(&T) -> Option<Shortage>,
 ) -> Option<Shortage> {
     let exceeds_total_capacity = matches!(reason, Some(Reason::Sum { hosts: None, .. }));
-    let candidate_count = if exceeds_total_capacity {
-        unplaced.len()
-    } else {
-        1
-    };
+    let candidate_count = if exceeds_total_capacity { unplaced.len() } else { 1 };
     let mut candidates = unplaced.iter().take(candidate_count).enumerate();
     let (index, shortage) =
         candidates.find_map(|(index, item)| Some((index, shortage_of(item)?)))?;
@@ -264,10 +250,7 @@ fn conclude(unplaced: Option<LeftOver>, reason: Option<Reason>) -> Restart {
 }
 
 fn complete(assignments: Vec<Assignment>) -> Restart {
-    Restart::Complete(Restarts {
-        puts: assignments,
-        ..Restarts::default()
-    })
+    Restart::Complete(Restarts { puts: assignments, ..Restarts::default() })
 }
 
 /// Describes the units that an incomplete packing left unplaced, largest first.

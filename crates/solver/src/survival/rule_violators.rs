@@ -35,11 +35,7 @@ impl RuleViolators {
         let movable = survivors.open_hosts().flat_map(|host| {
             let batches = state.restarting[host].iter();
             let movable = batches.filter(|batch| cluster.is_movable(batch.kind));
-            movable.map(move |batch| Assignment {
-                kind: batch.kind,
-                host,
-                count: batch.count,
-            })
+            movable.map(move |batch| Assignment { kind: batch.kind, host, count: batch.count })
         });
         let movable: Vec<Assignment> = movable.collect();
         let under_hard_rules = fixed.ignored.as_ref().unwrap_or(&fixed.obeyed);
@@ -73,31 +69,22 @@ impl RuleViolators {
                 || breaks_anti_affinity(assignment)
         };
         let assignments: Vec<Assignment> = movable.into_iter().filter(breaks_a_rule).collect();
-        let is_all_or_nothing = match assignments
-            .iter()
-            .map(|assignment| assignment.count)
-            .sum::<u32>()
-        {
-            0 | 1 => true,
-            2 => assignments
-                .iter()
-                .all(|assignment| is_legal(assignment) && !is_overfull(assignment.host)),
-            _ => false,
-        };
-        RuleViolators {
-            assignments,
-            is_all_or_nothing,
-        }
+        let is_all_or_nothing =
+            match assignments.iter().map(|assignment| assignment.count).sum::<u32>() {
+                0 | 1 => true,
+                2 => assignments
+                    .iter()
+                    .all(|assignment| is_legal(assignment) && !is_overfull(assignment.host)),
+                _ => false,
+            };
+        RuleViolators { assignments, is_all_or_nothing }
     }
 }
 
 /// Removes the units that stay on their hosts from the batches.
 pub(super) fn subtract_assignments(mut batches: Vec<Batch>, staying: &[Assignment]) -> Vec<Batch> {
     for assignment in staying {
-        if let Some(batch) = batches
-            .iter_mut()
-            .find(|batch| batch.kind == assignment.kind)
-        {
+        if let Some(batch) = batches.iter_mut().find(|batch| batch.kind == assignment.kind) {
             batch.count = batch.count.saturating_sub(assignment.count);
         }
     }

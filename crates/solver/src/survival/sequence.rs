@@ -35,10 +35,7 @@ pub(super) fn evaluate(
     failures: u32,
     effort: Effort,
 ) -> SequenceOutcome {
-    let mut search = GameTreeSearch {
-        effort,
-        remaining_tests: effort.sets,
-    };
+    let mut search = GameTreeSearch { effort, remaining_tests: effort.sets };
     let mut already_failed = Vec::new();
     search.fail_unit(state, first, &mut already_failed, failures)
 }
@@ -192,13 +189,8 @@ impl GameTreeSearch {
             other.hosts != unit.hosts
                 && !other.hosts.iter().any(|host| already_failed.contains(host))
         };
-        let others: Vec<FailureUnit> = state
-            .cluster
-            .failure_units
-            .iter()
-            .filter(is_up)
-            .cloned()
-            .collect();
+        let others: Vec<FailureUnit> =
+            state.cluster.failure_units.iter().filter(is_up).cloned().collect();
         let sets = Sets::new(&others, remaining_failures as usize - 1);
         for others in sets {
             if self.remaining_tests == 0 {

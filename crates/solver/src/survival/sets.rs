@@ -66,9 +66,7 @@ impl Iterator for Sets<'_> {
         let size = positions.len();
         let unit_count = self.units.len();
         // Advance the rightmost index that can still grow, and reset the later ones to follow it.
-        let movable = (0..size)
-            .rev()
-            .find(|index| positions[*index] < unit_count - size + index);
+        let movable = (0..size).rev().find(|index| positions[*index] < unit_count - size + index);
         if let Some(index) = movable {
             positions[index] += 1;
             for later in index + 1..size {
@@ -103,10 +101,7 @@ mod tests {
 
     #[test]
     fn sets_are_distinct_and_match_total() {
-        let unit = |host| FailureUnit {
-            name: None,
-            hosts: vec![HostIndex(host)],
-        };
+        let unit = |host| FailureUnit { name: None, hosts: vec![HostIndex(host)] };
         let units: Vec<FailureUnit> = (0..6).map(unit).collect();
         for size in 0..=7 {
             let mut sets: Vec<_> = Sets::new(&units, size).collect();

@@ -51,13 +51,8 @@ pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effor
             break;
         }
         let missing_memory = sums.memory_shortfall(&failed);
-        let is_worst = missing_memory.is_some_and(|memory| {
-            Severity {
-                is_proved: true,
-                memory,
-            }
-            .is_worst_in(level)
-        });
+        let is_worst = missing_memory
+            .is_some_and(|memory| Severity { is_proved: true, memory }.is_worst_in(level));
         if is_over_limit && is_restart_only && !is_worst {
             let fails =
                 missing_memory.is_some() || level.failed > 0 && restart::is_refuted(state, &failed);
@@ -147,8 +142,6 @@ fn failing_subsets(state: &PlacementState, failures: u32, effort: Effort) -> Vec
         });
         subsets.extend(tested.filter(|set| !matches!(set.restart, Restart::Complete(_))));
     }
-    sort_by_key(&mut subsets, |set| {
-        !matches!(set.restart, Restart::Impossible(..))
-    });
+    sort_by_key(&mut subsets, |set| !matches!(set.restart, Restart::Impossible(..)));
     subsets
 }

@@ -37,10 +37,7 @@ pub(super) fn all_survive(state: &PlacementState, failures: u32) -> bool {
             members[*group as usize] += batch.count as usize;
         }
         enlarge(&mut slot_for_all, &claim.demand);
-        enlarge(
-            slot_by_class[class_of(claim)].get_or_insert(Size::ZERO),
-            &claim.demand,
-        );
+        enlarge(slot_by_class[class_of(claim)].get_or_insert(Size::ZERO), &claim.demand);
     }
     // With fallbacks, the legal hosts depend on the failure.
     if !with_rules.is_empty() && state.cluster.has_fallbacks() {
@@ -49,9 +46,8 @@ pub(super) fn all_survive(state: &PlacementState, failures: u32) -> bool {
 
     let fits = |slot: &Size, class: Option<usize>| {
         let slots = Slots::new(state, failures, slot, class.unwrap_or(0));
-        let mut claims = with_rules
-            .iter()
-            .filter(|claim| class.is_none_or(|class| class == class_of(claim)));
+        let mut claims =
+            with_rules.iter().filter(|claim| class.is_none_or(|class| class == class_of(claim)));
         slots.are_enough(&slots.offered, 0)
             && claims.all(|claim| slots.are_enough_for(claim, &members))
     };
@@ -79,11 +75,8 @@ fn enlarge(slot: &mut Size, demand: &Size) {
 
 /// The most slots that a host loses by taking this demand.
 fn slots_to_cover(demand: &Size, slot: &Size) -> u64 {
-    let dimensions = demand
-        .0
-        .into_iter()
-        .zip(slot.0)
-        .filter(|(demand, size)| *size > 0 && demand > size);
+    let dimensions =
+        demand.0.into_iter().zip(slot.0).filter(|(demand, size)| *size > 0 && demand > size);
     let counts =
         dimensions.map(|(demand, size)| demand.unsigned_abs().div_ceil(size.unsigned_abs()));
     counts.max().unwrap_or(1)
@@ -100,11 +93,7 @@ fn largest_location(cluster: &Cluster, scope: FailureUnit) -> usize {
 
 fn sum_of_largest(mut values: Vec<u64>, count: usize) -> u64 {
     sort_by(&mut values, Ord::cmp);
-    values
-        .into_iter()
-        .rev()
-        .take(count)
-        .fold(0, u64::saturating_add)
+    values.into_iter().rev().take(count).fold(0, u64::saturating_add)
 }
 
 /// The slots of one size, by host.
@@ -132,10 +121,7 @@ impl<'a> Slots<'a> {
                 .then(|| slots_to_cover(&claim.demand, slot).saturating_mul(batch.count.into()))
         };
         let needed_by_all = |batches: &Vec<Batch>| {
-            batches
-                .iter()
-                .filter_map(needed_by)
-                .fold(0, u64::saturating_add)
+            batches.iter().filter_map(needed_by).fold(0, u64::saturating_add)
         };
         Slots {
             state,
@@ -150,10 +136,7 @@ impl<'a> Slots<'a> {
     fn are_enough_for(&self, claim: &Claim, members: &[usize]) -> bool {
         let (cluster, free) = (self.state.cluster, &self.state.after.obeyed);
         let mut offered = self.offered.clone();
-        for host in cluster
-            .host_indices()
-            .filter(|host| !free.is_legal(claim, *host))
-        {
+        for host in cluster.host_indices().filter(|host| !free.is_legal(claim, *host)) {
             offered[host] = 0;
         }
         let mut blocked_hosts = 0;
@@ -174,10 +157,7 @@ impl<'a> Slots<'a> {
             let lost: u64 = unit.hosts.iter().map(|host| offered[host.position()]).sum();
             total += lost;
             costs.push(
-                unit.hosts
-                    .iter()
-                    .map(|host| self.needed[*host])
-                    .fold(lost, u64::saturating_add),
+                unit.hosts.iter().map(|host| self.needed[*host]).fold(lost, u64::saturating_add),
             );
         }
         sum_of_largest(costs, self.failures as usize).saturating_add(spare) <= total

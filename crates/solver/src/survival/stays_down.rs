@@ -61,10 +61,7 @@ pub(super) struct Severity {
 
 impl Severity {
     fn from_set(set: &FailingSet) -> Severity {
-        Severity {
-            is_proved: set.reason.is_some(),
-            memory: set.left_over_memory,
-        }
+        Severity { is_proved: set.reason.is_some(), memory: set.left_over_memory }
     }
 
     /// Whether this outranks the level's worst failure so far.

@@ -51,10 +51,7 @@ impl<'a> CapacitySums<'a> {
         }
         let exceeds = |dimension: &Dimension| needed[*dimension] > available[*dimension];
         let shortfall = needed[Dimension::Memory].saturating_sub(available[Dimension::Memory]);
-        self.dimensions
-            .iter()
-            .any(exceeds)
-            .then_some(shortfall.max(0))
+        self.dimensions.iter().any(exceeds).then_some(shortfall.max(0))
     }
 }
 

@@ -28,11 +28,7 @@ const MAX_RULES: usize = 10_000;
 /// The maximum number of rules that one VM lists.
 const MAX_RULES_PER_VM: usize = 100;
 
-const SCOPES: [FailureUnit; 3] = [
-    FailureUnit::Host,
-    FailureUnit::FaultDomain,
-    FailureUnit::Site,
-];
+const SCOPES: [FailureUnit; 3] = [FailureUnit::Host, FailureUnit::FaultDomain, FailureUnit::Site];
 
 pub(super) fn check_e1070_unknown_rule(plan: &Plan, problems: &mut Vec<Problem>) {
     let rule_names: BTreeSet<&String> = plan.rules.iter().map(|rule| &rule.name).collect();
@@ -85,12 +81,7 @@ pub(super) fn check_e1072_too_many_rules(plan: &Plan, problems: &mut Vec<Problem
         }
     };
     let plan_label = || "The plan".to_owned();
-    check(
-        Place::Field("rules"),
-        &plan_label,
-        plan.rules.len(),
-        MAX_RULES,
-    );
+    check(Place::Field("rules"), &plan_label, plan.rules.len(), MAX_RULES);
     for (index, vm) in plan.vms.iter().enumerate() {
         let name = || format!("“{}”", excerpt(&vm.name));
         let place = Place::Vm(index, "vms[].rules");
@@ -131,11 +122,7 @@ pub(super) fn check_e1018_affinity_spread(
     problems: &mut Vec<Problem>,
 ) {
     let mut hosts: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
-    for (vm, rule) in plan
-        .vms
-        .iter()
-        .zip(rules.merged_affinity(FailureUnit::Host))
-    {
+    for (vm, rule) in plan.vms.iter().zip(rules.merged_affinity(FailureUnit::Host)) {
         if let Some(rule) = rule.filter(|_| is_counted(policy, vm)) {
             let current_hosts = (0..vm.count).filter_map(|member| vm.current_host(member));
             let in_service =
@@ -228,9 +215,7 @@ pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &m
                 "Remove one of the two rules.",
             ));
         } else {
-            soft.add(place, || {
-                format!("“{affinity_name}” and “{anti_affinity_name}”")
-            });
+            soft.add(place, || format!("“{affinity_name}” and “{anti_affinity_name}”"));
         }
     }
     soft.report(problems, |place, pairs| {
@@ -295,9 +280,7 @@ pub(super) fn check_e1050_missing_scope(
                 (None, RuleKind::Affinity) => "vms[].affinityBy",
                 (None, RuleKind::AntiAffinity) => "vms[].antiAffinityBy",
             };
-            affected.add(Place::Vm(*first, field), || {
-                format!("“{}”", excerpt(rule.name))
-            });
+            affected.add(Place::Vm(*first, field), || format!("“{}”", excerpt(rule.name)));
         }
         let scope = by.word().phrase;
         affected.report(problems, |place, rules| {
@@ -349,7 +332,5 @@ pub(super) fn check_e1042_anti_affinity_broken(
 /// The field in which the rule's first VM refers to it.
 fn place_of(rule: &Rule) -> Place {
     let first = rule.groups.first();
-    first.map_or(Place::Field("rules"), |group| {
-        Place::Vm(*group, rule.field())
-    })
+    first.map_or(Place::Field("rules"), |group| Place::Vm(*group, rule.field()))
 }

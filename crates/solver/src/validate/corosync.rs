@@ -22,11 +22,7 @@ pub(super) fn check_e1080_votes(
             problems.push(Problem::error(
                 code::TOO_MANY_VOTES,
                 Place::Host(index, "hosts[].votes"),
-                format!(
-                    "“{}” has {} votes.",
-                    excerpt(&host.name),
-                    count(votes.into())
-                ),
+                format!("“{}” has {} votes.", excerpt(&host.name), count(votes.into())),
                 "Enter at most 1,000 votes.",
             ));
         }

@@ -57,18 +57,12 @@ fn currency(word: &str) -> Option<&'static str> {
     let lowercase = word.to_lowercase();
     let mut currencies = CURRENCIES.iter();
     let by_name = currencies.find(|(_, names)| names.split(' ').any(|name| name == lowercase));
-    by_name
-        .map(|(code, _)| *code)
-        .or_else(|| OTHER_CODES.split(' ').find(|code| *code == word))
+    by_name.map(|(code, _)| *code).or_else(|| OTHER_CODES.split(' ').find(|code| *code == word))
 }
 
 pub(super) fn check_e1059_license_counts(plan: &Plan, problems: &mut Vec<Problem>) {
     let vms = plan.vm_count();
-    if let Some(windows_vms) = plan
-        .costs
-        .windows_vms
-        .filter(|entered| u64::from(*entered) > vms)
-    {
+    if let Some(windows_vms) = plan.costs.windows_vms.filter(|entered| u64::from(*entered) > vms) {
         problems.push(Problem::warning(
             code::IMPLAUSIBLE_LICENSE_COUNT,
             Place::Field("costs.windowsVms"),

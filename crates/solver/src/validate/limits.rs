@@ -50,12 +50,8 @@ pub(super) fn check_e1038_usage_exceeds_memory(plan: &Plan, problems: &mut Vec<P
             ));
         }
     };
-    check("vms[].memoryInUseMib", "Memory in use", |vm| {
-        vm.memory_in_use
-    });
-    check("vms[].workload.workingSetMib", "The working set", |vm| {
-        vm.workload.working_set
-    });
+    check("vms[].memoryInUseMib", "Memory in use", |vm| vm.memory_in_use);
+    check("vms[].workload.workingSetMib", "The working set", |vm| vm.workload.working_set);
 }
 
 /// Patching that takes more than a year per year.
@@ -90,21 +86,14 @@ pub(super) fn check_e2001_platform_limits(
     // Each entry is (problem code, plan field, noun for the message, (count, limit)).
     let limits = [
         (code::CLUSTER_HOST_LIMIT, "hosts", "hosts", hosts),
-        (
-            code::CLUSTER_VM_LIMIT,
-            "vms",
-            "VMs",
-            (vm_count, facts.vms_per_cluster),
-        ),
+        (code::CLUSTER_VM_LIMIT, "vms", "VMs", (vm_count, facts.vms_per_cluster)),
     ];
     for (code, field, noun, (actual, fact)) in limits {
         let Some(limit) = fact.value.filter(|limit| actual > u64::from(*limit)) else {
             continue;
         };
         let verified = if fact.verified { "" } else { " (not verified)" };
-        let cluster_types = facts
-            .other_kinds
-            .filter(|_| code == code::CLUSTER_HOST_LIMIT);
+        let cluster_types = facts.other_kinds.filter(|_| code == code::CLUSTER_HOST_LIMIT);
         let is_storage_limit = code == code::CLUSTER_HOST_LIMIT && limiting_storage(plan).is_some();
         let (limit_text, action) = match cluster_types {
             Some(cluster_types) => (
@@ -122,11 +111,7 @@ pub(super) fn check_e2001_platform_limits(
                 "Split the cluster, or upgrade the platform.",
             ),
         };
-        let name = if is_storage_limit {
-            host_limit_name(plan)
-        } else {
-            facts.name.to_owned()
-        };
+        let name = if is_storage_limit { host_limit_name(plan) } else { facts.name.to_owned() };
         problems.push(Problem::warning(
             code,
             Place::Field(field),
@@ -159,9 +144,7 @@ fn host_limit(plan: &Plan, policy: &EffectivePolicy) -> Fact<Option<u32>> {
     let storage_limits = plan.storage_kinds().filter_map(storage_host_limit);
     let limits = [platform_limit].into_iter().chain(storage_limits);
     // If neither has a limit, keep the platform's source.
-    let fact = limits
-        .min_by_key(|fact| fact.value.unwrap_or(u32::MAX))
-        .unwrap_or(platform_limit);
+    let fact = limits.min_by_key(|fact| fact.value.unwrap_or(u32::MAX)).unwrap_or(platform_limit);
     let Some(cluster_types) = plan.platform_facts().other_kinds else {
         return fact;
     };
@@ -211,10 +194,9 @@ pub fn storage_host_limit(kind: StorageKind) -> Option<Fact<Option<u32>>> {
             Some(16),
             "Microsoft, Storage Spaces Direct hardware requirements: 16 servers",
         )),
-        StorageKind::VsanOriginal | StorageKind::VsanExpress => Some(Fact::verified(
-            Some(64),
-            "VMware Configuration Maximums, vSAN: 64 hosts",
-        )),
+        StorageKind::VsanOriginal | StorageKind::VsanExpress => {
+            Some(Fact::verified(Some(64), "VMware Configuration Maximums, vSAN: 64 hosts"))
+        }
         _ => None,
     }
 }
@@ -288,10 +270,9 @@ pub(super) fn check_e2004_witness(
             "The disk witness has no vote, because Storage Spaces Direct does not support one."
                 .to_owned()
         }
-        _ if is_unsupported => format!(
-            "{} does not support this witness type. Its vote is still counted.",
-            facts.name
-        ),
+        _ if is_unsupported => {
+            format!("{} does not support this witness type. Its vote is still counted.", facts.name)
+        }
         _ => return,
     };
     problems.push(Problem::warning(
@@ -351,12 +332,7 @@ pub(super) fn check_e2006_network_ports(
         None => "Add network ports or hosts, or enter the speed of the ports.",
     };
     let warning = |cause: String| {
-        Problem::warning(
-            code::NETWORK_PORT_LIMIT,
-            Place::Field("network.vmPorts"),
-            cause,
-            action,
-        )
+        Problem::warning(code::NETWORK_PORT_LIMIT, Place::Field("network.vmPorts"), cause, action)
     };
     let ports = counted(guest_ports.ports.into(), "network port", "network ports");
     let mut running = vec![0u64; cluster.hosts.len()];

@@ -157,11 +157,7 @@ fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
     }
     let mut problems = condense(problems);
     sort_by_key(&mut problems, |problem| std::cmp::Reverse(problem.severity));
-    Checked {
-        problems,
-        cluster,
-        policy,
-    }
+    Checked { problems, cluster, policy }
 }
 
 /// The warnings about too many running vCPUs, the only platform limit that depends on the placement.
@@ -177,10 +173,7 @@ pub fn running_vcpus(plan: &Plan, cluster: &Cluster) -> Vec<Problem> {
 pub const NO_HOST: Code = Code(code::NO_HOST);
 
 fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
-    let mut in_service = plan
-        .hosts
-        .iter()
-        .filter(|group| group.state == HostState::InService);
+    let mut in_service = plan.hosts.iter().filter(|group| group.state == HostState::InService);
     if in_service.clone().any(|group| group.count > 0) {
         return;
     }
@@ -222,23 +215,14 @@ fn check_e1003_plan_size(plan: &Plan, problems: &mut Vec<Problem>) {
         ("hosts", "host groups", plan.hosts.len() as u64, MAX_HOSTS),
         ("vms", "VM groups", plan.vms.len() as u64, MAX_VMS),
         ("pools", "pools", plan.pools.len() as u64, MAX_POOLS),
-        (
-            "services",
-            "services",
-            plan.services.len() as u64,
-            MAX_SERVICES,
-        ),
+        ("services", "services", plan.services.len() as u64, MAX_SERVICES),
     ];
     for (field, noun, actual, limit) in sizes {
         if actual > limit {
             problems.push(Problem::error(
                 code::PLAN_TOO_LARGE,
                 Place::Field(field),
-                format!(
-                    "The plan has {} {noun}. The limit is {}.",
-                    count(actual),
-                    count(limit)
-                ),
+                format!("The plan has {} {noun}. The limit is {}.", count(actual), count(limit)),
                 "Split the plan, or check the counts.",
             ));
         }
@@ -249,9 +233,7 @@ fn check_e1061_risk_without_reason(plan: &Plan, problems: &mut Vec<Problem>) {
     let mut unexplained = Repeats::default();
     let risks = plan.readiness.accepted.iter();
     for risk in risks.filter(|risk| parse_accepted_risk(risk).is_none()) {
-        unexplained.add(Place::Field("readiness.accepted"), || {
-            format!("“{}”", excerpt(risk))
-        });
+        unexplained.add(Place::Field("readiness.accepted"), || format!("“{}”", excerpt(risk)));
     }
     unexplained.report(problems, |place, risks| {
         Problem::warning(

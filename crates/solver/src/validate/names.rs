@@ -81,10 +81,7 @@ pub(super) fn check_e1007_duplicate_vm(plan: &Plan, problems: &mut Vec<Problem>)
 
 /// The names of all hosts, with whether they are in service.
 pub(super) fn host_states(plan: &Plan) -> HostStates {
-    let mut states = HostStates {
-        names: Interner::default(),
-        states: Vec::new(),
-    };
+    let mut states = HostStates { names: Interner::default(), states: Vec::new() };
     for group in &plan.hosts {
         for member in 0..group.count {
             let name = member_name(&group.name, group.count, member);
@@ -122,10 +119,8 @@ pub(super) fn check_e1013_unknown_host(
             continue;
         }
         // An empty name means that the member's host is not specified.
-        let unknown = group
-            .current_hosts
-            .iter()
-            .find(|name| !name.is_empty() && states.get(name).is_none());
+        let unknown =
+            group.current_hosts.iter().find(|name| !name.is_empty() && states.get(name).is_none());
         if let Some(name) = unknown {
             unplaced.add(Place::Vm(group_index, "vms[].currentHosts"), || {
                 format!("“{}” (on “{}”)", excerpt(&group.name), excerpt(name))
@@ -171,16 +166,8 @@ pub(super) fn check_e1015_unknown_owner(
     let mut ignored = Repeats::default();
     for (group_index, group) in plan.vms.iter().enumerate() {
         let owners = [
-            (
-                "vms[].possibleOwners",
-                "possible owner",
-                &group.possible_owners,
-            ),
-            (
-                "vms[].preferredOwners",
-                "preferred owner",
-                &group.preferred_owners,
-            ),
+            ("vms[].possibleOwners", "possible owner", &group.possible_owners),
+            ("vms[].preferredOwners", "preferred owner", &group.preferred_owners),
             ("vms[].copiesOn", "replica host", &group.copies_on),
             ("vms[].storageHosts", "storage host", &group.storage_hosts),
         ];
@@ -263,10 +250,7 @@ pub(super) fn check_e1023_host_not_allowed(
             ),
             Some(rule) if is_owner => (
                 rule.field(),
-                format!(
-                    "separated from the other VMs of affinity rule “{}”",
-                    excerpt(rule.name)
-                ),
+                format!("separated from the other VMs of affinity rule “{}”", excerpt(rule.name)),
             ),
             _ => ("vms[].possibleOwners", "not a possible owner".to_owned()),
         };

@@ -22,16 +22,10 @@ const MAX_VM_TIB: u64 = MAX_VM_MEMORY.kib() >> 30;
 
 pub(super) fn check_e1005_empty_group(plan: &Plan, problems: &mut Vec<Problem>) {
     // A host group with a count of 0 is valid. It describes a model to buy.
-    let vms = plan
-        .vms
-        .iter()
-        .enumerate()
-        .filter(|(_, group)| group.count == 0);
+    let vms = plan.vms.iter().enumerate().filter(|(_, group)| group.count == 0);
     let mut empty = Repeats::default();
     for (index, group) in vms {
-        empty.add(Place::Vm(index, "vms[].count"), || {
-            format!("“{}”", excerpt(&group.name))
-        });
+        empty.add(Place::Vm(index, "vms[].count"), || format!("“{}”", excerpt(&group.name)));
     }
     empty.report(problems, |place, groups| {
         Problem::warning(
@@ -66,12 +60,9 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, group) in plan.vms.iter().enumerate() {
         let amounts = match group.memory {
             VmMemory::Static(memory) => [Some(memory), None, None, None],
-            VmMemory::Dynamic {
-                startup,
-                minimum,
-                maximum,
-                assigned,
-            } => [Some(startup), Some(minimum), Some(maximum), assigned],
+            VmMemory::Dynamic { startup, minimum, maximum, assigned } => {
+                [Some(startup), Some(minimum), Some(maximum), assigned]
+            }
         };
         let too_large = amounts
             .into_iter()
@@ -145,12 +136,7 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
 
 pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, group) in plan.vms.iter().enumerate() {
-        if let VmMemory::Dynamic {
-            startup,
-            minimum,
-            maximum,
-            ..
-        } = group.memory
+        if let VmMemory::Dynamic { startup, minimum, maximum, .. } = group.memory
             && !(minimum <= startup && startup <= maximum && maximum > Memory::ZERO)
         {
             problems.push(Problem::error(
@@ -181,11 +167,7 @@ pub(super) fn check_e1020_reserve(
         {
             fully_reserved.add(Place::Host(index, "hosts[].reserveMib"), || {
                 let reserved = capacity.reserve.plus(capacity.kept_free);
-                format!(
-                    "“{}” ({reserved} reserved of {})",
-                    excerpt(&group.name),
-                    group.memory
-                )
+                format!("“{}” ({reserved} reserved of {})", excerpt(&group.name), group.memory)
             });
         }
     }
@@ -201,10 +183,7 @@ pub(super) fn check_e1020_reserve(
 
 /// Checks the probe VMs, which are the VM sizes in which headroom is counted.
 pub(super) fn check_e1024_probe(plan: &Plan, problems: &mut Vec<Problem>) {
-    let sizes = [
-        ("probe.memoryMib", plan.probe),
-        ("secondProbe.memoryMib", plan.second_probe),
-    ];
+    let sizes = [("probe.memoryMib", plan.probe), ("secondProbe.memoryMib", plan.second_probe)];
     for (field, size) in sizes {
         if let Some(probe) = size
             && (probe.memory == Memory::ZERO

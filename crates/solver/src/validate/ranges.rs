@@ -9,24 +9,12 @@ use crate::settings::fields::Field;
 
 /// Percentages, ratios and limits that make calculation impossible.
 pub(super) fn check_e1021_out_of_range(plan: &Plan, problems: &mut Vec<Problem>) {
-    report(
-        code::INVALID_POLICY_VALUE,
-        plan,
-        Problem::error,
-        "",
-        problems,
-    );
+    report(code::INVALID_POLICY_VALUE, plan, Problem::error, "", problems);
 }
 
 /// An implausibly large memory overhead per VM.
 pub(super) fn check_e1011_vm_overhead(plan: &Plan, problems: &mut Vec<Problem>) {
-    report(
-        code::INVALID_VM_OVERHEAD,
-        plan,
-        Problem::error,
-        "",
-        problems,
-    );
+    report(code::INVALID_VM_OVERHEAD, plan, Problem::error, "", problems);
 }
 
 pub(super) fn check_e1027_growth(plan: &Plan, problems: &mut Vec<Problem>) {
@@ -35,13 +23,7 @@ pub(super) fn check_e1027_growth(plan: &Plan, problems: &mut Vec<Problem>) {
 
 pub(super) fn check_e1030_zero_bandwidth(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "Migrations never finish.";
-    report(
-        code::ZERO_BANDWIDTH,
-        plan,
-        Problem::warning,
-        effect,
-        problems,
-    );
+    report(code::ZERO_BANDWIDTH, plan, Problem::warning, effect, problems);
 }
 
 pub(super) fn check_e1031_mtu(plan: &Plan, problems: &mut Vec<Problem>) {
@@ -51,88 +33,38 @@ pub(super) fn check_e1031_mtu(plan: &Plan, problems: &mut Vec<Problem>) {
 
 pub(super) fn check_e1032_share(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "Migrations cannot use more than the full bandwidth.";
-    report(
-        code::MIGRATION_SHARE_TOO_LARGE,
-        plan,
-        Problem::warning,
-        effect,
-        problems,
-    );
+    report(code::MIGRATION_SHARE_TOO_LARGE, plan, Problem::warning, effect, problems);
 }
 
 pub(super) fn check_e1033_operations(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "Results that depend on it are omitted.";
-    report(
-        code::ZERO_OPERATIONS_VALUE,
-        plan,
-        Problem::warning,
-        effect,
-        problems,
-    );
+    report(code::ZERO_OPERATIONS_VALUE, plan, Problem::warning, effect, problems);
 }
 
 pub(super) fn check_e1034_boot(plan: &Plan, problems: &mut Vec<Problem>) {
-    report(
-        code::BOOT_SHARE_TOO_LARGE,
-        plan,
-        Problem::warning,
-        "It is treated as 100%.",
-        problems,
-    );
+    report(code::BOOT_SHARE_TOO_LARGE, plan, Problem::warning, "It is treated as 100%.", problems);
 }
 
 pub(super) fn check_e1036_downtime(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "Only VMs whose memory does not change can migrate.";
-    report(
-        code::ZERO_DOWNTIME_LIMIT,
-        plan,
-        Problem::warning,
-        effect,
-        problems,
-    );
+    report(code::ZERO_DOWNTIME_LIMIT, plan, Problem::warning, effect, problems);
 }
 
 pub(super) fn check_e1037_ratio(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "It is treated as 100%. A ratio of 200% halves the data.";
-    report(
-        code::RATIO_TOO_SMALL,
-        plan,
-        Problem::warning,
-        effect,
-        problems,
-    );
+    report(code::RATIO_TOO_SMALL, plan, Problem::warning, effect, problems);
 }
 
 /// Drive counts, sizes and fill levels.
 pub(super) fn check_e1043_storage(plan: &Plan, problems: &mut Vec<Problem>) {
-    report(
-        code::INVALID_STORAGE_VALUE,
-        plan,
-        Problem::error,
-        "",
-        problems,
-    );
+    report(code::INVALID_STORAGE_VALUE, plan, Problem::error, "", problems);
     for (index, pool) in plan.pools.iter().enumerate() {
         let place = |field: &Field<Pool>| Place::Pool(index, field.path);
-        report_fields(
-            code::INVALID_STORAGE_VALUE,
-            pool,
-            place,
-            Problem::error,
-            "",
-            problems,
-        );
+        report_fields(code::INVALID_STORAGE_VALUE, pool, place, Problem::error, "", problems);
     }
     for (index, host) in plan.hosts.iter().enumerate() {
         let place = |field: &Field<HostGroup>| Place::Host(index, field.path);
-        report_fields(
-            code::INVALID_STORAGE_VALUE,
-            host,
-            place,
-            Problem::error,
-            "",
-            problems,
-        );
+        report_fields(code::INVALID_STORAGE_VALUE, host, place, Problem::error, "", problems);
     }
 }
 

@@ -64,9 +64,7 @@ pub(super) fn condense(problems: Vec<Problem>) -> Vec<Problem> {
 /// Truncates a group of similar problems and reports how many were omitted. Warnings are also
 /// joined into one.
 fn shorten(mut group: Vec<Problem>) -> Vec<Problem> {
-    let is_error = group
-        .iter()
-        .any(|problem| problem.severity == Severity::Error);
+    let is_error = group.iter().any(|problem| problem.severity == Severity::Error);
     let max_listed = if is_error { MAX_ERRORS } else { MAX_NAMED };
     let omitted = group.len().saturating_sub(max_listed) as u64;
     group.truncate(max_listed);

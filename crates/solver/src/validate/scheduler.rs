@@ -9,17 +9,13 @@ use crate::settings::choices::Choice;
 /// A scheduler of another platform.
 pub(super) fn check_e1065_scheduler(plan: &Plan, problems: &mut Vec<Problem>) {
     let supported = plan.schedulers();
-    let Some(unsupported) = plan
-        .policy
-        .scheduler
-        .filter(|scheduler| !supported.contains(scheduler))
+    let Some(unsupported) =
+        plan.policy.scheduler.filter(|scheduler| !supported.contains(scheduler))
     else {
         return;
     };
     let manager = plan.foreign_manager().map(|manager| manager.word().phrase);
-    let keys = supported
-        .iter()
-        .map(|scheduler| format!("“{}”", scheduler.word().key));
+    let keys = supported.iter().map(|scheduler| format!("“{}”", scheduler.word().key));
     problems.push(Problem::error(
         code::FOREIGN_SCHEDULER,
         Place::Field("policy.scheduler"),

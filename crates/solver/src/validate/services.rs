@@ -13,14 +13,7 @@ use crate::units::{count, excerpt};
 pub(super) fn check_e1055_ranges(plan: &Plan, problems: &mut Vec<Problem>) {
     for (index, service) in plan.services.iter().enumerate() {
         let place = |field: &Field<Service>| Place::Service(index, field.path);
-        report_fields(
-            code::INVALID_SERVICE_VALUE,
-            service,
-            place,
-            Problem::error,
-            "",
-            problems,
-        );
+        report_fields(code::INVALID_SERVICE_VALUE, service, place, Problem::error, "", problems);
     }
 }
 
@@ -58,19 +51,12 @@ pub(super) fn check_e1057_too_few_nodes(plan: &Plan, problems: &mut Vec<Problem>
         if needed <= 1 {
             continue;
         }
-        let vms = plan
-            .vms
-            .iter()
-            .map(|group| service.members(group).len() as u64);
+        let vms = plan.vms.iter().map(|group| service.members(group).len() as u64);
         let nodes = vms.sum::<u64>() + u64::from(effective.elsewhere.value);
         if nodes > 0 && u64::from(needed) > nodes {
             undersized.add(Place::Service(index, "services[].needed"), || {
                 let needed = counted(needed.into(), "node", "nodes");
-                format!(
-                    "“{}” (needs {needed}, has {})",
-                    excerpt(&service.name),
-                    count(nodes)
-                )
+                format!("“{}” (needs {needed}, has {})", excerpt(&service.name), count(nodes))
             });
         }
     }

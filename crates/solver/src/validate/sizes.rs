@@ -37,20 +37,10 @@ pub(super) fn check_e2007_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
         let cause = format!("{limit_sentence} This is exceeded by {hosts}.");
         Problem::warning(code::HOST_CORE_LIMIT, place, cause, ACTION)
     });
-    let memory = hosts().map(|(index, host)| {
-        (
-            Place::Host(index, "hosts[].memoryMib"),
-            &host.name,
-            host.memory,
-        )
-    });
-    let (exceeding, limit_sentence) = find_over_limit(
-        plan,
-        memory,
-        sizes.host_memory,
-        memory_text,
-        "of memory per host",
-    );
+    let memory = hosts()
+        .map(|(index, host)| (Place::Host(index, "hosts[].memoryMib"), &host.name, host.memory));
+    let (exceeding, limit_sentence) =
+        find_over_limit(plan, memory, sizes.host_memory, memory_text, "of memory per host");
     exceeding.report(problems, |place, hosts| {
         let cause = format!("{limit_sentence} This is exceeded by {hosts}.");
         Problem::warning(code::HOST_MEMORY_LIMIT, place, cause, ACTION)
@@ -74,13 +64,8 @@ pub(super) fn check_e2009_vms(plan: &Plan, problems: &mut Vec<Problem>) {
         let (VmMemory::Static(maximum) | VmMemory::Dynamic { maximum, .. }) = vm.memory;
         (Place::Vm(index, "vms[].memoryMib"), &vm.name, maximum)
     });
-    let (exceeding, limit_sentence) = find_over_limit(
-        plan,
-        memory,
-        sizes.memory_per_vm,
-        memory_text,
-        "of memory per VM",
-    );
+    let (exceeding, limit_sentence) =
+        find_over_limit(plan, memory, sizes.memory_per_vm, memory_text, "of memory per VM");
     exceeding.report(problems, |place, vms| {
         let cause = format!("{limit_sentence} This is exceeded by {vms}.");
         Problem::warning(code::VM_MEMORY_LIMIT, place, cause, ACTION)
@@ -96,10 +81,7 @@ pub(super) fn check_e2013_processors(
     problems: &mut Vec<Problem>,
 ) {
     let needs_processor_per_vcpu = plan.platform_facts().vcpus_need_processors.value;
-    let processor_counts = plan
-        .hosts
-        .iter()
-        .map(|host| host.threads.unwrap_or(host.cores));
+    let processor_counts = plan.hosts.iter().map(|host| host.threads.unwrap_or(host.cores));
     let min_processors = processor_counts.min().unwrap_or(0);
     let vms = plan.vms.iter().enumerate();
     let mut oversized = Repeats::default();
@@ -199,10 +181,7 @@ pub(super) fn check_e2011_running_vcpus(
         }
     }
     overloaded.report(problems, |place, hosts| {
-        warning(
-            place,
-            format!("More vCPUs than {name} supports run on {hosts}."),
-        )
+        warning(place, format!("More vCPUs than {name} supports run on {hosts}."))
     });
     if let Some(max_vcpus) = cluster.exceeded_vcpus(cluster.failures) {
         let remaining_hosts = min_remaining_hosts(cluster);
@@ -231,19 +210,11 @@ fn find_over_limit<'a, T: PartialOrd + Copy>(
         return (exceeding, String::new());
     };
     for (place, name, value) in items.filter(|(_, _, value)| *value > limit) {
-        exceeding.add(place, || {
-            format!("“{}” ({})", excerpt(name), format_value(value))
-        });
+        exceeding.add(place, || format!("“{}” ({})", excerpt(name), format_value(value)));
     }
     let verified = if fact.verified { "" } else { " (not verified)" };
     let name = plan.platform_facts().name;
-    (
-        exceeding,
-        format!(
-            "{name} supports at most {} {unit}{verified}.",
-            format_value(limit)
-        ),
-    )
+    (exceeding, format!("{name} supports at most {} {unit}{verified}.", format_value(limit)))
 }
 
 /// Formats a count with thousands separators.

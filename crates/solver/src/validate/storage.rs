@@ -127,9 +127,8 @@ pub(super) fn check_e1060_replica_hosts(plan: &Plan, problems: &mut Vec<Problem>
     let mut unspecified = Repeats::default();
     for (index, vm) in plan.vms.iter().enumerate() {
         if vm.count > 0 && vm.restarts() && vm.copies_on.is_empty() {
-            unspecified.add(Place::Vm(index, "vms[].copiesOn"), || {
-                format!("“{}”", excerpt(&vm.name))
-            });
+            unspecified
+                .add(Place::Vm(index, "vms[].copiesOn"), || format!("“{}”", excerpt(&vm.name)));
         }
     }
     unspecified.report(problems, |place, vms| {
@@ -211,11 +210,7 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
                 "{} does not support {protection} on {}{}. Two copies are assumed, using at least the specified space.",
                 storage.kind.word().label,
                 counted(hosts.into(), "host", "hosts"),
-                if is_two_rack_s2d(storage) {
-                    " in two locations"
-                } else {
-                    ""
-                }
+                if is_two_rack_s2d(storage) { " in two locations" } else { "" }
             ),
             "Choose another data protection.",
         ),

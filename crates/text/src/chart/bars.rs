@@ -38,13 +38,7 @@ pub struct Span {
 impl Span {
     /// A bar from one time to another.
     pub fn new((from, to): (Duration, Duration), tone: Tone, label: &str, title: String) -> Span {
-        Span {
-            from,
-            to,
-            tone,
-            label: label.to_owned(),
-            title,
-        }
+        Span { from, to, tone, label: label.to_owned(), title }
     }
 }
 
@@ -81,12 +75,7 @@ impl Bars {
         let x = to_x(span.from);
         let width = (to_x(span.to) - x).max(0.0);
         row.height = row.height.max(y + BAR_HEIGHT);
-        let area = Shape::Area {
-            x,
-            width,
-            y,
-            height: BAR_HEIGHT,
-        };
+        let area = Shape::Area { x, width, y, height: BAR_HEIGHT };
         row.draw_with_tooltip(span.tone, area, span.title);
         // Draw the label only if its estimated width fits.
         if span.label.chars().count() as f64 * 14.0 + 8.0 <= width {
@@ -158,10 +147,7 @@ mod tests {
     #[test]
     fn clamps_bars_to_the_axis() {
         let lane = lane(vec![span(90, 200), span(300, 200)]);
-        assert_eq!(
-            bar_extents(&lane),
-            [(900.0, 1000.0, 0), (1000.0, 1000.0, 0)]
-        );
+        assert_eq!(bar_extents(&lane), [(900.0, 1000.0, 0), (1000.0, 1000.0, 0)]);
         let mut empty = Bars::new(Duration::ZERO);
         empty.lane("h1", "", Vec::new());
         assert_eq!((empty.ticks.len(), empty.rows[1].height), (1, BAR_HEIGHT));

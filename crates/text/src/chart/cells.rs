@@ -62,11 +62,7 @@ mod tests {
 
     #[test]
     fn labels_are_centered_below_their_headers() {
-        let cell = |tone| Cell {
-            tone,
-            word: "yes",
-            title: String::new(),
-        };
+        let cell = |tone| Cell { tone, word: "yes", title: String::new() };
         let row = cells("rule", "right", &[cell(Tone::Good), cell(Tone::Empty)]);
         let header_row = headers(&["0".to_owned(), "1".to_owned()]);
         let label_positions = |row: &Row| -> Vec<f64> {

@@ -65,10 +65,7 @@ pub fn curves(plan: &Plan, workload: Workload, times: &[VmTimes]) -> Option<Curv
         let seconds = |outcome: &Outcome| Some(metric(outcome)?.as_secs_f64().max(0.001));
         let marks = plan.vms.iter().zip(times).filter_map(|(group, times)| {
             let memory = VmInputs::from_group(group, plan.platform).in_use;
-            Some((
-                memory,
-                (x_axis.position(memory.gib()), seconds(&times.live?)?),
-            ))
+            Some((memory, (x_axis.position(memory.gib()), seconds(&times.live?)?)))
         });
         let lines = speeds.iter().map(|speed| {
             let at_speed = points.iter().filter(|point| point.link_speed == *speed);
@@ -121,10 +118,7 @@ fn panel(
     let y_axis = seconds_axis(lines.iter().flatten().flatten().chain(mark_values));
     let to_position = |(x, seconds): (f64, f64)| (x, plot::y_pixels(y_axis.position(seconds)));
     let line = |(speed, values): (&BitRate, &Vec<Option<(f64, f64)>>)| {
-        let points = values
-            .iter()
-            .copied()
-            .map_while(|value| value.map(to_position));
+        let points = values.iter().copied().map_while(|value| value.map(to_position));
         let points: Vec<_> = points.collect();
         Line {
             speed: *speed,
@@ -135,11 +129,7 @@ fn panel(
     };
     let mut lines: Vec<Line> = speeds.iter().zip(lines).map(line).collect();
     separate_labels(&mut lines);
-    let mut row = plot::area(
-        &capitalized(name),
-        &x_axis.memory_ticks(),
-        &y_axis.time_ticks(),
-    );
+    let mut row = plot::area(&capitalized(name), &x_axis.memory_ticks(), &y_axis.time_ticks());
     for line in lines {
         let (tone, label_tone) = if line.speed == plan_speed {
             (Tone::Own, Tone::Own)

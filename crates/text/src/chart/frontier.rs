@@ -13,23 +13,17 @@ pub fn frontier(frontier: &Frontier, tooltip: impl Fn(&Point) -> String) -> Opti
     }
     let to_position = |point: &Point, second_count: u32| {
         let height = scale_to_axis(second_count.into(), first.at_most.into());
-        (
-            scale_to_axis(point.first.into(), last.first.into()),
-            plot::y_pixels(height),
-        )
+        (scale_to_axis(point.first.into(), last.first.into()), plot::y_pixels(height))
     };
     let x_ticks = count_ticks(last.first);
     let mut area = plot::area("", &x_ticks, &count_ticks(first.at_most));
     let upper_bound = points.iter().map(|point| to_position(point, point.at_most));
-    let proved_points: Vec<_> = points
-        .iter()
-        .map(|point| to_position(point, point.at_least))
-        .collect();
+    let proved_points: Vec<_> =
+        points.iter().map(|point| to_position(point, point.at_least)).collect();
     // Between two points, the second one's value is known to fit and the first one's is the upper bound.
     let upper_bound = step_line(upper_bound, |previous, current| (current.0, previous.1));
-    let lower_bound = step_line(proved_points.iter().copied(), |previous, current| {
-        (previous.0, current.1)
-    });
+    let lower_bound =
+        step_line(proved_points.iter().copied(), |previous, current| (previous.0, current.1));
     area.draw(Tone::Line, Shape::Lines(vec![upper_bound]));
     area.draw(Tone::Own, Shape::Lines(vec![lower_bound]));
     for (point, (x, y)) in points.iter().zip(proved_points) {

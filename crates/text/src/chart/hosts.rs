@@ -102,9 +102,7 @@ pub fn hosts(
     for host in cluster.host_indices() {
         let failed = outcome.is_some_and(|outcome| outcome.failed.contains(&host));
         let (running, arriving) = (&running[host], &arriving[host]);
-        bars.push(measure_host(
-            plan, policy, cluster, host, failed, running, arriving,
-        ));
+        bars.push(measure_host(plan, policy, cluster, host, failed, running, arriving));
     }
     // With many hosts the bars are narrow, so dividers need more spacing.
     let min_spacing = if bars.len() > 24 { 24.0 } else { 8.0 };
@@ -150,22 +148,17 @@ pub fn units_on(
 ) -> Vec<(UnitIndex, Memory)> {
     let size_of = |unit: UnitIndex| cluster.kind_of(unit).running.demand[Dimension::Memory];
     let all_units = cluster.unit_indices();
-    let mut units: Vec<UnitIndex> = all_units
-        .filter(|unit| placement.host_of(*unit) == Some(host))
-        .collect();
+    let mut units: Vec<UnitIndex> =
+        all_units.filter(|unit| placement.host_of(*unit) == Some(host)).collect();
     // This must match the order in which `draw_bar` draws the blocks and their batches.
     let sort_key = |unit: &UnitIndex| {
         let tone = tone_of(size_of(*unit));
-        let size_class = SIZE_CLASSES
-            .iter()
-            .position(|(class_tone, ..)| *class_tone == tone);
+        let size_class = SIZE_CLASSES.iter().position(|(class_tone, ..)| *class_tone == tone);
         (size_class, cluster.unit(*unit).kind, *unit)
     };
     sort_by_key(&mut units, sort_key);
     let units = units.into_iter();
-    units
-        .map(|unit| (unit, memory_from_kib(size_of(unit))))
-        .collect()
+    units.map(|unit| (unit, memory_from_kib(size_of(unit)))).collect()
 }
 
 /// Whether a unit is neither moved away nor shut down after a failure.
@@ -177,9 +170,7 @@ fn keeps_its_host(
 ) -> bool {
     let is_shed = |vm: &VmIndex| outcome.shed.binary_search(vm).is_ok();
     let is_moved = outcome.moves.iter().any(|(moved, _)| *moved == unit);
-    let host_survives = placement
-        .host_of(unit)
-        .is_some_and(|host| !outcome.failed.contains(&host));
+    let host_survives = placement.host_of(unit).is_some_and(|host| !outcome.failed.contains(&host));
     // `left_over` lists the units that found no host. Those of a failed host stay in its bar.
     let is_stopped = host_survives && outcome.left_over.contains(&unit);
     !is_moved && !is_stopped && !cluster.unit(unit).vms.iter().all(is_shed)
@@ -219,12 +210,9 @@ fn measure_host(
         let running = running
             .iter()
             .map(|batch| cluster.kind(batch.kind).running.demand.times(batch.count)[dimension]);
-        let arriving = arriving.iter().map(|batch| {
-            cluster
-                .restarted_claim(batch.kind)
-                .demand
-                .times(batch.count)[dimension]
-        });
+        let arriving = arriving
+            .iter()
+            .map(|batch| cluster.restarted_claim(batch.kind).demand.times(batch.count)[dimension]);
         running.chain(arriving).fold(0, i64::saturating_add)
     };
     HostBar {
@@ -265,12 +253,7 @@ fn draw_bar(
     };
     let mut row = Row::new(cluster.host_label(bar.host), value_label, BAR_HEIGHT);
     row.bar(Tone::Free, 0.0, capacity_x, String::new());
-    row.bar(
-        Tone::Kept,
-        capacity_x,
-        to_x(bar.installed) - capacity_x,
-        String::new(),
-    );
+    row.bar(Tone::Kept, capacity_x, to_x(bar.installed) - capacity_x, String::new());
     row.grid(ticks);
     let mut x = 0.0;
     let mut dividers = Vec::new();
@@ -299,11 +282,8 @@ fn draw_bar(
                     memory = memory.plus(batch_memory);
                 }
             }
-            let (tone, suffix) = if is_restarted {
-                (Tone::Restarted, " restarted here,")
-            } else {
-                (size_tone, ",")
-            };
+            let (tone, suffix) =
+                if is_restarted { (Tone::Restarted, " restarted here,") } else { (size_tone, ",") };
             let (count, memory) = (counted_vms(count), exact_memory(memory));
             row.bar(tone, x, width, format!("{count}{suffix} {memory} in total"));
             x += width;
@@ -311,24 +291,13 @@ fn draw_bar(
     }
     if bar.used > bar.room {
         let excess = bar.used.minus(bar.room);
-        row.bar(
-            Tone::Bad,
-            capacity_x,
-            to_x(excess),
-            format!("{excess} over capacity"),
-        );
+        row.bar(Tone::Bad, capacity_x, to_x(excess), format!("{excess} over capacity"));
     }
     let vertical_line =
         |line_x: f64, overhang: f64| vec![(line_x, -overhang), (line_x, BAR_HEIGHT + overhang)];
-    let dividers = dividers
-        .into_iter()
-        .map(|divider_x| vertical_line(divider_x, 0.0))
-        .collect();
+    let dividers = dividers.into_iter().map(|divider_x| vertical_line(divider_x, 0.0)).collect();
     row.draw(Tone::Divider, Shape::Lines(dividers));
-    row.draw(
-        Tone::Limit,
-        Shape::Lines(vec![vertical_line(capacity_x, 2.0)]),
-    );
+    row.draw(Tone::Limit, Shape::Lines(vec![vertical_line(capacity_x, 2.0)]));
     row
 }
 
@@ -365,14 +334,11 @@ fn memory_from_kib(amount: i64) -> Memory {
 
 /// The caption, which names the fullest host.
 fn caption(cluster: &Cluster, bars: &[HostBar], is_after_failure: bool) -> String {
-    let fullest = bars
-        .iter()
-        .filter(|bar| bar.state == BarState::Serving)
-        .max_by_key(|bar| {
-            let share = bar.used.kib() as f64 / bar.room.kib().max(1) as f64;
-            // Floats are not `Ord`, so compare millionths. The first host wins a tie.
-            ((share * 1e6) as u64, std::cmp::Reverse(bar.host))
-        });
+    let fullest = bars.iter().filter(|bar| bar.state == BarState::Serving).max_by_key(|bar| {
+        let share = bar.used.kib() as f64 / bar.room.kib().max(1) as f64;
+        // Floats are not `Ord`, so compare millionths. The first host wins a tie.
+        ((share * 1e6) as u64, std::cmp::Reverse(bar.host))
+    });
     let Some(bar) = fullest else {
         return "No host is in service.".to_owned();
     };

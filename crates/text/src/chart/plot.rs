@@ -20,19 +20,11 @@ pub fn area(title: &str, x_ticks: &[Tick], y_ticks: &[Tick]) -> Row {
         |tick: &Tick| vec![(tick.at, y_pixels(0.0)), (tick.at, y_pixels(AXIS_LENGTH))];
     let horizontal_line =
         |tick: &Tick| vec![(0.0, y_pixels(tick.at)), (AXIS_LENGTH, y_pixels(tick.at))];
-    let grid = x_ticks
-        .iter()
-        .map(vertical_line)
-        .chain(y_ticks.iter().map(horizontal_line));
+    let grid = x_ticks.iter().map(vertical_line).chain(y_ticks.iter().map(horizontal_line));
     row.draw(Tone::Grid, Shape::Lines(grid.collect()));
     row.text(Tone::Label, (0.0, 12.0), 1.0, title);
     for tick in y_ticks {
-        row.text(
-            Tone::Label,
-            (0.0, y_pixels(tick.at) + 4.0),
-            -8.0,
-            &tick.label,
-        );
+        row.text(Tone::Label, (0.0, y_pixels(tick.at) + 4.0), -8.0, &tick.label);
     }
     row
 }

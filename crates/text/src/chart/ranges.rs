@@ -34,9 +34,7 @@ pub fn ranges(lanes: &[(String, String, Vec<Option<Bar>>)]) -> Vec<Row> {
     let ticks = axis.time_ticks();
     let mut rows = vec![Row::axis(&ticks)];
     rows.extend(
-        lanes
-            .iter()
-            .map(|(name, value_label, bars)| lane(name, value_label, bars, &axis, &ticks)),
+        lanes.iter().map(|(name, value_label, bars)| lane(name, value_label, bars, &axis, &ticks)),
     );
     rows
 }
@@ -69,17 +67,9 @@ fn lane(
         let to_x = |time: Duration| axis.position(time.as_secs_f64());
         let x = to_x(bar.range.low);
         let end = bar.range.high.map_or(AXIS_LENGTH, to_x);
-        let area = Shape::Area {
-            x,
-            width: end - x,
-            y,
-            height: BAR_HEIGHT,
-        };
+        let area = Shape::Area { x, width: end - x, y, height: BAR_HEIGHT };
         row.draw_with_tooltip(bar.tone, area, bar.title.clone());
-        row.draw(
-            Tone::Limit,
-            Shape::Dot(to_x(bar.range.likely), y + BAR_HEIGHT / 2.0),
-        );
+        row.draw(Tone::Limit, Shape::Dot(to_x(bar.range.likely), y + BAR_HEIGHT / 2.0));
     }
     row
 }

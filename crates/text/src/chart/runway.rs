@@ -72,38 +72,28 @@ pub fn runway(
     };
     let extra_host_points: Vec<(u32, u64)> =
         (0..=last_month).filter_map(extra_host_point).collect();
-    let months: Vec<(u32, MonthCapacity)> = (0..=last_month)
-        .map(|month| (month, MonthCapacity::for_month(growth, month)))
-        .collect();
+    let months: Vec<(u32, MonthCapacity)> =
+        (0..=last_month).map(|month| (month, MonthCapacity::for_month(growth, month))).collect();
     let max_over_months =
         |value: fn(MonthCapacity) -> u64| months.iter().map(|(_, capacity)| value(*capacity)).max();
-    let max_headroom = max_over_months(|capacity| {
-        if let MonthCapacity::Left(vms) = capacity {
-            vms
-        } else {
-            0
-        }
-    })?;
+    let max_headroom =
+        max_over_months(|capacity| if let MonthCapacity::Left(vms) = capacity { vms } else { 0 })?;
     // The line for the extra host only falls, so its first point is its highest.
-    let max_headroom = max_headroom
-        .max(extra_host_points.first().map_or(0, |(_, vms)| *vms))
-        .max(1);
-    let max_excess = max_over_months(|capacity| {
-        if let MonthCapacity::Beyond(vms) = capacity {
-            vms
-        } else {
-            0
-        }
-    })?;
+    let max_headroom =
+        max_headroom.max(extra_host_points.first().map_or(0, |(_, vms)| *vms)).max(1);
+    let max_excess =
+        max_over_months(
+            |capacity| {
+                if let MonthCapacity::Beyond(vms) = capacity { vms } else { 0 }
+            },
+        )?;
     // The y-axis runs from the largest excess at the bottom to the largest headroom at the top.
     let y_span = (max_headroom + max_excess) as f64;
     let to_y = |vms: f64| scale_to_axis(max_excess as f64 + vms, y_span);
     let y_ticks = count_ticks(max_headroom.min(u64::from(u32::MAX)) as u32).into_iter();
     // These ticks span the whole axis. Compress them into the part above the capacity line.
-    let y_ticks = y_ticks.map(|tick| Tick {
-        at: to_y(tick.at / AXIS_LENGTH * max_headroom as f64),
-        ..tick
-    });
+    let y_ticks =
+        y_ticks.map(|tick| Tick { at: to_y(tick.at / AXIS_LENGTH * max_headroom as f64), ..tick });
     let month_width = AXIS_LENGTH / months.len() as f64;
     // Center each tick under its month's bar.
     let x_ticks = count_ticks(last_month).into_iter().map(|tick| Tick {
@@ -170,14 +160,9 @@ mod tests {
     /// The forecast for 64 GiB hosts and 8 GiB VMs at 25% growth per month.
     fn forecast(hosts: u32, vms: u32) -> Growth {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        plan.hosts.push(HostGroup {
-            count: hosts,
-            ..HostGroup::new("h", Memory::from_gib(64), 64)
-        });
-        plan.vms.push(VmGroup {
-            count: vms,
-            ..VmGroup::new("vm", Memory::from_gib(8), 1)
-        });
+        plan.hosts
+            .push(HostGroup { count: hosts, ..HostGroup::new("h", Memory::from_gib(64), 64) });
+        plan.vms.push(VmGroup { count: vms, ..VmGroup::new("vm", Memory::from_gib(8), 1) });
         plan.growth_per_month = Some(Percent::new(25));
         crate::advice::growth(&plan, Effort::THOROUGH).unwrap()
     }
@@ -206,18 +191,12 @@ mod tests {
                 _ => (Tone::Open, bottom),
             };
             assert_eq!(*tone, expected, "month {month}");
-            assert!(
-                (edge - limit_y).abs() < 1e-6,
-                "month {month}: {edge}, {limit_y}"
-            );
+            assert!((edge - limit_y).abs() < 1e-6, "month {month}: {edge}, {limit_y}");
         }
         assert!(bars.len() > first_full, "the first full month is shown");
         // Pixels count from the top, so a shorter bar has a larger `top`.
         let tops = bars[..=last].windows(2);
-        assert!(
-            tops.into_iter().all(|pair| pair[0].1 <= pair[1].1),
-            "{bars:?}"
-        );
+        assert!(tops.into_iter().all(|pair| pair[0].1 <= pair[1].1), "{bars:?}");
     }
 
     #[test]
@@ -228,23 +207,16 @@ mod tests {
     #[test]
     fn one_more_host_is_a_line_above_the_bars() {
         let (current, with_extra_host) = (forecast(3, 4), forecast(4, 4));
-        let drawing = runway(&current, Some(&with_extra_host), |month, _| {
-            month.to_string()
-        })
-        .unwrap();
+        let drawing =
+            runway(&current, Some(&with_extra_host), |month, _| month.to_string()).unwrap();
         let marks = &drawing.rows[0].marks;
         let line = marks.iter().find(|mark| mark.tone == Tone::Own).unwrap();
-        let Shape::Lines(lines) = &line.shape else {
-            panic!("{line:?}")
-        };
+        let Shape::Lines(lines) = &line.shape else { panic!("{line:?}") };
         // The line falls from month 0 to the last month that fits with the extra host.
         let last = with_extra_host.months.below.as_ref().unwrap().number as usize;
         assert_eq!(lines[0].len(), last + 1);
         assert!(last > current.months.below.as_ref().unwrap().number as usize);
         let tops = lines[0].windows(2);
-        assert!(
-            tops.into_iter().all(|pair| pair[0].1 <= pair[1].1),
-            "{lines:?}"
-        );
+        assert!(tops.into_iter().all(|pair| pair[0].1 <= pair[1].1), "{lines:?}");
     }
 }

@@ -24,10 +24,7 @@ pub fn labeled_memory_ticks(end: Memory, label: fn(u64) -> String) -> Vec<Tick> 
     let mut ticks = Vec::new();
     let mut gib = 0;
     while gib as f64 <= end_gib {
-        ticks.push(Tick {
-            at: gib as f64 / end_gib * AXIS_LENGTH,
-            label: label(gib),
-        });
+        ticks.push(Tick { at: gib as f64 / end_gib * AXIS_LENGTH, label: label(gib) });
         gib += step;
     }
     ticks
@@ -37,10 +34,7 @@ pub fn labeled_memory_ticks(end: Memory, label: fn(u64) -> String) -> Vec<Tick> 
 pub fn count_ticks(end: u32) -> Vec<Tick> {
     let steps = (0..10u32).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
     let end = u64::from(end.max(1));
-    let step = steps
-        .into_iter()
-        .find(|step| end / step <= 5)
-        .unwrap_or(end);
+    let step = steps.into_iter().find(|step| end / step <= 5).unwrap_or(end);
     (0..=end / step)
         .map(|tick| Tick {
             at: (tick * step) as f64 / end as f64 * AXIS_LENGTH,
@@ -53,9 +47,8 @@ pub fn count_ticks(end: u32) -> Vec<Tick> {
 pub fn time_ticks(end: Duration) -> Vec<Tick> {
     const DAY: u64 = 86_400;
     // Even fractions of a minute, an hour and a day, in seconds.
-    const STEPS: [u64; 17] = [
-        1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200,
-    ];
+    const STEPS: [u64; 17] =
+        [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200];
     let seconds = end.as_secs();
     let days = seconds / (6 * DAY) + 1;
     let step = STEPS.into_iter().find(|step| seconds / step <= 6);
@@ -82,10 +75,7 @@ impl Logarithmic {
     /// twice `low`.
     pub fn new(low: f64, high: f64) -> Logarithmic {
         let low = low.max(1e-9);
-        Logarithmic {
-            low,
-            high: high.max(low * 2.0),
-        }
+        Logarithmic { low, high: high.max(low * 2.0) }
     }
 
     /// Maps a value to a position from 0 to [`AXIS_LENGTH`], clamping values outside the axis.
@@ -101,9 +91,8 @@ impl Logarithmic {
 
     /// Ticks at round durations, for an axis in seconds.
     pub fn time_ticks(&self) -> Vec<Tick> {
-        const TIMES: [f64; 11] = [
-            0.001, 0.01, 0.1, 1.0, 10.0, 60.0, 600.0, 3600.0, 3.6e4, 3.6e5, 3.6e6,
-        ];
+        const TIMES: [f64; 11] =
+            [0.001, 0.01, 0.1, 1.0, 10.0, 60.0, 600.0, 3600.0, 3.6e4, 3.6e5, 3.6e6];
         TIMES
             .into_iter()
             .filter(|time| self.contains(*time))

@@ -47,9 +47,7 @@ pub(super) fn remedy(answers: &Answers) -> String {
         // A witness alone does not restore storage.
         _ if health.data == Health::Lost => {
             let quorum_remedy = quorum::remedy(&answers.ground.quorum, failure_model, failures);
-            format!("{quorum_remedy} {}", storage_remedy())
-                .trim()
-                .to_owned()
+            format!("{quorum_remedy} {}", storage_remedy()).trim().to_owned()
         }
         _ => quorum::remedy(&answers.ground.quorum, failure_model, failures),
     }
@@ -78,10 +76,7 @@ pub(super) fn location_caveat(
     health: ClusterHealth,
     failures: u32,
 ) -> String {
-    format!(
-        "That applies only if {}.",
-        location_requirement(quorum_and_storage, health, failures)
-    )
+    format!("That applies only if {}.", location_requirement(quorum_and_storage, health, failures))
 }
 
 /// The caveat for a capacity result if quorum or storage does not tolerate the failures.
@@ -129,13 +124,8 @@ fn tolerance_clause(quorum_and_storage: &QuorumAndStorage, health: ClusterHealth
             quorum::tolerated(quorum_and_storage.quorum.tolerated_failures())
         )
     });
-    let storage_model = quorum_and_storage
-        .data
-        .as_ref()
-        .filter(|_| health.data == overall);
-    let clauses = quorum_clause
-        .into_iter()
-        .chain(storage_model.map(storage::tolerance_clause));
+    let storage_model = quorum_and_storage.data.as_ref().filter(|_| health.data == overall);
+    let clauses = quorum_clause.into_iter().chain(storage_model.map(storage::tolerance_clause));
     clauses.collect::<Vec<String>>().join(" and ")
 }
 

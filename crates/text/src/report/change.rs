@@ -134,9 +134,7 @@ pub fn changed_vms_table(current: &Plan, proposed: &Plan) -> Table {
     let matched = match_vms(current, proposed);
     let has_preferences = matched.iter().any(|vm| vm.new_preference().is_some());
     let columns = 3 + usize::from(has_preferences);
-    let changed = matched
-        .iter()
-        .filter(|vm| vm.is_moved() || vm.new_preference().is_some());
+    let changed = matched.iter().filter(|vm| vm.is_moved() || vm.new_preference().is_some());
     let rows = changed.map(|vm| {
         let restart = vm.new_preference().map(String::as_str);
         let cells = [Some(vm.name.as_str()), vm.hosts[0], vm.hosts[1], restart];
@@ -188,10 +186,7 @@ fn match_vms<'a>(current: &'a Plan, proposed: &'a Plan) -> Vec<MatchedVm<'a>> {
     let vms = pairs.map(|((before, index), (after, proposed_index))| MatchedVm {
         name: member_name(&before.name, before.count, index),
         groups: [before, after],
-        hosts: [
-            before.current_host(index),
-            after.current_host(proposed_index),
-        ],
+        hosts: [before.current_host(index), after.current_host(proposed_index)],
     });
     vms.collect()
 }
@@ -204,10 +199,7 @@ fn build_title(mut actions: Vec<String>) -> String {
     if actions.len() > MAX_ACTIONS {
         // The count takes the last slot, so it always covers at least two actions.
         let omitted = actions.split_off(MAX_ACTIONS - 1).len() as u64;
-        actions.push(format!(
-            "and {}",
-            counted(omitted, "change", "more changes")
-        ));
+        actions.push(format!("and {}", counted(omitted, "change", "more changes")));
     }
     match actions.as_slice() {
         [] => "Change the plan".to_owned(),
@@ -278,16 +270,9 @@ impl SummaryBuilder<'_> {
         names_by_detail: BTreeMap<String, Vec<String>>,
         overflow_nouns: [&str; 2],
     ) {
-        let shown_count = if names_by_detail.len() > MAX_LINES {
-            MAX_LINES - 1
-        } else {
-            MAX_LINES
-        };
-        let omitted = names_by_detail
-            .values()
-            .skip(shown_count)
-            .map(Vec::len)
-            .sum::<usize>() as u64;
+        let shown_count = if names_by_detail.len() > MAX_LINES { MAX_LINES - 1 } else { MAX_LINES };
+        let omitted =
+            names_by_detail.values().skip(shown_count).map(Vec::len).sum::<usize>() as u64;
         for (detail, members) in names_by_detail.into_iter().take(shown_count) {
             self.add_line(names(&members), detail);
         }
@@ -313,14 +298,10 @@ impl SummaryBuilder<'_> {
                 let size = order_size(host.memory);
                 let cores = counted(host.cores.into(), "core", "cores");
                 let location = host.fault_domain.as_ref().or(host.site.as_ref());
-                let location = location.map_or(String::new(), |location| {
-                    format!(", in {}", excerpt(location))
-                });
+                let location = location
+                    .map_or(String::new(), |location| format!(", in {}", excerpt(location)));
                 let detail = format!("Proposed host, {size}, {cores}{location}");
-                names_by_detail
-                    .entry(detail)
-                    .or_insert_with(Vec::new)
-                    .push(name);
+                names_by_detail.entry(detail).or_insert_with(Vec::new).push(name);
                 *added_by_size.entry(size).or_default() += 1;
                 continue;
             };
@@ -334,9 +315,7 @@ impl SummaryBuilder<'_> {
                 HostState::Offline => ("power off hosts", "Power off"),
             };
             self.add_action(action.to_owned());
-            let members = names_by_detail
-                .entry(detail.to_owned())
-                .or_insert_with(Vec::new);
+            let members = names_by_detail.entry(detail.to_owned()).or_insert_with(Vec::new);
             members.push(self.host_label(&name));
         }
         for (size, number) in added_by_size {
@@ -356,9 +335,8 @@ impl SummaryBuilder<'_> {
     fn describe_memory(&mut self, hosts: &[(String, [&HostGroup; 2])]) {
         let mut names_by_detail: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let mut count_by_addition: BTreeMap<Memory, u64> = BTreeMap::new();
-        for (name, [before, after]) in hosts
-            .iter()
-            .filter(|(_, [before, after])| before.memory != after.memory)
+        for (name, [before, after]) in
+            hosts.iter().filter(|(_, [before, after])| before.memory != after.memory)
         {
             let total = order_size(after.memory);
             let detail = if after.memory > before.memory {
@@ -369,10 +347,7 @@ impl SummaryBuilder<'_> {
                 self.add_action("reduce host memory".to_owned());
                 format!("Reduce the memory to {total}")
             };
-            names_by_detail
-                .entry(detail)
-                .or_default()
-                .push(name.clone());
+            names_by_detail.entry(detail).or_default().push(name.clone());
         }
 
         for (added, number) in count_by_addition {
@@ -481,9 +456,7 @@ impl SummaryBuilder<'_> {
         let new_vms = vms_of(proposed).skip(current.vm_count() as usize);
         for (group, index) in new_vms {
             let host = group.current_host(index);
-            let host = host.map_or(String::new(), |host| {
-                format!(", on {}", self.host_label(host))
-            });
+            let host = host.map_or(String::new(), |host| format!(", on {}", self.host_label(host)));
             let detail = format!("Proposed VM, {}{host}", group.memory.assigned());
             let name = member_name(&group.name, group.count, index);
             added.entry(detail).or_default().push(name);
@@ -520,17 +493,9 @@ impl SummaryBuilder<'_> {
         // The steps can outnumber the moved VMs, so the limit is checked again below.
         let steps = (order_matters && moved <= MAX_LINES as u64).then(|| {
             let [current, proposed] = self.plans;
-            ordered_moves(
-                &Plan {
-                    host_labels: proposed.host_labels,
-                    ..current.clone()
-                },
-                proposed,
-            )
+            ordered_moves(&Plan { host_labels: proposed.host_labels, ..current.clone() }, proposed)
         });
-        if let Some(steps) = steps
-            .flatten()
-            .filter(|steps| (1..=MAX_LINES).contains(&steps.len()))
+        if let Some(steps) = steps.flatten().filter(|steps| (1..=MAX_LINES).contains(&steps.len()))
         {
             self.lines.extend(steps.into_iter().map(|step| ChangeLine {
                 subject: step.vm,
@@ -591,10 +556,8 @@ mod tests {
     fn a_purchase_names_a_size_that_can_be_ordered() {
         let change = ChangeSummary::between(&cluster(), &enlarged());
         assert_eq!(change.title, "Add one 2 TiB host, move 2 VMs");
-        let expected = [
-            "new-host | Proposed host, 2 TiB, 64 cores",
-            "app3 and app4 | pve1 → new-host",
-        ];
+        let expected =
+            ["new-host | Proposed host, 2 TiB, 64 cores", "app3 and app4 | pve1 → new-host"];
         assert_eq!(lines(&change), expected);
         assert!(change.has_moves && !change.has_preferences);
         assert_eq!(changed_vms_table(&cluster(), &enlarged()).rows.len(), 2);
@@ -603,18 +566,14 @@ mod tests {
     #[test]
     fn added_memory_is_stated_as_the_amount_to_order() {
         let mut current = Plan::empty("", crate::model::PlatformId::Vsphere8);
-        current.hosts.push(HostGroup {
-            count: 3,
-            ..HostGroup::new("esx1", Memory::from_mib(393_102), 32)
-        });
+        current
+            .hosts
+            .push(HostGroup { count: 3, ..HostGroup::new("esx1", Memory::from_mib(393_102), 32) });
         let mut proposed = current.clone();
         proposed.hosts[0].memory = Memory::from_mib(393_102 + 131_072);
         let change = ChangeSummary::between(&current, &proposed);
         assert_eq!(change.title, "Add 128 GiB to each of 3 hosts");
-        assert_eq!(
-            change.lines[0].detail,
-            "Add 128 GiB of memory, for 512 GiB in total"
-        );
+        assert_eq!(change.lines[0].detail, "Add 128 GiB of memory, for 512 GiB in total");
     }
 
     #[test]
@@ -645,9 +604,7 @@ mod tests {
     #[test]
     fn special_cased_field_paths_exist() {
         let hosts = HostGroup::fields().map(|field| field.path);
-        let paths: Vec<&str> = hosts
-            .chain(VmGroup::fields().map(|field| field.path))
-            .collect();
+        let paths: Vec<&str> = hosts.chain(VmGroup::fields().map(|field| field.path)).collect();
         for path in DESCRIBED_FIELDS.iter().chain(&["vms[].highlyAvailable"]) {
             assert!(paths.contains(path), "{path}");
         }

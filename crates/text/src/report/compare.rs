@@ -27,16 +27,10 @@ use crate::units::{Memory, count, whole_gib};
 pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     let [before, after] = plans.map(|(_, plan)| plan);
     if before == after {
-        return TextSection {
-            headline: "Both plans are the same.".to_owned(),
-            blocks: Vec::new(),
-        };
+        return TextSection { headline: "Both plans are the same.".to_owned(), blocks: Vec::new() };
     }
-    let sides = plans.map(|(title, plan)| Side {
-        title,
-        plan,
-        analysis: Analysis::new(plan, effort),
-    });
+    let sides =
+        plans.map(|(title, plan)| Side { title, plan, analysis: Analysis::new(plan, effort) });
     let titles = plans.map(|(title, _)| title);
     let moves = sides.each_ref().map(Side::moves);
     let setting_rows = changed_settings(before, after);
@@ -46,11 +40,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     let tables = [
         results_table(&sides, &moves),
         with_contacts(
-            Table::new(
-                "Hosts and VMs that differ",
-                headers_for("Host or VM"),
-                groups,
-            ),
+            Table::new("Hosts and VMs that differ", headers_for("Host or VM"), groups),
             [before, after],
         ),
         Table::new(
@@ -63,11 +53,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
             ["Note", titles[0], titles[1]],
             changed_notes(&before.import_notes, &after.import_notes),
         ),
-        Table::new(
-            "Settings that differ",
-            ["Setting", titles[0], titles[1]],
-            setting_rows,
-        ),
+        Table::new("Settings that differ", ["Setting", titles[0], titles[1]], setting_rows),
     ];
     let tables = tables.into_iter().filter(|table| !table.rows.is_empty());
     TextSection {
@@ -90,10 +76,7 @@ struct Side<'a> {
 impl Side<'_> {
     /// The moves that make the plan safe, or `None` if it could not be assessed.
     fn moves(&self) -> Option<MovesText> {
-        Some(moves(
-            &self.analysis.answers()?.cluster,
-            self.analysis.moves()?,
-        ))
+        Some(moves(&self.analysis.answers()?.cluster, self.analysis.moves()?))
     }
 }
 
@@ -141,10 +124,7 @@ impl Value {
             }
             (Value::Memory(before), Value::Memory(after)) => {
                 let difference = after.kib().abs_diff(before.kib());
-                (
-                    after < before,
-                    format_total_memory(Memory::from_kib(difference)),
-                )
+                (after < before, format_total_memory(Memory::from_kib(difference)))
             }
             _ => return String::new(),
         };
@@ -157,59 +137,40 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     type Extract = fn(&Side) -> Value;
     const VERDICT: &str = "Verdict";
     let rows: [(&str, Extract); 12] = [
-        (VERDICT, |side| {
-            Value::Text(verdict_cell(side.analysis.assessment()))
-        }),
+        (VERDICT, |side| Value::Text(verdict_cell(side.analysis.assessment()))),
         ("Name", |side| Value::Text(side.plan.name.clone().into())),
-        ("Platform", |side| {
-            Value::Text(side.plan.platform_facts().name.into())
-        }),
+        ("Platform", |side| Value::Text(side.plan.platform_facts().name.into())),
         ("Failures to tolerate", |side| {
             Value::Count(side.analysis.assessment().policy.tolerate.value.into())
         }),
-        ("Failures tolerated", |side| {
-            match side.analysis.tolerance().and_then(Tolerance::count) {
-                Some(tolerated) => Value::Count(tolerated.into()),
-                None => Value::Text("none".into()),
-            }
+        ("Failures tolerated", |side| match side.analysis.tolerance().and_then(Tolerance::count) {
+            Some(tolerated) => Value::Count(tolerated.into()),
+            None => Value::Text("none".into()),
         }),
         ("Headroom", |side| {
-            let sentence = side
-                .analysis
-                .answers()
-                .map(|_| headroom_answer(&side.analysis).sentence);
+            let sentence =
+                side.analysis.answers().map(|_| headroom_answer(&side.analysis).sentence);
             Value::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
         ("Hosts", |side| Value::Count(side.plan.host_count())),
         ("Memory installed", |side| {
             let hosts = side.plan.hosts.iter();
-            Value::Memory(weighted_memory_sum(
-                hosts.map(|host| (host.memory, host.count)),
-            ))
+            Value::Memory(weighted_memory_sum(hosts.map(|host| (host.memory, host.count))))
         }),
-        ("Cores", |side| {
-            Value::Count(sum_over_hosts(side.plan, |host| host.cores.into()))
-        }),
+        ("Cores", |side| Value::Count(sum_over_hosts(side.plan, |host| host.cores.into()))),
         ("VMs", |side| Value::Count(side.plan.vm_count())),
         ("VM memory", |side| {
             let policy = &side.analysis.assessment().policy;
             let vms = side.plan.vms.iter();
-            Value::Memory(weighted_memory_sum(
-                vms.map(|vm| (running_memory(policy, vm), vm.count)),
-            ))
+            Value::Memory(weighted_memory_sum(vms.map(|vm| (running_memory(policy, vm), vm.count))))
         }),
-        ("vCPUs", |side| {
-            Value::Count(sum_over_vms(side.plan, |vm| vm.vcpus.into()))
-        }),
+        ("vCPUs", |side| Value::Count(sum_over_vms(side.plan, |vm| vm.vcpus.into()))),
     ];
     let moves_headline =
         |text: &Option<MovesText>| text.as_ref().map_or("–", |text| &text.headline).to_owned();
     let [before, after] = moves.each_ref().map(moves_headline);
-    let moves_row = (before != after).then(|| {
-        ["Moves".to_owned(), before, after, String::new()]
-            .map(Cell::from)
-            .to_vec()
-    });
+    let moves_row = (before != after)
+        .then(|| ["Moves".to_owned(), before, after, String::new()].map(Cell::from).to_vec());
     let rows = rows.iter().filter_map(|(header, extract)| {
         let [before, after] = sides.each_ref().map(extract);
         let cells = [before.cell(), after.cell()];
@@ -219,18 +180,12 @@ fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
         is_shown.then(|| vec![Cell::from(*header), old, new, change.into()])
     });
     let headers = ["Result", sides[0].title, sides[1].title, "Change"];
-    Table::new(
-        "Verdicts and changed results",
-        headers,
-        rows.chain(moves_row),
-    )
+    Table::new("Verdicts and changed results", headers, rows.chain(moves_row))
 }
 
 /// One row of (setting, old value, new value) for each setting that differs.
 fn changed_settings(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
-    let pairs = settings::settings(before)
-        .into_iter()
-        .zip(settings::settings(after));
+    let pairs = settings::settings(before).into_iter().zip(settings::settings(after));
     // Settings from version 3 of the plan file format that the report's list omits.
     let unlisted = Plan::fields().filter(|field| field.since >= 3 && field.subject.is_empty());
     let unlisted = unlisted.filter_map(|field| {
@@ -252,18 +207,10 @@ fn changed_notes(before: &[ImportNote], after: &[ImportNote]) -> Vec<Vec<String>
         .map(|note| {
             let finding = note.text.as_deref().unwrap_or(note.result.word().label);
             let presence = |notes: &[ImportNote]| {
-                if notes.contains(note) {
-                    "present"
-                } else {
-                    "not listed"
-                }
+                if notes.contains(note) { "present" } else { "not listed" }
             };
             let subject = format!("{}: {finding}", note.check.word().label);
-            vec![
-                subject,
-                presence(before).to_owned(),
-                presence(after).to_owned(),
-            ]
+            vec![subject, presence(before).to_owned(), presence(after).to_owned()]
         })
         .collect()
 }
@@ -301,12 +248,7 @@ fn changed_groups<T: HasSettings>(
     for group in after {
         let label = format!("{kind} {}", name(group));
         match unmatched.get_mut(name(group)).and_then(Vec::pop) {
-            None => rows.push(vec![
-                label,
-                "new".to_owned(),
-                absent(),
-                required_fields(group),
-            ]),
+            None => rows.push(vec![label, "new".to_owned(), absent(), required_fields(group)]),
             Some(old_group) => rows.extend(T::fields().filter_map(|field| {
                 let [old, new] = [old_group, group].map(|group| field_text(field, group));
                 let is_changed = old != new;
@@ -316,12 +258,7 @@ fn changed_groups<T: HasSettings>(
     }
     let removed = unmatched.into_values().flatten().map(|group| {
         let label = format!("{kind} {}", name(group));
-        vec![
-            label,
-            "removed".to_owned(),
-            required_fields(group),
-            absent(),
-        ]
+        vec![label, "removed".to_owned(), required_fields(group), absent()]
     });
     rows.extend(removed);
     rows
@@ -336,19 +273,14 @@ fn required_fields<T: HasSettings>(group: &T) -> String {
 
 /// The entered value of a field, or `default`.
 fn field_text<T>(field: &Field<T>, item: &T) -> String {
-    field
-        .entered(item)
-        .map_or("default".to_owned(), |value| field.phrase(value))
+    field.entered(item).map_or("default".to_owned(), |value| field.phrase(value))
 }
 
 fn verdict_cell(assessment: &Assessment) -> Cell {
     match &assessment.answers {
         Some(answers) => {
             let text = verdict(answers, &answers.levels);
-            Cell::with_status(
-                format!("{}: {}", text.summary.label, text.headline),
-                text.status,
-            )
+            Cell::with_status(format!("{}: {}", text.summary.label, text.headline), text.status)
         }
         None => Cell::with_status("No answer: the plan has errors.", Status::Broken),
     }

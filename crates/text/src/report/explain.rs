@@ -152,11 +152,7 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &EffectivePolicy) -> Exp
             policy.vm_overhead.origin,
         ),
         policy.tolerate.input("failures to tolerate"),
-        Input::new(
-            "lower bound",
-            count(answers.headroom.at_least.into()),
-            "placement search",
-        ),
+        Input::new("lower bound", count(answers.headroom.at_least.into()), "placement search"),
         Input::new(
             "upper bound",
             count(answers.headroom.at_most.into()),
@@ -225,10 +221,8 @@ pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
 
 fn capacity_inputs(cluster: &Cluster, policy: &EffectivePolicy) -> Vec<Input> {
     let sum = |amounts: &mut dyn Iterator<Item = i64>| amounts.fold(0, i64::saturating_add);
-    let total_capacity = sum(&mut cluster
-        .hosts
-        .iter()
-        .map(|host| host.capacity[Dimension::Memory]));
+    let total_capacity =
+        sum(&mut cluster.hosts.iter().map(|host| host.capacity[Dimension::Memory]));
     let demand = sum(&mut cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]));
@@ -241,18 +235,11 @@ fn capacity_inputs(cluster: &Cluster, policy: &EffectivePolicy) -> Vec<Input> {
         Input::new(
             "total VM demand",
             format_kib(demand),
-            format!(
-                "VM memory plus overhead; overhead is {}",
-                policy.vm_overhead.origin
-            ),
+            format!("VM memory plus overhead; overhead is {}", policy.vm_overhead.origin),
         ),
     ];
     if let Some(ratio) = policy.vcpus_per_core.value {
-        inputs.push(Input::new(
-            "vCPUs per core",
-            ratio,
-            policy.vcpus_per_core.origin,
-        ));
+        inputs.push(Input::new("vCPUs per core", ratio, policy.vcpus_per_core.origin));
     }
     inputs
 }

@@ -69,10 +69,7 @@ pub fn tone(result: &FailureResult) -> Status {
 /// Describes the harm that a failure causes, as a sentence. `None` if there is none.
 pub fn problem(cluster: &Cluster, result: &FailureResult) -> Option<String> {
     let effect = effect(cluster, result)?;
-    Some(format!(
-        "If {}, {effect}.",
-        failed_clause(cluster, &result.expected.failed)
-    ))
+    Some(format!("If {}, {effect}.", failed_clause(cluster, &result.expected.failed)))
 }
 
 /// Like [`problem`], but as a clause, such as "db stays down".
@@ -125,11 +122,7 @@ pub fn failure(cluster: &Cluster, placement: &Placement, outcome: &FailureOutcom
             Status::Unknown,
             format!(
                 "{sentence} {}",
-                location_caveat(
-                    &QuorumAndStorage::from_cluster(cluster),
-                    outcome.standing,
-                    1
-                )
+                location_caveat(&QuorumAndStorage::from_cluster(cluster), outcome.standing, 1)
             ),
         ),
     };
@@ -189,10 +182,8 @@ fn capacity_outcome(
     let stopped = displaced().filter(|vm| vm.is_stopped).count() as u64;
     let running = total - stopped;
     let down = vms_of(cluster, &outcome.left_over, false);
-    let targets = HostSet::from_hosts(
-        cluster.hosts.len(),
-        outcome.restarted().map(|(_, host)| host),
-    );
+    let targets =
+        HostSet::from_hosts(cluster.hosts.len(), outcome.restarted().map(|(_, host)| host));
     let restarted = outcome.restarted().count() as u64;
     let destinations = match (targets.len(), targets.iter().next()) {
         (1, Some(host)) => cluster.host_label(host),
@@ -260,12 +251,8 @@ fn capacity_outcome(
         }
     };
     let shed = describe_shed(cluster, &outcome.shed_vms());
-    let sentences = [
-        Some(sentence),
-        startable_note(outcome),
-        shed,
-        fault_domain_warning(cluster, outcome),
-    ];
+    let sentences =
+        [Some(sentence), startable_note(outcome), shed, fault_domain_warning(cluster, outcome)];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     (status, sentences.join(" "))
 }
@@ -391,11 +378,7 @@ pub(super) fn dynamic_memory_caveat(
         let memory = Dimension::Memory;
         vm.to_restart[memory] > vm.claim.demand[memory]
     };
-    let applies = cluster
-        .vms
-        .iter()
-        .filter(is_on_failed_host)
-        .any(needs_more_at_startup);
+    let applies = cluster.vms.iter().filter(is_on_failed_host).any(needs_more_at_startup);
     applies.then_some(
         "VMs with dynamic memory count with their startup memory. More may start \
          later, once others have released memory, but that is not checked.",
@@ -406,10 +389,7 @@ fn rearrangement_note(outcome: &FailureOutcome) -> Option<String> {
     let moved = outcome.moved().count() as u64;
     (moved > 0).then(|| {
         let subject = vms(moved);
-        format!(
-            "{subject} on other hosts {} to free capacity.",
-            verb(moved, "move")
-        )
+        format!("{subject} on other hosts {} to free capacity.", verb(moved, "move"))
     })
 }
 

@@ -53,11 +53,7 @@ impl FailureModel {
         let unit = policy.failure_unit.value;
         let has_domain = |host: &HostGroup| host.fails_with(unit).is_some();
         FailureModel {
-            unit: if plan.hosts.iter().any(has_domain) {
-                unit
-            } else {
-                FailureUnit::Host
-            },
+            unit: if plan.hosts.iter().any(has_domain) { unit } else { FailureUnit::Host },
             is_sequential: policy.failure_order.value == FailureOrder::OneAfterAnother,
             rearranges: policy.after_failure.value == AfterFailure::Rearrange,
             sheds: policy.shed.value != Shed::Nothing,
@@ -82,20 +78,12 @@ impl FailureModel {
     /// Any set of this size: `any 2 of 12 hosts`, `any 2 of 12 hosts one after another`.
     pub fn any(self, number: u32, total: u64) -> String {
         let any = format!("any {} of {}", count(number.into()), self.counted(total));
-        if self.is_sequential && number > 1 {
-            format!("{any} {}", self.order())
-        } else {
-            any
-        }
+        if self.is_sequential && number > 1 { format!("{any} {}", self.order()) } else { any }
     }
 
     /// The order of failures: `simultaneously` or `one after another`.
     pub fn order(self) -> &'static str {
-        if self.is_sequential {
-            "one after another"
-        } else {
-            "simultaneously"
-        }
+        if self.is_sequential { "one after another" } else { "simultaneously" }
     }
 
     /// The units that fail, such as `1 host`, `2 hosts` or `2 hosts one after another`.

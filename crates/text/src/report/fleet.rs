@@ -111,11 +111,7 @@ impl FleetCluster {
             VerifiedHeadroom::new(plan, answers).map(|verified| (verified.vms, verified.size));
         let quorum = &answers.ground.quorum;
         row.votes = quorum.votes_now().and(quorum.tolerated_failures());
-        row.data = answers
-            .ground
-            .data
-            .as_ref()
-            .and_then(StorageModel::tolerated_failures);
+        row.data = answers.ground.data.as_ref().and_then(StorageModel::tolerated_failures);
         row
     }
 
@@ -147,9 +143,7 @@ impl FleetCluster {
 
     /// The status label shown to the user.
     pub fn label(&self) -> &str {
-        self.summary
-            .as_ref()
-            .map_or("No answer", |summary| &summary.label)
+        self.summary.as_ref().map_or("No answer", |summary| &summary.label)
     }
 
     /// The status of the summary. `None` if the cluster could not be assessed.
@@ -165,10 +159,9 @@ impl FleetCluster {
             self.name.clone(),
             self.label().to_owned(),
             number(self.survives),
-            self.verified_headroom
-                .map_or("–".to_owned(), |(vms, size)| {
-                    format!("{} × {}", count(vms.into()), size.memory)
-                }),
+            self.verified_headroom.map_or("–".to_owned(), |(vms, size)| {
+                format!("{} × {}", count(vms.into()), size.memory)
+            }),
             number(self.votes),
             number(self.data),
             count(self.host_count),
@@ -252,10 +245,7 @@ impl Fleet {
             Row::from(cells)
         });
         let table = Table::new("Clusters, highest risk first", COLUMN_HEADERS, rows);
-        TextSection {
-            headline: self.headline(),
-            blocks: vec![Block::Table(table)],
-        }
+        TextSection { headline: self.headline(), blocks: vec![Block::Table(table)] }
     }
 
     /// The status of the cluster at the highest risk.
@@ -268,10 +258,7 @@ impl Fleet {
     /// counted separately.
     pub fn headline(&self) -> String {
         let count_where = |include: &dyn Fn(&FleetCluster) -> bool| {
-            self.clusters
-                .iter()
-                .filter(|cluster| include(cluster))
-                .count() as u64
+            self.clusters.iter().filter(|cluster| include(cluster)).count() as u64
         };
         let count_with = |status| count_where(&|cluster| cluster.summary_status() == status);
         let statuses = [
@@ -281,15 +268,10 @@ impl Fleet {
             (count_with(Some(SummaryStatus::Tight)), "tight"),
             (count_with(Some(SummaryStatus::Safe)), "safe"),
         ];
-        let rated = counted(
-            statuses.iter().map(|(number, _)| number).sum(),
-            "cluster",
-            "clusters",
-        );
+        let rated = counted(statuses.iter().map(|(number, _)| number).sum(), "cluster", "clusters");
         let statuses = statuses.into_iter().filter(|(number, _)| *number > 0);
-        let statuses: Vec<String> = statuses
-            .map(|(number, label)| format!("{} {label}", count(number)))
-            .collect();
+        let statuses: Vec<String> =
+            statuses.map(|(number, label)| format!("{} {label}", count(number))).collect();
         let is_unrated =
             |cluster: &FleetCluster| cluster.summary_status() == Some(SummaryStatus::NotApplicable);
         let standalone = count_where(&|cluster| is_unrated(cluster) && cluster.host_count == 1);
@@ -299,10 +281,8 @@ impl Fleet {
             (empty, "cluster without VMs", "clusters without VMs"),
         ];
         let unrated = unrated.into_iter().filter(|(number, ..)| *number > 0);
-        let unrated = list(
-            unrated.map(|(number, singular, plural)| counted(number, singular, plural)),
-            2,
-        );
+        let unrated =
+            list(unrated.map(|(number, singular, plural)| counted(number, singular, plural)), 2);
         match (statuses.join(", "), unrated) {
             (statuses, unrated) if unrated.is_empty() => format!("{rated}: {statuses}."),
             (statuses, unrated) if statuses.is_empty() => format!("Not rated: {unrated}."),
@@ -332,9 +312,8 @@ impl Fleet {
         };
         // Match all names first, so that a match by hosts cannot take another cluster's namesake.
         let by_name = self.clusters.iter();
-        let by_name: Vec<_> = by_name
-            .map(|new| (new, take_match(&|old| old.name == new.name)))
-            .collect();
+        let by_name: Vec<_> =
+            by_name.map(|new| (new, take_match(&|old| old.name == new.name))).collect();
         for (new, old) in by_name {
             // A new cluster with the same name changes the names of both, so match by hosts as well.
             match old.or_else(|| take_match(&|old| old.shares_most_hosts(new))) {
@@ -353,19 +332,11 @@ impl Fleet {
         }
         let removed = unmatched.into_iter();
         changes.extend(removed.map(|old| {
-            (
-                &old.name,
-                (
-                    ChangeKind::RenamedOrRemoved,
-                    format!("{} was removed.", old.name),
-                ),
-            )
+            (&old.name, (ChangeKind::RenamedOrRemoved, format!("{} was removed.", old.name)))
         }));
         sort_by_key(&mut changes, |(_, (kind, _))| *kind);
         let changes = changes.into_iter();
-        changes
-            .map(|(name, (_, sentence))| (name.clone(), sentence))
-            .collect()
+        changes.map(|(name, (_, sentence))| (name.clone(), sentence)).collect()
     }
 }
 
@@ -383,18 +354,11 @@ pub(super) enum ChangeKind {
 /// Describes the change in a cluster with its kind. `None` if nothing changed.
 fn cluster_change(old: &FleetCluster, new: &FleetCluster) -> Option<(ChangeKind, String)> {
     let causes = inventory_changes(old, new);
-    let cause_suffix = if causes.is_empty() {
-        String::new()
-    } else {
-        format!(": {}", causes.join(", "))
-    };
+    let cause_suffix =
+        if causes.is_empty() { String::new() } else { format!(": {}", causes.join(", ")) };
     let changed = || {
-        (!causes.is_empty()).then(|| {
-            (
-                ChangeKind::Inventory,
-                format!("{}{cause_suffix}.", new.name),
-            )
-        })
+        (!causes.is_empty())
+            .then(|| (ChangeKind::Inventory, format!("{}{cause_suffix}.", new.name)))
     };
     verdict_change(old, new, &cause_suffix).or_else(changed)
 }
@@ -423,18 +387,14 @@ pub(super) fn verdict_change(
                 format!("{name} is now over capacity or cannot be assessed{cause_suffix}."),
             ),
         },
-        (lower, Some(higher)) if lower.is_none_or(|lower| lower < higher) => (
-            ChangeKind::HigherTolerance,
-            format!("{name} is now N+{higher}{cause_suffix}."),
-        ),
+        (lower, Some(higher)) if lower.is_none_or(|lower| lower < higher) => {
+            (ChangeKind::HigherTolerance, format!("{name} is now N+{higher}{cause_suffix}."))
+        }
         _ if old.label() != new.label() => {
             let labels = (old.label(), new.label());
             (
                 ChangeKind::Status,
-                format!(
-                    "{name} changed from “{}” to “{}”{cause_suffix}.",
-                    labels.0, labels.1
-                ),
+                format!("{name} changed from “{}” to “{}”{cause_suffix}.", labels.0, labels.1),
             )
         }
         _ => return None,
@@ -466,51 +426,29 @@ fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
         |vm| contact(vm).map_or(String::new(), |name| format!(" (contact {name})"));
     for (vm, memory) in &new.vms {
         match old.vms.get(vm) {
-            None => reductions.push((
-                *memory,
-                format!("VM {vm} ({memory}) is new{}", contact_suffix(vm)),
-            )),
+            None => reductions
+                .push((*memory, format!("VM {vm} ({memory}) is new{}", contact_suffix(vm)))),
             Some(before) if before < memory => {
                 let growth = memory.minus(*before);
                 reductions.push((
                     growth,
-                    format!(
-                        "VM {vm} has grown from {before} to {memory}{}",
-                        contact_suffix(vm)
-                    ),
+                    format!("VM {vm} has grown from {before} to {memory}{}", contact_suffix(vm)),
                 ));
             }
             Some(_) => {}
         }
     }
-    sort_by_key(&mut reductions, |(memory, text)| {
-        (std::cmp::Reverse(*memory), text.clone())
-    });
+    sort_by_key(&mut reductions, |(memory, text)| (std::cmp::Reverse(*memory), text.clone()));
     let omitted = reductions.len().saturating_sub(MAX_LISTED);
-    let mut phrases: Vec<String> = reductions
-        .into_iter()
-        .take(MAX_LISTED)
-        .map(|(_, text)| text)
-        .collect();
+    let mut phrases: Vec<String> =
+        reductions.into_iter().take(MAX_LISTED).map(|(_, text)| text).collect();
     if omitted > 0 {
         phrases.push(counted(omitted as u64, "similar change", "similar changes"));
     }
-    let removed_vms = old
-        .vms
-        .keys()
-        .filter(|vm| !new.vms.contains_key(*vm))
-        .count();
-    let added_hosts = new
-        .hosts
-        .keys()
-        .filter(|host| !old.hosts.contains_key(*host))
-        .count();
+    let removed_vms = old.vms.keys().filter(|vm| !new.vms.contains_key(*vm)).count();
+    let added_hosts = new.hosts.keys().filter(|host| !old.hosts.contains_key(*host)).count();
     if removed_vms > 0 {
-        phrases.push(counted(
-            removed_vms as u64,
-            "VM was removed",
-            "VMs were removed",
-        ));
+        phrases.push(counted(removed_vms as u64, "VM was removed", "VMs were removed"));
     }
     if added_hosts > 0 {
         phrases.push(counted(

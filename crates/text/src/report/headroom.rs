@@ -60,17 +60,9 @@ pub(super) fn tolerance_condition(failure_model: FailureModel, failures: u32) ->
 pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
     let Some(verified) = verified else {
         let sentence = "No more VMs are confirmed to fit until every check passes.".to_owned();
-        return HeadroomText {
-            number: "–".to_owned(),
-            exact: false,
-            sentence,
-            limit: None,
-        };
+        return HeadroomText { number: "–".to_owned(), exact: false, sentence, limit: None };
     };
-    let (vms, size) = (
-        counted(verified.vms.into(), "more VM", "more VMs"),
-        vm_size(verified.size),
-    );
+    let (vms, size) = (counted(verified.vms.into(), "more VM", "more VMs"), vm_size(verified.size));
     let ending = if verified.checks_disk_space {
         " with no other change"
     } else {
@@ -148,10 +140,7 @@ fn capacity_headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
             limit: Some(refutation(&answers.cluster, proof, tolerate)),
         };
     }
-    let limit_reason = headroom
-        .limit
-        .as_ref()
-        .map(|limit| certificate(&answers.cluster, limit));
+    let limit_reason = headroom.limit.as_ref().map(|limit| certificate(&answers.cluster, limit));
     let no_space = "There is not enough storage for more disks.".to_owned();
     let limit_reason = limit_reason.or(headroom.is_by_disks.then_some(no_space));
     let by_platform = headroom.platform_limit;
@@ -242,11 +231,7 @@ fn range_text(
 
 /// States how full the headroom leaves the cluster, and what limits it.
 fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
-    let when = if verified.vms > 0 {
-        "Memory is then"
-    } else {
-        "Memory is"
-    };
+    let when = if verified.vms > 0 { "Memory is then" } else { "Memory is" };
     let fullness = verified
         .memory_percent
         .map(|percent| format!("{when} {percent}% full after the target failures."));
@@ -256,9 +241,9 @@ fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
             check.kind.word().phrase,
             check.finding
         )),
-        (Some(HeadroomLimit::MemoryTarget(target)), _) => Some(format!(
-            "One more would exceed the plan's memory target of {target}."
-        )),
+        (Some(HeadroomLimit::MemoryTarget(target)), _) => {
+            Some(format!("One more would exceed the plan's memory target of {target}."))
+        }
         (Some(HeadroomLimit::DiskSpace), _) => Some(match verified.limiting_space() {
             Some(space) => format!(
                 "The limit is disk space. The shared datastores have {} free, and the average VM uses {}.",
@@ -269,10 +254,7 @@ fn limit_sentences(verified: &VerifiedHeadroom) -> Option<String> {
         }),
         _ => None,
     };
-    fullness
-        .into_iter()
-        .chain(limit)
-        .reduce(|first, second| format!("{first} {second}"))
+    fullness.into_iter().chain(limit).reduce(|first, second| format!("{first} {second}"))
 }
 
 /// The best case, if it differs from the verified headroom.
@@ -283,10 +265,5 @@ pub fn best_case_sentence(
 ) -> Option<String> {
     let differs = verified.is_none_or(|verified| verified.vms < answers.headroom.at_least)
         && answers.summary().status != SummaryStatus::NotApplicable;
-    differs.then(|| {
-        format!(
-            "Best case, by capacity alone: {}",
-            headroom(answers, probe).sentence
-        )
-    })
+    differs.then(|| format!("Best case, by capacity alone: {}", headroom(answers, probe).sentence))
 }

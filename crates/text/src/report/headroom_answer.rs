@@ -13,14 +13,8 @@ pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
     if let Some(answers) = analysis.answers()
         && answers.summary().status == SummaryStatus::NotApplicable
     {
-        let size = probe(
-            analysis.plan(),
-            &EffectivePolicy::from_plan(analysis.plan()),
-        );
-        return HeadroomText {
-            limit: None,
-            ..headroom(answers, size)
-        };
+        let size = probe(analysis.plan(), &EffectivePolicy::from_plan(analysis.plan()));
+        return HeadroomText { limit: None, ..headroom(answers, size) };
     }
     if let Some(pending) = analysis.pending_headroom() {
         let text = verified_headroom(Some(&pending.headroom));
@@ -29,11 +23,7 @@ pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
             name_list(&pending.vms),
             text.sentence
         );
-        return HeadroomText {
-            sentence,
-            exact: false,
-            ..text
-        };
+        return HeadroomText { sentence, exact: false, ..text };
     }
     let mut text = verified_headroom(analysis.headroom());
     if let Some((limit, gain)) = text.limit.as_mut().zip(analysis.headroom_gain()) {

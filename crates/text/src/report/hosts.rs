@@ -15,11 +15,7 @@ pub fn load(dimension: Dimension, demand: i64, capacity: i64) -> String {
     let memory = |amount: i64| Memory::from_kib(amount.max(0) as u64);
     match dimension {
         Dimension::Memory => {
-            format!(
-                "{} of {}",
-                exact_gib(memory(demand)),
-                exact_memory(memory(capacity))
-            )
+            format!("{} of {}", exact_gib(memory(demand)), exact_memory(memory(capacity)))
         }
         Dimension::Vcpus => format!(
             "{} of {}",
@@ -30,11 +26,7 @@ pub fn load(dimension: Dimension, demand: i64, capacity: i64) -> String {
             format!("{} of {}", dimension.show(demand), dimension.show(capacity))
         }
         Dimension::Vms | Dimension::GpuParts => {
-            format!(
-                "{} of {}",
-                count(demand.max(0) as u64),
-                dimension.show(capacity)
-            )
+            format!("{} of {}", count(demand.max(0) as u64), dimension.show(capacity))
         }
     }
 }
@@ -45,11 +37,9 @@ pub fn bar(cluster: &Cluster, bar: &HostBar) -> String {
     let mut text = match bar.state {
         BarState::Maintenance => return format!("{name}: not in service"),
         BarState::Failed => return format!("{name}: failed with {}", vms(bar.vms)),
-        BarState::Serving if bar.arriving > 0 => format!(
-            "{name}: {} and {} restarted here",
-            vms(bar.vms),
-            count(bar.arriving)
-        ),
+        BarState::Serving if bar.arriving > 0 => {
+            format!("{name}: {} and {} restarted here", vms(bar.vms), count(bar.arriving))
+        }
         BarState::Serving => format!("{name}: {}", vms(bar.vms)),
     };
     for (dimension, demand, capacity) in &bar.load {
@@ -80,17 +70,14 @@ pub fn reserve_sentences(plan: &Plan) -> Vec<String> {
             host_types.push((key, name));
         }
     }
-    let sentences = host_types
-        .iter()
-        .take(MAX_HOST_TYPES)
-        .map(|((memory, reserve), name)| {
-            format!(
-                "{name} has a host reserve of {} out of {}. Source: {}.",
-                exact_memory(reserve.value),
-                exact_memory(*memory),
-                reserve.origin
-            )
-        });
+    let sentences = host_types.iter().take(MAX_HOST_TYPES).map(|((memory, reserve), name)| {
+        format!(
+            "{name} has a host reserve of {} out of {}. Source: {}.",
+            exact_memory(reserve.value),
+            exact_memory(*memory),
+            reserve.origin
+        )
+    });
     sentences.collect()
 }
 

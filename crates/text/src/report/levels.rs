@@ -49,11 +49,7 @@ pub fn chip(answers: &Answers, level: &Level) -> Chip {
     Chip {
         failures: level.failures,
         survived,
-        counts: if show_counts {
-            short_share(level, "/")
-        } else {
-            String::new()
-        },
+        counts: if show_counts { short_share(level, "/") } else { String::new() },
         label: sentence(answers, level),
     }
 }
@@ -91,12 +87,7 @@ pub(super) fn capacity_share(level: &Level) -> String {
 fn short_share(level: &Level, separator: &str) -> String {
     const MAX_EXACT_SETS: u64 = 999;
     if level.sets <= MAX_EXACT_SETS {
-        return format!(
-            "{}{}{separator}{}",
-            lower_bound_prefix(level),
-            level.survived,
-            level.sets
-        );
+        return format!("{}{}{separator}{}", lower_bound_prefix(level), level.survived, level.sets);
     }
     let percent = u128::from(level.survived) * 100 / u128::from(level.sets);
     match lower_bound_prefix(level) {
@@ -107,11 +98,7 @@ fn short_share(level: &Level, separator: &str) -> String {
 
 /// The prefix of a number of survived sets if others are undecided.
 fn lower_bound_prefix(level: &Level) -> &'static str {
-    if level.survived + level.failed < level.sets {
-        "≥ "
-    } else {
-        ""
-    }
+    if level.survived + level.failed < level.sets { "≥ " } else { "" }
 }
 
 /// The result of a level for capacity, quorum and storage.
@@ -177,10 +164,7 @@ fn capacity_sentence(answers: &Answers, level: &Level) -> String {
         Verdict::Survives => {
             let (cluster, failures) = (&answers.cluster, level.failures);
             let (any, fail) = (any_of(cluster, failures), verb(failures.into(), "fail"));
-            format!(
-                "All protected VMs fit if {any} {fail}{}.",
-                order_suffix(cluster, failures)
-            )
+            format!("All protected VMs fit if {any} {fail}{}.", order_suffix(cluster, failures))
         }
         Verdict::Fails => failure_sentence(answers, level),
         Verdict::Undecided if level.tested > 0 && level.tested < level.sets => {
@@ -297,10 +281,8 @@ pub(super) fn existing_problem_sentence(answers: &Answers, worst: &FailingSet) -
 
 fn existing_problem(answers: &Answers, worst: &FailingSet) -> String {
     let cluster = &answers.cluster;
-    let is_unplaced = worst
-        .left_over
-        .first()
-        .is_none_or(|unit| answers.placement.host_of(*unit).is_none());
+    let is_unplaced =
+        worst.left_over.first().is_none_or(|unit| answers.placement.host_of(*unit).is_none());
     match (worst.shortage, is_unplaced) {
         (Some(shortage), false) => format!(
             "{} is over capacity by {}",
@@ -381,11 +363,7 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
         title: "Failures survived".to_owned(),
         caption: takeaway(answers, levels),
         rows: levels.iter().map(row).collect(),
-        legend: legend([
-            (Tone::Good, "survived"),
-            (Tone::Open, "undecided"),
-            (Tone::Bad, "fails"),
-        ]),
+        legend: legend([(Tone::Good, "survived"), (Tone::Open, "undecided"), (Tone::Bad, "fails")]),
     }
 }
 
@@ -393,9 +371,8 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
 pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     let tolerated = answers.tolerated_in(levels);
-    let first_not_survived = levels
-        .iter()
-        .find(|level| answers.verdict(level) != Verdict::Survives);
+    let first_not_survived =
+        levels.iter().find(|level| answers.verdict(level) != Verdict::Survives);
     // `None` is less than any `Some`, so this is false without a refutation.
     let is_refuted = answers.refuted() > tolerated;
     match (tolerated, first_not_survived) {
@@ -418,9 +395,8 @@ pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
 fn tolerance_sentence(failure_model: FailureModel, max_failures: u32) -> String {
     match max_failures {
         0 => "All VMs fit if no host fails.".to_owned(),
-        failures => format!(
-            "Capacity, quorum and storage tolerate {}.",
-            failure_model.events(failures)
-        ),
+        failures => {
+            format!("Capacity, quorum and storage tolerate {}.", failure_model.events(failures))
+        }
     }
 }

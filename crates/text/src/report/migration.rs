@@ -85,19 +85,12 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
         };
     }
     let is_bound = |times: &VmTimes| times.quick == Err(Obstacle::Bound);
-    let bound_groups = plan
-        .vms
-        .iter()
-        .zip(times)
-        .filter(|(_, times)| is_bound(times));
+    let bound_groups = plan.vms.iter().zip(times).filter(|(_, times)| is_bound(times));
     let bound_vms: u64 = bound_groups.map(|(group, _)| u64::from(group.count)).sum();
     let bound_note = match bound_vms {
         0 => String::new(),
         1 => " 1 VM is bound to its host and cannot migrate.".to_owned(),
-        number => format!(
-            " {} are bound to their hosts and cannot migrate.",
-            vms(number)
-        ),
+        number => format!(" {} are bound to their hosts and cannot migrate.", vms(number)),
     };
     if !times.is_empty() && times.iter().all(is_bound) {
         return "No VM can migrate, because each is bound to its host.".to_owned();
@@ -107,11 +100,7 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
         count_vms(|outcome| matches!(outcome, Outcome::Forced { .. } | Outcome::Slowed { .. }));
     let slowest_completed = slowest(times)
         .into_iter()
-        .filter(|index| {
-            times[*index]
-                .live
-                .is_some_and(|live| live.times().is_some())
-        })
+        .filter(|index| times[*index].live.is_some_and(|live| live.times().is_some()))
         // Despite its name, `downtime` also gives the range of the total time.
         .find_map(|index| Some((index, sampler.downtime(&plan.vms[index]).live?)));
     let qualifier = if diverging > 0 { " that completes" } else { "" };
@@ -208,10 +197,7 @@ pub fn typical_workload(plan: &Plan) -> Workload {
     let mut vms_by_profile: Vec<(WorkloadProfile, u64)> = Vec::new();
     for group in &plan.vms {
         let profile = group.workload.profile;
-        match vms_by_profile
-            .iter_mut()
-            .find(|(other, _)| *other == profile)
-        {
+        match vms_by_profile.iter_mut().find(|(other, _)| *other == profile) {
             Some((_, number)) => *number += u64::from(group.count),
             None => vms_by_profile.push((profile, group.count.into())),
         }
@@ -229,23 +215,15 @@ pub fn fullest_drain(plan: &Plan, answers: &Answers, effort: Effort) -> String {
 }
 
 pub(super) fn describe_fullest_drain(analysis: &Analysis) -> String {
-    let (
-        Some(Answers { cluster, .. }),
-        Some(FullestDrain {
-            host,
-            drain,
-            ranges,
-            ..
-        }),
-    ) = (analysis.answers(), analysis.fullest_drain())
+    let (Some(Answers { cluster, .. }), Some(FullestDrain { host, drain, ranges, .. })) =
+        (analysis.answers(), analysis.fullest_drain())
     else {
         return "No host runs a VM.".to_owned();
     };
     let steps = &drain.schedule.steps;
-    let immovable = steps
-        .iter()
-        .filter(|step| matches!(step.way, schedule::MoveKind::ShutDown(_)))
-        .count() as u64;
+    let immovable =
+        steps.iter().filter(|step| matches!(step.way, schedule::MoveKind::ShutDown(_))).count()
+            as u64;
     let moved = steps.len() as u64 - immovable;
     let name = cluster.host_label(*host);
     match (moved, ranges) {
@@ -319,8 +297,5 @@ fn saturation_speed(curves: &Curves) -> Option<BitRate> {
     };
     let (fastest, slower) = curves.speeds.split_last()?;
     let fastest_outcomes = outcomes_at(fastest);
-    slower
-        .iter()
-        .copied()
-        .find(|speed| outcomes_at(speed) == fastest_outcomes)
+    slower.iter().copied().find(|speed| outcomes_at(speed) == fastest_outcomes)
 }

@@ -36,9 +36,7 @@ pub(super) fn with_currency(plan: &Plan, amount: &Amount) -> String {
 /// The plan's currency, if specified.
 pub(super) fn currency(plan: &Plan) -> Option<String> {
     let currency = plan.costs.currency.as_deref().map(str::trim);
-    currency
-        .filter(|currency| !currency.is_empty())
-        .map(excerpt)
+    currency.filter(|currency| !currency.is_empty()).map(excerpt)
 }
 
 /// Warns that more licenses may be needed, because not every failure was simulated. `None` if all

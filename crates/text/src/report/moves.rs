@@ -89,19 +89,13 @@ pub fn moves(cluster: &Cluster, advice: &Advice) -> MovesText {
     let headline = with_caveat(text.headline, cluster, cluster.failures);
     let status = match (
         text.status,
-        QuorumAndStorage::from_cluster(cluster)
-            .after(cluster.failures)
-            .overall(),
+        QuorumAndStorage::from_cluster(cluster).after(cluster.failures).overall(),
     ) {
         (Status::Ok | Status::Tight, Health::Lost) => Status::Broken,
         (Status::Ok | Status::Tight, Health::IfElsewhere) => Status::Unknown,
         (status, _) => status,
     };
-    MovesText {
-        status,
-        headline,
-        ..text
-    }
+    MovesText { status, headline, ..text }
 }
 
 /// Describes the advice in terms of capacity and placement rules, ignoring quorum and storage.
@@ -117,11 +111,7 @@ fn capacity_text(cluster: &Cluster, advice: &Advice) -> MovesText {
         }
         failures => format!(
             "{}all VMs fit after the failure of any {}",
-            if fixes_rule_violations(cluster, advice) {
-                "all rules are met and "
-            } else {
-                ""
-            },
+            if fixes_rule_violations(cluster, advice) { "all rules are met and " } else { "" },
             FailureModel::from_cluster(cluster).failures(failures)
         ),
     };
@@ -149,10 +139,7 @@ fn capacity_text(cluster: &Cluster, advice: &Advice) -> MovesText {
         Advice::Safe => headline_only(Status::Ok, format!("No moves are needed, because {goal}.")),
         Advice::Impossible(proof) => headline_only(
             Status::Broken,
-            format!(
-                "Moving VMs does not help. {}",
-                refutation(cluster, proof, cluster.failures)
-            ),
+            format!("Moving VMs does not help. {}", refutation(cluster, proof, cluster.failures)),
         ),
         Advice::NotFound { at_least, proof } => MovesText {
             why: lower_bound_reason(cluster, *at_least, *proof),
@@ -196,11 +183,7 @@ fn fixes_rule_violations(cluster: &Cluster, advice: &Advice) -> bool {
 
 /// `Unknown` if no feasible order was found for some of the moves.
 fn status(solution: &Moves) -> Status {
-    if solution.stuck.is_empty() {
-        Status::Ok
-    } else {
-        Status::Unknown
-    }
+    if solution.stuck.is_empty() { Status::Ok } else { Status::Unknown }
 }
 
 /// States how many moves achieve `goal`, and whether that is the proved minimum.
@@ -281,10 +264,8 @@ fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
         let steps = solution.steps.iter();
         steps.filter(|step| step.time.way == method).count() as u64
     };
-    let (quick, unknown) = (
-        count_by_method(MoveMethod::Quick),
-        count_by_method(MoveMethod::Unknown),
-    );
+    let (quick, unknown) =
+        (count_by_method(MoveMethod::Quick), count_by_method(MoveMethod::Unknown));
     let started = count_by_method(MoveMethod::Start);
     if started > 0 {
         notes.push(format!(
@@ -315,11 +296,7 @@ fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
             if unknown == 1 { "it" } else { "them" },
         ));
     }
-    if solution
-        .steps
-        .iter()
-        .any(|step| has_disk_replicas(cluster, step.unit))
-    {
+    if solution.steps.iter().any(|step| has_disk_replicas(cluster, step.unit)) {
         notes.push(
             "Disk replicas must also change. A moved VM runs from the copy on its new host, and its \
              previous host must then keep a replica."
@@ -335,10 +312,7 @@ fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
             format!("{unit} to {to}")
         };
         let stuck_moves = solution.stuck.iter().map(describe_move);
-        notes.push(format!(
-            "No feasible order was found for moving {}.",
-            list(stuck_moves, 6)
-        ));
+        notes.push(format!("No feasible order was found for moving {}.", list(stuck_moves, 6)));
     }
     notes
 }

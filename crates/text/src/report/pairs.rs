@@ -59,10 +59,7 @@ impl Matrix {
         let (cluster, state) = (&answers.cluster, answers.placement_state());
         let mut levels = answers.levels.iter().filter(|level| level.failures > 0);
         if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
-            return Matrix {
-                already: Some(sentence(answers, level)),
-                ..Matrix::default()
-            };
+            return Matrix { already: Some(sentence(answers, level)), ..Matrix::default() };
         }
         if answers.failures().ha_blocker().is_some() {
             return Matrix {
@@ -74,9 +71,7 @@ impl Matrix {
         let rows = hosts.iter().enumerate().map(|(index, host)| {
             let pairs = hosts.iter().take(index).map(|other| vec![*other, *host]);
             let scenarios = pairs.chain([vec![*host]]).filter(|_| includes_row(index));
-            scenarios
-                .map(|failed| evaluate_failure(answers, &state, failed))
-                .collect()
+            scenarios.map(|failed| evaluate_failure(answers, &state, failed)).collect()
         });
         let label_and_number = |host: &HostIndex| (cluster.host_label(*host), host.0 + 1);
         Matrix {
@@ -105,17 +100,14 @@ impl Matrix {
     pub fn failed_hosts(&self, row_a: usize, row_b: usize) -> Vec<&(String, u32)> {
         let mut rows = vec![row_a.min(row_b), row_a.max(row_b)];
         rows.dedup();
-        rows.into_iter()
-            .filter_map(|row| self.hosts.get(row))
-            .collect()
+        rows.into_iter().filter_map(|row| self.hosts.get(row)).collect()
     }
 
     /// The row pairs of the worst scenarios that leave VMs unplaced.
     pub fn worst(&self, max_count: usize) -> Vec<(usize, usize)> {
         let pairs = (0..self.hosts.len()).flat_map(|high| (0..=high).map(move |low| (low, high)));
         let unplaced_memory = |(low, high): &(usize, usize)| {
-            self.outcome(*low, *high)
-                .map_or(0, |outcome| outcome.missing)
+            self.outcome(*low, *high).map_or(0, |outcome| outcome.missing)
         };
         let mut worst: Vec<(usize, usize)> =
             pairs.filter(|pair| unplaced_memory(pair) > 0).collect();
@@ -133,11 +125,7 @@ impl Matrix {
 
     /// The legend for the cell colors.
     pub fn legend() -> Vec<(Tone, String)> {
-        legend([
-            (Tone::Good, "survived"),
-            (Tone::Open, "undecided"),
-            (Tone::Bad, "fails"),
-        ])
+        legend([(Tone::Good, "survived"), (Tone::Open, "undecided"), (Tone::Bad, "fails")])
     }
 
     /// A table with a row for each scenario.
@@ -160,12 +148,7 @@ impl Matrix {
             for column in 0..self.hosts.len() {
                 if let Some(outcome) = self.outcome(index, column) {
                     let title = format!("{}: {}", self.names(index, column), outcome.sentence);
-                    row.bar(
-                        outcome.tone(),
-                        column as f64 * cell_width,
-                        cell_width * 0.9,
-                        title,
-                    );
+                    row.bar(outcome.tone(), column as f64 * cell_width, cell_width * 0.9, title);
                 }
             }
             row
@@ -174,11 +157,7 @@ impl Matrix {
          Columns are in the same order as rows. Pairs assume ideal restarts, unless the restart check names them.";
         Drawing {
             title: TITLE.to_owned(),
-            caption: self
-                .already
-                .as_deref()
-                .unwrap_or(default_caption)
-                .to_owned(),
+            caption: self.already.as_deref().unwrap_or(default_caption).to_owned(),
             rows: self.hosts.iter().enumerate().map(row).collect(),
             legend: Matrix::legend(),
         }
@@ -232,25 +211,14 @@ fn evaluate_failure(
             ));
             if let Some(sentence) = effect(&answers.cluster, &result) {
                 let missing = super::failure::unplaced_memory(&answers.cluster, &result.expected);
-                return PairOutcome {
-                    status: tone(&result),
-                    missing,
-                    sentence,
-                };
+                return PairOutcome { status: tone(&result), missing, sentence };
             }
         }
         let (status, sentence) = match health.overall() {
             Health::Kept => (Status::Ok, "all VMs fit"),
-            _ => (
-                Status::Unknown,
-                "all VMs fit, but quorum or storage is unconfirmed",
-            ),
+            _ => (Status::Unknown, "all VMs fit, but quorum or storage is unconfirmed"),
         };
-        return PairOutcome {
-            status,
-            missing: 0,
-            sentence: sentence.to_owned(),
-        };
+        return PairOutcome { status, missing: 0, sentence: sentence.to_owned() };
     };
     let unplaced_vms = vms_of(&answers.cluster, &set.left_over, false);
     let (status, certainty) = match set.reason {

@@ -58,10 +58,7 @@ pub struct Move {
 pub(super) fn goal(cluster: &Cluster, failures: u32) -> String {
     match failures {
         0 => "fits all VMs".to_owned(),
-        failures => format!(
-            "tolerates {}",
-            FailureModel::from_cluster(cluster).events(failures)
-        ),
+        failures => format!("tolerates {}", FailureModel::from_cluster(cluster).events(failures)),
     }
 }
 
@@ -76,11 +73,8 @@ pub fn placement(answers: &Answers) -> PlacementText {
     };
     match &answers.planned {
         Answer::Placed(planned) => {
-            let names: Vec<String> = planned
-                .spares
-                .iter()
-                .map(|host| cluster.host_label(*host))
-                .collect();
+            let names: Vec<String> =
+                planned.spares.iter().map(|host| cluster.host_label(*host)).collect();
             let spares = (!names.is_empty()).then(|| spares_sentence(planned.by_theorem, &names));
             let shared_domain_note = reduced_spread_note(cluster, &planned.placement);
             let sentence = with_caveat(format!("The proposed placement {goal}."), cluster, target);
@@ -117,9 +111,7 @@ fn status(answers: &Answers, planned: &Placement, reduces_spread: bool) -> Statu
         return summary.status.tone();
     }
     let placement_checks = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Rules];
-    let concern = summary
-        .concerns()
-        .find(|check| !placement_checks.contains(&check.kind));
+    let concern = summary.concerns().find(|check| !placement_checks.contains(&check.kind));
     match concern.map(|check| check.state) {
         Some(CheckState::Fail) => Status::Broken,
         Some(_) => Status::Unknown,
@@ -132,9 +124,7 @@ fn status(answers: &Answers, planned: &Placement, reduces_spread: bool) -> Statu
 /// if there are none.
 pub(super) fn reduced_spread_note(cluster: &Cluster, placement: &Placement) -> Option<String> {
     let groups = joined(cluster, placement);
-    let names = groups
-        .iter()
-        .map(|group| excerpt(&cluster.exclusion_groups[*group as usize].name));
+    let names = groups.iter().map(|group| excerpt(&cluster.exclusion_groups[*group as usize].name));
     let names: Vec<String> = names.collect();
     (!names.is_empty()).then(|| {
         format!(
@@ -192,19 +182,12 @@ fn moves_sentence(answers: &Answers) -> Option<String> {
     let keeps_spares =
         matches!(&answers.planned, Answer::Placed(planned) if !planned.spares.is_empty());
     Some(if needs_moves(answers) {
-        format!(
-            "It moves {share} ({}). Fewer moves may be enough.",
-            memory(moved_kib)
-        )
+        format!("It moves {share} ({}). Fewer moves may be enough.", memory(moved_kib))
     } else {
         format!(
             "No moves are needed, because the current placement tolerates the same \
              failures. The proposed one {} and would move {share} ({}).",
-            if keeps_spares {
-                "keeps a whole host free"
-            } else {
-                "is better balanced"
-            },
+            if keeps_spares { "keeps a whole host free" } else { "is better balanced" },
             memory(moved_kib)
         )
     })
@@ -222,18 +205,9 @@ pub fn moves(answers: &Answers) -> Vec<Move> {
 pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
     let move_for = |(position, vm): (usize, &crate::cluster::Vm)| {
         let (from, to) = (vm.current_host()?, placement.host_of(vm.unit?)?);
-        (from != to).then_some(Move {
-            vm: VmIndex(position as u32),
-            from,
-            to,
-        })
+        (from != to).then_some(Move { vm: VmIndex(position as u32), from, to })
     };
-    cluster
-        .vms
-        .iter()
-        .enumerate()
-        .filter_map(move_for)
-        .collect()
+    cluster.vms.iter().enumerate().filter_map(move_for).collect()
 }
 
 /// The proposed placement as a table, every VM with the host that it restarts on.

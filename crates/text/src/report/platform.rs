@@ -41,15 +41,8 @@ pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
     differing(from, to)
         .into_iter()
         .map(|(before, after)| {
-            let caveat = if before.verified && after.verified {
-                ""
-            } else {
-                " (not verified)"
-            };
-            format!(
-                "{}: {} instead of {}{caveat}.",
-                after.subject, after.value, before.value
-            )
+            let caveat = if before.verified && after.verified { "" } else { " (not verified)" };
+            format!("{}: {} instead of {}{caveat}.", after.subject, after.value, before.value)
         })
         .collect()
 }
@@ -57,9 +50,7 @@ pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
 /// The facts whose values differ, as `(from, to)` pairs.
 pub fn differing(from: PlatformId, to: PlatformId) -> Vec<(FactText, FactText)> {
     let pairs = facts(from).into_iter().zip(facts(to));
-    pairs
-        .filter(|(before, after)| before.value != after.value)
-        .collect()
+    pairs.filter(|(before, after)| before.value != after.value).collect()
 }
 
 fn fact_text<T: Copy>(
@@ -67,12 +58,7 @@ fn fact_text<T: Copy>(
     fact: Fact<T>,
     show: impl Fn(T) -> String,
 ) -> FactText {
-    FactText {
-        subject,
-        value: show(fact.value),
-        source: fact.source,
-        verified: fact.verified,
-    }
+    FactText { subject, value: show(fact.value), source: fact.source, verified: fact.verified }
 }
 
 fn limits(platform: PlatformId) -> Vec<FactText> {
@@ -83,29 +69,14 @@ fn limits(platform: PlatformId) -> Vec<FactText> {
         fact_text("Hosts per cluster", facts.hosts_per_cluster, number),
         fact_text("VMs per host", facts.vms_per_host, number),
         fact_text("VMs per cluster", facts.vms_per_cluster, number),
-        fact_text(
-            "Logical processors per host",
-            sizes.logical_processors,
-            number,
-        ),
+        fact_text("Logical processors per host", sizes.logical_processors, number),
         fact_text("Memory per host", sizes.host_memory, amount),
-        fact_text(
-            "Running vCPUs per host",
-            sizes.running_vcpus,
-            running_vcpu_limit,
-        ),
+        fact_text("Running vCPUs per host", sizes.running_vcpus, running_vcpu_limit),
         fact_text("vCPUs per VM", sizes.vcpus_per_vm, number),
         fact_text(
             "VM with more vCPUs than its host has threads",
             facts.vcpus_need_processors,
-            |needs_threads| {
-                if needs_threads {
-                    "does not start"
-                } else {
-                    "starts"
-                }
-                .to_owned()
-            },
+            |needs_threads| if needs_threads { "does not start" } else { "starts" }.to_owned(),
         ),
         fact_text("Memory per VM", sizes.memory_per_vm, amount),
         fact_text("Drive letters", facts.drive_letters, |letters| {
@@ -117,14 +88,8 @@ fn limits(platform: PlatformId) -> Vec<FactText> {
 fn running_vcpu_limit(limit: Option<RunningVcpus>) -> String {
     match limit {
         None => unknown(),
-        Some(RunningVcpus {
-            most: per_host,
-            each_processor: None,
-        }) => count(per_host.into()),
-        Some(RunningVcpus {
-            most: per_host,
-            each_processor: Some(per_processor),
-        }) => format!(
+        Some(RunningVcpus { most: per_host, each_processor: None }) => count(per_host.into()),
+        Some(RunningVcpus { most: per_host, each_processor: Some(per_processor) }) => format!(
             "{}, and {} per logical processor",
             count(per_host.into()),
             count(per_processor.into())
@@ -135,20 +100,15 @@ fn running_vcpu_limit(limit: Option<RunningVcpus>) -> String {
 fn memory(platform: PlatformId) -> Vec<FactText> {
     let facts = platform.facts();
     vec![
-        fact_text("Host reserve", facts.host_reserve, |formula| {
-            match facts.max_host_reserve {
-                Some(max) => format!("{}, at most {max}", reserve(formula)),
-                None => reserve(formula),
-            }
+        fact_text("Host reserve", facts.host_reserve, |formula| match facts.max_host_reserve {
+            Some(max) => format!("{}, at most {max}", reserve(formula)),
+            None => reserve(formula),
         }),
         fact_text("Default storage", implied_storage(facts), |kind| {
-            kind.map_or("not specified", |kind| kind.word().label)
-                .to_owned()
+            kind.map_or("not specified", |kind| kind.word().label).to_owned()
         }),
         fact_text("Overhead per VM", facts.vm_overhead, overhead),
-        fact_text("Memory kept free per host", facts.least_free, |min_free| {
-            min_free.to_string()
-        }),
+        fact_text("Memory kept free per host", facts.least_free, |min_free| min_free.to_string()),
     ]
 }
 
@@ -186,42 +146,19 @@ fn overhead(formula: OverheadFormula) -> String {
 fn failover(platform: PlatformId) -> Vec<FactText> {
     let (facts, details) = (platform.facts(), platform.details());
     vec![
-        fact_text(
-            "Failure detection time",
-            platform.failover().detection(),
-            duration,
-        ),
+        fact_text("Failure detection time", platform.failover().detection(), duration),
         fact_text("Quorum", facts.quorum, |rule| rule.word().phrase.to_owned()),
         fact_text(
             "Votes of hosts in maintenance",
             facts.only_hosts_in_service_vote,
-            |only_in_service| {
-                if only_in_service {
-                    "do not count"
-                } else {
-                    "count"
-                }
-                .to_owned()
-            },
+            |only_in_service| if only_in_service { "do not count" } else { "count" }.to_owned(),
         ),
-        fact_text("Default witness", facts.witness, |witness| {
-            witness.word().phrase.to_owned()
+        fact_text("Default witness", facts.witness, |witness| witness.word().phrase.to_owned()),
+        fact_text("Anti-affinity rules", facts.anti_affinity_is_hard, |is_hard| {
+            if is_hard { "hard" } else { "soft" }.to_owned()
         }),
-        fact_text(
-            "Anti-affinity rules",
-            facts.anti_affinity_is_hard,
-            |is_hard| if is_hard { "hard" } else { "soft" }.to_owned(),
-        ),
-        fact_text(
-            "Restart priorities",
-            details.restart_priorities,
-            str::to_owned,
-        ),
-        fact_text(
-            "VMs counted by admission control",
-            details.counted_vms,
-            str::to_owned,
-        ),
+        fact_text("Restart priorities", details.restart_priorities, str::to_owned),
+        fact_text("VMs counted by admission control", details.counted_vms, str::to_owned),
     ]
 }
 
@@ -231,25 +168,17 @@ fn migration(platform: PlatformId) -> Vec<FactText> {
     let cap = facts.bandwidth_cap.map(|cap| cap.with(Some(cap.value)));
     let cap = cap.unwrap_or(Fact::unverified(None, "no default limit found"));
     vec![
-        fact_text(
-            "Migration methods",
-            details.migration_methods,
-            str::to_owned,
-        ),
+        fact_text("Migration methods", details.migration_methods, str::to_owned),
         fact_text("Live migration", facts.live_migration, |is_supported| {
             if is_supported { "yes" } else { "no" }.to_owned()
         }),
         fact_text("Live migration switchover", facts.stop_rule, stop_rule),
-        fact_text(
-            "Concurrent migrations per host",
-            facts.concurrent_migrations,
-            |number| count(number.into()),
-        ),
-        fact_text(
-            "Bandwidth share for migrations",
-            facts.migration_share,
-            |share| share.to_string(),
-        ),
+        fact_text("Concurrent migrations per host", facts.concurrent_migrations, |number| {
+            count(number.into())
+        }),
+        fact_text("Bandwidth share for migrations", facts.migration_share, |share| {
+            share.to_string()
+        }),
         fact_text("Bandwidth cap per migration", cap, |cap| {
             cap.map_or_else(|| "none".to_owned(), |cap| cap.to_string())
         }),
@@ -266,21 +195,14 @@ fn migration(platform: PlatformId) -> Vec<FactText> {
 /// Describes when a live migration stops copying and switches over to the destination.
 fn stop_rule(rule: StopRule) -> String {
     let conditions = [
-        rule.remaining_fits
-            .map(|time| format!("when the remainder takes {}", duration(time))),
+        rule.remaining_fits.map(|time| format!("when the remainder takes {}", duration(time))),
         rule.remaining_pages
             .map(|pages| format!("when at most {} pages remain", count(pages.into()))),
-        rule.rounds
-            .map(|rounds| format!("after {} rounds", count(rounds.into()))),
-        rule.sent_times_memory
-            .map(|times| format!("after sending the memory {times} times")),
+        rule.rounds.map(|rounds| format!("after {} rounds", count(rounds.into()))),
+        rule.sent_times_memory.map(|times| format!("after sending the memory {times} times")),
     ];
     let present: Vec<String> = conditions.into_iter().flatten().collect();
-    let throttling = if rule.slows_guest {
-        " (busy guests are throttled)"
-    } else {
-        ""
-    };
+    let throttling = if rule.slows_guest { " (busy guests are throttled)" } else { "" };
     format!("{}{throttling}", present.join(", or "))
 }
 
@@ -308,11 +230,7 @@ mod tests {
         let changed = differences(PlatformId::HyperV2008R2, PlatformId::HyperV2012);
         assert!(changed.contains(&"Hosts per cluster: 64 instead of 16.".to_owned()));
         assert!(changed.contains(&"vCPUs per VM: 64 instead of 4.".to_owned()));
-        assert!(
-            changed
-                .iter()
-                .any(|text| text.starts_with("Quorum: dynamic"))
-        );
+        assert!(changed.iter().any(|text| text.starts_with("Quorum: dynamic")));
         assert!(!changed.iter().any(|text| text.starts_with("Overhead")));
     }
 

@@ -50,20 +50,13 @@ fn proof_blocks(cluster: &Cluster, reason: &Reason, need: Need, max_rows: usize)
     let host_headers = ["Hosts", "Count", "Points each", "Total points"];
 
     let more_vms = truncation_note(points.vms.len(), max_rows, "more size", "more sizes");
-    let more_hosts = truncation_note(
-        points.hosts.len(),
-        max_rows,
-        "more host type",
-        "more host types",
-    );
+    let more_hosts =
+        truncation_note(points.hosts.len(), max_rows, "more host type", "more host types");
     let vms = points.vms.into_iter().take(max_rows).map(Vec::from);
     let hosts = points.hosts.into_iter().take(max_rows).map(Vec::from);
     let host_caption = "Maximum points per host";
-    let mut blocks = vec![Block::Table(Table::new(
-        "Points per VM, weighted by size",
-        vm_headers,
-        vms,
-    ))];
+    let mut blocks =
+        vec![Block::Table(Table::new("Points per VM, weighted by size", vm_headers, vms))];
     blocks.extend(more_vms);
     blocks.push(Block::Table(Table::new(host_caption, host_headers, hosts)));
     blocks.extend(more_hosts);
@@ -99,10 +92,7 @@ fn table(cluster: &Cluster, proof: &PriceProof, need: Need) -> PointTable {
             format_points(class.most * class.hosts.len() as i128),
         ]
     });
-    let used_search = proof
-        .classes
-        .iter()
-        .any(|class| class.ground == BoundReason::Search);
+    let used_search = proof.classes.iter().any(|class| class.ground == BoundReason::Search);
     PointTable {
         vms: vms.collect(),
         hosts: hosts.collect(),

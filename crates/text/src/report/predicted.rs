@@ -35,15 +35,8 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let (cluster, effective) = (&answers.cluster, answers.simulator.effective);
     let subject = match prediction.kind {
         PredictionKind::Simulated => {
-            let assumed_suffix = if effective.is_stated {
-                ""
-            } else {
-                " (assumed)"
-            };
-            format!(
-                "Predicted: {}{assumed_suffix}",
-                effective.scheduler.word().phrase
-            )
+            let assumed_suffix = if effective.is_stated { "" } else { " (assumed)" };
+            format!("Predicted: {}{assumed_suffix}", effective.scheduler.word().phrase)
         }
         PredictionKind::StrandingOrder => {
             "The platform's restart order is not known. The worst order".to_owned()
@@ -54,17 +47,10 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let (status, mut sentence) = if prediction.succeeds() {
         let all_start = prediction.restarts.iter().all(|(_, host)| host.is_some());
         let qualifier = if all_start { "" } else { " that must restart" };
-        (
-            Status::Ok,
-            format!("{subject} restarts every VM{qualifier}."),
-        )
+        (Status::Ok, format!("{subject} restarts every VM{qualifier}."))
     } else {
         let problem = describe_effect(cluster, prediction, &|stem| verb(1, stem));
-        let status = if is_certain {
-            Status::Broken
-        } else {
-            Status::Unknown
-        };
+        let status = if is_certain { Status::Broken } else { Status::Unknown };
         let shortage = describe_shortfall(cluster, prediction);
         (status, format!("{subject} {problem}. {shortage}"))
     };
@@ -75,14 +61,8 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
         sentence += &format!(" It also moves {vms}.");
     }
     if !prediction.rebooted.is_empty() {
-        let names = prediction
-            .rebooted
-            .iter()
-            .map(|(vm, _)| super::words::vm_name(cluster, *vm));
-        sentence += &format!(
-            " On the surviving hosts, it stops and boots {}.",
-            list(names, 4)
-        );
+        let names = prediction.rebooted.iter().map(|(vm, _)| super::words::vm_name(cluster, *vm));
+        sentence += &format!(" On the surviving hosts, it stops and boots {}.", list(names, 4));
     }
     if answers.simulator.admits_by_reservation {
         sentence += &format!(" {BY_RESERVATION}");
@@ -117,16 +97,11 @@ fn rows<'a>(
     let row =
         move |(vm, host): &(VmIndex, Option<HostIndex>), host_prefix: &str, no_host_text: &str| {
             let started = host.map(|host| format!("{host_prefix}{}", cluster.host_label(host)));
-            [
-                cluster.vm_name(*vm),
-                started.unwrap_or_else(|| no_host_text.to_owned()),
-            ]
+            [cluster.vm_name(*vm), started.unwrap_or_else(|| no_host_text.to_owned())]
         };
     let (restarts, displaced) = (prediction.restarts.iter(), prediction.displaced.iter());
     let restarts = restarts.map(move |entry| row(entry, restart_prefix, "stays down"));
-    let rebooted = prediction
-        .rebooted_in_place()
-        .map(move |entry| row(&entry, "reboots on ", ""));
+    let rebooted = prediction.rebooted_in_place().map(move |entry| row(&entry, "reboots on ", ""));
     restarts
         .chain(displaced.map(move |entry| row(entry, "moves to ", "is stopped")))
         .chain(rebooted)
@@ -146,11 +121,7 @@ pub fn headroom(answers: &Answers, headroom: RestartHeadroom) -> Option<String> 
     let vm_count = u64::from(headroom.vms);
     let vms = match vm_count {
         0 => "No more VMs fit".to_owned(),
-        _ => format!(
-            "{} {}",
-            counted(vm_count, "more VM", "more VMs"),
-            verb(vm_count, "fit")
-        ),
+        _ => format!("{} {}", counted(vm_count, "more VM", "more VMs"), verb(vm_count, "fit")),
     };
     Some(match limit {
         RestartLimit::CpuLoad => format!("{vms} at the measured CPU load per vCPU."),

@@ -47,11 +47,9 @@ impl ProposalText {
         let title = match moves_to(cluster, &proposed).as_slice() {
             [] if is_as_assumed => "Spread the VMs evenly".to_owned(),
             [] => "Run the VMs on their proposed hosts".to_owned(),
-            [only] => format!(
-                "Move {} to {}",
-                vm_name(cluster, only.vm),
-                cluster.host_label(only.to)
-            ),
+            [only] => {
+                format!("Move {} to {}", vm_name(cluster, only.vm), cluster.host_label(only.to))
+            }
             moves => format!("Move {}", vms(moves.len() as u64)),
         };
         let is_optional = answers.basis == Basis::Given && answers.placement_passes();
@@ -74,24 +72,17 @@ impl ProposalText {
             Unchanged::NotNeeded if summary.concerns().next().is_none() => {
                 ("No VM needs to move", status)
             }
-            Unchanged::NotNeeded => (
-                "Moving VMs does not help",
-                status_change(&summary, &summary),
-            ),
+            Unchanged::NotNeeded => ("Moving VMs does not help", status_change(&summary, &summary)),
             Unchanged::Impossible if matches!(answers.planned, Answer::Impossible(_)) => (
                 "Moving VMs does not help",
                 format!("No placement has enough capacity for the failure target. {status}"),
             ),
-            Unchanged::Rejected(reason) => (
-                "No safe placement was found",
-                format!("{} {status}", rejection(reason)),
-            ),
+            Unchanged::Rejected(reason) => {
+                ("No safe placement was found", format!("{} {status}", rejection(reason)))
+            }
             _ => ("No safe placement was found", status),
         };
-        ProposalText {
-            title: title.to_owned(),
-            explanation,
-        }
+        ProposalText { title: title.to_owned(), explanation }
     }
 }
 
@@ -100,10 +91,7 @@ pub fn status_change(before: &Summary, after: &Summary) -> String {
     let status = if before.status == after.status {
         format!("The status stays {}.", after.label)
     } else {
-        format!(
-            "The status changes from {} to {}.",
-            before.label, after.label
-        )
+        format!("The status changes from {} to {}.", before.label, after.label)
     };
     match after.concerns().next() {
         Some(check) => format!("{status} {}", check.finding),
@@ -120,10 +108,9 @@ pub fn status_lines(before: &Summary, after: &Summary) -> [String; 2] {
 /// Why a change is not recommended.
 pub fn rejection(reason: &Rejection) -> String {
     match reason {
-        Rejection::Worsens(check) => format!(
-            "The change would make the {} check worse.",
-            check.kind.word().phrase
-        ),
+        Rejection::Worsens(check) => {
+            format!("The change would make the {} check worse.", check.kind.word().phrase)
+        }
         Rejection::ToleratesLess => "The cluster would tolerate fewer failures.".to_owned(),
         Rejection::TooFull => "The storage or the memory would be too full.".to_owned(),
         Rejection::DisturbsVms => {
@@ -145,16 +132,10 @@ pub fn empty_hosts_note(before: &Answers, after: &Answers) -> Option<String> {
 pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
     let headline = ProposalText::new(analysis, PlacementGoal::Fewest)?.text();
     let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
-    let status = change
-        .map_or(analysis.answers()?.summary().status, |change| {
-            change.after().status
-        })
-        .tone();
+    let status =
+        change.map_or(analysis.answers()?.summary().status, |change| change.after().status).tone();
     let Some(route) = change.and_then(|change| change.route()) else {
-        let notes = change
-            .map(|_| UNKNOWN_HOSTS.to_owned())
-            .into_iter()
-            .collect();
+        let notes = change.map(|_| UNKNOWN_HOSTS.to_owned()).into_iter().collect();
         return Some(MovesText {
             status,
             headline,

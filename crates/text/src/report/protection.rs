@@ -29,13 +29,8 @@ use crate::settings::service::{
 use crate::units::duration;
 
 /// The events that interrupt a service.
-pub(super) const EVENTS: [&str; 5] = [
-    "Guest patched",
-    "Guest crashes",
-    "Host patched",
-    "Host fails",
-    "Site fails",
-];
+pub(super) const EVENTS: [&str; 5] =
+    ["Guest patched", "Guest crashes", "Host patched", "Host fails", "Site fails"];
 
 /// The column header for the yearly cost of downtime.
 pub(super) fn cost_header(plan: &Plan) -> String {
@@ -92,23 +87,15 @@ pub(super) fn site_failure_conditions(
     result: &ServiceAnswer,
     answers: &Answers,
 ) -> Option<String> {
-    let is_up = !matches!(
-        outcome,
-        SiteFailureOutcome::Down | SiteFailureOutcome::Replica { .. }
-    );
+    let is_up = !matches!(outcome, SiteFailureOutcome::Down | SiteFailureOutcome::Replica { .. });
     let health = result.needs_third_place.filter(|_| is_up);
     let location_condition = health.map(|health| location_requirement(&answers.ground, health, 1));
-    let runs_in_cluster = matches!(
-        outcome,
-        SiteFailureOutcome::GoesOn(_) | SiteFailureOutcome::Restarts(_)
-    );
+    let runs_in_cluster =
+        matches!(outcome, SiteFailureOutcome::GoesOn(_) | SiteFailureOutcome::Restarts(_));
     // `ground.data` is the storage model, which is absent if the plan specifies no storage type.
     let assumes_storage = runs_in_cluster && answers.ground.data.is_none();
     let storage_condition = assumes_storage.then(|| "storage survives".to_owned());
-    let conditions: Vec<String> = location_condition
-        .into_iter()
-        .chain(storage_condition)
-        .collect();
+    let conditions: Vec<String> = location_condition.into_iter().chain(storage_condition).collect();
     (!conditions.is_empty()).then(|| conditions.join(" and "))
 }
 
@@ -213,18 +200,11 @@ pub(super) fn compare_protections(
             protection(plan, answers, host_cost, (service, result), takeover)
         });
         let total = downtime.plus(host_share.unwrap_or_default());
-        Some(YearlyCosts {
-            downtime,
-            host_share,
-            total,
-        })
+        Some(YearlyCosts { downtime, host_share, total })
     };
     let site_cells = |outcome: &SiteFailureOutcome| {
         let condition = site_failure_conditions(outcome, result, answers);
-        [
-            site_failure_cell(outcome, &condition),
-            data_loss_cell(plan, service, outcome, &condition),
-        ]
+        [site_failure_cell(outcome, &condition), data_loss_cell(plan, service, outcome, &condition)]
     };
     let current_takeover = result.settings.takeover.value;
     let current = result.times.iter().map(|times| ProtectionOption {
@@ -243,24 +223,14 @@ pub(super) fn compare_protections(
     let totals = options.iter().enumerate();
     let totals =
         totals.filter_map(|(index, option)| Some((index, option.costs.as_ref()?.total.likely)));
-    let cheapest = totals
-        .min_by(|a, b| a.1.total_cmp(&b.1))
-        .map(|(index, _)| index);
-    let has_host_costs = options
-        .iter()
-        .flat_map(|option| &option.costs)
-        .any(|costs| costs.host_share.is_some());
+    let cheapest = totals.min_by(|a, b| a.1.total_cmp(&b.1)).map(|(index, _)| index);
+    let has_host_costs =
+        options.iter().flat_map(|option| &option.costs).any(|costs| costs.host_share.is_some());
     let rows = options
         .iter()
         .enumerate()
         .map(|(index, option)| row(option, Some(index) == cheapest, has_host_costs));
-    let [
-        guest_patched,
-        guest_crashes,
-        host_patched,
-        host_fails,
-        site_fails,
-    ] = EVENTS;
+    let [guest_patched, guest_crashes, host_patched, host_fails, site_fails] = EVENTS;
     let headers = [
         "Protection",
         guest_patched,
@@ -335,9 +305,7 @@ fn alternative_name(alternative: &Alternative) -> String {
 fn shared_disk_phrase(plan: &Plan, service: &Service) -> String {
     let specified = service.shared_disk.unwrap_or_default();
     let supported = supported_disks(plan, service);
-    let supported: Vec<String> = supported
-        .map(|disk| disk.word().phrase.to_owned())
-        .collect();
+    let supported: Vec<String> = supported.map(|disk| disk.word().phrase.to_owned()).collect();
     let supported = alternatives(&supported);
     match specified {
         SharedDisk::None => "each with its own data".to_owned(),
@@ -345,25 +313,17 @@ fn shared_disk_phrase(plan: &Plan, service: &Service) -> String {
             format!("with a shared disk ({supported}) or their own copies")
         }
         _ if has_supported_disk(plan, service) => format!("with {}", specified.word().phrase),
-        _ => format!(
-            "with a supported disk ({supported}) instead of {}",
-            specified.word().phrase
-        ),
+        _ => format!("with a supported disk ({supported}) instead of {}", specified.word().phrase),
     }
 }
 
 /// Recommends a protection for the service, and states its effect.
 pub(super) fn recommendation(plan: &Plan, service: &Service, result: &ServiceAnswer) -> String {
-    let guest_cluster = format!(
-        "a guest cluster on separate hosts, {}",
-        shared_disk_phrase(plan, service)
-    );
+    let guest_cluster =
+        format!("a guest cluster on separate hosts, {}", shared_disk_phrase(plan, service));
     const LOAD_BALANCER: &str = "several VMs behind a load balancer";
-    let off_site_copy = if can_replicate(plan, service) {
-        "a replica"
-    } else {
-        "an off-site backup"
-    };
+    let off_site_copy =
+        if can_replicate(plan, service) { "a replica" } else { "an off-site backup" };
     let ha_restart =
         format!("HA restart with application monitoring, and {off_site_copy} for site failures");
     let (text, recommended) = match (is_stateful(service), is_cluster_aware(service)) {
@@ -444,10 +404,7 @@ fn recommendation_effect(
         });
     }
     let mut others = result.others.iter();
-    let new_downtime = others
-        .find(|other| other.takeover == recommended)?
-        .times
-        .year;
+    let new_downtime = others.find(|other| other.takeover == recommended)?.times.year;
     let current_downtime = result.times.as_ref()?.year;
     Some(format!(
         " Its yearly downtime would then be {} instead of {}.",

@@ -78,10 +78,7 @@ pub(super) fn vote_shortfall(
 ) -> Option<String> {
     let votes = quorum.failing_tally(hosts_down, failures)?;
     let total = if votes.is_of_pool {
-        format!(
-            "{} in the storage pool",
-            counted(votes.all.into(), "vote", "votes")
-        )
+        format!("{} in the storage pool", counted(votes.all.into(), "vote", "votes"))
     } else {
         counted(votes.all.into(), "vote", "votes")
     };
@@ -101,10 +98,7 @@ pub(super) fn vote_shortfall(
 /// The failures that quorum tolerates.
 fn tolerance_sentence(quorum: &Quorum, failure_model: FailureModel) -> String {
     let noun = failure_model.noun(1);
-    match (
-        quorum.tolerated_simultaneous(),
-        quorum.tolerated_sequential(),
-    ) {
+    match (quorum.tolerated_simultaneous(), quorum.tolerated_sequential()) {
         (None, _) | (_, None) => "Too few votes remain, so the cluster cannot run.".to_owned(),
         (Some(0), _) => format!("A single {noun} failure can cause a loss of quorum."),
         (Some(simultaneous), Some(consecutive)) => format!(
@@ -121,11 +115,7 @@ pub(super) fn tolerance_by_order(
     consecutive: u32,
 ) -> String {
     let (noun, first) = (failure_model.noun(1), count(simultaneous.into()));
-    let failures = if consecutive == 1 {
-        "failure"
-    } else {
-        "failures"
-    };
+    let failures = if consecutive == 1 { "failure" } else { "failures" };
     if simultaneous == consecutive {
         format!("{first} {noun} {failures}")
     } else {
@@ -193,10 +183,7 @@ fn primary_remedy(quorum: &Quorum, failure_model: FailureModel, failures: u32) -
         }
         Remedy::Witness(kind, survived) => format!(
             "With {}, quorum tolerates {}.",
-            witness(
-                kind,
-                quorum.witness_may_fail().then(|| quorum.location_count())
-            ),
+            witness(kind, quorum.witness_may_fail().then(|| quorum.location_count())),
             tolerated(survived)
         ),
         Remedy::Hosts => match quorum.hosts_for(failures) {
@@ -235,10 +222,8 @@ pub(super) fn witness(kind: Witness, domain_count: Option<usize>) -> String {
 
 /// Why the witness location matters, and where to set it.
 fn witness_location_advice(quorum: &Quorum, failure_model: FailureModel) -> String {
-    let (domains_noun, location) = (
-        failure_model.noun(2),
-        independent_location(quorum.location_count()),
-    );
+    let (domains_noun, location) =
+        (failure_model.noun(2), independent_location(quorum.location_count()));
     let total = count(quorum.votes_now().unwrap_or_default().into());
     let lost_votes = count(quorum.votes_of_largest_with_witness().into());
     if quorum.witness_is_a_disk() {
@@ -286,11 +271,7 @@ pub(super) fn assumed_witness_note(
              quorum tolerates {}{}.",
             quorum.voting.witness.word().phrase,
             tolerated(without_witness.tolerated_while_down(hosts_down)),
-            if hosts_down.is_empty() {
-                ""
-            } else {
-                " while those hosts are out of service"
-            }
+            if hosts_down.is_empty() { "" } else { " while those hosts are out of service" }
         )
     })
 }

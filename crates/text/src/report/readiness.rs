@@ -22,10 +22,7 @@ pub fn readiness(plan: &Plan, answers: &Answers) -> TextSection {
 pub(super) fn describe(analysis: &Analysis) -> TextSection {
     let (plan, findings) = (analysis.plan(), by_severity(analysis));
     let count_where = |predicate: fn(&State) -> bool| {
-        findings
-            .iter()
-            .filter(|finding| predicate(&finding.state))
-            .count() as u64
+        findings.iter().filter(|finding| predicate(&finding.state)).count() as u64
     };
     let failed = count_where(|state| *state == State::Missing);
     let accepted = count_where(|state| matches!(state, State::Accepted(_)));
@@ -40,10 +37,8 @@ pub(super) fn describe(analysis: &Analysis) -> TextSection {
     if accepted > 0 {
         headline += &format!(" {} accepted.", counted(accepted, "risk is", "risks are"));
     }
-    let mut blocks: Vec<Block> = top_priority_note(plan, &findings)
-        .map(Block::Note)
-        .into_iter()
-        .collect();
+    let mut blocks: Vec<Block> =
+        top_priority_note(plan, &findings).map(Block::Note).into_iter().collect();
     blocks.extend(unknown_codes_note(plan).map(Block::Note));
     blocks.push(Block::Table(scorecard(&findings)));
     blocks.extend(failed_checks_table(plan, &findings).map(Block::Table));
@@ -58,19 +53,13 @@ pub(super) fn risks(analysis: &Analysis) -> Vec<Block> {
     let is_risk = |finding: &&Finding| matches!(finding.state, State::Missing | State::Accepted(_));
     let risks = findings.iter().filter(is_risk);
     let rows: Vec<Row> = risks.map(|finding| risk_row(plan, finding)).collect();
-    let unanswered = findings
-        .iter()
-        .filter(|finding| finding.state == State::NotTold);
+    let unanswered = findings.iter().filter(|finding| finding.state == State::NotTold);
     let unanswered: Vec<&str> = unanswered.map(|finding| finding.check.code).collect();
     let mut blocks = vec![Block::Note(match unanswered.len() as u64 {
         0 => "All readiness checks are answered.".to_owned(),
         unanswered_count => format!(
             "{} unanswered: {}.",
-            counted(
-                unanswered_count,
-                "readiness check is",
-                "readiness checks are"
-            ),
+            counted(unanswered_count, "readiness check is", "readiness checks are"),
             list(&unanswered, unanswered.len())
         ),
     })];
@@ -87,10 +76,8 @@ pub(super) fn risks(analysis: &Analysis) -> Vec<Block> {
 /// All findings, by severity and then by code.
 fn by_severity(analysis: &Analysis) -> Vec<Finding> {
     let mut findings = analysis.readiness().to_vec();
-    let code_number = |code: &str| {
-        code.get(1..)
-            .and_then(|code_number| code_number.parse::<u32>().ok())
-    };
+    let code_number =
+        |code: &str| code.get(1..).and_then(|code_number| code_number.parse::<u32>().ok());
     sort_by_key(&mut findings, |finding| {
         let code = finding.check.code;
         let severity = finding.check.severity;
@@ -101,9 +88,7 @@ fn by_severity(analysis: &Analysis) -> Vec<Finding> {
 
 /// The failed checks of all levels, with their fixes.
 fn failed_checks_table(plan: &Plan, findings: &[Finding]) -> Option<Table> {
-    let failed = findings
-        .iter()
-        .filter(|finding| finding.state == State::Missing);
+    let failed = findings.iter().filter(|finding| finding.state == State::Missing);
     let rows = failed.map(|finding| Row {
         input: finding.place.as_ref().and_then(InputPlace::from_place),
         ..Row::from(vec![
@@ -124,12 +109,7 @@ fn top_priority_note(plan: &Plan, findings: &[Finding]) -> Option<String> {
     let mut findings = findings.iter();
     let most_severe = findings.find(|finding| finding.state == State::Missing)?;
     let check = &most_severe.check;
-    Some(format!(
-        "Fix {} first. {} {}",
-        check.code,
-        check.why,
-        check.remedy_on(plan.platform)
-    ))
+    Some(format!("Fix {} first. {} {}", check.code, check.why, check.remedy_on(plan.platform)))
 }
 
 /// A note about answers that match no check.
@@ -159,9 +139,7 @@ pub fn scorecard(findings: &[Finding]) -> Table {
                 0 => Cell::from(count(0)),
                 failed => Cell::with_status(count(failed), Status::Broken),
             },
-            Cell::from(count(count_where(|state| {
-                matches!(state, State::Accepted(_))
-            }))),
+            Cell::from(count(count_where(|state| matches!(state, State::Accepted(_))))),
             Cell::from(count(count_where(|state| *state == State::NotTold))),
         ])
     });
@@ -199,10 +177,7 @@ fn row(plan: &Plan, finding: &Finding) -> Row {
 fn risk_row(plan: &Plan, finding: &Finding) -> Row {
     let mut cells = cells(finding);
     cells.push(Cell::from(finding.check.remedy_on(plan.platform)));
-    Row {
-        input: finding.place.as_ref().and_then(InputPlace::from_place),
-        ..Row::from(cells)
-    }
+    Row { input: finding.place.as_ref().and_then(InputPlace::from_place), ..Row::from(cells) }
 }
 
 fn cells(finding: &Finding) -> Vec<Cell> {

@@ -60,12 +60,7 @@ fn describe_certificate(
             }
             fits_nowhere(cluster, &name, (*kind, need), *shortage, (failed, down))
         }
-        Reason::Sum {
-            dimension,
-            needed,
-            room: available,
-            hosts,
-        } => {
+        Reason::Sum { dimension, needed, room: available, hosts } => {
             let set = hosts.map(|set| &cluster.allowed_sets[set]);
             let restricted_subject = restrict_subject(cluster, subject, set);
             let sentence = total_shortage_sentence(
@@ -77,11 +72,7 @@ fn describe_certificate(
             );
             with_failure_prefix(cluster, failed, &sentence)
         }
-        Reason::Exclusion {
-            group,
-            members,
-            hosts,
-        } => {
+        Reason::Exclusion { group, members, hosts } => {
             let group = &cluster.exclusion_groups[*group as usize];
             let sentence = format!(
                 "the group “{}” has {} that must not share {}, but only {} can run one.",
@@ -118,12 +109,7 @@ fn describe_certificate(
 
 /// The conclusion of a proof by points. [`point_table`](super::point_table) has the points.
 fn points_conclusion(proof: &PriceProof) -> String {
-    let max_points = proof
-        .kinds
-        .iter()
-        .map(|kind| kind.points)
-        .max()
-        .unwrap_or(1);
+    let max_points = proof.kinds.iter().map(|kind| kind.points).max().unwrap_or(1);
     // Each unplaced VM accounts for at most `max_points` of the excess.
     let excess_points = proof.needed - proof.possible;
     let min_unplaced = (excess_points + max_points.max(1) - 1) / max_points.max(1);
@@ -133,16 +119,8 @@ fn points_conclusion(proof: &PriceProof) -> String {
     if one_vm_per_host {
         return format!(
             "{} too large to share a host, and only {}.",
-            counted(
-                proof.needed.try_into().unwrap_or(u64::MAX),
-                "VM is",
-                "VMs are"
-            ),
-            counted(
-                proof.possible.try_into().unwrap_or(u64::MAX),
-                "host remains",
-                "hosts remain"
-            ),
+            counted(proof.needed.try_into().unwrap_or(u64::MAX), "VM is", "VMs are"),
+            counted(proof.possible.try_into().unwrap_or(u64::MAX), "host remains", "hosts remain"),
         );
     }
     format!(
@@ -217,9 +195,7 @@ fn vcpu_limit_sentence(
     failed: &[HostIndex],
     down: &[UnitIndex],
 ) -> Option<String> {
-    let survivors = cluster
-        .hosts_in_service()
-        .filter(|host| !failed.contains(host));
+    let survivors = cluster.hosts_in_service().filter(|host| !failed.contains(host));
     let max_vcpus = survivors.map(|host| cluster.host(host).most_vcpus).max()?;
     let vcpus = |vm: &VmIndex| cluster.vms[*vm].claim.demand[Dimension::Vcpus];
     let unit = cluster.unit(unit_of_kind(cluster, kind, down)?);
@@ -249,10 +225,9 @@ fn fits_nowhere(
     let Some(shortage) = shortage else {
         return match failed {
             [] => format!("No host in service may run {name}."),
-            failed => format!(
-                "If {}, no remaining host may run {name}.",
-                failed_clause(cluster, failed)
-            ),
+            failed => {
+                format!("If {}, no remaining host may run {name}.", failed_clause(cluster, failed))
+            }
         };
     };
     let dimension = shortage.dimension;
@@ -308,11 +283,8 @@ fn total_shortage_sentence(
     };
     let missing = needed.saturating_sub(available);
 
-    let demand = if needs_exact {
-        format!("{} of memory", show(needed))
-    } else {
-        amount(dimension, needed)
-    };
+    let demand =
+        if needs_exact { format!("{} of memory", show(needed)) } else { amount(dimension, needed) };
     format!(
         "{subject} need {demand}, with {} available{} ({} short).",
         show(available),

@@ -48,9 +48,7 @@ fn scenario_rows(
     let mut outcomes = result.expected.fates;
     sort_by_key(&mut outcomes, |(vm, _)| cluster.vms[*vm].priority);
     let row = |(vm, outcome): (VmIndex, VmOutcome)| {
-        let original_host = cluster.vms[vm]
-            .unit
-            .and_then(|unit| placement.host_of(unit));
+        let original_host = cluster.vms[vm].unit.and_then(|unit| placement.host_of(unit));
         let (description, runs_on) = match (outcome, result.verdict) {
             (VmOutcome::FindsNoRoom, Verdict::Undecided)
                 if result.follows_scheduler || result.best_case.verdict == Verdict::Fails =>

@@ -32,13 +32,7 @@ use crate::survival::{Cause, FailureOutcome, Verdict};
 use crate::units::{Memory, count};
 
 /// The column headers of the comparison.
-pub const COLUMNS: [&str; 5] = [
-    "Rule",
-    "Answer",
-    "Failures accepted",
-    "Proved",
-    "Assessment",
-];
+pub const COLUMNS: [&str; 5] = ["Rule", "Answer", "Failures accepted", "Proved", "Assessment"];
 
 /// How the rules are compared.
 pub const METHOD: [&str; 3] = [
@@ -57,10 +51,7 @@ pub fn rules(answers: &Answers, compared: &[RuleComparison]) -> TextSection {
         summary: "How the rules are compared".to_owned(),
         blocks: METHOD.map(|note| Block::Note(note.to_owned())).into(),
     }));
-    TextSection {
-        headline: headline(answers, compared),
-        blocks,
-    }
+    TextSection { headline: headline(answers, compared), blocks }
 }
 
 /// A note on how rules are evaluated if fault domains fail. `None` if each failure affects a single
@@ -82,9 +73,7 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
         return String::new();
     };
     let names_with = |agreement: Agreement| -> Vec<String> {
-        let matching = compared
-            .iter()
-            .filter(|result| result.agreement == agreement);
+        let matching = compared.iter().filter(|result| result.agreement == agreement);
         matching.map(|result| result.rule.name.to_owned()).collect()
     };
     let correct_count = names_with(Agreement::Right).len() as u64;
@@ -92,11 +81,7 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
     sentences.push(match (correct_count, first.proved) {
         (0, Verdict::Undecided) => "No rule can be confirmed.".to_owned(),
         (0, _) => "No rule is correct.".to_owned(),
-        _ => format!(
-            "{} {} correct.",
-            counted(correct_count, "rule", "rules"),
-            are(correct_count)
-        ),
+        _ => format!("{} {} correct.", counted(correct_count, "rule", "rules"), are(correct_count)),
     });
     for agreement in [Agreement::NoThoughYes, Agreement::YesThoughNo] {
         let names = names_with(agreement);
@@ -159,14 +144,12 @@ pub fn comparison(answers: &Answers, compared: &[RuleComparison]) -> Table {
     let failure_model = FailureModel::from_cluster(&answers.cluster);
     let caption = match answers.cluster.failures {
         0 => "Vendor rules, without a failure".to_owned(),
-        failures => format!(
-            "Vendor rules for the failure of any {}",
-            failure_model.failures(failures)
-        ),
+        failures => {
+            format!("Vendor rules for the failure of any {}", failure_model.failures(failures))
+        }
     };
-    let (without_answer, with_answer): (Vec<&RuleComparison>, Vec<&RuleComparison>) = compared
-        .iter()
-        .partition(|result| result.agreement == Agreement::Silent);
+    let (without_answer, with_answer): (Vec<&RuleComparison>, Vec<&RuleComparison>) =
+        compared.iter().partition(|result| result.agreement == Agreement::Silent);
     let ordered = with_answer.into_iter().chain(without_answer);
     Table::new(caption, COLUMNS, ordered.map(|result| row(answers, result)))
 }
@@ -191,10 +174,7 @@ fn row(answers: &Answers, compared: &RuleComparison) -> Row {
             answer_text(compared.answer.says).into(),
             max_accepted.into(),
             verdict_label(compared.proved).into(),
-            Cell {
-                tone,
-                ..Cell::from(label)
-            },
+            Cell { tone, ..Cell::from(label) },
         ],
         details: Some(details(answers, compared)),
         ..Row::default()
@@ -281,10 +261,8 @@ pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
             "The rule overlooks that a VM has no host even without a failure.".to_owned()
         }
         Some(Discrepancy::Overlooks(set)) => {
-            let explanation = format!(
-                "The rule overlooks the failure of {}.",
-                worst_set(answers, set)
-            );
+            let explanation =
+                format!("The rule overlooks the failure of {}.", worst_set(answers, set));
             with_accepted_failures(answers, compared, &explanation)
         }
         Some(Discrepancy::OverlooksAny(failures, refutation)) => {
@@ -330,11 +308,7 @@ fn with_accepted_failures(
     explanation: &str,
 ) -> String {
     let target = target_host_failures(&answers.cluster);
-    match compared
-        .answer
-        .largest
-        .filter(|max_accepted| *max_accepted > target)
-    {
+    match compared.answer.largest.filter(|max_accepted| *max_accepted > target) {
         Some(max_accepted) => format!(
             "{explanation} It accepts the failure of up to {}.",
             counted(max_accepted.into(), "host", "hosts")
@@ -360,31 +334,17 @@ fn describe_restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
 /// A rule's intermediate results as tables.
 pub fn calculation_tables(cluster: &Cluster, compared: &RuleComparison) -> Vec<Table> {
     let row = |columns: usize, values: &Vec<Value>| {
-        let mut cells: Vec<String> = values
-            .iter()
-            .map(|value| format_value(cluster, value))
-            .collect();
+        let mut cells: Vec<String> =
+            values.iter().map(|value| format_value(cluster, value)).collect();
         cells.resize(columns, String::new());
         Row::from(cells)
     };
     let table = |table: &ValueTable| Table {
         caption: format!("{}: {}", compared.rule.name, table.caption),
-        heads: table
-            .heads
-            .iter()
-            .map(|header| (*header).to_owned())
-            .collect(),
-        rows: table
-            .rows
-            .iter()
-            .map(|cells| row(table.heads.len(), cells))
-            .collect(),
+        heads: table.heads.iter().map(|header| (*header).to_owned()).collect(),
+        rows: table.rows.iter().map(|cells| row(table.heads.len(), cells)).collect(),
     };
-    let non_empty = compared
-        .answer
-        .figures
-        .iter()
-        .filter(|table| !table.rows.is_empty());
+    let non_empty = compared.answer.figures.iter().filter(|table| !table.rows.is_empty());
     non_empty.map(table).collect()
 }
 
@@ -394,11 +354,7 @@ pub fn format_value(cluster: &Cluster, value: &Value) -> String {
         Value::Text(text) => (*text).to_owned(),
         Value::Hosts(hosts) => {
             let names: Vec<String> = hosts.iter().map(|host| cluster.host_label(*host)).collect();
-            if names.is_empty() {
-                "–".to_owned()
-            } else {
-                list(&names, 6)
-            }
+            if names.is_empty() { "–".to_owned() } else { list(&names, 6) }
         }
         Value::Amount(dimension, amount) if *amount < 0 => {
             format!("−{}", exact_amount(*dimension, amount.saturating_neg()))
@@ -423,8 +379,6 @@ fn exact_amount(dimension: Dimension, amount: i64) -> String {
 /// The rule's assumptions as an inline numbered list.
 fn numbered_assumptions(rule: &Rule) -> String {
     let numbered = rule.assumptions.iter().zip(1..);
-    let texts: Vec<String> = numbered
-        .map(|(text, number)| format!("{number}. {text}"))
-        .collect();
+    let texts: Vec<String> = numbered.map(|(text, number)| format!("{number}. {text}")).collect();
     texts.join(" ")
 }

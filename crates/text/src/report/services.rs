@@ -38,16 +38,8 @@ pub(super) fn describe_services(analysis: &Analysis) -> Option<Table> {
         .map(|(service, result)| service_row(plan, service, result, answers, total_host_cost))
         .collect();
     let [patched, crashes, host_patched, fails, site_fails] = EVENTS;
-    let headers = [
-        "Service",
-        "Nodes",
-        patched,
-        crashes,
-        host_patched,
-        fails,
-        site_fails,
-        "Per year",
-    ];
+    let headers =
+        ["Service", "Nodes", patched, crashes, host_patched, fails, site_fails, "Per year"];
     let mut table = Table::new("Service downtime", headers, rows);
     if is_priced {
         table.heads.push(cost_header(plan));
@@ -63,11 +55,7 @@ fn service_row(
     answers: &Answers,
     total_host_cost: Option<f64>,
 ) -> Row {
-    let nodes = format!(
-        "{}, {} needed",
-        count(result.nodes.into()),
-        count(result.needed.into())
-    );
+    let nodes = format!("{}, {} needed", count(result.nodes.into()), count(result.needed.into()));
     let name = service.name.as_str();
     let mut cells = vec![Cell::from(name), Cell::from(nodes)];
     match &result.times {
@@ -82,32 +70,18 @@ fn service_row(
             cells.extend(downtime_cost_cell(service, &times.year));
         }
         None => {
-            cells.push(Cell::with_status(
-                "down now (too few nodes running)",
-                Status::Broken,
-            ));
+            cells.push(Cell::with_status("down now (too few nodes running)", Status::Broken));
             cells.resize(EVENTS.len() + 3, Cell::default());
         }
     }
-    let mut blocks: Vec<Block> = notes(plan, service, result, answers)
-        .into_iter()
-        .map(Block::Note)
-        .collect();
+    let mut blocks: Vec<Block> =
+        notes(plan, service, result, answers).into_iter().map(Block::Note).collect();
     if !result.others.is_empty() {
-        blocks.extend(compare_protections(
-            plan,
-            service,
-            result,
-            answers,
-            total_host_cost,
-        ));
+        blocks.extend(compare_protections(plan, service, result, answers, total_host_cost));
     }
     Row {
         cells,
-        details: Some(Details {
-            summary: "Improvements".to_owned(),
-            blocks,
-        }),
+        details: Some(Details { summary: "Improvements".to_owned(), blocks }),
         ..Row::default()
     }
 }
@@ -131,10 +105,7 @@ fn stays_down_note(
     let levels = levels.filter(|level| level.failures <= cluster.failures);
     let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
     let set = worst_sets.find(|set| {
-        let vms = set
-            .left_over
-            .iter()
-            .flat_map(|unit| &cluster.unit(*unit).vms);
+        let vms = set.left_over.iter().flat_map(|unit| &cluster.unit(*unit).vms);
         let nodes_down = vms.filter(|vm| is_member(vm)).count() as u32;
         nodes_down > result.nodes.saturating_sub(result.needed)
     })?;
@@ -188,9 +159,7 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
         ));
     }
     if let Some(condition) = site_failure_conditions(&result.site, result, answers) {
-        notes.push(format!(
-            "The service survives a site failure only if {condition}."
-        ));
+        notes.push(format!("The service survives a site failure only if {condition}."));
     }
     match result.site {
         SiteFailureOutcome::Elsewhere(_) => notes.push(
@@ -260,10 +229,9 @@ fn hung_guest_note(plan: &Plan, service: &Service, takeover: Takeover) -> String
         _ if takeover == Takeover::Nothing => {
             format!("No cluster restarts a hung guest. A manual restart is assumed to take {time}.")
         }
-        Some(true) => format!(
-            "A hung guest is restarted after {time} ({}).",
-            monitoring_timeout.source
-        ),
+        Some(true) => {
+            format!("A hung guest is restarted after {time} ({}).", monitoring_timeout.source)
+        }
         Some(false) => {
             format!("The application is not monitored. A manual restart is assumed to take {time}.")
         }

@@ -34,9 +34,7 @@ pub fn sentence(answers: &Answers) -> Option<String> {
 /// The fault tolerance and space of one pool.
 pub fn describe_pool(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> String {
     let space_text = space_sentences(cluster, pool);
-    let sentences = [tolerance_sentence(cluster, model, pool)]
-        .into_iter()
-        .chain(space_text);
+    let sentences = [tolerance_sentence(cluster, model, pool)].into_iter().chain(space_text);
     sentences.collect::<Vec<_>>().join(" ")
 }
 
@@ -55,11 +53,9 @@ pub fn storage(cluster: &Cluster) -> TextSection {
     let Some(model) = QuorumAndStorage::from_cluster(cluster).data else {
         return TextSection::new(
             "Storage is not checked, because the plan does not specify a storage type.".to_owned(),
-            [
-                "Set the storage type to check whether the disks fit and stay available \
+            ["Set the storage type to check whether the disks fit and stay available \
                  after a failure."
-                    .to_owned(),
-            ],
+                .to_owned()],
         );
     };
     let mut texts = model.pools.iter().map(|pool| {
@@ -68,10 +64,7 @@ pub fn storage(cluster: &Cluster) -> TextSection {
             space_sentences(cluster, pool),
         );
         let table = space_table(cluster, &model, pool);
-        TextSection {
-            blocks: text.blocks.into_iter().chain(table).collect(),
-            ..text
-        }
+        TextSection { blocks: text.blocks.into_iter().chain(table).collect(), ..text }
     });
     // The first pool provides the headline. The headlines of the others become notes.
     let first = texts.next().unwrap_or_default();
@@ -114,10 +107,7 @@ pub(super) fn weakest_storage(model: &StorageModel, failures: u32) -> String {
 pub(super) fn tolerance_clause(model: &StorageModel) -> String {
     let weakest = model.limiting_pool();
     let subject = weakest.map_or("storage".to_owned(), |pool| storage_phrase(model, pool));
-    format!(
-        "the {subject} tolerates {}",
-        tolerated(model.tolerated_failures())
-    )
+    format!("the {subject} tolerates {}", tolerated(model.tolerated_failures()))
 }
 
 /// A clause that explains why storage is unavailable after one more failure than it tolerates. With
@@ -136,10 +126,7 @@ pub(super) fn unavailability_reason_after(
     is_uncertain: bool,
 ) -> String {
     if let Some(pool) = model.and_then(StorageModel::unsupported_pool) {
-        return format!(
-            "this platform does not support {}",
-            pool.storage.kind.word().label
-        );
+        return format!("this platform does not support {}", pool.storage.kind.word().label);
     }
     let external = model.and_then(|model| {
         let pool = model.limiting_pool().filter(|pool| pool.is_external())?;
@@ -198,10 +185,8 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
     if rebuilt == 0 && !in_maintenance.is_empty() {
         hosts += &format!(" ({} in maintenance)", host_names(cluster, &in_maintenance));
     }
-    let layout = format!(
-        "{} is stored as {protection} on {hosts}.",
-        capitalized(&data_phrase(model, pool))
-    );
+    let layout =
+        format!("{} is stored as {protection} on {hosts}.", capitalized(&data_phrase(model, pool)));
     let replication_caveat = if storage.kind == StorageKind::Replicated {
         " Changes since the last replication are lost."
     } else {
@@ -214,10 +199,8 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
             host_names(cluster, absent)
         ),
     };
-    let tolerance = |is_sequential| {
-        pool.with_sequential_failures(is_sequential)
-            .tolerated_failures()
-    };
+    let tolerance =
+        |is_sequential| pool.with_sequential_failures(is_sequential).tolerated_failures();
     // The numbers of tolerated simultaneous and consecutive failures.
     match (tolerance(false), tolerance(true)) {
         _ if storage.is_foreign => format!(
@@ -234,10 +217,9 @@ fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> S
              third location.",
             failure_model.noun(1)
         ),
-        (Some(0), _) => format!(
-            "{layout} A single {} failure can make it unavailable.",
-            failure_model.noun(1)
-        ),
+        (Some(0), _) => {
+            format!("{layout} A single {} failure can make it unavailable.", failure_model.noun(1))
+        }
         (Some(simultaneous), Some(consecutive)) => format!(
             "{layout} It tolerates {}{exception}.{replication_caveat}{}",
             tolerance_by_order(failure_model, simultaneous, consecutive),
@@ -259,10 +241,7 @@ fn pool_quorum_caveat(cluster: &Cluster, pool: &Pool, tolerated_by_copies: u32) 
     quorum.voting = quorum.voting.for_pool();
     let survived = quorum.tolerated_simultaneous().unwrap_or_default();
     if has_pool_quorum && survived < tolerated_by_copies {
-        format!(
-            " However, the pool's own quorum tolerates {}.",
-            tolerated(Some(survived))
-        )
+        format!(" However, the pool's own quorum tolerates {}.", tolerated(Some(survived)))
     } else {
         String::new()
     }
@@ -313,13 +292,7 @@ fn space_sentences(cluster: &Cluster, pool: &Pool) -> Option<String> {
             failure_model.events(failures)
         )),
     };
-    Some(
-        [usage]
-            .into_iter()
-            .chain(rebuild)
-            .collect::<Vec<_>>()
-            .join(" "),
-    )
+    Some([usage].into_iter().chain(rebuild).collect::<Vec<_>>().join(" "))
 }
 
 /// Whether no space is usable because there are fewer hosts than copies or parity fragments.
@@ -343,15 +316,9 @@ fn space_table(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> Option<B
     ];
     let failure_counts = (1..=cluster.failures.max(1)).filter(|_| !pool.is_external());
     rows.extend(failure_counts.map(|failures| {
-        let name = format!(
-            "Usable with a full rebuild after {}",
-            failure_model.events(failures)
-        );
+        let name = format!("Usable with a full rebuild after {}", failure_model.events(failures));
         let after = pool.usable(failures);
-        vec![
-            name,
-            after.map_or("too few hosts".to_owned(), |after| after.to_string()),
-        ]
+        vec![name, after.map_or("too few hosts".to_owned(), |after| after.to_string())]
     }));
     let after_drive_failure = pool.usable_with_a_lost_drive();
     rows.extend(

@@ -40,19 +40,13 @@ fn explain_dimension(
     sizes: &[(Size, i128)],
     dimension: Dimension,
 ) -> Option<String> {
-    let needed: i128 = sizes
-        .iter()
-        .map(|(size, count)| i128::from(size[dimension]) * count)
-        .sum();
+    let needed: i128 = sizes.iter().map(|(size, count)| i128::from(size[dimension]) * count).sum();
     let (mut usable, mut stranded) = (0i128, 0i128);
     let mut names: Vec<String> = Vec::new();
     let (mut scarce, mut no_vm_fits, mut few_vms_fit) = (None, false, false);
     for class in &proof.classes {
         let capacity = i128::from(class.room[dimension].max(0)) * class.hosts.len() as i128;
-        let other_dimensions = cluster
-            .dimensions
-            .iter()
-            .filter(|other| **other != dimension);
+        let other_dimensions = cluster.dimensions.iter().filter(|other| **other != dimension);
         // The lowest bound that another dimension imposes, if it is below the capacity.
         let tightest = other_dimensions
             .map(|other| (max_usable(class, sizes, dimension, *other), *other))

@@ -50,10 +50,7 @@ pub fn sections(analysis: &Analysis) -> Vec<Section> {
         sections.push(section("Verdict", verdict_blocks(answers)));
         sections.push(section("Failures", failure_blocks(analysis, answers)));
         sections.push(section("Headroom", headroom_blocks(analysis, answers)));
-        sections.push(section(
-            "Hosts",
-            host_table(plan, assessment, answers, effort),
-        ));
+        sections.push(section("Hosts", host_table(plan, assessment, answers, effort)));
         sections.push(section("Placement", placement_blocks(analysis, answers)));
         sections.push(section("Migration", migration_blocks(analysis, answers)));
         sections.push(section("Validate", readiness::risks(analysis)));
@@ -85,17 +82,13 @@ fn verdict_blocks(answers: &Answers) -> Vec<Block> {
     let has_proof = text.why.is_some();
     let sentences = text.why.into_iter().chain(text.next).chain(text.besides);
     blocks.extend(notes(sentences.chain([text.label, basis])));
-    let mut worst = answers
-        .levels
-        .iter()
-        .filter_map(|level| level.worst.as_ref());
-    let reason = worst
-        .next()
-        .and_then(|worst| worst.reason.as_ref())
-        .filter(|_| has_proof);
-    blocks.extend(reason.map_or_else(Vec::new, |reason| {
-        restart_proof(&answers.cluster, reason, MAX_PROOF_ROWS)
-    }));
+    let mut worst = answers.levels.iter().filter_map(|level| level.worst.as_ref());
+    let reason = worst.next().and_then(|worst| worst.reason.as_ref()).filter(|_| has_proof);
+    blocks.extend(
+        reason.map_or_else(Vec::new, |reason| {
+            restart_proof(&answers.cluster, reason, MAX_PROOF_ROWS)
+        }),
+    );
     blocks
 }
 
@@ -128,11 +121,7 @@ fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
         blocks.extend((!tolerance.table.rows.is_empty()).then_some(Block::Table(tolerance.table)));
     }
     blocks.push(Block::Table(table));
-    blocks.extend(notes(
-        [quorum::sentence(answers)]
-            .into_iter()
-            .chain(storage::sentence(answers)),
-    ));
+    blocks.extend(notes([quorum::sentence(answers)].into_iter().chain(storage::sentence(answers))));
     blocks
 }
 
@@ -146,10 +135,7 @@ fn headroom_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     ];
     let reserve_note = super::hosts::reserve_sentences(plan);
     let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);
-    let sentences = sentences
-        .into_iter()
-        .flatten()
-        .chain(headroom(answers, probe_size).limit);
+    let sentences = sentences.into_iter().flatten().chain(headroom(answers, probe_size).limit);
     let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
     blocks.extend(proof_of_limit(answers));
     blocks
@@ -183,13 +169,8 @@ fn host_table(
     effort: Effort,
 ) -> Vec<Block> {
     let cluster = &answers.cluster;
-    let chart = chart::hosts::hosts(
-        plan,
-        &assessment.policy,
-        answers,
-        answers.assumed_placement(),
-        None,
-    );
+    let chart =
+        chart::hosts::hosts(plan, &assessment.policy, answers, answers.assumed_placement(), None);
     let failures = answers.failures();
     let evaluate = failures.evaluator(effort);
     let row = |bar: &chart::hosts::HostBar| {
@@ -213,25 +194,12 @@ fn host_table(
             failure_effect,
         ]
     };
-    let headers = [
-        "Host",
-        "State",
-        "Installed",
-        "Capacity",
-        "Demand",
-        "VMs",
-        "If this host fails",
-    ];
+    let headers = ["Host", "State", "Installed", "Capacity", "Demand", "VMs", "If this host fails"];
     let rows = chart.bars.iter().take(MAX_ROWS).map(row);
     let table = Table::new("Host memory in the tested placement", headers, rows);
     let mut blocks = notes([chart.drawing.caption]);
     blocks.push(Block::Table(table));
-    blocks.extend(truncation_note(
-        chart.bars.len(),
-        MAX_ROWS,
-        "more host",
-        "more hosts",
-    ));
+    blocks.extend(truncation_note(chart.bars.len(), MAX_ROWS, "more host", "more hosts"));
     blocks
 }
 
@@ -259,9 +227,8 @@ fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));
     }
-    blocks.extend(notes(
-        is_truncated.then(|| "VMs that migrate faster are not listed.".to_owned()),
-    ));
+    blocks
+        .extend(notes(is_truncated.then(|| "VMs that migrate faster are not listed.".to_owned())));
     blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
     blocks
 }
@@ -294,9 +261,5 @@ fn assumptions(plan: &Plan) -> Vec<Block> {
     let rows =
         settings.map(|setting| vec![setting.subject.to_owned(), setting.value, setting.origin]);
     let headers = ["Setting", "Value", "Source"];
-    vec![Block::Table(Table::new(
-        "Effective settings",
-        headers,
-        rows,
-    ))]
+    vec![Block::Table(Table::new("Effective settings", headers, rows))]
 }

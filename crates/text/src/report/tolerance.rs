@@ -26,10 +26,8 @@ impl ToleranceText {
     /// `None` if the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<ToleranceText> {
         let (answers, tolerance) = (analysis.answers()?, analysis.tolerance()?);
-        let (model, count) = (
-            FailureModel::from_cluster(&answers.cluster),
-            tolerance.count().unwrap_or(0),
-        );
+        let (model, count) =
+            (FailureModel::from_cluster(&answers.cluster), tolerance.count().unwrap_or(0));
         let sentence = match (count, tolerance.next()) {
             (0, Some(next)) if next.summary.status == SummaryStatus::Unconfirmed => {
                 format!("No {} failure is confirmed to be tolerated.", model.noun(1))
@@ -46,18 +44,9 @@ impl ToleranceText {
             count: model.counted(count.into()),
             sentence,
             next: next.map(|next| {
-                format!(
-                    "For {}, the status is {}. {}",
-                    next.to,
-                    next.summary.label,
-                    reason(next)
-                )
+                format!("For {}, the status is {}. {}", next.to, next.summary.label, reason(next))
             }),
-            table: Table::new(
-                "Status by number of failures",
-                ["Failed", "Status", "Reason"],
-                rows,
-            ),
+            table: Table::new("Status by number of failures", ["Failed", "Status", "Reason"], rows),
         })
     }
 
@@ -80,11 +69,7 @@ fn reason(row: &ToleranceRow) -> &str {
 
 fn table_row(model: FailureModel, row: &ToleranceRow) -> Row {
     let highest = model.counted(row.to.into());
-    let failed = if row.from < row.to {
-        format!("{}–{highest}", row.from)
-    } else {
-        highest
-    };
+    let failed = if row.from < row.to { format!("{}–{highest}", row.from) } else { highest };
     Row::from(vec![
         Cell::from(failed),
         Cell::with_status(row.summary.label.clone(), row.summary.status.tone()),

@@ -48,10 +48,7 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
     let summary = answers.summary_in(levels);
     let (capacity, level) = answers.capacity_in(levels);
     let is_applicable = summary.status != SummaryStatus::NotApplicable;
-    let variants = answers
-        .variants
-        .iter()
-        .map(|variant| describe_variant(answers, *variant));
+    let variants = answers.variants.iter().map(|variant| describe_variant(answers, *variant));
     VerdictText {
         status: summary.status.tone(),
         headline: summary.headline.clone(),
@@ -62,9 +59,7 @@ pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
             .and_then(|level| failure_explanation(answers, level)),
         label: FailureModel::from_cluster(&answers.cluster).label(),
         next: next_step(answers, capacity).filter(|_| is_applicable),
-        besides: variants
-            .chain(quorum::lost_witness(&answers.cluster))
-            .collect(),
+        besides: variants.chain(quorum::lost_witness(&answers.cluster)).collect(),
         chips: levels.iter().map(|level| chip(answers, level)).collect(),
         summary,
     }
@@ -89,11 +84,7 @@ pub fn checks_table(summary: &Summary) -> Table {
 /// Joins the reasons of the checks that are not acceptable, without repeating the headline.
 pub(super) fn concerns(summary: &Summary) -> String {
     let reasons = summary.concerns().map(|check| {
-        if check.finding == summary.headline {
-            check.detail.clone()
-        } else {
-            check.reason()
-        }
+        if check.finding == summary.headline { check.detail.clone() } else { check.reason() }
     });
     let reasons: Vec<String> = reasons.filter(|reason| !reason.is_empty()).collect();
     reasons.join(" ")
@@ -119,10 +110,7 @@ pub fn describe_variant(answers: &Answers, variant: Variant) -> String {
         }
     };
     match (variant.tolerated, variant.is_refuted) {
-        (None, true) => format!(
-            "{assumption}, {}.",
-            caveats::cannot_run_reason(&answers.cluster)
-        ),
+        (None, true) => format!("{assumption}, {}.", caveats::cannot_run_reason(&answers.cluster)),
         (None, false) => format!("{assumption}, it is undecided whether all VMs fit."),
         (Some(0), true) => format!(
             "{assumption}, at least one {} is a single point of failure.",
@@ -132,10 +120,9 @@ pub fn describe_variant(answers: &Answers, variant: Variant) -> String {
             "{assumption}, it is undecided whether {} can fail.",
             failure_model.any(1, unit_count)
         ),
-        (Some(tolerated), _) => format!(
-            "{assumption}, {} can fail.",
-            failure_model.any(tolerated, unit_count)
-        ),
+        (Some(tolerated), _) => {
+            format!("{assumption}, {} can fail.", failure_model.any(tolerated, unit_count))
+        }
     }
 }
 
@@ -163,25 +150,12 @@ fn failure_explanation(answers: &Answers, level: &Level) -> Option<String> {
         .is_some_and(|first_failing| first_failing.worst.as_ref() == Some(worst));
     // No placement rule is to blame if quorum or storage is lost.
     let is_healthy = answers.ground.after(level.failures).overall() == Health::Kept;
-    let blame_note = blame(
-        &answers.blame_for_loss,
-        "the cluster would survive this failure",
-    );
+    let blame_note = blame(&answers.blame_for_loss, "the cluster would survive this failure");
     let blame_note = blame_note.filter(|_| is_first_failure && is_healthy);
     let startup_memory_note =
         dynamic_memory_caveat(&answers.cluster, &answers.placement, &worst.hosts);
-    let sentences = [
-        Some(explanation),
-        blame_note,
-        startup_memory_note.map(str::to_owned),
-    ];
-    Some(
-        sentences
-            .into_iter()
-            .flatten()
-            .collect::<Vec<String>>()
-            .join(" "),
-    )
+    let sentences = [Some(explanation), blame_note, startup_memory_note.map(str::to_owned)];
+    Some(sentences.into_iter().flatten().collect::<Vec<String>>().join(" "))
 }
 
 /// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise states whether another
@@ -191,9 +165,7 @@ fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
     let target = cluster.failures;
     if capacity == Verdict::Survives {
         let is_healthy = caveats::health_at_target(answers) == Health::Kept;
-        return (!is_healthy)
-            .then(|| remedy(answers))
-            .filter(|remedy| !remedy.is_empty());
+        return (!is_healthy).then(|| remedy(answers)).filter(|remedy| !remedy.is_empty());
     }
     let goal = super::placement::goal(cluster, target);
     match &answers.planned {
@@ -212,8 +184,8 @@ fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
                 None => explanation,
             })
         }
-        Answer::Undecided => Some(format!(
-            "The search could not decide whether any placement {goal}."
-        )),
+        Answer::Undecided => {
+            Some(format!("The search could not decide whether any placement {goal}."))
+        }
     }
 }

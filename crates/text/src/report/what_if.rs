@@ -38,18 +38,11 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
         let cluster = &steps.answers.cluster;
         let overruns = timeout::overruns(&steps.plan, &steps.answers.migration);
         let may_time_out = |step: &Move| {
-            let mut groups = cluster
-                .unit(step.unit)
-                .vms
-                .iter()
-                .map(|vm| cluster.vms[*vm].group);
+            let mut groups = cluster.unit(step.unit).vms.iter().map(|vm| cluster.vms[*vm].group);
             step.time.way == MoveMethod::Live
                 && groups.any(|group| overruns.iter().any(|overrun| overrun.group == group))
         };
-        add(
-            "raise the migration timeout of",
-            &moved_vms(steps, may_time_out),
-        );
+        add("raise the migration timeout of", &moved_vms(steps, may_time_out));
         let (single_moves, _) = steps.single_and_automatic();
         add(
             "move",
@@ -65,10 +58,7 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
         );
         add(
             "change the location constraints or the stickiness of",
-            &vm_names(
-                cluster,
-                &reversal::displaced_again(cluster, single_moves, &result.after),
-            ),
+            &vm_names(cluster, &reversal::displaced_again(cluster, single_moves, &result.after)),
         );
         add(
             "start",
@@ -78,10 +68,7 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
         );
     }
     add("accept an interruption of", &interrupted_vms(result));
-    add(
-        "first replace the Ceph monitor on",
-        &result.request().retired_monitors,
-    );
+    add("first replace the Ceph monitor on", &result.request().retired_monitors);
     add("shut down", &result.shut_down);
     add("relocate the powered-off", &result.left_behind);
     let exceeded = exceeded_target(&result.plan, &result.after.cluster).filter(|_| {
@@ -92,33 +79,23 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
     clauses.extend(
         exceeded.map(|target| format!("accept memory use above the plan's target of {target}")),
     );
-    clauses.extend(
-        result
-            .reboot_obstacle
-            .iter()
-            .map(|_| "keep the drained hosts running".to_owned()),
-    );
+    clauses
+        .extend(result.reboot_obstacle.iter().map(|_| "keep the drained hosts running".to_owned()));
     clauses
 }
 
 /// Whether Pacemaker starts the waiting VMs by itself, once the moves have freed capacity.
 fn starts_after_moves(result: &WhatIf) -> bool {
     result.plan.pacemaker_configuration().is_some()
-        && result
-            .steps
-            .as_ref()
-            .is_some_and(|steps| steps.moves_others)
+        && result.steps.as_ref().is_some_and(|steps| steps.moves_others)
 }
 
 /// The VMs that the steps save, stop or reboot.
 pub fn interrupted_vms(result: &WhatIf) -> Vec<String> {
     let is_interruption =
         |step: &Move| !matches!(step.time.way, MoveMethod::Live | MoveMethod::Start);
-    let mut vms: Vec<String> = result
-        .steps
-        .iter()
-        .flat_map(|steps| moved_vms(steps, is_interruption))
-        .collect();
+    let mut vms: Vec<String> =
+        result.steps.iter().flat_map(|steps| moved_vms(steps, is_interruption)).collect();
     for vm in rebooted_vms(result) {
         if result.request().failed.is_empty() && !vms.contains(&vm) {
             vms.push(vm);
@@ -152,18 +129,11 @@ pub fn what_if(result: &WhatIf) -> TextSection {
         (!vms.is_empty()).then(|| Block::Table(Table::new(caption, ["VM", "Host"], rows)))
     };
     let mut blocks = Vec::from_iter(host_table("Predicted restarts", &result.restarted));
-    let (single_moves, automatic) = result
-        .steps
-        .as_ref()
-        .map(Steps::single_and_automatic)
-        .unwrap_or_default();
+    let (single_moves, automatic) =
+        result.steps.as_ref().map(Steps::single_and_automatic).unwrap_or_default();
     let table = |caption: &str, moves: &[Move]| {
         let steps = result.steps.as_ref().filter(|_| !moves.is_empty())?;
-        Some(Block::Table(step_table(
-            caption,
-            &steps.answers.cluster,
-            moves,
-        )))
+        Some(Block::Table(step_table(caption, &steps.answers.cluster, moves)))
     };
     blocks.extend(table(
         &counted(single_moves.len() as u64, "step", "steps, in order"),
@@ -174,56 +144,28 @@ pub fn what_if(result: &WhatIf) -> TextSection {
             .into_iter()
             .map(|step| Block::Note(format!("{}. {}", step.title, step.note))),
     );
-    blocks.extend(table(
-        "Expected moves of the maintenance command",
-        automatic,
-    ));
+    blocks.extend(table("Expected moves of the maintenance command", automatic));
     blocks.extend(host_table("Hosts for the new VMs", &result.added));
     let mut rows = vec![verdict_row("Before", &result.before.summary())];
-    rows.extend(
-        result
-            .is_possible()
-            .then(|| verdict_row("After", &result.after.summary())),
-    );
-    rows.extend(
-        result
-            .during_reboot
-            .iter()
-            .map(|summary| verdict_row("During a reboot", summary)),
-    );
-    rows.extend(
-        result
-            .remedy()
-            .map(|fix| verdict_row("With that change", &fix.then.summary)),
-    );
+    rows.extend(result.is_possible().then(|| verdict_row("After", &result.after.summary())));
+    rows.extend(result.during_reboot.iter().map(|summary| verdict_row("During a reboot", summary)));
+    rows.extend(result.remedy().map(|fix| verdict_row("With that change", &fix.then.summary)));
     blocks.push(Block::Table(Table::new(
         "What the cluster tolerates",
         ["When", "Status", "Result"],
         rows,
     )));
     for (vm, added) in &result.request().enlarged {
-        blocks.push(Block::Note(format!(
-            "All {added} that {} gains count as in use.",
-            excerpt(vm)
-        )));
+        blocks
+            .push(Block::Note(format!("All {added} that {} gains count as in use.", excerpt(vm))));
     }
     blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
-    TextSection {
-        headline: headline(result),
-        blocks,
-    }
+    TextSection { headline: headline(result), blocks }
 }
 
 fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
-    let findings: Vec<&str> = summary
-        .concerns()
-        .map(|check| check.finding.as_str())
-        .collect();
-    let result = if findings.is_empty() {
-        summary.headline.clone()
-    } else {
-        findings.join(" ")
-    };
+    let findings: Vec<&str> = summary.concerns().map(|check| check.finding.as_str()).collect();
+    let result = if findings.is_empty() { summary.headline.clone() } else { findings.join(" ") };
     vec![when.to_owned(), summary.label.clone(), result]
 }
 

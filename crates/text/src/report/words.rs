@@ -93,10 +93,9 @@ pub(crate) fn kind_name(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) 
             let names = group.units.iter().map(|unit| unit_name(cluster, *unit));
             names.collect::<Vec<String>>().join(" + ")
         }
-        (None, None) => format!(
-            "A VM of {}",
-            memory(cluster.kind(kind).running.demand[Dimension::Memory])
-        ),
+        (None, None) => {
+            format!("A VM of {}", memory(cluster.kind(kind).running.demand[Dimension::Memory]))
+        }
     }
 }
 
@@ -116,11 +115,7 @@ pub(crate) fn vm_name(cluster: &Cluster, vm: VmIndex) -> String {
 /// Names a unit by listing its first few VMs.
 #[doc(hidden)]
 pub fn unit_name(cluster: &Cluster, unit: UnitIndex) -> String {
-    let names = cluster
-        .unit(unit)
-        .vms
-        .iter()
-        .map(|vm| vm_name(cluster, *vm));
+    let names = cluster.unit(unit).vms.iter().map(|vm| vm_name(cluster, *vm));
     list(names, 3)
 }
 

@@ -44,12 +44,7 @@ fn purchase_advice_includes_proofs() {
     let details = row_details(&plan, "hosts");
     for index in [0, 2, 3] {
         let reason = &details[index];
-        assert!(
-            ["h0", "40 GiB", "32 GiB"]
-                .iter()
-                .all(|part| reason.contains(part)),
-            "{reason}"
-        );
+        assert!(["h0", "40 GiB", "32 GiB"].iter().all(|part| reason.contains(part)), "{reason}");
     }
     // Capacity allows a second failure, but quorum needs two of the three votes.
     let plan = simple_plan(&[16; 3], &[(8, 0)]);
@@ -67,19 +62,11 @@ fn purchase_advice_includes_proofs() {
 /// A host that reports 2,047 GiB has 2 TiB installed.
 #[test]
 fn suggested_hosts_have_sizes_that_can_be_bought() {
-    let (headline, rows) = headline_and_rows(
-        &simple_plan(&[2047; 3], &[(1100, 0), (1100, 1), (1100, 2)]),
-        "hosts",
-    );
+    let (headline, rows) =
+        headline_and_rows(&simple_plan(&[2047; 3], &[(1100, 0), (1100, 1), (1100, 2)]), "hosts");
     let installed = Memory::from_gib(2048);
-    assert!(
-        headline.starts_with(&format!("1 more host of {installed} ")),
-        "{headline}"
-    );
-    assert!(
-        rows[1].contains(&format!("| {} |", Memory::from_gib(1536))),
-        "{rows:?}"
-    );
+    assert!(headline.starts_with(&format!("1 more host of {installed} ")), "{headline}");
+    assert!(rows[1].contains(&format!("| {} |", Memory::from_gib(1536))), "{rows:?}");
 }
 
 /// The details of each row in the tables of a topic.
@@ -173,36 +160,18 @@ fn platform_comparison_applies_each_platforms_defaults() {
     }
     plan.platform = PlatformId::Proxmox;
     let text = advice(&plan, "platforms", Effort::THOROUGH).unwrap();
-    assert!(
-        text.headline.contains("platforms other than Proxmox VE, "),
-        "{}",
-        text.headline
-    );
+    assert!(text.headline.contains("platforms other than Proxmox VE, "), "{}", text.headline);
     let table = tables(&text)[0];
     assert_eq!(table.rows.len(), PlatformId::all().count());
     assert_eq!(table.rows[0].texts()[0], "Proxmox VE (current)");
     assert!(table.rows[0].details.is_none());
-    let row = |name: &str| {
-        table
-            .rows
-            .iter()
-            .find(|row| row.texts()[0] == name)
-            .unwrap()
-    };
+    let row = |name: &str| table.rows.iter().find(|row| row.texts()[0] == name).unwrap();
     let (current, hyper_v_2008) = (&table.rows[0], row(PlatformId::HyperV2008.facts().name));
     assert_ne!(current.texts()[2], hyper_v_2008.texts()[2], "the verdict");
-    assert!(
-        hyper_v_2008.texts()[4].starts_with("none (quick migration "),
-        "{hyper_v_2008:?}"
-    );
+    assert!(hyper_v_2008.texts()[4].starts_with("none (quick migration "), "{hyper_v_2008:?}");
     // The details list the facts that differ, and flag unverified ones.
     let details = format!("{:?}", hyper_v_2008.details);
-    for part in [
-        "Differences (",
-        "VMM 2008 cluster reserve (",
-        "Host reserve",
-        "(not verified)",
-    ] {
+    for part in ["Differences (", "VMM 2008 cluster reserve (", "Host reserve", "(not verified)"] {
         assert!(details.contains(part), "{part}: {details}");
     }
 }
@@ -228,10 +197,7 @@ fn reports_service_features_lost_on_another_platform() {
         ("Safe, but loses features", "6 processors")
     );
     let details = format!("{:?}", proxmox.details);
-    assert!(
-        details.contains("Service Finance cannot fail over with a VHD set"),
-        "{details}"
-    );
+    assert!(details.contains("Service Finance cannot fail over with a VHD set"), "{details}");
     plan.platform = PlatformId::Proxmox;
     let text = format!("{:?}", advice(&plan, "platforms", Effort::INTERACTIVE));
     assert!(text.contains("no documented command that moves a VM from Proxmox VE"));
@@ -253,30 +219,15 @@ fn platform_whose_limits_are_exceeded_is_not_safe() {
         let row = rows.find(|row| row.texts()[0] == platform.facts().name);
         let row = row.unwrap();
         let loses_affinity = format!("{:?}", row.details).contains("has no affinity rules");
-        (
-            row.texts()[1].clone(),
-            row.texts()[2].clone(),
-            loses_affinity,
-        )
+        (row.texts()[1].clone(), row.texts()[2].clone(), loses_affinity)
     };
     let (status, verdict, loses_affinity) = result_on(PlatformId::HyperV2008R2);
     assert_eq!((status.as_str(), loses_affinity), ("Not safe", true));
-    assert!(
-        verdict.contains("“v0” (8)") && verdict.contains("at most 4 vCPUs"),
-        "{verdict}"
-    );
+    assert!(verdict.contains("“v0” (8)") && verdict.contains("at most 4 vCPUs"), "{verdict}");
     let (status, verdict, loses_affinity) = result_on(PlatformId::HyperV2019);
-    assert_eq!(
-        (status.as_str(), loses_affinity),
-        ("Safe, but loses features", true),
-        "{verdict}"
-    );
+    assert_eq!((status.as_str(), loses_affinity), ("Safe, but loses features", true), "{verdict}");
     let (status, verdict, loses_affinity) = result_on(PlatformId::HyperV2022);
-    assert_eq!(
-        (status.as_str(), loses_affinity),
-        ("Safe", false),
-        "{verdict}"
-    );
+    assert_eq!((status.as_str(), loses_affinity), ("Safe", false), "{verdict}");
 }
 
 /// The advice lists each fix with its threshold, and compares the platforms' stop rules for the
@@ -292,11 +243,7 @@ fn suggests_fixes_for_a_non_converging_migration() {
     // A single stream cannot compress fast enough to saturate the link.
     plan.network.streams = Some(8);
     let text = advice(&plan, "migration", Effort::INTERACTIVE).unwrap();
-    assert!(
-        text.headline.contains("not converge for 1 of"),
-        "{}",
-        text.headline
-    );
+    assert!(text.headline.contains("not converge for 1 of"), "{}", text.headline);
     let tables = tables(&text);
     let row = &tables[0].rows[0];
     let details = format!("{:?}", row.details);
@@ -309,10 +256,7 @@ fn suggests_fixes_for_a_non_converging_migration() {
     ] {
         assert!(details.contains(fix), "{fix}: {details}");
     }
-    let rules = tables
-        .iter()
-        .find(|table| table.heads[0] == "Rule")
-        .unwrap();
+    let rules = tables.iter().find(|table| table.heads[0] == "Rule").unwrap();
     let outcome_under = |name: &str| {
         let row = rules.rows.iter().find(|row| row.cells[0].text == name);
         row.map(|row| row.cells[1].text.clone()).unwrap()
@@ -333,9 +277,6 @@ fn frontier_chart_is_omitted_if_the_second_size_never_fits() {
         blocks.any(|block| matches!(block, Block::Picture(_)))
     };
     assert!(is_drawn(&plan));
-    plan.second_probe = Some(ProbeVm {
-        memory: Memory::from_gib(17),
-        vcpus: 1,
-    });
+    plan.second_probe = Some(ProbeVm { memory: Memory::from_gib(17), vcpus: 1 });
     assert!(!is_drawn(&plan));
 }

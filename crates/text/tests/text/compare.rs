@@ -26,8 +26,7 @@ fn rows(text: &TextSection, caption: &str) -> Vec<Vec<String>> {
     let table = tables.into_iter().find(|table| table.caption == caption);
     let cells = |table: &Table| {
         let rows = table.rows.iter();
-        rows.map(|row| row.cells.iter().map(|cell| cell.text.clone()).collect())
-            .collect()
+        rows.map(|row| row.cells.iter().map(|cell| cell.text.clone()).collect()).collect()
     };
     table.map_or(Vec::new(), cells)
 }
@@ -42,20 +41,14 @@ fn equal_plans_have_no_tables() {
 #[test]
 fn rules_notes_and_the_ha_setting_are_compared() {
     let mut before = small_plan();
-    before.rules.push(PlacementRule {
-        name: "db".to_owned(),
-        ..PlacementRule::default()
-    });
+    before.rules.push(PlacementRule { name: "db".to_owned(), ..PlacementRule::default() });
     let mut now = before.clone();
     now.rules[0].hard = Some(true);
     now.import_notes.push(ImportNote::default());
     now.policy.ha_enabled = Some(false);
     let text = compare_plans(&before, &now);
     assert_eq!(rows(&text, "Placement rules that differ")[0][0], "Rule db");
-    assert_eq!(
-        rows(&text, "Import notes that differ")[0][1..],
-        ["not listed", "present"]
-    );
+    assert_eq!(rows(&text, "Import notes that differ")[0][1..], ["not listed", "present"]);
     assert_eq!(rows(&text, "Settings that differ").len(), 1);
 }
 
@@ -81,12 +74,7 @@ fn reports_a_new_vm_that_reduces_tolerance() {
         .collect();
     assert_eq!(
         changes,
-        [
-            ("Failures tolerated", "−1"),
-            ("VMs", "+1"),
-            ("VM memory", "+30 GiB"),
-            ("vCPUs", "+1")
-        ]
+        [("Failures tolerated", "−1"), ("VMs", "+1"), ("VM memory", "+30 GiB"), ("vCPUs", "+1")]
     );
 }
 
@@ -105,10 +93,8 @@ fn reports_required_moves_and_vm_contacts() {
     assert!(moves[2].starts_with("After 1 move"), "{moves:?}");
     assert_eq!(rows(&text, "Moves, in order").len(), 1);
     let differences = rows(&text, "Hosts and VMs that differ");
-    let contacts: Vec<_> = differences
-        .iter()
-        .map(|row| (row[0].as_str(), row[4].as_str()))
-        .collect();
+    let contacts: Vec<_> =
+        differences.iter().map(|row| (row[0].as_str(), row[4].as_str())).collect();
     assert!(
         contacts.contains(&("VM v1", "")) && contacts.contains(&("VM v2", "Anna")),
         "{contacts:?}"

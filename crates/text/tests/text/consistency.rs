@@ -64,10 +64,7 @@ fn reports_assumed_witness_when_the_result_depends_on_it() {
 #[test]
 fn purchase_minimum_applies_only_to_the_searched_fault_domains() {
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
-    plan.vms = vec![VmGroup {
-        count: 9,
-        ..VmGroup::new("vm", Memory::from_gib(16), 1)
-    }];
+    plan.vms = vec![VmGroup { count: 9, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     assert_contains_all(
         &advice_text(&plan, "hosts"),
         &[
@@ -93,10 +90,7 @@ fn cluster_without_rebuild_space_is_tight() {
     let results = answers(&plan);
     let text = verdict(&results, &results.levels);
     assert_eq!(text.status, Status::Tight);
-    let storage = text
-        .summary
-        .check(headroom::model::CheckKind::Storage)
-        .unwrap();
+    let storage = text.summary.check(headroom::model::CheckKind::Storage).unwrap();
     assert_contains_all(&storage.reason(), &["too little free space to rebuild"]);
 }
 
@@ -107,11 +101,9 @@ fn sufficient_fixes(plan: &Plan, failures: u32) -> Vec<Vec<String>> {
     let sufficient = suggestions.actions.iter();
     let sufficient = sufficient.filter(|action| action.then.survives(failures));
     let name = |step: &Step| match step {
-        Step::Buy(purchases) => purchases
-            .iter()
-            .map(|purchase| purchase.hosts())
-            .sum::<u64>()
-            .to_string(),
+        Step::Buy(purchases) => {
+            purchases.iter().map(|purchase| purchase.hosts()).sum::<u64>().to_string()
+        }
         Step::Witness { .. } => "witness".to_owned(),
         Step::ThirdPlace => "place".to_owned(),
         Step::Return(_) => "return".to_owned(),
@@ -132,19 +124,13 @@ fn a_witness_saves_a_host() {
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     plan.policy.witness = Some(Witness::None);
     let actions = sufficient_fixes(&plan, 2);
-    assert!(
-        actions.contains(&vec!["witness".to_owned(), "1".to_owned()]),
-        "{actions:?}"
-    );
+    assert!(actions.contains(&vec!["witness".to_owned(), "1".to_owned()]), "{actions:?}");
     // Racks of five and three hosts and a witness have nine votes. The fix is to move the witness
     // to a third location and add two hosts.
     let mut racks = sites(PlatformId::HyperV2022, &[5, 3]);
     racks.policy.witness = Some(Witness::Disk);
     let actions = sufficient_fixes(&racks, 1);
-    assert!(
-        actions.contains(&vec!["place".to_owned(), "2".to_owned()]),
-        "{actions:?}"
-    );
+    assert!(actions.contains(&vec!["place".to_owned(), "2".to_owned()]), "{actions:?}");
 }
 
 /// Four hosts and a disk witness have five votes, so quorum tolerates two simultaneous failures.
@@ -164,22 +150,12 @@ fn suggests_returning_hosts_to_service_with_a_witness() {
 /// rack.
 #[test]
 fn combines_host_purchase_with_storage_fixes() {
-    let mut plan = with_host_storage(
-        sites(PlatformId::Vsphere8, &[3, 3]),
-        StorageKind::VsanExpress,
-    );
-    plan.vms = vec![VmGroup {
-        count: 15,
-        ..VmGroup::new("vm", Memory::from_gib(16), 1)
-    }];
+    let mut plan =
+        with_host_storage(sites(PlatformId::Vsphere8, &[3, 3]), StorageKind::VsanExpress);
+    plan.vms = vec![VmGroup { count: 15, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     let actions = sufficient_fixes(&plan, 1);
-    let expected = ["apart", "witness of data", "2"]
-        .map(str::to_owned)
-        .to_vec();
-    assert!(
-        actions.iter().any(|steps| steps.starts_with(&expected)),
-        "{actions:?}"
-    );
+    let expected = ["apart", "witness of data", "2"].map(str::to_owned).to_vec();
+    assert!(actions.iter().any(|steps| steps.starts_with(&expected)), "{actions:?}");
     let results = answers(&plan);
     assert_contains_all(
         &verdict(&results, &results.levels).detail,
@@ -198,10 +174,7 @@ fn yearly_downtime_repeats_the_witness_condition() {
     }
     plan.policy.witness = Some(Witness::QuorumDevice);
     let condition = "only if the witness is in a third location";
-    assert_contains_all(
-        &advice(&plan, "year", Effort::THOROUGH).unwrap().headline,
-        &[condition],
-    );
+    assert_contains_all(&advice(&plan, "year", Effort::THOROUGH).unwrap().headline, &[condition]);
     assert_contains_all(&remedy(&plan), &["If the witness is in one of the sites, "]);
 }
 
@@ -252,12 +225,7 @@ fn hosts_of_different_replica_pairs_share_a_wave() {
     }
     plan.operations.hosts_at_once = Some(2);
     let results = answers(&plan);
-    let update = plan_rolling_update(
-        &plan,
-        &results.cluster,
-        &results.placement,
-        Effort::THOROUGH,
-    );
+    let update = plan_rolling_update(&plan, &results.cluster, &results.placement, Effort::THOROUGH);
     assert!(update.waves.len() == 3, "{:?}", update.waves.len());
     assert!(update.waves.iter().all(|wave| wave.down.is_empty()));
 }
@@ -282,18 +250,13 @@ fn replication_tolerance_excludes_replicas_on_offline_hosts() {
 #[test]
 fn storage_remedy_matches_the_cause() {
     // All copies may be in the same rack.
-    let racks = with_host_storage(
-        sites(PlatformId::Vsphere8, &[3, 3]),
-        StorageKind::VsanOriginal,
-    );
+    let racks = with_host_storage(sites(PlatformId::Vsphere8, &[3, 3]), StorageKind::VsanOriginal);
     let witness = "Add a storage witness in a third location, or specify the existing one \
      in the plan.";
     let separate_copies = format!("Store each data copy in a fault domain of its own. {witness}");
     assert_eq!(remedy(&racks), separate_copies);
-    let mut two_hosts = with_host_storage(
-        lightly_loaded(PlatformId::Vsphere8, 2),
-        StorageKind::VsanOriginal,
-    );
+    let mut two_hosts =
+        with_host_storage(lightly_loaded(PlatformId::Vsphere8, 2), StorageKind::VsanOriginal);
     two_hosts.policy.witness = Some(Witness::None);
     assert_eq!(remedy(&two_hosts), witness);
     // Three copies need three fault domains, but there are only two.
@@ -321,10 +284,8 @@ fn pool_quorum_limits_storage_tolerance() {
     plan.storage.protection = Some(Protection::ThreeCopies);
     assert_contains_all(
         &storage::sentence(&answers(&plan)).unwrap(),
-        &[
-            "It tolerates 2 host failures. However, the pool's own quorum tolerates \
-             1 failure.",
-        ],
+        &["It tolerates 2 host failures. However, the pool's own quorum tolerates \
+             1 failure."],
     );
 }
 
@@ -345,10 +306,7 @@ fn purchase_options_distinguish_hosts_by_drives() {
     let mut plan = with_host_storage(lightly_loaded(PlatformId::Proxmox, 3), StorageKind::Ceph);
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(8_000));
     plan.hosts[2].drives = Some(2);
-    assert_contains_all(
-        &advice_text(&plan, "hosts"),
-        &["64 GiB and 16 cores (2 drives)"],
-    );
+    assert_contains_all(&advice_text(&plan, "hosts"), &["64 GiB and 16 cores (2 drives)"]);
 }
 
 /// With three racks, the witness is in a fourth location, so the text must not call it a third.
@@ -370,11 +328,7 @@ fn lost_quorum_is_not_reported_as_insufficient_capacity() {
     }
     let results = answers(&plan);
     let secondary_results = verdict(&results, &results.levels).besides.concat();
-    for text in [
-        secondary_results,
-        advice_text(&plan, "moves"),
-        advice_text(&plan, "balance"),
-    ] {
+    for text in [secondary_results, advice_text(&plan, "moves"), advice_text(&plan, "balance")] {
         assert_contains_all(&text.to_lowercase(), &["the cluster has no quorum"]);
         assert!(!text.contains("not all VMs fit"), "{text}");
     }

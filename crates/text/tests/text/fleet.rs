@@ -23,10 +23,7 @@ fn unsafe_clusters_are_listed_first() {
     ]);
     let names: Vec<String> = fleet.rows().map(|row| row[0].clone()).collect();
     assert_eq!(names, ["Full", "Empty", "Safe"]);
-    assert_eq!(
-        fleet.text().headline,
-        "3 clusters: 1 not safe, 1 without an answer, 1 safe."
-    );
+    assert_eq!(fleet.text().headline, "3 clusters: 1 not safe, 1 without an answer, 1 safe.");
     let full = fleet.rows().next().unwrap();
     assert_eq!((full[1].as_str(), full[2].as_str()), ("Not safe", "0"));
 }
@@ -43,10 +40,7 @@ fn changes_name_the_cause_of_a_different_tolerance() {
         fleet(&now).changes(&fleet(&before)),
         ["Prod is no longer N+1: VM new (6 GiB) is new."]
     );
-    assert_eq!(
-        fleet(&before).changes(&fleet(&now)),
-        ["Prod is now N+1: 1 VM was removed."]
-    );
+    assert_eq!(fleet(&before).changes(&fleet(&now)), ["Prod is now N+1: 1 VM was removed."]);
     assert!(fleet(&now).changes(&fleet(&now)).is_empty());
     let mut unrelated = before.clone();
     for host in &mut unrelated.hosts {
@@ -71,10 +65,7 @@ fn changes_name_drained_and_shrunk_hosts() {
     assert!(changes[0].contains(part), "{changes:?}");
     let smaller = simple_plan(&[16, 16, 4], &[(6, 0), (6, 1)]);
     let changes = fleet("Prod", &smaller).changes(&fleet("Prod", &before));
-    assert!(
-        changes[0].contains("host h2 has 4 GiB instead of 16 GiB"),
-        "{changes:?}"
-    );
+    assert!(changes[0].contains("host h2 has 4 GiB instead of 16 GiB"), "{changes:?}");
     // A cluster gets its datacenter as a prefix when another datacenter has a cluster of the same
     // name.
     let changes = fleet("Bonn/Prod", &before).changes(&fleet("Prod", &before));

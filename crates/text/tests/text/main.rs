@@ -60,12 +60,7 @@ fn safe_cluster_reports_tolerated_failures() {
     check_verdict(
         &simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]),
         Status::Ok,
-        [
-            "Any 1 of 3 hosts can fail.",
-            "All protected VMs fit if any 1 of 3 hosts fails.",
-            "",
-            "",
-        ],
+        ["Any 1 of 3 hosts can fail.", "All protected VMs fit if any 1 of 3 hosts fails.", "", ""],
     );
 }
 
@@ -118,20 +113,13 @@ fn reports_quorum_when_it_tolerates_fewer_failures_than_capacity() {
     assert_eq!(proxmox.headline, "Any 1 of 4 hosts can fail.");
     assert_eq!(proxmox.status, Status::Ok);
     let quorum_lost = text(&lightly_loaded(PlatformId::Proxmox, None, 2));
-    assert_eq!(
-        quorum_lost.headline,
-        "The cluster can lose quorum if 2 hosts fail."
-    );
+    assert_eq!(quorum_lost.headline, "The cluster can lose quorum if 2 hosts fail.");
     assert_eq!(quorum_lost.status, Status::Broken);
     assert_eq!(
         quorum_lost.next.as_deref(),
         Some("With a quorum device, quorum tolerates 2 failures.")
     );
-    let with_device = text(&lightly_loaded(
-        PlatformId::Proxmox,
-        Some(Witness::QuorumDevice),
-        2,
-    ));
+    let with_device = text(&lightly_loaded(PlatformId::Proxmox, Some(Witness::QuorumDevice), 2));
     assert_eq!(with_device.status, Status::Ok);
     let vsphere = text(&lightly_loaded(PlatformId::Vsphere8, None, 3));
     assert_eq!(vsphere.status, Status::Ok);
@@ -162,9 +150,7 @@ fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
     // The tolerated numbers of (simultaneous, consecutive) failures.
     let survived = |plan: &Plan| {
         let quorum = answers(plan).ground.quorum;
-        let tolerated = quorum
-            .tolerated_simultaneous()
-            .zip(quorum.tolerated_sequential());
+        let tolerated = quorum.tolerated_simultaneous().zip(quorum.tolerated_sequential());
         tolerated.expect("there is a majority before any failure")
     };
     for (domains, expected) in [
@@ -227,22 +213,13 @@ fn headline_mentions_the_assumed_even_spread() {
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let answers = answers(&plan);
     let text = verdict(&answers, &answers.levels);
-    assert_eq!(
-        text.headline,
-        "Any 1 of 3 hosts can fail with the VMs spread evenly."
-    );
-    assert_eq!(
-        text.short_headline.as_deref(),
-        Some("Any 1 of 3 hosts can fail.")
-    );
+    assert_eq!(text.headline, "Any 1 of 3 hosts can fail with the VMs spread evenly.");
+    assert_eq!(text.short_headline.as_deref(), Some("Any 1 of 3 hosts can fail."));
 }
 
 #[test]
 fn failure_text_reports_which_vms_restart() {
-    let answers = answers(&simple_plan(
-        &[16, 16, 16],
-        &[(6, 0), (4, 0), (6, 1), (6, 2)],
-    ));
+    let answers = answers(&simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]));
     let check = |failed: &[u32], sentence: &str, why: &str| {
         let failed: Vec<HostIndex> = failed.iter().copied().map(HostIndex).collect();
         let outcome = answers.fail(&failed, Effort::THOROUGH);
@@ -263,10 +240,7 @@ fn failure_text_reports_which_vms_restart() {
 #[test]
 fn headroom_reports_vm_count_and_limiting_resource() {
     let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
-    plan.probe = Some(ProbeVm {
-        memory: Memory::from_gib(4),
-        vcpus: 2,
-    });
+    plan.probe = Some(ProbeVm { memory: Memory::from_gib(4), vcpus: 2 });
     let answers = answers(&plan);
     let policy = assess(&plan, Effort::THOROUGH).policy;
     let text = headroom(&answers, probe(&plan, &policy));
@@ -298,10 +272,7 @@ fn headroom_mentions_required_rebalancing() {
     // The current placement tolerates any host failure, but two more VMs of 6 GiB would leave no
     // host for the 7 GiB VM to restart on.
     let mut plan = simple_plan(&[12; 3], &[(7, 0), (5, 1)]);
-    plan.probe = Some(ProbeVm {
-        memory: Memory::from_gib(6),
-        vcpus: 2,
-    });
+    plan.probe = Some(ProbeVm { memory: Memory::from_gib(6), vcpus: 2 });
     assert_eq!(answers(&plan).tolerated(), Some(1));
     let sentence = |plan: &Plan| headroom(&answers(plan), probe(plan, &policy)).sentence;
     let prefix = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
@@ -349,14 +320,8 @@ fn levels_count_survived_scenarios() {
     let expected = [
         ("1/1", "All VMs fit if no host fails."),
         ("3/3", "All protected VMs fit if any 1 of 3 hosts fails."),
-        (
-            "0/3",
-            "If 2 hosts fail, there are always VMs that do not fit.",
-        ),
-        (
-            "0/1",
-            "If 3 hosts fail, there are always VMs that do not fit.",
-        ),
+        ("0/3", "If 2 hosts fail, there are always VMs that do not fit."),
+        ("0/1", "If 3 hosts fail, there are always VMs that do not fit."),
     ];
     for ((share, sentence), expected) in actual.iter().zip(expected) {
         assert_eq!((share.as_str(), sentence.as_str()), expected);
@@ -374,24 +339,15 @@ fn counts_single_points_of_failure() {
         let answers = answers(&simple_plan(&[16, 16, 16], vms));
         assert_eq!(takeaway(&answers, &answers.levels), expected);
     };
-    check(
-        &[(10, 0), (8, 1), (8, 2)],
-        "If 1 host fails, some VMs do not fit in 1 of 3 scenarios.",
-    );
-    check(
-        &[(10, 0), (10, 1), (10, 2)],
-        "If 1 host fails, there are always VMs that do not fit.",
-    );
+    check(&[(10, 0), (8, 1), (8, 2)], "If 1 host fails, some VMs do not fit in 1 of 3 scenarios.");
+    check(&[(10, 0), (10, 1), (10, 2)], "If 1 host fails, there are always VMs that do not fit.");
 }
 
 #[test]
 fn proposed_placement_reports_its_moves() {
     let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
     let text = placement::placement(&answers);
-    assert_eq!(
-        text.sentence,
-        "The proposed placement tolerates 1 host failure."
-    );
+    assert_eq!(text.sentence, "The proposed placement tolerates 1 host failure.");
     assert_eq!(text.spares, None);
     assert_eq!(
         text.moves.as_deref(),
@@ -411,13 +367,7 @@ fn bars_add_up_before_and_after_a_failure() {
     let answers = assessment.answers.unwrap();
     let outcome = answers.fail(&[HostIndex(0)], Effort::THOROUGH);
     for (outcome, expected) in [(None, [10, 6, 6]), (Some(&outcome), [10, 12, 10])] {
-        let chart = hosts(
-            &plan,
-            &assessment.policy,
-            &answers,
-            &answers.placement,
-            outcome,
-        );
+        let chart = hosts(&plan, &assessment.policy, &answers, &answers.placement, outcome);
         // The first row has the axis labels. One row for each host follows.
         let rows = chart.drawing.rows.iter().skip(1);
         for ((bar, row), expected) in chart.bars.iter().zip(rows).zip(expected) {
@@ -439,13 +389,9 @@ fn width_of_vms(mark: &Mark) -> f64 {
 #[test]
 fn formats_lists_and_amounts() {
     let names = |number: usize| -> Vec<String> { (1..=number).map(|n| format!("h{n}")).collect() };
-    for (number, expected) in [
-        (0, ""),
-        (1, "h1"),
-        (2, "h1 and h2"),
-        (3, "h1, h2 and h3"),
-        (4, "h1, h2 and 2 more"),
-    ] {
+    for (number, expected) in
+        [(0, ""), (1, "h1"), (2, "h1 and h2"), (3, "h1, h2 and h3"), (4, "h1, h2 and 2 more")]
+    {
         assert_eq!(list(names(number), 3), expected);
     }
     for (memory, expected) in [

@@ -53,9 +53,6 @@ fn infeasible_result_omits_the_witness_condition() {
         vm.anti_affinity_by = FailureUnit::Site;
     }
     let refuted = moves_text(&plan).headline;
-    assert!(
-        refuted.starts_with("Moving VMs does not help."),
-        "{refuted}"
-    );
+    assert!(refuted.starts_with("Moving VMs does not help."), "{refuted}");
     assert!(!refuted.contains("only if"), "{refuted}");
 }

@@ -45,9 +45,7 @@ fn lane_counts(text: &TextSection) -> Vec<usize> {
         Block::Picture(chart) => Some(chart),
         _ => None,
     });
-    charts
-        .map(|chart| chart.rows.iter().filter(|row| !row.name.is_empty()).count())
-        .collect()
+    charts.map(|chart| chart.rows.iter().filter(|row| !row.name.is_empty()).count()).collect()
 }
 
 /// While one of four hosts is in maintenance, another failure leaves two of four votes.
@@ -75,13 +73,7 @@ fn reports_votes_at_the_weakest_moment_of_a_wave() {
     }
     plan.operations.hosts_at_once = Some(2);
     let text = format!("{:?}", topic_text(&plan, "night"));
-    assert_contains_all(
-        &text,
-        &[
-            "while only ",
-            ", 1 of 3 votes would remain, and 2 are needed).",
-        ],
-    );
+    assert_contains_all(&text, &["while only ", ", 1 of 3 votes would remain, and 2 are needed)."]);
 }
 
 /// Without a witness, two of four hosts are not a majority for the storage pool, although dynamic
@@ -99,10 +91,7 @@ fn reports_pool_votes_when_pool_quorum_is_lost() {
     );
     plan.hosts.truncate(2);
     let text = format!("{:?}", topic_text(&plan, "night"));
-    assert_contains_all(
-        &text,
-        &["1 of 2 votes in the storage pool remains, and 2 are needed)."],
-    );
+    assert_contains_all(&text, &["1 of 2 votes in the storage pool remains, and 2 are needed)."]);
 }
 
 /// vSphere needs no quorum, so the result depends only on whether the storage fails with a site.
@@ -131,14 +120,8 @@ fn vms_of_an_isolated_host_restart_only_with_quorum() {
 /// h0 has 16 GiB and runs 20 GiB of VMs. If it fails, both VMs fit on the other hosts.
 #[test]
 fn outage_reports_an_existing_overload() {
-    let text = format!(
-        "{:?}",
-        topic_text(&simple_plan(&[16; 3], &[(10, 0), (10, 0)]), "outage")
-    );
-    assert_contains_all(
-        &text,
-        &["h0 is ", "4 GiB", "This problem exists before any failure"],
-    );
+    let text = format!("{:?}", topic_text(&simple_plan(&[16; 3], &[(10, 0), (10, 0)]), "outage"));
+    assert_contains_all(&text, &["h0 is ", "4 GiB", "This problem exists before any failure"]);
 }
 
 #[test]
@@ -146,10 +129,7 @@ fn rolling_update_reports_duration_and_tolerance() {
     let text = topic_text(&three_hosts(), "night");
     assert_contains_all(
         &text.headline,
-        &[
-            "Patching 3 hosts one at a time takes 31 min",
-            "Any other host can fail at any time",
-        ],
+        &["Patching 3 hosts one at a time takes 31 min", "Any other host can fail at any time"],
     );
     // The timeline has a tolerance lane and a lane for each host. The drain chart has one lane, for
     // the destination of its only VM.
@@ -158,13 +138,7 @@ fn rolling_update_reports_duration_and_tolerance() {
     let captions: Vec<&str> = tables.iter().map(|table| &*table.caption).collect();
     assert_contains_all(
         &captions.join("; "),
-        &[
-            "Schedule",
-            "Concurrent migrations",
-            "Draining",
-            "longest",
-            "Moves",
-        ],
+        &["Schedule", "Concurrent migrations", "Draining", "longest", "Moves"],
     );
     let full = simple_plan(&[10, 10, 10], &[(5, 0), (5, 1), (5, 2)]);
     assert_contains_all(
@@ -178,17 +152,11 @@ fn outage_reports_recovery_by_priority() {
     let mut plan = simple_plan(&[16, 16], &[(2, 0), (2, 0), (2, 0)]);
     plan.vms[0].priority = Priority::High;
     let text = topic_text(&plan, "outage");
-    assert_contains_all(
-        &text.headline,
-        &["that of h0, 3 VMs recover within 5.3 min"],
-    );
+    assert_contains_all(&text.headline, &["that of h0, 3 VMs recover within 5.3 min"]);
     // One lane for each of the two priorities, and one for the guest cluster comparison.
     assert_eq!(lane_counts(&text), [3]);
     let tight = simple_plan(&[8, 8], &[(7, 0), (2, 1)]);
-    assert_contains_all(
-        &topic_text(&tight, "outage").headline,
-        &["If h0 fails, v0 stays down"],
-    );
+    assert_contains_all(&topic_text(&tight, "outage").headline, &["If h0 fails, v0 stays down"]);
     plan.operations.starts_at_once = Some(0);
     assert_contains_all(
         &topic_text(&plan, "outage").headline,
@@ -210,10 +178,7 @@ fn yearly_downtime_lists_guest_patching_separately() {
     );
     assert_contains_all(
         &format!("{:?}", text.blocks),
-        &[
-            "Assumed restarts for the guest's own patches add 60 min",
-            "No cluster",
-        ],
+        &["Assumed restarts for the guest's own patches add 60 min", "No cluster"],
     );
     assert_eq!(lane_counts(&text), [3]);
     plan.operations.guest_patches_per_year = Some(0);
@@ -224,10 +189,7 @@ fn yearly_downtime_lists_guest_patching_separately() {
     assert_contains_all(&headline, &["about 99.99"]);
     assert!(!headline.contains("100%"), "{headline}");
     plan.operations.host_mtbf_hours = Some(0);
-    assert_contains_all(
-        &topic_text(&plan, "year").headline,
-        &["cannot be calculated"],
-    );
+    assert_contains_all(&topic_text(&plan, "year").headline, &["cannot be calculated"]);
 }
 
 /// The titles of the collapsible sections.
@@ -247,10 +209,7 @@ fn every_estimate_has_a_range_and_a_derivation() {
     // Each of six migrations copies 92% of 4 GiB at 962.5 MB/s (4.1 s) and has 2.4 s of overhead.
     // Each of three patches takes 10 min.
     assert_contains_all(&update.headline, &["31 min (range "]);
-    assert_contains_all(
-        &format!("{update:?}"),
-        &["uncertainty is the host patch time"],
-    );
+    assert_contains_all(&format!("{update:?}"), &["uncertainty is the host patch time"]);
     let ranges = "Input ranges";
     for (topic, derivation) in [
         ("night", "Calculation of the maintenance window"),
@@ -259,15 +218,9 @@ fn every_estimate_has_a_range_and_a_derivation() {
     ] {
         let text = topic_text(&plan, topic);
         let titles = summaries(&text);
-        assert!(
-            titles.contains(&derivation) && titles.contains(&ranges),
-            "{titles:?}"
-        );
+        assert!(titles.contains(&derivation) && titles.contains(&ranges), "{titles:?}");
     }
-    assert_contains_all(
-        &topic_text(&plan, "outage").headline,
-        &["recovers within 5.3 min ("],
-    );
+    assert_contains_all(&topic_text(&plan, "outage").headline, &["recovers within 5.3 min ("]);
     assert_contains_all(&topic_text(&plan, "year").headline, &[" (range "]);
 
     // The notes name a VM whose live migration may not converge.
@@ -323,22 +276,13 @@ fn patch_that_stops_the_cluster_causes_downtime_for_every_vm() {
     let downtime_tables = tables(&text).into_iter();
     let mut downtime_tables =
         downtime_tables.filter(|table| table.caption.starts_with("VMs with the longest downtime"));
-    let rows: Vec<String> = downtime_tables
-        .next()
-        .unwrap()
-        .rows
-        .iter()
-        .map(|row| row.texts().join(" | "))
-        .collect();
+    let rows: Vec<String> =
+        downtime_tables.next().unwrap().rows.iter().map(|row| row.texts().join(" | ")).collect();
     assert!(
         rows.len() == 2
-            && rows
-                .iter()
-                .all(|row| row.contains("20 min") && row.ends_with("the cluster stops")),
+            && rows.iter().all(|row| row.contains("20 min") && row.ends_with("the cluster stops")),
         "{rows:?}"
     );
-    let file = exported(&plan, "schedule", Effort::INTERACTIVE)
-        .unwrap()
-        .text;
+    let file = exported(&plan, "schedule", Effort::INTERACTIVE).unwrap().text;
     assert_eq!(file.matches("every VM").count(), 2, "{file}");
 }

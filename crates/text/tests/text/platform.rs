@@ -40,10 +40,8 @@ Storage Spaces Direct without a cache. A reserve that you enter replaces all of 
 ";
 
 /// Name prefixes of platforms with several versions, and their short forms.
-const FAMILIES: [(&str, &str); 2] = [
-    ("Hyper-V, Windows Server ", "Hyper-V"),
-    ("VMware vSphere ", "vSphere"),
-];
+const FAMILIES: [(&str, &str); 2] =
+    [("Hyper-V, Windows Server ", "Hyper-V"), ("VMware vSphere ", "vSphere")];
 
 /// A platform's family and, if it has several, its version.
 fn short_name(platform: PlatformId) -> (&'static str, Option<&'static str>) {
@@ -110,12 +108,7 @@ fn storage_memory() -> String {
     let mut text = STORAGE_MEMORY.to_owned();
     for kind in StorageKind::ALL {
         if let Some(fact) = assumed(*kind) {
-            text += &row(
-                kind.word().label,
-                &fact.value.to_string(),
-                fact.verified,
-                fact.source,
-            );
+            text += &row(kind.word().label, &fact.value.to_string(), fact.verified, fact.source);
         }
     }
     text
@@ -125,10 +118,7 @@ fn render_page() -> String {
     let mut text = INTRODUCTION.to_owned();
     for (index, fact) in facts(PlatformId::HyperV2008).iter().enumerate() {
         let heading = fact.subject;
-        let _ = write!(
-            text,
-            "\n## {heading}\n\n| Platforms | Value | Source |\n|---|---|---|\n"
-        );
+        let _ = write!(text, "\n## {heading}\n\n| Platforms | Value | Source |\n|---|---|---|\n");
         for (platforms, fact) in group_by_fact(index) {
             text += &row(&names(&platforms), &fact.value, fact.verified, fact.source);
         }

@@ -10,9 +10,7 @@ use crate::answers;
 fn after_first_host_fails(plan: &Plan) -> String {
     let answers = answers(plan);
     let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let prediction = answers
-        .simulator
-        .predict(cluster, placement, &[HostIndex(0)]);
+    let prediction = answers.simulator.predict(cluster, placement, &[HostIndex(0)]);
     predicted(&answers, &prediction).unwrap().sentence
 }
 

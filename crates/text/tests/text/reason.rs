@@ -13,12 +13,7 @@ fn worst_case(plan: &Plan, failures: u32) -> (String, String) {
     let level: &Level = &answers.levels[failures as usize];
     let worst = level.worst.as_ref().unwrap();
     let down = levels::down(&answers, worst);
-    let explanation = reason(
-        &answers.cluster,
-        worst.reason.as_ref().unwrap(),
-        &worst.hosts,
-        &down,
-    );
+    let explanation = reason(&answers.cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
     (levels::worst_set(&answers, worst), explanation)
 }
 
@@ -44,10 +39,7 @@ fn blames_memory_when_it_is_short_regardless_of_rules() {
     assert_eq!(explanation, expected);
     // The named VM is also short of memory, rather than blocked by the rule.
     assert!(scenario.contains("of memory short"), "{scenario}");
-    assert!(
-        !scenario.contains("No remaining host may run"),
-        "{scenario}"
-    );
+    assert!(!scenario.contains("No remaining host may run"), "{scenario}");
 }
 
 /// One host has capacity for all VMs, but may run only one member of the group.
@@ -62,10 +54,7 @@ fn blames_the_rule_when_capacity_is_sufficient() {
         vm.current_hosts = vec!["h0".to_owned()];
     }
     let (_, explanation) = worst_case(&plan, 1);
-    assert!(
-        explanation.contains("the group “apart” has 2 members"),
-        "{explanation}"
-    );
+    assert!(explanation.contains("the group “apart” has 2 members"), "{explanation}");
 }
 
 /// h0 fails with three 6 GiB VMs, and h1 and h2 have 10 GiB each. The total capacity is enough, but
@@ -90,10 +79,7 @@ fn names_a_vm_from_a_failed_host() {
                         clause: &str,
                         (scenario, explanation): (String, String)| {
         let unplaced = "after which lost (6 GiB) cannot be placed. The closest fit for lost, h2";
-        assert_eq!(
-            scenario,
-            format!("{failed_hosts}, {unplaced}, is 2 GiB of memory short")
-        );
+        assert_eq!(scenario, format!("{failed_hosts}, {unplaced}, is 2 GiB of memory short"));
         let expected = format!(
             "lost needs 6 GiB of memory. If {clause}, no permitted host has that \
              much free. The closest fit, h2, is 2 GiB of memory short."
@@ -116,11 +102,7 @@ fn shortfall_is_the_same_in_both_sentences() {
         amount.split(" GiB").next().unwrap().to_owned()
     };
     if explanation.contains("closest fit") {
-        assert_eq!(
-            shortfall(&scenario),
-            shortfall(&explanation),
-            "{scenario}; {explanation}"
-        )
+        assert_eq!(shortfall(&scenario), shortfall(&explanation), "{scenario}; {explanation}")
     } else {
         assert!(explanation.contains("(3 GiB short)"), "{explanation}")
     }
@@ -162,8 +144,5 @@ fn affinity_group_takes_a_plural_verb() {
     let answers = test_support::simple::answers(&plan);
     let text = headroom::report::verdict(&answers, &answers.levels);
     let explanation = text.next.unwrap();
-    assert!(
-        explanation.contains("v0, v1 and v2 need 72 GiB of memory."),
-        "{explanation}"
-    );
+    assert!(explanation.contains("v0, v1 and v2 need 72 GiB of memory."), "{explanation}");
 }

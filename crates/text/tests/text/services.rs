@@ -123,8 +123,7 @@ fn only_disks_that_all_nodes_reach_are_advised() {
 #[test]
 fn stateless_service_loses_no_data() {
     let mut plan = simple_plan(&[64; 3], &[(8, 0), (8, 1)]);
-    plan.services
-        .push(service(&["v0", "v1"], Some(Takeover::LoadBalancer)));
+    plan.services.push(service(&["v0", "v1"], Some(Takeover::LoadBalancer)));
     assert_mentions(&plan, "since the last off-site backup", false);
     plan.services[0].takeover = None;
     assert_mentions(&plan, "since the last off-site backup", true);
@@ -138,24 +137,13 @@ fn restart_from_a_replica_loses_recent_changes() {
     plan.storage.kind = Some(StorageKind::Replicated);
     plan.vms[0].copies_on = vec!["h1".to_owned()];
     plan.vms[1].copies_on = vec!["h0".to_owned()];
-    assert_mentions(
-        &plan,
-        "loses any changes that were not yet replicated",
-        true,
-    );
+    assert_mentions(&plan, "loses any changes that were not yet replicated", true);
     assert_mentions(&plan, "| since the last replication |", true);
     let assessment = headroom::assess::assess(&plan, EFFORT);
     let report = markdown("", &summary(&plan, &assessment, EFFORT));
-    assert!(
-        report.contains("Changes since the last replication are lost."),
-        "{report}"
-    );
+    assert!(report.contains("Changes since the last replication are lost."), "{report}");
     plan.services[0].keeps_data = Some(false);
-    assert_mentions(
-        &plan,
-        "loses any changes that were not yet replicated",
-        false,
-    );
+    assert_mentions(&plan, "loses any changes that were not yet replicated", false);
     plan.services[0].keeps_data = None;
     plan.storage.kind = Some(StorageKind::External);
     plan.vms.iter_mut().for_each(|vm| vm.copies_on.clear());
@@ -182,11 +170,7 @@ fn assumed_witness_is_stated_as_a_condition() {
     let mut plan = simple_plan(&[64; 2], &[(8, 0), (8, 1)]);
     let balanced = Some(Takeover::LoadBalancer);
     plan.services.push(service(&["v0", "v1"], balanced));
-    assert_mentions(
-        &plan,
-        "fails, provided that the cluster has a witness",
-        true,
-    );
+    assert_mentions(&plan, "fails, provided that the cluster has a witness", true);
     plan.policy.witness = Some(Witness::Disk);
     assert_mentions(&plan, "provided that the cluster has a witness", false);
 }

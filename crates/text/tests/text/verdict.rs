@@ -18,19 +18,12 @@ use test_support::simple::{answers, simple_plan};
 fn cluster_without_headroom_is_tight_for_any_target() {
     let mut plan = simple_plan(&[10; 4], &[(1, 0)]);
     plan.platform = PlatformId::Vsphere8;
-    plan.probe = Some(ProbeVm {
-        memory: Memory::from_gib(11),
-        vcpus: 1,
-    });
+    plan.probe = Some(ProbeVm { memory: Memory::from_gib(11), vcpus: 1 });
     for target in [0, 3] {
         plan.policy.tolerate = Some(target);
         let answers = answers(&plan);
         assert_eq!(answers.headroom.at_most, 0);
-        assert_eq!(
-            verdict(&answers, &answers.levels).status,
-            Status::Tight,
-            "{target}"
-        );
+        assert_eq!(verdict(&answers, &answers.levels).status, Status::Tight, "{target}");
     }
 }
 
@@ -44,10 +37,7 @@ fn cluster_without_protected_vms_is_not_safe() {
     plan.policy.tolerate = Some(5);
     let results = answers(&plan);
     let text = verdict(&results, &results.levels);
-    assert_eq!(
-        text.headline,
-        "No VM is protected by HA, so none restarts after a host failure."
-    );
+    assert_eq!(text.headline, "No VM is protected by HA, so none restarts after a host failure.");
     assert_eq!(text.status, Status::Broken);
     let placement = placement::placement(&results).sentence;
     assert_eq!(
@@ -60,11 +50,7 @@ fn cluster_without_protected_vms_is_not_safe() {
     plan.policy.witness = Some(Witness::None);
     let results = answers(&plan);
     assert_eq!(
-        results
-            .summary()
-            .check(headroom::model::CheckKind::Quorum)
-            .unwrap()
-            .finding,
+        results.summary().check(headroom::model::CheckKind::Quorum).unwrap().finding,
         "The cluster can lose quorum if 3 hosts fail."
     );
 }
@@ -79,10 +65,7 @@ fn names_vms_that_stay_down_by_policy() {
     let text = verdict(&results, &results.levels);
     assert_eq!(text.status, Status::Tight);
     let reason = text.summary.check(CheckKind::Capacity).unwrap().reason();
-    assert!(
-        reason.contains("The policy allows v1 to stay down"),
-        "{reason}"
-    );
+    assert!(reason.contains("The policy allows v1 to stay down"), "{reason}");
 }
 
 /// Two sites of one host each need a third vote. A cloud witness requires Windows Server 2016 or
@@ -119,11 +102,7 @@ fn names_the_unplaced_vm() {
     plan.vms[1].possible_owners = vec!["h0".to_owned()];
     let answers = answers(&plan);
     let text = verdict(&answers, &answers.levels);
-    assert!(
-        text.detail.starts_with("large needs 10 GiB"),
-        "{}",
-        text.detail
-    );
+    assert!(text.detail.starts_with("large needs 10 GiB"), "{}", text.detail);
 }
 
 /// With two sites and no storage type specified, the storage may fail with either site.
@@ -144,16 +123,10 @@ fn a_site_failure_without_storage_is_unconfirmed() {
         text.headline,
         "The capacity and restart checks pass, but the storage check is unconfirmed."
     );
-    assert_eq!(
-        text.summary.state(CheckKind::Storage),
-        CheckState::Unconfirmed
-    );
+    assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Unconfirmed);
     let levels =
         FailoverCapacity::from_answers(&results, &Options::default(), Effort::INTERACTIVE).levels;
-    assert_eq!(
-        (levels[1].verdict, levels[1].data),
-        ("survives", "not-told")
-    );
+    assert_eq!((levels[1].verdict, levels[1].data), ("survives", "not-told"));
 }
 
 #[test]

@@ -7,10 +7,7 @@ use crate::format::import::{Choice, Controls, Input};
 pub fn controls(groups: &[Controls]) -> String {
     let mut out = Writer::default();
     out.open("div", &[]);
-    out.open(
-        "input",
-        &[("type", "hidden"), ("name", "form"), ("value", "1")],
-    );
+    out.open("input", &[("type", "hidden"), ("name", "form"), ("value", "1")]);
     for group in groups {
         let tag = if group.closed { "details" } else { "fieldset" };
         out.open(tag, &[]);

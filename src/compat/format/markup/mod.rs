@@ -75,10 +75,7 @@ fn table(out: &mut Writer, topic: &str, table: &Table) {
 
 fn row(out: &mut Writer, topic: &str, columns: usize, row: &Row) {
     let has_details = row.details.is_some();
-    out.open(
-        "tr",
-        &[("class", if has_details { "has-more" } else { "" })],
-    );
+    out.open("tr", &[("class", if has_details { "has-more" } else { "" })]);
     for (position, row_cell) in row.cells.iter().enumerate() {
         match position {
             0 => cell(out, "th", &[("scope", "row")], row_cell),
@@ -110,11 +107,7 @@ fn cell(out: &mut Writer, tag: &'static str, attributes: &[(&str, &str)], cell: 
 /// Writes text with the icon and CSS class of a status.
 fn status_label(out: &mut Writer, text: &str, status: Status) {
     out.open("span", &[("class", &format!("status {}", status.key()))]);
-    let icon = [
-        ("class", "icon"),
-        ("viewBox", "0 0 16 16"),
-        ("aria-hidden", "true"),
-    ];
+    let icon = [("class", "icon"), ("viewBox", "0 0 16 16"), ("aria-hidden", "true")];
     out.open("svg", &icon);
     out.element("circle", &[("cx", "8"), ("cy", "8"), ("r", "8")], "");
     out.element("path", &[("d", status.icon_path())], "");

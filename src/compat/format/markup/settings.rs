@@ -38,11 +38,7 @@ pub fn options(chooser: &Chooser) -> String {
 
 /// Six texts per input: name, default, kind of default, its source, problem and CSS class.
 pub fn states(form: &Form) -> Vec<String> {
-    let inputs = form
-        .parts
-        .iter()
-        .flat_map(|fieldset| &fieldset.inputs)
-        .map(input_state);
+    let inputs = form.parts.iter().flat_map(|fieldset| &fieldset.inputs).map(input_state);
     let chooser = form.chooser.iter();
     let chooser = chooser.map(|chooser| [VMS, "", "", "", &chooser.note, ""].map(str::to_owned));
     inputs.chain(chooser).flatten().collect()
@@ -51,17 +47,13 @@ pub fn states(form: &Form) -> Vec<String> {
 fn input_state(input: &Input) -> [String; 6] {
     let (default_kind, source) = match (input.differs, input.origin) {
         (true, _) => ("", String::new()),
-        (false, Some(Origin::Default { source, verified })) => (
-            if verified { "default" } else { "assumed" },
-            source.to_owned(),
-        ),
+        (false, Some(Origin::Default { source, verified })) => {
+            (if verified { "default" } else { "assumed" }, source.to_owned())
+        }
         (false, _) => ("", String::new()),
     };
-    let default = if input.differs && input.choices.is_empty() {
-        "differs"
-    } else {
-        input.default.as_str()
-    };
+    let default =
+        if input.differs && input.choices.is_empty() { "differs" } else { input.default.as_str() };
     let problem = input.problem.as_ref();
     let class = problem.map_or("", |problem| match problem.severity {
         Severity::Error => "is-wrong",
@@ -69,22 +61,12 @@ fn input_state(input: &Input) -> [String; 6] {
     });
     let message = problem.map(ToString::to_string).unwrap_or_default();
     let (name, default) = (input.name.to_owned(), default.to_owned());
-    [
-        name,
-        default,
-        default_kind.to_owned(),
-        source,
-        message,
-        class.to_owned(),
-    ]
+    [name, default, default_kind.to_owned(), source, message, class.to_owned()]
 }
 
 fn write_vm_selector(out: &mut Writer, chooser: &Chooser) {
-    let hidden_attributes = [
-        ("type", "hidden"),
-        ("name", CURRENT_SCOPE),
-        ("value", &chooser.chosen),
-    ];
+    let hidden_attributes =
+        [("type", "hidden"), ("name", CURRENT_SCOPE), ("value", &chooser.chosen)];
     out.open("input", &hidden_attributes);
     if chooser.can_find {
         write_field(out, FIND, "Find by name", "", |out, attributes| {
@@ -101,28 +83,22 @@ fn write_vm_selector(out: &mut Writer, chooser: &Chooser) {
 }
 
 fn input(out: &mut Writer, input: &Input) {
-    write_field(
-        out,
-        input.name,
-        input.label,
-        input.hint,
-        |out, attributes| {
-            if input.choices.is_empty() {
-                return write_text_input(out, attributes, &input.value);
-            }
-            out.open("select", attributes);
-            if input.differs {
-                write_option(out, KEEP_VALUES, "As each is", true);
-            }
-            if input.origin.is_some() {
-                write_option(out, DEFAULT, "Default", input.value.is_empty());
-            }
-            for (key, label) in &input.choices {
-                write_option(out, key, label, *key == input.value);
-            }
-            out.close("select");
-        },
-    );
+    write_field(out, input.name, input.label, input.hint, |out, attributes| {
+        if input.choices.is_empty() {
+            return write_text_input(out, attributes, &input.value);
+        }
+        out.open("select", attributes);
+        if input.differs {
+            write_option(out, KEEP_VALUES, "As each is", true);
+        }
+        if input.origin.is_some() {
+            write_option(out, DEFAULT, "Default", input.value.is_empty());
+        }
+        for (key, label) in &input.choices {
+            write_option(out, key, label, *key == input.value);
+        }
+        out.close("select");
+    });
 }
 
 /// Writes a labeled field with its default marker, message and hint. `write_control` writes the
@@ -141,11 +117,7 @@ fn write_field(
     out.open("div", &[("class", "field")]);
     out.element("label", &[("for", &id)], label);
     out.open("span", &[("class", "field-line")]);
-    let attributes = [
-        ("id", &*id),
-        ("name", name),
-        ("aria-describedby", &described_by),
-    ];
+    let attributes = [("id", &*id), ("name", name), ("aria-describedby", &described_by)];
     write_control(out, &attributes);
     out.element("span", &[("class", "default-mark"), ("id", &source)], "");
     out.close("span");

@@ -141,11 +141,8 @@ impl Dialect {
     /// Quotes `text` as one argument, with `?` in place of each control character.
     pub(super) fn literal(self, text: &str) -> String {
         let text = quote::one_line(text);
-        let quoted = if self.is_powershell() {
-            quote::powershell(&text)
-        } else {
-            quote::shell(&text)
-        };
+        let quoted =
+            if self.is_powershell() { quote::powershell(&text) } else { quote::shell(&text) };
         quoted.unwrap_or_else(|| "''".to_owned())
     }
 
@@ -210,10 +207,6 @@ impl Dialect {
             }
             text.push('\n');
         }
-        text + if self.is_powershell() {
-            "Invoke-Main\n"
-        } else {
-            "main \"$@\"\n"
-        }
+        text + if self.is_powershell() { "Invoke-Main\n" } else { "main \"$@\"\n" }
     }
 }

@@ -48,24 +48,15 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
         let vm = cluster.vms.get(vm.position())?;
         plan.vms.get(vm.group)?.id(vm.member)
     };
-    let (mut steps, mut notes) = (
-        String::new(),
-        header_notes(analysis, answers, &preferences, &schedulers),
-    );
+    let (mut steps, mut notes) =
+        (String::new(), header_notes(analysis, answers, &preferences, &schedulers));
     notes.extend(outcome);
-    let mut preference_by_vm: BTreeMap<VmIndex, _> = preferences
-        .list
-        .iter()
-        .map(|preference| (preference.vm, preference))
-        .collect();
+    let mut preference_by_vm: BTreeMap<VmIndex, _> =
+        preferences.list.iter().map(|preference| (preference.vm, preference)).collect();
     // A VM with both a host restriction and a preference gets one step that sets both.
     for rule in &preferences.restrictions {
         let (id, name) = (vm_id(rule.vm), cluster.vm_name(rule.vm));
-        let hosts: Vec<String> = rule
-            .hosts
-            .iter()
-            .map(|host| cluster.host_name(*host))
-            .collect();
+        let hosts: Vec<String> = rule.hosts.iter().map(|host| cluster.host_name(*host)).collect();
         let hosts: Vec<&str> = hosts.iter().map(String::as_str).collect();
         let from = cluster.host_name(rule.home);
         let to = preference_by_vm
@@ -92,12 +83,8 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
         let (id, name) = (vm_id(preference.vm), cluster.vm_name(preference.vm));
         let [from, to] = [preference.home, preference.restart].map(|host| cluster.host_name(host));
         if dialect.can_address(id, &name, &[&from, &to]) {
-            let fields: [(&str, &[&str]); 4] = [
-                ("Id", id.as_slice()),
-                ("Name", &[&name]),
-                ("From", &[&from]),
-                ("To", &[&to]),
-            ];
+            let fields: [(&str, &[&str]); 4] =
+                [("Id", id.as_slice()), ("Name", &[&name]), ("From", &[&from]), ("To", &[&to])];
             steps += &dialect.step("prefer", &fields);
         } else {
             let message = format!(
@@ -116,21 +103,15 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
             steps += &dialect.step("keep", &[("Id", id.as_slice()), ("Name", &[&name])]);
         }
     }
-    let [dry_run, undo] = if dialect.is_powershell() {
-        ["-DryRun", "-Undo"]
-    } else {
-        ["--dry-run", "--undo"]
-    };
+    let [dry_run, undo] =
+        if dialect.is_powershell() { ["-DryRun", "-Undo"] } else { ["--dry-run", "--undo"] };
     notes.extend([
         "The preferences cover one host failure. Regenerate them when VMs move or change. Run the"
             .to_owned(),
         format!("script with {undo} to remove them, then import a new inventory and export again."),
         "The script moves no running VM and keeps your own rules. You can run it more than once."
             .to_owned(),
-        format!(
-            "{} Try it with {dry_run} first.",
-            dialect.run_instructions()
-        ),
+        format!("{} Try it with {dry_run} first.", dialect.run_instructions()),
     ]);
     let header = dialect.header(notes.iter().map(String::as_str));
     Some(header + dialect.body("[switch] $Undo", &steps, &templates).as_str())
@@ -166,19 +147,12 @@ fn header_notes(
             hosts.join(", ")
         ));
     }
-    let keys: Vec<&str> = schedulers
-        .iter()
-        .map(|scheduler| scheduler.word().key)
-        .collect();
+    let keys: Vec<&str> = schedulers.iter().map(|scheduler| scheduler.word().key).collect();
     notes.push(format!("Schedulers covered: {}.", keys.join(", ")));
     if keys.len() > 1 {
         notes.push("Fewer preferences may suffice if you set policy.scheduler.".to_owned());
     }
-    if cluster
-        .vms
-        .iter()
-        .any(|vm| vm.restarts && !vm.is_stopped && vm.home.is_none())
-    {
+    if cluster.vms.iter().any(|vm| vm.restarts && !vm.is_stopped && vm.home.is_none()) {
         let warning =
             "Warning: some VMs have no current host, so this assumes the proposed placement.";
         notes.push(warning.to_owned());

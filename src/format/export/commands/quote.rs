@@ -106,16 +106,9 @@ mod tests {
 
     #[test]
     fn rejects_empty_names_and_control_characters() {
-        for name in [
-            "",
-            "a\nb",
-            "a\rb",
-            "a\0b",
-            "a\u{85}b",
-            "a\u{2028}b",
-            "a\u{1b}[2Jb",
-            "a\u{202e}b",
-        ] {
+        for name in
+            ["", "a\nb", "a\rb", "a\0b", "a\u{85}b", "a\u{2028}b", "a\u{1b}[2Jb", "a\u{202e}b"]
+        {
             assert_eq!((powershell(name), shell(name)), (None, None), "{name:?}");
         }
         assert_eq!(comment("ä\nrm -rf /\u{2028}b", false), "# ä?rm -rf /?b\n");
@@ -124,10 +117,7 @@ mod tests {
 
     #[test]
     fn bare_names_exclude_options_and_uri_syntax() {
-        assert_eq!(
-            bare_name("pve-1.example_x").as_deref(),
-            Some("pve-1.example_x")
-        );
+        assert_eq!(bare_name("pve-1.example_x").as_deref(), Some("pve-1.example_x"));
         for name in ["", "-x", "a b", "a/b", "a;b", "a@b", "ä", ".x", "*"] {
             assert_eq!(bare_name(name), None, "{name}");
         }

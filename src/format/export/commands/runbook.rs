@@ -41,11 +41,7 @@ impl VmName {
     fn script_line(&self, dialect: Dialect, verb: &str, text: &[&str]) -> String {
         dialect.step(
             verb,
-            &[
-                ("Id", self.id.as_deref().as_slice()),
-                ("Name", &[&self.name]),
-                ("Text", text),
-            ],
+            &[("Id", self.id.as_deref().as_slice()), ("Name", &[&self.name]), ("Text", text)],
         )
     }
 }
@@ -211,11 +207,7 @@ impl Runbook {
         let mut parameters = "[int] $Confirmed = 0, [int] $Timeout = 3600".to_owned();
         let mut templates = dialect.move_templates();
         if has_drain {
-            let option = if dialect.is_powershell() {
-                "-Undo"
-            } else {
-                "--undo"
-            };
+            let option = if dialect.is_powershell() { "-Undo" } else { "--undo" };
             let occasion = if self.retires_hosts {
                 "If you cancel the retirement"
             } else {
@@ -249,19 +241,14 @@ impl Runbook {
                     if matches!(tool, MoveTool::Libvirt | MoveTool::Proxmox)
                         && dialect.can_address(vm.id.as_deref(), &vm.name, &[]) =>
                 {
-                    (
-                        "start".to_owned(),
-                        vm.script_line(dialect, "await_start", &[instruction]),
-                    )
+                    ("start".to_owned(), vm.script_line(dialect, "await_start", &[instruction]))
                 }
-                Task::Drain(host) if dialect.can_address(None, host, &[host]) => (
-                    "maintenance".to_owned(),
-                    dialect.step("drain", &[("Drain", &[host])]),
-                ),
-                Task::Drain(host) => (
-                    "manual step".to_owned(),
-                    manual_step(dialect, &drain_instruction(host)),
-                ),
+                Task::Drain(host) if dialect.can_address(None, host, &[host]) => {
+                    ("maintenance".to_owned(), dialect.step("drain", &[("Drain", &[host])]))
+                }
+                Task::Drain(host) => {
+                    ("manual step".to_owned(), manual_step(dialect, &drain_instruction(host)))
+                }
                 Task::Manual(instruction) | Task::Start(_, instruction) => {
                     ("manual step".to_owned(), manual_step(dialect, instruction))
                 }

@@ -19,11 +19,8 @@ fn script(platform: PlatformId, name: &str) -> String {
         way: Mode::Live,
         time: "14 s".to_owned(),
     };
-    let script = Script {
-        remarks: vec![name.to_owned()],
-        steps: vec![step.clone()],
-        stuck: vec![step],
-    };
+    let script =
+        Script { remarks: vec![name.to_owned()], steps: vec![step.clone()], stuck: vec![step] };
     commands(platform, &script)
 }
 
@@ -36,10 +33,7 @@ fn plan_section(text: &str) -> &str {
 /// with `+`. PowerShell accepts five characters as single quotes, and a doubled quote is an escaped
 /// one.
 fn eval_powershell_string(argument: &str) -> String {
-    let argument = argument
-        .strip_prefix('(')
-        .and_then(|a| a.strip_suffix(')'))
-        .unwrap_or(argument);
+    let argument = argument.strip_prefix('(').and_then(|a| a.strip_suffix(')')).unwrap_or(argument);
     let is_quote = |c: char| matches!(c, '\'' | '\u{2018}'..='\u{201b}');
     let mut code_units: Vec<u16> = Vec::new();
     let chars: Vec<char> = argument.chars().collect();
@@ -127,9 +121,7 @@ fn only_moved_vms_get_a_command() {
     assert_eq!(text.matches("@{ Mode = ").count(), 1, "{text}");
     wording::record(plan_section(&text));
     let mut safe = plan(PlatformId::HyperV2022);
-    safe.hosts
-        .iter_mut()
-        .for_each(|host| host.memory = host.memory.times(4));
+    safe.hosts.iter_mut().for_each(|host| host.memory = host.memory.times(4));
     let text = export_text(&safe, "fewest-moves");
     assert!(text.lines().all(|line| line.starts_with('#')), "{text}");
     wording::record(&text);
@@ -140,20 +132,14 @@ fn moves_to_the_planned_placement_are_numbered() {
     let _wording = wording::snapshot!();
     let text = export_text(&plan(PlatformId::XenServer8), "moves");
     wording::record(plan_section(&text));
-    assert!(
-        text.contains("# 1 of ") && !text.contains("\n  manual '"),
-        "{text}"
-    );
+    assert!(text.contains("# 1 of ") && !text.contains("\n  manual '"), "{text}");
     let mut partly_placed = plan(PlatformId::XenServer8);
     partly_placed.vms[0].current_hosts.clear();
     let text = export_text(&partly_placed, "moves");
     wording::record(plan_section(&text));
     assert!(!plan_section(&text).contains("'a'"), "{text}");
     let steps = text.split_once("steps() {\n").unwrap().1;
-    assert!(
-        steps.lines().nth(1).unwrap().starts_with("  manual '"),
-        "{text}"
-    );
+    assert!(steps.lines().nth(1).unwrap().starts_with("  manual '"), "{text}");
 }
 
 #[test]
@@ -170,10 +156,7 @@ fn other_cluster_managers_get_manual_steps_and_longer_detection() {
     ] {
         plan.policy.manager = Some(manager);
         let text = export_text(&plan, "fewest-moves");
-        assert!(
-            text.contains("\n# 1. Move ") && text.ends_with("\nexit 1\n"),
-            "{text}"
-        );
+        assert!(text.contains("\n# 1. Move ") && text.ends_with("\nexit 1\n"), "{text}");
         assert!(!text.contains("virsh") && !text.contains("crm_"), "{text}");
         wording::record(&text);
         let detection = headroom::migration::Detection::from_plan(&plan).total();

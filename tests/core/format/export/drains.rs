@@ -12,10 +12,7 @@ use super::powershell::{Cases, Expect::Stopped, done, vm};
 
 fn lab_plan(platform: PlatformId) -> Plan {
     let mut plan = Plan::empty("Lab", platform);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("h1", Memory::from_gib(64), 16)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(64), 16) });
     for (_, name, host) in VMS {
         let mut vm = VmGroup::new(name, Memory::from_gib(4), 2);
         vm.current_hosts = vec![host.to_owned()];
@@ -66,10 +63,7 @@ fn shell_scripts_enter_verify_and_end_maintenance() {
         lab.run(&script, "").assert_done(&[]);
         lab.run(&script, "--undo").assert_done(&[leave]);
         let stuck = Lab::new().run(&script, "FAULT=ignore");
-        assert!(
-            !stuck.succeeded && !stuck.output.contains("Done"),
-            "{stuck:#?}"
-        );
+        assert!(!stuck.succeeded && !stuck.output.contains("Done"), "{stuck:#?}");
     }
 }
 
@@ -91,26 +85,14 @@ fn powershell_scripts_enter_verify_and_end_maintenance() {
         (Vsphere8, "no-drs", 0, &["Move-VM 101 h3", "Pause h1"]),
     ];
     for (platform, fault, confirmed, log) in logs {
-        let (script, arguments) = (
-            drain_script(&lab_plan(platform), "h1"),
-            json!({ "Confirmed": confirmed }),
-        );
+        let (script, arguments) =
+            (drain_script(&lab_plan(platform), "h1"), json!({ "Confirmed": confirmed }));
         cases.add_cluster()["Vms"][1] = vm("102", "app", "h1");
-        cases.run_with(
-            &script,
-            fault,
-            arguments.clone(),
-            Stopped("no step moves them", 0),
-        );
+        cases.run_with(&script, fault, arguments.clone(), Stopped("no step moves them", 0));
         cases.add_cluster();
         cases.run_with(&script, fault, arguments.clone(), done(log));
         cases.run_with(&script, fault, arguments, done(&[]));
-        cases.run_with(
-            &script,
-            fault,
-            json!({ "Undo": true }),
-            done(&["Resume h1"]),
-        );
+        cases.run_with(&script, fault, json!({ "Undo": true }), done(&["Resume h1"]));
     }
     let mut plan = lab_plan(HyperV2022);
     cases.add_cluster();
@@ -123,11 +105,7 @@ fn powershell_scripts_enter_verify_and_end_maintenance() {
 
     cases.add_cluster();
     plan.vms[0].priority = Priority::Low;
-    cases.run(
-        &drain_script(&plan, "h1"),
-        "",
-        Stopped("save or restart web", 0),
-    );
+    cases.run(&drain_script(&plan, "h1"), "", Stopped("save or restart web", 0));
     plan.vms[0].host_bound = true;
     cases.run(&drain_script(&plan, "h1"), "", Stopped("Shut down web", 0));
     cases.run_with(
@@ -137,10 +115,6 @@ fn powershell_scripts_enter_verify_and_end_maintenance() {
         Stopped("moves them: web", 0),
     );
     plan.vms[1].highly_available = false;
-    cases.run(
-        &drain_script(&plan, "h2"),
-        "",
-        Stopped("no cluster role", 0),
-    );
+    cases.run(&drain_script(&plan, "h2"), "", Stopped("no cluster role", 0));
     cases.check();
 }

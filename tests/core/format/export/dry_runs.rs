@@ -31,11 +31,7 @@ fn guests(random: &mut Random) -> Vec<Guest> {
             let gib = [2, 4, 8, 16, 24, 32][random.below(6) as usize];
             if gib <= free {
                 free -= gib;
-                guests.push(Guest {
-                    id: 101 + guests.len() as u64,
-                    gib,
-                    host,
-                });
+                guests.push(Guest { id: 101 + guests.len() as u64, gib, host });
             }
         }
     }
@@ -50,25 +46,13 @@ fn assert_dry_runs(lab: &Lab, plan: &Plan, seed: u64) {
     let changes = [
         Change::Drain { host: "h1".into() },
         Change::Retire { host: "h2".into() },
-        Change::MoveVm {
-            vm: "v101".into(),
-            host: "h3".into(),
-        },
-        Change::AddVms {
-            count: 1,
-            memory_mib: 36 << 10,
-            vcpus: 1,
-        },
+        Change::MoveVm { vm: "v101".into(), host: "h3".into() },
+        Change::AddVms { count: 1, memory_mib: 36 << 10, vcpus: 1 },
     ];
     let mut scripts = Vec::from_iter(
-        changes
-            .into_iter()
-            .filter_map(|change| what_if_script(&evaluate(plan, change))),
+        changes.into_iter().filter_map(|change| what_if_script(&evaluate(plan, change))),
     );
-    for fix in recommend_actions(plan, Effort::QUICK)
-        .iter()
-        .flat_map(|fixes| &fixes.actions)
-    {
+    for fix in recommend_actions(plan, Effort::QUICK).iter().flat_map(|fixes| &fixes.actions) {
         if fix.plan.host_count() == plan.host_count() {
             scripts.extend(for_fix(plan, fix, "moves", Effort::QUICK).map(|file| file.text));
         }
@@ -103,24 +87,14 @@ fn proxmox_cluster(lab: &Lab, random: &mut Random) -> String {
         );
         devices += &format!("{sid}\n");
         let nodes = HOSTS.map(|other| {
-            format!(
-                "{other}:{}",
-                if other == host {
-                    3
-                } else {
-                    1 + random.below(3)
-                }
-            )
+            format!("{other}:{}", if other == host { 3 } else { 1 + random.below(3) })
         });
         if random.chance(80) {
             rules.push(json!({ "rule": format!("home-{id}"), "type": "node-affinity", "resources": sid, "nodes": nodes.join(","), "strict": random.below(2) }));
         }
     }
     lab.write("services", &json!(services).to_string());
-    lab.write(
-        "rules",
-        &Vec::from_iter(rules.iter().map(Value::to_string)).join("\n"),
-    );
+    lab.write("rules", &Vec::from_iter(rules.iter().map(Value::to_string)).join("\n"));
     let [resources, services, rules] = [resources, services, rules].map(Value::from);
     format!(
         "#headroom-inventory 1 proxmox-ve\n#section revision\n2\n#section resources\n{resources}\n\
@@ -134,11 +108,7 @@ fn proxmox_scripts_pass_with_home_nodes_and_failback() {
     for seed in seeds(&Vec::from_iter(0..12), 0) {
         let lab = Lab::new();
         let inventory = proxmox_cluster(&lab, &mut Random::new(seed));
-        assert_dry_runs(
-            &lab,
-            &detect_and_open_text(&inventory, None).unwrap().plan,
-            seed,
-        );
+        assert_dry_runs(&lab, &detect_and_open_text(&inventory, None).unwrap().plan, seed);
     }
 }
 
@@ -146,10 +116,7 @@ fn pairs(element: &str, id: &str, values: &[(&str, &str)]) -> String {
     let pairs = values.iter().map(|(name, value)| {
         format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
     });
-    format!(
-        r#"<{element} id="{id}">{}</{element}>"#,
-        String::from_iter(pairs)
-    )
+    format!(r#"<{element} id="{id}">{}</{element}>"#, String::from_iter(pairs))
 }
 
 /// A running cluster. Pacemaker itself starts the VMs, under constraints that are then removed.
@@ -170,11 +137,7 @@ fn pacemaker_cluster_of(
     constraints: &str,
 ) -> Option<Lab> {
     let size = |id: String, gib: u64, cpus| {
-        pairs(
-            "utilization",
-            &id,
-            &[("hv_memory", &(gib << 10).to_string()), ("cpu", cpus)],
-        )
+        pairs("utilization", &id, &[("hv_memory", &(gib << 10).to_string()), ("cpu", cpus)])
     };
     let nodes = hosts
         .iter()
@@ -186,22 +149,14 @@ fn pacemaker_cluster_of(
         })
         .collect::<Vec<_>>()
         .concat();
-    let fence_hosts = pairs(
-        "instance_attributes",
-        "f",
-        &[("pcmk_host_list", &hosts.join(" "))],
-    );
+    let fence_hosts = pairs("instance_attributes", "f", &[("pcmk_host_list", &hosts.join(" "))]);
     let mut resources = format!(
         r#"<primitive id="fence" class="stonith" type="fence_ipmilan">{fence_hosts}</primitive>"#
     );
     let mut constraints = constraints.to_owned();
     for Guest { id, gib, host } in guests {
         let details = size(format!("u{id}"), *gib, "1")
-            + &pairs(
-                "meta_attributes",
-                &format!("m{id}"),
-                &[("allow-migrate", "true")],
-            );
+            + &pairs("meta_attributes", &format!("m{id}"), &[("allow-migrate", "true")]);
         resources += &format!(
             r#"<primitive id="v{id}" class="ocf" provider="heartbeat" type="VirtualDomain">{details}</primitive>"#
         );
@@ -209,16 +164,8 @@ fn pacemaker_cluster_of(
             r#"<rsc_location id="start{id}" rsc="v{id}" node="{host}" score="INFINITY"/>"#
         );
     }
-    let options = pairs(
-        "cluster_property_set",
-        "o",
-        &[("placement-strategy", strategy)],
-    );
-    let defaults = pairs(
-        "meta_attributes",
-        "d",
-        &[("resource-stickiness", stickiness)],
-    );
+    let options = pairs("cluster_property_set", "o", &[("placement-strategy", strategy)]);
+    let defaults = pairs("meta_attributes", "d", &[("resource-stickiness", stickiness)]);
     let timeouts = pairs("meta_attributes", "t", &[("timeout", "600s")]);
     let lab = Lab::with_pacemaker(|_| {
         format!(
@@ -238,9 +185,7 @@ fn pacemaker_cluster_of(
 }
 
 fn collect(lab: &Lab) -> Plan {
-    detect_and_open_text(&lab.read("cib.xml"), None)
-        .unwrap()
-        .plan
+    detect_and_open_text(&lab.read("cib.xml"), None).unwrap().plan
 }
 
 #[test]
@@ -273,14 +218,9 @@ fn pacemaker_scripts_pass_and_drain_to_the_predicted_nodes() {
         let run = lab.run(&script, "");
         assert!(run.succeeded, "seed {seed}: {run:#?}");
         assert_eq!(hosts(&collect(&lab)), hosts(&drain.plan), "seed {seed}");
-        let single_count = drain
-            .steps
-            .as_ref()
-            .map_or(0, |steps| steps.single_and_automatic().0.len());
-        assert!(
-            run.output.matches(": moving").count() <= single_count,
-            "seed {seed}: {run:#?}"
-        );
+        let single_count =
+            drain.steps.as_ref().map_or(0, |steps| steps.single_and_automatic().0.len());
+        assert!(run.output.matches(": moving").count() <= single_count, "seed {seed}: {run:#?}");
         let undo = lab.run(&script, "--undo");
         assert!(
             undo.succeeded && !lab.read("cib.xml").contains("headroom-"),
@@ -290,42 +230,25 @@ fn pacemaker_scripts_pass_and_drain_to_the_predicted_nodes() {
 }
 
 fn listed(sizes: [(u64, &'static str); 3]) -> Vec<Guest> {
-    (101..)
-        .zip(sizes)
-        .map(|(id, (gib, host))| Guest { id, gib, host })
-        .collect()
+    (101..).zip(sizes).map(|(id, (gib, host))| Guest { id, gib, host }).collect()
 }
 
 #[test]
 fn recovery_starts_a_waiting_vm_from_either_inventory() {
     for is_collected_before in [true, false] {
-        let Some(lab) = pacemaker_cluster(
-            &listed([(24, "h2"), (24, "h3"), (48, "h1")]),
-            "balanced",
-            "100",
-            "",
-        ) else {
+        let Some(lab) =
+            pacemaker_cluster(&listed([(24, "h2"), (24, "h3"), (48, "h1")]), "balanced", "100", "")
+        else {
             return;
         };
         let before = collect(&lab);
-        assert!(
-            lab.run("crm_simulate -x cib.xml -S -X --node-fail h1", "")
-                .succeeded
-        );
-        let plan = if is_collected_before {
-            before
-        } else {
-            collect(&lab)
-        };
+        assert!(lab.run("crm_simulate -x cib.xml -S -X --node-fail h1", "").succeeded);
+        let plan = if is_collected_before { before } else { collect(&lab) };
         let result = evaluate(&plan, Change::Fail { host: "h1".into() });
         assert_eq!(result.down(), ["v103"]);
         let run = lab.run(&what_if_script(&result).unwrap(), "");
         assert!(
-            run.succeeded
-                && run
-                    .log
-                    .iter()
-                    .any(|action| action.starts_with("Start v103")),
+            run.succeeded && run.log.iter().any(|action| action.starts_with("Start v103")),
             "{run:#?}"
         );
     }
@@ -334,12 +257,9 @@ fn recovery_starts_a_waiting_vm_from_either_inventory() {
 #[test]
 fn a_failure_names_the_reboots_on_healthy_hosts() {
     let order = r#"<rsc_order id="order" first="v101" then="v102"/>"#;
-    let Some(lab) = pacemaker_cluster(
-        &listed([(4, "h1"), (4, "h2"), (4, "h3")]),
-        "default",
-        "100",
-        order,
-    ) else {
+    let Some(lab) =
+        pacemaker_cluster(&listed([(4, "h1"), (4, "h2"), (4, "h3")]), "default", "100", order)
+    else {
         return;
     };
     let plan = collect(&lab);
@@ -352,22 +272,15 @@ fn a_failure_names_the_reboots_on_healthy_hosts() {
 #[test]
 fn a_script_announces_the_reboots_that_follow_a_restart() {
     let order = r#"<rsc_order id="order" first="v101" then="v102"/>"#;
-    for change in [
-        Change::Drain { host: "h1".into() },
-        Change::Retire { host: "h1".into() },
-    ] {
-        let Some(lab) = pacemaker_cluster(
-            &listed([(4, "h1"), (4, "h2"), (4, "h3")]),
-            "default",
-            "100",
-            order,
-        ) else {
+    for change in [Change::Drain { host: "h1".into() }, Change::Retire { host: "h1".into() }] {
+        let Some(lab) =
+            pacemaker_cluster(&listed([(4, "h1"), (4, "h2"), (4, "h3")]), "default", "100", order)
+        else {
             return;
         };
         assert!(lab.run("crm_resource --resource v101 --meta --set-parameter allow-migrate --parameter-value false", "").succeeded);
         let script = what_if_script(&evaluate(&collect(&lab), change)).unwrap();
-        lab.run(&script, "")
-            .assert_stopped("restart v101 and v102", 0);
+        lab.run(&script, "").assert_stopped("restart v101 and v102", 0);
         let run = lab.run(&script, "--confirm 1");
         assert!(run.succeeded, "{run:#?}");
     }
@@ -388,16 +301,11 @@ fn a_wave_of_two_nodes_drains_to_the_nodes_that_pacemaker_chooses() {
         let mut plan = collect(&lab);
         plan.operations.hosts_at_once = Some(2);
         let analysis = headroom::Analysis::new(&plan, Effort::THOROUGH);
-        let (cluster, wave) = (
-            &analysis.answers().unwrap().cluster,
-            &analysis.rolling_update().unwrap().waves[0],
-        );
+        let (cluster, wave) =
+            (&analysis.answers().unwrap().cluster, &analysis.rolling_update().unwrap().waves[0]);
         assert!(wave.hosts.len() == 2 && !wave.drain.needs_planned_targets);
         let standby = wave.hosts.iter().map(|host| {
-            format!(
-                "crm_attribute -t nodes -N {} -n standby -v on && ",
-                cluster.host_name(*host)
-            )
+            format!("crm_attribute -t nodes -N {} -n standby -v on && ", cluster.host_name(*host))
         });
         let run = lab.run(&(String::from_iter(standby) + "crm_resource --wait"), "");
         assert!(run.succeeded, "{run:#?}");

@@ -19,38 +19,22 @@ use test_support::find_tool;
 use test_support::small_cluster::three_hosts;
 
 /// The id, name and host of the VMs in a new lab.
-pub const VMS: [(&str, &str, &str); 3] = [
-    ("101", "web", "h1"),
-    ("102", "app", "h2"),
-    ("103", "db", "h2"),
-];
+pub const VMS: [(&str, &str, &str); 3] =
+    [("101", "web", "h1"), ("102", "app", "h2"), ("103", "db", "h2")];
 
 pub fn step(vm: &str, from: &str, to: &str, mode: Mode) -> VmMove {
     let [vm, from, to, time] = [vm, from, to, "14 s"].map(str::to_owned);
-    VmMove {
-        vm,
-        from,
-        to,
-        way: mode,
-        time,
-    }
+    VmMove { vm, from, to, way: mode, time }
 }
 
 pub fn script(platform: PlatformId, steps: &[VmMove]) -> String {
-    let script = Script {
-        steps: steps.to_vec(),
-        ..Script::default()
-    };
+    let script = Script { steps: steps.to_vec(), ..Script::default() };
     commands(platform, &script)
 }
 
 /// Moves of all of [`VMS`]. The third relies on the capacity that the first frees.
 pub fn three_moves(mode: Mode) -> [VmMove; 3] {
-    [
-        step("web", "h1", "h3", mode),
-        step("app", "h2", "h3", mode),
-        step("db", "h2", "h1", mode),
-    ]
+    [step("web", "h1", "h3", mode), step("app", "h2", "h3", mode), step("db", "h2", "h1", mode)]
 }
 
 /// A plan that needs exactly one move, of the VM `web (2)` from `h1` to `h2`. The VM has this `id`.

@@ -53,11 +53,7 @@ fn export(plan: &Plan, kind: &str) -> Exported {
 fn read_csv(text: &str) -> Vec<Vec<String>> {
     let mut rows = vec![vec![String::new()]];
     let mut quoted = false;
-    let mut chars = text
-        .strip_prefix('\u{feff}')
-        .unwrap_or(text)
-        .chars()
-        .peekable();
+    let mut chars = text.strip_prefix('\u{feff}').unwrap_or(text).chars().peekable();
     while let Some(character) = chars.next() {
         let row = rows.last_mut().unwrap();
         match character {
@@ -134,22 +130,8 @@ fn plan_export_round_trips() {
     let file = export(&plan, "plan");
     assert_eq!(file.name, "three-hosts.headroom.json");
     assert_eq!(document::decode(&file.text), Ok(plan));
-    assert_eq!(
-        exported(
-            &Plan::empty("", PlatformId::Proxmox),
-            "moves",
-            Effort::QUICK
-        ),
-        None
-    );
-    assert_eq!(
-        exported(
-            &Plan::empty("", PlatformId::Proxmox),
-            "other",
-            Effort::QUICK
-        ),
-        None
-    );
+    assert_eq!(exported(&Plan::empty("", PlatformId::Proxmox), "moves", Effort::QUICK), None);
+    assert_eq!(exported(&Plan::empty("", PlatformId::Proxmox), "other", Effort::QUICK), None);
 }
 
 #[test]
@@ -167,12 +149,7 @@ fn the_placement_names_each_vm_with_its_hosts() {
     assert_eq!(rows.len(), 6);
     // The five VMs follow the header. Each restarts on a host other than its planned one.
     assert_eq!(rows[1][..2], ["a", "h1"]);
-    assert!(
-        rows[1..]
-            .iter()
-            .all(|row| row[2] != row[3] && !row[3].is_empty()),
-        "{rows:?}"
-    );
+    assert!(rows[1..].iter().all(|row| row[2] != row[3] && !row[3].is_empty()), "{rows:?}");
 }
 
 #[test]
@@ -218,10 +195,7 @@ fn restart_rows_are_escaped() {
         what: "finds no room",
     };
     let text = restarts_csv(&[restart]);
-    assert!(
-        text.ends_with("\r\n'=h1,\"a,b\",'=h1,,finds no room\r\n"),
-        "{text}"
-    );
+    assert!(text.ends_with("\r\n'=h1,\"a,b\",'=h1,,finds no room\r\n"), "{text}");
 }
 
 #[test]
@@ -234,11 +208,7 @@ fn the_schedule_has_a_row_for_each_move() {
     let rows = read_csv(&file.text);
     assert_eq!(rows[0][..4], ["Wave", "VM", "From", "To"]);
     // Every VM leaves its host once, and comes back.
-    assert_eq!(
-        rows.iter().filter(|row| row[1] == "'=a").count(),
-        2,
-        "{rows:?}"
-    );
+    assert_eq!(rows.iter().filter(|row| row[1] == "'=a").count(), 2, "{rows:?}");
     assert!(rows.iter().all(|row| row.len() == rows[0].len()));
 }
 
@@ -252,10 +222,7 @@ fn markdown_report_matches_golden_file() {
         return;
     }
     let expected = include_str!("../../../exports/report.md");
-    assert!(
-        text == expected,
-        "{path} differs; HEADROOM_BLESS=1 regenerates it:\n{text}"
-    );
+    assert!(text == expected, "{path} differs; HEADROOM_BLESS=1 regenerates it:\n{text}");
 }
 
 #[test]
@@ -277,20 +244,10 @@ fn names_cannot_inject_markdown_or_html() {
     }
     plan.vms[0].name = "[a](javascript:alert(1))|x\n|y".to_owned();
     let text = export(&plan, "report").text;
-    let without_escapes = text
-        .replace("\\\\", "")
-        .replace("\\<", "")
-        .replace("\\[", "");
-    assert!(
-        !without_escapes.contains('<') && !without_escapes.contains('['),
-        "{text}"
-    );
-    let count_separators = |line: &str| {
-        line.replace("\\\\", "")
-            .replace("\\|", "")
-            .matches('|')
-            .count()
-    };
+    let without_escapes = text.replace("\\\\", "").replace("\\<", "").replace("\\[", "");
+    assert!(!without_escapes.contains('<') && !without_escapes.contains('['), "{text}");
+    let count_separators =
+        |line: &str| line.replace("\\\\", "").replace("\\|", "").matches('|').count();
     let mut header_separators = 0;
     for line in text.lines() {
         match line.starts_with('|') {
@@ -325,9 +282,7 @@ const CHARTS: [&str; 11] = [
 fn attribute_values<'a>(text: &'a str, attribute: &str) -> Vec<f64> {
     let prefix = format!(" {attribute}=\"");
     let values = text.split(&*prefix).skip(1);
-    values
-        .filter_map(|rest: &'a str| rest.split('"').next()?.parse().ok())
-        .collect()
+    values.filter_map(|rest: &'a str| rest.split('"').next()?.parse().ok()).collect()
 }
 
 #[test]
@@ -340,25 +295,16 @@ fn every_chart_has_a_description_and_stays_in_bounds() {
             let content = after_tag.and_then(|rest| rest.split('<').next());
             content.unwrap_or_default().to_owned()
         };
-        assert!(
-            element_text("title").contains(" – Three | hosts, "),
-            "{kind}: {text}"
-        );
+        assert!(element_text("title").contains(" – Three | hosts, "), "{kind}: {text}");
         assert!(element_text("desc").len() > 20, "{kind}: {text}");
         assert!(text.contains("font-family=\"system-ui, sans-serif\""));
         let heights = attribute_values(&text, "height");
         // The first height is that of the `svg` element.
         let height = *heights.first().unwrap();
-        for y in ["y", "y1", "y2", "cy"]
-            .iter()
-            .flat_map(|name| attribute_values(&text, name))
-        {
+        for y in ["y", "y1", "y2", "cy"].iter().flat_map(|name| attribute_values(&text, name)) {
             assert!((0.0..=height).contains(&y), "{kind}: {y} of {height}");
         }
-        for x in ["x", "x1", "x2", "cx"]
-            .iter()
-            .flat_map(|name| attribute_values(&text, name))
-        {
+        for x in ["x", "x1", "x2", "cx"].iter().flat_map(|name| attribute_values(&text, name)) {
             assert!((0.0..=960.0).contains(&x), "{kind}: {x}");
         }
     }
@@ -376,14 +322,8 @@ fn charts_are_self_contained_svg_with_escaped_names() {
     for kind in CHARTS {
         let file = export(&plan, kind);
         let text = &file.text;
-        assert!(
-            file.name.ends_with(".svg") && text.starts_with("<svg xmlns="),
-            "{text}"
-        );
-        assert!(
-            !text.contains("<script") && !text.contains("<h2>"),
-            "{text}"
-        );
+        assert!(file.name.ends_with(".svg") && text.starts_with("<svg xmlns="), "{text}");
+        assert!(!text.contains("<script") && !text.contains("<h2>"), "{text}");
         assert!(
             !text.contains("href") && !text.contains("style") && !text.contains("class"),
             "{text}"
@@ -396,10 +336,7 @@ fn charts_are_self_contained_svg_with_escaped_names() {
             assert_eq!(start_count, text.matches(&end_tag).count(), "{tag}");
         }
     }
-    assert_eq!(
-        exported(&hyper_v_2008_plan(), "migration", Effort::QUICK),
-        None
-    );
+    assert_eq!(exported(&hyper_v_2008_plan(), "migration", Effort::QUICK), None);
 }
 
 /// A plan for a platform without live migration, which therefore has no migration chart.
@@ -427,10 +364,7 @@ fn exported_chart_fits_its_legend_and_defines_its_patterns() {
         let references: Vec<&str> = text.split("url(#").skip(1).collect();
         assert!(!references.is_empty(), "{kind}");
         for name in references.iter().filter_map(|rest| rest.split(')').next()) {
-            assert!(
-                text.contains(&format!("<pattern id=\"{name}\"")),
-                "{kind}: {name}"
-            );
+            assert!(text.contains(&format!("<pattern id=\"{name}\"")), "{kind}: {name}");
         }
     }
 }
@@ -446,10 +380,7 @@ fn report_includes_the_points_table_of_its_proof() {
         reserve: Some(Memory::ZERO),
         ..HostGroup::new("h", Memory::from_gib(10), 16)
     });
-    plan.vms.push(VmGroup {
-        count: 3,
-        ..VmGroup::new("vm", Memory::from_gib(6), 1)
-    });
+    plan.vms.push(VmGroup { count: 3, ..VmGroup::new("vm", Memory::from_gib(6), 1) });
     let text = export(&plan, "report").text;
     wording::record(&text);
     // Three VMs of 1 point each total 3 points, but the two surviving hosts fit only 2.
@@ -467,11 +398,6 @@ fn explains_unavailable_exports() {
 
 /// The text content of an SVG file, one element per line.
 fn labels(svg: &str) -> String {
-    let texts = svg
-        .split('<')
-        .filter_map(|tag| Some(tag.split_once('>')?.1.trim()));
-    texts
-        .filter(|text| !text.is_empty())
-        .collect::<Vec<_>>()
-        .join("\n")
+    let texts = svg.split('<').filter_map(|tag| Some(tag.split_once('>')?.1.trim()));
+    texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("\n")
 }

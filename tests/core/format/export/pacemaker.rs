@@ -94,25 +94,13 @@ fn nothing_changes_if_pacemaker_would_not_follow_the_plan() {
     );
     for (edit, text, reason) in [
         (no_migration, move_web_script("h3"), "allow-migrate"),
-        (
-            (r#"score="50""#, r#"score="500""#),
-            move_web_script("h3"),
-            "would not stay",
-        ),
+        ((r#"score="50""#, r#"score="500""#), move_web_script("h3"), "would not stay"),
         (("likes", "likes"), move_web_script("h2"), "would not move"),
         (("<constraints>", colocation), move_db, "Migrate vm_app"),
-        (
-            (r#"<node id="h3" uname="h3"/>"#, standby),
-            move_web_script("h3"),
-            "Host h3",
-        ),
+        ((r#"<node id="h3" uname="h3"/>"#, standby), move_web_script("h3"), "Host h3"),
         (maintenance, move_web_script("h3"), "unmanaged"),
         // In these two cases, virsh could make Pacemaker start the VM twice.
-        (
-            ("101.xml", "missing.xml"),
-            move_web_script("h3"),
-            "Cannot tell",
-        ),
+        (("101.xml", "missing.xml"), move_web_script("h3"), "Cannot tell"),
         (("<cib ", "<broken "), move_web_script("h3"), "Cannot read"),
     ] {
         let Some(lab) = cluster(&[edit]) else { return };
@@ -131,15 +119,13 @@ fn colocated_vms_move_together_if_the_plan_moves_both() {
     };
     let steps = ["app", "db"].map(|vm| step(vm, "h2", "h3", Mode::Live));
     let moved = ["Migrate vm_app ( h2 -> h3 )", "Migrate vm_db ( h2 -> h3 )"];
-    lab.run(&script(KvmPacemaker, &steps), "")
-        .assert_done(&moved);
+    lab.run(&script(KvmPacemaker, &steps), "").assert_done(&moved);
 }
 
 #[test]
 fn an_interrupted_move_is_completed_by_the_next_run() {
     let Some(lab) = cluster(&[]) else { return };
-    lab.run(&move_web_script("h3"), "FAULT=hang")
-        .assert_stopped("idle", 0);
+    lab.run(&move_web_script("h3"), "FAULT=hang").assert_stopped("idle", 0);
     assert!(lab.read("cib.xml").contains("headroom-move-vm_web"));
     lab.run(&move_web_script("h3"), "").assert_done(&[MIGRATED]);
     assert!(!lab.read("cib.xml").contains("headroom-move"));
@@ -165,10 +151,7 @@ fn virsh_moves_only_a_vm_that_no_resource_manages() {
     run("web").assert_stopped("another name", 0);
     lab.set_vm("104", "solo", "h1 running qemu");
     let unmanaged = run("104");
-    assert!(
-        unmanaged.succeeded && unmanaged.log[0].starts_with("virsh migrate"),
-        "{unmanaged:#?}"
-    );
+    assert!(unmanaged.succeeded && unmanaged.log[0].starts_with("virsh migrate"), "{unmanaged:#?}");
     run("vm_web").assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
     run("101").assert_done(&[]);
 }
@@ -195,17 +178,15 @@ fn the_timeout_in_the_cib_decides_whether_a_migration_starts() {
         r#"101.xml"/></instance_attributes>"#,
         r#"101.xml"/></instance_attributes><operations><op id="op" name="migrate_to" interval="0" timeout="9s"/></operations>"#,
     );
-    for (edits, reason) in [
-        (&[NO_BAN][..], "after 20 s"),
-        (&[NO_BAN, long_timeout, short_timeout], "after 9 s"),
-    ] {
+    for (edits, reason) in
+        [(&[NO_BAN][..], "after 20 s"), (&[NO_BAN, long_timeout, short_timeout], "after 9 s")]
+    {
         let Some(lab) = cluster(edits) else { return };
         lab.run(&text, "--dry-run").assert_stopped(reason, 0);
         lab.run(&text, "").assert_stopped(reason, 0);
     }
     let lab = cluster(&[NO_BAN, long_timeout]).unwrap();
-    lab.run(&text, "")
-        .assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
+    lab.run(&text, "").assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
 }
 
 #[test]
@@ -220,11 +201,8 @@ fn colocated_vms_need_a_timeout_for_their_combined_time() {
         vm.current_hosts = vec!["h3".to_owned()];
     }
     let text = moves_between(&current, &proposed).unwrap().text;
-    let single_vm_time = RangeSampler::from_plan(&current)
-        .downtime(&current.vms[0])
-        .live
-        .unwrap()
-        .total;
+    let single_vm_time =
+        RangeSampler::from_plan(&current).downtime(&current.vms[0]).live.unwrap().total;
     let timeout = default_timeout(&format!("{}s", single_vm_time.high.unwrap().as_secs() + 2));
     let timeout = ("<rsc_defaults>", timeout.as_str());
     let Some(lab) = cluster(&[timeout]) else {
@@ -245,21 +223,15 @@ fn a_vm_that_does_not_converge_moves_only_by_a_requested_restart() {
     let mut plan = slow_plan(KvmPacemaker, "vm_web");
     for timeout in [None, Some(3_600)] {
         plan.vms[0].migration_timeout_seconds = timeout;
-        lab.run(&export_text(&plan, "moves"), "--dry-run")
-            .assert_stopped("restartsToMove", 0);
+        lab.run(&export_text(&plan, "moves"), "--dry-run").assert_stopped("restartsToMove", 0);
     }
     plan.network.slows_guest = Some(true);
-    lab.run(&export_text(&plan, "moves"), "")
-        .assert_stopped("migrate_options", 0);
+    lab.run(&export_text(&plan, "moves"), "").assert_stopped("migrate_options", 0);
     plan.vms[0].restarts_to_move = true;
     let text = export_text(&plan, "moves");
     lab.run(&text, "").assert_stopped("allow-migrate=false", 0);
-    lab.run(
-        "crm_resource -r vm_web --meta -p allow-migrate -v false",
-        "",
-    );
-    lab.run(&text, "")
-        .assert_done(&["Move vm_web ( h1 -> h2 )"]);
+    lab.run("crm_resource -r vm_web --meta -p allow-migrate -v false", "");
+    lab.run(&text, "").assert_done(&["Move vm_web ( h1 -> h2 )"]);
 }
 
 #[test]
@@ -268,32 +240,21 @@ fn no_move_restarts_a_dependent_vm() {
     let Some(lab) = cluster(&[("<constraints>", order)]) else {
         return;
     };
-    lab.run(&move_web_script("h3"), "--dry-run")
-        .assert_done(&[]);
-    lab.run(
-        "crm_resource -r vm_web --meta -p allow-migrate -v false",
-        "",
-    );
+    lab.run(&move_web_script("h3"), "--dry-run").assert_done(&[]);
+    lab.run("crm_resource -r vm_web --meta -p allow-migrate -v false", "");
     let restart = script(KvmPacemaker, &[step("web", "h1", "h3", Mode::Restarted)]);
     lab.run(&restart, "").assert_stopped("Restart vm_db", 0);
 
     // The restart of a group's first member also restarts the second, whose step is labeled live.
     let lab = cluster(&[
-        (
-            r#"<primitive id="vm_app""#,
-            r#"<group id="g"><primitive id="vm_app""#,
-        ),
+        (r#"<primitive id="vm_app""#, r#"<group id="g"><primitive id="vm_app""#),
         ("</resources>", "</group></resources>"),
     ])
     .unwrap();
-    lab.run(
-        "crm_resource -r vm_app --meta -p allow-migrate -v false",
-        "",
-    );
+    lab.run("crm_resource -r vm_app --meta -p allow-migrate -v false", "");
     let steps = [("app", Mode::Restarted), ("db", Mode::Live)];
     let steps = steps.map(|(vm, mode)| step(vm, "h2", "h3", mode));
-    lab.run(&script(KvmPacemaker, &steps), "")
-        .assert_stopped("Move vm_db", 0);
+    lab.run(&script(KvmPacemaker, &steps), "").assert_stopped("Move vm_db", 0);
 }
 
 #[test]
@@ -304,10 +265,7 @@ fn preferences_are_not_removed_if_a_vm_would_move() {
     let Some(lab) = cluster(&[(ADMIN_CONSTRAINTS, constraints)]) else {
         return;
     };
-    let text = export_text(
-        &one_move_plan(KvmPacemaker, "vm_web"),
-        "restart-preferences",
-    );
+    let text = export_text(&one_move_plan(KvmPacemaker, "vm_web"), "restart-preferences");
     let before = lab.read("cib.xml");
     for options in ["--undo --dry-run", "--undo", ""] {
         lab.run(&text, options).assert_stopped("Migrate vm_web", 0);

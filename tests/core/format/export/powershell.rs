@@ -39,8 +39,7 @@ impl Cases {
     pub fn add_cluster(&mut self) -> &mut Value {
         let vms = VMS.map(|(id, name, host)| vm(id, name, host));
         let hosts = json!({ "h1": true, "h2": true, "h3": true });
-        self.cases
-            .push(json!({ "Vms": vms, "Hosts": hosts, "Runs": [] }));
+        self.cases.push(json!({ "Vms": vms, "Hosts": hosts, "Runs": [] }));
         self.cases.last_mut().unwrap()
     }
 
@@ -52,9 +51,7 @@ impl Cases {
     /// Like [`Self::run`], with named arguments for the script.
     pub fn run_with(&mut self, script: &str, fault: &str, arguments: Value, expected: Expect) {
         assert!(script.is_ascii());
-        let runs = self.cases.last_mut().unwrap()["Runs"]
-            .as_array_mut()
-            .unwrap();
+        let runs = self.cases.last_mut().unwrap()["Runs"].as_array_mut().unwrap();
         runs.push(json!({ "Script": script, "Fault": fault, "Arguments": arguments }));
         self.expected.push(expected);
     }
@@ -123,92 +120,48 @@ fn add_fault_cases(cases: &mut Cases) {
     cases.run(&text, "ignore", Stopped("is running on h1", 1));
     cases.run(&text, "back", Stopped("Step 1, web", 2));
     let steps = [("web", "h1", "h3"), ("db", "h2", "h1"), ("web", "h3", "h2")];
-    let text = script(
-        HyperV2022,
-        &steps.map(|(vm, from, to)| step(vm, from, to, Mode::Live)),
-    );
+    let text = script(HyperV2022, &steps.map(|(vm, from, to)| step(vm, from, to, Mode::Live)));
     cases.add_cluster();
-    cases.run_with(
-        &text,
-        "hang",
-        json!({ "Timeout": 10 }),
-        Stopped("still busy", 1),
-    );
+    cases.run_with(&text, "hang", json!({ "Timeout": 10 }), Stopped("still busy", 1));
     cases.run(&text, "", done(&["RoleLive 103 h1", "RoleLive 101 h2"]));
     cases.run(&text, "", done(&[]));
     let steps = ["a\nb", "web"].map(|vm| step(vm, "h1", "h2", Mode::Live));
     let text = script(HyperV2022, &steps);
     cases.add_cluster();
     cases.run(&text, "", Stopped("-Confirmed 1", 0));
-    cases.run_with(
-        &text,
-        "",
-        json!({ "Confirmed": 1 }),
-        done(&["RoleLive 101 h2"]),
-    );
+    cases.run_with(&text, "", json!({ "Confirmed": 1 }), done(&["RoleLive 101 h2"]));
 }
 
 /// Adds cases for the migration modes, including those that a platform does not support.
 fn add_mode_cases(cases: &mut Cases) {
     for (platform, mode, fault, expected) in [
         (HyperV2022, Mode::Quick, "", done(&["RoleQuick 101 h2"])),
-        (
-            HyperV2022,
-            Mode::StartedAnew,
-            "",
-            done(&["RoleShutdown 101 h2"]),
-        ),
+        (HyperV2022, Mode::StartedAnew, "", done(&["RoleShutdown 101 h2"])),
         (HyperV2022, Mode::Stopped, "", done(&["Group 101 h2"])),
         (HyperV2008R2, Mode::Quick, "", done(&["Group 101 h2"])),
-        (
-            HyperV2008R2,
-            Mode::Quick,
-            "turn-off",
-            Stopped("yourself", 0),
-        ),
+        (HyperV2008R2, Mode::Quick, "turn-off", Stopped("yourself", 0)),
         (HyperV2008R2, Mode::StartedAnew, "", Stopped("yourself", 0)),
         (HyperV2008, Mode::Live, "", Stopped("yourself", 0)),
         (Vsphere8, Mode::Quick, "", Stopped("not to finish", 0)),
         (Vsphere8, Mode::StartedAnew, "", Stopped("yourself", 0)),
     ] {
-        let state = if mode == Mode::Stopped {
-            "stopped"
-        } else {
-            "running"
-        };
+        let state = if mode == Mode::Stopped { "stopped" } else { "running" };
         cases.add_cluster()["Vms"][0]["State"] = json!(state);
-        cases.run(
-            &script(platform, &[step("web", "h1", "h2", mode)]),
-            fault,
-            expected,
-        );
+        cases.run(&script(platform, &[step("web", "h1", "h2", mode)]), fault, expected);
     }
 }
 
 /// Adds cases for duplicate VM names and names with special characters.
 fn add_name_cases(cases: &mut Cases) {
-    for (platform, id, command) in [
-        (HyperV2022, "104", "RoleLive"),
-        (Vsphere8, "vm-104", "Move-VM"),
-    ] {
+    for (platform, id, command) in
+        [(HyperV2022, "104", "RoleLive"), (Vsphere8, "vm-104", "Move-VM")]
+    {
         let moved = || Expect::Done(vec![format!("{command} 104 h2")]);
         cases.add_cluster()["Vms"][1] = vm("104", "web", "h1");
-        cases.run(
-            &export_text(&protected(one_move_plan(platform, id)), "moves"),
-            "",
-            moved(),
-        );
-        for name in [
-            "we[ab]",
-            "*",
-            "a'; throw 1; '$(throw 2) \u{2019}; Größe \u{1f600}",
-        ] {
+        cases.run(&export_text(&protected(one_move_plan(platform, id)), "moves"), "", moved());
+        for name in ["we[ab]", "*", "a'; throw 1; '$(throw 2) \u{2019}; Größe \u{1f600}"] {
             cases.add_cluster()["Vms"][1] = vm("104", name, "h1");
-            cases.run(
-                &script(platform, &[step(name, "h1", "h2", Mode::Live)]),
-                "",
-                moved(),
-            );
+            cases.run(&script(platform, &[step(name, "h1", "h2", Mode::Live)]), "", moved());
         }
     }
 }

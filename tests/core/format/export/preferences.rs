@@ -30,12 +30,9 @@ fn order_sensitive_plan(platform: PlatformId, scheduler: Scheduler) -> Plan {
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
     }
-    for (name, gib, host) in [
-        ("web", 8, "h1"),
-        ("app", 16, "h2"),
-        ("db", 48, "h2"),
-        ("mail", 24, "h3"),
-    ] {
+    for (name, gib, host) in
+        [("web", 8, "h1"), ("app", 16, "h2"), ("db", 48, "h2"), ("mail", 24, "h3")]
+    {
         let mut vm = VmGroup::new(name, Memory::from_gib(gib), 2);
         vm.current_hosts = vec![host.to_owned()];
         plan.vms.push(vm);
@@ -69,10 +66,7 @@ fn recovers(plan: &Plan, cib: &str) -> bool {
             *used.entry(hosts[&vm.name].as_deref()).or_default() += vm.memory.assigned().kib();
         }
         used.into_iter().all(|(name, kib)| {
-            let host = plan
-                .hosts
-                .iter()
-                .find(|host| Some(host.name.as_str()) == name);
+            let host = plan.hosts.iter().find(|host| Some(host.name.as_str()) == name);
             host.is_some_and(|host| host.name != failed.name && kib <= host.memory.kib())
         })
     })
@@ -88,13 +82,11 @@ fn pacemaker_preferences_can_be_installed_twice_and_undone() {
     let text = export_text(&plan, EXPORT_KIND);
     wording::record(text.split("# The rest").next().unwrap());
     // The lowest stickiness must suffice. The administrator has a constraint, and a stale one remains.
-    let before = cib(&plan)
-        .replace(r#"value="100""#, r#"value="1""#)
-        .replace(
-            "<constraints>",
-            r#"<constraints><rsc_location id="own" rsc="mail" node="h3" score="5"/>
+    let before = cib(&plan).replace(r#"value="100""#, r#"value="1""#).replace(
+        "<constraints>",
+        r#"<constraints><rsc_location id="own" rsc="mail" node="h3" score="5"/>
 <rsc_location id="headroom-restart-web" rsc="web" node="h3" score="1"/>"#,
-        );
+    );
     let Some(lab) = Lab::with_pacemaker(|_| before.clone()) else {
         return;
     };
@@ -138,13 +130,9 @@ fn preferences_cover_every_strategy_if_the_plan_specifies_none() {
     let Some(lab) = Lab::with_pacemaker(|_| cib(&balanced)) else {
         return;
     };
-    lab.run(&export_text(&unknown, EXPORT_KIND), "")
-        .assert_done(&[]);
+    lab.run(&export_text(&unknown, EXPORT_KIND), "").assert_done(&[]);
     for strategy in ["default", "balanced"] {
-        assert!(recovers(
-            &balanced,
-            &lab.read("cib.xml").replace("balanced", strategy)
-        ));
+        assert!(recovers(&balanced, &lab.read("cib.xml").replace("balanced", strategy)));
     }
 }
 
@@ -163,12 +151,7 @@ struct Tally {
 /// Runs the scripts of random clusters whose capacity check passes, with each strategy in turn.
 fn run_random_clusters(clusters: u32, mix: Mix) -> Option<Tally> {
     use Scheduler::*;
-    let strategies = [
-        PacemakerDefault,
-        PacemakerBalanced,
-        PacemakerUtilization,
-        PacemakerMinimal,
-    ];
+    let strategies = [PacemakerDefault, PacemakerBalanced, PacemakerUtilization, PacemakerMinimal];
     let (lab, mut tally) = (Lab::with_pacemaker(|_| String::new())?, Tally::default());
     for seed in 0.. {
         if tally.clusters == clusters {
@@ -211,12 +194,7 @@ fn pacemaker_recovers_random_clusters_with_the_preferences() {
         "{baseline:?}"
     );
     for (priorities, anti_affinity) in [(true, false), (false, true)] {
-        let mix = Mix {
-            priorities,
-            anti_affinity,
-            affinity: anti_affinity,
-            ..Mix::default()
-        };
+        let mix = Mix { priorities, anti_affinity, affinity: anti_affinity, ..Mix::default() };
         let tally = run_random_clusters(cases.unwrap_or(0) / 6, mix).unwrap();
         println!("{mix:?}: {tally:?}");
         assert!(tally.unwarned.is_empty(), "{tally:?}");
@@ -237,19 +215,14 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     lab.run(&text, "").assert_stopped("HA rule own", 0);
     let admin_rule = rule("own", "vm:104");
     lab.write("rules", &admin_rule);
-    lab.run(&text, "FAULT=ignore")
-        .assert_stopped("not as expected", 1);
-    lab.write(
-        "rules",
-        &(admin_rule.clone() + &rule("headroom-restart-vm-101", "vm:101")),
-    );
+    lab.run(&text, "FAULT=ignore").assert_stopped("not as expected", 1);
+    lab.write("rules", &(admin_rule.clone() + &rule("headroom-restart-vm-101", "vm:101")));
     lab.run(&text, "").assert_done(&[
         "ha-manager rules remove headroom-restart-vm-101",
         "ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes h2:2,h3:1",
     ]);
     lab.run(&text, "").assert_done(&[]);
-    lab.run(&text, "--undo")
-        .assert_done(&["ha-manager rules remove headroom-restart-vm-102"]);
+    lab.run(&text, "--undo").assert_done(&["ha-manager rules remove headroom-restart-vm-102"]);
     assert_eq!(lab.read("rules"), admin_rule);
     let conflicting = rule("headroom-restart-vm-102", "vm:102")
         .replace('}', r#","errors":{"resources":"in use"}}"#);
@@ -288,8 +261,7 @@ fn a_replicated_guest_gets_a_strict_rule_that_later_scripts_keep() {
     let lab = Lab::new();
     lab.run(&text, "").assert_done(&["ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes h2,h3 --strict 1"]);
     lab.run(&text, "").assert_done(&[]);
-    lab.run(&export_text(&plan, EXPORT_KIND), "")
-        .assert_done(&[]);
+    lab.run(&export_text(&plan, EXPORT_KIND), "").assert_done(&[]);
     lab.write("groups", "[]");
     lab.run(&text, "").assert_done(&[
         "ha-manager groupadd headroom-restart-vm-102 --nodes h2,h3 --restricted 1",
@@ -310,9 +282,7 @@ fn a_new_proxmox_inventory_confirms_the_fix() {
                 "hastate": "started" })
     });
     let (lab, resources) = (Lab::new(), json!(nodes.chain(guests).collect::<Vec<_>>()));
-    let managed: Vec<_> = (101..105)
-        .map(|id| json!({ "sid": format!("vm:{id}") }))
-        .collect();
+    let managed: Vec<_> = (101..105).map(|id| json!({ "sid": format!("vm:{id}") })).collect();
     let managed = json!(managed);
     let collect = || {
         let rules = lab.read("rules").trim().replace('\n', ",");
@@ -325,16 +295,13 @@ fn a_new_proxmox_inventory_confirms_the_fix() {
     assert_eq!(restart_check(&collect()), RestartState::Fail);
     assert!(lab.run(&export_text(&collect(), EXPORT_KIND), "").succeeded);
     assert_eq!(restart_check(&collect()), RestartState::Pass);
-    lab.run(&export_text(&collect(), EXPORT_KIND), "")
-        .assert_done(&[]);
+    lab.run(&export_text(&collect(), EXPORT_KIND), "").assert_done(&[]);
 }
 
 /// Adds the Hyper-V cases to the PowerShell process that all tests share.
 pub fn add_hyper_v_cases(cases: &mut Cases) {
-    let text = export_text(
-        &order_sensitive_plan(PlatformId::HyperV2022, Scheduler::Any),
-        EXPORT_KIND,
-    );
+    let text =
+        export_text(&order_sensitive_plan(PlatformId::HyperV2022, Scheduler::Any), EXPORT_KIND);
     let (dry_run, undo) = (json!({ "DryRun": true }), json!({ "Undo": true }));
     cases.add_cluster()["Vms"][1]["Failback"] = json!(1);
     cases.run_with(&text, "", dry_run.clone(), Prints("app: allows failback"));
@@ -358,10 +325,7 @@ fn explains_that_platform_has_no_preferences() {
     let _wording = wording::snapshot!();
     let mut kubevirt = order_sensitive_plan(PlatformId::KvmPacemaker, Scheduler::Any);
     kubevirt.policy.manager = Some(ClusterManager::KubeVirt);
-    for plan in [
-        kubevirt,
-        order_sensitive_plan(PlatformId::Vsphere8, Scheduler::Any),
-    ] {
+    for plan in [kubevirt, order_sensitive_plan(PlatformId::Vsphere8, Scheduler::Any)] {
         assert_eq!(exported(&plan, EXPORT_KIND, Effort::QUICK), None);
         wording::record(&why_none(&plan, EXPORT_KIND, Effort::QUICK));
     }

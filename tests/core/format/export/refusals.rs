@@ -54,12 +54,7 @@ fn each_running_vm_that_may_time_out_has_a_warning() {
 #[test]
 fn the_upper_end_of_the_range_counts_only_where_a_timeout_restarts_the_vm() {
     let mut plan = with_timeout(600);
-    let likely = migration::migration_times(&plan)[0]
-        .live
-        .unwrap()
-        .times()
-        .unwrap()
-        .total;
+    let likely = migration::migration_times(&plan)[0].live.unwrap().times().unwrap().total;
     plan.vms[0].migration_timeout_seconds = Some(likely.as_secs() as u32 + 1);
     assert_eq!(vms_with_timeout_warning(&plan), [0]);
     plan.policy.manager = Some(ClusterManager::OpenStack);
@@ -71,17 +66,13 @@ fn manual_steps_flag_moves_that_exceed_the_default_timeout() {
     let mut plan = one_move_plan(KvmPacemaker, "web");
     plan.network.link_speed = Some(BitRate::from_bits_per_second(20_000_000));
     plan.vms[0].workload.dirty_rate = Some(ByteRate::from_bytes_per_second(0));
-    for (manager, is_refused) in [
-        (ClusterManager::KubeVirt, true),
-        (ClusterManager::OpenStack, false),
-    ] {
+    for (manager, is_refused) in
+        [(ClusterManager::KubeVirt, true), (ClusterManager::OpenStack, false)]
+    {
         plan.policy.manager = Some(manager);
         let text = export_text(&plan, "moves");
         assert_eq!(text.contains("Do not start"), is_refused, "{text}");
-        assert_eq!(
-            vms_with_timeout_warning(&plan).len(),
-            usize::from(is_refused)
-        );
+        assert_eq!(vms_with_timeout_warning(&plan).len(), usize::from(is_refused));
     }
 }
 
@@ -111,25 +102,18 @@ fn no_tool_starts_a_move_that_times_out_or_leaves_its_disks() {
     for platform in [Proxmox, XcpNg, NutanixAhv, Ganeti] {
         let mut plan = one_move_plan(platform, "101");
         plan.vms[0].migration_timeout_seconds = Some(1);
-        Lab::new()
-            .run(&export_text(&plan, "moves"), "")
-            .assert_stopped("timeout", 0);
+        Lab::new().run(&export_text(&plan, "moves"), "").assert_stopped("timeout", 0);
     }
     let mut plan = one_move_plan(XcpNg, "101");
     plan.vms[0].local_disks = true;
-    Lab::new()
-        .run(&export_text(&plan, "moves"), "")
-        .assert_stopped("local disks", 0);
+    Lab::new().run(&export_text(&plan, "moves"), "").assert_stopped("local disks", 0);
 }
 
 #[test]
 fn virsh_uses_the_method_that_the_label_names() {
     let check = |plan: &Plan, label: &str, options: &str| {
         let text = export_text(plan, "moves");
-        assert!(
-            text.contains(&format!("# 1 of 1: {label}, about ")),
-            "{text}"
-        );
+        assert!(text.contains(&format!("# 1 of 1: {label}, about ")), "{text}");
         Lab::new().run(&text, "").assert_done(&[&format!(
             "virsh migrate {options}--persistent --undefinesource --domain 101 --desturi qemu+ssh://h2/system"
         )]);
@@ -137,17 +121,9 @@ fn virsh_uses_the_method_that_the_label_names() {
     let mut plan = slow_plan(KvmPacemaker, "101");
     check(&plan, "paused during the transfer", "");
     plan.network.slows_guest = Some(true);
-    check(
-        &plan,
-        "live migration with auto-converge",
-        "--live --auto-converge ",
-    );
+    check(&plan, "live migration with auto-converge", "--live --auto-converge ");
     plan.network.method = Some(MigrationMethod::PostCopyAfterPass);
-    check(
-        &plan,
-        "post-copy live migration",
-        "--live --postcopy --postcopy-after-precopy ",
-    );
+    check(&plan, "post-copy live migration", "--live --postcopy --postcopy-after-precopy ");
 }
 
 #[test]

@@ -10,16 +10,10 @@ use super::lab::{Lab, export_text, one_move_plan, script, step, three_moves};
 
 /// Each platform's command for the live migration of VM 101 from `h1` to `h2`.
 const LIVE_COMMANDS: [(PlatformId, &str); 5] = [
-    (
-        Proxmox,
-        "pvesh create /nodes/h1/qemu/101/migrate --target h2 --online 1",
-    ),
+    (Proxmox, "pvesh create /nodes/h1/qemu/101/migrate --target h2 --online 1"),
     (XcpNg, "xe vm-migrate uuid=101 host-uuid=u-h2 live=true"),
     (NutanixAhv, "acli vm.migrate 101 host=u-h2 live=true"),
-    (
-        Ganeti,
-        "gnt-instance migrate --migration-mode=live --force --target-node=h2 web",
-    ),
+    (Ganeti, "gnt-instance migrate --migration-mode=live --force --target-node=h2 web"),
     (
         KvmPacemaker,
         "virsh migrate --live --persistent --undefinesource --domain web --desturi qemu+ssh://h2/system",
@@ -91,9 +85,7 @@ fn script_stops_at_the_first_unexpected_state() {
     lab.run(&text, "").assert_stopped("is running on h3", 0);
     // The last step reverts the first move, so only the final check can detect it.
     let two_moves = script(XcpNg, &three_moves(Mode::Live)[..2]);
-    Lab::new()
-        .run(&two_moves, "FAULT=back")
-        .assert_stopped("Step 1", 2);
+    Lab::new().run(&two_moves, "FAULT=back").assert_stopped("Step 1", 2);
 }
 
 #[test]
@@ -120,8 +112,7 @@ fn an_early_arrival_stops_the_script_only_if_a_step_needs_its_capacity() {
         step("db", "h3", "h2", Mode::Live),
     ];
     let lab = Lab::new();
-    lab.run(&script(XcpNg, &steps), "")
-        .assert_stopped("early", 0);
+    lab.run(&script(XcpNg, &steps), "").assert_stopped("early", 0);
     let harmless = script(XcpNg, &[steps[0].clone(), steps[2].clone()]);
     lab.run(&harmless, "").assert_done(&[LIVE_COMMANDS[1].1]);
 }
@@ -134,8 +125,7 @@ fn a_script_stops_at_a_manual_step() {
     lab.run(&text, "").assert_stopped("Step 2", 1);
     lab.run(&text, "--confirm 2").assert_stopped("Step 2", 0);
     lab.set_vm("102", "app", "h3 running qemu");
-    lab.run(&text, "")
-        .assert_done(&["acli vm.migrate 103 host=u-h1 live=true"]);
+    lab.run(&text, "").assert_done(&["acli vm.migrate 103 host=u-h1 live=true"]);
 
     let content = Script {
         remarks: Vec::new(),
@@ -147,8 +137,7 @@ fn a_script_stops_at_a_manual_step() {
     };
     let (lab, text) = (Lab::new(), commands(XcpNg, &content));
     lab.run(&text, "").assert_stopped("--confirm 1", 0);
-    lab.run(&text, "--confirm 1")
-        .assert_stopped("--confirm 3", 1);
+    lab.run(&text, "--confirm 1").assert_stopped("--confirm 3", 1);
 }
 
 #[test]
@@ -179,46 +168,15 @@ fn each_method_has_its_command() {
     let check = |platform, mode, guest: &str, log: &[&str]| {
         let lab = Lab::new();
         lab.set_vm("101", "web", &format!("h1 {guest}"));
-        lab.run(&move_web_script(platform, mode), "FAULT=")
-            .assert_done(log);
+        lab.run(&move_web_script(platform, mode), "FAULT=").assert_done(log);
     };
     let (running, stopped) = ("running qemu", "stopped qemu");
-    check(
-        Proxmox,
-        Stopped,
-        stopped,
-        &["pvesh create /nodes/h1/qemu/101/migrate --target h2"],
-    );
-    check(
-        Proxmox,
-        Stopped,
-        "stopped lxc",
-        &["pvesh create /nodes/h1/lxc/101/migrate --target h2"],
-    );
-    check(
-        XcpNg,
-        Quick,
-        running,
-        &["xe vm-suspend uuid=101", "xe vm-resume uuid=101 on=h2"],
-    );
-    check(
-        XcpNg,
-        StartedAnew,
-        running,
-        &["xe vm-shutdown uuid=101", "xe vm-start uuid=101 on=h2"],
-    );
-    check(
-        XcpNg,
-        Stopped,
-        stopped,
-        &["xe vm-param-set uuid=101 affinity=u-h2"],
-    );
-    check(
-        NutanixAhv,
-        Quick,
-        running,
-        &["acli vm.migrate 101 host=u-h2 live=false"],
-    );
+    check(Proxmox, Stopped, stopped, &["pvesh create /nodes/h1/qemu/101/migrate --target h2"]);
+    check(Proxmox, Stopped, "stopped lxc", &["pvesh create /nodes/h1/lxc/101/migrate --target h2"]);
+    check(XcpNg, Quick, running, &["xe vm-suspend uuid=101", "xe vm-resume uuid=101 on=h2"]);
+    check(XcpNg, StartedAnew, running, &["xe vm-shutdown uuid=101", "xe vm-start uuid=101 on=h2"]);
+    check(XcpNg, Stopped, stopped, &["xe vm-param-set uuid=101 affinity=u-h2"]);
+    check(NutanixAhv, Quick, running, &["acli vm.migrate 101 host=u-h2 live=false"]);
     check(NutanixAhv, Stopped, stopped, &[]);
     check(
         Ganeti,
@@ -226,23 +184,12 @@ fn each_method_has_its_command() {
         running,
         &["gnt-instance migrate --non-live --force --target-node=h2 web"],
     );
-    check(
-        Ganeti,
-        Stopped,
-        stopped,
-        &["gnt-instance failover --force --target-node=h2 web"],
-    );
-    check(
-        KvmPacemaker,
-        Stopped,
-        stopped,
-        &[&LIVE_COMMANDS[4].1.replace("--live", "--offline")],
-    );
+    check(Ganeti, Stopped, stopped, &["gnt-instance failover --force --target-node=h2 web"]);
+    check(KvmPacemaker, Stopped, stopped, &[&LIVE_COMMANDS[4].1.replace("--live", "--offline")]);
 
     let lab = Lab::new();
     lab.set_vm("101", "web", "h1 running lxc");
-    lab.run(&move_web_script(Proxmox, Mode::Live), "")
-        .assert_stopped("without a restart", 0);
+    lab.run(&move_web_script(Proxmox, Mode::Live), "").assert_stopped("without a restart", 0);
     let container = lab.run(&move_web_script(Proxmox, Restarted), "FAULT=lag");
     container.assert_done(&["pvesh create /nodes/h1/lxc/101/migrate --target h2 --restart 1"]);
     assert!(!lab.dir.join("flight").exists());
@@ -279,8 +226,7 @@ fn proxmox_rules_that_would_change_a_move_stop_the_script() {
     // HA moves the second VM with the first, so its step only waits.
     lab.write("flight", "103 h2 1\n");
     let steps = ["web", "db"].map(|vm| step(vm, "h1", "h2", Mode::Live));
-    lab.run(&script(Proxmox, &steps), "")
-        .assert_done(&[LIVE_COMMANDS[0].1]);
+    lab.run(&script(Proxmox, &steps), "").assert_done(&[LIVE_COMMANDS[0].1]);
 
     let lab = Lab::new();
     lab.write("groups", r#"[{"group":"g","nodes":"h1"}]"#);
@@ -292,10 +238,8 @@ fn proxmox_rules_that_would_change_a_move_stop_the_script() {
 #[test]
 fn ganeti_and_virsh_scripts_refuse_unsafe_moves() {
     let (lab, text) = (Lab::new(), move_web_script(Ganeti, Mode::Live));
-    lab.run(&text, "ALWAYS_FAILOVER=Y")
-        .assert_stopped("restart", 0);
-    lab.run(&text, "SECONDARY=h3")
-        .assert_stopped("secondary", 0);
+    lab.run(&text, "ALWAYS_FAILOVER=Y").assert_stopped("restart", 0);
+    lab.run(&text, "SECONDARY=h3").assert_stopped("secondary", 0);
     let outcome = lab.run(&move_web_script(KvmPacemaker, Mode::Live), "PACEMAKER=yes");
     outcome.assert_stopped("Pacemaker runs on h1", 0);
 }

@@ -86,10 +86,7 @@ fn a_failing_cluster_is_reported_with_its_certificate() {
     assert_eq!(placement["verdict"], "impossible");
     assert_eq!(placement["refutation"]["hosts"], json!(["h0"]));
     assert_eq!(placement["refutation"]["reason"]["kind"], "sum");
-    assert_eq!(
-        placement["refutation"]["reason"]["needed"],
-        json!({"memoryMib": 12288})
-    );
+    assert_eq!(placement["refutation"]["reason"]["needed"], json!({"memoryMib": 12288}));
 }
 
 #[test]
@@ -136,21 +133,10 @@ fn partial_reports_match_the_full_report() {
         let capacity = report::failover_capacity(&plan, &options);
         let migration = report::migration_times(&plan, &options);
         let placement = report::placement(&plan, &options);
-        let parts = full.map(|answers| {
-            (
-                answers.failover_capacity,
-                answers.migration,
-                answers.placement,
-            )
-        });
-        assert_eq!(
-            parts.clone().map(|(capacity, ..)| capacity),
-            capacity.answer
-        );
-        assert_eq!(
-            parts.clone().map(|(_, migration, _)| migration),
-            migration.answer
-        );
+        let parts =
+            full.map(|answers| (answers.failover_capacity, answers.migration, answers.placement));
+        assert_eq!(parts.clone().map(|(capacity, ..)| capacity), capacity.answer);
+        assert_eq!(parts.clone().map(|(_, migration, _)| migration), migration.answer);
         assert_eq!(parts.map(|(.., placement)| placement), placement.answer);
     }
 }
@@ -162,13 +148,11 @@ fn collect_field_names(schema: &Value, names: &mut BTreeSet<String>) {
             if let Some(properties) = children.get("properties").and_then(Value::as_object) {
                 names.extend(properties.keys().cloned());
             }
-            children
-                .values()
-                .for_each(|child| collect_field_names(child, names));
+            children.values().for_each(|child| collect_field_names(child, names));
         }
-        Value::Array(children) => children
-            .iter()
-            .for_each(|child| collect_field_names(child, names)),
+        Value::Array(children) => {
+            children.iter().for_each(|child| collect_field_names(child, names))
+        }
         _ => {}
     }
 }
@@ -258,8 +242,5 @@ fn restart_plans_and_rolling_update_cover_sites_and_hosts() {
     let update = &report["patchNight"];
     assert_eq!(update["otherUnit"], "host");
     let waves = update["waves"].as_array().unwrap();
-    assert!(
-        waves.iter().all(|wave| wave["otherMayFail"].is_boolean()),
-        "{waves:?}"
-    );
+    assert!(waves.iter().all(|wave| wave["otherMayFail"].is_boolean()), "{waves:?}");
 }

@@ -19,10 +19,7 @@ fn services_and_checks_are_reported_with_advice() {
         ..Service::default()
     });
     let readiness_report = |advice| {
-        let options = Options {
-            advice,
-            ..Options::default()
-        };
+        let options = Options { advice, ..Options::default() };
         let report = serde_json::to_value(report::assess(&plan, &options)).unwrap();
         report["answers"]["readiness"].clone()
     };
@@ -30,21 +27,11 @@ fn services_and_checks_are_reported_with_advice() {
     let readiness = readiness_report(true);
     let service = &readiness["services"][0];
     assert_eq!(service["name"], "Shop");
-    assert_eq!(
-        (&service["nodes"], &service["needed"]),
-        (&json!(2), &json!(1))
-    );
+    assert_eq!((&service["nodes"], &service["needed"]), (&json!(2), &json!(1)));
     assert_eq!(service["goesOnAfter"], 1);
-    assert_eq!(
-        (&service["siteLoss"], &service["lostSeconds"]),
-        (&json!("replica"), &json!(600))
-    );
-    let takeovers: Vec<&serde_json::Value> = service["times"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|times| &times["takeover"])
-        .collect();
+    assert_eq!((&service["siteLoss"], &service["lostSeconds"]), (&json!("replica"), &json!(600)));
+    let takeovers: Vec<&serde_json::Value> =
+        service["times"].as_array().unwrap().iter().map(|times| &times["takeover"]).collect();
     assert_eq!(takeovers, ["guest-cluster", "nothing", "host-cluster"]);
     // The service keeps its replica under an alternative failover method.
     assert_eq!(service["times"][1]["siteLoss"], "replica");

@@ -57,18 +57,11 @@ fn full_report() -> Value {
 #[test]
 fn full_report_is_valid_and_every_field_is_required() {
     let (schema, report) = (schema(), full_report());
-    assert_eq!(
-        schema_violations(&schema, &report),
-        Vec::<String>::new(),
-        "{report}"
-    );
+    assert_eq!(schema_violations(&schema, &report), Vec::<String>::new(), "{report}");
     for field in report.as_object().unwrap().keys() {
         let mut incomplete = report.clone();
         incomplete.as_object_mut().unwrap().remove(field);
-        assert!(
-            !schema_violations(&schema, &incomplete).is_empty(),
-            "without {field}"
-        );
+        assert!(!schema_violations(&schema, &incomplete).is_empty(), "without {field}");
     }
     for (pointer, value) in [
         ("/version", json!(2)),
@@ -79,10 +72,7 @@ fn full_report_is_valid_and_every_field_is_required() {
     ] {
         let mut invalid = report.clone();
         *invalid.pointer_mut(pointer).unwrap() = value;
-        assert!(
-            !schema_violations(&schema, &invalid).is_empty(),
-            "{pointer}"
-        );
+        assert!(!schema_violations(&schema, &invalid).is_empty(), "{pointer}");
     }
 }
 

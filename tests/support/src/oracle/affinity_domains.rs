@@ -25,11 +25,8 @@ impl Case {
         };
         let members = self.vms.iter().filter(|vm| vm.affinity.is_some());
         let members = members.filter(|vm| !vm.stopped || self.count_stopped);
-        let current_hosts: Vec<usize> = members
-            .clone()
-            .filter_map(|vm| vm.current_host)
-            .filter(is_up)
-            .collect();
+        let current_hosts: Vec<usize> =
+            members.clone().filter_map(|vm| vm.current_host).filter(is_up).collect();
         let capacity = |hosts: &[usize]| -> u64 {
             hosts
                 .iter()
@@ -37,16 +34,10 @@ impl Case {
                 .map(|host| self.memory_capacity(&self.hosts[*host]))
                 .sum()
         };
-        let member_count = |hosts: &[usize]| {
-            current_hosts
-                .iter()
-                .filter(|host| hosts.contains(host))
-                .count()
-        };
-        let mut domains: Vec<Vec<usize>> = (0..self.hosts.len())
-            .filter(is_up)
-            .map(domain_hosts)
-            .collect();
+        let member_count =
+            |hosts: &[usize]| current_hosts.iter().filter(|host| hosts.contains(host)).count();
+        let mut domains: Vec<Vec<usize>> =
+            (0..self.hosts.len()).filter(is_up).map(domain_hosts).collect();
         domains.sort_by_key(|hosts| (Reverse(capacity(hosts)), hosts[0]));
         domains.dedup();
         // On a tie, prefer the domain that comes first in the plan.

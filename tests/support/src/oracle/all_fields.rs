@@ -32,9 +32,7 @@ impl Case {
             // search.
             case.order = FailureOrder::AtOnce;
         }
-        case.probe = random
-            .chance(50)
-            .then(|| (1 + random.below(4), 1 + random.below(3)));
+        case.probe = random.chance(50).then(|| (1 + random.below(4), 1 + random.below(3)));
         case.vary_quorum_and_storage(random);
         case.vary_processors(random);
         case.vary_reservations(random);
@@ -59,9 +57,7 @@ impl Case {
             if random.chance(50) {
                 host.cores = 1 + random.below(3);
             }
-            host.threads = random
-                .chance(40)
-                .then(|| host.cores * (1 + random.below(2)));
+            host.threads = random.chance(40).then(|| host.cores * (1 + random.below(2)));
         }
     }
 
@@ -83,11 +79,8 @@ impl Case {
         }
         if random.chance(25) {
             let unavailable = random.below(self.hosts.len() as u64) as usize;
-            self.hosts[unavailable].state = if random.chance(50) {
-                HostState::Maintenance
-            } else {
-                HostState::Offline
-            };
+            self.hosts[unavailable].state =
+                if random.chance(50) { HostState::Maintenance } else { HostState::Offline };
         }
         if random.chance(15) {
             for host in &mut self.hosts {

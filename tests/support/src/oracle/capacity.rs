@@ -23,11 +23,7 @@ impl Case {
     /// The extra capacity in KiB that a VM uses because its reserved memory cannot be
     /// overcommitted.
     pub fn reservation_cost(&self, vm: &OracleVm, has_restarted: bool) -> u64 {
-        let gib = if has_restarted {
-            self.gib_to_restart(vm)
-        } else {
-            self.gib_running(vm)
-        };
+        let gib = if has_restarted { self.gib_to_restart(vm) } else { self.gib_running(vm) };
         let reserved = vm.reserved.min(gib) * GIB;
         (reserved * self.overcommit_percent / 100).saturating_sub(reserved)
     }
@@ -41,11 +37,7 @@ impl Case {
     /// The memory in KiB that must remain free when a VM starts. VMs that are already running may
     /// use it.
     pub fn start_margin(&self) -> u64 {
-        if self.is_ganeti && !self.counts_consumed {
-            MIB
-        } else {
-            0
-        }
+        if self.is_ganeti && !self.counts_consumed { MIB } else { 0 }
     }
 
     /// vCPUs that a host offers, in thousandths.
@@ -72,11 +64,7 @@ impl Case {
 
     /// A VM's memory demand in KiB, including overhead.
     pub fn memory_demand(&self, vm: &OracleVm, has_restarted: bool) -> u64 {
-        let gib = if has_restarted {
-            self.gib_to_restart(vm)
-        } else {
-            self.gib_running(vm)
-        };
+        let gib = if has_restarted { self.gib_to_restart(vm) } else { self.gib_running(vm) };
         let overhead = match self.overhead {
             Overhead::Mib(mib) => mib,
             Overhead::HyperV => 32 + 8 * (gib.max(1) - 1),

@@ -203,11 +203,7 @@ impl Case {
         let mut case = Case {
             anti_affinity_by: [FailureUnit::Host; 2],
             affinity_by: FailureUnit::Host,
-            failures: if host_count > 3 && random.chance(30) {
-                2
-            } else {
-                1
-            },
+            failures: if host_count > 3 && random.chance(30) { 2 } else { 1 },
             hosts,
             vms,
             hard: random.chance(60),
@@ -342,13 +338,8 @@ impl Case {
             // effective one.
             let is_in_maintenance =
                 |current: &usize| self.hosts[*current].state == HostState::Maintenance;
-            vm.evacuating_from = vm
-                .current_host
-                .filter(is_in_maintenance)
-                .filter(|_| vm.is_active);
-            vm.current_host = vm
-                .current_host
-                .filter(|current| vm.is_active && is_up(current));
+            vm.evacuating_from = vm.current_host.filter(is_in_maintenance).filter(|_| vm.is_active);
+            vm.current_host = vm.current_host.filter(|current| vm.is_active && is_up(current));
             vm.is_fixed = vm.host_bound && vm.current_host.is_some();
         }
         case
@@ -377,15 +368,7 @@ fn random_hosts(random: &mut Random, placed: bool) -> Vec<OracleHost> {
         has_drives: true,
     };
     let first = random_host();
-    (0..host_count)
-        .map(|_| {
-            if identical_hosts {
-                first.clone()
-            } else {
-                random_host()
-            }
-        })
-        .collect()
+    (0..host_count).map(|_| if identical_hosts { first.clone() } else { random_host() }).collect()
 }
 
 /// Generates VMs and their rules. With `placed`, each VM has a current host.
@@ -396,10 +379,8 @@ fn random_vms(random: &mut Random, hosts: &[OracleHost], placed: bool) -> Vec<Or
     let vm_count = 1 + random.below(if placed { 7 } else { 6 }) as usize;
     let mut vms: Vec<OracleVm> = Vec::new();
     // The free GiB and cores of each host, which are negative if it is overloaded.
-    let mut free: Vec<(i64, i64)> = hosts
-        .iter()
-        .map(|host| (host.memory as i64, host.cores as i64))
-        .collect();
+    let mut free: Vec<(i64, i64)> =
+        hosts.iter().map(|host| (host.memory as i64, host.cores as i64)).collect();
     for _ in 0..vm_count {
         let memory = 1 + random.below(6);
         let vcpus = 1 + random.below(5);
@@ -453,14 +434,9 @@ fn add_affinity_group(random: &mut Random, vms: &mut [OracleVm], may_be_split: b
     let first_host = vms[0].current_host;
     let mut anti_affinity_groups: Vec<u64> = Vec::new();
     let mut member_count = 0;
-    for vm in vms
-        .iter_mut()
-        .filter(|vm| may_be_split || vm.current_host == first_host)
-    {
+    for vm in vms.iter_mut().filter(|vm| may_be_split || vm.current_host == first_host) {
         // Two members of one anti-affinity group would contradict the affinity rule.
-        let clashes = vm
-            .anti_affinity
-            .is_some_and(|group| anti_affinity_groups.contains(&group));
+        let clashes = vm.anti_affinity.is_some_and(|group| anti_affinity_groups.contains(&group));
         if member_count < 3 && !clashes && (member_count == 0 || random.chance(70)) {
             vm.affinity = Some(0);
             anti_affinity_groups.extend(vm.anti_affinity);
@@ -480,9 +456,8 @@ impl Case {
             }
             let members = self.vms.iter();
             let members = members.filter(|other| other.is_active && other.affinity == vm.affinity);
-            let mut member_hosts: Vec<Option<usize>> = members
-                .map(|other| other.current_host.or(other.evacuating_from))
-                .collect();
+            let mut member_hosts: Vec<Option<usize>> =
+                members.map(|other| other.current_host.or(other.evacuating_from)).collect();
             member_hosts.retain(Option::is_some);
             member_hosts.dedup();
             let is_out_of_service = |current: &Option<usize>| {
@@ -519,9 +494,8 @@ impl Case {
             match rule {
                 VmRule::AntiAffinity(name) => {
                     // The group's name must match the one in `to_plan.rs`.
-                    vm.anti_affinity = vm
-                        .anti_affinity
-                        .filter(|group| format!("apart{group}") != *name);
+                    vm.anti_affinity =
+                        vm.anti_affinity.filter(|group| format!("apart{group}") != *name);
                     vm.rules.retain(|rule| self.rules[*rule].name != *name);
                 }
                 VmRule::Affinity(_) => {
@@ -549,10 +523,7 @@ impl Case {
             vm.affinity = (!vm.affinity_domains.is_empty()).then_some(0);
         }
         let domains = with_affinity.ranked_affinity_domains();
-        let members = self
-            .vms
-            .iter_mut()
-            .filter(|vm| !vm.affinity_domains.is_empty());
+        let members = self.vms.iter_mut().filter(|vm| !vm.affinity_domains.is_empty());
         members.for_each(|vm| vm.affinity_domains.clone_from(&domains));
     }
 

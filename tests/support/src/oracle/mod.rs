@@ -102,8 +102,7 @@ impl<'a> Oracle<'a> {
             && failures > 1
             && self.case.some_need_more_to_restart();
         if order_matters || self.is_sequential(failures) {
-            self.first_failure_results(failures)
-                .all(|survived| survived)
+            self.first_failure_results(failures).all(|survived| survived)
         } else {
             self.set_results(failures).all(|survived| survived)
         }
@@ -114,11 +113,7 @@ impl<'a> Oracle<'a> {
         let units = self.failure_units();
         // A set is a bit mask over the failure units.
         let sets = (0u32..1 << units.len()).filter(move |set| set.count_ones() == failures);
-        let is_overloaded = !fits(
-            self.case,
-            &current_locations(self.case),
-            CapacityCheck::Current,
-        );
+        let is_overloaded = !fits(self.case, &current_locations(self.case), CapacityCheck::Current);
         let survives = move |set: u32| {
             let failing = (0..units.len()).filter(|unit| set >> unit & 1 == 1);
             let failed: Vec<usize> = failing.flat_map(|unit| units[unit].clone()).collect();
@@ -140,11 +135,7 @@ impl<'a> Oracle<'a> {
     }
 
     fn first_failure_results(&self, failures: u32) -> impl Iterator<Item = bool> {
-        let is_overloaded = !fits(
-            self.case,
-            &current_locations(self.case),
-            CapacityCheck::Current,
-        );
+        let is_overloaded = !fits(self.case, &current_locations(self.case), CapacityCheck::Current);
         let units = self.failure_units().into_iter();
         units.map(move |first| {
             !is_overloaded
@@ -165,19 +156,13 @@ impl<'a> Oracle<'a> {
         failed.extend(failing);
         self.move_options().iter().any(|moves_survivors| {
             let (mut state, pending) = self.displace(state, failing, *moves_survivors);
-            restart_all(
-                self.case,
-                &failed,
-                &mut state,
-                (&pending, &pending),
-                &mut |state| {
-                    let survives_next = |unit: &Vec<usize>| {
-                        unit.iter().any(|host| failed.contains(host))
-                            || self.survives_sequence(state, &failed, unit, failures_left - 1)
-                    };
-                    failures_left <= 1 || self.failure_units().iter().all(survives_next)
-                },
-            )
+            restart_all(self.case, &failed, &mut state, (&pending, &pending), &mut |state| {
+                let survives_next = |unit: &Vec<usize>| {
+                    unit.iter().any(|host| failed.contains(host))
+                        || self.survives_sequence(state, &failed, unit, failures_left - 1)
+                };
+                failures_left <= 1 || self.failure_units().iter().all(survives_next)
+            })
         })
     }
 
@@ -186,13 +171,7 @@ impl<'a> Oracle<'a> {
         self.move_options().iter().any(|moves_survivors| {
             let (mut state, pending) =
                 self.displace(&current_locations(self.case), failed, *moves_survivors);
-            restart_all(
-                self.case,
-                failed,
-                &mut state,
-                (&pending, &pending),
-                &mut |_| true,
-            )
+            restart_all(self.case, failed, &mut state, (&pending, &pending), &mut |_| true)
         })
     }
 
@@ -253,21 +232,10 @@ impl<'a> Oracle<'a> {
         let state = current_locations(self.case);
         let unplaced =
             (0..state.len()).filter(|vm| self.case.vms[*vm].is_active && state[*vm].is_none());
-        let pending: Vec<PendingVm> = unplaced
-            .map(|vm| PendingVm {
-                vm,
-                has_restarted: false,
-                from: None,
-            })
-            .collect();
+        let pending: Vec<PendingVm> =
+            unplaced.map(|vm| PendingVm { vm, has_restarted: false, from: None }).collect();
         let mut state = state;
-        restart_all(
-            self.case,
-            &[],
-            &mut state,
-            (&pending, &pending),
-            &mut |_| true,
-        )
+        restart_all(self.case, &[], &mut state, (&pending, &pending), &mut |_| true)
     }
 
     /// Whether these VMs satisfy all rules on their hosts, and the hosts have the capacity to start
@@ -294,14 +262,8 @@ impl<'a> Oracle<'a> {
 }
 
 fn current_locations(case: &Case) -> VmLocations {
-    let location = |host| VmLocation {
-        host,
-        has_restarted: false,
-    };
-    case.vms
-        .iter()
-        .map(|vm| vm.current_host.map(location))
-        .collect()
+    let location = |host| VmLocation { host, has_restarted: false };
+    case.vms.iter().map(|vm| vm.current_host.map(location)).collect()
 }
 
 /// Tries every host for every VM from `index` on, and returns whether some placement survives.
@@ -364,21 +326,14 @@ fn restart_all(
     };
     let hosts = (0..case.hosts.len()).filter(|host| is_in_service(case, *host));
     for host in hosts.filter(|host| !failed.contains(host)) {
-        state[first.vm] = Some(VmLocation {
-            host,
-            has_restarted: first.has_restarted,
-        });
+        state[first.vm] = Some(VmLocation { host, has_restarted: first.has_restarted });
         let arrives = |pending: &&PendingVm| {
             let host = state[pending.vm].map(|location| location.host);
             host.is_some() && host != pending.from
         };
         let arrived = all_pending.iter().filter(arrives).map(|pending| pending.vm);
         if (first.from == Some(host) || satisfies_rules(case, state, first.vm, host, failed))
-            && fits(
-                case,
-                state,
-                CapacityCheck::Arrivals(&arrived.collect::<Vec<_>>()),
-            )
+            && fits(case, state, CapacityCheck::Arrivals(&arrived.collect::<Vec<_>>()))
             && restart_all(case, failed, state, (rest, all_pending), accept)
         {
             state[first.vm] = None;
@@ -475,7 +430,5 @@ fn fits_on_host(
         && sum(&|vm| case.vms[vm].vcpus * 1_000) <= case.vcpu_capacity(spec)
         && sum(&|vm| case.vms[vm].reserved_mhz) <= spec.cores * spec.clock_mhz
         && sum(&|vm| case.vms[vm].gpus) <= spec.gpus
-        && case
-            .max_vms_per_host
-            .is_none_or(|max| vms.len() as u64 <= max)
+        && case.max_vms_per_host.is_none_or(|max| vms.len() as u64 <= max)
 }

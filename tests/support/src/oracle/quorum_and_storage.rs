@@ -98,10 +98,7 @@ impl Case {
 
     /// A copy whose plan lists every host and VM individually.
     pub fn ungrouped(&self) -> Case {
-        Case {
-            grouped: false,
-            ..self.clone()
-        }
+        Case { grouped: false, ..self.clone() }
     }
 
     /// Copies the quorum and storage settings to the case's plan.
@@ -114,10 +111,7 @@ impl Case {
             DeviceLocation::Site(site) => WitnessPlace::FaultDomain(format!("site{site}")),
         };
         if !self.is_ganeti
-            && matches!(
-                self.quorum_and_storage.quorum,
-                Some((_, Witness::FileShare))
-            )
+            && matches!(self.quorum_and_storage.quorum, Some((_, Witness::FileShare)))
         {
             plan.platform = PlatformId::HyperV2012;
         }
@@ -125,23 +119,16 @@ impl Case {
         // that supports the storage type.
         let has_fixed_overhead = matches!(self.overhead, Overhead::Mib(_));
         if has_fixed_overhead && plan.platform == PlatformId::HyperV2022 {
-            plan.platform = match self
-                .quorum_and_storage
-                .storage
-                .as_ref()
-                .map(|storage| storage.kind)
-            {
-                Some(StorageKind::Ceph) => PlatformId::Proxmox,
-                Some(StorageKind::VsanOriginal) => PlatformId::Vsphere8,
-                _ => plan.platform,
-            };
+            plan.platform =
+                match self.quorum_and_storage.storage.as_ref().map(|storage| storage.kind) {
+                    Some(StorageKind::Ceph) => PlatformId::Proxmox,
+                    Some(StorageKind::VsanOriginal) => PlatformId::Vsphere8,
+                    _ => plan.platform,
+                };
         }
         plan.policy.quorum = self.quorum_and_storage.quorum.map(|(rule, _)| rule);
         plan.policy.witness = self.quorum_and_storage.quorum.map(|(_, witness)| witness);
-        plan.policy.witness_place = self
-            .quorum_and_storage
-            .witness_location
-            .map(to_witness_place);
+        plan.policy.witness_place = self.quorum_and_storage.witness_location.map(to_witness_place);
         let Some(storage) = &self.quorum_and_storage.storage else {
             return;
         };

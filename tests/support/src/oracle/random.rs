@@ -33,11 +33,8 @@ pub fn cases(default_count: u64) -> std::ops::Range<u64> {
     let first = env_number("HEADROOM_ORACLE_FIRST").unwrap_or(0);
     // WebAssembly runs the same code more slowly. Fewer cases are enough to confirm that it behaves
     // the same.
-    let default_count = if cfg!(target_family = "wasm") {
-        default_count / 8
-    } else {
-        default_count
-    };
+    let default_count =
+        if cfg!(target_family = "wasm") { default_count / 8 } else { default_count };
     first..first + case_count(default_count)
 }
 

@@ -77,9 +77,8 @@ impl Case {
     /// The sorted indices of one to three random VMs.
     fn random_vms(&self, random: &mut Random) -> Vec<usize> {
         let draws = 2 + random.below(2);
-        let mut vms: Vec<usize> = (0..draws)
-            .map(|_| random.below(self.vms.len() as u64) as usize)
-            .collect();
+        let mut vms: Vec<usize> =
+            (0..draws).map(|_| random.below(self.vms.len() as u64) as usize).collect();
         vms.sort_unstable();
         vms.dedup();
         vms
@@ -94,20 +93,12 @@ impl Case {
     ) {
         let index = self.rules.len();
         let name = format!("rule{index}");
-        self.rules.push(PlacementRule {
-            name,
-            kind,
-            hard,
-            by: scope,
-        });
-        members
-            .iter()
-            .for_each(|vm| self.vms[*vm].rules.push(index));
+        self.rules.push(PlacementRule { name, kind, hard, by: scope });
+        members.iter().for_each(|vm| self.vms[*vm].rules.push(index));
     }
 
     fn is_hard(&self, rule: &PlacementRule) -> bool {
-        rule.hard
-            .unwrap_or(rule.kind == RuleKind::Affinity || self.hard)
+        rule.hard.unwrap_or(rule.kind == RuleKind::Affinity || self.hard)
     }
 
     /// Whether a named rule defines the hard affinity of this VM.
@@ -123,13 +114,8 @@ impl Case {
         second: usize,
     ) -> impl Iterator<Item = (FailureUnit, bool)> {
         let (first, second) = (&self.vms[first], &self.vms[second]);
-        let group = first
-            .anti_affinity
-            .filter(|_| first.anti_affinity == second.anti_affinity);
-        let common = first
-            .rules
-            .iter()
-            .filter(|rule| second.rules.contains(rule));
+        let group = first.anti_affinity.filter(|_| first.anti_affinity == second.anti_affinity);
+        let common = first.rules.iter().filter(|rule| second.rules.contains(rule));
         common
             .map(|rule| &self.rules[*rule])
             .filter(|rule| rule.kind == RuleKind::AntiAffinity)
@@ -173,9 +159,8 @@ impl Case {
     /// Whether the current placement violates a soft rule.
     pub fn breaks_soft_rule(&self) -> bool {
         let running = self.vms.iter().enumerate();
-        let running: Vec<(usize, usize)> = running
-            .filter_map(|(index, vm)| Some((index, vm.current_host?)))
-            .collect();
+        let running: Vec<(usize, usize)> =
+            running.filter_map(|(index, vm)| Some((index, vm.current_host?))).collect();
         let violates_rule = |(first, first_host): (usize, usize),
                              (second, second_host): (usize, usize)| {
             let violates_affinity = self.soft_affinity().is_some_and(|(index, rule)| {
@@ -192,9 +177,7 @@ impl Case {
         };
         let mut vms = running.iter().enumerate();
         vms.any(|(index, first)| {
-            running[..index]
-                .iter()
-                .any(|second| violates_rule(*first, *second))
+            running[..index].iter().any(|second| violates_rule(*first, *second))
         })
     }
 
@@ -216,9 +199,7 @@ impl Case {
             }
         }
         case.hard = true;
-        case.rules
-            .iter_mut()
-            .for_each(|rule| rule.hard = Some(true));
+        case.rules.iter_mut().for_each(|rule| rule.hard = Some(true));
         Some(case)
     }
 }

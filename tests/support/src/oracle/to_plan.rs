@@ -50,24 +50,16 @@ impl Case {
             vcpus: vcpus as u32,
         });
         for (first, count) in self.runs(&self.hosts, |host| host.clone()) {
-            plan.hosts
-                .push(host_group(&self.hosts[first], first, count));
+            plan.hosts.push(host_group(&self.hosts[first], first, count));
         }
         let names = self.host_names();
-        let without_current_host = |vm: &OracleVm| OracleVm {
-            current_host: None,
-            ..vm.clone()
-        };
+        let without_current_host = |vm: &OracleVm| OracleVm { current_host: None, ..vm.clone() };
         for (first, count) in self.runs(&self.vms, without_current_host) {
             plan.vms.push(self.vm_group(&names, first, count));
         }
         // Where threads allow it, exercise `reserved_cores`. The oracle counts only the cores
         // available to VMs, so each host gets an extra core.
-        if plan
-            .hosts
-            .iter()
-            .all(|host| host.threads.is_some_and(|threads| threads > host.cores))
-        {
+        if plan.hosts.iter().all(|host| host.threads.is_some_and(|threads| threads > host.cores)) {
             plan.policy.reserved_cores = Some(1);
             plan.hosts.iter_mut().for_each(|host| host.cores += 1);
         }
@@ -121,9 +113,7 @@ impl Case {
         }
         let to_names =
             |hosts: &[usize]| hosts.iter().map(|host| host_names[*host].clone()).collect();
-        let current_hosts = self.vms[first..first + count]
-            .iter()
-            .map(|vm| vm.current_host);
+        let current_hosts = self.vms[first..first + count].iter().map(|vm| vm.current_host);
         // An empty name marks an unplaced member.
         let current_hosts: Vec<String> = current_hosts
             .map(|host| host.map_or_else(String::new, |host| host_names[host].clone()))
@@ -134,27 +124,21 @@ impl Case {
         group.gpu_parts = vm.gpus as u32;
         group.highly_available = vm.highly_available;
         group.host_bound = vm.host_bound;
-        group.power = if vm.stopped {
-            Power::Stopped
-        } else {
-            Power::Running
-        };
+        group.power = if vm.stopped { Power::Stopped } else { Power::Running };
         group.priority = vm.priority;
         if current_hosts.iter().any(|host| !host.is_empty()) {
             group.current_hosts = current_hosts;
         }
         // `Case::without_rule` matches this name.
         group.anti_affinity = vm.anti_affinity.map(|group| format!("apart{group}"));
-        group.anti_affinity_by = vm.anti_affinity.map_or(FailureUnit::Host, |group| {
-            self.anti_affinity_by[group as usize]
-        });
+        group.anti_affinity_by = vm
+            .anti_affinity
+            .map_or(FailureUnit::Host, |group| self.anti_affinity_by[group as usize]);
         let rules = vm.rules.iter().map(|rule| self.rules[*rule].name.clone());
         group.rules = rules.collect();
         let uses_affinity_field = vm.keeps_affinity_field || !self.has_named_affinity(vm);
-        group.affinity = vm
-            .affinity
-            .filter(|_| uses_affinity_field)
-            .map(|group| format!("together{group}"));
+        group.affinity =
+            vm.affinity.filter(|_| uses_affinity_field).map(|group| format!("together{group}"));
         group.affinity_by = self.affinity_by;
         group.possible_owners = vm.allowed.as_deref().map(to_names).unwrap_or_default();
         // Storage limits a VM to some hosts just as a rule does. The priority only selects a
@@ -163,11 +147,7 @@ impl Case {
             group.storage_hosts = std::mem::take(&mut group.possible_owners);
         }
         group.preferred_owners = to_names(&vm.preferred);
-        group.copies_on = vm
-            .replica_hosts
-            .as_deref()
-            .map(to_names)
-            .unwrap_or_default();
+        group.copies_on = vm.replica_hosts.as_deref().map(to_names).unwrap_or_default();
         // Local disks without a replica are another reason not to restart. Such a VM could be
         // shed unless its priority is high.
         if !vm.highly_available && group.copies_on.is_empty() && vm.priority == Priority::High {

@@ -143,21 +143,15 @@ pub fn moments(
         let is_down = |lane: &&headroom::migration::schedule::Lane| {
             lane.empty <= instant && instant < lane.patched
         };
-        let mut down: Vec<HostIndex> = schedule
-            .lanes
-            .iter()
-            .filter(is_down)
-            .map(|lane| lane.host)
-            .collect();
+        let mut down: Vec<HostIndex> =
+            schedule.lanes.iter().filter(is_down).map(|lane| lane.host).collect();
         sort_by(&mut down, Ord::cmp);
         Moment { down, vm_hosts }
     };
     let is_in_wave = |host: &HostIndex| lanes().any(|lane| lane.host == *host);
     let moments = instants.into_iter().map(state_at);
     // The instant at which the next wave begins is covered by that wave's claim.
-    moments
-        .filter(|moment| moment.down.is_empty() || moment.down.iter().any(is_in_wave))
-        .collect()
+    moments.filter(|moment| moment.down.is_empty() || moment.down.iter().any(is_in_wave)).collect()
 }
 
 fn check_moment(
@@ -242,9 +236,7 @@ pub fn keeps_quorum(cluster: &Cluster, down: &[HostIndex], failed: &[Vec<HostInd
         if is_sequential {
             permutations(failed.len()).into_iter().all(|order| {
                 let mut votes = votes.clone();
-                order
-                    .into_iter()
-                    .all(|index| votes.apply_failure(&failed[index..=index]))
+                order.into_iter().all(|index| votes.apply_failure(&failed[index..=index]))
             })
         } else {
             votes.apply_failure(failed)
@@ -325,11 +317,7 @@ impl<'a> VoteCounter<'a> {
         let witness = self.cluster.voters.witness;
         let has_witness = witness != Witness::None;
         let remaining_votes = |weight: u32| {
-            if self.witness_is_up && has_witness {
-                up_after + weight
-            } else {
-                up_after
-            }
+            if self.witness_is_up && has_witness { up_after + weight } else { up_after }
         };
         let is_odd = self.members % 2 == 1;
         let witness_votes = match witness {
@@ -399,9 +387,7 @@ fn restart_is_infeasible(cluster: &Cluster, moment: &Moment, failed: &[HostIndex
     pending.dedup();
     let memory_demand =
         |unit: &UnitIndex| restart_demand(cluster, *unit)[Dimension::Memory as usize];
-    sort_by_key(&mut pending, |unit| {
-        (std::cmp::Reverse(memory_demand(unit)), *unit)
-    });
+    sort_by_key(&mut pending, |unit| (std::cmp::Reverse(memory_demand(unit)), *unit));
     let mut steps_left = MAX_STEPS;
     can_place(cluster, &pending, &mut free, &mut steps_left) == Some(false)
 }

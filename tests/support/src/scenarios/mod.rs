@@ -60,11 +60,7 @@ fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
         "headroom: {}..{}{}{}",
         headroom.at_least,
         headroom.at_most,
-        if headroom.base_fits {
-            ""
-        } else {
-            ", what is there does not fit"
-        },
+        if headroom.base_fits { "" } else { ", what is there does not fit" },
         headroom
             .limit
             .as_ref()
@@ -79,14 +75,7 @@ fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
 
 /// Renders the result for one failure count `k`.
 fn level(cluster: &Cluster, level: &Level) -> String {
-    let Level {
-        failures,
-        sets,
-        tested,
-        survived,
-        failed,
-        ..
-    } = level;
+    let Level { failures, sets, tested, survived, failed, .. } = level;
     let mut line = format!("k {failures}: ");
     let _ = match level.verdict {
         Verdict::Survives => write!(line, "survives {survived} of {sets}"),
@@ -155,20 +144,12 @@ fn host_names(cluster: &Cluster, hosts: &[HostIndex]) -> String {
 fn reason(cluster: &Cluster, reason: &Reason) -> String {
     match reason {
         Reason::FitsNowhere { shortage: None, .. } => "no host may run it".to_owned(),
-        Reason::FitsNowhere {
-            shortage: Some(shortage),
-            ..
-        } => format!(
+        Reason::FitsNowhere { shortage: Some(shortage), .. } => format!(
             "fits nowhere: lacks {} on {}",
             amount(shortage.dimension, shortage.missing),
             cluster.host_name(shortage.host)
         ),
-        Reason::Sum {
-            dimension,
-            needed,
-            room: capacity,
-            hosts,
-        } => format!(
+        Reason::Sum { dimension, needed, room: capacity, hosts } => format!(
             "{} needed, {} there{}",
             amount(*dimension, *needed),
             dimension.show(*capacity),
@@ -179,11 +160,7 @@ fn reason(cluster: &Cluster, reason: &Reason) -> String {
                 })
                 .unwrap_or_default()
         ),
-        Reason::Exclusion {
-            group,
-            members,
-            hosts,
-        } => format!(
+        Reason::Exclusion { group, members, hosts } => format!(
             "{members} members of {} for {hosts} hosts",
             cluster.exclusion_groups[*group as usize].name
         ),

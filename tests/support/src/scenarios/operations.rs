@@ -83,9 +83,7 @@ fn wave(answers: &Answers, wave: &Wave) -> String {
         Some(WaveObstacle::NotSoundBefore) => "not sound before".to_owned(),
         Some(WaveObstacle::Undecided) => "undecided".to_owned(),
     };
-    let tolerates = wave
-        .tolerates
-        .map_or("none".to_owned(), |count| count.to_string());
+    let tolerates = wave.tolerates.map_or("none".to_owned(), |count| count.to_string());
     let hosts = host_names(cluster, &wave.hosts);
     format!("wave {hosts}: {tolerates} may fail meanwhile; {status}")
 }
@@ -148,8 +146,6 @@ fn availability_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     });
     let mut lines: Vec<String> = methods.collect();
     let excess_failure_risk = year.beyond.map_or("not known".to_owned(), chance);
-    lines.push(format!(
-        "more down at once than tolerated: {excess_failure_risk}"
-    ));
+    lines.push(format!("more down at once than tolerated: {excess_failure_risk}"));
     lines
 }

@@ -12,9 +12,7 @@ pub fn lines(answers: &Answers) -> Vec<String> {
 
 fn pool(pool: &Pool) -> String {
     let survived = |is_sequential| {
-        let survived = pool
-            .with_sequential_failures(is_sequential)
-            .tolerated_failures();
+        let survived = pool.with_sequential_failures(is_sequential).tolerated_failures();
         survived.map_or("nothing".to_owned(), |failures| failures.to_string())
     };
     let capacity =

@@ -5,11 +5,7 @@ use super::*;
 #[test]
 fn prerendered_view_lists_tasks_and_no_verdict() {
     let html = first_view();
-    for task in [
-        "Check my cluster",
-        "How many hosts can fail?",
-        "Migration link",
-    ] {
+    for task in ["Check my cluster", "How many hosts can fail?", "Migration link"] {
         assert!(html.contains(task), "{task}: {html}");
     }
     assert!(!html.contains("class=\"verdict"), "{html}");
@@ -18,14 +14,7 @@ fn prerendered_view_lists_tasks_and_no_verdict() {
 #[test]
 fn views_without_results_prompt_for_hosts_and_vms() {
     let empty = Plan::empty("Empty", PlatformId::Proxmox);
-    for view in [
-        "hosts",
-        "failures",
-        "placement",
-        "growth",
-        "short",
-        "present",
-    ] {
+    for view in ["hosts", "failures", "placement", "growth", "short", "present"] {
         let html = render_view(&empty, view);
         assert!(html.contains("Enter hosts and VMs"), "{view}: {html}");
     }
@@ -40,11 +29,7 @@ fn summary_reports_state_a_finding_only_once() {
         let html = render_view(&plan, view);
         let main = html.split("<main").nth(1).expect("a view");
         // Match only element text, because the chart's accessible name repeats the message.
-        assert_eq!(
-            main.matches(&format!(">{message}")).count(),
-            1,
-            "{view}: {main}"
-        );
+        assert_eq!(main.matches(&format!(">{message}")).count(), 1, "{view}: {main}");
         assert!(!main.contains("see Placement"), "{view}: {main}");
     }
 }
@@ -81,8 +66,5 @@ fn views_name_their_subject() {
 fn answers_explain_their_charts() {
     let plan = example::plan();
     let html = render_topic(&plan, "rules");
-    assert!(
-        html.contains("dangerous if it accepts one that the cluster does not"),
-        "{html}"
-    );
+    assert!(html.contains("dangerous if it accepts one that the cluster does not"), "{html}");
 }

@@ -26,10 +26,7 @@ pub fn add_questions(legends: &mut Vec<String>, preview: &ImportPreview) {
 
 /// Whether the form selects every cluster separately.
 pub fn imports_each_cluster(preview: &ImportPreview) -> bool {
-    let mut inputs = preview
-        .groups
-        .iter()
-        .flat_map(|input_group| &input_group.controls.inputs);
+    let mut inputs = preview.groups.iter().flat_map(|input_group| &input_group.controls.inputs);
     inputs.any(|input| {
         input.name == "cluster"
             && matches!(&input.choice, Choice::One(_, key) if key == EACH_CLUSTER)
@@ -45,17 +42,11 @@ pub fn content(
 ) -> Html {
     let is_question = |group: &&InputGroup| questions.contains(&group.controls.legend);
     let (prominent, optional): (Vec<_>, Vec<_>) = preview.groups.iter().partition(is_question);
-    let (icon, tone) = if preview.can_import {
-        (Icon::Servers, None)
-    } else {
-        (Icon::Info, Some("unknown"))
-    };
+    let (icon, tone) =
+        if preview.can_import { (Icon::Servers, None) } else { (Icon::Info, Some("unknown")) };
     let summary = match preview.warnings {
         0 => "Details".to_owned(),
-        count => format!(
-            "Details and {}",
-            counted(count as u64, "warning", "warnings")
-        ),
+        count => format!("Details and {}", counted(count as u64, "warning", "warnings")),
     };
     html! {
         <>
@@ -110,10 +101,7 @@ fn group(preview: &ImportPreview, group: &InputGroup, is_optional: bool) -> Html
     let (legend, inputs) = (&group.controls.legend, &group.controls.inputs);
     let is_mapping = inputs.iter().any(|input| input.name.starts_with("table-"));
     let field = |control: &Input| {
-        let error = preview
-            .errors
-            .iter()
-            .find(|(name, _)| *name == control.name);
+        let error = preview.errors.iter().find(|(name, _)| *name == control.name);
         input(control, error.map(|(_, error)| error.as_str()))
     };
     let fields = html! { <div class="import-fields">{ for inputs.iter().map(field) }</div> };
@@ -168,12 +156,8 @@ fn input(input: &Input, error: Option<&str>) -> Html {
 pub fn with_input(preview: &ImportPreview, event: &InputEvent) -> ImportPreview {
     let mut preview = preview.clone();
     let target = event.target();
-    let text = target
-        .as_ref()
-        .and_then(JsCast::dyn_ref::<HtmlInputElement>);
-    let select = target
-        .as_ref()
-        .and_then(JsCast::dyn_ref::<HtmlSelectElement>);
+    let text = target.as_ref().and_then(JsCast::dyn_ref::<HtmlInputElement>);
+    let select = target.as_ref().and_then(JsCast::dyn_ref::<HtmlSelectElement>);
     let (name, entered, is_set) = match (text, select) {
         (Some(input), _) => (input.name(), input.value(), input.checked()),
         (None, Some(select)) => (select.name(), select.value(), true),

@@ -43,9 +43,7 @@ impl UpdateSearch {
         };
         worker::send(request, None, move |response| {
             on_done(match response {
-                None => Some(Action::Notify(Notice::open_failed(
-                    &OpenError::worker_failed(),
-                ))),
+                None => Some(Action::Notify(Notice::open_failed(&OpenError::worker_failed()))),
                 Some(clusters) if clusters.is_empty() => None,
                 Some(clusters) => Some(Action::OfferUpdate(Some(Rc::new(PendingUpdate {
                     source_name: self.source_name,

@@ -206,16 +206,11 @@ pub fn Import(props: &ImportProps) -> Html {
         let (state, current_preview) = (state.clone(), current_preview.clone());
         move |event: InputEvent| {
             *state.input_count.borrow_mut() += 1;
-            state
-                .preview
-                .set(Some(Rc::new(form::with_input(&current_preview, &event))));
+            state.preview.set(Some(Rc::new(form::with_input(&current_preview, &event))));
         }
     };
     let replaces_edits = form::imports_each_cluster(&current_preview)
-        && props
-            .revision
-            .as_ref()
-            .is_some_and(|revision| revision.has_edits);
+        && props.revision.as_ref().is_some_and(|revision| revision.has_edits);
     html! {
         <Dialog title="Import this inventory?" class="import" on_close={cancel.clone()}>
             <form ref={state.form.clone()} {oninput} onchange={move |_| refresh()} {onsubmit}>
@@ -342,20 +337,13 @@ fn import_plan(
     user_plan: Option<&Rc<Plan>>,
 ) {
     let has_user_plan = user_plan.is_some();
-    worker.send(
-        ImportPlan {
-            form,
-            has_user_plan,
-        },
-        user_plan,
-        move |response| match response {
-            Some(response) => {
-                storage::save_column_mappings(&response.saved_mappings);
-                open_plan(props, response.result, Some(response.stated));
-            }
-            None => open_plan(props, OpenResult::worker_failed(), None),
-        },
-    );
+    worker.send(ImportPlan { form, has_user_plan }, user_plan, move |response| match response {
+        Some(response) => {
+            storage::save_column_mappings(&response.saved_mappings);
+            open_plan(props, response.result, Some(response.stated));
+        }
+        None => open_plan(props, OpenResult::worker_failed(), None),
+    });
 }
 
 /// Offers an update, or opens the plan as a new one. A link first opens as its sender saw it.
@@ -387,17 +375,15 @@ fn import_each_cluster(
     form: String,
     set_pending_fleet: PendingFleetSetter,
 ) {
-    worker.send(
-        ImportEachCluster { form: form.clone() },
-        None,
-        move |response| match response.unwrap_or_else(|| Err(OpenError::worker_failed())) {
+    worker.send(ImportEachCluster { form: form.clone() }, None, move |response| {
+        match response.unwrap_or_else(|| Err(OpenError::worker_failed())) {
             Ok((export, mappings)) => {
                 storage::save_column_mappings(&mappings);
                 open_fleet(export, &props, Some(&form), &set_pending_fleet);
             }
             Err(refusal) => finish(&props, [Action::Notify(Notice::open_failed(&refusal))]),
-        },
-    );
+        }
+    });
 }
 
 type PendingFleetSetter = UseStateSetter<Option<FleetState>>;
@@ -434,12 +420,7 @@ fn open_fleet(
         storage::with_library(|library| library.delete(&SavedItem::Fleet(old.fleet.clone())));
         Action::Deleted(old.fleet.clone())
     });
-    finish(
-        props,
-        [Action::Fleet(FleetAction::Import(clusters))]
-            .into_iter()
-            .chain(deleted),
-    );
+    finish(props, [Action::Fleet(FleetAction::Import(clusters))].into_iter().chain(deleted));
 }
 
 /// Ends the import with these actions.

@@ -70,11 +70,8 @@ pub fn DataTable(props: &DataTableProps) -> Html {
     let has_long_cell = |row: &Row| row.cells.iter().any(is_long);
     let is_wide = table.heads.len() > MAX_PHONE_COLUMNS
         || (table.heads.len() > 2 && table.rows.iter().any(has_long_cell));
-    let column_count = table.heads.len()
-        + extra_columns
-            .into_iter()
-            .filter(|is_present| *is_present)
-            .count();
+    let column_count =
+        table.heads.len() + extra_columns.into_iter().filter(|is_present| *is_present).count();
     let button = |index: usize| {
         let (handler, shown_plan) = preview_context.as_ref()?;
         Some(preview_button(&props.table, index, handler, shown_plan))
@@ -147,18 +144,14 @@ fn numeric_columns(table: &Table) -> Vec<bool> {
         // Ignore empty cells and placeholders such as "–".
         let cells = cells.filter(|cell| cell.text.chars().any(char::is_alphanumeric));
         let starts_with_number = |cell: &&Cell| {
-            let text = cell
-                .text
-                .trim_start_matches(['+', '−', '<', '>', '≥', '≤', ' ']);
+            let text = cell.text.trim_start_matches(['+', '−', '<', '>', '≥', '≤', ' ']);
             text.starts_with(|first: char| first.is_ascii_digit())
         };
         let numbers = cells.clone().filter(starts_with_number).count();
         !cells.clone().any(is_long) && 2 * numbers > cells.count()
     };
     let columns = 0..table.heads.len();
-    columns
-        .map(|column| column > 0 && is_numeric(column))
-        .collect()
+    columns.map(|column| column > 0 && is_numeric(column)).collect()
 }
 
 /// The indices of the rows in which some cell contains `query`, ignoring case.
@@ -169,9 +162,7 @@ fn matching_rows(table: &Table, query: &str) -> Vec<usize> {
         query.is_empty() || cells.any(|cell| cell.text.to_lowercase().contains(&query))
     };
     let rows = table.rows.iter().enumerate();
-    rows.filter(|(_, row)| is_match(row))
-        .map(|(index, _)| index)
-        .collect()
+    rows.filter(|(_, row)| is_match(row)).map(|(index, _)| index).collect()
 }
 
 /// The button that previews the change of a row.
@@ -295,11 +286,7 @@ fn Pager(props: &PagerProps) -> Html {
             count(first as u64 + 1),
             count(last as u64),
             count(match_count as u64),
-            if match_count == total {
-                "shown"
-            } else {
-                "found"
-            }
+            if match_count == total { "shown" } else { "found" }
         ),
     };
     let go_to = |page: usize| {

@@ -17,10 +17,7 @@ fn cluster(platform: PlatformId, hosts: u32) -> Plan {
     let mut plan = Plan::empty("", platform);
     let host = |index| HostGroup::new(&format!("h{index}"), Memory::from_gib(256), 16);
     plan.hosts = (1..=hosts).map(host).collect();
-    plan.vms.push(VmGroup {
-        count: 2,
-        ..VmGroup::new("vm1", Memory::from_gib(8), 2)
-    });
+    plan.vms.push(VmGroup { count: 2, ..VmGroup::new("vm1", Memory::from_gib(8), 2) });
     plan
 }
 
@@ -46,9 +43,7 @@ fn run_check(plan: &Plan, kind: CheckKind) -> Check {
 #[track_caller]
 fn link_target(plan: &Plan, kind: CheckKind) -> Target {
     let check = run_check(plan, kind);
-    resolution_link(plan, &check)
-        .unwrap_or_else(|| panic!("{check:?}"))
-        .1
+    resolution_link(plan, &check).unwrap_or_else(|| panic!("{check:?}")).1
 }
 
 /// Asserts that the check is decided after the edits.
@@ -86,11 +81,7 @@ fn ha_cpu_and_restart_link_to_their_settings() {
 
 #[test]
 fn quorum_links_to_witness_location_or_two_node() {
-    check_field(
-        cluster(PlatformId::HyperV2022, 2),
-        CheckKind::Quorum,
-        "cloud",
-    );
+    check_field(cluster(PlatformId::HyperV2022, 2), CheckKind::Quorum, "cloud");
     let mut sites = stretched_cluster(PlatformId::HyperV2022);
     sites.policy.witness = Some(Witness::FileShare);
     check_field(sites, CheckKind::Quorum, "elsewhere");
@@ -103,30 +94,17 @@ fn quorum_links_to_witness_location_or_two_node() {
 fn storage_links_to_the_field_for_each_cause() {
     let with_storage = |mut plan: Plan, kind| {
         plan.storage.kind = Some(kind);
-        plan.storage.protection = kind
-            .has_witness()
-            .then_some(headroom::model::Protection::TwoCopies);
+        plan.storage.protection =
+            kind.has_witness().then_some(headroom::model::Protection::TwoCopies);
         plan
     };
     let check = |plan, text| check_field(plan, CheckKind::Storage, text);
     let (proxmox, vsphere) = (PlatformId::Proxmox, PlatformId::Vsphere9);
     check(cluster(proxmox, 3), "external");
-    check(
-        with_storage(cluster(proxmox, 3), StorageKind::Ceph),
-        "three-copies",
-    );
-    check(
-        with_storage(cluster(proxmox, 3), StorageKind::Replicated),
-        "h1, h2, h3",
-    );
-    check(
-        with_storage(cluster(vsphere, 2), StorageKind::VsanOriginal),
-        "elsewhere",
-    );
-    check(
-        with_storage(stretched_cluster(vsphere), StorageKind::External),
-        "elsewhere",
-    );
+    check(with_storage(cluster(proxmox, 3), StorageKind::Ceph), "three-copies");
+    check(with_storage(cluster(proxmox, 3), StorageKind::Replicated), "h1, h2, h3");
+    check(with_storage(cluster(vsphere, 2), StorageKind::VsanOriginal), "elsewhere");
+    check(with_storage(stretched_cluster(vsphere), StorageKind::External), "elsewhere");
 
     let mut rebuilding = with_storage(cluster(vsphere, 5), StorageKind::VsanOriginal);
     rebuilding.hosts[4].state = HostState::Offline;
@@ -135,8 +113,7 @@ fn storage_links_to_the_field_for_each_cause() {
     let mut thin = with_storage(cluster(proxmox, 3), StorageKind::External);
     thin.storage.usable = Some(DiskSpace::from_gigabytes(1_000));
     thin.vms[0].disk = Some(DiskSpace::from_gigabytes(2_000));
-    thin.import_notes
-        .push(ImportNote::read(CheckKind::Inventory));
+    thin.import_notes.push(ImportNote::read(CheckKind::Inventory));
     check(thin, "100 GB");
 }
 
@@ -144,33 +121,19 @@ fn storage_links_to_the_field_for_each_cause() {
 fn rules_services_and_import_notes_link_to_their_tabs() {
     let mut plan = cluster(PlatformId::Proxmox, 3);
     assert_eq!(link_target(&plan, CheckKind::Inventory), NOTES);
-    assert_eq!(
-        link_target(&plan, CheckKind::Rules),
-        Target::View("affinity")
-    );
+    assert_eq!(link_target(&plan, CheckKind::Rules), Target::View("affinity"));
     let add_to_rule = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1".to_owned());
-    check_edits(
-        plan.clone(),
-        CheckKind::Rules,
-        &[Edit::AddRule, add_to_rule],
-    );
+    check_edits(plan.clone(), CheckKind::Rules, &[Edit::AddRule, add_to_rule]);
 
     let mut host_bound = plan.clone();
     host_bound.policy.ha_enabled = Some(true);
     host_bound.vms[0].host_bound = true;
     host_bound.vms[0].current_hosts = vec!["h1".to_owned(), "h2".to_owned()];
-    assert_eq!(
-        link_target(&host_bound, CheckKind::Ha),
-        Target::View("plan/policy")
-    );
+    assert_eq!(link_target(&host_bound, CheckKind::Ha), Target::View("plan/policy"));
     let members = Edit::Text(Field::Service(0, "services[].vms"), "vm1".to_owned());
     check_edits(host_bound, CheckKind::Ha, &[Edit::AddService, members]);
 
-    let note = ImportNote::new(
-        CheckKind::Quorum,
-        NoteResult::Unread,
-        "A vote was not read.",
-    );
+    let note = ImportNote::new(CheckKind::Quorum, NoteResult::Unread, "A vote was not read.");
     plan.import_notes.push(note);
     assert_eq!(link_target(&plan, CheckKind::Quorum), NOTES);
     check_edits(plan, CheckKind::Quorum, &[Edit::RemoveNote(0)]);

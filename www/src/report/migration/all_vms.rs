@@ -51,11 +51,7 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<ClusterTimes> {
     let caption = format!("Each VM alone over {links}, slowest first");
     Some(ClusterTimes {
         takeaway: takeaway(plan, times),
-        table: Shared::new(Table::new(
-            caption,
-            headers,
-            rows.iter().map(MergedRow::table_row),
-        )),
+        table: Shared::new(Table::new(caption, headers, rows.iter().map(MergedRow::table_row))),
     })
 }
 
@@ -71,11 +67,7 @@ fn merged_rows<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<MergedRow<'a>> {
         let cells = cells(plan, group, times, &ranges);
         match rows.last_mut() {
             Some(last) if last.cells == cells => last.groups.push(group),
-            _ => rows.push(MergedRow {
-                position,
-                groups: vec![group],
-                cells,
-            }),
+            _ => rows.push(MergedRow { position, groups: vec![group], cells }),
         }
     }
     rows
@@ -86,14 +78,12 @@ fn cells(plan: &Plan, group: &VmGroup, times: &VmTimes, ranges: &Downtime) -> Ve
     let impossible = || Cell::from("not possible");
     let (total, downtime) = match (&times.live, ranges.live) {
         (None, _) => (impossible(), Cell::from("–")),
-        (Some(live_outcome), None) => (
-            Cell::with_status(outcome(live_outcome), Status::Broken),
-            Cell::from("–"),
-        ),
-        (Some(Outcome::Converged(_)), Some(live_ranges)) => (
-            time_cell(&live_ranges.total),
-            time_cell(&live_ranges.downtime),
-        ),
+        (Some(live_outcome), None) => {
+            (Cell::with_status(outcome(live_outcome), Status::Broken), Cell::from("–"))
+        }
+        (Some(Outcome::Converged(_)), Some(live_ranges)) => {
+            (time_cell(&live_ranges.total), time_cell(&live_ranges.downtime))
+        }
         (Some(live_outcome), Some(live_ranges)) => {
             let mut total = time_cell(&live_ranges.total);
             total.text = format!("{}, {}", total.text, outcome(live_outcome));
@@ -102,9 +92,7 @@ fn cells(plan: &Plan, group: &VmGroup, times: &VmTimes, ranges: &Downtime) -> Ve
         }
     };
     vec![
-        Cell::from(rounded_memory(
-            VmInputs::from_group(group, plan.platform).in_use,
-        )),
+        Cell::from(rounded_memory(VmInputs::from_group(group, plan.platform).in_use)),
         total,
         downtime,
         ranges.quick.as_ref().map_or_else(impossible, time_cell),
@@ -154,18 +142,8 @@ mod tests {
         plan.vms.extend((0..12).map(vm));
         plan.vms.push(VmGroup::new("db", Memory::from_gib(64), 8));
         let result = super::describe(&plan, &migration_times(&plan)).expect("VMs");
-        let rows = result
-            .table
-            .rows
-            .iter()
-            .map(|row| row.texts()[..2].join(": "));
-        assert_eq!(
-            rows.collect::<Vec<_>>(),
-            ["db: 1", "web0, web1 and 10 more: 12"]
-        );
-        assert_eq!(
-            result.table.caption,
-            "Each VM alone over 2 links of 10 GbE, slowest first"
-        );
+        let rows = result.table.rows.iter().map(|row| row.texts()[..2].join(": "));
+        assert_eq!(rows.collect::<Vec<_>>(), ["db: 1", "web0, web1 and 10 more: 12"]);
+        assert_eq!(result.table.caption, "Each VM alone over 2 links of 10 GbE, slowest first");
     }
 }

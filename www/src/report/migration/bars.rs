@@ -35,10 +35,9 @@ impl TimeBar {
         let note = match outcome {
             Outcome::Converged(_) => String::new(),
             Outcome::Slowed { speed, .. } => format!("The VM is throttled to {speed} of its speed"),
-            Outcome::Forced {
-                limit: Limit::Raised(_),
-                ..
-            } => "Cannot keep up, so the downtime limit is raised".to_owned(),
+            Outcome::Forced { limit: Limit::Raised(_), .. } => {
+                "Cannot keep up, so the downtime limit is raised".to_owned()
+            }
             Outcome::Forced { .. } => {
                 "Cannot keep up with the writes, so the finish is forced".to_owned()
             }
@@ -80,9 +79,8 @@ impl TimeChart {
     /// Scales the bars so that the longest fills the width.
     pub(super) fn new(mut bars: Vec<TimeBar>) -> TimeChart {
         let totals = bars.iter().filter_map(|bar| bar.segments);
-        let max_seconds = totals.fold(1.0, |max_seconds: f64, (running, downtime)| {
-            max_seconds.max(running + downtime)
-        });
+        let max_seconds = totals
+            .fold(1.0, |max_seconds: f64, (running, downtime)| max_seconds.max(running + downtime));
         let percent = |time: f64| time / max_seconds * 100.0;
         for segments in bars.iter_mut().filter_map(|bar| bar.segments.as_mut()) {
             *segments = (percent(segments.0), percent(segments.1));
@@ -94,24 +92,17 @@ impl TimeChart {
             60.0 if step == 60.0 => (percent(time), "1 min".to_owned()),
             time => (percent(time), rounded_time(seconds(time))),
         };
-        let ticks = times
-            .take_while(|time| *time <= max_seconds)
-            .map(tick)
-            .collect();
+        let ticks = times.take_while(|time| *time <= max_seconds).map(tick).collect();
         TimeChart { ticks, bars }
     }
 }
 
 /// A round number of seconds that gives at most five labels, few enough for a phone.
 fn tick_step(max_seconds: f64) -> f64 {
-    const STEPS: [u32; 15] = [
-        1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21_600,
-    ];
+    const STEPS: [u32; 15] =
+        [1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21_600];
     const DAY: f64 = 86_400.0;
-    let step = STEPS
-        .into_iter()
-        .map(f64::from)
-        .find(|step| max_seconds / step < 5.0);
+    let step = STEPS.into_iter().map(f64::from).find(|step| max_seconds / step < 5.0);
     step.unwrap_or((max_seconds / DAY / 4.0).ceil() * DAY)
 }
 

@@ -121,10 +121,7 @@ fn live_card(selected: &SpeedEstimate) -> ResultCard {
         let text = if selected.scenario.vm.host_bound {
             "The VM is bound to its host.".to_owned()
         } else if platform.live_migration.value {
-            format!(
-                "{} moves local disks only while the VM is stopped.",
-                platform.name
-            )
+            format!("{} moves local disks only while the VM is stopped.", platform.name)
         } else {
             format!("{} has no live migration.", platform.name)
         };
@@ -150,10 +147,7 @@ fn live_card(selected: &SpeedEstimate) -> ResultCard {
 
         _ => (None, "The VM keeps running while it is copied.".to_owned()),
     };
-    let text = format!(
-        "Takes about {} in total. {explanation}",
-        rounded_time(ranges.total.likely)
-    );
+    let text = format!("Takes about {} in total. {explanation}", rounded_time(ranges.total.likely));
     ResultCard {
         warning: warning.map(|label| (Status::Tight, label.to_owned())),
         ..ResultCard::timed(LIVE, &ranges.downtime, "down", text)
@@ -161,10 +155,7 @@ fn live_card(selected: &SpeedEstimate) -> ResultCard {
 }
 
 fn quick_card(selected: &SpeedEstimate) -> ResultCard {
-    let (title, text) = (
-        saved_move_name(&selected.plan),
-        quick_migration_text(&selected.plan),
-    );
+    let (title, text) = (saved_move_name(&selected.plan), quick_migration_text(&selected.plan));
     match &selected.scenario.ranges.quick {
         Some(range) => ResultCard::timed(title, range, "down", text),
         None => ResultCard::untimed(title, "Not possible", "The VM's state cannot be copied."),
@@ -173,9 +164,7 @@ fn quick_card(selected: &SpeedEstimate) -> ResultCard {
 
 fn evidence_notes(selected: &SpeedEstimate) -> Vec<String> {
     let environment = Environment::from_plan(&selected.plan);
-    let basis = selected
-        .live_outcome()
-        .map(|_| evidence::basis(Basis::new(&environment)));
+    let basis = selected.live_outcome().map(|_| evidence::basis(Basis::new(&environment)));
     let narrowing = selected.scenario.narrowing.map(|narrowing| {
         format!(
             "To narrow the range most, enter the {}. {}",
@@ -187,9 +176,7 @@ fn evidence_notes(selected: &SpeedEstimate) -> Vec<String> {
 }
 
 fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
-    let Environment {
-        network, storage, ..
-    } = Environment::from_plan(&selected.plan);
+    let Environment { network, storage, .. } = Environment::from_plan(&selected.plan);
     let Scenario { inputs, vm, .. } = &selected.scenario;
     let disk = vm
         .disk
@@ -200,22 +187,13 @@ fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
     vec![
         (Input::Links, count(network.links.value.into())),
         (Input::InUse, rounded_memory(inputs.in_use)),
-        (
-            Input::Storage,
-            format_megabytes_per_second(storage.write.value.bytes_per_second()),
-        ),
+        (Input::Storage, format_megabytes_per_second(storage.write.value.bytes_per_second())),
         (Input::Boot, rounded_time(inputs.boot)),
         (Input::Disk, disk),
-        (
-            Input::DirtyRate,
-            format_megabytes_per_second(inputs.writer.rate.bytes_per_second()),
-        ),
+        (Input::DirtyRate, format_megabytes_per_second(inputs.writer.rate.bytes_per_second())),
         (Input::Streams, count(network.streams.value.into())),
         (Input::WorkingSet, rounded_memory(inputs.writer.working_set)),
-        (
-            Input::Throughput,
-            format_megabytes_per_second(wire_rate as u64),
-        ),
+        (Input::Throughput, format_megabytes_per_second(wire_rate as u64)),
         (Input::Setup, rounded_time(network.setup.value)),
     ]
 }
@@ -228,10 +206,7 @@ fn chart(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> TimeChart {
         let Some(outcome) = at_speed.live_outcome() else {
             continue;
         };
-        let mut bar = TimeBar::live(
-            format!("Live, {}", ethernet_label(at_speed.speed)),
-            &outcome,
-        );
+        let mut bar = TimeBar::live(format!("Live, {}", ethernet_label(at_speed.speed)), &outcome);
         bar.is_selected = at_speed.speed == selected.speed;
         if bar.note.is_empty() && previous_times == at_speed.live_times() {
             bar.note = format!("No gain: {}", link_speeds::bottleneck(at_speed));
@@ -240,19 +215,12 @@ fn chart(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> TimeChart {
         bars.push(bar);
     }
     let note = if selected.has_local_disks() {
-        format!(
-            "Includes the disk copy at {}",
-            ethernet_label(selected.speed)
-        )
+        format!("Includes the disk copy at {}", ethernet_label(selected.speed))
     } else {
         "Set by storage speed, not by the link".to_owned()
     };
     let name = saved_move_name(&selected.plan).to_owned();
-    bars.extend(
-        selected
-            .quick_time()
-            .map(|time| TimeBar::offline(name, &note, time)),
-    );
+    bars.extend(selected.quick_time().map(|time| TimeBar::offline(name, &note, time)));
     let outage = selected.scenario.times.unplanned.ok().map(|outage| {
         let note = format!(
             "Detect {}, start {}, boot {}",
@@ -281,9 +249,7 @@ mod tests {
 
     fn calculate_query(platform: PlatformId, query: &str) -> Calculation {
         let params = query.split('&').filter_map(|part| part.split_once('='));
-        let params: Vec<_> = params
-            .map(|(name, value)| (name.into(), value.into()))
-            .collect();
+        let params: Vec<_> = params.map(|(name, value)| (name.into(), value.into())).collect();
         calculate(&InputTexts::from_params(&params, platform), None).expect("valid inputs")
     }
 
@@ -294,11 +260,7 @@ mod tests {
             request.platform = Some(platform);
             request.workload = Some(WorkloadProfile::DatabaseWrite);
             let ranges = estimate(&request).expect("an estimate").main.ranges;
-            let ranges = [
-                ranges.live.map(|live| live.downtime),
-                ranges.quick,
-                Some(ranges.outage),
-            ];
+            let ranges = [ranges.live.map(|live| live.downtime), ranges.quick, Some(ranges.outage)];
             // An explicit boot time equal to the default must give the same times after
             // recalculation.
             for boot in ["", "180"] {

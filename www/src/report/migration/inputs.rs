@@ -120,9 +120,7 @@ impl InputTexts {
     pub fn from_params(params: &[(String, String)], platform: PlatformId) -> InputTexts {
         let mut texts = InputTexts(Default::default());
         for input in Input::all() {
-            let param = params
-                .iter()
-                .find(|(name, _)| name == input.key_label_unit().0);
+            let param = params.iter().find(|(name, _)| name == input.key_label_unit().0);
             let default = match input {
                 Input::Platform => platform.facts().key,
                 Input::Memory => "32",
@@ -157,10 +155,8 @@ impl InputTexts {
     pub(super) fn parse(&self) -> Result<ParsedInputs, InputErrors> {
         // Start from the maximum, so that an invalid memory size does not also invalidate the
         // memory in use.
-        let mut values = ParsedInputs {
-            request: EstimateRequest::new(MAX_VM_MEMORY),
-            boot_seconds: None,
-        };
+        let mut values =
+            ParsedInputs { request: EstimateRequest::new(MAX_VM_MEMORY), boot_seconds: None };
         values.request.workload = Some(WorkloadProfile::General);
         let mut errors = InputErrors::new();
         for input in Input::all() {
@@ -174,11 +170,7 @@ impl InputTexts {
                 errors.push((input, message));
             }
         }
-        if errors.is_empty() {
-            Ok(values)
-        } else {
-            Err(errors)
-        }
+        if errors.is_empty() { Ok(values) } else { Err(errors) }
     }
 }
 
@@ -192,12 +184,8 @@ impl ParsedInputs {
             stringify_error(parse_count(text))
                 .map(|number| u32::try_from(number).unwrap_or(u32::MAX))
         };
-        let unknown = |noun| {
-            format!(
-                "The {noun} “{}” is unknown. Choose one from the list.",
-                excerpt(text)
-            )
-        };
+        let unknown =
+            |noun| format!("The {noun} “{}” is unknown. Choose one from the list.", excerpt(text));
         let request = &mut self.request;
         match input {
             Input::Memory if text.is_empty() => return Err("Enter the VM's memory.".to_owned()),
@@ -252,9 +240,7 @@ fn parse_seconds(text: &str) -> Option<f64> {
         None => (text.strip_suffix('s').unwrap_or(text), 1.0),
     };
     let seconds = number.trim().parse::<f64>().ok()? * unit;
-    (0.0..=MAX_BOOT_SECONDS)
-        .contains(&seconds)
-        .then_some(seconds)
+    (0.0..=MAX_BOOT_SECONDS).contains(&seconds).then_some(seconds)
 }
 
 #[cfg(test)]
@@ -269,20 +255,10 @@ mod tests {
     fn url_params_round_trip_regardless_of_default_platform() {
         let with_special_chars =
             |texts: InputTexts, input| texts.with(input, format!("{input:?} 1,5 &#=%ü"));
-        for texts in [
-            defaults(),
-            Input::all().fold(defaults(), with_special_chars),
-        ] {
+        for texts in [defaults(), Input::all().fold(defaults(), with_special_chars)] {
             let params = texts.params();
-            assert!(
-                params
-                    .iter()
-                    .all(|(_, value)| !value.contains(['&', '#', ' ']))
-            );
-            assert_eq!(
-                InputTexts::from_params(&params, PlatformId::HyperV2022),
-                texts
-            );
+            assert!(params.iter().all(|(_, value)| !value.contains(['&', '#', ' '])));
+            assert_eq!(InputTexts::from_params(&params, PlatformId::HyperV2022), texts);
         }
     }
 

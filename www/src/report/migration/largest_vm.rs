@@ -24,17 +24,8 @@ pub struct DowntimeAnswer {
 
 /// The position of the running VM group with the most memory. One that is bound to its host comes last.
 pub fn position(plan: &Plan) -> Option<usize> {
-    let groups = plan
-        .vms
-        .iter()
-        .enumerate()
-        .rev()
-        .filter(|(_, vm)| is_running(vm));
-    Some(
-        groups
-            .max_by_key(|(_, vm)| (!vm.host_bound, vm.memory.assigned()))?
-            .0,
-    )
+    let groups = plan.vms.iter().enumerate().rev().filter(|(_, vm)| is_running(vm));
+    Some(groups.max_by_key(|(_, vm)| (!vm.host_bound, vm.memory.assigned()))?.0)
 }
 
 fn is_running(vm: &VmGroup) -> bool {
@@ -48,30 +39,20 @@ impl DowntimeAnswer {
         let (vm, times) = (&plan.vms[position], all_times.get(position)?);
         let (result, method) = match (times.live.map(|live| live.times()), &times.quick) {
             (Some(Some(live)), _) => (
-                format!(
-                    "is down for about {} when it moves",
-                    rounded_time(live.downtime)
-                ),
-                format!(
-                    "Its live migration takes about {}.",
-                    rounded_time(live.total)
-                ),
+                format!("is down for about {} when it moves", rounded_time(live.downtime)),
+                format!("Its live migration takes about {}.", rounded_time(live.total)),
             ),
             (Some(None), _) => (
                 "does not finish a live migration".to_owned(),
                 "It writes faster than it is copied.".to_owned(),
             ),
             (None, Ok(quick)) => (
-                format!(
-                    "is down for about {} when it moves",
-                    rounded_time(quick.downtime())
-                ),
+                format!("is down for about {} when it moves", rounded_time(quick.downtime())),
                 "It cannot migrate live.".to_owned(),
             ),
-            (None, Err(_)) => (
-                "cannot migrate".to_owned(),
-                "It is shut down for host maintenance.".to_owned(),
-            ),
+            (None, Err(_)) => {
+                ("cannot migrate".to_owned(), "It is shut down for host maintenance.".to_owned())
+            }
         };
         let failure = match &times.unplanned {
             Ok(outage) => format!(
@@ -101,10 +82,7 @@ fn slower_vms(plan: &Plan, all_times: &[VmTimes], largest: &VmTimes) -> Option<S
         });
     let number: u64 = slower.map(|(vm, _)| u64::from(vm.count)).sum();
     (number > 0).then(|| {
-        format!(
-            "{} down longer in a move.",
-            counted(number, "other VM is", "other VMs are")
-        )
+        format!("{} down longer in a move.", counted(number, "other VM is", "other VMs are"))
     })
 }
 
@@ -122,9 +100,8 @@ fn link_rows(plan: &Plan, vm: &VmGroup) -> Vec<[String; 4]> {
 
 fn link_row(environment: &Environment, vm: &VmGroup) -> [String; 4] {
     let speed = environment.network.link_speed.value.to_string();
-    let Some(MigrationRanges {
-        total, downtime, ..
-    }) = LiveSampler::new(environment).finishing_ranges(vm)
+    let Some(MigrationRanges { total, downtime, .. }) =
+        LiveSampler::new(environment).finishing_ranges(vm)
     else {
         return [&speed, "–", "–", "Does not finish"].map(str::to_owned);
     };

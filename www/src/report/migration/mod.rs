@@ -43,11 +43,7 @@ impl ResultCard {
             "" => String::new(),
             bounds => format!("Likely {bounds}"),
         };
-        ResultCard {
-            unit: unit.to_owned(),
-            range,
-            ..ResultCard::untimed(title, &cell.text, text)
-        }
+        ResultCard { unit: unit.to_owned(), range, ..ResultCard::untimed(title, &cell.text, text) }
     }
 
     fn untimed(title: &str, value: &str, text: impl Into<String>) -> ResultCard {

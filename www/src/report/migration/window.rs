@@ -57,84 +57,52 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let total = &maintenance.ranges.total;
     let mut cards = Vec::new();
     let steps = &update.schedule.steps;
-    let shuts_down = steps
-        .iter()
-        .any(|step| matches!(step.way, MoveKind::ShutDown(_)));
-    let uses_quick_migration = steps
-        .iter()
-        .any(|step| matches!(step.way, MoveKind::Quick(_)));
+    let shuts_down = steps.iter().any(|step| matches!(step.way, MoveKind::ShutDown(_)));
+    let uses_quick_migration = steps.iter().any(|step| matches!(step.way, MoveKind::Quick(_)));
     let stops_cluster = update.waves.iter().any(|wave| wave.stops());
     let (warning, cause) = match (stops_cluster, shuts_down) {
-        (true, _) => (
-            Some("Cluster stops"),
-            "Every VM is down while the cluster is stopped.",
-        ),
-        (_, true) => (
-            Some("VMs shut down"),
-            "A VM that cannot move is down while its host is patched.",
-        ),
-        _ if uses_quick_migration => (
-            None,
-            "The sum for one VM. Some VMs are saved and restored instead of migrating live.",
-        ),
+        (true, _) => (Some("Cluster stops"), "Every VM is down while the cluster is stopped."),
+        (_, true) => {
+            (Some("VMs shut down"), "A VM that cannot move is down while its host is patched.")
+        }
+        _ if uses_quick_migration => {
+            (None, "The sum for one VM. Some VMs are saved and restored instead of migrating live.")
+        }
         _ => (None, "The sum for one VM, which moves away and back."),
     };
     cards.push(ResultCard {
         warning: warning.map(|label| (Status::Broken, label.to_owned())),
-        ..ResultCard::timed(
-            "VM downtime",
-            &maintenance.ranges.longest(),
-            "longest",
-            cause,
-        )
+        ..ResultCard::timed("VM downtime", &maintenance.ranges.longest(), "longest", cause)
     });
-    let drains = maintenance
-        .drains
-        .iter()
-        .zip(&maintenance.drain_ranges)
-        .rev();
+    let drains = maintenance.drains.iter().zip(&maintenance.drain_ranges).rev();
     let slowest = drains.max_by_key(|(_, ranges)| ranges.total.likely);
     cards.extend(slowest.and_then(|(drain, ranges)| {
         let host = host_label(*drain.wave.hosts.first()?);
-        let text = format!(
-            "Draining {host} alone, with {}.",
-            vms(drain.schedule.steps.len() as u64)
-        );
-        Some(ResultCard::timed(
-            "Host drain",
-            &ranges.total,
-            "slowest",
-            text,
-        ))
+        let text =
+            format!("Draining {host} alone, with {}.", vms(drain.schedule.steps.len() as u64));
+        Some(ResultCard::timed("Host drain", &ranges.total, "slowest", text))
     }));
 
     let (mut notes, mut details) = (Vec::new(), Vec::new());
     let mut timeline = with_rounded_times(text.timeline, host_label, &update.schedule.lanes);
     if update.schedule.lanes.len() > MAX_HOST_ROWS && update.hosts_at_once > 1 {
         let waves = timeline_by_wave(&timeline, update);
-        details.push(Block::details(
-            "Timeline of every host",
-            vec![Block::Picture(timeline)],
-        ));
+        details.push(Block::details("Timeline of every host", vec![Block::Picture(timeline)]));
         timeline = waves;
     }
     for block in text.details {
         match block {
             // Drop the caption, which repeats the drain card.
             Block::Picture(drawing) => {
-                let drawing = Drawing {
-                    caption: String::new(),
-                    ..drawing
-                };
+                let drawing = Drawing { caption: String::new(), ..drawing };
                 details.push(Block::details(
                     "Timeline of the slowest drain",
                     vec![Block::Picture(drawing)],
                 ));
             }
-            Block::Table(table) => details.push(Block::details(
-                table.caption.clone(),
-                vec![Block::Table(table)],
-            )),
+            Block::Table(table) => {
+                details.push(Block::details(table.caption.clone(), vec![Block::Table(table)]))
+            }
             Block::Note(note) => notes.push(note),
             Block::Details(_) => details.push(block),
         }
@@ -158,14 +126,8 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
             None => format!("Patching takes about {time}{outage}."),
         },
         parallel: maintenance.parallel.as_ref().map(|parallel| {
-            let (hosts, time) = (
-                parallel.hosts_at_once,
-                rounded_time(parallel.schedule.total),
-            );
-            (
-                hosts.to_string(),
-                format!("Patch {hosts} hosts per wave: {time}"),
-            )
+            let (hosts, time) = (parallel.hosts_at_once, rounded_time(parallel.schedule.total));
+            (hosts.to_string(), format!("Patch {hosts} hosts per wave: {time}"))
         }),
         options: text.options,
         scope: match time_cell(total).between.as_str() {
@@ -205,10 +167,7 @@ fn with_rounded_times(
     for (row, lane) in timeline.rows.iter_mut().rev().zip(lanes.iter().rev()) {
         row.figure = elapsed(lane.start, lane.refilled);
     }
-    let slowest = lanes
-        .iter()
-        .rev()
-        .max_by_key(|lane| lane.refilled.saturating_sub(lane.start));
+    let slowest = lanes.iter().rev().max_by_key(|lane| lane.refilled.saturating_sub(lane.start));
     timeline.caption = slowest.map_or(String::new(), |lane| {
         format!(
             "{} takes longest, with {} to drain, {} to patch and {} to refill.",
@@ -233,10 +192,7 @@ fn timeline_by_wave(timeline: &Drawing, update: &RollingUpdate) -> Drawing {
             .filter(|(_, lane)| wave.hosts.contains(&lane.host))
             .max_by_key(|(_, lane)| lane.refilled.saturating_sub(lane.start))?;
         let size = counted(wave.hosts.len() as u64, "host", "hosts");
-        Some(Row {
-            name: format!("Wave {number} ({size})"),
-            ..slowest.clone()
-        })
+        Some(Row { name: format!("Wave {number} ({size})"), ..slowest.clone() })
     });
     Drawing {
         caption: format!("Each wave shows its slowest host. {}", timeline.caption),
@@ -263,14 +219,9 @@ mod tests {
     fn a_large_cluster_has_a_row_for_each_wave() {
         use headroom::{HostGroup, Memory, Plan, PlatformId, VmGroup};
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        plan.hosts.push(HostGroup {
-            count: 30,
-            ..HostGroup::new("host", Memory::from_gib(64), 16)
-        });
-        plan.vms.push(VmGroup {
-            count: 30,
-            ..VmGroup::new("vm", Memory::from_gib(4), 2)
-        });
+        plan.hosts
+            .push(HostGroup { count: 30, ..HostGroup::new("host", Memory::from_gib(64), 16) });
+        plan.vms.push(VmGroup { count: 30, ..VmGroup::new("vm", Memory::from_gib(4), 2) });
         plan.operations.hosts_at_once = Some(5);
         let window = run_sync(PatchWindow, &plan).expect("a schedule");
         let rows = &window.timeline.rows;

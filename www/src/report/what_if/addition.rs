@@ -107,10 +107,7 @@ fn build_procedure(current: &Plan, result: &WhatIf, fix: Option<&Action>) -> Pro
                 format!("Raise the restart priority of {}", vms(names.len() as u64)),
                 &fix_sentence(restart_fix),
             ),
-            _ => Instruction::new(
-                "Change the HA settings".to_owned(),
-                &fix_sentence(restart_fix),
-            ),
+            _ => Instruction::new("Change the HA settings".to_owned(), &fix_sentence(restart_fix)),
         });
     }
     Procedure {

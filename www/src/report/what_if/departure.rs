@@ -61,11 +61,7 @@ impl Departure {
     ) -> Departure {
         let hosts = name_list(hosts);
         let moved = result.steps.iter().flat_map(|steps| {
-            let units = steps
-                .moves
-                .steps
-                .iter()
-                .map(|step| steps.answers.cluster.unit(step.unit));
+            let units = steps.moves.steps.iter().map(|step| steps.answers.cluster.unit(step.unit));
             units.flat_map(|unit| unit.vms.iter().copied())
         });
         let reboot_warnings = result
@@ -75,22 +71,14 @@ impl Departure {
         Departure {
             event,
             headline: answer(result),
-            cautions: assumed_placement_note(result)
-                .into_iter()
-                .chain(reboot_warnings)
-                .collect(),
-            steps: [
-                departure_instructions(result),
-                maintenance_mode::instructions(result),
-            ]
-            .concat(),
+            cautions: assumed_placement_note(result).into_iter().chain(reboot_warnings).collect(),
+            steps: [departure_instructions(result), maintenance_mode::instructions(result)]
+                .concat(),
             script: what_if_script(result)
                 .filter(|_| event != DepartureKind::Fail || leading_move_count(result) > 0),
             locations,
             is_placement_known: result.is_placement_known(),
-            chart: result
-                .is_possible()
-                .then(|| memory_chart(&result.after, moved, Arrival::Moved)),
+            chart: result.is_possible().then(|| memory_chart(&result.after, moved, Arrival::Moved)),
             risks: risks(result, event, &hosts, effort),
             low_priority: low_priority_vms(result, event),
         }
@@ -98,9 +86,7 @@ impl Departure {
 
     /// The answer and the steps as plain text.
     pub fn ticket_text(&self) -> String {
-        let Headline {
-            lead, rest, reason, ..
-        } = &self.headline;
+        let Headline { lead, rest, reason, .. } = &self.headline;
         let mut lines = vec![format!("{lead} {rest}"), reason.clone()];
         lines.extend(self.cautions.iter().cloned());
         lines.extend(
@@ -130,19 +116,14 @@ fn risks(
     let main_risk = match event {
         // The plan's target may be more or less than one failure.
         DepartureKind::Fail => (
-            format!(
-                "If another {} fails",
-                FailureModel::from_cluster(&after.cluster).noun(1)
-            ),
+            format!("If another {} fails", FailureModel::from_cluster(&after.cluster).noun(1)),
             after.summary_for(&result.plan, 1, effort),
         ),
         DepartureKind::Drain => (format!("With {hosts} drained"), after.summary()),
         DepartureKind::Retire => (format!("Without {hosts}"), after.summary()),
     };
-    let reboot_risk = result
-        .during_reboot
-        .clone()
-        .map(|summary| ("During the reboot".to_owned(), summary));
+    let reboot_risk =
+        result.during_reboot.clone().map(|summary| ("During the reboot".to_owned(), summary));
     [main_risk].into_iter().chain(reboot_risk).collect()
 }
 
@@ -151,11 +132,7 @@ fn risks(
 fn low_priority_vms(result: &WhatIf, event: DepartureKind) -> Vec<ChangeLine> {
     let cluster = &result.after.cluster;
     if event != DepartureKind::Fail
-        || result
-            .after
-            .summary()
-            .state(CheckKind::Capacity)
-            .is_acceptable()
+        || result.after.summary().state(CheckKind::Capacity).is_acceptable()
     {
         return Vec::new();
     }

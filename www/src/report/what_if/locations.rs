@@ -24,11 +24,7 @@ pub fn affected_vms(plan: &Plan, result: &WhatIf, failed: &[HostIndex]) -> Vec<V
     let describe = |(index, host): Location| {
         let vm = &cluster.vms[index];
         let memory = plan.vms.get(vm.group)?.memory.assigned();
-        let priority = if vm.priority == Priority::High {
-            ", high priority"
-        } else {
-            ""
-        };
+        let priority = if vm.priority == Priority::High { ", high priority" } else { "" };
         Some(VmLocation {
             vm: index.0 + 1,
             name: cluster.vm_name(index),
@@ -36,8 +32,5 @@ pub fn affected_vms(plan: &Plan, result: &WhatIf, failed: &[HostIndex]) -> Vec<V
             host: host.map(|host| host.0 + 1),
         })
     };
-    predict_locations(plan, result, failed)
-        .into_iter()
-        .filter_map(describe)
-        .collect()
+    predict_locations(plan, result, failed).into_iter().filter_map(describe).collect()
 }

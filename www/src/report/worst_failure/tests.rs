@@ -31,70 +31,37 @@ fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
 
 /// Requests the chart for these 1-based host numbers, or the default chart if `failed` is empty.
 fn draw_failure(plan: &Plan, failed: &[u32]) -> WorstFailure {
-    let request = DrawFailure {
-        failed: failed.to_vec(),
-        is_pooled: false,
-    };
+    let request = DrawFailure { failed: failed.to_vec(), is_pooled: false };
     run_sync(request, plan).expect("a valid plan")
 }
 
 fn bar_values(failure: &WorstFailure) -> Vec<&str> {
-    failure
-        .chart
-        .bars
-        .iter()
-        .map(|bar| bar.value.as_str())
-        .collect()
+    failure.chart.bars.iter().map(|bar| bar.value.as_str()).collect()
 }
 
 #[test]
 fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
     let plan = cluster(
         PlatformId::HyperV2022,
-        &[
-            (100, &[60]),
-            (100, &[30, 25]),
-            (100, &[25, 25]),
-            (100, &[30, 30]),
-        ],
+        &[(100, &[60]), (100, &[30, 25]), (100, &[25, 25]), (100, &[30, 30])],
     );
     let worst = draw_failure(&plan, &[]);
     assert_eq!(worst.title, "What happens if h1 fails");
-    assert_eq!(
-        bar_values(&worst),
-        ["Failed", "45 GiB", "10 GiB short", "40 GiB"]
-    );
+    assert_eq!(bar_values(&worst), ["Failed", "45 GiB", "10 GiB short", "40 GiB"]);
     let bar = &worst.chart.bars[2];
     let misfit = bar.misfit.as_ref().expect("the VM");
-    assert_eq!(
-        (bar.name.as_str(), misfit.text().as_str()),
-        ("h3", "vm1-1 · 60 GiB")
-    );
+    assert_eq!((bar.name.as_str(), misfit.text().as_str()), ("h3", "vm1-1 · 60 GiB"));
     assert!((misfit.width / bar.limit - 0.6).abs() < 1e-4);
     assert_eq!(worst.chart.unplaced, None);
-    let failing = worst
-        .scenarios
-        .list
-        .iter()
-        .filter(|scenario| scenario.finding().tone == Status::Broken);
-    assert_eq!(
-        failing
-            .map(|scenario| scenario.hosts.clone())
-            .collect::<Vec<_>>(),
-        [[1]]
-    );
-    assert_eq!(
-        draw_failure(&plan, &[3]).outcome,
-        "Both of its VMs restart."
-    );
+    let failing =
+        worst.scenarios.list.iter().filter(|scenario| scenario.finding().tone == Status::Broken);
+    assert_eq!(failing.map(|scenario| scenario.hosts.clone()).collect::<Vec<_>>(), [[1]]);
+    assert_eq!(draw_failure(&plan, &[3]).outcome, "Both of its VMs restart.");
 }
 
 #[test]
 fn unequal_hosts_have_their_own_limits_and_the_largest_is_the_tightest_failure() {
-    let plan = cluster(
-        PlatformId::HyperV2022,
-        &[(100, &[20]), (200, &[10]), (100, &[10])],
-    );
+    let plan = cluster(PlatformId::HyperV2022, &[(100, &[20]), (200, &[10]), (100, &[10])]);
     let worst = draw_failure(&plan, &[]);
     assert_eq!((worst.failed, worst.chart.limit), (vec![2], None));
     let limits: Vec<f32> = worst.chart.bars.iter().map(|bar| bar.limit).collect();
@@ -109,10 +76,9 @@ fn nothing_restarts_without_quorum_or_without_ha() {
     no_witness.policy.witness = Some(Witness::None);
     let mut no_ha = cluster(PlatformId::HyperV2022, &hosts);
     no_ha.policy.ha_enabled = Some(false);
-    for (plan, cause, survivor) in [
-        (no_witness, "Quorum", BarState::Stopped),
-        (no_ha, "HA", BarState::Serving),
-    ] {
+    for (plan, cause, survivor) in
+        [(no_witness, "Quorum", BarState::Stopped), (no_ha, "HA", BarState::Serving)]
+    {
         let worst = draw_failure(&plan, &[]);
         assert!(worst.outcome.contains(cause), "{}", worst.outcome);
         assert!(worst.chart.bars.iter().any(|bar| bar.state == survivor));
@@ -134,28 +100,18 @@ fn lost_storage_stops_the_vms_of_the_other_hosts() {
 
 #[test]
 fn a_limit_other_than_memory_is_named() {
-    let mut plan = cluster(
-        PlatformId::HyperV2022,
-        &[(100, &[1]), (100, &[1]), (100, &[1])],
-    );
+    let mut plan = cluster(PlatformId::HyperV2022, &[(100, &[1]), (100, &[1]), (100, &[1])]);
     plan.vms.iter_mut().for_each(|vm| vm.vcpus = 10);
     let ratio = Field::Setting("policy.vcpusPerCore");
     assert_eq!(Edit::Text(ratio, "1".to_owned()).apply(&mut plan), Ok(()));
     let worst = draw_failure(&plan, &[]);
-    assert!(
-        bar_values(&worst).contains(&"4 vCPUs short"),
-        "{:?}",
-        bar_values(&worst)
-    );
+    assert!(bar_values(&worst).contains(&"4 vCPUs short"), "{:?}", bar_values(&worst));
     assert!(worst.notes[0].text.contains("vCPU"), "{:?}", worst.notes);
 }
 
 #[test]
 fn overloaded_cluster_is_shown_without_a_failure() {
-    let plan = cluster(
-        PlatformId::HyperV2022,
-        &[(100, &[60, 52]), (100, &[10]), (100, &[10])],
-    );
+    let plan = cluster(PlatformId::HyperV2022, &[(100, &[60, 52]), (100, &[10]), (100, &[10])]);
     let current = draw_failure(&plan, &[]);
     assert!(
         current.failed.is_empty() && current.outcome.starts_with("h1 is over capacity"),
@@ -163,11 +119,7 @@ fn overloaded_cluster_is_shown_without_a_failure() {
     );
     assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB", "90 GiB"]);
     assert!(
-        current
-            .scenarios
-            .list
-            .iter()
-            .all(|scenario| scenario.finding().tone == Status::Broken)
+        current.scenarios.list.iter().all(|scenario| scenario.finding().tone == Status::Broken)
     );
 }
 
@@ -177,54 +129,30 @@ fn scenarios_use_the_failure_target_and_unit() {
     assert!(draw_failure(&plan, &[1, 2]).is_beyond_target);
     plan.policy.tolerate = Some(2);
     let pair = draw_failure(&plan, &[]);
-    assert_eq!(
-        (
-            pair.failed.len(),
-            pair.scenarios.total,
-            pair.is_beyond_target
-        ),
-        (2, 15, false)
-    );
+    assert_eq!((pair.failed.len(), pair.scenarios.total, pair.is_beyond_target), (2, 15, false));
     plan.policy.tolerate = Some(1);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     for (index, host) in plan.hosts.iter_mut().enumerate() {
         host.fault_domain = Some(format!("rack{}", index / 2 + 1));
     }
     let rack = draw_failure(&plan, &[]);
-    assert_eq!(
-        (rack.title.as_str(), rack.failed),
-        ("What happens if rack1 fails", vec![1, 2])
-    );
-    assert_eq!(
-        (rack.scenarios.list.len(), rack.is_beyond_target),
-        (3, false)
-    );
+    assert_eq!((rack.title.as_str(), rack.failed), ("What happens if rack1 fails", vec![1, 2]));
+    assert_eq!((rack.scenarios.list.len(), rack.is_beyond_target), (3, false));
 }
 
 #[test]
 fn scheduler_overcommit_is_shown_alongside_the_best_case() {
     let mut plan = cluster(
         PlatformId::Proxmox,
-        &[
-            (100, &[40]),
-            (100, &[70]),
-            (100, &[5, 5, 5]),
-            (100, &[5, 5, 5]),
-        ],
+        &[(100, &[40]), (100, &[70]), (100, &[5, 5, 5]), (100, &[5, 5, 5])],
     );
     plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
     let worst = draw_failure(&plan, &[1]);
-    assert_eq!(
-        worst.outcome,
-        "Its only VM restarts. Memory is overcommitted."
-    );
+    assert_eq!(worst.outcome, "Its only VM restarts. Memory is overcommitted.");
     assert_eq!(bar_values(&worst)[1], "10 GiB over");
     assert_eq!(worst.notes[0].failed, [1]);
     let scenario = &worst.scenarios.list[0];
-    assert_eq!(
-        (scenario.best_case.tone, scenario.scheduler.tone),
-        (Status::Ok, Status::Broken)
-    );
+    assert_eq!((scenario.best_case.tone, scenario.scheduler.tone), (Status::Ok, Status::Broken));
 }
 
 #[test]
@@ -241,30 +169,13 @@ fn a_large_cluster_shows_the_failed_and_the_closest_host() {
 fn chart_shortfall_matches_the_verdict() {
     let plan = cluster(
         PlatformId::HyperV2022,
-        &[
-            (100, &[60, 10, 10]),
-            (100, &[55]),
-            (100, &[50]),
-            (100, &[58]),
-        ],
+        &[(100, &[60, 10, 10]), (100, &[55]), (100, &[50]), (100, &[58])],
     );
-    let summary = run_sync(Assess, &plan)
-        .answers
-        .expect("a valid plan")
-        .verdict
-        .summary;
+    let summary = run_sync(Assess, &plan).answers.expect("a valid plan").verdict.summary;
     let worst = draw_failure(&plan, &[]);
-    let bar = worst
-        .chart
-        .bars
-        .iter()
-        .find(|bar| bar.is_short)
-        .expect("a host");
+    let bar = worst.chart.bars.iter().find(|bar| bar.is_short).expect("a host");
     let expected = format!("{}, is {}", bar.name, bar.value);
-    assert!(
-        summary.checks[0].detail.contains(&expected),
-        "{expected}: {summary:?}"
-    );
+    assert!(summary.checks[0].detail.contains(&expected), "{expected}: {summary:?}");
 }
 
 #[test]
@@ -286,34 +197,18 @@ fn the_views_agree_whichever_check_fails() {
         let analysis = headroom::Analysis::new(plan, headroom::Effort::THOROUGH);
         let has_times = headroom_analysis::outage::timeline::worst(analysis.timelines())
             .is_some_and(|timeline| timeline.recovery_milestones().is_some());
-        assert_eq!(
-            [has_restarts, has_times],
-            [!case.restarted.is_empty(); 2],
-            "{kind:?}"
-        );
-        assert_eq!(
-            answers.key_figures.longest_outage.is_some(),
-            has_times,
-            "{kind:?}"
-        );
+        assert_eq!([has_restarts, has_times], [!case.restarted.is_empty(); 2], "{kind:?}");
+        assert_eq!(answers.key_figures.longest_outage.is_some(), has_times, "{kind:?}");
     }
 }
 
 #[test]
 fn domain_is_stripped_from_displayed_host_names_only() {
-    let mut plan = cluster(
-        PlatformId::HyperV2022,
-        &[(100, &[60]), (100, &[25, 25]), (100, &[25, 25])],
-    );
+    let mut plan =
+        cluster(PlatformId::HyperV2022, &[(100, &[60]), (100, &[25, 25]), (100, &[25, 25])]);
     plan.vms[0].name = "db.lab.example.org".to_owned();
     let answers = run_sync(Assess, &plan).answers.expect("a valid plan");
-    assert_eq!(
-        answers.verdict.headline,
-        "If h1 fails, db.lab.example.org cannot restart."
-    );
-    let export = run_sync(
-        crate::requests::plan_io::ToExport("restarts".to_owned()),
-        &plan,
-    );
+    assert_eq!(answers.verdict.headline, "If h1 fails, db.lab.example.org cannot restart.");
+    let export = run_sync(crate::requests::plan_io::ToExport("restarts".to_owned()), &plan);
     assert!(export.expect("a file").text.contains("h1.lab.example,"));
 }

@@ -70,11 +70,7 @@ pub fn preview(
     progress: &mut Progress<'_>,
 ) -> (ImportPreview, Option<Export>) {
     let options = tables.options(form);
-    let Draft {
-        preview,
-        note,
-        slots,
-    } = tables.parsed.preview(&options, user_plan, progress);
+    let Draft { preview, note, slots } = tables.parsed.preview(&options, user_plan, progress);
     let mut result = ImportPreview {
         headline: preview.outcome.headline,
         notes: Vec::new(),
@@ -84,18 +80,13 @@ pub fn preview(
         separate_clusters: None,
         groups: input_groups(preview.controls, preview.clusters),
         warnings: 0,
-        details: TextSection {
-            headline: String::new(),
-            blocks: preview.outcome.blocks,
-        },
+        details: TextSection { headline: String::new(), blocks: preview.outcome.blocks },
         slots: slots.map(Box::new),
     };
     let is_single_plan = preview.clusters < 2 || options.cluster != ClusterSelection::Undecided;
     if is_single_plan {
         let ignore_progress = &mut |_| {};
-        let opened = tables
-            .parsed
-            .open(&options, user_plan, &mut Progress::new(ignore_progress));
+        let opened = tables.parsed.open(&options, user_plan, &mut Progress::new(ignore_progress));
         result.notes.extend(note);
         result.describe_plan(&opened, &options);
         return (result, None);
@@ -108,13 +99,8 @@ pub fn preview(
     let has_hosts = |imported: &ImportedClusters| {
         opened_plans(imported).any(|opened| !opened.plan.hosts.is_empty())
     };
-    let needs_input = result
-        .groups
-        .iter()
-        .any(|group| requires_input(&group.controls));
-    let imported = imported
-        .ok()
-        .filter(|imported| !needs_input && has_hosts(imported));
+    let needs_input = result.groups.iter().any(|group| requires_input(&group.controls));
+    let imported = imported.ok().filter(|imported| !needs_input && has_hosts(imported));
     (result, imported.map(|imported| (imported, stated).into()))
 }
 
@@ -161,9 +147,7 @@ impl ImportPreview {
             Err(problem) => return self.notes.push(problem.action.clone()),
         };
         let total = |count_in: fn(&Plan) -> u64| {
-            opened_plans(imported)
-                .map(|opened| count_in(&opened.plan))
-                .sum()
+            opened_plans(imported).map(|opened| count_in(&opened.plan)).sum()
         };
         self.headline = format!(
             "The export has {} with {} and {}.",
@@ -180,8 +164,7 @@ impl ImportPreview {
             let inputs = &mut group.controls.inputs;
             inputs.retain(|input| input.name != "plan-name");
         }
-        self.groups
-            .retain(|group| !group.controls.inputs.is_empty());
+        self.groups.retain(|group| !group.controls.inputs.is_empty());
     }
 
     /// Makes the platform a question if one of the plans only assumes it.
@@ -215,18 +198,12 @@ fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputG
     for mut controls in all_controls {
         // The dialog identifies a group by its legend, which the tables of one text would share.
         legends.push(controls.legend.clone());
-        let occurrences = legends
-            .iter()
-            .filter(|legend| **legend == controls.legend)
-            .count();
+        let occurrences = legends.iter().filter(|legend| **legend == controls.legend).count();
         if occurrences > 1 {
             controls.legend = format!("{} ({occurrences})", controls.legend);
         }
         let is_named = |input: &Input, name: &str| input.name == name;
-        let is_cluster = controls
-            .inputs
-            .iter()
-            .any(|input| is_named(input, "cluster"));
+        let is_cluster = controls.inputs.iter().any(|input| is_named(input, "cluster"));
         let has_host_choice = controls.inputs.iter().any(|input| is_named(input, "hosts"));
         if is_cluster {
             controls.inputs = vec![cluster_dropdown(&controls.inputs, cluster_count)];
@@ -238,10 +215,7 @@ fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputG
                 inputs: vec![controls.inputs.remove(index)],
                 closed: false,
             };
-            groups.push(InputGroup {
-                controls,
-                is_question: false,
-            });
+            groups.push(InputGroup { controls, is_question: false });
         }
         let is_unmapped = mapped_kind(&controls).is_some() && !controls.closed;
         groups.push(InputGroup {
@@ -308,10 +282,7 @@ mod tests {
 
     #[test]
     fn multi_cluster_import_needs_a_dialog_only_if_input_is_missing() {
-        assert!(matches!(
-            read_file(TWO_CLUSTERS),
-            ImportProgress::Clusters(_)
-        ));
+        assert!(matches!(read_file(TWO_CLUSTERS), ImportProgress::Clusters(_)));
         let result = preview("Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,4,2,a1\nB,web,4,2,b1\n");
         assert_eq!(result.separate_clusters, Some(2));
         assert_eq!(questions(&result), ["Cluster", "Hosts", "Platform"]);

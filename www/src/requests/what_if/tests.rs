@@ -16,21 +16,15 @@ fn cluster(platform: PlatformId, vms: &[(u64, u32)]) -> Plan {
         reserve: Some(Memory::ZERO),
         ..HostGroup::new(&format!("node{number}"), Memory::from_gib(64), 32)
     }));
-    plan.vms
-        .extend((1..).zip(vms).map(|(number, (gib, host))| VmGroup {
-            current_hosts: vec![format!("node{host}")],
-            ..VmGroup::new(&format!("vm{number}"), Memory::from_gib(*gib), 1)
-        }));
+    plan.vms.extend((1..).zip(vms).map(|(number, (gib, host))| VmGroup {
+        current_hosts: vec![format!("node{host}")],
+        ..VmGroup::new(&format!("vm{number}"), Memory::from_gib(*gib), 1)
+    }));
     plan
 }
 
 fn add_vms(plan: &Plan, name: &str, count: u32, gib: u32) -> Result<Addition, String> {
-    let row = NewVms {
-        name: name.to_owned(),
-        count,
-        memory_mib: gib * 1024,
-        vcpus: 1,
-    };
+    let row = NewVms { name: name.to_owned(), count, memory_mib: gib * 1024, vcpus: 1 };
     run_sync(AddVms(vec![row]), plan)
 }
 
@@ -40,20 +34,12 @@ fn remove_hosts(
     hosts: &[u32],
     corrections: &[(u32, Option<u32>)],
 ) -> Departure {
-    let request = RemoveHosts {
-        event,
-        hosts: hosts.to_vec(),
-        corrections: corrections.to_vec(),
-    };
+    let request = RemoveHosts { event, hosts: hosts.to_vec(), corrections: corrections.to_vec() };
     run_sync(request, plan).expect("an answer")
 }
 
 fn step_titles(result: &Departure) -> Vec<&str> {
-    result
-        .steps
-        .iter()
-        .map(|step| step.title.as_str())
-        .collect()
+    result.steps.iter().map(|step| step.title.as_str()).collect()
 }
 
 #[test]
@@ -87,11 +73,7 @@ fn addition_procedure_matches_the_status_and_hosts_of_its_plan() {
                             && line.detail.contains(&cluster.vm_name(vm)))
                 );
             }
-            *(if procedure.steps.len() == 1 {
-                &mut without_fix
-            } else {
-                &mut with_fix
-            }) += 1;
+            *(if procedure.steps.len() == 1 { &mut without_fix } else { &mut with_fix }) += 1;
         }
     }
     assert!(
@@ -113,31 +95,17 @@ fn an_offline_host_gets_the_same_steps_as_a_failed_one() {
     assert_eq!((failed.steps.len(), failed.locations[0].host), (2, None));
     assert!(failed.steps.iter().all(|step| step.time.is_some()));
     plan.hosts[0].state = HostState::Offline;
-    assert_eq!(
-        remove_hosts(&plan, DepartureKind::Fail, &[1], &[]).steps,
-        failed.steps
-    );
+    assert_eq!(remove_hosts(&plan, DepartureKind::Fail, &[1], &[]).steps, failed.steps);
 }
 
 #[test]
 fn a_correction_applies_to_one_of_two_vms_with_the_same_name() {
-    let mut plan = cluster(
-        PlatformId::HyperV2022,
-        &[(30, 1), (20, 1), (24, 2), (24, 3)],
-    );
+    let mut plan = cluster(PlatformId::HyperV2022, &[(30, 1), (20, 1), (24, 2), (24, 3)]);
     plan.vms[1].name = "vm1".to_owned();
-    assert!(
-        remove_hosts(&plan, DepartureKind::Fail, &[1], &[])
-            .steps
-            .is_empty()
-    );
+    assert!(remove_hosts(&plan, DepartureKind::Fail, &[1], &[]).steps.is_empty());
     for (host, step) in [(2, "Start vm1 on node3"), (3, "Start vm1 on node2")] {
-        let corrected = remove_hosts(
-            &plan,
-            DepartureKind::Fail,
-            &[1],
-            &[(1, None), (2, Some(host))],
-        );
+        let corrected =
+            remove_hosts(&plan, DepartureKind::Fail, &[1], &[(1, None), (2, Some(host))]);
         assert_eq!(step_titles(&corrected), [step]);
     }
 }
@@ -147,10 +115,7 @@ fn no_restart_is_promised_without_ha_or_quorum() {
     let mut plan = cluster(PlatformId::Proxmox, &[(8, 1), (8, 2), (8, 3)]);
     plan.policy.witness = Some(Witness::None);
     let stopped = remove_hosts(&plan, DepartureKind::Fail, &[1, 2], &[]);
-    assert_eq!(
-        (stopped.headline.tone, stopped.steps.len()),
-        (Status::Broken, 0)
-    );
+    assert_eq!((stopped.headline.tone, stopped.steps.len()), (Status::Broken, 0));
     assert!(stopped.locations.iter().all(|vm| vm.host.is_none()));
     plan.policy.ha_enabled = Some(false);
     let manual = remove_hosts(&plan, DepartureKind::Fail, &[1], &[]);
@@ -171,11 +136,7 @@ fn a_drain_warns_if_the_reboot_would_lose_quorum() {
     plan.policy.witness = Some(Witness::None);
     let result = remove_hosts(&plan, DepartureKind::Drain, &[1, 2], &[]);
     assert_eq!(result.headline.tone, Status::Tight);
-    assert!(
-        result
-            .ticket_text()
-            .contains("Do not reboot or power off node1 and node2.")
-    );
+    assert!(result.ticket_text().contains("Do not reboot or power off node1 and node2."));
 }
 
 #[test]

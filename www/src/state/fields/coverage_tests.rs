@@ -62,9 +62,7 @@ fn collect_schema_paths(root: &Value, node: &Value, path: &str, paths: &mut BTre
     if let Some(variants) = node.get("oneOf").and_then(Value::as_array)
         && node.get("properties").is_none()
     {
-        variants
-            .iter()
-            .for_each(|variant| collect_schema_paths(root, variant, path, paths));
+        variants.iter().for_each(|variant| collect_schema_paths(root, variant, path, paths));
         return;
     }
     match node["properties"].as_object() {
@@ -95,11 +93,7 @@ fn collect_changed_paths(before: &Value, after: &Value, path: &str, paths: &mut 
         }
         // If only one side is an object, its members are compared with null.
         _ if objects.iter().any(Option::is_some) => {
-            for name in objects
-                .into_iter()
-                .flatten()
-                .flat_map(|object| object.keys())
-            {
+            for name in objects.into_iter().flatten().flat_map(|object| object.keys()) {
                 let dot = if path.is_empty() { "" } else { "." };
                 let member = |value: &Value| value.get(name).cloned().unwrap_or_default();
                 let path = format!("{path}{dot}{name}");
@@ -115,9 +109,7 @@ fn collect_changed_paths(before: &Value, after: &Value, path: &str, paths: &mut 
 /// Tries every input of the form, and records the paths that change.
 fn exercise_form(plan: &Plan, paths: &mut BTreeSet<String>) {
     let settings = SETTINGS.map(|definitions| input_paths(definitions, &[]));
-    let hosts = input_paths(HOST, &[])
-        .into_iter()
-        .map(|path| Field::Host(0, path));
+    let hosts = input_paths(HOST, &[]).into_iter().map(|path| Field::Host(0, path));
     let vms = input_paths(VM, &[]).into_iter().chain([IS_DYNAMIC]);
     let mut fields = vec![Field::Name];
     fields.extend(settings.concat().into_iter().map(Field::Setting));
@@ -138,10 +130,7 @@ fn exercise_form(plan: &Plan, paths: &mut BTreeSet<String>) {
         let edit = Edit::Text(Field::Platform, key.to_owned());
         record_changes(plan, |plan| edit.apply(plan).is_ok(), paths);
     }
-    let probe = Some(ProbeVm {
-        memory: Memory::from_gib(3),
-        vcpus: 3,
-    });
+    let probe = Some(ProbeVm { memory: Memory::from_gib(3), vcpus: 3 });
     let growth = Some(Percent::new(3));
     for edit in [
         Edit::SetProbe(probe),
@@ -209,29 +198,15 @@ fn sample_plans() -> [Plan; 2] {
     });
     let memory = Memory::from_gib(8);
     let mut vm = VmGroup::new("vm", memory, 2);
-    vm.disks.push(Disk {
-        pool: "HDD".to_owned(),
-        size: DiskSpace::from_gigabytes(40),
-        used: None,
-    });
+    vm.disks.push(Disk { pool: "HDD".to_owned(), size: DiskSpace::from_gigabytes(40), used: None });
     plan.vms.push(vm);
-    plan.pools.push(Pool {
-        name: "HDD".to_owned(),
-        ..Pool::default()
-    });
-    plan.services.push(Service {
-        name: "Shop".to_owned(),
-        ..Service::default()
-    });
+    plan.pools.push(Pool { name: "HDD".to_owned(), ..Pool::default() });
+    plan.services.push(Service { name: "Shop".to_owned(), ..Service::default() });
     plan.rules.push(PlacementRule::default());
     plan.import_notes.push(ImportNote::default());
     let mut dynamic = plan.clone();
-    dynamic.vms[0].memory = VmMemory::Dynamic {
-        startup: memory,
-        minimum: memory,
-        maximum: memory,
-        assigned: None,
-    };
+    dynamic.vms[0].memory =
+        VmMemory::Dynamic { startup: memory, minimum: memory, maximum: memory, assigned: None };
     [plan, dynamic]
 }
 
@@ -247,11 +222,7 @@ fn every_field_of_a_document_can_be_edited() {
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
     schema_paths.insert("importNotes".to_owned());
     // Detect a schema that could not be parsed or traversed.
-    assert!(
-        schema_paths.len() > 80,
-        "only {} fields found",
-        schema_paths.len()
-    );
+    assert!(schema_paths.len() > 80, "only {} fields found", schema_paths.len());
     let mut edited = BTreeSet::new();
     for plan in sample_plans() {
         exercise_form(&plan, &mut edited);

@@ -37,10 +37,7 @@ const SETTINGS: [&[fields::Field<Plan>]; 5] = [POLICY, NETWORK, STORAGE, OPERATI
 
 /// The paths of these settings, with those in `first` in front and the others in plan file order.
 pub fn input_paths<T>(definitions: &[fields::Field<T>], first: &[Path]) -> Vec<Path> {
-    let mut paths: Vec<Path> = definitions
-        .iter()
-        .map(|definition| definition.path)
-        .collect();
+    let mut paths: Vec<Path> = definitions.iter().map(|definition| definition.path).collect();
     paths.retain(|path| *path != VM_STARTUP);
     let rank = |path: &Path| first.iter().position(|listed| listed == path);
     sort_by_key(&mut paths, |path| rank(path).unwrap_or(first.len()));
@@ -122,10 +119,7 @@ fn rounded_default_memory(kib: u64) -> Option<String> {
 
 impl DisplayValue {
     fn from_text(text: impl Into<String>) -> DisplayValue {
-        DisplayValue {
-            text: text.into(),
-            ..DisplayValue::default()
-        }
+        DisplayValue { text: text.into(), ..DisplayValue::default() }
     }
 
     /// Formats the effective value of a setting of a host, VM, pool, service, rule or plan.
@@ -179,9 +173,7 @@ fn has_value<T: HasSettings>(path: Path, owner: Option<&T>) -> bool {
 /// Converts a path received from a worker to the equal `'static` path, if the setting exists.
 fn static_path<T: HasSettings>(path: &str) -> Option<Path> {
     let mut definitions = T::fields();
-    definitions
-        .find(|definition| definition.path == path)
-        .map(|definition| definition.path)
+    definitions.find(|definition| definition.path == path).map(|definition| definition.path)
 }
 
 /// The path that stores an input's value for this VM.
@@ -200,12 +192,9 @@ pub fn is_dynamic(group: &VmGroup) -> bool {
 /// Switches between static and dynamic memory, and keeps the startup amount.
 fn set_dynamic(group: &mut VmGroup, enable: bool) {
     group.memory = match group.memory {
-        VmMemory::Static(amount) if enable => VmMemory::Dynamic {
-            startup: amount,
-            minimum: amount,
-            maximum: amount,
-            assigned: None,
-        },
+        VmMemory::Static(amount) if enable => {
+            VmMemory::Dynamic { startup: amount, minimum: amount, maximum: amount, assigned: None }
+        }
         VmMemory::Dynamic { startup, .. } if !enable => VmMemory::Static(startup),
         unchanged => unchanged,
     };
@@ -313,10 +302,9 @@ impl Field {
                 let service = plan.services.get(index);
                 service.map(|service| DisplayValue::from_setting(path, service, plan))
             }
-            Field::Rule(index, path) => plan
-                .rules
-                .get(index)
-                .map(|rule| DisplayValue::from_setting(path, rule, plan)),
+            Field::Rule(index, path) => {
+                plan.rules.get(index).map(|rule| DisplayValue::from_setting(path, rule, plan))
+            }
             Field::Setting(path) => Some(DisplayValue::from_setting(path, plan, plan)),
         };
         shown.unwrap_or_default()
@@ -340,9 +328,7 @@ impl Field {
             }
             Field::Vm(index, path) => {
                 let group = plan.vms.get_mut(index);
-                let path = group
-                    .as_deref()
-                    .map_or(path, |group| storage_path(group, path));
+                let path = group.as_deref().map_or(path, |group| storage_path(group, path));
                 write(path, group, text)?;
             }
             Field::Pool(index, path) => write(path, plan.pools.get_mut(index), text)?,
@@ -374,15 +360,10 @@ impl Field {
                 placeholder: "Untitled plan",
                 ..FieldLabels::default()
             },
-            Field::Vm(_, IS_DYNAMIC) => FieldLabels {
-                label: "Dynamic memory",
-                choices: NO_YES,
-                ..FieldLabels::default()
-            },
-            Field::Platform => FieldLabels {
-                label: "Platform",
-                ..FieldLabels::default()
-            },
+            Field::Vm(_, IS_DYNAMIC) => {
+                FieldLabels { label: "Dynamic memory", choices: NO_YES, ..FieldLabels::default() }
+            }
+            Field::Platform => FieldLabels { label: "Platform", ..FieldLabels::default() },
             Field::Host(_, path) => labels::<HostGroup>(path),
             Field::Vm(_, path) => labels::<VmGroup>(path),
             Field::Pool(_, path) => labels::<Pool>(path),
@@ -449,10 +430,7 @@ mod tests {
             plan.hosts = vec![HostGroup::new("host", memory, 8)];
             let shown = Field::Host(0, "hosts[].memoryMib").display_value(&plan);
             assert_eq!(shown.exact, is_rounded.then(|| memory.exact()));
-            assert_eq!(
-                Kind::Memory.parse(&shown.text, memory),
-                Kind::Memory.parse(text, memory)
-            );
+            assert_eq!(Kind::Memory.parse(&shown.text, memory), Kind::Memory.parse(text, memory));
         }
     }
 
@@ -467,10 +445,7 @@ mod tests {
             for ChoiceOption { key, .. } in field.labels().choices {
                 assert_eq!(field.write(&mut plan, key), Ok(()));
                 let shown = field.display_value(&plan);
-                assert_eq!(
-                    (shown.text.as_str(), shown.is_pinned()),
-                    (*key, has_default)
-                );
+                assert_eq!((shown.text.as_str(), shown.is_pinned()), (*key, has_default));
             }
             assert_eq!(field.write(&mut plan, ""), Ok(()));
             assert_eq!(field.display_value(&plan), default);

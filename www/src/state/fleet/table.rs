@@ -106,11 +106,7 @@ impl FleetState {
                 // Skip the cluster if none of its VMs or hosts match either.
                 matches.first()?;
             }
-            Some(VisibleRow {
-                index,
-                entry,
-                matches,
-            })
+            Some(VisibleRow { index, entry, matches })
         });
         let mut rows: Vec<VisibleRow<'_>> = rows.collect();
         sort_by(&mut rows, |left, right| {

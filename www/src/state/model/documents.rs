@@ -45,18 +45,14 @@ impl Model {
     }
 
     fn own_document(&self) -> Option<&Document> {
-        self.documents()
-            .find(|document| document.origin != Origin::Shared)
+        self.documents().find(|document| document.origin != Origin::Shared)
     }
 
     pub(super) fn document_mut(&mut self, id: &str) -> Option<&mut Document> {
         if &*self.document.id == id {
             return Some(&mut self.document);
         }
-        let other = self
-            .other_documents
-            .iter_mut()
-            .find(|document| &*document.id == id);
+        let other = self.other_documents.iter_mut().find(|document| &*document.id == id);
         other.map(Rc::make_mut)
     }
 
@@ -79,11 +75,7 @@ impl Model {
         if self.document.id == *id {
             return true;
         }
-        let document = match self
-            .other_documents
-            .iter()
-            .position(|document| document.id == *id)
-        {
+        let document = match self.other_documents.iter().position(|document| document.id == *id) {
             Some(index) => Some(Rc::unwrap_or_clone(self.other_documents.remove(index))),
             None => self.cluster_document(id),
         };
@@ -100,11 +92,7 @@ impl Model {
 
     /// Shows a new plan under a new ID.
     pub(super) fn open(&mut self, plan: Rc<Plan>) {
-        let origin = if plan == self.example {
-            Origin::Example
-        } else {
-            Origin::Own
-        };
+        let origin = if plan == self.example { Origin::Example } else { Origin::Own };
         let document = Document {
             previous: Some(self.document.id.clone()),
             ..Document::new(self.new_id(), origin, plan)
@@ -158,10 +146,7 @@ impl Model {
         match self.document_mut(id) {
             Some(document) if *document.plan() != plan => document.history.apply_remote_edit(plan),
             Some(_) => {}
-            None => self
-                .clusters
-                .iter_mut()
-                .for_each(|fleet| fleet.update(id, &plan)),
+            None => self.clusters.iter_mut().for_each(|fleet| fleet.update(id, &plan)),
         }
         if !Rc::ptr_eq(&before, self.plan()) {
             self.remap_invalid_inputs(&before);
@@ -179,8 +164,7 @@ impl Model {
             self.close();
             self.view_state = ViewState::default();
         }
-        self.other_documents
-            .retain(|document| !is_deleted(document));
+        self.other_documents.retain(|document| !is_deleted(document));
         self.clusters.take_if(|fleet| &*fleet.id == id);
     }
 

@@ -22,9 +22,7 @@ impl Model {
             }
             (FleetAction::Reloaded(stored), Some(clusters)) if stored.id == clusters.id => {
                 let existing_count = clusters.entries.len();
-                clusters
-                    .entries
-                    .extend(stored.entries.into_iter().skip(existing_count));
+                clusters.entries.extend(stored.entries.into_iter().skip(existing_count));
                 (clusters.source_name, clusters.loaded_count, clusters.source) =
                     (stored.source_name, stored.loaded_count, None);
             }
@@ -36,8 +34,7 @@ impl Model {
                 }
             }
             (FleetAction::Rated(plan, rating), Some(clusters)) => {
-                self.failed_clusters
-                    .extend(rating.is_none().then(|| plan.clone()));
+                self.failed_clusters.extend(rating.is_none().then(|| plan.clone()));
                 if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
                     let cause = "The calculation failed.";
                     let failed = || Shared::new(Rating::unassessed(&entry.name, cause));
@@ -83,9 +80,7 @@ impl Model {
         let entry = clusters.entry(id)?;
         let mut document = Document::from_storage(id.clone(), entry.plan.clone()?);
         let warnings = [entry.warnings.as_slice(), &clusters.warnings].concat();
-        document
-            .history
-            .set_import_warnings(Some(Rc::new(warnings)));
+        document.history.set_import_warnings(Some(Rc::new(warnings)));
         Some(document)
     }
 
@@ -147,26 +142,18 @@ mod tests {
     }
 
     fn open(model: &mut Model, index: usize) {
-        model.apply(Action::Fleet(FleetAction::Open(
-            index,
-            ViewState::default(),
-        )));
+        model.apply(Action::Fleet(FleetAction::Open(index, ViewState::default())));
     }
 
     fn rename(model: &mut Model, name: &str) {
-        let plan = Plan {
-            name: name.to_owned(),
-            ..Plan::clone(model.plan())
-        };
+        let plan = Plan { name: name.to_owned(), ..Plan::clone(model.plan()) };
         model.apply(Action::Edit(Edit::Replace(Rc::new(plan))));
     }
 
     /// `(name, is_edited)` for each cluster.
     fn rows(model: &Model) -> Vec<(&str, bool)> {
         let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
-        entries
-            .map(|entry| (&*entry.name, entry.is_edited()))
-            .collect()
+        entries.map(|entry| (&*entry.name, entry.is_edited())).collect()
     }
 
     #[test]
@@ -224,10 +211,7 @@ mod tests {
             "again",
             None,
         ))));
-        assert_eq!(
-            rows(&model),
-            ["A", "B", "A 2", "B 2"].map(|name| (name, false))
-        );
+        assert_eq!(rows(&model), ["A", "B", "A 2", "B 2"].map(|name| (name, false)));
     }
 
     #[test]

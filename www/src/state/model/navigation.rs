@@ -90,10 +90,7 @@ impl Model {
             return;
         }
         let key = self.inputs_key();
-        let last_params = self
-            .last_inputs
-            .iter()
-            .find(|(entry_key, _)| *entry_key == key);
+        let last_params = self.last_inputs.iter().find(|(entry_key, _)| *entry_key == key);
         let last_params = last_params.map_or(&[][..], |(_, params)| params);
         if last_params == self.view_state.params {
             return;

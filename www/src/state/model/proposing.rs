@@ -64,9 +64,7 @@ impl Model {
     /// Notifies the user if an edit has just hidden the proposal.
     pub(super) fn report_closed_preview(&mut self, before: &Model) {
         if before.proposal().is_some() && self.proposal().is_none() {
-            self.notify(Notice::note(
-                "The preview was closed because the plan changed.",
-            ));
+            self.notify(Notice::note("The preview was closed because the plan changed."));
         }
     }
 
@@ -121,21 +119,13 @@ mod tests {
         assert_eq!(proposed(&model), Some(&enlarged()));
         assert_eq!(model.view_state.view, PREVIEW_ROUTE);
 
-        let discarded = model
-            .clone()
-            .reduce(Action::Proposal(ProposalAction::Discard));
-        assert_eq!(
-            (&**discarded.plan(), proposed(&discarded)),
-            (&cluster(), None)
-        );
+        let discarded = model.clone().reduce(Action::Proposal(ProposalAction::Discard));
+        assert_eq!((&**discarded.plan(), proposed(&discarded)), (&cluster(), None));
 
         let done = model.reduce(Action::Proposal(ProposalAction::Complete));
         assert_eq!((&**done.plan(), proposed(&done)), (&enlarged(), None));
         let undone = done.reduce(Action::Undo);
-        assert_eq!(
-            (&**undone.plan(), proposed(&undone)),
-            (&cluster(), Some(&enlarged()))
-        );
+        assert_eq!((&**undone.plan(), proposed(&undone)), (&cluster(), Some(&enlarged())));
     }
 
     #[test]

@@ -24,10 +24,7 @@ impl Model {
             .filter(is_single)
             .map(|document| (document.id.to_string(), Shared(document.plan().clone())));
         let mut clusters: Vec<_> = single.chain(in_fleet).collect();
-        if let Some(position) = clusters
-            .iter()
-            .position(|(id, _)| **id == *self.document.id)
-        {
+        if let Some(position) = clusters.iter().position(|(id, _)| **id == *self.document.id) {
             clusters[..=position].rotate_right(1);
         }
         clusters
@@ -35,15 +32,10 @@ impl Model {
 
     pub(super) fn offer_update(&mut self, update: Option<Rc<PendingUpdate>>) {
         match update.as_deref() {
-            Some(
-                pending @ PendingUpdate {
-                    input: UpdateInput::Plan(_),
-                    clusters,
-                    ..
-                },
-            ) if clusters
-                .iter()
-                .all(|cluster| cluster.completes_plan && *cluster.id == *self.document.id) =>
+            Some(pending @ PendingUpdate { input: UpdateInput::Plan(_), clusters, .. })
+                if clusters
+                    .iter()
+                    .all(|cluster| cluster.completes_plan && *cluster.id == *self.document.id) =>
             {
                 return self.apply_update(pending);
             }
@@ -56,8 +48,7 @@ impl Model {
     pub(super) fn apply_update(&mut self, pending: &PendingUpdate) {
         self.update = None;
         let is_outdated = |cluster: &ClusterUpdate| {
-            self.find_plan(&cluster.id)
-                .is_some_and(|plan| *plan != cluster.before.0)
+            self.find_plan(&cluster.id).is_some_and(|plan| *plan != cluster.before.0)
         };
         if pending.clusters.iter().any(is_outdated) {
             return self.notify(Notice::failure(
@@ -71,9 +62,7 @@ impl Model {
             }
             self.edit(&Edit::Replace(Rc::new(cluster.result.plan.clone())));
             if let Some(warnings) = &cluster.warnings {
-                self.document
-                    .history
-                    .set_import_warnings(Some(Rc::new(warnings.clone())));
+                self.document.history.set_import_warnings(Some(Rc::new(warnings.clone())));
             }
         }
         self.epoch += 1;

@@ -56,28 +56,15 @@ pub fn all_checks(page: Page<'_>) -> Html {
 
 /// A heading that counts the checks in the worst state that occurs.
 fn headline(summary: &Summary) -> String {
-    let count_in_state = |state| {
-        summary
-            .checks
-            .iter()
-            .filter(|check| check.state == state)
-            .count() as u64
-    };
+    let count_in_state =
+        |state| summary.checks.iter().filter(|check| check.state == state).count() as u64;
     let checks = |number| counted(number, "check", "checks");
-    match [
-        CheckState::Fail,
-        CheckState::Unconfirmed,
-        CheckState::Assumed,
-    ]
-    .map(count_in_state)
-    {
+    match [CheckState::Fail, CheckState::Unconfirmed, CheckState::Assumed].map(count_in_state) {
         [0, 0, 0] => "No check fails".to_owned(),
         [0, 0, assumed] => format!("No check fails, and {assumed} {} assumed", are(assumed)),
-        [0, unconfirmed, _] => format!(
-            "{} {} confirmation",
-            checks(unconfirmed),
-            verb(unconfirmed, "need")
-        ),
+        [0, unconfirmed, _] => {
+            format!("{} {} confirmation", checks(unconfirmed), verb(unconfirmed, "need"))
+        }
         [failed, ..] => format!("{} {}", checks(failed), verb(failed, "fail")),
     }
 }
@@ -128,11 +115,7 @@ fn check_row(page: Page<'_>, answers: &ReportAnswers, check: &Check) -> Html {
 
 fn evidence_card(answers: &ReportAnswers) -> Html {
     let verdict = &answers.verdict;
-    let sentences = verdict
-        .why
-        .iter()
-        .chain(&verdict.next)
-        .chain(&verdict.besides);
+    let sentences = verdict.why.iter().chain(&verdict.next).chain(&verdict.besides);
     let explain_button =
         html! { <ExplainButton subject="Failover capacity" derivation_key="capacity" /> };
     html! {

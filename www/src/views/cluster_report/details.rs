@@ -13,18 +13,9 @@ use crate::views::report_layout::bullets;
 /// Renders the Details section of the report.
 pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let verdict = &answers.verdict;
-    let warnings = page
-        .model
-        .problems()
-        .iter()
-        .filter(|problem| !problem.is_error);
+    let warnings = page.model.problems().iter().filter(|problem| !problem.is_error);
     let warnings = warnings.map(|problem| format!("Warning: {} {}", problem.cause, problem.action));
-    let findings = verdict
-        .why
-        .iter()
-        .chain(&verdict.besides)
-        .cloned()
-        .chain(warnings);
+    let findings = verdict.why.iter().chain(&verdict.besides).cloned().chain(warnings);
     html! {
         <ContextProvider<PrintMode> context={PrintMode::Printing}>
             if let Some(proposal) = page.model.proposal() {

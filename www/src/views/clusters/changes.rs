@@ -24,11 +24,7 @@ pub fn button(page: Page<'_>, clusters: &FleetState) -> Html {
     let form = clusters.source.as_ref().map(|(_, form)| form.clone());
     let on_files = Callback::from(move |files: FileList| {
         let form = form.as_deref().unwrap_or_default();
-        load_baseline(
-            &files,
-            format!("{form}&{}", storage::column_mappings()),
-            &dispatch,
-        );
+        load_baseline(&files, format!("{form}&{}", storage::column_mappings()), &dispatch);
     });
     html! { <FileButton label="Compare with earlier export" multiple={true} {on_files} /> }
 }
@@ -41,10 +37,7 @@ fn load_baseline(files: &FileList, form: String, dispatch: &Callback<Action>) {
     };
     let set_baseline = dispatch.reform(move |result| {
         let label = label.clone();
-        let baseline = Shared::new(Baseline {
-            source_name: label,
-            result,
-        });
+        let baseline = Shared::new(Baseline { source_name: label, result });
         Action::Fleet(FleetAction::Compare(Some(baseline)))
     });
     set_baseline.emit(None);
@@ -86,12 +79,9 @@ pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
         (Some(Err(refusal)), _) => {
             html! { <p class="error">{ format!("{} {}", refusal.cause, refusal.action) }</p> }
         }
-        (Some(Ok((_, before))), Some(current)) => change_list(
-            page,
-            clusters,
-            baseline,
-            &current.changes_by_cluster(before),
-        ),
+        (Some(Ok((_, before))), Some(current)) => {
+            change_list(page, clusters, baseline, &current.changes_by_cluster(before))
+        }
         _ => html! { <p class="state soft">{ "Calculating…" }</p> },
     };
     html! {

@@ -11,10 +11,7 @@ use crate::state::{Action, FleetState, Notice};
 /// The button that saves the table as CSV.
 pub fn csv_button(page: Page<'_>, clusters: &FleetState) -> Html {
     let onclick = save_table(page, clusters, ("clusters.csv", "text/csv"), |clusters| {
-        let before = clusters
-            .baseline
-            .as_ref()
-            .and_then(|baseline| baseline.fleet());
+        let before = clusters.baseline.as_ref().and_then(|baseline| baseline.fleet());
         Some(fleet_csv(&clusters.fleet()?, before))
     });
     html! { <button type="button" disabled={clusters.pending_count() > 0} {onclick}>{ "Export CSV" }</button> }

@@ -70,13 +70,10 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
 pub fn overview_table(clusters: &FleetState) -> Table {
     let cells_of = |entry: &ClusterEntry| {
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
-        let platform = entry
-            .plan
-            .as_ref()
-            .map_or("–", |plan| plan.platform_facts().name);
-        let memory = rating.utilization.map_or("–".to_owned(), |percent| {
-            format!("{percent}% of N+{}", rating.target)
-        });
+        let platform = entry.plan.as_ref().map_or("–", |plan| plan.platform_facts().name);
+        let memory = rating
+            .utilization
+            .map_or("–".to_owned(), |percent| format!("{percent}% of N+{}", rating.target));
         let texts = [
             entry.name.clone(),
             if is_platform_guessed(entry) {
@@ -94,15 +91,7 @@ pub fn overview_table(clusters: &FleetState) -> Table {
         cells.insert(1, Cell::with_status(row.label(), row.status));
         Some(cells)
     };
-    let headers = [
-        "Cluster",
-        "Status",
-        "Platform",
-        "Hosts",
-        "VMs",
-        "Memory in use",
-        "Next step",
-    ];
+    let headers = ["Cluster", "Status", "Platform", "Hosts", "VMs", "Memory in use", "Next step"];
     Table::new(
         "Clusters and next steps",
         headers,
@@ -116,20 +105,13 @@ fn is_platform_guessed(entry: &ClusterEntry) -> bool {
 }
 
 fn checks_of(entry: &ClusterEntry) -> &[Check] {
-    entry
-        .row()
-        .and_then(|row| row.summary.as_ref())
-        .map_or(&[], |summary| &summary.checks)
+    entry.row().and_then(|row| row.summary.as_ref()).map_or(&[], |summary| &summary.checks)
 }
 
 /// A table of checks for each assessed cluster.
 pub fn check_tables(clusters: &FleetState) -> impl Iterator<Item = Table> {
     let row = |check: &Check| {
-        vec![
-            check.label().to_owned(),
-            check.state_label().to_owned(),
-            check.reason(),
-        ]
+        vec![check.label().to_owned(), check.state_label().to_owned(), check.reason()]
     };
     let tables = by_risk(clusters).into_iter().map(move |entry| {
         Table::new(
@@ -149,11 +131,8 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let added = AddedHardware::total(fixes.map(|step| step.added));
     // Lists and counts the matching clusters, or returns `None` if there are none.
     let names_and_count = |include: fn(&ClusterEntry) -> bool| {
-        let names: Vec<_> = entries
-            .iter()
-            .filter(|entry| include(entry))
-            .map(|entry| &entry.name)
-            .collect();
+        let names: Vec<_> =
+            entries.iter().filter(|entry| include(entry)).map(|entry| &entry.name).collect();
         (!names.is_empty()).then(|| (list(&names, MAX_NAMES), names.len() as u64))
     };
     let total = added_hardware_sentence(added);
@@ -168,11 +147,7 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let unresolved_sentence = unresolved.map(|(names, _)| {
         format!("No complete fix is confirmed for {names}, so the total may be higher.")
     });
-    [total]
-        .into_iter()
-        .chain(purchase_sentence)
-        .chain(unresolved_sentence)
-        .collect()
+    [total].into_iter().chain(purchase_sentence).chain(unresolved_sentence).collect()
 }
 
 /// The assumptions behind the statuses. One that applies to several clusters is listed once.
@@ -186,10 +161,8 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
         let assumed_checks = checks_of(entry).iter().filter(|check| {
             check.state == CheckState::Assumed && check.kind != CheckKind::Inventory
         });
-        let placement_sentence = entry
-            .rating
-            .as_ref()
-            .and_then(|rating| rating.assumed_placement.as_ref());
+        let placement_sentence =
+            entry.rating.as_ref().and_then(|rating| rating.assumed_placement.as_ref());
         let sentences = assumed_checks
             .map(|check| &check.finding)
             .chain(is_platform_guessed(entry).then_some(&guessed))
@@ -201,10 +174,7 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
         format!("The inventory comes from {}, and is assumed to be complete unless noted. VMs restart only within their own cluster.", clusters.source_name),
         "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can still be unsafe, because each VM must fit on one host.".to_owned(),
     ];
-    method
-        .into_iter()
-        .chain(grouped(sentences_by_cluster, entries.len()))
-        .collect()
+    method.into_iter().chain(grouped(sentences_by_cluster, entries.len())).collect()
 }
 
 /// The next step, without the import instructions that only the author can follow.

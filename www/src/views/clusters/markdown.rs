@@ -12,40 +12,21 @@ use crate::state::fleet::ClusterEntry;
 pub fn render(clusters: &FleetState) -> Option<String> {
     let fleet = clusters.fleet()?;
     let table = fleet.text();
-    let before = clusters
-        .baseline
-        .as_ref()
-        .and_then(|baseline| baseline.fleet());
+    let before = clusters.baseline.as_ref().and_then(|baseline| baseline.fleet());
     let changes = before.into_iter().flat_map(|before| fleet.changes(before));
     let summary = [table.headline].into_iter().chain(changes).map(Block::Note);
     let steps = findings::purchases(clusters)
         .into_iter()
         .map(Block::Note)
         .chain([Block::Table(findings::overview_table(clusters))])
-        .chain(
-            findings::by_risk(clusters)
-                .into_iter()
-                .filter_map(fix_details),
-        );
+        .chain(findings::by_risk(clusters).into_iter().filter_map(fix_details));
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),
         ("Next steps", steps.collect()),
-        (
-            "Checks",
-            findings::check_tables(clusters).map(Block::Table).collect(),
-        ),
-        (
-            "Assumptions",
-            findings::assumptions(clusters)
-                .into_iter()
-                .map(Block::Note)
-                .collect(),
-        ),
+        ("Checks", findings::check_tables(clusters).map(Block::Table).collect()),
+        ("Assumptions", findings::assumptions(clusters).into_iter().map(Block::Note).collect()),
     ];
-    Some(markdown(
-        "clusters",
-        &sections.map(|(title, blocks)| Section { title, blocks }),
-    ))
+    Some(markdown("clusters", &sections.map(|(title, blocks)| Section { title, blocks })))
 }
 
 /// A collapsible block with the cluster's recommended fix and its VM moves, if it has one.
@@ -54,11 +35,7 @@ fn fix_details(entry: &ClusterEntry) -> Option<Block> {
     let fixes = &step.fixes;
     let moves = step.moves.as_deref().cloned().map(Block::Table);
     let best = fixes.options.first()?;
-    let lines = best
-        .change
-        .lines
-        .iter()
-        .map(|line| format!("{}: {}", line.subject, line.detail));
+    let lines = best.change.lines.iter().map(|line| format!("{}: {}", line.subject, line.detail));
     let notes = lines
         .chain(best.notes.iter().cloned())
         .chain([format!("After this change: {}.", best.result)])

@@ -82,10 +82,7 @@ fn fresh_view(view: &str) -> ViewState {
 
 /// Returns a callback that opens the cluster at `index` in a view.
 fn open_cluster<E>(page: Page<'_>, index: usize, view_state: ViewState) -> Callback<E> {
-    sends(
-        page.dispatch,
-        Action::Fleet(FleetAction::Open(index, view_state)),
-    )
+    sends(page.dispatch, Action::Fleet(FleetAction::Open(index, view_state)))
 }
 
 /// Returns a callback that applies `edit` to the state of the table.

@@ -113,10 +113,8 @@ fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
     };
     let navigate = |view_state| sends(&props.dispatch, Action::Navigate(view_state));
     let has_appendix = !setting(&props.clusters, APPENDIX_KEY).is_empty();
-    let toggle = sends(
-        &props.setter(APPENDIX_KEY),
-        if has_appendix { "" } else { "yes" }.to_owned(),
-    );
+    let toggle =
+        sends(&props.setter(APPENDIX_KEY), if has_appendix { "" } else { "yes" }.to_owned());
     html! {
         <div class="report-tools no-print">
             <h1>{ "Client report" }</h1>
@@ -139,10 +137,7 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
-    let risks: Vec<Html> = findings::by_risk(clusters)
-        .into_iter()
-        .filter_map(risk_card)
-        .collect();
+    let risks: Vec<Html> = findings::by_risk(clusters).into_iter().filter_map(risk_card).collect();
     let remove = props.edit_settings(|settings, index| drop(settings.remove(index)));
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
@@ -180,18 +175,11 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
 /// A sentence on the hosts to buy for an option. `None` while it is being calculated.
 fn purchase_summary(option: &ReportOption) -> Option<String> {
     let Some(sizing) = option.sizing() else {
-        return option
-            .error()
-            .map(|_| format!("{} has no result.", option.name));
+        return option.error().map(|_| format!("{} has no result.", option.name));
     };
-    let (hosts, scope) = (
-        counted(sizing.hosts, "host", "hosts"),
-        option.scope(findings::MAX_NAMES),
-    );
-    Some(format!(
-        "{}: {hosts} for {scope} ({}).",
-        option.name, sizing.title
-    ))
+    let (hosts, scope) =
+        (counted(sizing.hosts, "host", "hosts"), option.scope(findings::MAX_NAMES));
+    Some(format!("{}: {hosts} for {scope} ({}).", option.name, sizing.title))
 }
 
 /// The cause, the chart and the fix, if the cluster is at risk or could not be assessed.
@@ -206,9 +194,7 @@ fn risk_card(entry: &ClusterEntry) -> Option<Html> {
     let has_chart = summary
         .concerns()
         .any(|check| matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
-    let other_concerns = summary
-        .concerns()
-        .filter(|check| !is_import_problem(plan, check));
+    let other_concerns = summary.concerns().filter(|check| !is_import_problem(plan, check));
     entry.needs_fix().then(|| html! {
         <Card title={entry.name.clone()} actions={status_pill(summary)} class="cluster-risk">
             if !import_problems(plan, summary).is_empty() {
@@ -231,12 +217,9 @@ fn risk_card(entry: &ClusterEntry) -> Option<Html> {
 fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
     let checks = findings::check_tables(clusters)
         .map(|table| html! { <DataTable table={Shared::new(table)} /> });
-    let fixes = findings::by_risk(clusters)
-        .into_iter()
-        .filter_map(findings::recommended_fix);
-    let moves = fixes
-        .filter_map(|step| step.moves.clone())
-        .map(|table| html! { <DataTable {table} /> });
+    let fixes = findings::by_risk(clusters).into_iter().filter_map(findings::recommended_fix);
+    let moves =
+        fixes.filter_map(|step| step.moves.clone()).map(|table| html! { <DataTable {table} /> });
     let calculations = options.iter().filter_map(|option| {
         let tables = blocks(&option.sizing()?.tables);
         Some(report_section(

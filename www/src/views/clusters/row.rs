@@ -116,10 +116,7 @@ fn next_step(page: Page<'_>, clusters: &FleetState, hit: &VisibleRow<'_>) -> Htm
             return html! { <small>{ "Correct the export and import it again" }</small> };
         };
         let revise = Action::Import(files.clone(), clusters.source_name.to_string());
-        return link(
-            "Check the import options".to_owned(),
-            sends(page.dispatch, revise),
-        );
+        return link("Check the import options".to_owned(), sends(page.dispatch, revise));
     }
     let Some(text) = findings::next_step(entry) else {
         return html! { <small class="state">{ "Calculating the next step…" }</small> };

@@ -64,23 +64,17 @@ pub fn title(clusters: &FleetState) -> String {
         (affected, total_text) if affected == total => {
             format!("All {total_text} clusters are {status_text}")
         }
-        (affected, total_text) => format!(
-            "{} of {total_text} clusters are {status_text}",
-            count(affected)
-        ),
+        (affected, total_text) => {
+            format!("{} of {total_text} clusters are {status_text}", count(affected))
+        }
     }
 }
 
 /// Sentences on the checks that cause the worst status, on fixes that cost nothing, and on unrated
 /// entries.
 pub fn reasons(clusters: &FleetState) -> String {
-    let checks = causes(clusters, SummaryStatus::NotSafe, CheckState::Fail).or_else(|| {
-        causes(
-            clusters,
-            SummaryStatus::Unconfirmed,
-            CheckState::Unconfirmed,
-        )
-    });
+    let checks = causes(clusters, SummaryStatus::NotSafe, CheckState::Fail)
+        .or_else(|| causes(clusters, SummaryStatus::Unconfirmed, CheckState::Unconfirmed));
     let sentences = [checks, no_cost_fixes(clusters), unrated(clusters)];
     let sentences: Vec<String> = sentences.into_iter().flatten().collect();
     if sentences.is_empty() {
@@ -100,9 +94,7 @@ fn causes(clusters: &FleetState, status: SummaryStatus, state: CheckState) -> Op
     let cause = |kind: &CheckKind| {
         let rows = clusters.with_status(status).filter_map(ClusterEntry::row);
         let summaries = rows.filter_map(|row| row.summary.as_ref());
-        let number = summaries
-            .filter(|summary| summary.state(*kind) == state)
-            .count() as u64;
+        let number = summaries.filter(|summary| summary.state(*kind) == state).count() as u64;
         (number > 0).then(|| {
             // Only the first item of the list gets the predicate.
             let (check, predicate) = (kind.word().phrase, std::mem::take(&mut predicate));
@@ -213,10 +205,7 @@ mod tests {
         };
         let mut clusters = FleetState::new(export, "", None);
         for entry in clusters.entries.iter_mut().map(Rc::make_mut) {
-            entry.rating = Some(Shared::new(run_sync(
-                RateCluster,
-                entry.plan.as_ref().unwrap(),
-            )));
+            entry.rating = Some(Shared::new(run_sync(RateCluster, entry.plan.as_ref().unwrap())));
         }
         assert_eq!(title(&clusters), "1 of 2 clusters is not safe");
         assert_eq!(

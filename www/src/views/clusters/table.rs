@@ -78,12 +78,7 @@ fn check_tooltip(kind: CheckKind) -> &'static str {
 fn filters(page: Page<'_>, clusters: &FleetState) -> Html {
     let selected = clusters.filter();
     let segment = |filter: Option<SummaryStatus>, number: usize| Segment {
-        label: format!(
-            "{} {}",
-            filter.map_or("All", summary::label),
-            count(number as u64)
-        )
-        .into(),
+        label: format!("{} {}", filter.map_or("All", summary::label), count(number as u64)).into(),
         is_selected: filter == selected,
         onclick: update_table(page, clusters, |table| table.filter = filter),
     };
@@ -121,11 +116,7 @@ fn sortable_header(
 ) -> Html {
     let is_sorted = clusters.table.sort == column;
     let is_ascending = (column == Column::Name) != clusters.table.is_reversed;
-    let (order, arrow) = if is_ascending {
-        ("ascending", "↑")
-    } else {
-        ("descending", "↓")
-    };
+    let (order, arrow) = if is_ascending { ("ascending", "↑") } else { ("descending", "↓") };
     let onclick = update_table(page, clusters, |table| {
         (table.sort, table.is_reversed) = (column, is_sorted && !table.is_reversed);
     });

@@ -38,11 +38,7 @@ pub fn chart_class(chart: &LoadChart) -> Classes {
         7..=10 => Some("has-medium-names"),
         _ => Some("has-long-names"),
     };
-    classes!(
-        "load-chart",
-        name_width,
-        (chart.bars.len() <= MAX_TALL_BARS).then_some("is-tall")
-    )
+    classes!("load-chart", name_width, (chart.bars.len() <= MAX_TALL_BARS).then_some("is-tall"))
 }
 
 fn percent(share: f32) -> String {
@@ -185,11 +181,7 @@ pub fn unplaced_row(chart: &LoadChart) -> Html {
         return Html::default();
     };
     // The label goes to the right of a short bar, and inside a long one.
-    let from = if unplaced.width < 0.5 {
-        unplaced.width
-    } else {
-        0.0
-    };
+    let from = if unplaced.width < 0.5 { unplaced.width } else { 0.0 };
     html! {
         <div class="load-row load-unplaced">
             <span class="load-name broken">{ if chart.bars.iter().any(|bar| bar.misfit.is_some()) { "Others down" } else { "Down" } }</span>
@@ -209,31 +201,19 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
     let misfit = chart.bars.iter().find_map(|bar| bar.misfit.as_ref());
     // The CSS class of each mark, and its text if the legend should list it.
     let entries = [
-        (
-            "is-running",
-            any_bar(|bar| bar.state == BarState::Serving).then(|| "Running".to_owned()),
-        ),
+        ("is-running", any_bar(|bar| bar.state == BarState::Serving).then(|| "Running".to_owned())),
         (
             "is-restarted",
             any_bar(|bar| bar.restarted.is_some()).then(|| capitalized(chart.arrival.phrase())),
         ),
-        (
-            "is-misfit",
-            misfit.map(|misfit| format!("Does not fit: {}", misfit.text())),
-        ),
-        (
-            "is-misfit",
-            any_bar(|bar| bar.state == BarState::Stopped).then(|| "Stopped".to_owned()),
-        ),
+        ("is-misfit", misfit.map(|misfit| format!("Does not fit: {}", misfit.text()))),
+        ("is-misfit", any_bar(|bar| bar.state == BarState::Stopped).then(|| "Stopped".to_owned())),
         (
             "is-over",
             any_bar(|bar| bar.is_short && bar.misfit.is_none() && bar.used() > bar.limit)
                 .then(|| "Over the limit".to_owned()),
         ),
-        (
-            "is-limit",
-            chart.limit.is_none().then(|| "Usable memory".to_owned()),
-        ),
+        ("is-limit", chart.limit.is_none().then(|| "Usable memory".to_owned())),
     ];
     // A single kind of mark needs no legend.
     let is_needed = entries.iter().filter(|(_, text)| text.is_some()).count() > 1;
@@ -251,9 +231,8 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
 pub fn omitted_note(chart: &LoadChart) -> String {
     match chart.omitted {
         0 => String::new(),
-        number => format!(
-            "{} not shown.",
-            counted(number as u64, "more host is", "more hosts are")
-        ),
+        number => {
+            format!("{} not shown.", counted(number as u64, "more host is", "more hosts are"))
+        }
     }
 }

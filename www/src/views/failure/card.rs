@@ -48,10 +48,7 @@ struct CardProps {
 
 #[component]
 fn FailureCard(props: &CardProps) -> Html {
-    let request = DrawFailure {
-        failed: props.failed.clone(),
-        is_pooled: false,
-    };
+    let request = DrawFailure { failed: props.failed.clone(), is_pooled: false };
     let plan = use_context::<ShownPlan>();
     let reply = use_reply(request, plan, Some(props.revision.clone()));
     let Some(failure) = &reply.value else {
@@ -66,9 +63,7 @@ fn FailureCard(props: &CardProps) -> Html {
     let has_link = !failure.failed.is_empty() && failure.notes.is_empty();
     // A simulated failure that the picker does not offer gets a button that restores the hosts.
     let is_listed = failure.failed.is_empty()
-        || picker_scenarios(failure)
-            .iter()
-            .any(|scenario| scenario.hosts == failure.failed);
+        || picker_scenarios(failure).iter().any(|scenario| scenario.hosts == failure.failed);
     html! {
         <Card key="drawn" id="worst-failure" title={failure.title.clone()} subtitle={failure.outcome.clone()} actions={picker(failure, dispatch)}>
             { load_chart(&failure.chart, &[]) }
@@ -108,19 +103,14 @@ fn common_prefix_len(names: &[&String]) -> usize {
     };
     let is_shared = |end: &usize| {
         let prefix = first.get(..*end).unwrap_or_default();
-        names
-            .iter()
-            .all(|name| name.len() > *end && name.starts_with(prefix))
+        names.iter().all(|name| name.len() > *end && name.starts_with(prefix))
     };
     let ends = first.char_indices().map(|(offset, _)| offset);
     let prefix = first.get(..ends.take_while(is_shared).last().unwrap_or(0));
     // Do not split a number: "hv10" and "hv11" share "hv1", but only "hv" is dropped.
-    let prefix = prefix
-        .unwrap_or_default()
-        .trim_end_matches(|c: char| c.is_ascii_digit());
+    let prefix = prefix.unwrap_or_default().trim_end_matches(|c: char| c.is_ascii_digit());
     let continues_with_digit = |name: &&String| {
-        name.get(prefix.len()..)
-            .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+        name.get(prefix.len()..).is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     };
     if names.iter().all(continues_with_digit) {
         prefix.len()
@@ -138,16 +128,9 @@ fn picker(failure: &WorstFailure, dispatch: &Callback<Action>) -> Html {
     if scenarios.len() > MAX_SEGMENTS {
         return menu(failure, &scenarios, dispatch);
     }
-    let names: Vec<&String> = scenarios
-        .iter()
-        .flat_map(|scenario| &scenario.names)
-        .collect();
+    let names: Vec<&String> = scenarios.iter().flat_map(|scenario| &scenario.names).collect();
     let chars: usize = names.iter().map(|name| name.len()).sum();
-    let prefix_len = if chars > MAX_PHONE_CHARS {
-        common_prefix_len(&names)
-    } else {
-        0
-    };
+    let prefix_len = if chars > MAX_PHONE_CHARS { common_prefix_len(&names) } else { 0 };
     let name = |(index, name): (usize, &String)| {
         let (prefix, rest) = name.split_at_checked(prefix_len).unwrap_or(("", name));
         html! {
@@ -182,11 +165,7 @@ fn picker(failure: &WorstFailure, dispatch: &Callback<Action>) -> Html {
 }
 
 fn describe(scenario: &FailureScenario) -> String {
-    format!(
-        "{}: {}",
-        scenario.names.join(" + "),
-        scenario.finding().text
-    )
+    format!("{}: {}", scenario.names.join(" + "), scenario.finding().text)
 }
 
 /// The picker of a large cluster, with the worst failures first.
@@ -195,17 +174,11 @@ fn menu(
     scenarios: &[&FailureScenario],
     dispatch: &Callback<Action>,
 ) -> Html {
-    let choices: Vec<Vec<u32>> = scenarios
-        .iter()
-        .map(|scenario| scenario.hosts.clone())
-        .collect();
+    let choices: Vec<Vec<u32>> = scenarios.iter().map(|scenario| scenario.hosts.clone()).collect();
     let is_listed = choices.contains(&failure.failed);
     let onchange = dispatch.reform(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        let chosen = value
-            .parse()
-            .ok()
-            .and_then(|index: usize| choices.get(index));
+        let chosen = value.parse().ok().and_then(|index: usize| choices.get(index));
         Action::SetFailedHosts(chosen.cloned().unwrap_or_default())
     });
     let option = |(index, scenario): (usize, &&FailureScenario)| {
@@ -244,10 +217,7 @@ pub struct FailureChartProps {
 /// The chart of a failure without controls, for a plan that need not be the open one.
 #[component]
 pub fn FailureChart(props: &FailureChartProps) -> Html {
-    let request = DrawFailure {
-        failed: props.failed.clone(),
-        is_pooled: true,
-    };
+    let request = DrawFailure { failed: props.failed.clone(), is_pooled: true };
     let reply = use_reply(request, Some(ShownPlan(props.plan.clone())), None);
     let mut shown = reply.value.as_deref().cloned();
     if let Some(failure) = &mut shown {
@@ -281,11 +251,7 @@ mod tests {
             (["ü1", "ü12"], "ü"),
         ] {
             let names = names.map(str::to_owned);
-            assert_eq!(
-                common_prefix_len(&[&names[0], &names[1]]),
-                prefix.len(),
-                "{names:?}"
-            );
+            assert_eq!(common_prefix_len(&[&names[0], &names[1]]), prefix.len(), "{names:?}");
         }
     }
 }

@@ -12,11 +12,8 @@ pub fn failure_link(dispatch: &Callback<Action>, failed: &[u32], text: Html) -> 
         [] => "#/down".to_owned(),
         _ => format!("#/down&failed={}", numbers.join(",")),
     };
-    let view_state = ViewState {
-        view: "down".to_owned(),
-        failed: failed.to_vec(),
-        ..ViewState::default()
-    };
+    let view_state =
+        ViewState { view: "down".to_owned(), failed: failed.to_vec(), ..ViewState::default() };
     let open = sends(dispatch, Action::Navigate(view_state));
     let onclick = Callback::from(move |event: MouseEvent| {
         if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {

@@ -70,10 +70,7 @@ where
         let (still_active, sent_inputs) = (is_active.clone(), inputs.clone());
         let receive = move |reply: Option<Option<T>>| {
             if still_active.get() {
-                setter.set(Some((
-                    sent_inputs.clone(),
-                    reply.flatten().map(Shared::new),
-                )));
+                setter.set(Some((sent_inputs.clone(), reply.flatten().map(Shared::new))));
             }
         };
         let (request, plan, revision, _) = inputs;
@@ -95,8 +92,6 @@ where
     });
     Reply {
         value: latest.as_ref().and_then(|(_, value)| value.clone()),
-        is_working: latest
-            .as_ref()
-            .is_none_or(|(sent_inputs, _)| *sent_inputs != inputs),
+        is_working: latest.as_ref().is_none_or(|(sent_inputs, _)| *sent_inputs != inputs),
     }
 }

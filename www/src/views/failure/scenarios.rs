@@ -66,34 +66,21 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
 /// Summarizes in how many scenarios recovery fails or is uncertain. If the list is truncated, only
 /// its entries count.
 fn summary(scenarios: &FailureScenarios) -> Html {
-    let count_with = |tone| {
-        scenarios
-            .list
-            .iter()
-            .filter(|scenario| scenario.finding().tone == tone)
-            .count()
-    };
+    let count_with =
+        |tone| scenarios.list.iter().filter(|scenario| scenario.finding().tone == tone).count();
     let listed = scenarios.list.len();
-    let noun = if (listed as u64) < scenarios.total {
-        "most demanding cases"
-    } else {
-        "cases"
-    };
+    let noun = if (listed as u64) < scenarios.total { "most demanding cases" } else { "cases" };
     match (count_with(Status::Broken), count_with(Status::Unknown)) {
         (0, 0) if listed as u64 >= scenarios.total => {
             status_text(Status::Ok, "The cluster recovers in every case")
         }
-        (0, 0) => status_text(
-            Status::Ok,
-            &format!("The cluster recovers in the {listed} {noun}"),
-        ),
+        (0, 0) => status_text(Status::Ok, &format!("The cluster recovers in the {listed} {noun}")),
         (0, uncertain) => status_text(
             Status::Unknown,
             &format!("Recovery is uncertain in {uncertain} of {listed} {noun}"),
         ),
-        (failed, _) => status_text(
-            Status::Broken,
-            &format!("Recovery fails in {failed} of {listed} {noun}"),
-        ),
+        (failed, _) => {
+            status_text(Status::Broken, &format!("Recovery fails in {failed} of {listed} {noun}"))
+        }
     }
 }

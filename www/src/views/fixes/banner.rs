@@ -14,10 +14,7 @@ pub fn proposal_banner(page: Page<'_>) -> Html {
     let Some(proposal) = page.model.proposal().filter(|_| is_shown) else {
         return Html::default();
     };
-    let title = proposal
-        .preview
-        .as_ref()
-        .map(|preview| &preview.change.title);
+    let title = proposal.preview.as_ref().map(|preview| &preview.change.title);
     let discard = sends(page.dispatch, Action::Proposal(ProposalAction::Discard));
     html! {
         <section class="proposal-banner no-print" aria-label="Proposed change">

@@ -18,10 +18,7 @@ pub fn comparison(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let proposed = page.model.proposal().and_then(Proposal::answers);
     let times_differ =
         proposed.is_some_and(|after| slowest_migration(after) != slowest_migration(answers));
-    let preview = page
-        .model
-        .proposal()
-        .and_then(|proposal| proposal.preview.as_ref());
+    let preview = page.model.proposal().and_then(|proposal| proposal.preview.as_ref());
     // `position` is 0 for the current plan and 1 for the proposed one.
     let column = |title, plan: &Plan, answers: &ReportAnswers, position: usize| {
         let headroom = match preview {
@@ -48,11 +45,7 @@ pub fn comparison(page: Page<'_>, answers: &ReportAnswers) -> Html {
 pub fn pending_message(proposal: &Proposal) -> Html {
     match &proposal.preview {
         Some(preview) => {
-            let cause = preview
-                .report
-                .problems
-                .first()
-                .map(|problem| &problem.cause);
+            let cause = preview.report.problems.first().map(|problem| &problem.cause);
             html! { <p class="error">{ "The proposed plan has errors. " }{ for cause }</p> }
         }
         None if proposal.has_failed => html! { <p><WorkerError /></p> },
@@ -99,17 +92,10 @@ fn status_column(
         ),
     ]
     .map(|(label, value)| (label, html! { value }));
-    let headroom = (
-        format!("Capacity for more {} VMs", answers.probe_vm.memory),
-        headroom,
-    );
+    let headroom = (format!("Capacity for more {} VMs", answers.probe_vm.memory), headroom);
     let slowest = slowest_migration(answers).filter(|_| times_differ);
-    let slowest = slowest.map(|time| {
-        (
-            "Slowest live migration".to_owned(),
-            html! { format!("About {time}") },
-        )
-    });
+    let slowest = slowest
+        .map(|time| ("Slowest live migration".to_owned(), html! { format!("About {time}") }));
     html! {
         <>
             <div class="side-title"><h2>{ title }</h2>{ status_pill(summary) }</div>

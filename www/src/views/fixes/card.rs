@@ -33,9 +33,7 @@ pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let unconfirmed = summary.concerns();
     let unconfirmed = unconfirmed.filter(|check| check.state == CheckState::Unconfirmed);
     let links = unconfirmed.filter_map(|check| resolution_link(plan, check));
-    let links: Html = links
-        .map(|(text, target)| page.link_to(target, text))
-        .collect();
+    let links: Html = links.map(|(text, target)| page.link_to(target, text)).collect();
 
     html! {
         <FixCard plan={ShownPlan(plan.clone())} status={summary.status} {links} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
@@ -114,10 +112,7 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
         SummaryStatus::NotSafe => ("How to fix it", "Each option clears every failed check."),
         SummaryStatus::Unconfirmed => ("How to fix it", "Choose one of these fixes."),
         SummaryStatus::NotApplicable => ("Next steps", "This plan has no failover to check."),
-        _ if has_gaps => (
-            "What to improve",
-            "The target is met, but other risks remain.",
-        ),
+        _ if has_gaps => ("What to improve", "The target is met, but other risks remain."),
         _ if has_no_fixes => ("Nothing needs fixing", "The cluster meets its target."),
         _ => ("Nothing needs fixing", "These improvements are optional."),
     }
@@ -134,10 +129,8 @@ fn fix_list(props: &FixCardProps, fixes: &Fixes) -> Html {
             compact_fix(remedy, &props.plan, &props.dispatch)
         }
     };
-    let (optional, listed): (Vec<_>, Vec<_>) = fixes
-        .options
-        .iter()
-        .partition(|remedy| is_needed && remedy.is_optional);
+    let (optional, listed): (Vec<_>, Vec<_>) =
+        fixes.options.iter().partition(|remedy| is_needed && remedy.is_optional);
     let options = || listed.iter().copied().enumerate();
     let hidden_count = listed.len().saturating_sub(MAX_VISIBLE_FIXES) as u64;
     html! {
@@ -173,10 +166,7 @@ fn on_preview(
     dispatch: &Callback<Action>,
 ) -> Option<Callback<MouseEvent>> {
     let (before, after) = (current.0.clone(), remedy.plan.as_ref()?.0.clone());
-    Some(sends(
-        dispatch,
-        Action::Preview(ProposedChange { before, after }),
-    ))
+    Some(sends(dispatch, Action::Preview(ProposedChange { before, after })))
 }
 
 fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {

@@ -79,8 +79,6 @@ pub async fn copy_or_save(file: &Exported, noun: &str, caution: &str) -> Notice 
     } else if files::save(&file.name, &file.media_type, &file.text) {
         Notice::note(format!("Saved the {noun} as {}. {caution}", file.name))
     } else {
-        Notice::failure(format!(
-            "The browser could neither copy nor save the {noun}."
-        ))
+        Notice::failure(format!("The browser could neither copy nor save the {noun}."))
     }
 }

@@ -73,9 +73,7 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
 
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     let alternatives = fixes.options.iter().skip(1).take(MAX_EXTRAS);
-    let alternatives: Vec<&str> = alternatives
-        .map(|remedy| remedy.change.title.as_str())
-        .collect();
+    let alternatives: Vec<&str> = alternatives.map(|remedy| remedy.change.title.as_str()).collect();
     let notes = fixes.notes.iter().chain(&fixes.confirmations);
     html! {
         <>

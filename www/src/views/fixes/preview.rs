@@ -40,10 +40,7 @@ pub fn preview(page: Page<'_>) -> Html {
             html! { <a class="button" href={page.href("overview")} onclick={page.on_link("overview")}>{ "Open the overview" }</a> },
         ),
     };
-    let preview = page
-        .model
-        .proposal()
-        .and_then(|proposal| proposal.preview.as_deref());
+    let preview = page.model.proposal().and_then(|proposal| proposal.preview.as_deref());
     html! {
         <>
             if is_what_if {
@@ -86,17 +83,11 @@ fn proposal_card(page: Page<'_>, proposal: &Proposal) -> Html {
 /// Charts a failure in the proposed plan. It uses the failure that the current cluster does not
 /// survive, or else the worst one.
 pub fn failure_after_change(proposal: &Proposal, current: &ReportAnswers) -> Html {
-    let Some(preview) = proposal
-        .preview
-        .as_ref()
-        .filter(|_| proposal.answers().is_some())
-    else {
+    let Some(preview) = proposal.preview.as_ref().filter(|_| proposal.answers().is_some()) else {
         return Html::default();
     };
-    let mut within_target = current
-        .worst_failures
-        .iter()
-        .take(current.target_and_max_failures.0 as usize + 1);
+    let mut within_target =
+        current.worst_failures.iter().take(current.target_and_max_failures.0 as usize + 1);
     let worst = within_target.find(|hosts| !hosts.is_empty());
     // The change may renumber the hosts, so map their 1-based numbers by name.
     let failed = worst.into_iter().flatten().filter_map(|number| {

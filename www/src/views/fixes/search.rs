@@ -34,8 +34,5 @@ impl FixSearch {
 #[hook]
 pub fn use_fixes() -> FixSearch {
     let request = use_progressive_request(FindFixes);
-    FixSearch {
-        fixes: request.value.filter(|_| !request.is_stale),
-        is_done: !request.is_loading,
-    }
+    FixSearch { fixes: request.value.filter(|_| !request.is_stale), is_done: !request.is_loading }
 }

@@ -33,10 +33,7 @@ impl WhatIf {
     /// Derives the values of the controls from a proposed plan.
     fn from_plans(current: &Plan, proposed: &Plan) -> WhatIf {
         let added = proposed.host_count().saturating_sub(current.host_count());
-        WhatIf {
-            hosts: added.min(MAX_ADDED_HOSTS.into()) as u32,
-            gigabits: preset_speed(proposed),
-        }
+        WhatIf { hosts: added.min(MAX_ADDED_HOSTS.into()) as u32, gigabits: preset_speed(proposed) }
     }
 
     fn applied_to(self, current: &Plan) -> Plan {
@@ -44,9 +41,7 @@ impl WhatIf {
         if let Some(template) = last_host_in_service(current) {
             plan = with_hosts(&plan, template, self.hosts);
         }
-        if let Some(gigabits) = self
-            .gigabits
-            .filter(|speed| Some(*speed) != preset_speed(current))
+        if let Some(gigabits) = self.gigabits.filter(|speed| Some(*speed) != preset_speed(current))
         {
             // Every preset is a valid value, so the edit cannot fail.
             let _ = Edit::Text(LINK_SPEED, gigabits.to_string()).apply(&mut plan);
@@ -71,10 +66,7 @@ fn last_host_in_service(plan: &Plan) -> Option<&HostGroup> {
 /// Renders the controls. Each edit proposes a change and opens its preview.
 pub fn what_if(page: Page<'_>) -> Html {
     let current = page.model.assessed_plan();
-    let proposed = page
-        .model
-        .proposal()
-        .map_or(current, |proposal| &proposal.plan);
+    let proposed = page.model.proposal().map_or(current, |proposal| &proposal.plan);
     let values = WhatIf::from_plans(current, proposed);
     let propose = {
         let (before, dispatch) = (current.clone(), page.dispatch.clone());
@@ -89,10 +81,7 @@ pub fn what_if(page: Page<'_>) -> Html {
     let speed = |gigabits: u32| Segment {
         label: html! { gigabits },
         is_selected: values.gigabits == Some(gigabits),
-        onclick: propose.reform(move |_| WhatIf {
-            gigabits: Some(gigabits),
-            ..values
-        }),
+        onclick: propose.reform(move |_| WhatIf { gigabits: Some(gigabits), ..values }),
     };
     html! {
         <div class="what-if">
@@ -155,15 +144,10 @@ fn Stepper(props: &StepperProps) -> Html {
     let oninput = {
         let draft = draft.setter();
         Callback::from(move |event: InputEvent| {
-            draft.set(Some((
-                event.target_unchecked_into::<HtmlInputElement>().value(),
-                false,
-            )));
+            draft.set(Some((event.target_unchecked_into::<HtmlInputElement>().value(), false)));
         })
     };
-    let text = draft
-        .as_ref()
-        .map_or_else(|| props.value.to_string(), |(text, _)| text.clone());
+    let text = draft.as_ref().map_or_else(|| props.value.to_string(), |(text, _)| text.clone());
     html! {
         <div>
             <label for={id}>{ &props.label }</label>

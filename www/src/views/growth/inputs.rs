@@ -38,11 +38,9 @@ impl GrowthInput {
             GrowthInput::Vcpus => ("growth-vcpus", "vCPUs", "VM size: vCPUs"),
             GrowthInput::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
             GrowthInput::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
-            GrowthInput::Growth => (
-                "growth-rate",
-                "Percent of VMs",
-                "Monthly growth, in percent of VMs",
-            ),
+            GrowthInput::Growth => {
+                ("growth-rate", "Percent of VMs", "Monthly growth, in percent of VMs")
+            }
         }
     }
 }
@@ -127,21 +125,13 @@ pub fn fields(
             "VM size",
             GrowthInput::Memory,
             field(GrowthInput::Vcpus),
-            default_hint(
-                plan.probe.is_some(),
-                "the most frequent size",
-                Edit::SetProbe(None),
-            ),
+            default_hint(plan.probe.is_some(), "the most frequent size", Edit::SetProbe(None)),
         ),
         InputGroup::Growth => (
             "Monthly growth",
             GrowthInput::Growth,
             slider(values, dispatch),
-            default_hint(
-                values.growth.is_some(),
-                "no forecast",
-                Edit::SetGrowth(None),
-            ),
+            default_hint(values.growth.is_some(), "no forecast", Edit::SetGrowth(None)),
         ),
         InputGroup::SecondSize => (
             "Second size",
@@ -188,9 +178,7 @@ fn TextField(props: &TextFieldProps) -> Html {
     let oninput = {
         let draft = draft.setter();
         Callback::from(move |event: InputEvent| {
-            draft.set(Some(
-                event.target_unchecked_into::<HtmlInputElement>().value(),
-            ));
+            draft.set(Some(event.target_unchecked_into::<HtmlInputElement>().value()));
         })
     };
     let onchange = {

@@ -71,10 +71,5 @@ pub fn headroom_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
 
 /// The inputs of the report's appendix on two VM sizes.
 pub fn second_size(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    fields(
-        InputGroup::SecondSize,
-        page.model.plan(),
-        answers.probe_vm,
-        page.dispatch,
-    )
+    fields(InputGroup::SecondSize, page.model.plan(), answers.probe_vm, page.dispatch)
 }

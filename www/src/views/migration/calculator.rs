@@ -24,11 +24,7 @@ const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
 /// Renders the calculator with the inputs in the URL.
 pub fn calculator(page: Page<'_>) -> Html {
     let (model, plan) = (page.model, page.model.assessed_plan());
-    let platform = if model.has_cluster() {
-        model.plan().platform
-    } else {
-        DEFAULT_PLATFORM
-    };
+    let platform = if model.has_cluster() { model.plan().platform } else { DEFAULT_PLATFORM };
     // An address with its own inputs gives the same result to everyone.
     let is_in_cluster =
         model.route().needs_cluster || model.has_cluster() && model.view_state.params.is_empty();
@@ -62,10 +58,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
         &[&props.view_state.params[..], &defaults].concat(),
         props.platform,
     );
-    let response = use_request(EstimateVm {
-        texts: texts.clone(),
-        is_in_cluster,
-    });
+    let response = use_request(EstimateVm { texts: texts.clone(), is_in_cluster });
     let on_change = {
         let view_state = if is_in_cluster {
             props.view_state.with_view("migration")
@@ -95,18 +88,13 @@ fn Calculator(props: &CalculatorProps) -> Html {
         });
     }
     let (assumptions, errors, result) = match response.value.as_deref() {
-        Some(Ok(calculation)) => (
-            calculation.assumptions.clone(),
-            InputErrors::new(),
-            result_cards(calculation),
-        ),
+        Some(Ok(calculation)) => {
+            (calculation.assumptions.clone(), InputErrors::new(), result_cards(calculation))
+        }
         Some(Err(errors)) => (Vec::new(), errors.clone(), invalid_inputs_notice(errors)),
         None => (Vec::new(), InputErrors::new(), Html::default()),
     };
-    let params = texts
-        .params()
-        .into_iter()
-        .map(|(name, value)| format!("&{name}={value}"));
+    let params = texts.params().into_iter().map(|(name, value)| format!("&{name}={value}"));
     let fragment = format!("#/calculator{}", params.collect::<String>());
     html! {
         <div class="calc migration-calc">
@@ -152,9 +140,7 @@ fn result_cards(calculation: &Calculation) -> Html {
 }
 
 fn invalid_inputs_notice(errors: &InputErrors) -> Html {
-    let labels = errors
-        .iter()
-        .map(|(input, _)| format!("“{}”", input.key_label_unit().1));
+    let labels = errors.iter().map(|(input, _)| format!("“{}”", input.key_label_unit().1));
     let text = format!("Correct {} to see the times.", list(labels, errors.len()));
     empty_state(Icon::Migrate, "No estimate yet", &text, Html::default())
 }
@@ -180,9 +166,7 @@ fn CopyLink(props: &CopyLinkProps) -> Html {
             });
         })
     };
-    let current = (*attempt)
-        .as_ref()
-        .filter(|(link, _)| link.ends_with(&props.fragment));
+    let current = (*attempt).as_ref().filter(|(link, _)| link.ends_with(&props.fragment));
     let message = match current {
         Some((_, true)) => "Link copied.",
         Some((_, false)) => "Select and copy this link:",

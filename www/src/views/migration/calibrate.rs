@@ -27,8 +27,7 @@ const LOGS: [(&str, &str); 5] = [
 
 /// Returns a callback that shows the log input and focuses it.
 pub fn open(page: Page<'_>) -> Callback<MouseEvent> {
-    page.go_to("calibrate")
-        .reform(|_| focus_soon("migration-log".to_owned()))
+    page.go_to("calibrate").reform(|_| focus_soon("migration-log".to_owned()))
 }
 
 /// Renders the log input next to the list of supported logs.
@@ -84,22 +83,15 @@ fn Calibration(props: &CalibrationProps) -> Html {
     let is_submitted = log.is_some();
     // The log is read again after an edit, so that applying it never reverts the edit.
     let response = use_request(Calibrate(log.unwrap_or_default()));
-    let calibration = response
-        .value
-        .as_deref()
-        .filter(|_| is_submitted && !response.is_loading);
+    let calibration = response.value.as_deref().filter(|_| is_submitted && !response.is_loading);
     let submit = {
         let (textarea, step) = (textarea.clone(), step.setter());
         Callback::from(move |_: MouseEvent| {
-            let text = textarea
-                .cast::<HtmlTextAreaElement>()
-                .map(|textarea| textarea.value());
+            let text = textarea.cast::<HtmlTextAreaElement>().map(|textarea| textarea.value());
             step.set(CalibrationStep::Submitted(text.unwrap_or_default().into()));
         })
     };
-    let error = calibration
-        .filter(|(_, plan)| plan.is_none())
-        .map(|(text, _)| &text.headline);
+    let error = calibration.filter(|(_, plan)| plan.is_none()).map(|(text, _)| &text.headline);
     let result = calibration.and_then(|(text, plan)| {
         let plan = Rc::new(plan.clone()?);
         let (dispatch, step) = (props.dispatch.clone(), step.setter());

@@ -36,9 +36,7 @@ pub fn Form(props: &FormProps) -> Html {
     let platform_ref = use_node_ref();
     use_selected_option(&platform_ref, props.texts.get(Input::Platform));
     let is_editing = use_state_eq(|| false);
-    let has_error = Input::ASSUMPTIONS
-        .into_iter()
-        .any(|input| props.error(input).is_some());
+    let has_error = Input::ASSUMPTIONS.into_iter().any(|input| props.error(input).is_some());
     {
         // Expand the assumptions if one is invalid, and keep them expanded while it is corrected.
         let is_editing = is_editing.setter();
@@ -116,8 +114,7 @@ impl FormProps {
         read: impl Fn(E) -> String + 'static,
     ) -> Callback<E> {
         let texts = self.texts.clone();
-        self.on_change
-            .reform(move |event| texts.clone().with(input, read(event)))
+        self.on_change.reform(move |event| texts.clone().with(input, read(event)))
     }
 
     fn platform(&self, select_ref: NodeRef) -> Html {
@@ -195,36 +192,25 @@ impl FormProps {
     }
 
     fn workload(&self) -> Html {
-        let choices = WorkloadProfile::ALL
-            .iter()
-            .map(|profile| (profile.word().key, profile.word().label));
-        self.radio_group(
-            Input::Workload,
-            self.texts.get(Input::Workload),
-            choices.collect(),
-        )
+        let choices =
+            WorkloadProfile::ALL.iter().map(|profile| (profile.word().key, profile.word().label));
+        self.radio_group(Input::Workload, self.texts.get(Input::Workload), choices.collect())
     }
 
     /// The choice of a transport, on a platform that has one.
     fn transport(&self) -> Html {
         let key = self.texts.get(Input::Platform);
-        let platform = PlatformVersion::from_key(key)
-            .map(PlatformVersion::base)
-            .or(PlatformId::from_key(key));
+        let platform =
+            PlatformVersion::from_key(key).map(PlatformVersion::base).or(PlatformId::from_key(key));
         let offered = platform.map(TransportOption::offered).unwrap_or_default();
-        let chosen = offered
-            .iter()
-            .find(|option| option.key() == self.texts.get(Input::Transport));
+        let chosen = offered.iter().find(|option| option.key() == self.texts.get(Input::Transport));
         let Some(selected) = chosen.or(offered.first()) else {
             return self.message(Input::Transport);
         };
         self.radio_group(
             Input::Transport,
             selected.key(),
-            offered
-                .iter()
-                .map(|option| (option.key(), option.label()))
-                .collect(),
+            offered.iter().map(|option| (option.key(), option.label())).collect(),
         )
     }
 

@@ -30,11 +30,7 @@ pub fn downtime(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
         return page.no_results();
     }
-    let paths = [
-        "network.linkGigabitsPerSecond",
-        "network.links",
-        "network.sharePercent",
-    ];
+    let paths = ["network.linkGigabitsPerSecond", "network.links", "network.sharePercent"];
 
     let is_calibrating = page.model.view_state.view == "calibrate";
     let button = html! {
@@ -59,11 +55,7 @@ pub fn patch_window(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
         return page.no_results();
     }
-    let paths = [
-        "operations.patchMinutes",
-        "operations.hostsAtOnce",
-        "network.concurrent",
-    ];
+    let paths = ["operations.patchMinutes", "operations.hostsAtOnce", "network.concurrent"];
     html! { <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, Html::default())} /> }
 }
 

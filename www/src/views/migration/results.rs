@@ -8,22 +8,15 @@ use crate::report::migration::bars::{TimeBar, TimeChart};
 
 /// The status line of a request. It takes no space once there is a result.
 pub fn progress<T>(request: &RequestState<T>) -> Html {
-    let class = if request.value.is_some() {
-        classes!("migration-progress")
-    } else {
-        request.classes()
-    };
+    let class =
+        if request.value.is_some() { classes!("migration-progress") } else { request.classes() };
     html! { <div key={request.is_first_load.to_string()} {class}>{ request.status_line() }</div> }
 }
 
 /// A row of result cards. `badge` labels the highlighted one, unless it has a warning.
 pub fn cards(cards: &[ResultCard], badge: Option<&'static str>) -> Html {
     let card = |card: &ResultCard| {
-        let class = classes!(
-            "card",
-            "time-card",
-            card.is_highlighted.then_some("is-highlighted")
-        );
+        let class = classes!("card", "time-card", card.is_highlighted.then_some("is-highlighted"));
         html! {
             <section {class}>
                 <div class="time-title">

@@ -34,11 +34,7 @@ pub fn Window(props: &WindowProps) -> Html {
     let is_report = use_context::<PrintMode>().is_some();
     let content = match response.value.as_deref() {
         Some(Some(times)) => {
-            let tone = if times.is_uneventful {
-                Status::Ok
-            } else {
-                Status::Tight
-            };
+            let tone = if times.is_uneventful { Status::Ok } else { Status::Tight };
             html! {
                 <>
                     <section id="window-fit" class="card" aria-label="Result">

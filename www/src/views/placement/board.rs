@@ -51,9 +51,7 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
     let shows_all = use_state(|| !is_editable);
 
     let usable = board.hosts.iter().map(|host| host.usable_kib);
-    let scale = usable
-        .chain(by_host.iter().map(|blocks| board.used_kib(blocks)))
-        .fold(1, i64::max);
+    let scale = usable.chain(by_host.iter().map(|blocks| board.used_kib(blocks))).fold(1, i64::max);
     let has_moved = |block: &usize| {
         props
             .current
@@ -66,11 +64,7 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
         let arrivals: Vec<usize> = blocks.iter().copied().filter(has_moved).collect();
         html! { <HostRow key={host} board={board.clone()} {host} {blocks} {arrivals} {selected} {scale} {is_editable} /> }
     };
-    let shown = if *shows_all {
-        board.hosts.len()
-    } else {
-        board.hosts.len().min(INITIAL_HOSTS)
-    };
+    let shown = if *shows_all { board.hosts.len() } else { board.hosts.len().min(INITIAL_HOSTS) };
     let unplaced = Some(board.hosts.len()).filter(|row| !by_host[*row].is_empty());
     let moved = (0..board.blocks.len()).filter(has_moved).count() as u64;
     html! {
@@ -97,12 +91,7 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
 /// The number in an attribute of the event's target or of its closest ancestor that has it.
 fn number_at(event: &Event, attribute: &str) -> Option<usize> {
     let target: Element = event.target()?.dyn_into().ok()?;
-    target
-        .closest(&format!("[{attribute}]"))
-        .ok()??
-        .get_attribute(attribute)?
-        .parse()
-        .ok()
+    target.closest(&format!("[{attribute}]")).ok()??.get_attribute(attribute)?.parse().ok()
 }
 
 impl Editor {
@@ -117,8 +106,7 @@ impl Editor {
     }
 
     fn selected(&self) -> Option<usize> {
-        self.selection
-            .filter(|block| *block < self.props.board.blocks.len())
+        self.selection.filter(|block| *block < self.props.board.blocks.len())
     }
 
     fn host_of(&self, block: usize) -> Option<usize> {
@@ -127,11 +115,7 @@ impl Editor {
     }
 
     fn accepts_vms(&self, host: usize) -> bool {
-        self.props
-            .board
-            .hosts
-            .get(host)
-            .is_some_and(|host| host.is_in_service)
+        self.props.board.hosts.get(host).is_some_and(|host| host.is_in_service)
     }
 
     fn move_to(&self, block: usize, host: usize) -> Option<()> {
@@ -144,21 +128,11 @@ impl Editor {
     }
 
     fn set_count(&self, event: InputEvent) -> Option<()> {
-        let (_, blocks) = self
-            .props
-            .board
-            .columns
-            .get(number_at(&event, "data-column")?)?;
-        let number = event
-            .target_unchecked_into::<HtmlInputElement>()
-            .value()
-            .parse()
-            .unwrap_or(0);
+        let (_, blocks) = self.props.board.columns.get(number_at(&event, "data-column")?)?;
+        let number = event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
         // The row does not render again if its VMs stay the same.
         if number > blocks.len() {
-            event
-                .target_unchecked_into::<HtmlInputElement>()
-                .set_value(&blocks.len().to_string());
+            event.target_unchecked_into::<HtmlInputElement>().set_value(&blocks.len().to_string());
         }
 
         let mut layout = Layout::clone(&self.props.layout);
@@ -174,9 +148,7 @@ impl Editor {
     }
 
     fn release(&self, event: MouseEvent) -> Option<()> {
-        let block = self
-            .selected()
-            .filter(|_| *self.is_dragging && event.type_() == "mouseup");
+        let block = self.selected().filter(|_| *self.is_dragging && event.type_() == "mouseup");
         // A block's own `mouseleave` reaches the board too, and does not end the drag.
         if event.type_() == "mouseup" || number_at(&event, "data-host").is_none() {
             self.is_dragging.set(false);
@@ -189,16 +161,14 @@ impl Editor {
         let host = number_at(&event, "data-host")
             .filter(|_| number_at(&event, "data-column").is_none())?;
         let blocks = &self.by_host[host];
-        let position = blocks
-            .iter()
-            .position(|block| Some(*block) == self.selected());
+        let position = blocks.iter().position(|block| Some(*block) == self.selected());
         match event.key().as_str() {
-            "ArrowLeft" => self
-                .selection
-                .set(Some(*blocks.get(position.unwrap_or(0).saturating_sub(1))?)),
-            "ArrowRight" => self.selection.set(Some(
-                *blocks.get(position.map_or(0, |position| position + 1))?,
-            )),
+            "ArrowLeft" => {
+                self.selection.set(Some(*blocks.get(position.unwrap_or(0).saturating_sub(1))?))
+            }
+            "ArrowRight" => {
+                self.selection.set(Some(*blocks.get(position.map_or(0, |position| position + 1))?))
+            }
             "Escape" | "Enter" => self.selection.set(None),
             key @ ("ArrowUp" | "ArrowDown") => {
                 let accepts = |other: &usize| self.accepts_vms(*other);
@@ -221,38 +191,24 @@ impl Editor {
     /// Selects the VM with the shortest name that contains the text.
     fn find(&self, text: String) -> Option<()> {
         let wanted = text.trim().to_lowercase();
-        let matches = self
-            .props
-            .board
-            .blocks
-            .iter()
-            .enumerate()
-            .filter(|(_, block)| !wanted.is_empty() && block.name.to_lowercase().contains(&wanted));
-        self.selection.set(
-            matches
-                .min_by_key(|(_, block)| block.name.len())
-                .map(|(index, _)| index),
-        );
+        let matches =
+            self.props.board.blocks.iter().enumerate().filter(|(_, block)| {
+                !wanted.is_empty() && block.name.to_lowercase().contains(&wanted)
+            });
+        self.selection
+            .set(matches.min_by_key(|(_, block)| block.name.len()).map(|(index, _)| index));
         self.query.set(text);
         Some(())
     }
 
     fn toolbar(&self) -> Html {
         let board = &self.props.board;
-        let search = TextInput::new(
-            "board-search",
-            "Find a VM",
-            &self.query,
-            self.handler(Editor::find),
-        )
-        .for_text();
+        let search =
+            TextInput::new("board-search", "Find a VM", &self.query, self.handler(Editor::find))
+                .for_text();
         let options = board.hosts.iter().enumerate().map(|(index, host)| html! { <option value={index.to_string()} disabled={!host.is_in_service}>{ &host.label }</option> });
         let status = match self.selected().map(|block| &board.blocks[block]) {
-            Some(block) => format!(
-                "{}, {}. Drag it, or press ↑ or ↓.",
-                block.name,
-                block.memory()
-            ),
+            Some(block) => format!("{}, {}. Drag it, or press ↑ or ↓.", block.name, block.memory()),
             None if !self.query.trim().is_empty() => "No VM is selected.".to_owned(),
             None => "Drag a VM, or select one with ← and →. The status follows.".to_owned(),
         };

@@ -46,18 +46,10 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
         return html! { <div key="waiting" class={classes!("card", request.classes())}>{ request.status_line() }</div> };
     };
 
-    let mut tabs = Vec::from_iter(
-        report
-            .proposal
-            .is_some()
-            .then_some((Tab::Proposed, "Proposed")),
-    );
+    let mut tabs = Vec::from_iter(report.proposal.is_some().then_some((Tab::Proposed, "Proposed")));
     tabs.extend(report.has_choice.then_some((Tab::EvenLoad, "Even load")));
     tabs.push((Tab::Today, "Today"));
-    let (tab, _) = *tabs
-        .iter()
-        .find(|(tab, _)| *tab == *chosen_tab)
-        .unwrap_or(&tabs[0]);
+    let (tab, _) = *tabs.iter().find(|(tab, _)| *tab == *chosen_tab).unwrap_or(&tabs[0]);
     let segment = |(option, label): (Tab, &'static str)| {
         let chosen_tab = chosen_tab.setter();
         Segment {
@@ -79,10 +71,8 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
     });
 
     let proposal = report.proposal.as_ref().filter(|_| tab != Tab::Today);
-    let layout = draft
-        .as_ref()
-        .or(proposal.map(|proposal| &proposal.layout))
-        .unwrap_or(&report.current);
+    let layout =
+        draft.as_ref().or(proposal.map(|proposal| &proposal.layout)).unwrap_or(&report.current);
     let context = ResultContext {
         plan: plan.clone(),
         summary: report.summary.clone(),

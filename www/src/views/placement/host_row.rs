@@ -39,11 +39,8 @@ pub fn HostRow(props: &HostRowProps) -> Html {
     let label = host.map_or("No host", |host| &host.label).to_owned();
     let usable = host.map_or(0, |host| host.usable_kib);
     let count_input = |(column, (name, blocks)): (usize, &(String, Vec<usize>))| {
-        let number = props
-            .blocks
-            .iter()
-            .filter(|block| blocks.binary_search(block).is_ok())
-            .count();
+        let number =
+            props.blocks.iter().filter(|block| blocks.binary_search(block).is_ok()).count();
         html! {
             <input type="number" min="0" max={blocks.len().to_string()} placeholder="0" value={if number > 0 { number.to_string() } else { String::new() }}
                 aria-label={format!("{label}: VMs of {name}")} data-column={column.to_string()}

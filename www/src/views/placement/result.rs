@@ -97,14 +97,7 @@ impl ResultContext {
         other: Option<(&'static str, &Summary)>,
         actions: Html,
     ) -> Html {
-        let baseline = (
-            if self.is_known {
-                "Today"
-            } else {
-                "Even spread"
-            },
-            &self.summary,
-        );
+        let baseline = (if self.is_known { "Today" } else { "Even spread" }, &self.summary);
         let status = |(label, summary): (&'static str, &Summary)| html! { <span>{ label }{ " " }{ status_pill(summary) }</span> };
         html! {
             <div class="result-line">
@@ -130,13 +123,7 @@ pub struct EditedResultProps {
 #[component]
 pub fn EditedResult(props: &EditedResultProps) -> Html {
     let request = use_request(CheckPlacement(props.layout.clone()));
-    let unplaced = props
-        .layout
-        .0
-        .0
-        .iter()
-        .filter(|host| host.is_none())
-        .count() as u64;
+    let unplaced = props.layout.0.0.iter().filter(|host| host.is_none()).count() as u64;
     let response = request.value.as_deref().filter(|_| !request.is_stale);
     let checked = response.and_then(Option::as_ref).filter(|_| unplaced == 0);
     let explanation = match response {

@@ -46,11 +46,7 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
     let options =
         (ANSWERS.iter()).filter(|(key, _)| is_answerable || matches!(*key, "" | "accepted"));
     let option = |(key, label): &(&'static str, &'static str)| {
-        let label = if key.is_empty() && !is_answerable {
-            "Not accepted"
-        } else {
-            label
-        };
+        let label = if key.is_empty() && !is_answerable { "Not accepted" } else { label };
         html! { <option value={*key} selected={*key == answer}>{ label }</option> }
     };
     html! {
@@ -108,9 +104,7 @@ fn stored_answer<'a>(readiness: &'a Readiness, code: &str) -> (&'static str, &'a
 pub fn set_answer(readiness: &mut Readiness, code: &str, answer: &str, reason: &str) {
     readiness.met.retain(|entry| entry != code);
     readiness.missing.retain(|entry| entry != code);
-    readiness
-        .accepted
-        .retain(|entry| entry.split(':').next() != Some(code));
+    readiness.accepted.retain(|entry| entry.split(':').next() != Some(code));
     match answer {
         "met" => readiness.met.push(code.to_owned()),
         "missing" => readiness.missing.push(code.to_owned()),
@@ -131,12 +125,9 @@ mod tests {
     #[test]
     fn an_answer_replaces_the_previous_one() {
         let mut readiness = Readiness::default();
-        for (answer, reason) in [
-            ("met", ""),
-            ("accepted", "two racks: enough"),
-            ("missing", ""),
-            ("", ""),
-        ] {
+        for (answer, reason) in
+            [("met", ""), ("accepted", "two racks: enough"), ("missing", ""), ("", "")]
+        {
             set_answer(&mut readiness, "H2", answer, reason);
             assert_eq!(stored_answer(&readiness, "H2"), (answer, reason));
         }

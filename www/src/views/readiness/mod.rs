@@ -71,17 +71,13 @@ fn Results(props: &ResultsProps) -> Html {
     };
     let mut first_outcomes = first_outcomes.borrow_mut();
     for item in &checklist.items {
-        first_outcomes
-            .entry(item.code.clone())
-            .or_insert(item.outcome);
+        first_outcomes.entry(item.code.clone()).or_insert(item.outcome);
     }
     let first_outcome =
         |item: &ChecklistItem| *first_outcomes.get(&item.code).unwrap_or(&item.outcome);
     let items_in = |group: CheckGroup| {
         let items = checklist.items.iter();
-        items
-            .filter(|item| CheckGroup::from(first_outcome(item)) == group)
-            .collect::<Vec<_>>()
+        items.filter(|item| CheckGroup::from(first_outcome(item)) == group).collect::<Vec<_>>()
     };
     let (mut failed, unanswered, resolved) = (
         items_in(CheckGroup::Failed),
@@ -120,11 +116,7 @@ fn Results(props: &ResultsProps) -> Html {
 
 fn count_tiles(checklist: &Checklist) -> Html {
     let count_where = |predicate: fn(CheckOutcome) -> bool| {
-        checklist
-            .items
-            .iter()
-            .filter(|item| predicate(item.outcome))
-            .count()
+        checklist.items.iter().filter(|item| predicate(item.outcome)).count()
     };
     let tiles = [
         (
@@ -132,21 +124,9 @@ fn count_tiles(checklist: &Checklist) -> Html {
             "Failed",
             count_where(|outcome| CheckGroup::from(outcome) == CheckGroup::Failed),
         ),
-        (
-            Status::Unknown,
-            "Unanswered",
-            count_where(|outcome| outcome == CheckOutcome::Unanswered),
-        ),
-        (
-            Status::Tight,
-            "Accepted",
-            count_where(|outcome| outcome == CheckOutcome::Accepted),
-        ),
-        (
-            Status::Ok,
-            "Passed",
-            count_where(|outcome| outcome == CheckOutcome::Passed),
-        ),
+        (Status::Unknown, "Unanswered", count_where(|outcome| outcome == CheckOutcome::Unanswered)),
+        (Status::Tight, "Accepted", count_where(|outcome| outcome == CheckOutcome::Accepted)),
+        (Status::Ok, "Passed", count_where(|outcome| outcome == CheckOutcome::Passed)),
     ];
     let tile = |(tone, label, number): (Status, &'static str, usize)| {
         html! {
@@ -169,10 +149,7 @@ fn by_area(props: &ResultsProps, items: &[&ChecklistItem]) -> Html {
             </>
         }
     };
-    items
-        .chunk_by(|previous, next| previous.area == next.area)
-        .map(area)
-        .collect()
+    items.chunk_by(|previous, next| previous.area == next.area).map(area).collect()
 }
 
 /// Renders a check. Its finding and its fix are collapsed unless `shows_fix` is set.
@@ -188,11 +165,8 @@ fn row(props: &ResultsProps, item: &ChecklistItem, shows_fix: bool) -> Html {
     let finding = (!item.finding.is_empty())
         .then(|| html! { <p><b>{ "Finding: " }</b>{ &item.finding }</p> });
     let advice = html! { <>{ for finding }<p><b>{ "Fix: " }</b>{ &item.fix }</p></> };
-    let (shown, collapsed) = if shows_fix {
-        (advice, Html::default())
-    } else {
-        (Html::default(), advice)
-    };
+    let (shown, collapsed) =
+        if shows_fix { (advice, Html::default()) } else { (Html::default(), advice) };
     html! {
         <li key={item.code.clone()} data-code={item.code.clone()}>
             <div>{ status_text(tone, label) }</div>
@@ -263,15 +237,9 @@ mod tests {
         for (index, host) in plan.hosts.iter_mut().enumerate() {
             host.site = Some(format!("site {index}"));
         }
-        plan.services.push(Service {
-            vms: vec!["web01".to_owned()],
-            ..Service::default()
-        });
+        plan.services.push(Service { vms: vec!["web01".to_owned()], ..Service::default() });
         let items = run_sync(CheckReadiness, &plan).unwrap().items;
-        let inputs: Vec<_> = items
-            .iter()
-            .filter_map(|item| item.input.as_ref())
-            .collect();
+        let inputs: Vec<_> = items.iter().filter_map(|item| item.input.as_ref()).collect();
         for input in &inputs {
             assert!(Field::from_place(input).is_some(), "{input:?}");
         }

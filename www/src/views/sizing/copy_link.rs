@@ -29,10 +29,8 @@ pub struct CopyLinkProps {
 pub fn CopyLink(props: &CopyLinkProps) -> Html {
     let fallback_link = use_state(|| None::<String>);
     let is_sharing = use_state(|| false);
-    let view_state = ViewState {
-        params: props.params.clone(),
-        ..ViewState::default().with_view("size")
-    };
+    let view_state =
+        ViewState { params: props.params.clone(), ..ViewState::default().with_view("size") };
     if let Some(ShownPlan(plan)) = &props.source {
         let setter = is_sharing.setter();
         let set_sharing = Callback::from(move |is_open| setter.set(is_open));
@@ -47,11 +45,8 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
     }
     let (dispatch, setter) = (props.dispatch.clone(), fallback_link.setter());
     let onclick = move |_: MouseEvent| {
-        let (link, dispatch, setter) = (
-            address::link("", view_state.clone()),
-            dispatch.clone(),
-            setter.clone(),
-        );
+        let (link, dispatch, setter) =
+            (address::link("", view_state.clone()), dispatch.clone(), setter.clone());
         spawn_local(async move {
             if clipboard::copy(&link).await {
                 dispatch.emit(Action::Notify(Notice::note("Copied the link.")));
@@ -64,11 +59,7 @@ pub fn CopyLink(props: &CopyLinkProps) -> Html {
         let fallback_link = fallback_link.setter();
         Callback::from(move |()| fallback_link.set(None))
     };
-    let select = |event: FocusEvent| {
-        event
-            .target_unchecked_into::<HtmlTextAreaElement>()
-            .select()
-    };
+    let select = |event: FocusEvent| event.target_unchecked_into::<HtmlTextAreaElement>().select();
     html! {
         <>
             <button type="button" class="no-print" disabled={props.disabled} {onclick}>{ Icon::Link.html() }{ "Copy link" }</button>

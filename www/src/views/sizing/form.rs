@@ -50,12 +50,7 @@ pub fn card(
     errors: &FormErrors,
     onchange: &Callback<SizingInputs>,
 ) -> Html {
-    let form = SizingForm {
-        inputs,
-        inventory,
-        errors,
-        onchange,
-    };
+    let form = SizingForm { inputs, inventory, errors, onchange };
     html! {
         <section class="card stack sizing-inputs" aria-label="Inputs">
             { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
@@ -108,10 +103,7 @@ impl SizingForm<'_> {
     fn number_input(&self, spec: &NumberSpec, name: &str, label: &str) -> Html {
         let id = input_id(name);
         let input = TextInput::new(&id, label, self.inputs.get(name), self.setter(name));
-        input
-            .unit(spec.unit())
-            .placeholder(spec.placeholder)
-            .labeled(self.errors)
+        input.unit(spec.unit()).placeholder(spec.placeholder).labeled(self.errors)
     }
 
     /// Renders the inputs for those `numbers` that apply to the selected VM source.
@@ -119,9 +111,7 @@ impl SizingForm<'_> {
         let specs = SPECS
             .iter()
             .filter(|spec| numbers.contains(&spec.number) && self.inputs.uses(spec.number));
-        specs
-            .map(|spec| self.number_input(spec, spec.param, spec.label))
-            .collect()
+        specs.map(|spec| self.number_input(spec, spec.param, spec.label)).collect()
     }
 
     fn has_any_value(&self, numbers: &[NumericInput]) -> bool {
@@ -161,20 +151,10 @@ impl SizingForm<'_> {
         use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
         let segment = |(label, source): (&str, VmSource)| {
-            self.segment(label, inputs.source == source, move |inputs| {
-                inputs.select_source(source)
-            })
+            self.segment(label, inputs.source == source, move |inputs| inputs.select_source(source))
         };
-        let cluster = self
-            .inventory
-            .cluster
-            .as_ref()
-            .map(|_| ("This cluster", VmSource::Cluster));
-        let fleet = self
-            .inventory
-            .fleet
-            .first()
-            .map(|_| ("Clusters", VmSource::Fleet));
+        let cluster = self.inventory.cluster.as_ref().map(|_| ("This cluster", VmSource::Cluster));
+        let fleet = self.inventory.fleet.first().map(|_| ("Clusters", VmSource::Fleet));
         let sources = cluster
             .into_iter()
             .chain(fleet)
@@ -256,9 +236,7 @@ impl SizingForm<'_> {
                 _ => gib.to_string(),
             };
             let is_selected = host_memory(&inputs.memory) == Ok(Memory::from_gib(gib));
-            self.segment(&label, is_selected, move |inputs| {
-                inputs.memory = gib.to_string()
-            })
+            self.segment(&label, is_selected, move |inputs| inputs.memory = gib.to_string())
         };
         html! {
             <div class="sizing-host">
@@ -274,9 +252,7 @@ impl SizingForm<'_> {
         let is_selected = |key: &str| self.inputs.platforms.iter().any(|selected| selected == key);
         let cluster_platform = self.inventory.cluster.as_deref().map(Plan::platform_key);
         let (listed, others): (Vec<_>, Vec<_>) = platform_choices().partition(|&(key, _)| {
-            COMMON_PLATFORMS
-                .iter()
-                .any(|common| common.facts().key == key)
+            COMMON_PLATFORMS.iter().any(|common| common.facts().key == key)
                 || is_selected(key)
                 || cluster_platform == Some(key)
         });
@@ -312,12 +288,8 @@ impl SizingForm<'_> {
 
     /// Renders the choice of how many host failures to survive.
     fn target(&self) -> Html {
-        let chosen = self
-            .inputs
-            .failures
-            .parse()
-            .ok()
-            .filter(|_| self.errors.get(id::FAILURES).is_none());
+        let chosen =
+            self.inputs.failures.parse().ok().filter(|_| self.errors.get(id::FAILURES).is_none());
         let segment = |failures: u64| {
             let label = match failures {
                 0 => "None".to_owned(),
@@ -329,11 +301,7 @@ impl SizingForm<'_> {
         };
         // The last button is 3, or a higher target from the URL or the open clusters.
         let choices = [0, 1, 2, chosen.unwrap_or_default().max(3)];
-        self.choice(
-            id::FAILURES,
-            "Must survive the failure of",
-            choices.map(segment),
-        )
+        self.choice(id::FAILURES, "Must survive the failure of", choices.map(segment))
     }
 
     fn storage(&self) -> Html {
@@ -342,10 +310,7 @@ impl SizingForm<'_> {
                 key.clone_into(&mut inputs.storage)
             })
         };
-        let choices = [
-            ("Default", DEFAULT_STORAGE),
-            ("Hyperconverged", HYPERCONVERGED),
-        ];
+        let choices = [("Default", DEFAULT_STORAGE), ("Hyperconverged", HYPERCONVERGED)];
         let hint = match self.inputs.storage.as_str() {
             HYPERCONVERGED => "Ceph, vSAN or Storage Spaces Direct, where the platform has one.",
             DEFAULT_STORAGE => {
@@ -362,13 +327,9 @@ impl SizingForm<'_> {
     }
 
     fn storage_details(&self) -> Html {
-        let (inputs, numbers) = (
-            self.inputs,
-            [NumericInput::Reduction, NumericInput::StorageTarget],
-        );
-        let kinds = STORAGE_KINDS
-            .iter()
-            .map(|kind| (kind.word().key, kind.word().label));
+        let (inputs, numbers) =
+            (self.inputs, [NumericInput::Reduction, NumericInput::StorageTarget]);
+        let kinds = STORAGE_KINDS.iter().map(|kind| (kind.word().key, kind.word().label));
         let protections = Protection::ALL
             .iter()
             .map(|protection| (protection.word().key, protection.word().label));
@@ -377,12 +338,9 @@ impl SizingForm<'_> {
             || [param::PROTECTION, param::DISK_SPACE]
                 .iter()
                 .any(|name| !inputs.get(name).is_empty());
-        let kinds = [
-            (DEFAULT_STORAGE, "Default"),
-            (HYPERCONVERGED, "Hyperconverged"),
-        ]
-        .into_iter()
-        .chain(kinds);
+        let kinds = [(DEFAULT_STORAGE, "Default"), (HYPERCONVERGED, "Hyperconverged")]
+            .into_iter()
+            .chain(kinds);
         let optional_select = |name, label, mut options: Vec<_>| {
             options.insert(0, ("", "Default"));
             self.select(name, label, options, inputs.get(name), &self.setter(name))
@@ -401,15 +359,8 @@ impl SizingForm<'_> {
         use NumericInput::{
             Clock, CpuTarget, HostReserve, MaxUtilization, MemoryTarget, MinHosts, ReservedCores,
         };
-        let numbers = [
-            Clock,
-            ReservedCores,
-            CpuTarget,
-            MemoryTarget,
-            HostReserve,
-            MaxUtilization,
-            MinHosts,
-        ];
+        let numbers =
+            [Clock, ReservedCores, CpuTarget, MemoryTarget, HostReserve, MaxUtilization, MinHosts];
         html! {
             <Group title="CPU and margins" is_used={self.has_any_value(&numbers)}>
                 { self.number_inputs(&numbers) }

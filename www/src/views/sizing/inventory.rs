@@ -23,10 +23,7 @@ impl Inventory {
             Some((number, Shared(plan)))
         });
         let has_vms = model.has_cluster() && !model.plan().vms.is_empty();
-        Inventory {
-            cluster: has_vms.then(|| Shared(model.plan().clone())),
-            fleet: fleet.collect(),
-        }
+        Inventory { cluster: has_vms.then(|| Shared(model.plan().clone())), fleet: fleet.collect() }
     }
 
     /// The positions of the clusters in `fleet`.

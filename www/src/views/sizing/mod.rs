@@ -37,9 +37,7 @@ pub fn sizing(page: Page<'_>) -> Html {
 /// in the `report` settings, or else selects every cluster.
 pub fn fleet_view_state(report: &[(String, String)]) -> ViewState {
     let source = ("vms".to_owned(), "fleet".to_owned());
-    let stored = report
-        .iter()
-        .filter(|(name, _)| name == options::OPTION_KEY);
+    let stored = report.iter().filter(|(name, _)| name == options::OPTION_KEY);
     let last = stored
         .map(|(_, text)| crate::percent::parse_option(text))
         .rfind(|params| params.contains(&source));
@@ -73,10 +71,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let onchange = {
         let view_state = props.view_state.clone();
         props.dispatch.reform(move |inputs: SizingInputs| {
-            Action::Navigate(ViewState {
-                params: inputs.params(),
-                ..view_state.clone()
-            })
+            Action::Navigate(ViewState { params: inputs.params(), ..view_state.clone() })
         })
     };
     let dispatcher = results.dispatcher();

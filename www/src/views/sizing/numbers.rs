@@ -29,23 +29,12 @@ const fn spec(
     kind: Kind,
     range: [f64; 2],
 ) -> NumberSpec {
-    NumberSpec {
-        number,
-        param,
-        label,
-        placeholder,
-        kind,
-        range,
-    }
+    NumberSpec { number, param, label, placeholder, kind, range }
 }
 
 /// The price per core. Each platform has its own URL parameter, named by [`core_price_param`].
-pub const CORE_PRICE: NumberSpec = spec(
-    NumericInput::CorePrice,
-    ["coreprice", "", "None"],
-    Kind::Whole,
-    PRICE_RANGE,
-);
+pub const CORE_PRICE: NumberSpec =
+    spec(NumericInput::CorePrice, ["coreprice", "", "None"], Kind::Whole, PRICE_RANGE);
 
 /// The numbers that apply to all platforms.
 #[rustfmt::skip]
@@ -98,8 +87,7 @@ impl NumberSpec {
         let parse_amount = |text: &str| {
             let has_unit = text.contains(|letter: char| letter.is_alphabetic() || letter == '%');
             let unit = if has_unit { "" } else { self.unit() };
-            self.kind
-                .parse(&format!("{text}{unit}"), Memory::from_gib(1))
+            self.kind.parse(&format!("{text}{unit}"), Memory::from_gib(1))
         };
         let ([min, max], unit_size) = (self.range, parse_amount("1")? as f64);
         let value = parse_amount(text)

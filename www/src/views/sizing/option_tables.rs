@@ -49,9 +49,7 @@ fn Replacement(props: &ReplacementProps) -> Html {
 pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html {
     let warnings = grouped_sentences(options, |sizing| &sizing.warnings);
     let reason = |option: &ReportOption| {
-        let text = option
-            .error()
-            .or_else(|| Some(option.sizing()?.explanation.join(" ")))?;
+        let text = option.error().or_else(|| Some(option.sizing()?.explanation.join(" ")))?;
         Some(html! { <p><b>{ &option.name }{ ". " }</b>{ text }</p> })
     };
     let table = |options: &[ReportOption]| {
@@ -84,11 +82,7 @@ pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html 
 pub fn option_assumptions(options: &[ReportOption]) -> Html {
     let table = |options: &[ReportOption]| {
         let headers = options.iter().map(|option| html! { &option.name });
-        table_frame(
-            "Setting",
-            headers,
-            rows(options, |_, _, sizing| sizing.settings.clone()),
-        )
+        table_frame("Setting", headers, rows(options, |_, _, sizing| sizing.settings.clone()))
     };
     html! {
         if options.iter().any(|option| option.sizing().is_some()) {
@@ -106,11 +100,7 @@ fn grouped_sentences(
     select: fn(&HostCount) -> &Vec<String>,
 ) -> Vec<String> {
     let sentences = options.iter().flat_map(|option| {
-        option
-            .sizing()
-            .into_iter()
-            .flat_map(select)
-            .map(|text| (&option.name, text))
+        option.sizing().into_iter().flat_map(select).map(|text| (&option.name, text))
     });
     grouped(sentences, options.len())
 }
@@ -135,16 +125,10 @@ fn rows(
     values: fn(&ReportOption, &SizeCluster, &HostCount) -> LabeledValues,
 ) -> Html {
     let column = |option: &ReportOption| {
-        Some(values(
-            option,
-            option.request.as_ref().ok()?,
-            option.sizing()?,
-        ))
+        Some(values(option, option.request.as_ref().ok()?, option.sizing()?))
     };
-    let columns: Vec<LabeledValues> = options
-        .iter()
-        .map(|option| column(option).unwrap_or_default())
-        .collect();
+    let columns: Vec<LabeledValues> =
+        options.iter().map(|option| column(option).unwrap_or_default()).collect();
     let mut labels: Vec<&String> = Vec::new();
     for (label, _) in columns.iter().flatten() {
         if !labels.contains(&label) {
@@ -174,37 +158,20 @@ fn result_values(
         ("Status", sizing.status.clone()),
         ("Host count", sizing.set_by.clone()),
     ];
-    rows.extend(
-        sizing
-            .bare_minimum
-            .map(|hosts| ("Hosts without any margin", count(hosts))),
-    );
+    rows.extend(sizing.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
     rows.extend(DETAILS.into_iter().zip(sizing.details.clone()));
     let unpriced = [
-        (
-            request.number(NumericInput::HostPrice).is_none(),
-            " + hosts",
-        ),
-        (
-            request.number(NumericInput::CorePrice).is_none(),
-            " + licenses",
-        ),
+        (request.number(NumericInput::HostPrice).is_none(), " + hosts"),
+        (request.number(NumericInput::CorePrice).is_none(), " + licenses"),
         (sizing.needs_san, " + SAN"),
     ];
-    let unpriced: String = unpriced
-        .into_iter()
-        .filter_map(|(applies, text)| applies.then_some(text))
-        .collect();
+    let unpriced: String =
+        unpriced.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect();
     rows.extend(sizing.cost.map(|cost| ("Cost", count(cost) + &unpriced)));
-    rows.into_iter()
-        .map(|(label, value)| (label.to_owned(), value))
-        .collect()
+    rows.into_iter().map(|(label, value)| (label.to_owned(), value)).collect()
 }
 
 /// Only the author of a report sees the notes of the import.
 fn without_import_notes(warning: &str) -> &str {
-    warning
-        .split_inclusive(INCOMPLETE_INVENTORY)
-        .next()
-        .unwrap_or_default()
+    warning.split_inclusive(INCOMPLETE_INVENTORY).next().unwrap_or_default()
 }

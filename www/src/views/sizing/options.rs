@@ -25,12 +25,7 @@ pub(super) fn add_to_report(
     dispatch: &Callback<Action>,
 ) -> Option<Callback<MouseEvent>> {
     let mut inputs = inputs.clone();
-    let is_open = |plan| {
-        inventory
-            .cluster
-            .as_ref()
-            .is_some_and(|open| Rc::ptr_eq(&open.0, plan))
-    };
+    let is_open = |plan| inventory.cluster.as_ref().is_some_and(|open| Rc::ptr_eq(&open.0, plan));
     // If the open cluster belongs to the fleet, its option goes into the fleet's report.
     if inputs.source == VmSource::Cluster
         && let Some((number, _)) = inventory.fleet.iter().find(|(_, plan)| is_open(&plan.0))
@@ -41,10 +36,7 @@ pub(super) fn add_to_report(
     let mut params = fleet_settings.unwrap_or_default().to_vec();
     for platform in std::mem::take(&mut inputs.platforms) {
         inputs.platforms = vec![platform];
-        let pairs = inputs
-            .params()
-            .into_iter()
-            .map(|(name, value)| format!("{name}={value}"));
+        let pairs = inputs.params().into_iter().map(|(name, value)| format!("{name}={value}"));
         let option = (OPTION_KEY.to_owned(), pairs.collect::<Vec<_>>().join(";"));
         if !params.contains(&option) {
             params.push(option);
@@ -56,18 +48,11 @@ pub(super) fn add_to_report(
             Action::Fleet(FleetAction::Report(params)),
             Action::Navigate(view_state(CLIENT_REPORT)),
         ],
-        (None, Some(_)) => vec![Action::Navigate(ViewState {
-            params,
-            ..view_state("short")
-        })],
+        (None, Some(_)) => vec![Action::Navigate(ViewState { params, ..view_state("short") })],
         (None, None) => return None,
     };
     let dispatch = dispatch.clone();
-    Some(Callback::from(move |_| {
-        actions
-            .iter()
-            .for_each(|action| dispatch.emit(action.clone()))
-    }))
+    Some(Callback::from(move |_| actions.iter().for_each(|action| dispatch.emit(action.clone()))))
 }
 
 /// A sizing in a report, for one platform and one host model.
@@ -118,10 +103,8 @@ fn parse_request(text: &str, inventory: &Inventory) -> Result<SizeCluster, Strin
     // every option has.
     let is_complete = params.iter().any(|(name, _)| name == "years");
     requests.pop().filter(|_| is_complete).ok_or_else(|| {
-        let cause = errors
-            .first_id()
-            .and_then(|id| errors.get(id))
-            .unwrap_or("Its inputs are incomplete.");
+        let cause =
+            errors.first_id().and_then(|id| errors.get(id)).unwrap_or("Its inputs are incomplete.");
         format!("{cause} Remove this option, and add it again.")
     })
 }
@@ -133,9 +116,7 @@ impl Reducible for FinishedJobs {
     type Action = FinishedJob;
 
     fn reduce(self: Rc<Self>, new: FinishedJob) -> Rc<Self> {
-        Rc::new(FinishedJobs(
-            self.0.iter().cloned().chain([Rc::new(new)]).collect(),
-        ))
+        Rc::new(FinishedJobs(self.0.iter().cloned().chain([Rc::new(new)]).collect()))
     }
 }
 
@@ -149,32 +130,17 @@ pub fn use_options(
     let results = use_reducer(FinishedJobs::default);
     let dispatcher = results.dispatcher();
     let on_result = Callback::from(move |result| dispatcher.dispatch(result));
-    let stored = settings
-        .iter()
-        .enumerate()
-        .filter(|(_, (name, _))| name == OPTION_KEY);
+    let stored = settings.iter().enumerate().filter(|(_, (name, _))| name == OPTION_KEY);
     let options = (1..).zip(stored).map(|(number, (index, (_, text)))| {
         let request = parse_request(text, inventory);
-        let finished = results
-            .0
-            .iter()
-            .find(|job| request.as_ref() == Ok(&job.request))
-            .cloned();
-        ReportOption {
-            name: format!("Option {number}"),
-            index,
-            request,
-            finished,
-        }
+        let finished = results.0.iter().find(|job| request.as_ref() == Ok(&job.request)).cloned();
+        ReportOption { name: format!("Option {number}"), index, request, finished }
     });
     let options: Vec<ReportOption> = options.collect();
-    let jobs = options
-        .iter()
-        .filter(|option| option.is_pending())
-        .filter_map(|option| {
-            let request = option.request.clone().ok()?;
-            Some(html! { <Job key={option.name.clone()} {request} on_result={&on_result} /> })
-        });
+    let jobs = options.iter().filter(|option| option.is_pending()).filter_map(|option| {
+        let request = option.request.clone().ok()?;
+        Some(html! { <Job key={option.name.clone()} {request} on_result={&on_result} /> })
+    });
     let jobs = jobs.collect();
     (options, jobs)
 }

@@ -14,17 +14,9 @@ const MAX_TICKS: u64 = 6;
 /// The cards below the totals.
 pub fn cards(columns: &[PlatformColumn<'_>]) -> Html {
     let is_pending = columns.iter().any(|column| column.is_pending);
-    let sizings: Vec<(&'static str, &HostCount)> = columns
-        .iter()
-        .filter_map(|column| Some((column.name, column.sizing()?)))
-        .collect();
-    let axis = Axis::up_to(
-        sizings
-            .iter()
-            .map(|(_, sizing)| sizing.hosts)
-            .max()
-            .unwrap_or(1),
-    );
+    let sizings: Vec<(&'static str, &HostCount)> =
+        columns.iter().filter_map(|column| Some((column.name, column.sizing()?))).collect();
+    let axis = Axis::up_to(sizings.iter().map(|(_, sizing)| sizing.hosts).max().unwrap_or(1));
     let legend = html! {
         <ul class="sizing-legend caption">
             <li class="is-limit">{ "Sets the count" }</li><li>{ "Needs fewer" }</li><li class="is-total">{ "Total" }</li>
@@ -56,13 +48,8 @@ impl Axis {
     /// An axis that covers `hosts`, with a step of 1, 2 or 5 times a power of ten.
     fn up_to(hosts: u64) -> Axis {
         let steps = (0..6).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
-        let step = { steps }
-            .find(|step| step * MAX_TICKS >= hosts)
-            .unwrap_or(hosts);
-        Axis {
-            step,
-            end: hosts.max(1).next_multiple_of(step),
-        }
+        let step = { steps }.find(|step| step * MAX_TICKS >= hosts).unwrap_or(hosts);
+        Axis { step, end: hosts.max(1).next_multiple_of(step) }
     }
 
     fn position(self, hosts: u64) -> String {

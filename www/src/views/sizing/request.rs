@@ -51,11 +51,8 @@ pub const DEFAULT_STORAGE: &str = "default";
 
 const MAX_FAILURES: u32 = 32;
 const MAX_YEARS: u32 = 30;
-const PLATFORMS_WITHOUT_CLUSTER: [PlatformId; 3] = [
-    PlatformId::HyperV2025,
-    PlatformId::Vsphere8,
-    PlatformId::Proxmox,
-];
+const PLATFORMS_WITHOUT_CLUSTER: [PlatformId; 3] =
+    [PlatformId::HyperV2025, PlatformId::Vsphere8, PlatformId::Proxmox];
 
 /// The assumed size of a current host.
 const MIN_DEFAULT_MEMORY: Memory = Memory::from_gib(512);
@@ -135,30 +132,17 @@ impl SizingInputs {
                 (VmSource::Cluster, vec![plan])
             }
             _ if inventory.fleet.is_empty() => (VmSource::Rows, Vec::new()),
-            _ => (
-                VmSource::Fleet,
-                inventory.fleet.iter().map(|(_, plan)| &**plan).collect(),
-            ),
+            _ => (VmSource::Fleet, inventory.fleet.iter().map(|(_, plan)| &**plan).collect()),
         };
         let hosts = || plans.iter().flat_map(|plan| &plan.hosts);
         let largest = hosts().map(|host| host.memory).max();
-        let largest = largest
-            .unwrap_or_default()
-            .max(MIN_DEFAULT_MEMORY)
-            .gib()
-            .ceil() as u64;
+        let largest = largest.unwrap_or_default().max(MIN_DEFAULT_MEMORY).gib().ceil() as u64;
         // Round up to a common size or, above those, to whole TiB.
         let memory = HOST_SIZES.into_iter().find(|gib| *gib >= largest);
-        let cores = hosts()
-            .map(|host| host.cores)
-            .filter(|cores| *cores > 0)
-            .max();
+        let cores = hosts().map(|host| host.cores).filter(|cores| *cores > 0).max();
         // A target in fault domains or sites is not a number of hosts, so it is ignored.
-        let counts_hosts = |plan: &&Plan| {
-            plan.policy
-                .failure_unit
-                .is_none_or(|unit| unit == FailureUnit::Host)
-        };
+        let counts_hosts =
+            |plan: &&Plan| plan.policy.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);
         let failures = plans
             .iter()
             .copied()
@@ -170,8 +154,7 @@ impl SizingInputs {
             default_platforms.to_vec()
         } else {
             let keys = platform_choices().map(|(key, _)| key);
-            keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key))
-                .collect()
+            keys.filter(|key| plans.iter().any(|plan| current_version(plan) == *key)).collect()
         };
         SizingInputs {
             source,
@@ -202,11 +185,7 @@ impl SizingInputs {
             }
         }
         let text_params = [param::EXCLUDE, param::PROTECTION, param::DISK_SPACE];
-        let names = SPECS
-            .iter()
-            .map(|spec| spec.param)
-            .chain(text_params)
-            .map(str::to_owned);
+        let names = SPECS.iter().map(|spec| spec.param).chain(text_params).map(str::to_owned);
         for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
             inputs.set(&name, unescape(param(&name).unwrap_or_default()));
         }
@@ -255,11 +234,8 @@ impl SizingInputs {
     /// Changes the source of the VMs. Totals start with example values.
     pub fn select_source(&mut self, source: VmSource) {
         self.source = source;
-        for (name, example) in [
-            ("totalvms", "100"),
-            ("totalvcpus", "400"),
-            ("totalmemory", "1600"),
-        ] {
+        for (name, example) in [("totalvms", "100"), ("totalvcpus", "400"), ("totalmemory", "1600")]
+        {
             if source == VmSource::Totals && self.get(name).is_empty() {
                 self.set(name, example.to_owned());
             }
@@ -288,10 +264,7 @@ impl SizingInputs {
 
     /// The clusters whose VMs are sized.
     pub fn plans(&self, inventory: &Inventory) -> Vec<Shared<Plan>> {
-        let selected = inventory
-            .fleet
-            .iter()
-            .filter(|(number, _)| self.clusters.contains(number));
+        let selected = inventory.fleet.iter().filter(|(number, _)| self.clusters.contains(number));
         match self.source {
             VmSource::Cluster => inventory.cluster.iter().cloned().collect(),
             VmSource::Fleet => selected.map(|(_, plan)| plan.clone()).collect(),
@@ -305,11 +278,7 @@ impl SizingInputs {
         let Some(numbers) = numbers else { return };
         let available = std::mem::take(&mut self.clusters);
         for text in unescape(numbers).split(',').filter(|text| !text.is_empty()) {
-            match text
-                .parse()
-                .ok()
-                .filter(|number| available.contains(number))
-            {
+            match text.parse().ok().filter(|number| available.contains(number)) {
                 Some(number) => self.clusters.push(number),
                 None => self.url_errors.add(
                     id::SOURCE,
@@ -325,11 +294,7 @@ impl SizingInputs {
     fn read_platforms(&mut self, keys: &str) {
         self.platforms.clear();
         let keys = unescape(keys);
-        for key in keys
-            .split(',')
-            .filter(|key| !key.is_empty())
-            .map(str::to_owned)
-        {
+        for key in keys.split(',').filter(|key| !key.is_empty()).map(str::to_owned) {
             if platform_choices().all(|(known_key, _)| known_key != key) {
                 let message = format!(
                     "The address has the unknown platform “{}”. Select the platforms here.",
@@ -386,18 +351,11 @@ impl SizingInputs {
             params.push(("rows", rows.collect::<Vec<_>>().join(",")));
         }
         params.push(("platforms", self.platforms.join(",")));
-        params.extend(
-            self.clone()
-                .text_fields()
-                .map(|(name, text)| (name, escape(text))),
-        );
+        params.extend(self.clone().text_fields().map(|(name, text)| (name, escape(text))));
         let is_used = |name: &str| name != param::EXCLUDE || self.source.is_inventory();
         let optional = self.optional.iter().filter(|(name, _)| is_used(name));
         params.extend(optional.map(|(name, text)| (name.as_str(), escape(text))));
-        params
-            .into_iter()
-            .map(|(name, value)| (name.to_owned(), value))
-            .collect()
+        params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
     }
 
     /// The selected platforms.
@@ -412,9 +370,7 @@ impl SizingInputs {
     /// are no requests.
     pub fn requests(&self, inventory: &Inventory) -> (Vec<SizeCluster>, FormErrors) {
         let mut errors = self.url_errors.clone();
-        let requests = self
-            .parse(inventory, &mut errors)
-            .filter(|_| errors.first_id().is_none());
+        let requests = self.parse(inventory, &mut errors).filter(|_| errors.first_id().is_none());
         (requests.unwrap_or_default(), errors)
     }
 
@@ -437,16 +393,11 @@ impl SizingInputs {
             errors.add(id::PLATFORMS, "Select at least one platform.");
         }
         let invalid_message = |noun: &str, text: &str| {
-            format!(
-                "The address has the invalid {noun} “{}”. Select one here.",
-                excerpt(text)
-            )
+            format!("The address has the invalid {noun} “{}”. Select one here.", excerpt(text))
         };
         let failures = inputs::integer(&self.failures, 0..=MAX_FAILURES);
-        let failures = errors.check(
-            id::FAILURES,
-            failures.map_err(|_| invalid_message("target", &self.failures)),
-        );
+        let failures = errors
+            .check(id::FAILURES, failures.map_err(|_| invalid_message("target", &self.failures)));
         if self.storage != DEFAULT_STORAGE
             && !Request::storage_keys().contains(&self.storage.as_str())
         {
@@ -525,12 +476,8 @@ fn parse_optional_percent(text: &str, min: u64, max: u64) -> Result<Option<Perce
         return Ok(None);
     }
     let range = Percent::new(min)..=Percent::new(max);
-    let share = parse_percent(text)
-        .ok()
-        .filter(|share| range.contains(share));
-    share
-        .map(Some)
-        .ok_or_else(|| format!("Enter a percentage from {min} to {max}."))
+    let share = parse_percent(text).ok().filter(|share| range.contains(share));
+    share.map(Some).ok_or_else(|| format!("Enter a percentage from {min} to {max}."))
 }
 
 #[cfg(test)]
@@ -540,9 +487,8 @@ mod tests {
 
     fn parse_query(query: &str, inventory: &Inventory) -> SizingInputs {
         let pairs = query.split('&').filter_map(|part| part.split_once('='));
-        let params: Vec<_> = pairs
-            .map(|(name, value)| (name.to_owned(), value.to_owned()))
-            .collect();
+        let params: Vec<_> =
+            pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
         SizingInputs::from_params(&params, inventory)
     }
 
@@ -553,23 +499,15 @@ mod tests {
             plan.policy.tolerate = Some(number as u32);
             (number, Shared::new(plan))
         };
-        let inventory = Inventory {
-            cluster: None,
-            fleet: [1, 2, 4].map(cluster).into(),
-        };
+        let inventory = Inventory { cluster: None, fleet: [1, 2, 4].map(cluster).into() };
         let clusters_and_target = |query| {
             let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
             assert_eq!(requests.is_empty(), errors.get(id::SOURCE).is_some());
-            requests
-                .first()
-                .map(|request| (request.clusters.len(), request.failures))
+            requests.first().map(|request| (request.clusters.len(), request.failures))
         };
         // Each cluster's target equals its number, so the highest is 4. There is no cluster 3.
         assert_eq!(clusters_and_target(""), Some((3, 4)));
-        assert_eq!(
-            clusters_and_target("vms=fleet&clusters=4,1,4"),
-            Some((2, 4))
-        );
+        assert_eq!(clusters_and_target("vms=fleet&clusters=4,1,4"), Some((2, 4)));
         assert_eq!(clusters_and_target("vms=fleet&clusters=1,3"), None);
         assert_eq!(clusters_and_target("vms=fleet&clusters="), None);
     }
@@ -582,14 +520,8 @@ mod tests {
         inputs.set("reduction", "1,5:1".to_owned());
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
         for cluster in [None, Some(Shared::new(example::plan()))] {
-            let inventory = Inventory {
-                cluster,
-                ..Inventory::default()
-            };
-            assert_eq!(
-                SizingInputs::from_params(&inputs.params(), &inventory),
-                inputs
-            );
+            let inventory = Inventory { cluster, ..Inventory::default() };
+            assert_eq!(SizingInputs::from_params(&inputs.params(), &inventory), inputs);
         }
     }
 
@@ -616,11 +548,7 @@ mod tests {
         ] {
             let inventory = Inventory::default();
             let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
-            assert_eq!(
-                (requests.len(), errors.first_id()),
-                (0, Some(input)),
-                "{query}"
-            );
+            assert_eq!((requests.len(), errors.first_id()), (0, Some(input)), "{query}");
         }
     }
 }

@@ -19,11 +19,9 @@ pub fn cards(
     let status_text = match (is_valid, sizings().next()) {
         (false, _) => "Correct the marked input to see the host counts.".to_owned(),
         _ if pending > 0 && columns.len() == 1 => "Calculating…".to_owned(),
-        _ if pending > 0 => format!(
-            "Calculating… {} of {} platforms done",
-            columns.len() - pending,
-            columns.len()
-        ),
+        _ if pending > 0 => {
+            format!("Calculating… {} of {} platforms done", columns.len() - pending, columns.len())
+        }
         (_, Some(first)) => format!("Hosts for {}", first.demand),
         (_, None) => "These inputs have no result.".to_owned(),
     };
@@ -31,25 +29,14 @@ pub fn cards(
     // Rank by cost if there are prices, and otherwise by host count. Only a sole winner gets a
     // badge.
     let rank = |column: &PlatformColumn<'_>| {
-        if has_costs {
-            column.cost()
-        } else {
-            column.sizing().map(|sizing| sizing.hosts)
-        }
+        if has_costs { column.cost() } else { column.sizing().map(|sizing| sizing.hosts) }
     };
     let ranks = || columns.iter().filter_map(rank);
     let is_unique = |min: &u64| ranks().filter(|other| other == min).count() == 1;
-    let best = ranks()
-        .min()
-        .filter(|min| pending == 0 && ranks().count() > 1 && is_unique(min));
+    let best = ranks().min().filter(|min| pending == 0 && ranks().count() > 1 && is_unique(min));
     let badge = if has_costs { "Cheapest" } else { "Fewest" };
-    let card = |column| {
-        card(
-            column,
-            (best.is_some() && rank(column) == best).then_some(badge),
-            dispatch,
-        )
-    };
+    let card =
+        |column| card(column, (best.is_some() && rank(column) == best).then_some(badge), dispatch);
     let warnings = sizings().take(1).flat_map(|sizing| &sizing.warnings);
     html! {
         <div class="sizing-totals">
@@ -70,11 +57,7 @@ fn card(
 ) -> Html {
     let (total, reason, footer) = match column.outcome {
         Some(Ok(sizing)) => (total(sizing), sizing.set_by.clone(), footer(column, sizing)),
-        Some(Err(_)) => (
-            html! { "–" },
-            "No result".to_owned(),
-            "The reason is below.".to_owned(),
-        ),
+        Some(Err(_)) => (html! { "–" }, "No result".to_owned(), "The reason is below.".to_owned()),
         None if column.is_pending => (html! { "…" }, "Calculating".to_owned(), String::new()),
         None => (html! { "–" }, String::new(), String::new()),
     };
@@ -127,16 +110,8 @@ pub fn total(sizing: &HostCount) -> Html {
 fn footer(column: &PlatformColumn<'_>, sizing: &HostCount) -> String {
     let san = if sizing.needs_san { " + SAN" } else { "" };
     let mut parts = vec![sizing.status.clone()];
-    parts.extend(
-        sizing
-            .bare_minimum
-            .map(|hosts| format!("Bare minimum {}", count(hosts))),
-    );
-    parts.extend(
-        column
-            .cost()
-            .map(|cost| format!("Cost {}{san}", count(cost))),
-    );
+    parts.extend(sizing.bare_minimum.map(|hosts| format!("Bare minimum {}", count(hosts))));
+    parts.extend(column.cost().map(|cost| format!("Cost {}{san}", count(cost))));
     parts.extend(column.is_unpriced.then(|| "No core price".to_owned()));
     parts.join(" · ")
 }

@@ -45,9 +45,7 @@ impl Default for ClusterDescription {
         ClusterDescription {
             platform: None,
             version: None,
-            hosts: [["3", "256", "32"], ["", "512", "32"]]
-                .map(|row| row.map(str::to_owned))
-                .into(),
+            hosts: [["3", "256", "32"], ["", "512", "32"]].map(|row| row.map(str::to_owned)).into(),
             link: "10".to_owned(),
             chosen_storage: None,
             // The core assumes the same number of Ceph OSDs for a plan without drives.
@@ -82,11 +80,7 @@ impl ClusterDescription {
                 .collect(),
             link: plan.network.link_speed.map(gigabits).unwrap_or_default(),
             chosen_storage: Some(plan.storage_kind()),
-            drives: plan
-                .storage
-                .drives
-                .map(|drives| drives.to_string())
-                .unwrap_or_default(),
+            drives: plan.storage.drives.map(|drives| drives.to_string()).unwrap_or_default(),
             drive_size: plan.storage.drive_size.map(terabytes).unwrap_or_default(),
             vms: plan
                 .vms
@@ -128,9 +122,7 @@ impl ClusterDescription {
             &[StorageKind::External],
             facts.storages,
             replicated.as_slice(),
-            self.chosen_storage
-                .filter(|kind| *kind == StorageKind::NotTold)
-                .as_slice(),
+            self.chosen_storage.filter(|kind| *kind == StorageKind::NotTold).as_slice(),
         ]
         .concat()
     }
@@ -144,16 +136,14 @@ impl ClusterDescription {
 
     /// Whether the storage pools the drives of the hosts.
     pub fn has_drives(&self) -> bool {
-        self.storage()
-            .is_some_and(|kind| kind.is_on_hosts() && kind != StorageKind::Replicated)
+        self.storage().is_some_and(|kind| kind.is_on_hosts() && kind != StorageKind::Replicated)
     }
 
     /// The plan, or the errors of all inputs. Whatever the form does not show comes from `base`.
     pub fn plan(&self, base: Option<&Plan>) -> Result<Plan, FormErrors> {
         let mut errors = FormErrors::default();
-        let mut plan = base
-            .cloned()
-            .unwrap_or_else(|| Plan::empty("My cluster", PlatformId::HyperV2022));
+        let mut plan =
+            base.cloned().unwrap_or_else(|| Plan::empty("My cluster", PlatformId::HyperV2022));
         match self.platform_key() {
             None => errors.add(id::PLATFORM, "Select a platform."),
             Some(key) if key == plan.platform_key() => {}
@@ -163,10 +153,7 @@ impl ClusterDescription {
         plan.hosts = host_groups(&self.hosts, &plan.hosts, &mut errors);
         plan.vms = vm_rows::parse(&self.vms, &plan.vms, &mut errors);
         plan.network.link_speed = entered(&self.link).and_then(|text| {
-            errors.check(
-                id::LINK,
-                parse_bit_rate(text).map_err(|error| error.to_string()),
-            )
+            errors.check(id::LINK, parse_bit_rate(text).map_err(|error| error.to_string()))
         });
         if base.map(Plan::storage_kind) != self.storage()
             || Some(plan.storage_kind()) != self.storage()
@@ -189,9 +176,7 @@ impl ClusterDescription {
 
 fn parse_drive_size(text: &str) -> Result<DiskSpace, String> {
     let sizes = DiskSpace::from_gigabytes(1)..=MAX_DRIVE_SIZE;
-    let size = parse_disk_space(text, TERABYTE)
-        .ok()
-        .filter(|size| sizes.contains(size));
+    let size = parse_disk_space(text, TERABYTE).ok().filter(|size| sizes.contains(size));
     size.ok_or_else(|| format!("Enter a size up to {MAX_DRIVE_SIZE}, such as 3.84 TB or 960 GB."))
 }
 
@@ -202,17 +187,9 @@ fn entered(text: &str) -> Option<&str> {
 /// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
 fn host_groups(rows: &[Row], existing: &[HostGroup], errors: &mut FormErrors) -> Vec<HostGroup> {
     let mut groups: Vec<HostGroup> = Vec::new();
-    for Size {
-        row,
-        count,
-        memory,
-        cpus,
-    } in HOSTS.parse(rows, errors)
-    {
-        let mut group = existing
-            .get(row)
-            .cloned()
-            .unwrap_or_else(|| HostGroup::new("host01", memory, cpus));
+    for Size { row, count, memory, cpus } in HOSTS.parse(rows, errors) {
+        let mut group =
+            existing.get(row).cloned().unwrap_or_else(|| HostGroup::new("host01", memory, cpus));
         // An earlier row may have grown into this row's numbers.
         if group.name.ends_with(|c: char| c.is_ascii_digit()) {
             group.name = fresh_name(
@@ -221,12 +198,7 @@ fn host_groups(rows: &[Row], existing: &[HostGroup], errors: &mut FormErrors) ->
                 count,
             );
         }
-        groups.push(HostGroup {
-            count,
-            memory,
-            cores: cpus,
-            ..group
-        });
+        groups.push(HostGroup { count, memory, cores: cpus, ..group });
     }
     groups
 }
@@ -250,10 +222,7 @@ mod tests {
                 let mut description = description_for(platform);
                 description.chosen_storage = Some(kind);
                 let plan = description.plan(None).expect("valid inputs");
-                assert_eq!(
-                    (plan.storage_kind(), plan.unsupported_storage()),
-                    (kind, None)
-                );
+                assert_eq!((plan.storage_kind(), plan.unsupported_storage()), (kind, None));
                 assert_eq!((plan.vms.len(), plan.vm_count()), (2, 11));
                 let checked = headroom::validate::check(&plan);
                 assert!(checked.cluster.is_some(), "{:?}", checked.problems);

@@ -17,25 +17,10 @@ const SCRIPTS: [(&str, &str, Script, &str); 5] = [
         Script::Vsphere,
         " in PowerCLI.",
     ),
-    (
-        "Hyper-V, Azure Local",
-        "Run ",
-        Script::HyperV,
-        " on a node.",
-    ),
+    ("Hyper-V, Azure Local", "Run ", Script::HyperV, " on a node."),
     ("Proxmox VE", "Run ", Script::Proxmox, " as root on a node."),
-    (
-        "XCP-ng, XenServer",
-        "Run ",
-        Script::XcpNg,
-        " on a pool host.",
-    ),
-    (
-        "KVM with Pacemaker",
-        "Run ",
-        Script::Pacemaker,
-        " as root on a node.",
-    ),
+    ("XCP-ng, XenServer", "Run ", Script::XcpNg, " on a pool host."),
+    ("KVM with Pacemaker", "Run ", Script::Pacemaker, " as root on a node."),
 ];
 
 /// The card that opens files. The whole window accepts dropped files.

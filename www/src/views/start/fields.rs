@@ -93,9 +93,8 @@ impl Fields<'_> {
             &form.drive_size,
             self.edit(|form, text| form.drive_size = text),
         );
-        let reserve = self
-            .plan
-            .and_then(|plan| Some(host_reserve(plan, plan.hosts.first()?).value));
+        let reserve =
+            self.plan.and_then(|plan| Some(host_reserve(plan, plan.hosts.first()?).value));
         html! {
             <>
                 <Dropdown id={id::STORAGE} label="Storage" value={selected.word().key}

@@ -35,10 +35,7 @@ struct Draft {
 
 impl Draft {
     fn new(props: &ClusterFormProps) -> Draft {
-        let content = props
-            .plan
-            .as_deref()
-            .and_then(ClusterDescription::from_plan);
+        let content = props.plan.as_deref().and_then(ClusterDescription::from_plan);
         Draft {
             content: content.unwrap_or_else(|| params::read(&props.view_state.params)),
             base: props.plan.clone(),
@@ -101,12 +98,8 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
 
     let is_unfinished = is_new && !content.vms.iter().any(vm_rows::has_count);
     let errors = result.err().filter(|_| !is_unfinished).unwrap_or_default();
-    let fields = Fields {
-        content,
-        plan: props.plan.as_deref(),
-        errors: &errors,
-        onchange: &onchange,
-    };
+    let fields =
+        Fields { content, plan: props.plan.as_deref(), errors: &errors, onchange: &onchange };
     html! {
         <section class={classes!("card", "quick-form", "no-print", draft.base.is_none().then_some("is-new"))} aria-label="Cluster"
             onfocusout={sends(&props.dispatch, Action::EndTyping)}>

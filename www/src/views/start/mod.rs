@@ -23,10 +23,7 @@ pub fn typed_before_start() -> Option<Action> {
     let mut form = ClusterDescription::default();
     form.set_platform(&value_of(&format!("#{}", id::PLATFORM))?);
     form.link = value_of(&format!("[name={}]:checked", id::LINK))?;
-    for (table, rows) in [
-        (vm_rows::HOSTS, &mut form.hosts),
-        (vm_rows::VMS, &mut form.vms),
-    ] {
+    for (table, rows) in [(vm_rows::HOSTS, &mut form.hosts), (vm_rows::VMS, &mut form.vms)] {
         for (row, texts) in rows.iter_mut().enumerate() {
             for (column, text) in texts.iter_mut().enumerate() {
                 *text = value_of(&format!("#{}", table.id(row, column)))?;
@@ -37,10 +34,7 @@ pub fn typed_before_start() -> Option<Action> {
 }
 
 fn show_new(params: Vec<(String, String)>) -> Action {
-    Action::Navigate(ViewState {
-        params,
-        ..ViewState::default().with_view("new")
-    })
+    Action::Navigate(ViewState { params, ..ViewState::default().with_view("new") })
 }
 
 /// The overview's empty state, for a plan without hosts and VMs.
@@ -49,10 +43,5 @@ pub fn empty_plan(page: Page<'_>) -> Html {
         <a class="button primary" href={page.href("new")} onclick={page.on_link("new")}>{ "Check my cluster" }</a>
     };
     let text = "An export or a few numbers are enough to find out whether every VM restarts after a host fails.";
-    empty_state(
-        Icon::Servers,
-        "Can your cluster survive a host failure?",
-        text,
-        action,
-    )
+    empty_state(Icon::Servers, "Can your cluster survive a host failure?", text, action)
 }

@@ -11,22 +11,13 @@ use crate::percent::{escape, escape_row, unescape, unescape_cells};
 pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
     let storage = form.chosen_storage.map(|kind| kind.word().key);
     let params = [
-        (
-            "platform",
-            form.platform_key().unwrap_or_default().to_owned(),
-        ),
-        (
-            "hostrows",
-            Vec::from_iter(form.hosts.iter().map(escape_row)).join(","),
-        ),
+        ("platform", form.platform_key().unwrap_or_default().to_owned()),
+        ("hostrows", Vec::from_iter(form.hosts.iter().map(escape_row)).join(",")),
         ("link", escape(&form.link)),
         ("storage", storage.unwrap_or_default().to_owned()),
         ("drives", escape(&form.drives)),
         ("drivesize", escape(&form.drive_size)),
-        (
-            "rows",
-            Vec::from_iter(form.vms.iter().map(escape_row)).join(","),
-        ),
+        ("rows", Vec::from_iter(form.vms.iter().map(escape_row)).join(",")),
     ];
     params.map(|(name, value)| (name.to_owned(), value)).into()
 }

@@ -74,13 +74,7 @@ fn generated_name(memory: Memory) -> String {
 /// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
 pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec<VmGroup> {
     let mut groups: Vec<VmGroup> = Vec::new();
-    for Size {
-        row,
-        count,
-        memory,
-        cpus,
-    } in VMS.parse(rows, errors)
-    {
+    for Size { row, count, memory, cpus } in VMS.parse(rows, errors) {
         let mut group = existing
             .get(row)
             .cloned()
@@ -92,12 +86,7 @@ pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec
         if group.memory.assigned() != memory {
             group.memory_in_use = group.memory_in_use.map(|in_use| in_use.min(memory));
         }
-        groups.push(VmGroup {
-            count,
-            memory: VmMemory::Static(memory),
-            vcpus: cpus,
-            ..group
-        });
+        groups.push(VmGroup { count, memory: VmMemory::Static(memory), vcpus: cpus, ..group });
     }
     groups
 }
@@ -105,22 +94,13 @@ pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec
 impl SizeTable {
     /// The ID of an input.
     pub fn id(self, row: usize, column: usize) -> String {
-        format!(
-            "{}-{}-{}",
-            self.prefix,
-            row + 1,
-            ["count", "memory", "vcpus"][column]
-        )
+        format!("{}-{}-{}", self.prefix, row + 1, ["count", "memory", "vcpus"][column])
     }
 
     /// The texts of a row. Memory has a unit only if a bare number would be inexact or ambiguous.
     pub fn row(self, count: u32, memory: Memory, cpus: u32) -> Row {
         let bare = memory.gib().round().to_string();
-        let memory = if self.parse_memory(&bare) == Ok(memory) {
-            bare
-        } else {
-            memory.exact()
-        };
+        let memory = if self.parse_memory(&bare) == Ok(memory) { bare } else { memory.exact() };
         [count.to_string(), memory, cpus.to_string()]
     }
 
@@ -139,19 +119,12 @@ impl SizeTable {
         for (row, [count, memory, cpus]) in
             rows.iter().enumerate().filter(|(_, row)| has_count(row))
         {
-            let count = errors.check(
-                &self.id(row, 0),
-                inputs::integer(count, 0..=self.max_count as u32),
-            );
+            let count =
+                errors.check(&self.id(row, 0), inputs::integer(count, 0..=self.max_count as u32));
             let memory = errors.check(&self.id(row, 1), self.parse_memory(memory));
             let cpus = errors.check(&self.id(row, 2), inputs::cpu_count(cpus));
             if let (Some(count), Some(memory), Some(cpus)) = (count, memory, cpus) {
-                sizes.push(Size {
-                    row,
-                    count,
-                    memory,
-                    cpus,
-                });
+                sizes.push(Size { row, count, memory, cpus });
             }
         }
 
@@ -189,9 +162,7 @@ impl SizeTable {
                 format!("{} size {}: {header}", capitalized(self.noun), row + 1),
             );
             let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
-            input
-                .placeholder(if column == 0 { "0" } else { "" })
-                .in_row(errors)
+            input.placeholder(if column == 0 { "0" } else { "" }).in_row(errors)
         };
         let line = |row: usize| {
             html! {

@@ -31,10 +31,7 @@ pub fn UpdateCards(props: &UpdateCardsProps) -> Html {
     let request = use_progressive_request(AssessUpdate(props.before.clone(), props.after.clone()));
     let limit = use_state(|| INITIAL_ROWS);
     let effect = request.value.as_deref().filter(|_| !request.is_stale);
-    let update = props
-        .update
-        .as_ref()
-        .or(effect.map(|effect| &effect.differences));
+    let update = props.update.as_ref().or(effect.map(|effect| &effect.differences));
     let kept = update.map_or(&[][..], |update| &update.kept);
     let kept_count = kept.iter().map(|kept| kept.settings.len() as u64).sum();
     html! {

@@ -154,20 +154,15 @@ fn evidence(cluster: &ClusterUpdate) -> String {
 
 fn buttons(page: Page<'_>, pending: &Rc<PendingUpdate>, subject: &str) -> Html {
     let (label, separate) = match pending.input.clone() {
-        UpdateInput::Plan(result) => (
-            "Open as a separate cluster",
-            result.into_action(&pending.source_name),
-        ),
-        UpdateInput::Fleet(fleet) => (
-            "Open as separate clusters",
-            Action::Fleet(FleetAction::Import(*fleet)),
-        ),
+        UpdateInput::Plan(result) => {
+            ("Open as a separate cluster", result.into_action(&pending.source_name))
+        }
+        UpdateInput::Fleet(fleet) => {
+            ("Open as separate clusters", Action::Fleet(FleetAction::Import(*fleet)))
+        }
         UpdateInput::SharedPlan => ("Save as a separate cluster", Action::KeepCopy),
     };
-    let is_certain = pending
-        .clusters
-        .iter()
-        .all(|cluster| cluster.evidence.is_certain());
+    let is_certain = pending.clusters.iter().all(|cluster| cluster.evidence.is_certain());
     html! {
         <>
             <div class="inline no-print">
@@ -192,10 +187,8 @@ fn open_separately(open: Action, dispatch: &Callback<Action>) -> Callback<MouseE
 fn apply(page: Page<'_>, pending: &Rc<PendingUpdate>) -> Callback<MouseEvent> {
     let (pending, model) = (pending.clone(), page.model.clone());
     page.dispatch.reform(move |_| {
-        for cluster in pending
-            .clusters
-            .iter()
-            .filter(|cluster| *cluster.before != cluster.result.plan)
+        for cluster in
+            pending.clusters.iter().filter(|cluster| *cluster.before != cluster.result.plan)
         {
             let id = cluster.id.clone();
             if model.find_plan(&id).is_none() {

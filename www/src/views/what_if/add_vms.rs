@@ -29,10 +29,7 @@ pub fn view(page: Page<'_>) -> Html {
     let (vms, errors) = rows.parse();
     let leads_with_headroom = view_state.view == "growth";
     let onchange = page.dispatch.reform(move |rows: VmRows| {
-        Action::Navigate(ViewState {
-            params: rows.params(),
-            ..view_state.clone()
-        })
+        Action::Navigate(ViewState { params: rows.params(), ..view_state.clone() })
     });
     html! {
         <>
@@ -66,11 +63,8 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
             return Html::default();
         };
         let procedure = addition.procedure.as_ref();
-        let alternatives_title = if procedure.is_some() {
-            "Other options"
-        } else {
-            "What makes them fit"
-        };
+        let alternatives_title =
+            if procedure.is_some() { "Other options" } else { "What makes them fit" };
         html! {
             <>
                 <section id="answer" class="card is-answer">
@@ -97,25 +91,16 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
 }
 
 fn buttons(props: &AdditionResultProps, current: &ShownPlan, procedure: &Procedure) -> Html {
-    let change = ProposedChange {
-        before: current.0.clone(),
-        after: procedure.plan.0.clone(),
-    };
+    let change = ProposedChange { before: current.0.clone(), after: procedure.plan.0.clone() };
     let dispatch = props.dispatch.clone();
     let apply = Callback::from(move |_: MouseEvent| {
         // Clear the form, so that it does not offer the same VMs again.
-        dispatch.emit(Action::Navigate(ViewState {
-            params: Vec::new(),
-            ..address::view_state()
-        }));
+        dispatch.emit(Action::Navigate(ViewState { params: Vec::new(), ..address::view_state() }));
         dispatch.emit(Action::Preview(change.clone()));
         dispatch.emit(Action::Proposal(ProposalAction::Complete));
     });
-    let label = if procedure.steps.len() > 1 {
-        "Mark all steps as done"
-    } else {
-        "Add to the inventory"
-    };
+    let label =
+        if procedure.steps.len() > 1 { "Mark all steps as done" } else { "Add to the inventory" };
     html! {
         <>
             <button type="button" class="primary" onclick={apply}>{ label }</button>

@@ -19,19 +19,9 @@ const MAX_BUTTONS: usize = 16;
 
 /// Each event with its URL value, its button label and the label of the host selector.
 const EVENTS: [(DepartureKind, &str, &str, &str); 3] = [
-    (
-        DepartureKind::Fail,
-        "fail",
-        "It failed",
-        "Hosts that are down",
-    ),
+    (DepartureKind::Fail, "fail", "It failed", "Hosts that are down"),
     (DepartureKind::Drain, "drain", "Drain it", "Hosts to drain"),
-    (
-        DepartureKind::Retire,
-        "retire",
-        "Retire it",
-        "Hosts to retire",
-    ),
+    (DepartureKind::Retire, "retire", "Retire it", "Hosts to retire"),
 ];
 
 /// A host of the plan.
@@ -57,15 +47,10 @@ pub fn hosts(plan: &Plan) -> Vec<Host> {
 
 /// Decodes the selection from the URL parameters.
 pub fn from_view_state(view_state: &ViewState) -> RemoveHosts {
-    let event = EVENTS
-        .iter()
-        .find(|(_, key, ..)| view_state.param("action") == Some(key));
+    let event = EVENTS.iter().find(|(_, key, ..)| view_state.param("action") == Some(key));
     let parse_correction = |text: &str| {
         let (vm, host) = text.split_once(':')?;
-        Some((
-            vm.parse().ok()?,
-            Some(host.parse().ok()?).filter(|host| *host > 0),
-        ))
+        Some((vm.parse().ok()?, Some(host.parse().ok()?).filter(|host| *host > 0)))
     };
     RemoveHosts {
         event: event.map_or(DepartureKind::Fail, |(event, ..)| *event),
@@ -81,24 +66,15 @@ pub fn from_view_state(view_state: &ViewState) -> RemoveHosts {
 
 /// Encodes a selection for the URL. The first event is the default, and is omitted.
 pub fn to_view_state(choice: RemoveHosts) -> ViewState {
-    let event = EVENTS
-        .iter()
-        .skip(1)
-        .find(|(event, ..)| *event == choice.event);
+    let event = EVENTS.iter().skip(1).find(|(event, ..)| *event == choice.event);
     let mut params =
         Vec::from_iter(event.map(|(_, key, ..)| ("action".to_owned(), (*key).to_owned())));
     if !choice.corrections.is_empty() {
-        let entries = choice
-            .corrections
-            .iter()
-            .map(|(vm, host)| format!("{vm}:{}", host.unwrap_or(0)));
+        let entries =
+            choice.corrections.iter().map(|(vm, host)| format!("{vm}:{}", host.unwrap_or(0)));
         params.push(("on".to_owned(), Vec::from_iter(entries).join(",")));
     }
-    ViewState {
-        view: "down".to_owned(),
-        failed: choice.hosts,
-        params,
-    }
+    ViewState { view: "down".to_owned(), failed: choice.hosts, params }
 }
 
 /// Adds the inventory's offline hosts to the selection, if the event is a failure.
@@ -115,38 +91,26 @@ pub fn with_offline(mut choice: RemoveHosts, hosts: &[Host]) -> RemoveHosts {
 /// failure.
 pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<RemoveHosts>) -> Html {
     let event = choice.event;
-    let selected: Vec<u32> = hosts
-        .iter()
-        .map(|host| host.number)
-        .filter(|host| choice.hosts.contains(host))
-        .collect();
+    let selected: Vec<u32> =
+        hosts.iter().map(|host| host.number).filter(|host| choice.hosts.contains(host)).collect();
     let segments = EVENTS.map(|(option, _, label, _)| Segment {
         label: html! { label },
         is_selected: option == event,
         onclick: sends(
             onchange,
-            RemoveHosts {
-                event: option,
-                hosts: selected.clone(),
-                corrections: Vec::new(),
-            },
+            RemoveHosts { event: option, hosts: selected.clone(), corrections: Vec::new() },
         ),
     });
     let toggle = onchange.reform(move |host: u32| {
         let mut hosts = selected.clone();
         hosts.retain(|other| *other != host);
         hosts.extend((!selected.contains(&host)).then_some(host));
-        RemoveHosts {
-            event,
-            hosts,
-            corrections: Vec::new(),
-        }
+        RemoveHosts { event, hosts, corrections: Vec::new() }
     });
     let is_locked = |host: &Host| host.is_offline && event == DepartureKind::Fail;
     let is_selected = |host: &Host| is_locked(host) || choice.hosts.contains(&host.number);
-    let (as_buttons, in_menu): (Vec<&Host>, Vec<&Host>) = hosts
-        .iter()
-        .partition(|host| hosts.len() <= MAX_BUTTONS || is_selected(host));
+    let (as_buttons, in_menu): (Vec<&Host>, Vec<&Host>) =
+        hosts.iter().partition(|host| hosts.len() <= MAX_BUTTONS || is_selected(host));
     let button = |host: &&Host| {
         html! {
             <button type="button" aria-pressed={is_selected(host).to_string()} disabled={is_locked(host)}
@@ -159,10 +123,8 @@ pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<Remove
         menu.set_value("");
         host
     });
-    let label = EVENTS
-        .iter()
-        .find(|(option, ..)| *option == event)
-        .map_or("", |(.., label)| *label);
+    let label =
+        EVENTS.iter().find(|(option, ..)| *option == event).map_or("", |(.., label)| *label);
     html! {
         <section class="card host-choice" aria-label="Selection">
             <div><small aria-hidden="true">{ "Situation" }</small>{ segmented("Situation", segments) }</div>

@@ -31,13 +31,10 @@ pub fn view(page: Page<'_>) -> Html {
         return page.no_results();
     };
     let plan = page.model.assessed_plan();
-    let (hosts, choice) = (
-        host_choice::hosts(plan),
-        host_choice::from_view_state(&page.model.view_state),
-    );
-    let onchange = page
-        .dispatch
-        .reform(|choice| Action::Navigate(host_choice::to_view_state(choice)));
+    let (hosts, choice) =
+        (host_choice::hosts(plan), host_choice::from_view_state(&page.model.view_state));
+    let onchange =
+        page.dispatch.reform(|choice| Action::Navigate(host_choice::to_view_state(choice)));
     let controls = host_choice::controls(&choice, &hosts, &onchange);
     let request = host_choice::with_offline(choice.clone(), &hosts);
     let oncorrect = onchange.reform(move |(vm, host): (u32, Option<u32>)| {
@@ -78,22 +75,15 @@ fn DepartureResult(props: &DepartureResultProps) -> Html {
     let row_limit = use_state(|| INITIAL_LOCATION_ROWS);
     result_panel(&request, |result: &Departure| {
         let has_steps = !result.steps.is_empty();
-        let title = if result.event == DepartureKind::Fail {
-            "Do this now"
-        } else {
-            "Steps"
-        };
+        let title = if result.event == DepartureKind::Fail { "Do this now" } else { "Steps" };
         let instructions = html! {
             <>
                 { steps(&result.cautions, &result.steps) }
                 <fieldset class="row-buttons no-print" disabled={request.is_stale}>{ buttons(props, result) }</fieldset>
             </>
         };
-        let chart_title = if has_steps {
-            "Memory after these steps"
-        } else {
-            "Memory on the remaining hosts"
-        };
+        let chart_title =
+            if has_steps { "Memory after these steps" } else { "Memory on the remaining hosts" };
         html! {
             <>
                 <section id="answer" class="card">{ headline(&result.headline) }if !has_steps { { instructions.clone() } }</section>
@@ -148,26 +138,15 @@ fn locations_card(
     let row = |location: &VmLocation| {
         let vm = location.vm;
         let onchange = props.oncorrect.reform(move |event: web_sys::Event| {
-            (
-                vm,
-                event
-                    .target_unchecked_into::<HtmlSelectElement>()
-                    .value()
-                    .parse()
-                    .ok(),
-            )
+            (vm, event.target_unchecked_into::<HtmlSelectElement>().value().parse().ok())
         });
-        let remaining_hosts = props
-            .hosts
-            .iter()
-            .filter(|host| !props.request.hosts.contains(&host.number));
+        let remaining_hosts =
+            props.hosts.iter().filter(|host| !props.request.hosts.contains(&host.number));
         // Browsers ignore `selected` after a manual choice, so the key recreates an option when
         // that changes.
         let option = |host: Option<u32>, text: String| {
-            let (value, selected) = (
-                host.map(|host| host.to_string()).unwrap_or_default(),
-                host == location.host,
-            );
+            let (value, selected) =
+                (host.map(|host| host.to_string()).unwrap_or_default(), host == location.host);
             html! { <option key={format!("{value} {selected}")} value={value.clone()} {selected}>{ text }</option> }
         };
         let options =

@@ -38,16 +38,9 @@ fn id(row: usize, column: usize) -> String {
 impl VmRows {
     /// Decodes the rows from the URL parameters. If there are none, the form has one VM of `size`.
     pub fn from_view_state(view_state: &ViewState, size: ProbeVm) -> VmRows {
-        let default_row = [
-            String::new(),
-            "1".to_owned(),
-            size.memory.exact(),
-            size.vcpus.to_string(),
-        ];
-        let mut names = view_state
-            .param(ViewState::NAMES)
-            .unwrap_or_default()
-            .split(',');
+        let default_row =
+            [String::new(), "1".to_owned(), size.memory.exact(), size.vcpus.to_string()];
+        let mut names = view_state.param(ViewState::NAMES).unwrap_or_default().split(',');
         let row = |text: &str| {
             let name = names.next().unwrap_or_default();
             unescape_cells([name].into_iter().chain(text.splitn(3, ':')))
@@ -66,10 +59,7 @@ impl VmRows {
         let sizes = joined(|[_, sizes @ ..]| escape_row(sizes));
         let mut params = vec![("rows".to_owned(), sizes)];
         if self.rows.iter().any(|[name, ..]| !name.is_empty()) {
-            params.push((
-                ViewState::NAMES.to_owned(),
-                joined(|[name, ..]| escape(name)),
-            ));
+            params.push((ViewState::NAMES.to_owned(), joined(|[name, ..]| escape(name))));
         }
         params
     }
@@ -88,17 +78,9 @@ impl VmRows {
             let memory = errors.check(&id(row, 2), inputs::memory(memory, MAX_VM_MEMORY));
             let vcpus = errors.check(&id(row, 3), inputs::cpu_count(vcpus));
             let memory_mib = u32::try_from(memory?.kib().div_ceil(1024)).unwrap_or(u32::MAX);
-            Some(NewVms {
-                name: name.trim().to_owned(),
-                count: count?,
-                memory_mib,
-                vcpus: vcpus?,
-            })
+            Some(NewVms { name: name.trim().to_owned(), count: count?, memory_mib, vcpus: vcpus? })
         };
-        (
-            self.rows.iter().enumerate().filter_map(parse).collect(),
-            errors,
-        )
+        (self.rows.iter().enumerate().filter_map(parse).collect(), errors)
     }
 
     /// Pastes tab-separated lines, starting at the given cell. Surplus values stay in the last
@@ -138,10 +120,7 @@ pub fn form(
             event.prevent_default();
             Some(Box::new(move |rows: &mut VmRows| rows.paste((row, column), &text)) as Edit)
         });
-        let (id, label) = (
-            id(row, column),
-            format!("Row {}: {}", row + 1, COLUMNS[column]),
-        );
+        let (id, label) = (id(row, column), format!("Row {}: {}", row + 1, COLUMNS[column]));
         let input = TextInput::new(&id, &label, &rows.rows[row][column], oninput);
         let input = match column {
             0 => input.for_text().placeholder("new-vm"),
@@ -184,14 +163,8 @@ pub fn form(
 
 fn totals_text(rows: &[NewVms]) -> String {
     let sum = |per_vm: fn(&NewVms) -> u32| {
-        rows.iter()
-            .map(|row| u64::from(row.count) * u64::from(per_vm(row)))
-            .sum::<u64>()
+        rows.iter().map(|row| u64::from(row.count) * u64::from(per_vm(row))).sum::<u64>()
     };
     let memory = Memory::from_mib(sum(|row| row.memory_mib));
-    format!(
-        "{}, {memory}, {}",
-        vms(sum(|_| 1)),
-        counted(sum(|row| row.vcpus), "vCPU", "vCPUs")
-    )
+    format!("{}, {memory}, {}", vms(sum(|_| 1)), counted(sum(|row| row.vcpus), "vCPU", "vCPUs"))
 }

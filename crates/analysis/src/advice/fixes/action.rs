@@ -78,12 +78,7 @@ impl Action {
     /// The action whose fixes set the fields in which `edited` differs. Returns `None` if `fixes` is empty or the result has errors.
     pub(super) fn from_fixes(baseline: Baseline, fixes: Vec<Fix>, edited: &Plan) -> Option<Action> {
         fixes.first()?;
-        Action::new(
-            baseline,
-            Vec::new(),
-            fixes,
-            record::settings(baseline.plan, edited),
-        )
+        Action::new(baseline, Vec::new(), fixes, record::settings(baseline.plan, edited))
     }
 
     /// The changed plan, as the start of further changes.
@@ -197,23 +192,15 @@ impl Action {
     /// Whether it has all parts of another action and some more, with no better result.
     pub(super) fn adds_nothing_to(&self, other: &Action) -> bool {
         let has_step = |step: &Step| {
-            self.steps
-                .iter()
-                .any(|included| discriminant(included) == discriminant(step))
+            self.steps.iter().any(|included| discriminant(included) == discriminant(step))
         };
         let has_fix = |fix: &Fix| {
-            self.fixes
-                .iter()
-                .any(|included| discriminant(included) == discriminant(fix))
+            self.fixes.iter().any(|included| discriminant(included) == discriminant(fix))
         };
         let part_count = |action: &Action| action.steps.len() + action.fixes.len();
         let result = |action: &Action| {
             let after = &action.then;
-            (
-                after.answers.tolerated(),
-                after.lacks.len(),
-                after.concern_counts(),
-            )
+            (after.answers.tolerated(), after.lacks.len(), after.concern_counts())
         };
         part_count(self) > part_count(other)
             && other.steps.iter().all(has_step)
@@ -236,9 +223,7 @@ impl Action {
         };
         let new_domains = |bought: &HostPurchase| {
             let domains = bought.domains.iter();
-            domains
-                .filter(|(name, hosts)| *hosts > 0 && !domain_exists(name))
-                .count()
+            domains.filter(|(name, hosts)| *hosts > 0 && !domain_exists(name)).count()
         };
         let sizes = bought.map(|bought| (new_domains(bought), bought.hosts()));
         sizes.fold((0, 0), |sum, size| (sum.0 + size.0, sum.1 + size.1))

@@ -37,11 +37,7 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
         let pools = pools.filter_map(|pool| plan.pool_index(&pool.storage.name));
         return vec![Step::StorageElsewhere(pools.collect())];
     }
-    let move_witness = pool
-        .storage
-        .kind
-        .has_witness()
-        .then_some(Step::DataWitnessElsewhere);
+    let move_witness = pool.storage.kind.has_witness().then_some(Step::DataWitnessElsewhere);
     if health != Health::Lost {
         return move_witness.into_iter().collect();
     }
@@ -49,11 +45,7 @@ pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u
     let separate_copies = (unit != FailureUnit::Host).then_some(Step::KeepCopiesApart(unit));
     let stronger = pool.protection_for(failures);
     let stronger = stronger.map(|(protection, _)| Step::Protect(protection));
-    separate_copies
-        .into_iter()
-        .chain(move_witness)
-        .chain(stronger)
-        .collect()
+    separate_copies.into_iter().chain(move_witness).chain(stronger).collect()
 }
 
 /// Steps that enlarge external storage or add host drives until the disks fit. `month` is when
@@ -70,10 +62,7 @@ pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Step> {
 fn larger_storage(plan: &Plan) -> Option<Vec<(usize, DiskSpace)>> {
     const GB: u64 = 1_000_000_000;
     let storage = StorageModel::from_cluster(&validate::cluster(plan)?)?;
-    let full = storage
-        .pools
-        .iter()
-        .filter(|pool| pool.is_external() && !pool.data_fits(0));
+    let full = storage.pools.iter().filter(|pool| pool.is_external() && !pool.data_fits(0));
     let pools = full.filter_map(|pool| {
         let (used, fill) = (pool.storage.used, pool.storage.fill);
         let min_size = used.mul_div(Percent::HUNDRED.hundredths(), fill.hundredths());
@@ -107,11 +96,8 @@ fn full_host_pools(plan: &Plan) -> Option<BTreeMap<usize, u32>> {
     let storage = StorageModel::from_cluster(&cluster)?;
     let is_full = |pool: &&Pool| !pool.is_external() && !pool.data_fits(cluster.failures);
     let full = storage.pools.iter().filter(is_full).filter_map(|pool| {
-        let pool_index = if pool.storage.shares_drives {
-            0
-        } else {
-            plan.pool_index(&pool.storage.name)?
-        };
+        let pool_index =
+            if pool.storage.shares_drives { 0 } else { plan.pool_index(&pool.storage.name)? };
         let holders = pool.storage.holders.iter();
         let drives = holders.map(|holder| holder.drives).max()?;
         (drives > 0).then_some((pool_index, drives))

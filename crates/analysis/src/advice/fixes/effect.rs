@@ -9,9 +9,7 @@ impl Action {
     /// applied. `None` if the plan does not allow a prediction.
     pub fn immediate_effect(&self) -> Option<Prediction> {
         let answers = &self.then.answers;
-        answers
-            .simulator
-            .immediate_effect(&answers.cluster, &answers.placement)
+        answers.simulator.immediate_effect(&answers.cluster, &answers.placement)
     }
 
     /// Whether the action lifts a VM's host restriction that comes from a dependency on another
@@ -20,9 +18,7 @@ impl Action {
         let Some(configuration) = self.plan.pacemaker_configuration() else {
             return false;
         };
-        let mut limited = configuration
-            .vms()
-            .filter(|vm| !vm.indirect_bans.is_empty());
+        let mut limited = configuration.vms().filter(|vm| !vm.indirect_bans.is_empty());
         self.steps.iter().any(|step| matches!(step, Step::Lift(_)))
             && limited.any(|resource| {
                 self.plan

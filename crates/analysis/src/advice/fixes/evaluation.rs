@@ -48,10 +48,8 @@ pub enum Deficiency {
 
 impl PlanEvaluation {
     pub(super) fn new(plan: &Plan, answers: Answers, problems: Vec<Problem>) -> PlanEvaluation {
-        let limits = problems
-            .into_iter()
-            .filter(|problem| LIMIT_CODES.contains(&problem.code.0))
-            .collect();
+        let limits =
+            problems.into_iter().filter(|problem| LIMIT_CODES.contains(&problem.code.0)).collect();
         let cluster = &answers.cluster;
         // A readiness check already reports anti-affinity violations.
         let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();

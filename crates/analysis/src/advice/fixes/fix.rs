@@ -58,9 +58,7 @@ pub(super) fn for_unconfirmed(
         fixes.extend(await_rebuild(plan, current));
         fixes.extend(add_monitors(plan, &current.answers));
         if !plan.storage.degraded_volumes.is_empty() {
-            fixes.push(Fix::RepairVolumes(std::mem::take(
-                &mut plan.storage.degraded_volumes,
-            )));
+            fixes.push(Fix::RepairVolumes(std::mem::take(&mut plan.storage.degraded_volumes)));
         }
         if let Some(protection) = decisive_guess(plan, &current.answers) {
             plan.storage.protection = Some(protection);
@@ -80,10 +78,8 @@ pub(super) fn for_unconfirmed(
         fixes.push(Fix::RemoveOvercommit);
     }
     if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
-        (plan.policy.two_node, plan.policy.witness) = (
-            Some(false),
-            Some(current.answers.ground.quorum.recommended_witness()),
-        );
+        (plan.policy.two_node, plan.policy.witness) =
+            (Some(false), Some(current.answers.ground.quorum.recommended_witness()));
         fixes.push(Fix::ReplaceTwoNode);
     }
     if is_unconfirmed(CheckKind::Ha) && plan.vms.iter().all(|vm| vm.is_bound()) {
@@ -109,10 +105,7 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
         // This limit expresses the measured load, so that the search for more capacity can meet it.
         // It is rounded down to hundredths, and is at least 0.01.
         let limit = CpuRatio::from_thousandths((max_vcpus * 100 / cores).max(1) * 10);
-        if policy
-            .vcpus_per_core
-            .is_some_and(|existing| existing <= limit)
-        {
+        if policy.vcpus_per_core.is_some_and(|existing| existing <= limit) {
             return None;
         }
         policy.vcpus_per_core = Some(limit);
@@ -131,9 +124,7 @@ fn limit_cpu(plan: &mut Plan, current: &PlanEvaluation, accepts_ratio: bool) -> 
         policy.vcpus_per_core = Some(ratio);
         return Some(Fix::AcceptCpuRatio(ratio));
     }
-    let limit = policy
-        .vcpu_target
-        .unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
+    let limit = policy.vcpu_target.unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
     policy.vcpus_per_core = Some(limit);
     Some(Fix::LimitCpu(limit))
 }
@@ -156,10 +147,7 @@ fn add_monitors(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
     };
     let before = plan.clone();
     for unit in &cluster.failure_units {
-        let monitors = cluster
-            .hosts_in_service()
-            .filter(|host| has_monitor(plan, host))
-            .count();
+        let monitors = cluster.hosts_in_service().filter(|host| has_monitor(plan, host)).count();
         if monitors < needed && !unit.hosts.iter().any(|host| has_monitor(plan, host)) {
             plan.hosts[cluster.host(*unit.hosts.first()?).group].ceph_monitor = Some(true);
         }
@@ -203,10 +191,7 @@ fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
         plan.policy.ha_enabled = Some(true);
         fixes.push(Fix::EnableHa);
     }
-    let running = plan
-        .vms
-        .iter()
-        .filter(|vm| vm.count > 0 && vm.power == Power::Running);
+    let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
     if running.clone().any(|vm| vm.could_restart()) && !running.clone().any(|vm| vm.restarts()) {
         for vm in plan.vms.iter_mut().filter(|vm| vm.could_restart()) {
             vm.highly_available = true;
@@ -228,10 +213,8 @@ fn share_disks(plan: &mut Plan) -> Option<Fix> {
             && vm.power == Power::Running
             && vm.highly_available
             && vm.priority != Priority::NoAutoStart;
-        let is_node = plan
-            .services
-            .iter()
-            .any(|service| service.members(vm).len() == vm.count as usize);
+        let is_node =
+            plan.services.iter().any(|service| service.members(vm).len() == vm.count as usize);
         if wants_restart && !vm.restarts() && !is_node {
             // Disks stay local only if they have replicas (`copies_on`).
             (vm.host_bound, vm.local_disks) = (false, vm.local_disks && !vm.copies_on.is_empty());
@@ -270,9 +253,7 @@ fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
     for group in &groups {
         plan.hosts[*group].state = HostState::InService;
     }
-    let hosts = cluster
-        .host_indices()
-        .filter(|host| groups.contains(&cluster.host(*host).group));
+    let hosts = cluster.host_indices().filter(|host| groups.contains(&cluster.host(*host).group));
     let hosts = hosts.map(|host| cluster.host_name(host)).collect();
     (!vms.is_empty()).then_some(Fix::RestoreHosts { hosts, vms })
 }
@@ -292,11 +273,7 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
 /// Marks the import notes with these results as read, and returns their checks.
 fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind> {
     let mut kinds = BTreeSet::new();
-    for note in plan
-        .import_notes
-        .iter_mut()
-        .filter(|note| results.contains(&note.result))
-    {
+    for note in plan.import_notes.iter_mut().filter(|note| results.contains(&note.result)) {
         kinds.insert(note.check);
         *note = ImportNote::read(note.check);
     }
@@ -305,15 +282,10 @@ fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind>
 
 /// Turns on HA for all running VMs if none has it. They also need [`share_disks`].
 fn protect_bound_vms(plan: &mut Plan) -> Option<Fix> {
-    let mut running: Vec<_> = plan
-        .vms
-        .iter_mut()
-        .filter(|vm| vm.count > 0 && vm.power == Power::Running)
-        .collect();
+    let mut running: Vec<_> =
+        plan.vms.iter_mut().filter(|vm| vm.count > 0 && vm.power == Power::Running).collect();
     if running.is_empty()
-        || running
-            .iter()
-            .any(|vm| vm.highly_available && vm.priority != Priority::NoAutoStart)
+        || running.iter().any(|vm| vm.highly_available && vm.priority != Priority::NoAutoStart)
     {
         return None;
     }
@@ -334,20 +306,13 @@ fn harden_rules(plan: &mut Plan, answers: &Answers) -> Option<Fix> {
     }
 
     let rules = PlanRules::from_plan(plan);
-    let soft: Vec<_> = rules
-        .all
-        .iter()
-        .filter(|rule| !rule.is_hard && !rule.groups.is_empty())
-        .collect();
+    let soft: Vec<_> =
+        rules.all.iter().filter(|rule| !rule.is_hard && !rule.groups.is_empty()).collect();
     let names: Vec<String> = soft.iter().map(|rule| rule.name.to_owned()).collect();
     if soft.iter().any(|rule| rule.declared.is_none()) {
         plan.policy.anti_affinity_is_hard = Some(true);
     }
-    for rule in plan
-        .rules
-        .iter_mut()
-        .filter(|rule| names.contains(&rule.name))
-    {
+    for rule in plan.rules.iter_mut().filter(|rule| names.contains(&rule.name)) {
         rule.hard = Some(true);
     }
     (!names.is_empty()).then_some(Fix::HardenRules(names))

@@ -27,32 +27,21 @@ const CHECKS: [CheckKind; 2] = [CheckKind::Capacity, CheckKind::Restart];
 /// Whether the capacity or restart check has a problem that hardware can fix.
 fn is_needed(current: &PlanEvaluation) -> bool {
     // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
-    let is_misplaced = current
-        .answers
-        .restart
-        .finding
-        .iter()
-        .any(|finding| !finding.misplaced.is_empty());
-    !is_misplaced
-        && CHECKS
-            .iter()
-            .any(|check| !current.summary.state(*check).is_acceptable())
+    let is_misplaced =
+        current.answers.restart.finding.iter().any(|finding| !finding.misplaced.is_empty());
+    !is_misplaced && CHECKS.iter().any(|check| !current.summary.state(*check).is_acceptable())
 }
 
 fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
     Assessed::quick(plan, record::settings(plan, proposed), effort).is_ok_and(|result| {
         result.summary().status != SummaryStatus::NotSafe
-            && CHECKS
-                .iter()
-                .all(|check| result.summary().state(*check).is_acceptable())
+            && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
 }
 
 /// The smallest sufficient memory upgrade, applied equally to every host in service.
 pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) -> Option<Action> {
-    let installed = most_common_host(plan)
-        .filter(|_| is_needed(current))?
-        .memory;
+    let installed = most_common_host(plan).filter(|_| is_needed(current))?.memory;
     let upgraded = |added: Memory| {
         let mut proposed = plan.clone();
         for host in &mut proposed.hosts {
@@ -75,24 +64,19 @@ pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) 
 
 /// The smallest sufficient purchase of hosts of the most common class.
 pub(super) fn add_hosts(plan: &Plan, current: &PlanEvaluation, effort: Effort) -> Option<Action> {
-    let step = purchases(plan)
-        .filter(|_| is_needed(current))
-        .map(Step::Buy)
-        .find(|step| {
-            let mut proposed = plan.clone();
-            step.apply(&mut proposed);
-            passes(plan, &proposed, effort)
-        })?;
+    let step = purchases(plan).filter(|_| is_needed(current)).map(Step::Buy).find(|step| {
+        let mut proposed = plan.clone();
+        step.apply(&mut proposed);
+        passes(plan, &proposed, effort)
+    })?;
     Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
 }
 
 /// Candidate purchases of the most common host class, the smallest first. If sites or fault domains
 /// fail, each gets the same number.
 pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> {
-    let (template, unit) = (
-        most_common_host(plan),
-        EffectivePolicy::from_plan(plan).failure_unit.value,
-    );
+    let (template, unit) =
+        (most_common_host(plan), EffectivePolicy::from_plan(plan).failure_unit.value);
     let in_service = plan
         .hosts
         .iter()
@@ -108,10 +92,7 @@ pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> 
             like: template.clone()?,
             count: per_domain * domains.len().max(1) as u32,
             unit,
-            domains: domains
-                .iter()
-                .map(|name| (name.clone(), per_domain))
-                .collect(),
+            domains: domains.iter().map(|name| (name.clone(), per_domain)).collect(),
         };
         max_hosts(plan)
             .is_none_or(|max_hosts| plan.host_count() + bought.hosts() <= max_hosts.into())

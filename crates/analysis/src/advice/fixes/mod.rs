@@ -120,30 +120,22 @@ pub(crate) fn from_assessment(
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
-    let current = Rc::new(PlanEvaluation::new(
-        plan,
-        assessment.answers?,
-        assessment.problems,
-    ));
+    let current = Rc::new(PlanEvaluation::new(plan, assessment.answers?, assessment.problems));
     let mut released = plan.clone();
     restrictions::release_bound_vms(&mut released);
     let confirmations = fix::for_unconfirmed(&mut released, &current, false);
     let to_result = |candidates: &ActionCandidates| RecommendedActions {
         now: current.clone(),
         actions: RecommendedActions::best_actions(&current, &candidates.fixes),
-        partial: candidates
-            .partial
-            .clone()
-            .filter(|_| candidates.fixes.is_empty()),
+        partial: candidates.partial.clone().filter(|_| candidates.fixes.is_empty()),
         confirmations: confirmations.clone(),
     };
     // The callback gets a separate budget, so that its work cannot change the result.
     let mut progress = |candidates: &ActionCandidates| {
         budget::separate(u64::MAX, || on_progress(&to_result(candidates))).0
     };
-    let candidates = budget::shared(effort, || {
-        planner::actions(plan, &current, shared, effort, &mut progress)
-    });
+    let candidates =
+        budget::shared(effort, || planner::actions(plan, &current, shared, effort, &mut progress));
     Some(to_result(&candidates))
 }
 

@@ -57,15 +57,8 @@ fn search(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
 
 /// The live migrations of existing VMs after which the new ones of `larger` fit.
 fn moves(baseline: Baseline, larger: Baseline) -> Option<Action> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
-    let effort = Effort {
-        joint_steps: Effort::INTERACTIVE.joint_steps,
-        ..effort
-    };
+    let Baseline { plan, answers, effort } = baseline;
+    let effort = Effort { joint_steps: Effort::INTERACTIVE.joint_steps, ..effort };
     let found = relocate(larger.plan, Some(answers), answers.cluster.failures, effort).ok()?;
     if found
         .moves
@@ -78,11 +71,7 @@ fn moves(baseline: Baseline, larger: Baseline) -> Option<Action> {
     let placement = existing_part(&answers.cluster, &found.cluster, &found.placement);
     let step = Step::moving(
         plan,
-        Relocation {
-            cluster: answers.cluster.clone(),
-            placement,
-            moves: found.moves,
-        },
+        Relocation { cluster: answers.cluster.clone(), placement, moves: found.moves },
     );
     Action::from_steps(baseline, vec![step])
 }

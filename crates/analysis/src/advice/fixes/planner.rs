@@ -148,11 +148,7 @@ impl ActionPlanner<'_> {
         for accepts_ratio in [false, true] {
             let mut plan = start.plan.clone();
             let fixes = for_unconfirmed(&mut plan, &start.then, accepts_ratio);
-            if accepts_ratio
-                && !fixes
-                    .iter()
-                    .any(|fix| matches!(fix, Fix::AcceptCpuRatio(_)))
-            {
+            if accepts_ratio && !fixes.iter().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
                 return;
             }
             match Action::from_fixes(start.baseline(self.effort), fixes, &plan) {
@@ -195,11 +191,8 @@ impl ActionPlanner<'_> {
                 if action.then.survives(next)
                     && self.current.answers.verdict_on(next) == Verdict::Fails
                 {
-                    action.beyond_target = Some(action.then.answers.summary_for(
-                        &action.plan,
-                        next,
-                        self.effort,
-                    ));
+                    action.beyond_target =
+                        Some(action.then.answers.summary_for(&action.plan, next, self.effort));
                 }
                 candidates.fixes.push(Rc::new(action));
                 (self.progress)(candidates);
@@ -208,15 +201,9 @@ impl ActionPlanner<'_> {
         }
         let score = |evaluation: &PlanEvaluation| {
             let target = self.current.answers.cluster.failures;
-            (
-                std::cmp::Reverse(evaluation.concern_counts()),
-                evaluation.survival_rank(target),
-            )
+            (std::cmp::Reverse(evaluation.concern_counts()), evaluation.survival_rank(target))
         };
-        let best = candidates
-            .partial
-            .as_ref()
-            .map_or(self.current, |existing| &existing.then);
+        let best = candidates.partial.as_ref().map_or(self.current, |existing| &existing.then);
         let rejection = action.rejection(self.baseline);
         // A direct fix can uncover a failure that it does not cause, so it is always worth continuing from.
         let is_first = candidates.partial.is_none() && !action.fixes.is_empty();

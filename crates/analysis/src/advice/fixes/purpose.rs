@@ -93,11 +93,7 @@ pub(super) struct Traits {
 
 impl Fix {
     pub(super) fn traits(&self) -> Traits {
-        let setting = Traits {
-            cost: Cost::Setting,
-            comes_last: false,
-            needs_import: false,
-        };
+        let setting = Traits { cost: Cost::Setting, comes_last: false, needs_import: false };
         match self {
             Fix::EnableHa
             | Fix::ProtectVms
@@ -112,36 +108,21 @@ impl Fix {
             | Fix::RepairVolumes(_)
             | Fix::ConfirmProtection(_)
             | Fix::ReplaceTwoNode => setting,
-            Fix::CorrectFinding(_) | Fix::SupplyInput(_) | Fix::Inspect { .. } => Traits {
-                needs_import: true,
-                ..setting
-            },
+            Fix::CorrectFinding(_) | Fix::SupplyInput(_) | Fix::Inspect { .. } => {
+                Traits { needs_import: true, ..setting }
+            }
             Fix::SetScheduler(_)
             | Fix::InstallPreferences(_)
             | Fix::RestrictToDisks(_)
             | Fix::RaisePriority(_)
-            | Fix::HardenRules(_) => Traits {
-                comes_last: true,
-                ..setting
-            },
+            | Fix::HardenRules(_) => Traits { comes_last: true, ..setting },
             // `Wish` is the cost of giving up a rule or target.
-            Fix::AcceptCpuRatio(_) => Traits {
-                cost: Cost::Wish,
-                ..setting
-            },
-            Fix::AddMemory(_) => Traits {
-                cost: Cost::Purchase,
-                ..setting
-            },
-            Fix::ShareDisks(_) | Fix::AddDiskSpace(_) => Traits {
-                cost: Cost::Work,
-                ..setting
-            },
-            Fix::ShareAccess(_) | Fix::ProvideAccess(_) => Traits {
-                cost: Cost::Work,
-                needs_import: true,
-                ..setting
-            },
+            Fix::AcceptCpuRatio(_) => Traits { cost: Cost::Wish, ..setting },
+            Fix::AddMemory(_) => Traits { cost: Cost::Purchase, ..setting },
+            Fix::ShareDisks(_) | Fix::AddDiskSpace(_) => Traits { cost: Cost::Work, ..setting },
+            Fix::ShareAccess(_) | Fix::ProvideAccess(_) => {
+                Traits { cost: Cost::Work, needs_import: true, ..setting }
+            }
         }
     }
 

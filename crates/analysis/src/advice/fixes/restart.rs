@@ -55,10 +55,8 @@ impl Method {
         let is_needed =
             restart.state != RestartState::Pass || baseline.answers.spread_concern().is_some();
         // If the scheduler picks a host without the VM's disks, only a rule fixes that reliably.
-        let needs_rule = restart
-            .finding
-            .as_ref()
-            .is_some_and(|finding| !finding.misplaced.is_empty());
+        let needs_rule =
+            restart.finding.as_ref().is_some_and(|finding| !finding.misplaced.is_empty());
         if !is_needed || needs_rule && self != Method::Preferences {
             return None;
         }
@@ -78,27 +76,17 @@ pub(super) fn fixes<'a>(
     baseline: Baseline<'a>,
     shared: Option<&'a SharedSearches>,
 ) -> impl Iterator<Item = Action> + 'a {
-    Method::ALL
-        .into_iter()
-        .filter_map(move |method| method.fix(baseline, shared))
+    Method::ALL.into_iter().filter_map(move |method| method.fix(baseline, shared))
 }
 
 fn passes(action: &Action) -> bool {
-    action
-        .then
-        .summary
-        .state(CheckKind::Restart)
-        .is_acceptable()
+    action.then.summary.state(CheckKind::Restart).is_acceptable()
         && action.then.answers.spread_concern().is_none()
 }
 
 /// For a plan without current hosts, another scheduler mode together with the placement that is proposed for it.
 fn mode_with_placement(baseline: Baseline) -> Option<Action> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
+    let Baseline { plan, answers, effort } = baseline;
     if answers.basis != Basis::Planned || answers.restart.state == RestartState::Pass {
         return None;
     }
@@ -136,9 +124,7 @@ fn switch_mode(baseline: Baseline) -> Option<Action> {
         proposed.policy.scheduler = Some(mode);
         // Pacemaker's other placement strategies also enforce the CPU utilization attribute.
         let has_cpu = |configuration: &Configuration| {
-            configuration
-                .vms()
-                .any(|vm| vm.utilization.contains_key(CPU_ATTRIBUTE))
+            configuration.vms().any(|vm| vm.utilization.contains_key(CPU_ATTRIBUTE))
         };
         if mode != Scheduler::PacemakerDefault
             && plan.pacemaker_configuration().is_some_and(has_cpu)
@@ -171,30 +157,19 @@ fn install_preferences(baseline: Baseline) -> Option<Action> {
         return Action::new(baseline, Vec::new(), fixes, preferences);
     }
     // Preferences work only in the placement that they were made for.
-    let changes = [
-        record::moves_to(plan, cluster, &answers.placement),
-        preferences,
-    ]
-    .concat();
+    let changes = [record::moves_to(plan, cluster, &answers.placement), preferences].concat();
     Action::new(baseline, vec![adoption(plan, answers)], fixes, changes)
 }
 
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
 fn raise_priorities(baseline: Baseline) -> Option<Action> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
+    let Baseline { plan, answers, effort } = baseline;
     if !answers.simulator.orders_by_priority() {
         return None;
     }
     let (cluster, labels) = (&answers.cluster, vm_labels(plan));
     let memory = |vm: VmIndex| cluster.vms[vm].to_restart[Dimension::Memory];
-    let mut finding = answers
-        .simulator
-        .check(cluster, answers.assumed_placement())
-        .finding;
+    let mut finding = answers.simulator.check(cluster, answers.assumed_placement()).finding;
     let mut raised = BTreeSet::new();
     for round in 0..2 * SINGLE_VM_ROUNDS {
         let (stranded, previous_count) = (*finding?.stranded.first()?, raised.len());
@@ -206,18 +181,12 @@ fn raise_priorities(baseline: Baseline) -> Option<Action> {
                 && plan.vms[cluster.vms[*vm].group].priority == Priority::Medium
         };
         raised.extend(
-            (0..cluster.vms.len() as u32)
-                .map(VmIndex)
-                .filter(is_needed)
-                .filter(is_default),
+            (0..cluster.vms.len() as u32).map(VmIndex).filter(is_needed).filter(is_default),
         );
         if raised.len() == previous_count {
             return None;
         }
-        let names: Vec<String> = raised
-            .iter()
-            .map(|vm| labels[vm.position()].clone())
-            .collect();
+        let names: Vec<String> = raised.iter().map(|vm| labels[vm.position()].clone()).collect();
         let raise = |vm: &String| Change::SetPriority {
             vm: vm.clone(),
             priority: Priority::High.word().key.to_owned(),
@@ -225,12 +194,7 @@ fn raise_priorities(baseline: Baseline) -> Option<Action> {
         let changes: Vec<Change> = names.iter().map(raise).collect();
         let result = Assessed::quick(plan, changes.clone(), effort).ok()?;
         if result.answers().restart.state == RestartState::Pass {
-            return Action::new(
-                baseline,
-                Vec::new(),
-                vec![Fix::RaisePriority(names)],
-                changes,
-            );
+            return Action::new(baseline, Vec::new(), vec![Fix::RaisePriority(names)], changes);
         }
         finding = result.answers().restart.finding.clone();
     }
@@ -240,11 +204,7 @@ fn raise_priorities(baseline: Baseline) -> Option<Action> {
 /// Moves VMs to a placement that passes the restart check. A plan without a current placement
 /// adopts the proposed one.
 fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Option<Action> {
-    let Baseline {
-        plan,
-        answers,
-        effort,
-    } = baseline;
+    let Baseline { plan, answers, effort } = baseline;
     let failures = answers.cluster.failures;
     let step = match shared {
         _ if answers.basis == Basis::Planned => adoption(plan, answers),

@@ -80,9 +80,7 @@ pub(super) fn close_gaps(baseline: Baseline) -> Option<Action> {
         .filter(|_| gaps.len() > 1)
         .take(MAX_SINGLE_GAPS)
         .filter_map(|gap| close(gap.groups()));
-    single
-        .find(|action| action.then.answers.placement_passes())
-        .or(Some(all))
+    single.find(|action| action.then.answers.placement_passes()).or(Some(all))
 }
 
 /// Lets the VMs of each rule with one VM per host stay down with their hosts.

@@ -84,10 +84,7 @@ pub(super) fn actions(
     // Do not buy hosts for an extra failure while a deficiency can still be fixed.
     if !aims_higher
         || current.is_settled()
-        || !search
-            .actions
-            .iter()
-            .any(|action| action.then.improves_on(current))
+        || !search.actions.iter().any(|action| action.then.improves_on(current))
     {
         search.try_purchases();
     }
@@ -143,11 +140,7 @@ impl StepSearch<'_> {
     /// action leads to the same plan.
     fn evaluate(&self, steps: Vec<Step>) -> Option<Action> {
         let plan = self.plan_after(&steps);
-        if self
-            .actions
-            .iter()
-            .any(|action| self.plan_after(&action.steps) == plan)
-        {
+        if self.actions.iter().any(|action| self.plan_after(&action.steps) == plan) {
             return None;
         }
         Action::from_steps(self.baseline(), steps)
@@ -164,16 +157,11 @@ impl StepSearch<'_> {
     /// Tries each quorum, host and storage step alone, without moves or host purchases.
     fn try_single_steps(&mut self) {
         let answers = &self.current.answers;
-        let quorum_steps = witness_for_tie(self.current)
-            .into_iter()
-            .chain(witness_for_sites(self.current));
+        let quorum_steps =
+            witness_for_tie(self.current).into_iter().chain(witness_for_sites(self.current));
         let host_step = return_to_service(self.plan);
         let storage_steps = storage_survival_steps(self.plan, answers, self.failures);
-        for step in quorum_steps
-            .into_iter()
-            .chain(host_step)
-            .chain(storage_steps)
-        {
+        for step in quorum_steps.into_iter().chain(host_step).chain(storage_steps) {
             self.offer(vec![step]);
         }
         if self.current.lacks.contains(&Deficiency::DiskSpace) {
@@ -190,10 +178,7 @@ impl StepSearch<'_> {
         }
         // If no placement survives the target, the attempt with 0 failures still fixes the rules.
         if cluster.breaks_rules() {
-            steps.extend(
-                self.moves_for(cluster.failures)
-                    .or_else(|| self.moves_for(0)),
-            );
+            steps.extend(self.moves_for(cluster.failures).or_else(|| self.moves_for(0)));
         }
         if cluster.violates_anti_affinity() && !cluster.exclusion_is_hard {
             let strict = with_hard_anti_affinity(self.plan);
@@ -253,10 +238,8 @@ impl StepSearch<'_> {
             let size = if blame.together { removals.len() } else { 1 };
             for removed in removals.chunks(size.max(1)) {
                 let health_steps = quorum_and_storage_steps(self.plan, answers, self.failures);
-                let steps: Vec<Step> = health_steps
-                    .into_iter()
-                    .chain(removed.iter().cloned())
-                    .collect();
+                let steps: Vec<Step> =
+                    health_steps.into_iter().chain(removed.iter().cloned()).collect();
                 if let Some(action) = self
                     .evaluate(steps.clone())
                     .filter(|action| action.then.survives(self.failures))
@@ -314,24 +297,15 @@ impl StepSearch<'_> {
         let plan = self.plan_after(&steps);
         // A VM has one `anti_affinity` field, so services that share a VM can overwrite each
         // other's rule.
-        if !services
-            .iter()
-            .all(|index| has_anti_affinity(&plan, &plan.services[*index]))
-        {
+        if !services.iter().all(|index| has_anti_affinity(&plan, &plan.services[*index])) {
             return false;
         }
         let is_as_good = |after: &PlanEvaluation| {
             after.survival_rank(self.failures) >= self.current.survival_rank(self.failures)
-                && after
-                    .lacks
-                    .iter()
-                    .all(|deficiency| self.current.lacks.contains(deficiency))
+                && after.lacks.iter().all(|deficiency| self.current.lacks.contains(deficiency))
                 && !after.fails_readiness(SEPARATION_CHECK)
         };
-        let Some(action) = self
-            .evaluate(steps)
-            .filter(|action| is_as_good(&action.then))
-        else {
+        let Some(action) = self.evaluate(steps).filter(|action| is_as_good(&action.then)) else {
             return false;
         };
         self.record(action);
@@ -342,10 +316,8 @@ impl StepSearch<'_> {
     /// readiness check requires that, but the plan's target does not.
     fn try_site_tolerance(&mut self) {
         let (current, effort) = (&self.current.answers, self.effort);
-        let is_fixed = self
-            .actions
-            .iter()
-            .any(|action| !action.then.fails_readiness(SITE_FAILURE_CHECK));
+        let is_fixed =
+            self.actions.iter().any(|action| !action.then.fails_readiness(SITE_FAILURE_CHECK));
         let is_target = current.cluster.failure_unit == FailureUnit::Site;
         // Each trial restarts a whole site, which takes seconds with thousands of VMs.
         let is_large = current.cluster.units.len() as u64 > LARGE_CLUSTER_UNITS;
@@ -363,11 +335,7 @@ impl StepSearch<'_> {
         let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
             return;
         };
-        if let Some(bought) = purchase_options(&purchases)
-            .into_iter()
-            .next()
-            .map(Step::Buy)
-        {
+        if let Some(bought) = purchase_options(&purchases).into_iter().next().map(Step::Buy) {
             bought.apply(&mut plan);
             steps.push(bought);
         } else if !purchases.needs_no_purchase() {
@@ -383,12 +351,7 @@ impl StepSearch<'_> {
     fn try_readiness_remedies(&mut self) {
         for deficiency in &self.current.lacks {
             if let Deficiency::Danger { code, remedy, .. } = *deficiency
-                && self
-                    .plan
-                    .readiness
-                    .missing
-                    .iter()
-                    .any(|missing| missing == code)
+                && self.plan.readiness.missing.iter().any(|missing| missing == code)
                 && let Some(action) = self.evaluate(vec![Step::Settle { code, remedy }])
                 && !action.then.lacks.contains(deficiency)
             {
@@ -404,9 +367,7 @@ impl StepSearch<'_> {
         let answers = &self.current.answers;
         let returning: Vec<Step> = return_to_service(self.plan).into_iter().collect();
         let sites_fail = answers.cluster.failure_unit == FailureUnit::Site;
-        let quorum_step = sites_fail
-            .then(|| witness_for_sites(self.current))
-            .flatten();
+        let quorum_step = sites_fail.then(|| witness_for_sites(self.current)).flatten();
         let health_steps = steps_before_purchase(self.plan, answers, self.failures, quorum_step);
         let both = match (returning.is_empty(), health_steps.is_empty()) {
             (false, false) => [&returning[..], &health_steps[..]].concat(),
@@ -422,10 +383,7 @@ impl StepSearch<'_> {
     /// Proposes storage or hosts for the month in which growth fills the cluster.
     fn try_growth_purchases(&mut self) {
         let target = self.current.answers.cluster.failures;
-        let rate = self
-            .plan
-            .growth_per_month
-            .filter(|_| self.current.survives(target));
+        let rate = self.plan.growth_per_month.filter(|_| self.current.survives(target));
         let forecast = || match self.shared {
             Some(shared) => budget::trial(|| shared.growth(self.plan, self.effort)),
             None => growth(self.plan, self.effort),
@@ -433,9 +391,7 @@ impl StepSearch<'_> {
         let Some((rate, forecast)) = rate.and_then(|rate| Some((rate, forecast()?))) else {
             return;
         };
-        let Some(month) = forecast
-            .end()
-            .filter(|month| (1..=MAX_LEAD_MONTHS).contains(month))
+        let Some(month) = forecast.end().filter(|month| (1..=MAX_LEAD_MONTHS).contains(month))
         else {
             return;
         };
@@ -446,15 +402,10 @@ impl StepSearch<'_> {
         let purchases = by_capacity
             .chain(hardware::purchases(self.plan))
             .map(|bought| vec![Step::BuyLater { month, bought }]);
-        let candidates = [disk_space_steps(&grown, Some(month))]
-            .into_iter()
-            .chain(purchases);
+        let candidates = [disk_space_steps(&grown, Some(month))].into_iter().chain(purchases);
         let covers_growth = |action: &Action| {
-            let after_growth = Assessed::quick(
-                &action.plan,
-                vec![Change::Grow { months: month }],
-                self.effort,
-            );
+            let after_growth =
+                Assessed::quick(&action.plan, vec![Change::Grow { months: month }], self.effort);
             after_growth.is_ok_and(|after_growth| {
                 worsened(&self.current.summary, after_growth.summary()).is_none()
             })
@@ -494,11 +445,7 @@ impl StepSearch<'_> {
         };
         let (after, mut steps) = (&action.then, action.steps.clone());
         if !after.survives(failures) {
-            steps.extend(quorum_and_storage_steps(
-                &action.plan,
-                &after.answers,
-                failures,
-            ));
+            steps.extend(quorum_and_storage_steps(&action.plan, &after.answers, failures));
             steps.extend(move_step(&self.plan_after(&steps), failures, self.effort));
         }
         // Without added steps, the evaluation above still applies.
@@ -515,14 +462,10 @@ impl StepSearch<'_> {
         let quorum_and_storage = &self.current.answers.ground;
         let is_lost = quorum_and_storage.after(failures).data == Health::Lost;
         let storage = quorum_and_storage.data.as_ref().filter(|_| is_lost)?;
-        let pool = storage
-            .weakest(failures)
-            .filter(|pool| !pool.is_external())?;
+        let pool = storage.weakest(failures).filter(|pool| !pool.is_external())?;
         let protect = Step::Protect(pool.protection_on_more_hosts(failures)?);
         let plan = self.plan_after(std::slice::from_ref(&protect));
-        let bought = find_purchase_options(&plan, failures, self.effort)
-            .into_iter()
-            .next()?;
+        let bought = find_purchase_options(&plan, failures, self.effort).into_iter().next()?;
         Some(vec![Step::Buy(bought), protect])
     }
 }
@@ -533,10 +476,7 @@ fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Ve
         Health::Kept => None,
         _ => witness_for_quorum(&answers.ground.quorum),
     };
-    quorum_step
-        .into_iter()
-        .chain(storage_survival_steps(plan, answers, failures))
-        .collect()
+    quorum_step.into_iter().chain(storage_survival_steps(plan, answers, failures)).collect()
 }
 
 /// Like [`quorum_and_storage_steps`], but includes steps that help only with additional hosts. A
@@ -573,14 +513,7 @@ fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
 fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Step> {
     let placement = spread_nodes(plan, answers)?;
     let moves = moves_towards(&answers.cluster, &placement, &answers.migration);
-    Some(Step::moving(
-        plan,
-        Relocation {
-            cluster: answers.cluster.clone(),
-            placement,
-            moves,
-        },
-    ))
+    Some(Step::moving(plan, Relocation { cluster: answers.cluster.clone(), placement, moves }))
 }
 
 /// Searches for the [`purchase_options`] that survive these failures.

@@ -92,10 +92,7 @@ impl SettingChange {
                 }
             }
             SettingChange::KeepApart(services) => {
-                for service in services
-                    .iter()
-                    .filter_map(|index| plan.services.get(*index))
-                {
+                for service in services.iter().filter_map(|index| plan.services.get(*index)) {
                     let groups = plan.vms.iter_mut();
                     for group in groups.filter(|group| !service.members(group).is_empty()) {
                         group.anti_affinity = Some(service.name.clone());

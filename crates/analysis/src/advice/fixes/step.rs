@@ -91,11 +91,7 @@ impl PlacementChange {
     #[doc(hidden)]
     pub fn moves_from_even_spread(&self) -> Option<u64> {
         let cluster = &self.cluster;
-        if cluster
-            .units
-            .iter()
-            .any(|unit| unit.current_host().is_some())
-        {
+        if cluster.units.iter().any(|unit| unit.current_host().is_some()) {
             return None;
         }
         let mut surplus = BTreeMap::new();
@@ -103,9 +99,7 @@ impl PlacementChange {
             let vm = &cluster.vms[*unit.vms.first()?];
             let hosts = self.places.get(vm.group)?;
             let new_host = hosts.get(vm.member as usize).or(hosts.first())?;
-            *surplus
-                .entry((unit.kind, cluster.host_name(host?)))
-                .or_insert(0_i64) += 1;
+            *surplus.entry((unit.kind, cluster.host_name(host?))).or_insert(0_i64) += 1;
             *surplus.entry((unit.kind, new_host.clone())).or_insert(0) -= 1;
         }
         Some(surplus.into_values().map(|count| count.max(0) as u64).sum())
@@ -167,11 +161,7 @@ impl Step {
 
     /// The step that leads to a new placement.
     pub(super) fn moving(plan: &Plan, relocation: Relocation) -> Step {
-        let Relocation {
-            cluster,
-            placement,
-            moves,
-        } = relocation;
+        let Relocation { cluster, placement, moves } = relocation;
         Step::Move(Box::new(PlacementChange {
             places: host_names_by_group(plan, &cluster, &placement),
             cluster,
@@ -230,10 +220,8 @@ impl Step {
             Step::DataWitnessElsewhere => {
                 // Host-based storage has a witness by default, so clear an explicit
                 // `Witness::None`.
-                plan.policy.witness = plan
-                    .policy
-                    .witness
-                    .filter(|witness| *witness != Witness::None);
+                plan.policy.witness =
+                    plan.policy.witness.filter(|witness| *witness != Witness::None);
                 plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
             }
             Step::Settle { code, .. } => {
@@ -258,10 +246,7 @@ impl Step {
             }
             Step::Lift(rule) => rule.remove_from(plan),
             Step::Mend(change) => change.apply(plan),
-            Step::Buy(purchases)
-            | Step::BuyLater {
-                bought: purchases, ..
-            } => {
+            Step::Buy(purchases) | Step::BuyLater { bought: purchases, .. } => {
                 for purchase in purchases {
                     *plan = purchase.added_to(plan);
                 }

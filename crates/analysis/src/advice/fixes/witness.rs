@@ -23,10 +23,7 @@ pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Step> {
     } else if evaluation.answers.cluster.voters.has_witness() {
         Some(Step::ThirdPlace)
     } else {
-        (kind != Witness::None).then_some(Step::Witness {
-            kind,
-            is_elsewhere: true,
-        })
+        (kind != Witness::None).then_some(Step::Witness { kind, is_elsewhere: true })
     }
 }
 
@@ -58,8 +55,5 @@ pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Step> {
 }
 
 fn add_witness(quorum: &Quorum, kind: Witness) -> Step {
-    Step::Witness {
-        kind,
-        is_elsewhere: quorum.witness_may_fail(),
-    }
+    Step::Witness { kind, is_elsewhere: quorum.witness_may_fail() }
 }

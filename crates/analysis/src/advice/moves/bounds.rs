@@ -75,9 +75,7 @@ impl EvictionTable {
                 prefix_sums
             })
         };
-        EvictionTable {
-            prefix_sums: cluster.host_indices().map(sums_on).collect(),
-        }
+        EvictionTable { prefix_sums: cluster.host_indices().map(sums_on).collect() }
     }
 
     /// A lower bound on the units that must leave `host` to free this much. `None` if all of them
@@ -169,13 +167,7 @@ fn slot_costs(
     cluster
         .failure_units
         .iter()
-        .map(|failure_unit| {
-            failure_unit
-                .hosts
-                .iter()
-                .filter_map(|host| cost(*host))
-                .min()
-        })
+        .map(|failure_unit| failure_unit.hosts.iter().filter_map(|host| cost(*host)).min())
         .collect()
 }
 
@@ -216,15 +208,9 @@ pub(super) fn restart_shortfall(
 ) -> Option<Size> {
     let claim = &state.cluster.kind(kind).restart;
     let free = state.placement.after.obeyed.on_host(host);
-    let missing = |dimension: usize| {
-        claim.demand.0[dimension]
-            .saturating_sub(free.0[dimension])
-            .max(0)
-    };
-    state
-        .cluster
-        .is_allowed(claim, host)
-        .then(|| Size(std::array::from_fn(missing)))
+    let missing =
+        |dimension: usize| claim.demand.0[dimension].saturating_sub(free.0[dimension]).max(0);
+    state.cluster.is_allowed(claim, host).then(|| Size(std::array::from_fn(missing)))
 }
 
 /// The number of units that must leave each host because of an overload, a host restriction or an
@@ -237,14 +223,8 @@ fn forced_moves(state: &MoveState) -> Vec<u32> {
         let forbidden = units.iter().filter(|unit| state.is_forbidden(**unit));
         let excess = Size(Dimension::ALL.map(|dimension| state.excess(host, dimension)));
         let for_overload = evictions.min_units(host, &excess).unwrap_or(0);
-        let for_conflicts = if state.has_conflicts() {
-            surplus_members(state, host)
-        } else {
-            0
-        };
-        for_overload
-            .max(forbidden.count() as u32)
-            .max(for_conflicts)
+        let for_conflicts = if state.has_conflicts() { surplus_members(state, host) } else { 0 };
+        for_overload.max(forbidden.count() as u32).max(for_conflicts)
     };
     cluster.host_indices().map(forced_on).collect()
 }

@@ -62,18 +62,11 @@ pub(super) fn search(
 ) -> ExactResult {
     if max_first_moves(state) > max_placements {
         // The budget does not cover even the first layer, so the search could prove nothing.
-        return ExactResult {
-            steps: None,
-            at_least: 1,
-            placements: 0,
-        };
+        return ExactResult { steps: None, at_least: 1, placements: 0 };
     }
     let mut search = BreadthFirstSearch {
         goal,
-        nodes: vec![Node {
-            parent: None,
-            step: None,
-        }],
+        nodes: vec![Node { parent: None, step: None }],
         visited: Interner::default(),
         placements_left: max_placements,
         placements: 0,
@@ -92,20 +85,12 @@ pub(super) fn search(
             LayerResult::Next(next) if next.is_empty() => break,
             LayerResult::Next(next) => {
                 frontier = next;
-                at_least = if search.is_proved {
-                    moves + 1
-                } else {
-                    at_least
-                };
+                at_least = if search.is_proved { moves + 1 } else { at_least };
             }
             LayerResult::OverBudget => break,
         }
     }
-    ExactResult {
-        steps,
-        at_least,
-        placements: search.placements,
-    }
+    ExactResult { steps, at_least, placements: search.placements }
 }
 
 /// An upper bound on the size of the first layer.
@@ -187,10 +172,7 @@ impl BreadthFirstSearch<'_, '_> {
             } else {
                 self.placements_left -= 1;
                 self.placements += 1;
-                self.nodes.push(Node {
-                    parent: Some(node),
-                    step: Some((unit, to)),
-                });
+                self.nodes.push(Node { parent: Some(node), step: Some((unit, to)) });
                 let child = self.nodes.len() - 1;
                 next.push(child);
                 match self.goal.verdict(state) {

@@ -49,22 +49,10 @@ impl<'a> Goal<'a> {
         let units = &cluster.failure_units;
         let failures = cluster.failures.min(units.len() as u32);
         let sets = sizes(cluster, failures).map(|size| Sets::new(units, size as usize));
-        let total = sets
-            .clone()
-            .fold(0, |sum: u64, sets| sum.saturating_add(sets.total()));
-        let sets: Vec<Vec<HostIndex>> = if total <= MAX_SETS.min(effort.sets) {
-            sets.flatten().collect()
-        } else {
-            Vec::new()
-        };
-        Goal {
-            cluster,
-            failures,
-            effort,
-            order: (0..sets.len()).collect(),
-            sets,
-            tests_left,
-        }
+        let total = sets.clone().fold(0, |sum: u64, sets| sum.saturating_add(sets.total()));
+        let sets: Vec<Vec<HostIndex>> =
+            if total <= MAX_SETS.min(effort.sets) { sets.flatten().collect() } else { Vec::new() };
+        Goal { cluster, failures, effort, order: (0..sets.len()).collect(), sets, tests_left }
     }
 
     /// The hosts of a set.
@@ -90,10 +78,7 @@ impl<'a> Goal<'a> {
 
     /// Whether a short search proves that the goal is reached.
     pub(super) fn is_reached(&mut self, state: &MoveState) -> bool {
-        let quick_effort = Effort {
-            steps: self.effort.steps.min(500),
-            ..self.effort
-        };
+        let quick_effort = Effort { steps: self.effort.steps.min(500), ..self.effort };
         self.verdict_with(state, quick_effort) == Verdict::Survives
     }
 
@@ -133,19 +118,13 @@ impl<'a> Goal<'a> {
     /// Tests one set with a very short search. Returns `None` if all units restart.
     pub(super) fn test_set(&mut self, state: &MoveState, set: usize) -> Option<FailingSet> {
         const MAX_STEPS: u64 = 20;
-        let effort = Effort {
-            steps: MAX_STEPS,
-            rounds: 0,
-            ..self.effort
-        };
+        let effort = Effort { steps: MAX_STEPS, rounds: 0, ..self.effort };
         self.tests_left = self.tests_left.saturating_sub(1);
         match survival::test(&state.placement, &self.sets[set], effort) {
             Restart::Complete(_) => None,
-            Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => Some(FailingSet {
-                set,
-                severity: severity(self.cluster, &unplaced),
-                unplaced,
-            }),
+            Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => {
+                Some(FailingSet { set, severity: severity(self.cluster, &unplaced), unplaced })
+            }
         }
     }
 
@@ -158,10 +137,7 @@ impl<'a> Goal<'a> {
         let mut prefix_cache = tests_all_sets.then(|| PrefixCache::new(&state.placement));
         for set in sets {
             let hosts = &self.sets[*set];
-            if prefix_cache
-                .as_mut()
-                .is_some_and(|cache| cache.proves_survival(hosts))
-            {
+            if prefix_cache.as_mut().is_some_and(|cache| cache.proves_survival(hosts)) {
                 self.tests_left = self.tests_left.saturating_sub(1);
             } else {
                 failing.extend(self.test_set(state, *set));
@@ -173,11 +149,7 @@ impl<'a> Goal<'a> {
 
     /// Completes the goal test for a state that is known to have no failing set.
     pub(super) fn confirm_reached(&mut self, state: &MoveState) -> bool {
-        if self.sets_are_independent() {
-            state.is_legal()
-        } else {
-            self.is_reached(state)
-        }
+        if self.sets_are_independent() { state.is_legal() } else { self.is_reached(state) }
     }
 
     /// The indices of all failure sets.

@@ -66,18 +66,10 @@ pub(super) fn search(
             continue;
         }
         if all_sets.len() > MAX_ACTIVE_SETS {
-            active = failing
-                .iter()
-                .take(MAX_ACTIVE_SETS)
-                .map(|failure| failure.set)
-                .collect();
+            active = failing.iter().take(MAX_ACTIVE_SETS).map(|failure| failure.set).collect();
         }
         let (unplaced_memory, _) = total_severity(&failing);
-        stalled = if unplaced_memory < min_unplaced {
-            0
-        } else {
-            stalled + 1
-        };
+        stalled = if unplaced_memory < min_unplaced { 0 } else { stalled + 1 };
         min_unplaced = min_unplaced.min(unplaced_memory);
         failing.truncate(MAX_SCORED_SETS);
         let step = (stalled <= MAX_STALLED_MOVES)
@@ -94,10 +86,7 @@ pub(super) fn search(
 
 fn total_severity(failing: &[FailingSet]) -> (i64, i64) {
     failing.iter().fold((0, 0), |sum, failure| {
-        (
-            sum.0.saturating_add(failure.severity.0),
-            sum.1.saturating_add(failure.severity.1),
-        )
+        (sum.0.saturating_add(failure.severity.0), sum.1.saturating_add(failure.severity.1))
     })
 }
 
@@ -129,35 +118,25 @@ fn repair_step(
         let avoid = hosts_visited(state, unit, visited);
         Some((unit, destination(state, unit, strategy, &avoid)?))
     };
-    let forbidden = cluster
-        .unit_indices()
-        .filter(|unit| state.is_forbidden(*unit));
+    let forbidden = cluster.unit_indices().filter(|unit| state.is_forbidden(*unit));
     if let Some(step) = forbidden.filter_map(with_destination).next() {
         return Some(step);
     }
     if state.has_conflicts() {
-        let mut conflicting: Vec<UnitIndex> = cluster
-            .unit_indices()
-            .filter(|unit| state.is_in_conflict(*unit))
-            .collect();
+        let mut conflicting: Vec<UnitIndex> =
+            cluster.unit_indices().filter(|unit| state.is_in_conflict(*unit)).collect();
         sort_by_key(&mut conflicting, |unit| relative_size(state, *unit));
         if let Some(step) = conflicting.into_iter().filter_map(with_destination).next() {
             return Some(step);
         }
     }
-    cluster
-        .hosts_in_service()
-        .filter(|host| state.is_overfull(*host))
-        .find_map(|host| {
-            let mut leaving = state.movers(host);
-            sort_by_key(&mut leaving, |unit| {
-                (
-                    overload_without(state, host, *unit),
-                    relative_size(state, *unit),
-                )
-            });
-            leaving.into_iter().filter_map(with_destination).next()
-        })
+    cluster.hosts_in_service().filter(|host| state.is_overfull(*host)).find_map(|host| {
+        let mut leaving = state.movers(host);
+        sort_by_key(&mut leaving, |unit| {
+            (overload_without(state, host, *unit), relative_size(state, *unit))
+        });
+        leaving.into_iter().filter_map(with_destination).next()
+    })
 }
 
 /// A host's remaining overload after a unit has left, in millionths of its capacity.
@@ -179,9 +158,7 @@ fn hosts_visited(
     visited: &Interner<Relocation>,
 ) -> Vec<HostIndex> {
     let hosts = state.cluster.hosts_in_service();
-    hosts
-        .filter(|host| visited.get_index_of(&(unit, *host)).is_some())
-        .collect()
+    hosts.filter(|host| visited.get_index_of(&(unit, *host)).is_some()).collect()
 }
 
 /// The candidate move with the lowest total severity over the `failing` sets, which are sorted
@@ -198,18 +175,13 @@ fn best_step(
         let severity = severity_after(state, goal, step, &[worst.set]);
         steps.push((severity, step));
     }
-    sort_by_key(&mut steps, |(severity, (unit, _))| {
-        (*severity, state.cost(*unit))
-    });
+    sort_by_key(&mut steps, |(severity, (unit, _))| (*severity, state.cost(*unit)));
     steps.truncate(MAX_FINALISTS);
     let sets: Vec<usize> = failing.iter().map(|failure| failure.set).collect();
     let mut best: Option<((i64, i64), Relocation)> = None;
     for (_, step) in steps {
         let severity = severity_after(state, goal, step, &sets);
-        if best
-            .as_ref()
-            .is_none_or(|(best_severity, _)| severity < *best_severity)
-        {
+        if best.as_ref().is_none_or(|(best_severity, _)| severity < *best_severity) {
             best = Some((severity, step));
         }
     }
@@ -262,11 +234,7 @@ fn candidates(
         let best_fit = destination(state, unit, FitStrategy::BestFit, &avoid);
         let worst_fit = destination(state, unit, FitStrategy::WorstFit, &avoid);
         steps.extend(best_fit.map(|host| (unit, host)));
-        steps.extend(
-            worst_fit
-                .filter(|_| worst_fit != best_fit)
-                .map(|host| (unit, host)),
-        );
+        steps.extend(worst_fit.filter(|_| worst_fit != best_fit).map(|host| (unit, host)));
     }
     steps
 }
@@ -280,11 +248,8 @@ fn hosts_to_clear(state: &MoveState, failed: &[HostIndex], failure: &FailingSet)
         let missing = restart_shortfall(state, failure.unplaced.kind, host)?;
         Some((evictions.min_units(host, &missing)?, missing, host))
     };
-    let mut hosts: Vec<_> = cluster
-        .hosts_in_service()
-        .filter(|host| !failed.contains(host))
-        .filter_map(cost)
-        .collect();
+    let mut hosts: Vec<_> =
+        cluster.hosts_in_service().filter(|host| !failed.contains(host)).filter_map(cost).collect();
     sort_by_key(&mut hosts, |(cost, missing, host)| (*cost, *missing, *host));
     hosts.truncate(MAX_HOSTS);
     hosts.into_iter().map(|(_, _, host)| host).collect()
@@ -300,11 +265,7 @@ fn units_to_evict(state: &MoveState, host: HostIndex, failure: &FailingSet) -> V
     // The largest shortfall that remains in any dimension, in millionths of the host's capacity.
     let shortfall_without = |unit: UnitIndex| {
         let demand = &cluster.kind_of(unit).kept.demand;
-        let by_dimension = missing
-            .0
-            .iter()
-            .zip(demand.0)
-            .zip(&cluster.host(host).capacity.0);
+        let by_dimension = missing.0.iter().zip(demand.0).zip(&cluster.host(host).capacity.0);
         by_dimension
             .map(|((missing, freed), capacity)| {
                 let remaining = i128::from((missing - freed).max(0)) * 1_000_000;
@@ -313,9 +274,7 @@ fn units_to_evict(state: &MoveState, host: HostIndex, failure: &FailingSet) -> V
             .fold(0, i64::max)
     };
     let mut units = state.movers(host);
-    sort_by_key(&mut units, |unit| {
-        (shortfall_without(*unit), relative_size(state, *unit))
-    });
+    sort_by_key(&mut units, |unit| (shortfall_without(*unit), relative_size(state, *unit)));
     units.truncate(MAX_KINDS);
     units
 }

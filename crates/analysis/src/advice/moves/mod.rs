@@ -146,10 +146,7 @@ pub fn fewest_moves(
     without_failures.failures = 0;
     let planned = placement::plan(&without_failures, 0, effort);
     match moves_to_survive(&without_failures, &planned, times, effort) {
-        Advice::Moves(moves) => Advice::Moves(Moves {
-            refuted: Some(refutation.clone()),
-            ..moves
-        }),
+        Advice::Moves(moves) => Advice::Moves(Moves { refuted: Some(refutation.clone()), ..moves }),
         _ => advice,
     }
 }
@@ -179,11 +176,7 @@ fn keeping_soft_affinity(
         Advice::Moves(alternative)
             if alternative.stuck.is_empty() && !breaks_rule(&alternative) =>
         {
-            Advice::Moves(Moves {
-                at_least: moves.at_least,
-                proof: moves.proof,
-                ..alternative
-            })
+            Advice::Moves(Moves { at_least: moves.at_least, proof: moves.proof, ..alternative })
         }
         _ => advice,
     }
@@ -244,11 +237,7 @@ fn moves_to_planned(
         Answer::Impossible(_) | Answer::Undecided => None,
     };
     match ordered {
-        Some(moves) => Advice::Moves(Moves {
-            at_least,
-            proof,
-            ..moves
-        }),
+        Some(moves) => Advice::Moves(Moves { at_least, proof, ..moves }),
         None => Advice::NotFound { at_least, proof },
     }
 }
@@ -291,9 +280,7 @@ fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: 
     let current = current_locations(cluster);
     let homes: Vec<HostIndex> = current.0.iter().flatten().copied().collect();
     if homes.len() < current.0.len() {
-        return Advice::NotKnown {
-            units: (current.0.len() - homes.len()) as u32,
-        };
+        return Advice::NotKnown { units: (current.0.len() - homes.len()) as u32 };
     }
     let unit_times = move_times(cluster, times);
     let costs: Vec<u64> = unit_times.iter().map(MoveTime::cost).collect();
@@ -313,17 +300,10 @@ fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: 
         // An undecided placement may already be safe, so no move is proved necessary.
         _ => (0, Proof::Nothing),
     };
-    let mut heuristics = HeuristicSearch {
-        start: &start,
-        at_least,
-        proof,
-        best: None,
-    };
+    let mut heuristics = HeuristicSearch { start: &start, at_least, proof, best: None };
     heuristics.run(&mut goal, planned, &current, tests);
     let mut solution = heuristics.best;
-    let upper_bound = solution
-        .as_ref()
-        .map_or(u32::MAX, |solution| move_count(solution) as u32);
+    let upper_bound = solution.as_ref().map_or(u32::MAX, |solution| move_count(solution) as u32);
     if verdict == Verdict::Fails && at_least < upper_bound {
         goal.tests_left = tests;
         let placements = placement_budget(cluster, effort);
@@ -332,21 +312,14 @@ fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: 
             let placements = exhaustive.placements;
             (at_least, proof) = (exhaustive.at_least, Proof::Tried { placements });
         }
-        let shorter = exhaustive.steps.map(|steps| Sequence {
-            steps,
-            stuck: Vec::new(),
-        });
+        let shorter = exhaustive.steps.map(|steps| Sequence { steps, stuck: Vec::new() });
         solution = shorter.or(solution);
     }
     // Discard a solution that fails the independent audit.
     match solution.filter(|solution| passes_audit(cluster, &homes, solution)) {
-        Some(solution) => Advice::Moves(timed_moves(
-            cluster,
-            &homes,
-            &solution,
-            times,
-            (at_least, proof),
-        )),
+        Some(solution) => {
+            Advice::Moves(timed_moves(cluster, &homes, &solution, times, (at_least, proof)))
+        }
         None => Advice::NotFound { at_least, proof },
     }
 }
@@ -434,12 +407,7 @@ impl<'a> HeuristicSearch<'_, 'a> {
             goal.tests_left = tests;
             let mut state = self.start.clone();
             targets::drain(&mut state, &hosts, FitStrategy::BestFit);
-            if local::search(
-                &mut state,
-                goal,
-                FitStrategy::BestFit,
-                self.max_candidate_moves(),
-            ) {
+            if local::search(&mut state, goal, FitStrategy::BestFit, self.max_candidate_moves()) {
                 self.offer(state, goal);
             }
             if self.is_optimal() {
@@ -468,10 +436,7 @@ impl<'a> HeuristicSearch<'_, 'a> {
         goal.tests_left = tests;
         let mut state = self.start.clone();
         for unit in state.cluster.unit_indices() {
-            if let Some(host) = target
-                .host_of(unit)
-                .filter(|host| *host != state.host_of(unit))
-            {
+            if let Some(host) = target.host_of(unit).filter(|host| *host != state.host_of(unit)) {
                 state.move_unit(unit, host);
             }
         }
@@ -491,11 +456,7 @@ impl<'a> HeuristicSearch<'_, 'a> {
         reduce::reduce(&mut state, goal);
         let candidate = order_moves(self.start.clone(), &state);
         let rank = |sequence: &Sequence| (sequence.stuck.len(), sequence.steps.len());
-        if self
-            .best
-            .as_ref()
-            .is_none_or(|best| rank(&candidate) < rank(best))
-        {
+        if self.best.as_ref().is_none_or(|best| rank(&candidate) < rank(best)) {
             self.best = Some(candidate);
         }
     }

@@ -59,13 +59,7 @@ pub(super) fn order_moves(mut state: MoveState, target: &MoveState) -> Sequence 
         }
     }
     sort_by_key(&mut waiting, |pending| pending.unit);
-    Sequence {
-        steps,
-        stuck: waiting
-            .iter()
-            .map(|pending| (pending.unit, pending.to))
-            .collect(),
-    }
+    Sequence { steps, stuck: waiting.iter().map(|pending| (pending.unit, pending.to)).collect() }
 }
 
 /// The index of the next move that fits now. Moves that fix a violation come first, and then larger
@@ -101,20 +95,11 @@ fn single_detour(state: &mut MoveState, waiting: &[PendingMove]) -> Option<(usiz
         inbound[pending.to].push(index);
     }
     let all_moves: Vec<usize> = (0..waiting.len()).collect();
-    for (index, pending) in waiting
-        .iter()
-        .enumerate()
-        .filter(|(_, pending)| !pending.has_detoured)
+    for (index, pending) in waiting.iter().enumerate().filter(|(_, pending)| !pending.has_detoured)
     {
         let origin = state.host_of(pending.unit);
-        let others = if has_domain_rules {
-            &all_moves
-        } else {
-            &inbound[origin]
-        };
-        let mut candidates = hosts
-            .iter()
-            .filter(|host| !others.is_empty() && **host != origin);
+        let others = if has_domain_rules { &all_moves } else { &inbound[origin] };
+        let mut candidates = hosts.iter().filter(|host| !others.is_empty() && **host != origin);
         while let Some(host) = candidates.find(|host| state.can_move(pending.unit, **host)) {
             state.move_unit(pending.unit, *host);
             let mut others = others.iter().filter(|other| **other != index);

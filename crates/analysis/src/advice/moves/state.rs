@@ -127,15 +127,12 @@ impl<'a> MoveState<'a> {
     /// The units that are not on their original host.
     pub(super) fn moved(&self) -> Vec<UnitIndex> {
         let units = self.cluster.unit_indices();
-        units
-            .filter(|unit| self.host_of(*unit) != self.home_of(*unit))
-            .collect()
+        units.filter(|unit| self.host_of(*unit) != self.home_of(*unit)).collect()
     }
 
     /// Whether the unit's possible owners and the host's state permit it to run there.
     fn may_run(&self, unit: UnitIndex, host: HostIndex) -> bool {
-        self.cluster
-            .is_allowed(&self.cluster.kind_of(unit).running, host)
+        self.cluster.is_allowed(&self.cluster.kind_of(unit).running, host)
     }
 
     /// Whether a unit's current host is not permitted for it.
@@ -168,9 +165,7 @@ impl<'a> MoveState<'a> {
     pub(super) fn is_in_conflict(&self, unit: UnitIndex) -> bool {
         let groups = self.hard_groups(unit);
         let host = self.host_of(unit);
-        groups
-            .iter()
-            .any(|group| self.member_counts[self.member_index(host, *group)] > 1)
+        groups.iter().any(|group| self.member_counts[self.member_index(host, *group)] > 1)
     }
 
     /// Whether any hard anti-affinity group is broken.
@@ -227,9 +222,7 @@ impl<'a> MoveState<'a> {
 
     /// Whether a host is overloaded.
     pub(super) fn is_overfull(&self, host: HostIndex) -> bool {
-        Dimension::ALL
-            .into_iter()
-            .any(|dimension| self.excess(host, dimension) > 0)
+        Dimension::ALL.into_iter().any(|dimension| self.excess(host, dimension) > 0)
     }
 
     /// Whether no host is overloaded, and no unit violates a host restriction or a hard
@@ -237,10 +230,7 @@ impl<'a> MoveState<'a> {
     pub(super) fn is_legal(&self) -> bool {
         self.forbidden == 0
             && self.conflicts == 0
-            && !self
-                .cluster
-                .hosts_in_service()
-                .any(|host| self.is_overfull(host))
+            && !self.cluster.hosts_in_service().any(|host| self.is_overfull(host))
     }
 
     /// For each kind on a host, the unit to move first. A unit that has already moved is preferred,

@@ -54,10 +54,8 @@ pub(super) fn drain_candidates(state: &MoveState, failures: u32) -> Vec<Vec<Host
 
 /// Moves every unit that fits elsewhere off these hosts, the largest first.
 pub(super) fn drain(state: &mut MoveState, hosts: &[HostIndex], strategy: FitStrategy) {
-    let mut units: Vec<UnitIndex> = hosts
-        .iter()
-        .flat_map(|host| state.units_on(*host).iter().copied())
-        .collect();
+    let mut units: Vec<UnitIndex> =
+        hosts.iter().flat_map(|host| state.units_on(*host).iter().copied()).collect();
     sort_by_key(&mut units, |unit| (-relative_size(state, *unit), *unit));
     for unit in units {
         if let Some(to) = destination(state, unit, strategy, hosts) {
@@ -78,35 +76,25 @@ pub(super) fn align_with_current(
     let mut host_map: Vec<HostIndex> = cluster.host_indices().collect();
     for class in interchangeable_hosts(cluster) {
         let staying_units = |planned_index: usize, actual_index: usize| {
-            let (planned_host, actual_host) = (
-                class[planned_index].position(),
-                class[actual_index].position(),
-            );
-            let counts = planned_counts[planned_host]
-                .iter()
-                .zip(&current_counts[actual_host]);
-            counts
-                .map(|(wanted, present)| i64::from(*wanted.min(present)))
-                .sum()
+            let (planned_host, actual_host) =
+                (class[planned_index].position(), class[actual_index].position());
+            let counts = planned_counts[planned_host].iter().zip(&current_counts[actual_host]);
+            counts.map(|(wanted, present)| i64::from(*wanted.min(present))).sum()
         };
-        for (planned_index, actual_index) in greedy_matching(class.len(), staying_units)
-            .into_iter()
-            .enumerate()
+        for (planned_index, actual_index) in
+            greedy_matching(class.len(), staying_units).into_iter().enumerate()
         {
             host_map[class[planned_index]] = class[actual_index];
         }
     }
-    let assignments = planned_counts
-        .iter()
-        .zip(&host_map)
-        .flat_map(|(counts, host)| {
-            let kinds = counts.iter().zip(0..).filter(|(count, _)| **count > 0);
-            kinds.map(|(count, kind)| Assignment {
-                kind: crate::cluster::KindIndex(kind),
-                host: *host,
-                count: *count,
-            })
-        });
+    let assignments = planned_counts.iter().zip(&host_map).flat_map(|(counts, host)| {
+        let kinds = counts.iter().zip(0..).filter(|(count, _)| **count > 0);
+        kinds.map(|(count, kind)| Assignment {
+            kind: crate::cluster::KindIndex(kind),
+            host: *host,
+            count: *count,
+        })
+    });
     assign(cluster, &assignments.collect::<Vec<Assignment>>())
 }
 
@@ -157,13 +145,9 @@ fn interchangeable_hosts(cluster: &Cluster) -> Vec<Vec<HostIndex>> {
 /// each row.
 fn greedy_matching(size: usize, gain: impl Fn(usize, usize) -> i64) -> Vec<usize> {
     let mut partner: Vec<usize> = (0..size).collect();
-    let mut pairs: Vec<(usize, usize)> = (0..size)
-        .flat_map(|row| (0..size).map(move |column| (row, column)))
-        .collect();
-    let gains: Vec<i64> = pairs
-        .iter()
-        .map(|(row, column)| gain(*row, *column))
-        .collect();
+    let mut pairs: Vec<(usize, usize)> =
+        (0..size).flat_map(|row| (0..size).map(move |column| (row, column))).collect();
+    let gains: Vec<i64> = pairs.iter().map(|(row, column)| gain(*row, *column)).collect();
     // Highest gain first. Ties prefer the diagonal, where a host keeps its planned units.
     sort_by_key(&mut pairs, |(row, column)| {
         (-gains[row * size + column], row != column, *row, *column)

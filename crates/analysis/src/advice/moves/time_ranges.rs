@@ -24,20 +24,15 @@ pub fn estimate(
         let ranges = sampler.downtime(plan.vms.get(cluster.vms[*vm].group)?);
         match step.time.way {
             MoveMethod::Live => ranges.live,
-            MoveMethod::Quick => ranges.quick.map(|quick| MigrationRanges {
-                total: quick,
-                downtime: quick,
-            }),
+            MoveMethod::Quick => {
+                ranges.quick.map(|quick| MigrationRanges { total: quick, downtime: quick })
+            }
             MoveMethod::Start | MoveMethod::Restart | MoveMethod::Unknown => None,
         }
     });
-    let ranges = vm_ranges
-        .collect::<Option<Vec<MigrationRanges>>>()
-        .and_then(in_sequence);
+    let ranges = vm_ranges.collect::<Option<Vec<MigrationRanges>>>().and_then(in_sequence);
     let range_around = |likely: Duration, range: Option<Range>| {
-        range.map_or(Range::exact(likely), |range| {
-            Range::around(likely, range.low, range.high)
-        })
+        range.map_or(Range::exact(likely), |range| Range::around(likely, range.low, range.high))
     };
     Some(MigrationRanges {
         total: range_around(total, ranges.map(|ranges| ranges.total)),

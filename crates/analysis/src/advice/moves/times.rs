@@ -92,10 +92,7 @@ pub fn time_between_hosts(
     match time.way {
         MoveMethod::Start => time,
         _ if cluster.keeps_running(unit, from, to) => time,
-        _ => MoveTime {
-            way: MoveMethod::Restart,
-            ..unit_time(cluster, unit, times, startup_time)
-        },
+        _ => MoveTime { way: MoveMethod::Restart, ..unit_time(cluster, unit, times, startup_time) },
     }
 }
 
@@ -118,11 +115,7 @@ fn unit_time(
 fn startup_time(times: &VmTimes) -> MoveTime {
     let outage = times.unplanned.as_ref().ok();
     let total = outage.map(|outage| outage.start_up.saturating_add(outage.boot));
-    MoveTime {
-        way: MoveMethod::Start,
-        total,
-        downtime: total,
-    }
+    MoveTime { way: MoveMethod::Start, total, downtime: total }
 }
 
 /// The time of a live migration, or of a quick migration if a live one does not finish.
@@ -140,10 +133,6 @@ fn migration_time(times: &VmTimes) -> MoveTime {
             total: Some(quick.downtime()),
             downtime: Some(quick.downtime()),
         },
-        Err(_) => MoveTime {
-            way: MoveMethod::Unknown,
-            total: None,
-            downtime: None,
-        },
+        Err(_) => MoveTime { way: MoveMethod::Unknown, total: None, downtime: None },
     }
 }

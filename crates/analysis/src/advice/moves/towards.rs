@@ -36,16 +36,8 @@ pub fn moves_towards(cluster: &Cluster, target: &Placement, times: &[VmTimes]) -
     if !audit::moves(&cluster, &homes, ordered.steps.iter().copied()).is_empty() {
         let targets = cluster.unit_indices().zip(&destinations).zip(&homes);
         let moved = targets.filter(|((_, destination), home)| destination != home);
-        ordered.stuck = moved
-            .map(|((unit, destination), _)| (unit, *destination))
-            .collect();
+        ordered.stuck = moved.map(|((unit, destination), _)| (unit, *destination)).collect();
         ordered.steps.clear();
     }
-    Some(timed_moves(
-        &cluster,
-        &homes,
-        &ordered,
-        times,
-        (0, Proof::Nothing),
-    ))
+    Some(timed_moves(&cluster, &homes, &ordered, times, (0, Proof::Nothing)))
 }

@@ -128,15 +128,13 @@ impl<'a> Constraints<'a> {
 
     /// An upper bound on a group's spread over the `remaining` hosts.
     fn max_spread(&self, group: u32, remaining: &[HostIndex]) -> usize {
-        let per_class = self.members_by_cpu[group as usize]
-            .iter()
-            .map(|(class, members)| {
-                let compatible = remaining.iter().copied().filter(|host| {
-                    let classes = class.zip(self.cluster.host(*host).processor);
-                    classes.is_none_or(|(needed, host_class)| needed == host_class)
-                });
-                self.count_domains(group, compatible).min(*members)
+        let per_class = self.members_by_cpu[group as usize].iter().map(|(class, members)| {
+            let compatible = remaining.iter().copied().filter(|host| {
+                let classes = class.zip(self.cluster.host(*host).processor);
+                classes.is_none_or(|(needed, host_class)| needed == host_class)
             });
+            self.count_domains(group, compatible).min(*members)
+        });
         let available = self.count_domains(group, remaining.iter().copied());
         available.min(per_class.sum())
     }
@@ -221,9 +219,8 @@ impl<'a> Constraints<'a> {
             let running = vms.find(|vm| reduced.vms[**vm].moves_running)?;
             self.original_hosts[*running]
         });
-        let mut strict = reduced
-            .restricted_to_compatible_cpus(&Placement(homes.collect()))
-            .into_owned();
+        let mut strict =
+            reduced.restricted_to_compatible_cpus(&Placement(homes.collect())).into_owned();
         let solution = surviving_current_placement(&strict, effort).filter(is_met);
         let solution = solution.or_else(|| search(&strict));
         if solution.is_some() || strict.exclusion_is_hard || strict.exclusion_groups.is_empty() {
@@ -237,10 +234,7 @@ impl<'a> Constraints<'a> {
     pub(super) fn are_met(&self, reduced: &Cluster, placement: &Placement) -> bool {
         let new_hosts = vm_hosts(reduced, placement);
         let class = |host: &Option<HostIndex>| self.cluster.host((*host)?).processor;
-        let mut moves = reduced
-            .vms
-            .iter()
-            .zip(self.original_hosts.iter().zip(&new_hosts));
+        let mut moves = reduced.vms.iter().zip(self.original_hosts.iter().zip(&new_hosts));
         let can_migrate = moves.all(|(vm, (from, to))| {
             let classes = class(from).zip(class(to));
             !vm.moves_running || classes.is_none_or(|(from, to)| from == to)

@@ -53,18 +53,13 @@ pub(super) fn shutdown_order(plan: &Plan) -> Vec<(usize, u32)> {
     let mut locations: BTreeMap<(&Option<String>, &Option<String>), Location> = BTreeMap::new();
     let groups = plan.hosts.iter().enumerate();
     for (index, group) in groups.filter(|(_, group)| group.state == HostState::InService) {
-        let location = locations
-            .entry((&group.site, &group.fault_domain))
-            .or_default();
+        let location = locations.entry((&group.site, &group.fault_domain)).or_default();
         for member in 0..group.count {
             let name = member_name(&group.name, group.count, member);
             if must_stay_on.contains(name.as_str()) {
                 continue;
             }
-            let vm_memory = memory_by_host
-                .get(name.as_str())
-                .copied()
-                .unwrap_or_default();
+            let vm_memory = memory_by_host.get(name.as_str()).copied().unwrap_or_default();
             let memory = group.memory.kib();
             location.memory = location.memory.saturating_add(memory);
             location.hosts.push(Candidate {
@@ -81,9 +76,7 @@ pub(super) fn shutdown_order(plan: &Plan) -> Vec<(usize, u32)> {
     }
     let mut order = Vec::new();
     let pop_from_largest = |locations: &mut BTreeMap<_, Location>| {
-        let nonempty = locations
-            .values_mut()
-            .filter(|location| !location.hosts.is_empty());
+        let nonempty = locations.values_mut().filter(|location| !location.hosts.is_empty());
         let location = nonempty.max_by_key(|location| location.memory)?;
         let host = location.hosts.pop()?;
         location.memory = location.memory.saturating_sub(host.memory);

@@ -14,11 +14,8 @@ pub(super) fn with_rules(plan: &Plan) -> Plan {
     let mut changed = plan.clone();
     changed.vms.clear();
     for group in &plan.vms {
-        let members: Vec<Vec<u32>> = plan
-            .services
-            .iter()
-            .map(|service| service.members(group))
-            .collect();
+        let members: Vec<Vec<u32>> =
+            plan.services.iter().map(|service| service.members(group)).collect();
         let rules_of = |member: u32| {
             let services = plan.services.iter().zip(&members);
             let memberships = services.filter(move |(service, nodes)| {
@@ -38,19 +35,13 @@ pub(super) fn with_rules(plan: &Plan) -> Plan {
             vm.rules.extend(rules_of(member));
             let services = changed.services.iter_mut().zip(&members);
             for (service, _) in services.filter(|(_, nodes)| nodes.binary_search(&member).is_ok()) {
-                service
-                    .vms
-                    .retain(|name| *name != vm.name && (member > 0 || *name != group.name));
+                service.vms.retain(|name| *name != vm.name && (member > 0 || *name != group.name));
                 service.vms.push(vm.name.clone());
             }
             changed.vms.push(vm);
         }
     }
-    for service in plan
-        .services
-        .iter()
-        .filter(|service| has_node_failover(service))
-    {
+    for service in plan.services.iter().filter(|service| has_node_failover(service)) {
         let name = format!("{PREFIX}{}", service.name);
         if changed.rules.iter().all(|rule| rule.name != name) {
             changed.rules.push(PlacementRule {

@@ -50,26 +50,22 @@ pub(super) fn rejection(
 /// While a cluster is not safe, a check that is merely assumed or does not apply may become unconfirmed. It may not
 /// have been evaluated before.
 pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
-    let was_evaluated = !matches!(
-        before.status,
-        SummaryStatus::NotSafe | SummaryStatus::NotApplicable
-    );
-    after
-        .concerns()
-        .find(|check| match before.state(check.kind) {
-            CheckState::Pass => true,
-            CheckState::Fail => false,
-            // The restart check is not evaluated while HA is off.
-            CheckState::NotApplicable
-                if before.state(crate::model::CheckKind::Ha) == CheckState::Fail =>
-            {
-                false
-            }
-            CheckState::Unconfirmed => check.state == CheckState::Fail,
-            CheckState::Assumed | CheckState::NotApplicable => {
-                was_evaluated || check.state == CheckState::Fail
-            }
-        })
+    let was_evaluated =
+        !matches!(before.status, SummaryStatus::NotSafe | SummaryStatus::NotApplicable);
+    after.concerns().find(|check| match before.state(check.kind) {
+        CheckState::Pass => true,
+        CheckState::Fail => false,
+        // The restart check is not evaluated while HA is off.
+        CheckState::NotApplicable
+            if before.state(crate::model::CheckKind::Ha) == CheckState::Fail =>
+        {
+            false
+        }
+        CheckState::Unconfirmed => check.state == CheckState::Fail,
+        CheckState::Assumed | CheckState::NotApplicable => {
+            was_evaluated || check.state == CheckState::Fail
+        }
+    })
 }
 
 /// Whether a cluster misses its target by more. New VMs must not add a failing scenario either.
@@ -95,20 +91,14 @@ fn disturbs_vms(changes: &[Change], plan: &Plan, after: &Answers) -> bool {
     if has_unstable_clones && changes.iter().any(reassigns_resources) {
         return true;
     }
-    let Some(effect) = after
-        .simulator
-        .immediate_effect(&after.cluster, &after.placement)
-    else {
+    let Some(effect) = after.simulator.immediate_effect(&after.cluster, &after.placement) else {
         return false;
     };
     let needs_placement = changes
         .iter()
         .any(|change| matches!(change, Change::MoveVm { .. } | Change::PreferHosts { .. }));
     let overruns = timeout::overruns(plan, &after.migration);
-    let mut moved = effect
-        .displaced
-        .iter()
-        .map(|(vm, _)| after.cluster.vms[*vm].group);
+    let mut moved = effect.displaced.iter().map(|(vm, _)| after.cluster.vms[*vm].group);
     !effect.succeeds()
         || !effect.is_exact
         || !effect.rebooted.is_empty()

@@ -60,13 +60,7 @@ impl Assessed {
         let plan = EditedPlan::new(plan.clone(), &changes)?.finish();
         let assessment = budget::trial(|| assess(&plan));
         let (problems, answers) = (assessment.problems.clone(), answers_or_error(assessment)?);
-        Ok(Assessed {
-            summary: answers.summary(),
-            changes,
-            plan,
-            answers,
-            problems,
-        })
+        Ok(Assessed { summary: answers.summary(), changes, plan, answers, problems })
     }
 
     pub(crate) fn plan(&self) -> &Plan {
@@ -84,10 +78,7 @@ impl Assessed {
 
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
 pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
-    budget::separate(budget::verdict_limit(effort), || {
-        assess_status(plan, effort, None)
-    })
-    .0
+    budget::separate(budget::verdict_limit(effort), || assess_status(plan, effort, None)).0
 }
 
 /// Assesses a plan to the status that `effort` would give. The full effort is spent only if a short
@@ -95,11 +86,7 @@ pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
 fn assess_status(plan: &Plan, effort: Effort, restart: Option<&RestartCheck>) -> Assessment {
     let short_effort = effort.to_decide(plan);
     let assessment = assess_with_restart(plan, short_effort, restart);
-    let Some(answers) = assessment
-        .answers
-        .as_ref()
-        .filter(|_| short_effort != effort)
-    else {
+    let Some(answers) = assessment.answers.as_ref().filter(|_| short_effort != effort) else {
         return assessment;
     };
     let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
@@ -114,12 +101,7 @@ pub(crate) fn answers_or_error(assessment: Assessment) -> Result<Answers, Proble
     assessment.answers.ok_or_else(|| {
         assessment.problems.into_iter().next().unwrap_or_else(|| {
             let cause = "The plan cannot be assessed.".to_owned();
-            Problem::error(
-                code::INVALID_CHANGE,
-                Place::Text,
-                cause,
-                "Check the changes.",
-            )
+            Problem::error(code::INVALID_CHANGE, Place::Text, cause, "Check the changes.")
         })
     })
 }

@@ -25,11 +25,7 @@ pub(crate) struct Baseline<'a> {
 
 impl<'a> Baseline<'a> {
     pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> Baseline<'a> {
-        Baseline {
-            plan,
-            answers,
-            effort,
-        }
+        Baseline { plan, answers, effort }
     }
 
     /// Applies exactly these changes, and runs all checks. Fails if a change is invalid, or if the
@@ -132,20 +128,13 @@ impl Checked {
     pub(crate) fn with_route(self, route: Option<Route>) -> Checked {
         let route =
             route.filter(|route| !route.moves.steps.is_empty() || !route.moves.stuck.is_empty());
-        Checked {
-            route: route.map(Box::new),
-            ..self
-        }
+        Checked { route: route.map(Box::new), ..self }
     }
 
     /// Why [`Checked::advise`] would fail.
     pub fn rejection(&self) -> Option<Rejection> {
-        let is_blocked = self
-            .route()
-            .is_some_and(|route| !route.moves.stuck.is_empty());
-        self.rejection
-            .clone()
-            .or(is_blocked.then_some(Rejection::BlockedMoves))
+        let is_blocked = self.route().is_some_and(|route| !route.moves.stuck.is_empty());
+        self.rejection.clone().or(is_blocked.then_some(Rejection::BlockedMoves))
     }
 
     /// Accepts the change as advice.
@@ -159,12 +148,7 @@ impl Checked {
 
     /// The changes, the changed plan, its assessment and its warnings, for the released result types.
     pub(crate) fn into_parts(self) -> (Vec<Change>, Plan, Answers, Vec<Problem>) {
-        (
-            self.after.changes,
-            self.after.plan,
-            self.after.answers,
-            self.after.problems,
-        )
+        (self.after.changes, self.after.plan, self.after.answers, self.after.problems)
     }
 }
 

@@ -57,10 +57,7 @@ fn check_count(count: u32, present: u64, limit: u64, kind: &str) -> Result<(), P
     if count > 0 && present + u64::from(count) <= limit {
         return Ok(());
     }
-    let action = format!(
-        "Enter a number from 1 to {}.",
-        limit.saturating_sub(present)
-    );
+    let action = format!("Enter a number from 1 to {}.", limit.saturating_sub(present));
     Err(invalid(format!("{count} {kind} cannot be added."), &action))
 }
 
@@ -96,17 +93,11 @@ impl EditedPlan {
             plan.pin_cpu_load();
         }
         match change {
-            Change::AddVms {
-                count,
-                memory_mib,
-                vcpus,
-            } => self.add_vms(*count, *memory_mib, *vcpus)?,
+            Change::AddVms { count, memory_mib, vcpus } => {
+                self.add_vms(*count, *memory_mib, *vcpus)?
+            }
             Change::RemoveVm { vm } => remove_vm(plan, vm)?,
-            Change::ResizeVm {
-                vm,
-                memory_mib,
-                vcpus,
-            } => resize_vm(plan, vm, *memory_mib, *vcpus)?,
+            Change::ResizeVm { vm, memory_mib, vcpus } => resize_vm(plan, vm, *memory_mib, *vcpus)?,
             Change::MoveVm { vm, host } => {
                 // These lookups split the VM's group if necessary, and report unknown names.
                 let movable = movable.unwrap_or_else(|| movable_in_group(plan));
@@ -118,16 +109,10 @@ impl EditedPlan {
                 }
                 self.targets.insert(vm.clone(), host.clone());
             }
-            Change::AddHosts {
-                count,
-                memory_mib,
-                cores,
-            } => add_hosts(plan, *count, *memory_mib, *cores)?,
-            Change::ResizeHost {
-                host,
-                memory_mib,
-                cores,
-            } => {
+            Change::AddHosts { count, memory_mib, cores } => {
+                add_hosts(plan, *count, *memory_mib, *cores)?
+            }
+            Change::ResizeHost { host, memory_mib, cores } => {
                 let position = names::isolate_host(plan, host)?;
                 resize_host(&mut plan.hosts[position], *memory_mib, *cores);
             }
@@ -155,10 +140,7 @@ impl EditedPlan {
     fn add_vms(&mut self, count: u32, memory_mib: u32, vcpus: u32) -> Result<(), Problem> {
         let plan = &self.plan;
         check_count(count, plan.vm_count(), MAX_VMS, "VMs")?;
-        let size = ProbeVm {
-            memory: Memory::from_mib(memory_mib.into()),
-            vcpus,
-        };
+        let size = ProbeVm { memory: Memory::from_mib(memory_mib.into()), vcpus };
         self.new_vms.push(new_vms(plan, &self.new_vms, size, count));
         Ok(())
     }
@@ -178,13 +160,10 @@ impl EditedPlan {
                 name => name.to_owned(),
             };
             let is_taken = |member: &String| {
-                existing
-                    .clone()
-                    .any(|(other, count)| member_index(other, count, member).is_some())
+                existing.clone().any(|(other, count)| member_index(other, count, member).is_some())
             };
-            if let Some(taken) = (0..count)
-                .map(|member| member_name(&name, count, member))
-                .find(is_taken)
+            if let Some(taken) =
+                (0..count).map(|member| member_name(&name, count, member)).find(is_taken)
             {
                 return Err(invalid(
                     format!("Another VM is named “{}”.", excerpt(&taken)),
@@ -252,9 +231,7 @@ impl EditedPlan {
     /// The hosts that leave in this way.
     pub(crate) fn departing_hosts(&self, departure: Departure) -> Vec<&String> {
         let departures = self.departures.iter();
-        departures
-            .filter_map(|(host, kind)| (*kind == departure).then_some(host))
-            .collect()
+        departures.filter_map(|(host, kind)| (*kind == departure).then_some(host)).collect()
     }
 }
 
@@ -279,10 +256,7 @@ fn set_priority(plan: &mut Plan, vm: &str, priority: &str) -> Result<(), Problem
     let entered = Assignment::new("vms[].priority", priority)
         .and_then(|assignment| assignment.apply_to(&mut plan.vms[position..=position]));
     entered.map_err(|action| {
-        invalid(
-            format!("“{}” is not a priority.", excerpt(priority)),
-            &action,
-        )
+        invalid(format!("“{}” is not a priority.", excerpt(priority)), &action)
     })?;
     Ok(())
 }

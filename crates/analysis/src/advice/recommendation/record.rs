@@ -20,12 +20,7 @@ pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
     changes.extend(setting_changes(&before.pools, &after.pools));
     changes.extend(setting_changes(&before.import_notes, &after.import_notes));
     changes.extend(setting_changes(&before.services, &after.services));
-    changes.extend(
-        before
-            .rules
-            .iter()
-            .flat_map(|rule| rule_changes(rule, after)),
-    );
+    changes.extend(before.rules.iter().flat_map(|rule| rule_changes(rule, after)));
     changes.extend(host_changes(before, after));
     changes.extend(setting_changes(&before.vms, &after.vms));
     changes
@@ -35,25 +30,18 @@ pub(crate) fn settings(before: &Plan, after: &Plan) -> Vec<Change> {
 fn rule_changes(rule: &PlacementRule, after: &Plan) -> Vec<Change> {
     match after.rules.iter().find(|other| other.name == rule.name) {
         Some(edited) => setting_changes(from_ref(rule), from_ref(edited)),
-        None => vec![Change::RemoveRule {
-            rule: rule.name.clone(),
-        }],
+        None => vec![Change::RemoveRule { rule: rule.name.clone() }],
     }
 }
 
 /// The moves from the plan's current placement to another one. `cluster` has the plan's VMs.
 pub(crate) fn moves_to(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Vec<Change> {
-    let hosts: Vec<String> = cluster
-        .host_indices()
-        .map(|host| cluster.host_name(host))
-        .collect();
+    let hosts: Vec<String> = cluster.host_indices().map(|host| cluster.host_name(host)).collect();
     let vms = members(plan).zip(vm_labels(plan)).zip(&cluster.vms);
     let moves = vms.filter_map(|(((group, member), label), vm)| {
         let host = &hosts[placement.host_of(vm.unit?)?];
-        (group.current_host(member) != Some(host)).then(|| Change::MoveVm {
-            vm: label,
-            host: host.clone(),
-        })
+        (group.current_host(member) != Some(host))
+            .then(|| Change::MoveVm { vm: label, host: host.clone() })
     });
     moves.collect()
 }
@@ -69,9 +57,7 @@ fn setting_changes<T: Entry>(before: &[T], after: &[T]) -> Vec<Change> {
             continue;
         }
         for field in T::fields().filter(|field| field.entered(old) != field.entered(new)) {
-            let value = field
-                .entered(new)
-                .map_or_else(String::new, |value| field.text(value));
+            let value = field.entered(new).map_or_else(String::new, |value| field.text(value));
 
             let key = field.path.replacen("[]", &format!("[{label}]"), 1);
             if field.path == "hosts[].name" {
@@ -90,16 +76,10 @@ fn host_changes(before: &Plan, after: &Plan) -> Vec<Change> {
     for (position, group) in after.hosts.iter().enumerate().skip(before.hosts.len()) {
         let add = |count| {
             let (change, hosts) = (add_hosts(group, count), after.hosts[..position].to_vec());
-            let added = EditedPlan::new(
-                Plan {
-                    hosts,
-                    ..after.clone()
-                },
-                from_ref(&change),
-            )
-            .ok()?
-            .plan
-            .hosts;
+            let added = EditedPlan::new(Plan { hosts, ..after.clone() }, from_ref(&change))
+                .ok()?
+                .plan
+                .hosts;
             (added.len() == position + 1).then_some((change, added))
         };
         // Several new hosts may be distributed over racks, but one is always a single group.
@@ -113,11 +93,7 @@ fn host_changes(before: &Plan, after: &Plan) -> Vec<Change> {
 
 fn add_hosts(template: &HostGroup, count: u32) -> Change {
     let memory_mib = u32::try_from(template.memory.kib() / 1024).unwrap_or(u32::MAX);
-    Change::AddHosts {
-        count,
-        memory_mib,
-        cores: template.cores,
-    }
+    Change::AddHosts { count, memory_mib, cores: template.cores }
 }
 
 /// The changes that install restart preferences. `cluster` has the plan's VMs.
@@ -128,13 +104,10 @@ pub(crate) fn preferences(
 ) -> Vec<Change> {
     let labels = vm_labels(plan);
     let names = |hosts: &[HostIndex]| hosts.iter().map(|host| cluster.host_name(*host)).collect();
-    let restrictions = preferences
-        .restrictions
-        .iter()
-        .map(|rule| Change::RestrictHosts {
-            vm: labels[rule.vm].clone(),
-            hosts: names(&rule.hosts),
-        });
+    let restrictions = preferences.restrictions.iter().map(|rule| Change::RestrictHosts {
+        vm: labels[rule.vm].clone(),
+        hosts: names(&rule.hosts),
+    });
     let preferred = preferences.list.iter().map(|pin| Change::PreferHosts {
         vm: labels[pin.vm].clone(),
         hosts: names(&[pin.home, pin.restart]),

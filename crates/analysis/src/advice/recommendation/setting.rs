@@ -56,14 +56,10 @@ pub struct Assignment {
 impl Assignment {
     /// Parses `KEY=VALUE`, and checks that the key exists.
     pub fn parse(text: &str) -> Result<Assignment, String> {
-        let (key, value) = text
-            .split_once('=')
-            .ok_or("Enter a key and a value, such as storage.kind=ceph.")?;
+        let (key, value) =
+            text.split_once('=').ok_or("Enter a key and a value, such as storage.kind=ceph.")?;
         let assignment = Assignment::new(key, value)?;
-        Ok(Assignment {
-            prefers_member: !assignment.path.ends_with(".count"),
-            ..assignment
-        })
+        Ok(Assignment { prefers_member: !assignment.path.ends_with(".count"), ..assignment })
     }
 
     pub(crate) fn new(key: &str, value: &str) -> Result<Assignment, String> {
@@ -100,10 +96,7 @@ impl Assignment {
             [] => {
                 "There is no such setting. docs/reference/plan-file.md lists the keys.".to_owned()
             }
-            _ => format!(
-                "There is no such setting. Did you mean {}?",
-                similar.join(" or ")
-            ),
+            _ => format!("There is no such setting. Did you mean {}?", similar.join(" or ")),
         })
     }
 
@@ -138,17 +131,10 @@ impl Assignment {
             return None;
         }
         match self.path.split_once("[]")?.0 {
-            "hosts" => Some((
-                plan.hosts
-                    .iter()
-                    .find(|group| group.name == self.name)?
-                    .count,
-                "hosts",
-            )),
-            "vms" => Some((
-                plan.vms.iter().find(|group| group.name == self.name)?.count,
-                "VMs",
-            )),
+            "hosts" => {
+                Some((plan.hosts.iter().find(|group| group.name == self.name)?.count, "hosts"))
+            }
+            "vms" => Some((plan.vms.iter().find(|group| group.name == self.name)?.count, "VMs")),
             _ => None,
         }
     }
@@ -169,12 +155,7 @@ impl Assignment {
             "To change only one, name a member such as “{}”.",
             excerpt(&member_name(&self.name, members, 1))
         );
-        Some(Problem::warning(
-            code::GROUP_CHANGED,
-            Place::Text,
-            cause,
-            &action,
-        ))
+        Some(Problem::warning(code::GROUP_CHANGED, Place::Text, cause, &action))
     }
 
     /// Fails if the key names an entry, but none was changed.
@@ -182,10 +163,7 @@ impl Assignment {
         if changed > 0 || self.name.is_empty() {
             return Ok(());
         }
-        Err(format!(
-            "No entry is named “{}”. Check the name in “headroom export plan”.",
-            self.name
-        ))
+        Err(format!("No entry is named “{}”. Check the name in “headroom export plan”.", self.name))
     }
 
     /// Sets the field in the selected entries, and returns their number. That is 0 if the field
@@ -203,20 +181,15 @@ impl Assignment {
         let mut selected = entries.iter_mut().enumerate().filter(|(position, entry)| {
             self.name.is_empty() || self.name == entry.name() || numbered == Some(*position)
         });
-        let changed = selected.try_fold(0, |count, (_, entry)| {
-            field.read(entry, &text).map(|()| count + 1)
-        });
+        let changed =
+            selected.try_fold(0, |count, (_, entry)| field.read(entry, &text).map(|()| count + 1));
         changed.map_err(|error| match field.kind.options() {
             choices if choices.is_empty() || choices.iter().any(|choice| choice.key == text) => {
                 error
             }
             choices => format!(
                 "Choose one of these: {}.",
-                choices
-                    .iter()
-                    .map(|choice| choice.key)
-                    .collect::<Vec<_>>()
-                    .join(", ")
+                choices.iter().map(|choice| choice.key).collect::<Vec<_>>().join(", ")
             ),
         })
     }

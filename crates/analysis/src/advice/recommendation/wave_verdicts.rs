@@ -35,17 +35,8 @@ impl<'a> WaveVerdicts<'a> {
     pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
         let is_relocatable = plan.pacemaker.is_none()
             && answers.cluster.apart.is_empty()
-            && PlanRules::from_plan(plan)
-                .merged_location_affinity()
-                .iter()
-                .all(Option::is_none);
-        WaveVerdicts {
-            plan,
-            answers,
-            effort,
-            is_relocatable,
-            previous: Cell::new(None),
-        }
+            && PlanRules::from_plan(plan).merged_location_affinity().iter().all(Option::is_none);
+        WaveVerdicts { plan, answers, effort, is_relocatable, previous: Cell::new(None) }
     }
 
     /// The verdict for this number of failures, while these hosts are off and the VMs are in this placement.
@@ -65,8 +56,7 @@ impl<'a> WaveVerdicts<'a> {
         let result =
             updated.map_or_else(|| self.assess(hosts, placement, failures).map(Box::new), Ok)?;
         let summary = result.summary.clone();
-        self.previous
-            .set((result.answers.placement == *placement).then_some(result));
+        self.previous.set((result.answers.placement == *placement).then_some(result));
         Ok(summary)
     }
 
@@ -85,13 +75,10 @@ impl<'a> WaveVerdicts<'a> {
             .zip(&self.answers.placement.0)
             .map(|(during, before)| during.or(*before));
         let mut changes = moves_to(self.plan, cluster, &Placement(unit_hosts.collect()));
-        changes.extend(hosts.iter().map(|host| Change::PowerOff {
-            host: cluster.host_name(*host),
-        }));
-        changes.push(Change::Set {
-            key: "policy.tolerate".to_owned(),
-            value: failures.to_string(),
-        });
+        changes
+            .extend(hosts.iter().map(|host| Change::PowerOff { host: cluster.host_name(*host) }));
+        changes
+            .push(Change::Set { key: "policy.tolerate".to_owned(), value: failures.to_string() });
         Assessed::quick(self.plan, changes, self.effort)
     }
 
@@ -112,22 +99,15 @@ impl<'a> WaveVerdicts<'a> {
                 self.plan.hosts[self.answers.cluster.host(host).group].state
             };
         }
-        for (unit, host) in cluster
-            .units
-            .iter()
-            .zip(&placement.0)
-            .filter(|(unit, host)| unit.home != **host)
+        for (unit, host) in
+            cluster.units.iter().zip(&placement.0).filter(|(unit, host)| unit.home != **host)
         {
             for vm in unit.vms.iter().map(|vm| &cluster.vms[*vm]) {
                 set_host(&mut plan.vms[vm.group], vm, cluster.host_name((*host)?))?;
             }
         }
         plan.policy.tolerate = Some(failures);
-        budget::trial(|| {
-            result
-                .answers
-                .relocate(&result.plan, placement, self.effort)
-        });
+        budget::trial(|| result.answers.relocate(&result.plan, placement, self.effort));
         result.summary = result.answers.summary();
         Some(result)
     }
@@ -174,19 +154,12 @@ mod tests {
                 // An incremental update retains the `changes` of the earlier wave, which is how it
                 // is detected here.
                 let cached = verdicts.previous.take();
-                if let Some(cached) = cached
-                    .as_ref()
-                    .filter(|cached| cached.answers.placement == wave.placement)
+                if let Some(cached) =
+                    cached.as_ref().filter(|cached| cached.answers.placement == wave.placement)
                 {
                     updates += usize::from(cached.changes != expected.changes);
-                    assert_eq!(
-                        cached.answers.levels, expected.answers.levels,
-                        "seed {seed}"
-                    );
-                    assert_eq!(
-                        cached.answers.restart, expected.answers.restart,
-                        "seed {seed}"
-                    );
+                    assert_eq!(cached.answers.levels, expected.answers.levels, "seed {seed}");
+                    assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
                 }
                 verdicts.previous.set(cached);
             }

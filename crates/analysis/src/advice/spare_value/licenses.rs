@@ -18,9 +18,7 @@ const VMS_PER_STANDARD_LICENSE: u64 = 2;
 
 /// The number of cores to license for Windows Server on one host.
 pub fn windows_cores(cores: u32, processors: u32) -> u64 {
-    billable_cores(cores, processors, 8)
-        .max(16)
-        .next_multiple_of(2)
+    billable_cores(cores, processors, 8).max(16).next_multiple_of(2)
 }
 
 /// The number of cores to license for the hypervisor on all hosts, with the vendor's minimums per
@@ -66,10 +64,7 @@ pub fn windows(
     let price =
         |price: u32, licenses: u64| (u64::from(price) * cores * licenses).div_ceil(CORES_PER_PRICE);
     let standard = standard.map(|unit_price| {
-        (
-            Edition::Standard,
-            price(unit_price, vms.div_ceil(VMS_PER_STANDARD_LICENSE)),
-        )
+        (Edition::Standard, price(unit_price, vms.div_ceil(VMS_PER_STANDARD_LICENSE)))
     });
     let datacenter = datacenter.map(|unit_price| (Edition::Datacenter, price(unit_price, 1)));
     let editions = standard.into_iter().chain(datacenter);
@@ -88,10 +83,7 @@ mod tests {
         assert_eq!(windows_cores(24, 2), 24);
         assert_eq!(windows_cores(24, 4), 32);
         assert_eq!(windows_cores(33, 1), 34);
-        let vmware = LicensedCores {
-            each_processor: 16,
-            in_all: 72,
-        };
+        let vmware = LicensedCores { each_processor: 16, in_all: 72 };
         assert_eq!(hypervisor_cores(vmware, 16, 2, 2), 72);
         assert_eq!(hypervisor_cores(vmware, 16, 2, 3), 96);
         assert_eq!(hypervisor_cores(vmware, 64, 2, 3), 192);
@@ -99,14 +91,8 @@ mod tests {
 
     #[test]
     fn a_price_for_one_edition_is_enough() {
-        assert_eq!(
-            windows(32, 2, 3, [Some(100), None]),
-            Some((Edition::Standard, 400))
-        );
-        assert_eq!(
-            windows(32, 2, 3, [None, Some(600)]),
-            Some((Edition::Datacenter, 1_200))
-        );
+        assert_eq!(windows(32, 2, 3, [Some(100), None]), Some((Edition::Standard, 400)));
+        assert_eq!(windows(32, 2, 3, [None, Some(600)]), Some((Edition::Datacenter, 1_200)));
         assert_eq!(windows(32, 2, 3, [None, None]), None);
     }
 }

@@ -116,11 +116,7 @@ impl Amount {
     /// The cost of `time` at `price` per hour.
     pub fn from_hourly_price(price: u32, time: &Range) -> Amount {
         let cost = |time: Duration| f64::from(price) * time.as_secs_f64() / 3600.0;
-        Amount {
-            low: cost(time.low),
-            likely: cost(time.likely),
-            high: time.high.map(cost),
-        }
+        Amount { low: cost(time.low), likely: cost(time.likely), high: time.high.map(cost) }
     }
 
     /// Adds a fixed cost to the whole range.
@@ -187,10 +183,7 @@ fn compare(plan: &Plan, effort: Effort) -> Option<CostComparison> {
     levels.reverse();
     levels.dedup_by(|first, second| (first.hosts, &first.like) == (second.hosts, &second.like));
     levels.reverse();
-    Some(CostComparison {
-        asked: target,
-        levels,
-    })
+    Some(CostComparison { asked: target, levels })
 }
 
 /// The host classes to compare, and the largest class as a fallback. Priced classes are compared if
@@ -254,9 +247,7 @@ fn yearly_downtime(
         .iter_mut()
         .filter(|timeline| timeline.result.is_overcommitted && timeline.left_over.is_empty())
     {
-        timeline
-            .left_over
-            .extend(timeline.result.best_case.vms(VmOutcome::FindsNoRoom));
+        timeline.left_over.extend(timeline.result.best_case.vms(VmOutcome::FindsNoRoom));
     }
     let year = year(plan, answers, &timelines);
     let year_for = |wanted: Method| -> Option<&MethodYear> {
@@ -264,15 +255,12 @@ fn yearly_downtime(
         let entry = methods.find(|(method, _)| *method == wanted)?;
         entry.1.as_ref().ok()
     };
-    let best_method = year_for(Method::Live)
-        .or(year_for(Method::Quick))
-        .or(year_for(Method::Alone))?;
+    let best_method =
+        year_for(Method::Live).or(year_for(Method::Quick)).or(year_for(Method::Alone))?;
     Some(match failures {
         // This already includes the VMs that cannot restart.
         0 => best_method.downtime(),
-        _ => best_method
-            .downtime()
-            .plus(downtime_beyond_tolerance(plan, hosts, failures)),
+        _ => best_method.downtime().plus(downtime_beyond_tolerance(plan, hosts, failures)),
     })
 }
 
@@ -285,11 +273,7 @@ fn downtime_beyond_tolerance(plan: &Plan, hosts: u32, failures: u32) -> Range {
         let repair = case.number(UncertainInput::Repair, operations.repair_hours);
         seconds(mean_excess_share(hosts, failures, mtbf, repair) * YEAR.as_secs_f64())
     };
-    Range::around(
-        time(&Case::LIKELY),
-        time(&Case::good()),
-        Some(time(&Case::bad())),
-    )
+    Range::around(time(&Case::LIKELY), time(&Case::good()), Some(time(&Case::bad())))
 }
 
 /// The yearly costs of hosts like `template`, excluding downtime. `peak_vms` has the highest VM
@@ -308,9 +292,7 @@ fn fixed_amounts(plan: &Plan, template: &HostGroup, peak_vms: &[u64]) -> Amounts
     let megawatt_hours =
         f64::from(host_watts(plan, template.cores.into()).value) * HOURS_PER_YEAR / 1e6;
     Amounts {
-        hosts: template
-            .price
-            .and_then(|price| Some(f64::from(price) * f64::from(hosts) / years?)),
+        hosts: template.price.and_then(|price| Some(f64::from(price) * f64::from(hosts) / years?)),
         hypervisor: costs.core_year.and_then(hypervisor),
         windows: processors.and_then(|processors| {
             let per_host = peak_vms.iter().map(|vms| windows_vms(plan, *vms));
@@ -337,18 +319,12 @@ fn windows_licenses(
     }
     // The last free Hyper-V Server was 2019, so later hosts need a license even without Windows
     // VMs.
-    let host_needs_license = matches!(
-        plan.platform,
-        PlatformId::HyperV2022 | PlatformId::HyperV2025
-    );
+    let host_needs_license =
+        matches!(plan.platform, PlatformId::HyperV2022 | PlatformId::HyperV2025);
     let mut total = Windows::default();
     for vms in vms_per_host {
-        let (edition, price) = windows(
-            cores,
-            processors,
-            vms.max(host_needs_license.into()),
-            prices,
-        )?;
+        let (edition, price) =
+            windows(cores, processors, vms.max(host_needs_license.into()), prices)?;
         match edition {
             Edition::Standard => total.standard += 1,
             Edition::Datacenter => total.datacenter += 1,

@@ -54,17 +54,10 @@ fn failure_sets(cluster: &Cluster, failures: u32) -> Vec<Vec<HostIndex>> {
 /// failures.
 pub(super) fn peak_vm_counts(answers: &Answers, failures: u32) -> Vec<u64> {
     let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let home = |vm: VmIndex| {
-        cluster.vms[vm]
-            .unit
-            .and_then(|unit| placement.host_of(unit))
-    };
+    let home = |vm: VmIndex| cluster.vms[vm].unit.and_then(|unit| placement.host_of(unit));
     let mut before = vec![0_u64; cluster.hosts.len()];
     let vms = (0..cluster.vms.len() as u32).map(VmIndex);
-    for host in vms
-        .filter(|vm| !cluster.vms[*vm].is_stopped)
-        .filter_map(home)
-    {
+    for host in vms.filter(|vm| !cluster.vms[*vm].is_stopped).filter_map(home) {
         before[host] += 1;
     }
     let mut peaks = before.clone();
@@ -93,10 +86,7 @@ pub(super) fn peak_vm_counts(answers: &Answers, failures: u32) -> Vec<u64> {
                 after[to] += 1;
             }
         }
-        for host in cluster
-            .hosts_in_service()
-            .filter(|host| !failed.contains(host))
-        {
+        for host in cluster.hosts_in_service().filter(|host| !failed.contains(host)) {
             peaks[host] = peaks[host].max(after[host]);
         }
     }

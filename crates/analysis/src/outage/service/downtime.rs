@@ -55,11 +55,8 @@ pub fn load_balancer_detection(plan: &Plan) -> Range {
 }
 
 /// Assumed time until a hung application is reported: likely, minimum and maximum.
-pub const OPERATOR_RESPONSE: [Duration; 3] = [
-    Duration::from_secs(30 * 60),
-    Duration::from_secs(5 * 60),
-    Duration::from_secs(2 * 3_600),
-];
+pub const OPERATOR_RESPONSE: [Duration; 3] =
+    [Duration::from_secs(30 * 60), Duration::from_secs(5 * 60), Duration::from_secs(2 * 3_600)];
 
 /// The time until a hung guest is restarted. The cluster does this if it protects the guest and
 /// monitors the application, and otherwise an operator does. If monitoring is not specified, the
@@ -73,10 +70,7 @@ pub fn hang_detection(plan: &Plan, service: &Service, takeover: Takeover) -> Ran
         _ if takeover == Takeover::Nothing => manual,
         Some(true) => monitored,
         Some(false) => manual,
-        None => Range {
-            high: manual.high,
-            ..monitored
-        },
+        None => Range { high: manual.high, ..monitored },
     }
 }
 
@@ -149,9 +143,7 @@ impl<'a> DowntimeModel<'a> {
             let nodes = placed.nodes.iter().copied();
             ServiceHost {
                 failure,
-                nodes: nodes
-                    .filter(|node| failure.failed.hosts.contains(&node.host))
-                    .collect(),
+                nodes: nodes.filter(|node| failure.failed.hosts.contains(&node.host)).collect(),
                 stops_for_patch: !quorum_and_storage.is_available_without(&failure.failed.hosts),
             }
         });
@@ -168,19 +160,13 @@ impl<'a> DowntimeModel<'a> {
     /// The downtime under this takeover mechanism, if `spare` nodes may be down simultaneously.
     pub(super) fn downtime(&self, takeover: Takeover, spare: u32) -> ServiceDowntime {
         let patch = patch_duration(self.operations.guest_patch_minutes);
-        let groups = self
-            .placed
-            .nodes
-            .iter()
-            .map(|node| &self.groups[&node.group]);
+        let groups = self.placed.nodes.iter().map(|node| &self.groups[&node.group]);
         let (planned_failover, unplanned_failover) = self.failover_times(takeover);
         let downtime_for = |node_downtimes: Vec<Range>, failover_time: Range| {
             combine_node_downtimes(node_downtimes, spare, failover_time)
         };
-        let guest_patches: Vec<EventDowntime> = groups
-            .clone()
-            .map(|_| downtime_for(vec![patch], planned_failover))
-            .collect();
+        let guest_patches: Vec<EventDowntime> =
+            groups.clone().map(|_| downtime_for(vec![patch], planned_failover)).collect();
         let detection = hang_detection(self.placed.plan, self.placed.service, takeover);
         let guest_crashes =
             groups.map(|group| downtime_for(vec![detection.plus(group.boot)], unplanned_failover));
@@ -188,22 +174,18 @@ impl<'a> DowntimeModel<'a> {
         let hosts = self.hosts.iter();
         let drained_hosts =
             hosts.filter(|host| host.affects_service(host.stops_for_patch, takeover));
-        let host_patches: Vec<EventDowntime> = drained_hosts
-            .map(|host| self.host_patch_downtime(host, takeover, spare))
-            .collect();
+        let host_patches: Vec<EventDowntime> =
+            drained_hosts.map(|host| self.host_patch_downtime(host, takeover, spare)).collect();
         let hosts = self.hosts.iter();
         let failed_hosts =
             hosts.filter(|host| host.affects_service(host.failure.restarts.is_err(), takeover));
-        let host_failures: Vec<Result<EventDowntime, NeverStarts>> = failed_hosts
-            .map(|host| self.host_failure_downtime(host, takeover, spare))
-            .collect();
+        let host_failures: Vec<Result<EventDowntime, NeverStarts>> =
+            failed_hosts.map(|host| self.host_failure_downtime(host, takeover, spare)).collect();
         // After the cluster has stopped, the nodes boot again.
         let boots = self.groups.values().map(|group| group.boot);
         let slowest_boot = boots.max_by_key(|boot| boot.likely).unwrap_or(NO_DOWNTIME);
-        let until_repaired = host_failures
-            .iter()
-            .filter(|result| result.is_err())
-            .map(|_| EventDowntime {
+        let until_repaired =
+            host_failures.iter().filter(|result| result.is_err()).map(|_| EventDowntime {
                 time: repair_time(&self.operations).plus(slowest_boot),
                 others_take_over: false,
             });
@@ -271,11 +253,7 @@ impl<'a> DowntimeModel<'a> {
         let time = migrations.into_iter().fold(NO_DOWNTIME, Range::plus);
         let is_taken_over = is_guest_cluster && planned_failover.likely < time.likely;
         EventDowntime {
-            time: if is_taken_over {
-                planned_failover
-            } else {
-                time
-            },
+            time: if is_taken_over { planned_failover } else { time },
             others_take_over: spare > 0,
         }
     }
@@ -296,16 +274,11 @@ impl<'a> DowntimeModel<'a> {
     pub(super) fn replica_recovery_time(&self) -> Range {
         let [likely, low, high] = OPERATOR_RESPONSE;
         let starts = self.scenarios.replicas.max(self.placed.nodes.len()) as u32;
-        let starts = Range::for_input(
-            UncertainInput::StartUp,
-            START_UP.value.saturating_mul(starts),
-            false,
-        );
+        let starts =
+            Range::for_input(UncertainInput::StartUp, START_UP.value.saturating_mul(starts), false);
         let boots = self.groups.values().map(|group| group.boot);
         let boot = boots.max_by_key(|boot| boot.likely).unwrap_or(NO_DOWNTIME);
-        Range::around(likely, low, Some(high))
-            .plus(starts)
-            .plus(boot)
+        Range::around(likely, low, Some(high)).plus(starts).plus(boot)
     }
 
     /// The downtime of each node on a patched host, as `(nodes that are shut down, nodes that
@@ -316,10 +289,7 @@ impl<'a> DowntimeModel<'a> {
         for node in nodes {
             let group = &self.groups[&node.group];
             let fits_elsewhere = self.scenarios.unmovable.binary_search(&node.vm).is_err();
-            match group
-                .round_trip
-                .filter(|_| fits_elsewhere && takeover != Takeover::Nothing)
-            {
+            match group.round_trip.filter(|_| fits_elsewhere && takeover != Takeover::Nothing) {
                 Some(time) => migrations.push(time),
                 None => shutdowns.push(patch.plus(group.boot)),
             }
@@ -390,15 +360,9 @@ impl<'a> DowntimeModel<'a> {
     ) -> Range {
         let sources = source_count.max(1) as f64;
         let yearly = downtimes.iter().map(|downtime| {
-            let share = if downtime.others_take_over {
-                1.0 / sources
-            } else {
-                1.0
-            };
+            let share = if downtime.others_take_over { 1.0 / sources } else { 1.0 };
             let frequency = |case: &_| events_per_year(event, &self.operations, case) * share;
-            let year = downtime
-                .time
-                .map(|case, time| total_downtime(frequency(case), time));
+            let year = downtime.time.map(|case, time| total_downtime(frequency(case), time));
             Range::around(year.likely, year.low, year.high)
         });
         yearly.fold(NO_DOWNTIME, Range::plus)
@@ -417,14 +381,8 @@ fn combine_node_downtimes(
     let last_needed = node_downtimes.len().checked_sub(1);
     let last_needed = last_needed.and_then(|last| last.checked_sub(spare as usize));
     match last_needed.and_then(|last_needed| node_downtimes.get(last_needed)) {
-        Some(time) => EventDowntime {
-            time: *time,
-            others_take_over: false,
-        },
-        None => EventDowntime {
-            time: failover_time,
-            others_take_over: true,
-        },
+        Some(time) => EventDowntime { time: *time, others_take_over: false },
+        None => EventDowntime { time: failover_time, others_take_over: true },
     }
 }
 

@@ -45,22 +45,14 @@ impl<'a> PlacedService<'a> {
         answers: &'a Answers,
         service: &'a Service,
     ) -> PlacedService<'a> {
-        let members: Vec<Vec<u32>> = plan
-            .vms
-            .iter()
-            .map(|group| service.members(group))
-            .collect();
+        let members: Vec<Vec<u32>> = plan.vms.iter().map(|group| service.members(group)).collect();
         let mut nodes = Vec::new();
         for (index, vm) in answers.cluster.vms.iter().enumerate() {
             let host = vm.unit.and_then(|unit| answers.placement.host_of(unit));
             let is_member = members[vm.group].binary_search(&vm.member).is_ok();
             let runs = is_member && plan.vms[vm.group].power == Power::Running;
             if let Some(host) = host.filter(|_| runs) {
-                nodes.push(Node {
-                    vm: VmIndex(index as u32),
-                    host,
-                    group: vm.group,
-                });
+                nodes.push(Node { vm: VmIndex(index as u32), host, group: vm.group });
             }
         }
         let mut settings = EffectiveService::from_service(service);
@@ -128,11 +120,7 @@ impl<'a> PlacedService<'a> {
         let needed = self.service.needed.unwrap_or(1).max(1);
         let spare = self.spare_by(takeover, needed, self.has_witness != Some(false));
         let cluster_nodes = self.nodes.len() as u32;
-        if spare.is_some_and(|spare| spare >= cluster_nodes) {
-            cluster_nodes
-        } else {
-            0
-        }
+        if spare.is_some_and(|spare| spare >= cluster_nodes) { cluster_nodes } else { 0 }
     }
 
     /// How many of its VMs run on these hosts.
@@ -165,15 +153,12 @@ impl<'a> PlacedService<'a> {
         let mut nodes_per_unit: Vec<u32> = units.map(|unit| self.nodes_on(&unit.hosts)).collect();
         sort_by_key(&mut nodes_per_unit, |vms| std::cmp::Reverse(*vms));
         let mut remaining_spare = self.spare().unwrap_or_default();
-        let survived = nodes_per_unit
-            .iter()
-            .zip(1..)
-            .take_while(|(vms, failures)| {
-                let is_enough = remaining_spare >= **vms && **vms > 0;
-                remaining_spare = remaining_spare.saturating_sub(**vms);
-                let health = self.answers.ground.after(*failures);
-                is_enough && health.and(Verdict::Survives) == Verdict::Survives
-            });
+        let survived = nodes_per_unit.iter().zip(1..).take_while(|(vms, failures)| {
+            let is_enough = remaining_spare >= **vms && **vms > 0;
+            remaining_spare = remaining_spare.saturating_sub(**vms);
+            let health = self.answers.ground.after(*failures);
+            is_enough && health.and(Verdict::Survives) == Verdict::Survives
+        });
         survived.count() as u32
     }
 }
@@ -203,9 +188,7 @@ pub fn has_anti_affinity(plan: &Plan, service: &Service) -> bool {
     let covers = |rule: &Rule, group: usize| rule.groups.binary_search(&group).is_ok();
     let covers_all = |rule: &Rule| groups.iter().all(|(group, _)| covers(rule, *group));
     let covers_pairs = |(group, vms): &(usize, usize)| {
-        let mut others = groups
-            .iter()
-            .filter(|(other, _)| other != group || *vms > 1);
+        let mut others = groups.iter().filter(|(other, _)| other != group || *vms > 1);
         others.all(|(other, _)| anti_affinity_rules(*group).any(|rule| covers(rule, *other)))
     };
     anti_affinity_rules(groups[0].0).any(covers_all) || groups.iter().all(covers_pairs)

@@ -32,12 +32,10 @@ fn recommend(plan: &Plan, expected_tolerated: u32) -> RecommendedActions {
 /// The codes of the failed readiness checks, such as N3 (quorum) or S1 (anti-affinity). See
 /// `docs/reference/readiness.md`.
 fn failed_checks(deficiencies: &[Deficiency]) -> Vec<&str> {
-    let codes = deficiencies
-        .iter()
-        .filter_map(|deficiency| match deficiency {
-            Deficiency::Danger { code, .. } => Some(*code),
-            _ => None,
-        });
+    let codes = deficiencies.iter().filter_map(|deficiency| match deficiency {
+        Deficiency::Danger { code, .. } => Some(*code),
+        _ => None,
+    });
     codes.collect()
 }
 
@@ -132,10 +130,7 @@ fn move_fixes_anti_affinity_violation() {
         assert_eq!(failed_checks(&fixes.now.lacks), ["S1"]);
         let action = &fixes.actions[0];
         assert!(matches!(action.steps.as_slice(), [Step::Move(_)]));
-        assert_ne!(
-            action.plan.vms[0].current_hosts,
-            action.plan.vms[1].current_hosts
-        );
+        assert_ne!(action.plan.vms[0].current_hosts, action.plan.vms[1].current_hosts);
         assert!(action.then.is_settled() && tolerated_after(action) == Some(1));
     }
 }
@@ -166,14 +161,8 @@ fn moves_separate_guest_cluster_nodes() {
 #[test]
 fn recommends_quorum_device_for_four_votes() {
     let mut plan = Plan::empty("four", PlatformId::Proxmox);
-    plan.hosts = vec![HostGroup {
-        count: 4,
-        ..HostGroup::new("node", Memory::from_gib(64), 16)
-    }];
-    plan.vms = vec![VmGroup {
-        count: 8,
-        ..VmGroup::new("vm", Memory::from_gib(8), 2)
-    }];
+    plan.hosts = vec![HostGroup { count: 4, ..HostGroup::new("node", Memory::from_gib(64), 16) }];
+    plan.vms = vec![VmGroup { count: 8, ..VmGroup::new("vm", Memory::from_gib(8), 2) }];
     // Quorum is three of four votes without the device, and three of five with it.
     let fixes = recommend(&plan, 1);
     assert_eq!(failed_checks(&fixes.now.lacks), ["N3"]);
@@ -196,10 +185,7 @@ fn more_data_copies_can_require_more_hosts() {
     let [Step::Buy(_), Step::Protect(Protection::FourCopies)] = action.steps.as_slice() else {
         panic!("{:?}", action.steps);
     };
-    assert_eq!(
-        (action.plan.host_count(), tolerated_after(action)),
-        (5, Some(2))
-    );
+    assert_eq!((action.plan.host_count(), tolerated_after(action)), (5, Some(2)));
 }
 
 /// The witness is in the first of two sites with two hosts each, so a failure of that site leaves 2
@@ -211,15 +197,8 @@ fn recommends_moving_witness_to_a_third_site() {
     plan.policy.witness_place = in_site(0);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    assert!(
-        matches!(action.steps.as_slice(), [Step::ThirdPlace]),
-        "{:?}",
-        action.steps
-    );
-    assert_eq!(
-        action.plan.policy.witness_place,
-        Some(WitnessPlace::Elsewhere)
-    );
+    assert!(matches!(action.steps.as_slice(), [Step::ThirdPlace]), "{:?}", action.steps);
+    assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
     assert_eq!(tolerated_after(action), Some(1));
 }
 
@@ -235,10 +214,7 @@ fn recommends_external_witness_for_even_votes_in_three_sites() {
             ..HostGroup::new(site, Memory::from_gib(64), 16)
         })
         .to_vec();
-    plan.vms = vec![VmGroup {
-        count: 6,
-        ..VmGroup::new("vm", Memory::from_gib(8), 2)
-    }];
+    plan.vms = vec![VmGroup { count: 6, ..VmGroup::new("vm", Memory::from_gib(8), 2) }];
     plan.policy.failure_unit = Some(FailureUnit::Site);
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::Elsewhere);
@@ -246,10 +222,7 @@ fn recommends_external_witness_for_even_votes_in_three_sites() {
     assert_eq!(failed_checks(&fixes.now.lacks), ["N3"]);
     let action = &fixes.actions[0];
     assert_eq!(action.plan.policy.witness, Some(Witness::QuorumDevice));
-    assert_eq!(
-        action.plan.policy.witness_place,
-        Some(WitnessPlace::Elsewhere)
-    );
+    assert_eq!(action.plan.policy.witness_place, Some(WitnessPlace::Elsewhere));
     assert!(action.then.is_settled());
 }
 
@@ -262,10 +235,7 @@ fn combines_dependent_steps_into_one_action() {
     plan.policy.tolerate = Some(2);
     plan.hosts[3].state = HostState::Maintenance;
     let fixes = recommend_actions(&plan, Effort::THOROUGH).unwrap();
-    let sufficient_action = fixes
-        .actions
-        .iter()
-        .find(|action| tolerated_after(action) >= Some(2));
+    let sufficient_action = fixes.actions.iter().find(|action| tolerated_after(action) >= Some(2));
     let steps = &sufficient_action.expect("an action").steps;
     assert!(steps.len() > 1, "{steps:?}");
 }
@@ -310,10 +280,7 @@ fn recommends_fixing_checks_marked_as_failed() {
     // N6 is omitted because its severity is only a warning.
     assert_eq!(failed_checks(&fixes.now.lacks), ["H1", "H2"]);
     let action = &fixes.actions[0];
-    assert!(matches!(
-        action.steps.as_slice(),
-        [Step::Settle { code: "H1", .. }]
-    ));
+    assert!(matches!(action.steps.as_slice(), [Step::Settle { code: "H1", .. }]));
     assert_eq!(failed_checks(&action.then.lacks), ["H2"]);
     assert_eq!(action.plan.readiness.met, ["H1"]);
 }
@@ -337,10 +304,7 @@ fn stretched_storage_needs_its_own_witness() {
     plan.policy.witness = Some(Witness::None);
     let fixes = recommend(&plan, 0);
     let action = &fixes.actions[0];
-    assert!(matches!(
-        action.steps.as_slice(),
-        [Step::DataWitnessElsewhere]
-    ));
+    assert!(matches!(action.steps.as_slice(), [Step::DataWitnessElsewhere]));
     assert!(action.then.survives(1));
 }
 
@@ -389,17 +353,9 @@ fn check_actions(plan: &Plan) -> Result<(), TestCaseError> {
     let before = tolerated_failures(plan);
     for action in &fixes.actions {
         let after = tolerated_failures(&action.plan);
-        prop_assert!(
-            after >= before,
-            "{:?}: {after:?} after {before:?}",
-            action.steps
-        );
+        prop_assert!(after >= before, "{:?}: {after:?} after {before:?}", action.steps);
         let promised = tolerated_after(action).map(|tolerated| tolerated.min(target));
-        prop_assert!(
-            after >= Some(promised),
-            "{:?}: {after:?}, not {promised:?}",
-            action.steps
-        );
+        prop_assert!(after >= Some(promised), "{:?}: {after:?}, not {promised:?}", action.steps);
         let reassessed = assess(&action.plan, EFFORT.to_decide(&action.plan));
         prop_assert_eq!(reassessed.answers.as_ref(), Some(&action.then.answers));
     }
@@ -435,13 +391,8 @@ fn actions_give_predicted_result_for_an_overloaded_cluster_in_maintenance() {
         plan.hosts.push(host);
     }
     plan.hosts[2].state = headroom::model::HostState::Maintenance;
-    let vms: [(u64, u32, &[u8]); 5] = [
-        (2, 2, &[0]),
-        (3, 1, &[0]),
-        (2, 1, &[0, 1, 0]),
-        (4, 2, &[1]),
-        (4, 2, &[0; 3]),
-    ];
+    let vms: [(u64, u32, &[u8]); 5] =
+        [(2, 2, &[0]), (3, 1, &[0]), (2, 1, &[0, 1, 0]), (4, 2, &[1]), (4, 2, &[0; 3])];
     for (index, (gib, vcpus, hosts)) in vms.into_iter().enumerate() {
         let mut vm = VmGroup::new(&format!("vm{index}x"), Memory::from_gib(gib), vcpus);
         (vm.count, vm.highly_available) = (hosts.len() as u32, index % 2 == 1);

@@ -25,11 +25,7 @@ fn reaches_each_load_level_with_one_move() {
     });
     assert_eq!(
         moved.collect::<Vec<_>>(),
-        [
-            (80, 1, 0, vec![(3, 2)]),
-            (70, 1, 0, vec![(2, 2)]),
-            (60, 1, 0, vec![(0, 2)]),
-        ]
+        [(80, 1, 0, vec![(3, 2)]), (70, 1, 0, vec![(2, 2)]), (60, 1, 0, vec![(0, 2)]),]
     );
     // Each resulting plan meets its level.
     for level in &result.levels {
@@ -63,10 +59,7 @@ fn vcpus_count_as_load_only_with_a_ratio_limit() {
         vm.vcpus = 4;
     }
     let result = balance(&plan, Effort::THOROUGH).unwrap();
-    assert_eq!(
-        (result.levels[0].above, result.uncounted.unwrap().1),
-        (0, 375)
-    );
+    assert_eq!((result.levels[0].above, result.uncounted.unwrap().1), (0, 375));
     let text = advice(&plan, "balance", Effort::THOROUGH).unwrap().headline;
     wording::record(&text);
     plan.policy.vcpus_per_core = Some(CpuRatio::from_thousandths(4_000));
@@ -89,9 +82,6 @@ fn an_even_load_needs_no_move() {
     wording::record(&text.headline);
     // Without a current placement, there is no advice.
     let mut unplaced = plan;
-    unplaced
-        .vms
-        .iter_mut()
-        .for_each(|vm| vm.current_hosts.clear());
+    unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     assert!(balance(&unplaced, Effort::THOROUGH).is_none());
 }

@@ -11,11 +11,7 @@ use test_support::valid_plans::valid_plan;
 
 /// A hundredth of the effort, which keeps the test quick. With `HEADROOM_FULL_EFFORT`, all of it.
 fn scaled(effort: Effort) -> Effort {
-    let divisor = if std::env::var_os("HEADROOM_FULL_EFFORT").is_some() {
-        1
-    } else {
-        100
-    };
+    let divisor = if std::env::var_os("HEADROOM_FULL_EFFORT").is_some() { 1 } else { 100 };
     Effort {
         steps: effort.steps / divisor,
         joint_steps: effort.joint_steps / divisor,
@@ -42,10 +38,7 @@ fn every_analysis_stays_within_its_budget() {
                 }
             });
             // Steps that are taken outside any result's budget would be counted here.
-            assert!(
-                outside.steps <= budget::limit(effort),
-                "seed {seed}: {outside:?}"
-            );
+            assert!(outside.steps <= budget::limit(effort), "seed {seed}: {outside:?}");
             let usage = analysis.budget_usage();
             assert!(usage.len() >= 6, "{usage:?}");
             for (name, usage) in usage {
@@ -84,10 +77,7 @@ fn exhausted_budget_gives_consistent_bounds() {
         limited_cases += u32::from(needed > SMALL_LIMIT);
         for (first, at_least, at_most) in truncated {
             for (_, full_at_least, full_at_most) in full.iter().filter(|point| point.0 == first) {
-                assert!(
-                    at_least <= *full_at_most && *full_at_least <= at_most,
-                    "seed {seed}"
-                );
+                assert!(at_least <= *full_at_most && *full_at_least <= at_most, "seed {seed}");
             }
         }
     }

@@ -26,9 +26,8 @@ fn new_hosts_join_the_site_with_least_memory() {
     }
     let expanded = change::with_hosts(&plan, &plan.hosts[0], 3);
     let new_hosts = expanded.hosts[3..].iter();
-    let new_hosts: Vec<(Option<&str>, u32)> = new_hosts
-        .map(|host| (host.site.as_deref(), host.count))
-        .collect();
+    let new_hosts: Vec<(Option<&str>, u32)> =
+        new_hosts.map(|host| (host.site.as_deref(), host.count)).collect();
     assert_eq!(new_hosts, [(Some("north"), 1), (Some("south"), 2)]);
 }
 
@@ -39,11 +38,8 @@ fn new_hosts_get_new_racks_under_rack_anti_affinity() {
     for (host, rack) in plan.hosts.iter_mut().zip(["r1", "r2"]) {
         host.fault_domain = Some(rack.to_owned());
     }
-    let rack = |plan: &Plan| {
-        change::with_hosts(plan, &plan.hosts[0], 1).hosts[2]
-            .fault_domain
-            .clone()
-    };
+    let rack =
+        |plan: &Plan| change::with_hosts(plan, &plan.hosts[0], 1).hosts[2].fault_domain.clone();
     assert_eq!(rack(&plan).as_deref(), Some("r1"));
     for vm in &mut plan.vms {
         vm.anti_affinity = Some("pair".to_owned());

@@ -26,16 +26,7 @@ fn moves(plan: &Plan) -> (Answers, Moves) {
 /// host, and the chosen one must keep each pair in two sites.
 #[test]
 fn anti_affinity_pairs_stay_in_separate_sites() {
-    let vms = [
-        (5, 1),
-        (5, 3),
-        (4, 1),
-        (4, 3),
-        (3, 3),
-        (2, 3),
-        (5, 3),
-        (1, 3),
-    ];
+    let vms = [(5, 1), (5, 3), (4, 1), (4, 3), (3, 3), (2, 3), (5, 3), (1, 3)];
     let mut plan = simple_plan(&[16; 4], &vms);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
         host.site = Some(site.to_owned());

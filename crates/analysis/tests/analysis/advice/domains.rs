@@ -36,14 +36,8 @@ fn buys_hosts_for_undersized_fault_domains() {
     let _wording = wording::snapshot!();
     // Six VMs of 16 GiB need two hosts of 64 GiB in each site; there is one.
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1]);
-    plan.vms = vec![VmGroup {
-        count: 6,
-        ..VmGroup::new("vm", Memory::from_gib(16), 1)
-    }];
-    assert_eq!(
-        purchase_bounds(&plan),
-        (Some(1), Some(2), vec![domain(0, 1), domain(1, 1)])
-    );
+    plan.vms = vec![VmGroup { count: 6, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
+    assert_eq!(purchase_bounds(&plan), (Some(1), Some(2), vec![domain(0, 1), domain(1, 1)]));
     let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
     wording::check(&text.headline, &["2", "64 GiB", "16", "site0", "site1"]);
     // One new host of any size is not enough, because the other site must also run all VMs alone.
@@ -51,10 +45,9 @@ fn buys_hosts_for_undersized_fault_domains() {
     assert!(smallest.unwrap().is_impossible());
     // The second site has two already.
     let mut larger_second_site = plan.clone();
-    larger_second_site.hosts.push(headroom::model::HostGroup {
-        name: "more".to_owned(),
-        ..plan.hosts[1].clone()
-    });
+    larger_second_site
+        .hosts
+        .push(headroom::model::HostGroup { name: "more".to_owned(), ..plan.hosts[1].clone() });
     assert_eq!(
         purchase_bounds(&larger_second_site),
         (Some(0), Some(1), vec![domain(0, 1), domain(1, 0)])
@@ -107,10 +100,7 @@ fn buys_hosts_to_equalize_site_votes() {
     let mut plan = sites(PlatformId::HyperV2022, &[1, 3]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(
-        purchase_bounds(&plan),
-        (Some(1), Some(2), vec![domain(0, 2), domain(1, 0)])
-    );
+    assert_eq!(purchase_bounds(&plan), (Some(1), Some(2), vec![domain(0, 2), domain(1, 0)]));
     let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(first.then.survives(1));
 }
@@ -124,10 +114,7 @@ fn relocates_single_site_storage_instead_of_buying_hosts() {
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     assert!(result.needs_no_purchase());
     let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
-    assert!(matches!(
-        first.steps.as_slice(),
-        [Step::StorageElsewhere(_)]
-    ));
+    assert!(matches!(first.steps.as_slice(), [Step::StorageElsewhere(_)]));
     assert!(first.then.survives(1));
 }
 
@@ -172,10 +159,7 @@ fn buys_a_host_for_quorum() {
 #[test]
 fn next_actions_include_every_purchase_option() {
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
-    plan.vms = vec![VmGroup {
-        count: 9,
-        ..VmGroup::new("vm", Memory::from_gib(16), 1)
-    }];
+    plan.vms = vec![VmGroup { count: 9, ..VmGroup::new("vm", Memory::from_gib(16), 1) }];
     let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     let options = [&result.classes[0], result.in_new_places.as_ref().unwrap()];
     let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
@@ -186,10 +170,7 @@ fn next_actions_include_every_purchase_option() {
             panic!("{:?}", action.steps);
         };
         let expected_domains = &option.hosts.above.as_ref().unwrap().tried.domains;
-        assert_eq!(
-            (bought[0].hosts(), &bought[0].domains),
-            (hosts, expected_domains)
-        );
+        assert_eq!((bought[0].hosts(), &bought[0].domains), (hosts, expected_domains));
         assert!(action.then.survives(1));
     }
 }

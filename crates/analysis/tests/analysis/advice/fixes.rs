@@ -25,10 +25,7 @@ fn assert_fixable(plan: &Plan, status: SummaryStatus, names: &[&str]) -> Recomme
     let next = recommend_actions(plan, Effort::QUICK).unwrap();
     assert_eq!(next.now.summary.status, status);
     assert!(next.actions[0].then.summary.status.recovers());
-    wording::check(
-        &advice(plan, "next", Effort::QUICK).unwrap().headline,
-        names,
-    );
+    wording::check(&advice(plan, "next", Effort::QUICK).unwrap().headline, names);
     next
 }
 
@@ -39,12 +36,7 @@ fn ha_is_enabled_before_anything_else() {
     plan.policy.ha_enabled = Some(false);
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]);
     assert_eq!(next.actions[0].fixes, [Fix::EnableHa]);
-    assert!(
-        hosts_to_power_off(&plan, Effort::QUICK)
-            .unwrap()
-            .hosts
-            .is_empty()
-    );
+    assert!(hosts_to_power_off(&plan, Effort::QUICK).unwrap().hosts.is_empty());
 
     // A fix contains all steps that are needed.
     let mut plan = simple_plan(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
@@ -73,8 +65,7 @@ fn advises_waiting_for_a_storage_rebuild() {
     let _wording = wording::snapshot!();
     let mut plan = Plan::empty("", PlatformId::NutanixAhv);
     for name in ["a", "b", "c", "lost"] {
-        plan.hosts
-            .push(HostGroup::new(name, Memory::from_gib(256), 16));
+        plan.hosts.push(HostGroup::new(name, Memory::from_gib(256), 16));
     }
     plan.hosts[3].state = HostState::Offline;
     plan.storage.kind = Some(StorageKind::Nutanix);
@@ -88,11 +79,7 @@ fn advises_waiting_for_a_storage_rebuild() {
 fn requests_input_that_the_import_could_not_read() {
     let _wording = wording::snapshot!();
     let mut plan = lightly_loaded();
-    let note = ImportNote::new(
-        CheckKind::Rules,
-        NoteResult::Unread,
-        "Two rules were not read.",
-    );
+    let note = ImportNote::new(CheckKind::Rules, NoteResult::Unread, "Two rules were not read.");
     plan.import_notes.push(note);
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &[]);
     assert_eq!(next.actions[0].fixes, [Fix::SupplyInput(CheckKind::Rules)]);
@@ -102,14 +89,8 @@ fn requests_input_that_the_import_could_not_read() {
 fn a_high_cpu_ratio_is_lowered_or_accepted() {
     let _wording = wording::snapshot!();
     let mut plan = Plan::empty("", PlatformId::Proxmox);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("h1", Memory::from_gib(256), 4)
-    });
-    plan.vms.push(VmGroup {
-        count: 48,
-        ..VmGroup::new("vm1", Memory::from_gib(2), 2)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(256), 4) });
+    plan.vms.push(VmGroup { count: 48, ..VmGroup::new("vm1", Memory::from_gib(2), 2) });
     let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["8:1"]);
     // 96 vCPUs need three hosts of 32, and one may fail.
     assert_eq!(next.actions[0].plan.host_count(), 4);
@@ -120,10 +101,7 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
     (plan.vms[0].count, plan.growth_per_month) = (24, Some(Percent::new(10)));
     let growth = growth(&plan, Effort::QUICK).unwrap();
     assert_eq!(growth.verified.map(|(month, _)| month), Some(3));
-    assert_eq!(
-        growth.limiting_check.map(|check| check.kind),
-        Some(CheckKind::Cpu)
-    );
+    assert_eq!(growth.limiting_check.map(|check| check.kind), Some(CheckKind::Cpu));
 }
 
 #[test]
@@ -136,22 +114,16 @@ fn restart_fixes_are_listed_cheapest_first() {
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.witness = None;
     let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["static"]);
-    let kinds = next
-        .actions
-        .iter()
-        .map(|action| match (&action.fixes[..], &action.steps[..]) {
-            ([Fix::SetScheduler(_)], []) => "scheduler",
-            ([Fix::InstallPreferences(_)], []) => "preferences",
-            ([], [Step::Move(_)]) => "moves",
-            ([], [Step::Buy(_)]) => "hosts",
-            ([Fix::AddMemory(_)], []) => "memory",
-            _ => "other",
-        });
+    let kinds = next.actions.iter().map(|action| match (&action.fixes[..], &action.steps[..]) {
+        ([Fix::SetScheduler(_)], []) => "scheduler",
+        ([Fix::InstallPreferences(_)], []) => "preferences",
+        ([], [Step::Move(_)]) => "moves",
+        ([], [Step::Buy(_)]) => "hosts",
+        ([Fix::AddMemory(_)], []) => "memory",
+        _ => "other",
+    });
     // The moves leave a host empty, which is the last of the free fixes.
-    assert_eq!(
-        kinds.collect::<Vec<_>>(),
-        ["scheduler", "preferences", "moves", "memory", "hosts"]
-    );
+    assert_eq!(kinds.collect::<Vec<_>>(), ["scheduler", "preferences", "moves", "memory", "hosts"]);
     wording::record_advice(&advice(&plan, "next", Effort::QUICK).unwrap());
 }
 
@@ -160,10 +132,7 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
     let mut plan = simple_plan(&[64; 6], &[(4, 0)]);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     (plan.vms[0].name, plan.vms[0].count) = ("node1".to_owned(), 5);
-    plan.vms[0].current_hosts = plan.hosts[..5]
-        .iter()
-        .map(|host| host.name.clone())
-        .collect();
+    plan.vms[0].current_hosts = plan.hosts[..5].iter().map(|host| host.name.clone()).collect();
     let hosts_off = |plan: &Plan| hosts_to_power_off(plan, Effort::QUICK).unwrap().hosts.len();
     assert_eq!(hosts_off(&plan), 4);
     plan.services.push(Service {
@@ -173,10 +142,7 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
         ..Service::default()
     });
     assert_eq!(hosts_off(&plan), 3);
-    let (consolidated, _) = hosts_to_power_off(&plan, Effort::QUICK)
-        .unwrap()
-        .then
-        .unwrap();
+    let (consolidated, _) = hosts_to_power_off(&plan, Effort::QUICK).unwrap().then.unwrap();
     let hosts = (1..4).map(|member| consolidated.vms[0].current_host(member));
     assert_eq!(hosts.collect::<std::collections::BTreeSet<_>>().len(), 3);
     assert!(consolidated.rules.is_empty());
@@ -185,29 +151,20 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
 #[test]
 fn a_large_vm_gets_a_priority_before_anything_moves() {
     // If the small VMs start first and on different hosts, neither has 20 GiB left.
-    let mut plan = simple_plan(
-        &[48; 3],
-        &[(20, 0), (6, 0), (6, 0), (12, 1), (12, 1), (12, 2), (12, 2)],
-    );
+    let mut plan =
+        simple_plan(&[48; 3], &[(20, 0), (6, 0), (6, 0), (12, 1), (12, 1), (12, 2), (12, 2)]);
     plan.vms[1].name = plan.vms[0].name.clone();
     let result = recommend_actions(&plan, Effort::QUICK).unwrap();
     assert_eq!(result.now.summary.status, SummaryStatus::Unconfirmed);
-    assert_eq!(
-        result.actions[0].fixes,
-        [Fix::RaisePriority(vec!["v0#1".to_owned()])]
-    );
+    assert_eq!(result.actions[0].fixes, [Fix::RaisePriority(vec!["v0#1".to_owned()])]);
     assert!(result.actions[0].then.summary.status.recovers());
 }
 
 #[test]
 fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
-    let sizes = [
-        12, 16, 48, 16, 8, 12, 8, 16, 4, 16, 4, 32, 24, 12, 4, 8, 4, 24, 24, 48, 6, 16, 6, 32,
-    ];
-    let mut plan = simple_plan(
-        &[68, 68, 68, 73, 68, 69, 68, 68],
-        &sizes.map(|gib| (gib, 0)),
-    );
+    let sizes =
+        [12, 16, 48, 16, 8, 12, 8, 16, 4, 16, 4, 32, 24, 12, 4, 8, 4, 24, 24, 48, 6, 16, 6, 32];
+    let mut plan = simple_plan(&[68, 68, 68, 73, 68, 69, 68, 68], &sizes.map(|gib| (gib, 0)));
     plan.platform = PlatformId::KvmPacemaker;
     (plan.policy.scheduler, plan.policy.anti_affinity_is_hard) = (None, Some(true));
     for (index, vm) in plan.vms.iter_mut().enumerate() {

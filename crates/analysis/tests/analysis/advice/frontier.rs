@@ -16,9 +16,7 @@ fn two_sizes_share_the_capacity_after_a_failure() {
     set_two_probe_sizes(&mut plan);
     let frontier = frontier(&plan, Effort::THOROUGH).unwrap();
     let points = frontier.points.iter();
-    let points: Vec<_> = points
-        .map(|point| (point.first, point.at_least, point.at_most))
-        .collect();
+    let points: Vec<_> = points.map(|point| (point.first, point.at_least, point.at_most)).collect();
     assert_eq!(points, [(0, 6, 6), (1, 4, 4), (2, 2, 2), (3, 0, 0)]);
 }
 
@@ -49,10 +47,7 @@ fn disk_totals_and_disk_lists_give_the_same_frontier() {
     let mut with_disk_list = plan.clone();
     for (vm, with_disk_list) in plan.vms.iter_mut().zip(&mut with_disk_list.vms) {
         vm.disk = Some(size);
-        with_disk_list.disks = vec![Disk {
-            size,
-            ..Disk::default()
-        }];
+        with_disk_list.disks = vec![Disk { size, ..Disk::default() }];
     }
     let points = |plan: &Plan| -> Vec<(u32, u32)> {
         let frontier = frontier(plan, Effort::THOROUGH).unwrap();
@@ -60,9 +55,5 @@ fn disk_totals_and_disk_lists_give_the_same_frontier() {
         points.map(|point| (point.first, point.at_most)).collect()
     };
     assert_eq!(points(&plan), points(&with_disk_list));
-    assert!(
-        points(&with_disk_list)
-            .iter()
-            .all(|(first, second)| first + second == 7)
-    );
+    assert!(points(&with_disk_list).iter().all(|(first, second)| first + second == 7));
 }

@@ -22,10 +22,7 @@ fn growth_ends_when_the_hosts_that_remain_are_full() {
     let growth = growth(&plan, Effort::THOROUGH).unwrap();
     assert_eq!(verified_bounds(&growth.months, 1), (Some(2), Some(3)));
     let vms = |end: &Option<BracketEnd>| end.as_ref().unwrap().tried.cluster.vms.len();
-    assert_eq!(
-        (vms(&growth.months.below), vms(&growth.months.above)),
-        (4, 6)
-    );
+    assert_eq!((vms(&growth.months.below), vms(&growth.months.above)), (4, 6));
 }
 
 #[test]
@@ -101,10 +98,7 @@ fn forecast_reports_dependence_on_witness_location() {
 /// over all placements with a repacking after each failure.
 #[test]
 fn long_budget_with_rearranging_terminates_and_is_no_less_precise() {
-    let mut plan = simple_plan(
-        &[400, 400, 100, 100, 50],
-        &[(3, 0), (3, 1), (20, 0), (20, 1)],
-    );
+    let mut plan = simple_plan(&[400, 400, 100, 100, 50], &[(3, 0), (3, 1), (20, 0), (20, 1)]);
     for vm in &mut plan.vms[..2] {
         vm.priority = Priority::NoAutoStart;
     }
@@ -115,8 +109,5 @@ fn long_budget_with_rearranging_terminates_and_is_no_less_precise() {
         let growth = growth(&plan, Effort::thorough(&plan)).unwrap();
         growth.months.below.unwrap().number
     });
-    assert!(
-        0 < standard && standard <= long,
-        "{standard} and {long} months"
-    );
+    assert!(0 < standard && standard <= long, "{standard} and {long} months");
 }

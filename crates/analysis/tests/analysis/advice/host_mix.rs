@@ -26,23 +26,12 @@ fn mix_of_two_classes_can_be_cheaper_than_one_class() {
     // A large host fits 16 of the 40 VMs and a small one 8. Three large hosts cost 27, five small
     // ones 25, and two large plus one small 23.
     let plan = plan_with_priced_classes(40, &[(256, 9), (128, 5)]);
-    assert!(
-        headroom::validate::check(&plan)
-            .problems
-            .iter()
-            .all(|problem| problem.code.0 != 1005)
-    );
+    assert!(headroom::validate::check(&plan).problems.iter().all(|problem| problem.code.0 != 1005));
     let purchases = hosts_to_buy(&plan, Effort::THOROUGH);
     let mix = purchases[0].cheapest.as_ref().unwrap();
-    let hosts: Vec<(u32, u32)> = mix
-        .hosts
-        .iter()
-        .map(|(template, hosts)| (template.price.unwrap(), *hosts))
-        .collect();
-    assert_eq!(
-        (mix.price, &hosts[..], mix.is_cheapest),
-        (23, &[(9, 2), (5, 1)][..], true)
-    );
+    let hosts: Vec<(u32, u32)> =
+        mix.hosts.iter().map(|(template, hosts)| (template.price.unwrap(), *hosts)).collect();
+    assert_eq!((mix.price, &hosts[..], mix.is_cheapest), (23, &[(9, 2), (5, 1)][..], true));
     // To tolerate one failure, six small hosts cost 30. Three large hosts plus a small one would
     // cost 32.
     let mix = purchases[1].cheapest.as_ref().unwrap();

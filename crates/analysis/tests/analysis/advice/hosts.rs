@@ -47,16 +47,10 @@ fn reports_hosts_needed_for_a_plan_without_hosts() {
     let enough = needed.iter().map(|purchase| {
         assert!(purchase.has_no_host);
         let hosts = &purchase.classes[0].hosts;
-        (
-            hosts.below.as_ref().map(|end| end.number),
-            hosts.above.as_ref().map(|end| end.number),
-        )
+        (hosts.below.as_ref().map(|end| end.number), hosts.above.as_ref().map(|end| end.number))
     });
     // At two VMs per host, three hosts are needed, plus one or two spares.
-    assert_eq!(
-        enough.collect::<Vec<_>>(),
-        [(Some(3), Some(4)), (Some(4), Some(5))]
-    );
+    assert_eq!(enough.collect::<Vec<_>>(), [(Some(3), Some(4)), (Some(4), Some(5))]);
     let text =
         headroom::report::advice::hosts(headroom::report::FailureModel::from_plan(&plan), &needed);
     wording::check(&text.headline, &["4", "16 GiB"]);
@@ -76,21 +70,13 @@ fn reports_every_host_model_in_json_and_markdown() {
     let report = headroom::format::report::assess(&plan, &Default::default());
     assert!(report.answers.is_none());
     // The models fit two and four VMs per host, and one host may fail.
-    let enough: Vec<_> = report.hosts_needed[0]
-        .classes
-        .iter()
-        .map(|class| class.enough)
-        .collect();
+    let enough: Vec<_> = report.hosts_needed[0].classes.iter().map(|class| class.enough).collect();
     assert_eq!(enough, [Some(3), Some(4)]);
-    let problems: Vec<_> = report
-        .problems
-        .iter()
-        .map(|problem| (problem.code.as_str(), problem.severity))
-        .collect();
+    let problems: Vec<_> =
+        report.problems.iter().map(|problem| (problem.code.as_str(), problem.severity)).collect();
     assert_eq!(problems, [("E1001", "warning")]);
-    let markdown = headroom::format::export::exported(&plan, "report", Effort::INTERACTIVE)
-        .unwrap()
-        .text;
+    let markdown =
+        headroom::format::export::exported(&plan, "report", Effort::INTERACTIVE).unwrap().text;
     wording::check(&markdown, &["32 GiB", "16 GiB"]);
 }
 
@@ -108,10 +94,7 @@ fn reports_hosts_needed_per_site_for_a_plan_without_hosts() {
     let needed = hosts_to_buy(&plan, Effort::THOROUGH);
     let enough = needed[0].classes[0].hosts.above.as_ref().unwrap();
     let per_site = [("a".to_owned(), 2), ("b".to_owned(), 2)];
-    assert_eq!(
-        (enough.number, &enough.tried.domains[..]),
-        (4, &per_site[..])
-    );
+    assert_eq!((enough.number, &enough.tried.domains[..]), (4, &per_site[..]));
 }
 
 /// If hosts fail individually but are in two sites, the headline names the site for the new host. A

@@ -46,10 +46,9 @@ fn is_proved(trial: &Trial, failures: u32) -> bool {
             audit::placement(&trial.cluster, &planned.placement).is_empty()
                 && level.verdict != Verdict::Fails
         }
-        Answer::Impossible(refutation) => !matches!(
-            replay::refutation(&trial.cluster, 0, refutation),
-            Check::Wrong(_)
-        ),
+        Answer::Impossible(refutation) => {
+            !matches!(replay::refutation(&trial.cluster, 0, refutation), Check::Wrong(_))
+        }
         Answer::Undecided => true,
     }
 }

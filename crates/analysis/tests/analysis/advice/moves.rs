@@ -59,10 +59,7 @@ fn plan_with_hosts(hosts: &[(u64, &[u64])]) -> Plan {
 
 #[test]
 fn safe_placement_needs_no_moves() {
-    assert_eq!(
-        advice(&plan_with_hosts(&[(8, &[4]), (8, &[4])])),
-        Advice::Safe
-    );
+    assert_eq!(advice(&plan_with_hosts(&[(8, &[4]), (8, &[4])])), Advice::Safe);
 }
 
 /// Two VMs with an affinity rule run on different hosts. Every failure is survived, but the rule is
@@ -83,8 +80,7 @@ fn reunites_split_affinity_group() {
 fn moves_keep_soft_affinity_where_they_can() {
     let mut plan = plan_with_hosts(&[(16, &[8]), (16, &[2, 2, 5]), (16, &[2, 2, 5])]);
     for (name, pair) in [("a", [1, 2]), ("b", [4, 5])] {
-        pair.iter()
-            .for_each(|vm| plan.vms[*vm].rules.push(name.to_owned()));
+        pair.iter().for_each(|vm| plan.vms[*vm].rules.push(name.to_owned()));
         plan.rules.push(PlacementRule {
             name: name.to_owned(),
             kind: RuleKind::Affinity,
@@ -95,12 +91,7 @@ fn moves_keep_soft_affinity_where_they_can() {
     let cluster = answers(&plan).cluster;
     let final_placement = moves(&plan).leads_to(&cluster);
     assert_eq!(cluster.soft_affinity.len(), 2);
-    assert!(
-        cluster
-            .soft_affinity
-            .iter()
-            .all(|rule| rule.is_satisfied(&cluster, &final_placement))
-    );
+    assert!(cluster.soft_affinity.iter().all(|rule| rule.is_satisfied(&cluster, &final_placement)));
 }
 
 #[test]
@@ -119,10 +110,7 @@ fn vm_on_offline_host_is_started_elsewhere() {
     let [start] = moves.steps.as_slice() else {
         panic!("{moves:?}");
     };
-    assert_eq!(
-        (start.time.way, start.from),
-        (MoveMethod::Start, HostIndex(3))
-    );
+    assert_eq!((start.time.way, start.from), (MoveMethod::Start, HostIndex(3)));
     assert!(start.time.total.is_some() && moves.are_fewest());
     // A host-bound VM stays down, so it needs no start.
     plan.vms[3].host_bound = true;
@@ -183,11 +171,7 @@ fn mutually_blocking_vms_use_a_third_host() {
     plan.vms[0].possible_owners = vec!["h1x".to_owned(), "h2x".to_owned()];
     plan.vms[1].possible_owners = vec!["h0x".to_owned()];
     let result = moves(&plan);
-    assert_eq!(
-        result.steps.len(),
-        2,
-        "to the third host, and then the other"
-    );
+    assert_eq!(result.steps.len(), 2, "to the third host, and then the other");
     plan.vms[0].possible_owners = vec!["h1x".to_owned()];
     plan.vms[1].possible_owners = vec!["h0x".to_owned(), "h2x".to_owned()];
     assert_eq!(moves(&plan).steps.len(), 2);
@@ -214,19 +198,13 @@ fn report_describes_each_result() {
     let safe = moves_text(&plan_with_hosts(&[(8, &[4]), (8, &[4])]));
     assert_eq!(safe.status, Status::Ok);
     wording::record(&safe.headline);
-    let two_moves = moves_text(&plan_with_hosts(&[
-        (16, &[12]),
-        (16, &[2, 2, 2, 2]),
-        (16, &[2, 2, 2, 2]),
-    ]));
+    let two_moves =
+        moves_text(&plan_with_hosts(&[(16, &[12]), (16, &[2, 2, 2, 2]), (16, &[2, 2, 2, 2])]));
     wording::check(&two_moves.headline, &["2"]);
     wording::check(&two_moves.why.unwrap(), &["v0-0x", "2"]);
     wording::record(&two_moves.times.unwrap());
     assert_eq!(two_moves.notes, Vec::<String>::new());
-    assert_eq!(
-        (two_moves.rows.len(), two_moves.rows[1].step.as_str()),
-        (2, "2")
-    );
+    assert_eq!((two_moves.rows.len(), two_moves.rows[1].step.as_str()), (2, "2"));
     let impossible = moves_text(&plan_with_hosts(&[(8, &[5]), (8, &[5])]));
     assert_eq!(impossible.status, Status::Broken);
     wording::record(&impossible.headline);
@@ -250,12 +228,7 @@ fn finds_minimal_moves_for_2000_vms() {
     let plan = plan_with_hosts(&hosts);
     assert_eq!(plan.vms.len(), 2_000);
     let moves = moves(&plan);
-    assert!(
-        moves.are_fewest(),
-        "{} moves, {:?}",
-        moves.steps.len(),
-        moves.proof
-    );
+    assert!(moves.are_fewest(), "{} moves, {:?}", moves.steps.len(), moves.proof);
     // `Mending` is the bound from the VMs that must leave the overloaded host.
     assert_eq!(moves.proof, Proof::Mending);
     assert!(moves.steps.iter().all(|step| step.from == HostIndex(0)));
@@ -321,9 +294,7 @@ fn try_move(case: &Case, vm_hosts: &VmHosts, unit: &[usize], to: usize) -> Optio
     }
     let changes_host = unit.iter().all(|vm| vm_hosts[*vm] != to);
     let permitted = unit.iter().all(|vm| is_permitted(case, *vm, to));
-    let has_conflict = unit
-        .iter()
-        .any(|vm| violates_anti_affinity(case, &next, *vm));
+    let has_conflict = unit.iter().any(|vm| violates_anti_affinity(case, &next, *vm));
     (changes_host && permitted && !has_conflict && !is_overfull(case, &next, to)).then_some(next)
 }
 
@@ -348,10 +319,7 @@ fn min_move_count(case: &Case, failures: u32, max_moves: usize) -> Option<usize>
     let mut visited = std::collections::BTreeSet::from([initial_hosts(case)]);
     let mut frontier = vec![initial_hosts(case)];
     for moves in 0..=max_moves {
-        if frontier
-            .iter()
-            .any(|vm_hosts| is_safe(case, vm_hosts, failures))
-        {
+        if frontier.iter().any(|vm_hosts| is_safe(case, vm_hosts, failures)) {
             return Some(moves);
         }
         let mut next = Vec::new();
@@ -375,10 +343,7 @@ fn replay(case: &Case, answers: &Answers, moves: &Moves, failures: u32) -> Resul
     for step in &moves.steps {
         let unit = answers.cluster.unit(step.unit);
         let unit_vms: Vec<usize> = unit.vms.iter().map(|vm| vm.position()).collect();
-        if unit_vms
-            .iter()
-            .any(|vm| vm_hosts[*vm] != step.from.position())
-        {
+        if unit_vms.iter().any(|vm| vm_hosts[*vm] != step.from.position()) {
             return Err(format!("{step:?} does not begin where the unit is"));
         }
         if !movable_units(case).contains(&unit_vms) {
@@ -414,9 +379,7 @@ fn moves_match_exhaustive_search() {
         }
         let plan = case.plan();
         let answers = answers(&plan);
-        let failures = case
-            .failures
-            .min(answers.cluster.failure_units.len() as u32);
+        let failures = case.failures.min(answers.cluster.failure_units.len() as u32);
         let case = case.effective().with_current_affinity();
         // The reference treats the VMs of a split affinity group as independent, but reuniting them
         // takes at least one move.
@@ -447,10 +410,7 @@ fn moves_match_exhaustive_search() {
                     None => (failures, minimum),
                     Some(_) => {
                         assert_eq!(minimum, None, "seed {seed}: {plan:?}");
-                        (
-                            0,
-                            min_move_count(&case, 0, MAX_MOVES).map(allow_for_split_groups),
-                        )
+                        (0, min_move_count(&case, 0, MAX_MOVES).map(allow_for_split_groups))
                     }
                 };
                 let replayed = replay(&case, &answers, moves, failures);
@@ -479,10 +439,7 @@ fn moves_match_exhaustive_search() {
     // The sample must exercise moves, nearly all short solutions must be proved minimal, and at
     // most 5% of the cases may stay undecided.
     assert!(with_moves > total / 25, "{with_moves}");
-    assert!(
-        proved_minimal * 100 >= within_limit * 98,
-        "{proved_minimal} of {within_limit}"
-    );
+    assert!(proved_minimal * 100 >= within_limit * 98, "{proved_minimal} of {within_limit}");
     assert!(not_found * 20 <= total, "{not_found}");
 }
 
@@ -500,11 +457,8 @@ fn swaps_vms_via_a_third_host() {
     let _wording = wording::snapshot!();
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[8]), (8, &[])]);
     let (answers, moves) = moves_to_hosts(&plan, &[1, 0]);
-    let steps: Vec<[u32; 3]> = moves
-        .steps
-        .iter()
-        .map(|step| [step.unit.0, step.from.0, step.to.0])
-        .collect();
+    let steps: Vec<[u32; 3]> =
+        moves.steps.iter().map(|step| [step.unit.0, step.from.0, step.to.0]).collect();
     // Each step is [VM, source host, destination host].
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
     let advice = Advice::Moves(moves);
@@ -525,10 +479,7 @@ fn swaps_a_large_vm_with_two_small_ones() {
     let steps = moves.steps.iter().map(|step| (step.unit, step.to));
     let vm_hosts = [0, 1, 1].map(HostIndex);
     assert_eq!(audit::moves(&answers.cluster, &vm_hosts, steps), []);
-    assert_eq!(
-        moves.leads_to(&answers.cluster).0,
-        [1, 0, 0].map(|host| Some(HostIndex(host)))
-    );
+    assert_eq!(moves.leads_to(&answers.cluster).0, [1, 0, 0].map(|host| Some(HostIndex(host))));
     // One of the small VMs cannot be parked anywhere.
     let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (3, &[])]);
     assert_eq!(moves_to_hosts(&plan, &[1, 0, 0]).1.stuck.len(), 3);

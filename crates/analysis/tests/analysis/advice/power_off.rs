@@ -37,12 +37,7 @@ fn powers_off_as_many_hosts_as_capacity_allows() {
     assert!(result.found.is_exact());
     let (reduced_plan, answers) = result.then.unwrap();
     assert_eq!(answers.tolerated(), Some(1));
-    assert!(
-        check(&reduced_plan)
-            .problems
-            .iter()
-            .all(|problem| problem.code.0 != 1013)
-    );
+    assert!(check(&reduced_plan).problems.iter().all(|problem| problem.code.0 != 1013));
     // A 16-core host draws 100 W when idle, plus 40% for cooling. At 10 hours a day, that is 0.5
     // MWh per host and year.
     assert_eq!(result.watts, 2 * 140);
@@ -76,14 +71,8 @@ fn powers_off_hosts_evenly_across_sites() {
         host.site = Some(["north", "south"][index / 3].to_owned());
     }
     let powered_off = powered_off_names(&plan);
-    let north = powered_off
-        .iter()
-        .filter(|name| ["h0", "h1", "h2"].contains(&name.as_str()));
-    assert_eq!(
-        (powered_off.len(), north.count()),
-        (4, 2),
-        "{powered_off:?}"
-    );
+    let north = powered_off.iter().filter(|name| ["h0", "h1", "h2"].contains(&name.as_str()));
+    assert_eq!((powered_off.len(), north.count()), (4, 2), "{powered_off:?}");
 }
 
 /// The plan does not specify whether the storage fails with a site. That risk is the same whichever
@@ -145,10 +134,7 @@ fn splits_a_host_group_into_its_members() {
     let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
     assert_eq!(result.hosts, ["esx11", "esx10"]);
     let (reduced_plan, _) = result.then.unwrap();
-    let groups = reduced_plan
-        .hosts
-        .iter()
-        .map(|host| (host.name.as_str(), host.count));
+    let groups = reduced_plan.hosts.iter().map(|host| (host.name.as_str(), host.count));
     assert_eq!(
         groups.collect::<Vec<_>>(),
         [("esx08", 1), ("esx09", 1), ("esx10", 1), ("esx11", 1)]
@@ -188,11 +174,7 @@ fn a_site_whose_witness_is_needed_is_not_switched_off() {
         plan.policy.witness_place = place;
         let result = hosts_to_power_off(&plan, Effort::THOROUGH).unwrap();
         assert_eq!(result.hosts.contains(&"h0".to_owned()), is_off);
-        assert!(
-            result
-                .then
-                .is_none_or(|(_, answers)| answers.tolerated().is_some())
-        );
+        assert!(result.then.is_none_or(|(_, answers)| answers.tolerated().is_some()));
     }
 }
 
@@ -273,11 +255,7 @@ fn a_vm_keeps_one_of_its_possible_owners() {
     plan.vms[1].possible_owners = vec!["h2".to_owned(), "h3".to_owned()];
     let powered_off = powered_off_names(&plan);
     for vm in &plan.vms {
-        assert!(
-            vm.possible_owners
-                .iter()
-                .any(|host| !powered_off.contains(host))
-        );
+        assert!(vm.possible_owners.iter().any(|host| !powered_off.contains(host)));
     }
 }
 
@@ -342,8 +320,5 @@ fn applying_the_advice_keeps_rules_and_cpu_types() {
             );
         }
     }
-    assert!(
-        plans_with_advice >= 50,
-        "only {plans_with_advice} plans had hosts to power off"
-    );
+    assert!(plans_with_advice >= 50, "only {plans_with_advice} plans had hosts to power off");
 }

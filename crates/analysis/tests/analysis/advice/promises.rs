@@ -28,28 +28,17 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
     let mut promises = Vec::new();
     let mut add = |topic, plan: &Plan, summary: &Summary| {
         let (plan, summary) = (plan.clone(), summary.clone());
-        promises.push(Promise {
-            topic,
-            plan,
-            summary,
-        });
+        promises.push(Promise { topic, plan, summary });
     };
     for action in &analysis.next_actions(&mut |_| {}).unwrap().actions {
         add("next", &action.plan, &action.then.summary);
     }
-    for (purchases, topic) in analysis
-        .hosts_to_buy()
-        .iter()
-        .zip(["hosts", "one more failure"])
-    {
+    for (purchases, topic) in analysis.hosts_to_buy().iter().zip(["hosts", "one more failure"]) {
         if let Some(outcome) = &purchases.outcome {
             add(topic, &outcome.plan, &outcome.summary);
         }
     }
-    if let Some((_, outcome)) = analysis
-        .growth()
-        .and_then(|growth| growth.verified.as_ref())
-    {
+    if let Some((_, outcome)) = analysis.growth().and_then(|growth| growth.verified.as_ref()) {
         add("growth", &outcome.plan, &outcome.summary);
     }
     if let Some(Advice::Moves(moves)) = analysis.moves() {
@@ -57,24 +46,13 @@ fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
         let plan = placed(analysis.plan(), cluster, &moves.leads_to(cluster));
         add("moves", &plan, analysis.summary_after_moves().unwrap());
     }
-    for level in analysis
-        .balance()
-        .iter()
-        .flat_map(|balance| &balance.levels)
-    {
-        add(
-            "balance",
-            level.plan.as_ref().unwrap_or(analysis.plan()),
-            &level.summary,
-        );
+    for level in analysis.balance().iter().flat_map(|balance| &balance.levels) {
+        add("balance", level.plan.as_ref().unwrap_or(analysis.plan()), &level.summary);
     }
     if let Some((plan, answers)) = &analysis.hosts_off().unwrap().then {
         add("off", plan, &answers.summary());
     }
-    let starts = analysis
-        .starts()
-        .into_iter()
-        .flat_map(|starts| &starts.hosts);
+    let starts = analysis.starts().into_iter().flat_map(|starts| &starts.hosts);
     for start in starts.filter(|start| start.stars > 0) {
         add("start", &start.plan, &start.then.summary());
     }
@@ -114,10 +92,7 @@ fn advice_gives_the_promised_status_and_breaks_no_check() {
         }
     }
     // A full run must cover all eight topics.
-    assert!(
-        seeds.count() < 64 || count_by_topic.len() == 8,
-        "{count_by_topic:?}"
-    );
+    assert!(seeds.count() < 64 || count_by_topic.len() == 8, "{count_by_topic:?}");
 }
 
 /// If a rolling update claims that a wave tolerates failures, quorum and storage survive them while
@@ -132,9 +107,7 @@ fn a_proved_wave_keeps_quorum_and_storage() {
         for wave in &analysis.rolling_update().unwrap().waves {
             if let Some(failures) = wave.tolerates {
                 proved_waves += 1;
-                let health = quorum_and_storage
-                    .survives_capped(&wave.hosts, failures)
-                    .overall();
+                let health = quorum_and_storage.survives_capped(&wave.hosts, failures).overall();
                 assert_eq!(health, Health::Kept, "seed {seed}");
             }
         }

@@ -15,11 +15,7 @@ use test_support::strategies::{clusters, mostly_valid};
 
 /// Disables seed files, because the printed failing plan is more informative.
 fn config() -> ProptestConfig {
-    ProptestConfig {
-        failure_persistence: None,
-        cases: 48,
-        ..ProptestConfig::default()
-    }
+    ProptestConfig { failure_persistence: None, cases: 48, ..ProptestConfig::default() }
 }
 
 proptest! {

@@ -142,18 +142,14 @@ fn advises_no_unsatisfiable_anti_affinity_rule() {
 #[test]
 fn healthy_service_does_not_hide_a_rule_violation() {
     let mut plan = guest_cluster_plan(SharedDisk::VhdSet);
-    plan.vms
-        .extend(lightly_loaded().vms.drain(..2).map(|vm| VmGroup {
-            name: format!("dc-{}", vm.name),
-            anti_affinity: Some("controllers".to_owned()),
-            current_hosts: vec!["h2".to_owned()],
-            ..vm
-        }));
+    plan.vms.extend(lightly_loaded().vms.drain(..2).map(|vm| VmGroup {
+        name: format!("dc-{}", vm.name),
+        anti_affinity: Some("controllers".to_owned()),
+        current_hosts: vec!["h2".to_owned()],
+        ..vm
+    }));
     let next = next_actions(&plan);
-    assert!(matches!(
-        next.now.lacks.as_slice(),
-        [Deficiency::Danger { code: "S1", .. }]
-    ));
+    assert!(matches!(next.now.lacks.as_slice(), [Deficiency::Danger { code: "S1", .. }]));
     let first = &next.actions[0];
     assert!(matches!(first.steps.as_slice(), [Step::Move(_)]));
     assert!(first.then.is_settled());
@@ -184,12 +180,9 @@ fn restoring_an_offline_host_reduces_the_purchase() {
     let bought = next.actions.iter().map(|action| {
         let steps = action.steps.iter();
         let bought = steps.filter_map(|step| match step {
-            Step::Buy(purchases) => Some(
-                purchases
-                    .iter()
-                    .map(|purchase| purchase.hosts())
-                    .sum::<u64>(),
-            ),
+            Step::Buy(purchases) => {
+                Some(purchases.iter().map(|purchase| purchase.hosts()).sum::<u64>())
+            }
             _ => None,
         });
         let returns = matches!(action.steps[0], Step::Return(_));
@@ -202,18 +195,8 @@ fn restoring_an_offline_host_reduces_the_purchase() {
 /// Neither site has capacity for all VMs, and there is no witness.
 #[test]
 fn advises_hosts_and_a_third_site_witness_together() {
-    let mut plan = simple_plan(
-        &[32; 4],
-        &[
-            (10, 0),
-            (10, 1),
-            (10, 2),
-            (10, 3),
-            (10, 0),
-            (10, 2),
-            (10, 3),
-        ],
-    );
+    let mut plan =
+        simple_plan(&[32; 4], &[(10, 0), (10, 1), (10, 2), (10, 3), (10, 0), (10, 2), (10, 3)]);
     for (index, host) in plan.hosts.iter_mut().enumerate() {
         host.site = Some(if index < 2 { "A" } else { "B" }.to_owned());
     }
@@ -223,17 +206,8 @@ fn advises_hosts_and_a_third_site_witness_together() {
     plan.policy.witness = Some(Witness::None);
     let next = next_actions(&plan);
     let first = &next.actions[0];
-    assert!(
-        first.then.is_settled() && buys_hosts(first),
-        "{:?}",
-        first.steps
-    );
-    assert_eq!(
-        first.plan.policy.witness_place,
-        Some(WitnessPlace::Elsewhere),
-        "{:?}",
-        first.steps
-    );
+    assert!(first.then.is_settled() && buys_hosts(first), "{:?}", first.steps);
+    assert_eq!(first.plan.policy.witness_place, Some(WitnessPlace::Elsewhere), "{:?}", first.steps);
     assert_eq!(first.plan.sites().len(), 2);
 }
 
@@ -378,11 +352,7 @@ fn buys_hosts_to_pass_the_site_readiness_check() {
     let text = report::advice::recommendations(&next).headline;
     wording::check_line(&text, &["2", "64 GiB", "16", "north", "south"]);
     let hosts = &next.actions[0].plan.hosts;
-    assert!(
-        hosts
-            .iter()
-            .all(|host| host.site.is_some() && host.fault_domain.is_none())
-    );
+    assert!(hosts.iter().all(|host| host.site.is_some() && host.fault_domain.is_none()));
 }
 
 /// If the north site fails, its VM of 40 GiB fits on neither south host, since each runs 30 GiB.

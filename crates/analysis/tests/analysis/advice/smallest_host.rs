@@ -31,10 +31,7 @@ fn no_size_suffices_if_the_new_host_is_a_single_point_of_failure() {
     let advice = purchases(&plan, 1, Effort::THOROUGH).unwrap();
     assert!(advice.smallest.as_ref().unwrap().is_impossible());
     // Two additional hosts are needed instead.
-    assert_eq!(
-        verified_bounds(&advice.classes[0].hosts, 1),
-        (Some(1), Some(2))
-    );
+    assert_eq!(verified_bounds(&advice.classes[0].hosts, 1), (Some(1), Some(2)));
 }
 
 #[test]

@@ -55,20 +55,14 @@ fn yearly_costs_follow_from_the_prices() {
         // host, spread over five years.
         let windows = amounts.windows.unwrap();
         assert_eq!((windows.standard, windows.datacenter), (level.hosts, 0));
-        assert!(
-            (windows.price - 400.0 * host_count).abs() < 1e-6,
-            "{windows:?}"
-        );
+        assert!((windows.price - 400.0 * host_count).abs() < 1e-6, "{windows:?}");
         // 500 W are 4.38 MWh a year.
         assert!((amounts.energy.unwrap() - 876.0 * host_count).abs() < 1e-6);
         let downtime_cost = amounts.downtime.unwrap().likely;
         let hours = level.downtime.likely.as_secs_f64() / 3600.0;
         assert!((downtime_cost - 1_000.0 * hours).abs() < 1e-6);
         let sum = amounts.sum().unwrap().likely;
-        assert!(
-            (sum - (6_476.0 * host_count + downtime_cost)).abs() < 1e-6,
-            "{sum}"
-        );
+        assert!((sum - (6_476.0 * host_count + downtime_cost)).abs() < 1e-6, "{sum}");
     }
     // Without a spare, twelve 30-minute patches a year and a 24-hour repair every five years exceed
     // 10 hours a year.
@@ -93,11 +87,7 @@ fn cheapest_level_depends_on_outage_cost() {
 fn outage_cost_defaults_to_the_sum_over_services() {
     let _wording = wording::snapshot!();
     let mut plan = priced_plan(None);
-    for (name, price) in [
-        ("Shop", Some(4_000)),
-        ("Finance", Some(6_000)),
-        ("Wiki", None),
-    ] {
+    for (name, price) in [("Shop", Some(4_000)), ("Finance", Some(6_000)), ("Wiki", None)] {
         plan.services.push(Service {
             name: name.to_owned(),
             outage_hour: price,
@@ -126,11 +116,7 @@ fn each_protection_costs_its_share_of_the_hosts() {
     });
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let service_results = services(&plan, &answers, Effort::QUICK);
-    let takeovers = [
-        Takeover::HostCluster,
-        Takeover::GuestCluster,
-        Takeover::Nothing,
-    ];
+    let takeovers = [Takeover::HostCluster, Takeover::GuestCluster, Takeover::Nothing];
     let costs = takeovers.map(|takeover| {
         let total_cost = cluster_cost(&plan, &answers).unwrap();
         let service = (&plan.services[0], &service_results[0]);
@@ -156,16 +142,9 @@ fn total_host_cost_matches_the_spare_host_comparison() {
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let total_cost = cluster_cost(&plan, &answers).unwrap();
     // Per host and year: hardware, hypervisor, electricity, and Windows (4,000 over five years).
-    assert!(
-        (total_cost - 4.0 * (2_000.0 + 3_200.0 + 876.0 + 800.0)).abs() < 1e-6,
-        "{total_cost}"
-    );
+    assert!((total_cost - 4.0 * (2_000.0 + 3_200.0 + 876.0 + 800.0)).abs() < 1e-6, "{total_cost}");
     let comparison = compare_costs(&plan, Effort::THOROUGH).unwrap();
-    let level = comparison
-        .levels
-        .iter()
-        .find(|level| level.hosts == 4)
-        .unwrap();
+    let level = comparison.levels.iter().find(|level| level.hosts == 4).unwrap();
     assert!((level.amounts.fixed_cost().unwrap() - total_cost).abs() < 1e-6);
     plan.hosts.iter_mut().for_each(|host| host.price = None);
     assert_eq!(cluster_cost(&plan, &answers), None);

@@ -15,10 +15,7 @@ use test_support::simple::simple_plan;
 use test_support::wording;
 
 fn probe_vm(gib: u64) -> Option<ProbeVm> {
-    Some(ProbeVm {
-        memory: Memory::from_gib(gib),
-        vcpus: 1,
-    })
+    Some(ProbeVm { memory: Memory::from_gib(gib), vcpus: 1 })
 }
 
 #[test]
@@ -74,11 +71,7 @@ fn no_host_has_stars_if_storage_is_full() {
             vm.disk = Some(DiskSpace::from_gigabytes(100));
         }
         let ratings = rate_hosts(&plan, Effort::THOROUGH).unwrap();
-        ratings
-            .hosts
-            .iter()
-            .filter(|rating| rating.stars > 0)
-            .count()
+        ratings.hosts.iter().filter(|rating| rating.stars > 0).count()
     };
     assert_eq!([1_000, 1_100].map(suitable_hosts), [0, 3]);
 }

@@ -33,10 +33,7 @@ fn matches_published_table_of_nines() {
     ] {
         let allowed = allowed_downtime(percent);
         let error = (allowed.as_secs_f64() - expected).abs() / expected;
-        assert!(
-            error < 0.002,
-            "{percent} %: {allowed:?}, published {expected} s"
-        );
+        assert!(error < 0.002, "{percent} %: {allowed:?}, published {expected} s");
         assert!((nines(allowed).unwrap() - expected_nines).abs() < 1e-4);
         assert!((100.0 * availability(allowed) - percent).abs() < 1e-9);
     }
@@ -63,11 +60,7 @@ fn three_hosts() -> Plan {
 
 fn yearly_downtime(plan: &Plan) -> Year {
     let answers = answers(plan);
-    year(
-        plan,
-        &answers,
-        &timelines(plan, &answers, Effort::INTERACTIVE),
-    )
+    year(plan, &answers, &timelines(plan, &answers, Effort::INTERACTIVE))
 }
 
 fn for_method(year: &Year, wanted: Method) -> Result<MethodYear, NoEstimate> {
@@ -107,10 +100,7 @@ fn host_bound_vm_is_down_with_its_host() {
     let mut plan = three_hosts();
     plan.vms[0].host_bound = true;
     let downtime = for_method(&yearly_downtime(&plan), Method::Live).unwrap();
-    assert_seconds(
-        downtime.planned.likely,
-        12.0 * (2.0 * 2.0 * 1.0 + 1_860.0) / 3.0,
-    );
+    assert_seconds(downtime.planned.likely, 12.0 * (2.0 * 2.0 * 1.0 + 1_860.0) / 3.0);
     assert_seconds(downtime.unplanned.likely, (2.0 * 75.0 + 86_460.0) / 3.0);
 }
 
@@ -179,35 +169,20 @@ fn no_estimate_if_one_host_failure_stops_the_cluster() {
 fn reports_why_there_is_no_estimate() {
     let mut plan = three_hosts();
     plan.platform = PlatformId::HyperV2008;
-    assert_eq!(
-        for_method(&yearly_downtime(&plan), Method::Live),
-        Err(NoEstimate::NoLiveMigration)
-    );
+    assert_eq!(for_method(&yearly_downtime(&plan), Method::Live), Err(NoEstimate::NoLiveMigration));
     plan.storage.write = Some(ByteRate::from_bytes_per_second(0));
-    assert_eq!(
-        for_method(&yearly_downtime(&plan), Method::Quick),
-        Err(NoEstimate::SomeCannotMove)
-    );
+    assert_eq!(for_method(&yearly_downtime(&plan), Method::Quick), Err(NoEstimate::SomeCannotMove));
     plan.operations.starts_at_once = Some(0);
     plan.storage.write = None;
-    assert_eq!(
-        for_method(&yearly_downtime(&plan), Method::Quick),
-        Err(NoEstimate::NeverStarts)
-    );
+    assert_eq!(for_method(&yearly_downtime(&plan), Method::Quick), Err(NoEstimate::NeverStarts));
     plan.operations.host_mtbf_hours = Some(0);
     let year = yearly_downtime(&plan);
-    assert_eq!(
-        for_method(&year, Method::Alone),
-        Err(NoEstimate::NoTimeBetweenFailures)
-    );
+    assert_eq!(for_method(&year, Method::Alone), Err(NoEstimate::NoTimeBetweenFailures));
     assert_eq!(year.beyond, None);
     for vm in &mut plan.vms {
         vm.power = Power::Stopped;
     }
-    assert_eq!(
-        for_method(&yearly_downtime(&plan), Method::Alone),
-        Err(NoEstimate::NothingRuns)
-    );
+    assert_eq!(for_method(&yearly_downtime(&plan), Method::Alone), Err(NoEstimate::NothingRuns));
 }
 
 #[test]
@@ -230,15 +205,10 @@ fn no_estimate_if_a_fault_domain_failure_stops_the_cluster() {
         let answers = answers(&plan);
         let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
         let methods = year(&plan, &answers, &failures).methods;
-        let live = methods
-            .into_iter()
-            .find(|(method, _)| *method == Method::Live);
+        let live = methods.into_iter().find(|(method, _)| *method == Method::Live);
         live.unwrap().1.err()
     };
     assert_eq!(error_with_witness_at(WitnessPlace::Elsewhere), None);
     let in_first_site = WitnessPlace::FaultDomain("site0".to_owned());
-    assert_eq!(
-        error_with_witness_at(in_first_site),
-        Some(NoEstimate::ClusterStops)
-    );
+    assert_eq!(error_with_witness_at(in_first_site), Some(NoEstimate::ClusterStops));
 }

@@ -51,10 +51,7 @@ fn restart_range_matches_worked_example() {
     }
     let classes = failure_timelines(&plan)[0].classes();
     assert_eq!(classes[0].first, outage_range(&plan));
-    assert_eq!(
-        failure_timelines(&plan)[0].recovery_milestones(),
-        Some([outage_range(&plan); 3])
-    );
+    assert_eq!(failure_timelines(&plan)[0].recovery_milestones(), Some([outage_range(&plan); 3]));
 }
 
 /// Four 60 s boots demand twice the storage throughput, so the I/O half of each doubles, for a
@@ -198,19 +195,13 @@ fn yearly_downtime_range_matches_worked_example() {
         &answers,
         &failure_timelines(&host_bound_plan),
     );
-    let guests = host_bound_year
-        .methods
-        .iter()
-        .find(|(method, _)| *method == Method::Guests);
+    let guests = host_bound_year.methods.iter().find(|(method, _)| *method == Method::Guests);
     let planned = guests.unwrap().1.as_ref().unwrap().planned;
     assert_seconds(planned.likely, 24.0 * 30.0);
     // The range of the probability that more hosts are down than tolerated.
     let (low, high) = year.beyond_between.unwrap();
     let unavailability = |mtbf: f64, repair: f64| {
-        let (up, down) = (
-            8_736.0 * factor_at_quintile(mtbf),
-            24.0 * factor_at_quintile(repair),
-        );
+        let (up, down) = (8_736.0 * factor_at_quintile(mtbf), 24.0 * factor_at_quintile(repair));
         down / (up + down)
     };
     // Quorum needs two of three votes, so only one host may be down.
@@ -226,10 +217,8 @@ fn contains_likely(range: &Range) -> bool {
 
 /// Every range in the plan's outage and yearly downtime estimates.
 fn all_ranges(plan: &Plan) -> Vec<Range> {
-    let mut ranges = vec![
-        Detection::from_plan(plan).range(),
-        GuestFailover::from_plan(plan).total(),
-    ];
+    let mut ranges =
+        vec![Detection::from_plan(plan).range(), GuestFailover::from_plan(plan).total()];
     let assessment = headroom::assess::assess(plan, Effort::INTERACTIVE);
     let Some(answers) = assessment.answers else {
         return ranges;

@@ -52,10 +52,7 @@ fn downtimes(plan: &Plan) -> ServiceDowntime {
 
 #[track_caller]
 fn host_failure_downtime(plan: &Plan) -> Duration {
-    downtimes(plan)
-        .host_failure
-        .expect("the cluster keeps running")
-        .likely
+    downtimes(plan).host_failure.expect("the cluster keeps running").likely
 }
 
 const DAY: Duration = Duration::from_secs(24 * 3_600);
@@ -78,14 +75,8 @@ fn guest_failover_needs_a_node_on_another_host() {
 #[test]
 fn load_balancer_avoids_patch_downtime() {
     let load_balanced = service_plan(Takeover::LoadBalancer, ["a1", "b1"]);
-    assert_eq!(
-        downtimes(&load_balanced).guest_patch.high,
-        Some(Duration::ZERO)
-    );
-    assert_eq!(
-        downtimes(&load_balanced).host_patch.high,
-        Some(Duration::ZERO)
-    );
+    assert_eq!(downtimes(&load_balanced).guest_patch.high, Some(Duration::ZERO));
+    assert_eq!(downtimes(&load_balanced).host_patch.high, Some(Duration::ZERO));
     assert!(host_failure_downtime(&load_balanced) < Duration::from_secs(60));
     let mut both_needed = load_balanced;
     both_needed.services[0].needed = Some(2);
@@ -108,18 +99,13 @@ fn host_bound_vms_are_down_with_their_host() {
 
 #[test]
 fn yearly_downtime_grows_with_required_vms() {
-    let two_vm_downtime = downtimes(&service_plan(Takeover::HostCluster, ["a1", "b1"]))
-        .year
-        .likely;
+    let two_vm_downtime = downtimes(&service_plan(Takeover::HostCluster, ["a1", "b1"])).year.likely;
     let mut one_vm = service_plan(Takeover::HostCluster, ["a1", "b1"]);
     one_vm.services[0].vms = vec!["sql2".to_owned()];
     assert_eq!(assess_service(&one_vm).nodes, 1);
     let one_vm_downtime = downtimes(&one_vm).year.likely;
     let ratio = two_vm_downtime.as_secs_f64() / one_vm_downtime.as_secs_f64();
-    assert!(
-        (ratio - 2.0).abs() < 0.01,
-        "{two_vm_downtime:?} and {one_vm_downtime:?}"
-    );
+    assert!((ratio - 2.0).abs() < 0.01, "{two_vm_downtime:?} and {one_vm_downtime:?}");
 }
 
 #[test]
@@ -178,15 +164,9 @@ fn guest_cluster_alternative_uses_an_external_node() {
             alternatives.find(|alternative| alternative.takeover == Takeover::GuestCluster);
         guest_cluster.unwrap().site
     };
-    assert_eq!(
-        site_outcome_with_guest_cluster(&plan),
-        SiteFailureOutcome::Down
-    );
+    assert_eq!(site_outcome_with_guest_cluster(&plan), SiteFailureOutcome::Down);
     plan.services[0].elsewhere = Some(1);
-    assert!(matches!(
-        site_outcome_with_guest_cluster(&plan),
-        SiteFailureOutcome::Elsewhere(_)
-    ));
+    assert!(matches!(site_outcome_with_guest_cluster(&plan), SiteFailureOutcome::Elsewhere(_)));
 }
 
 #[test]
@@ -202,25 +182,16 @@ fn site_failure_leads_to_failover_restart_or_replica() {
     plan.services[0].elsewhere = Some(1);
     assert_eq!(data_loss_seconds(assess_service(&plan).site), Some(600));
     plan.services[0].elsewhere = Some(2);
-    assert!(matches!(
-        assess_service(&plan).site,
-        SiteFailureOutcome::Elsewhere(_)
-    ));
+    assert!(matches!(assess_service(&plan).site, SiteFailureOutcome::Elsewhere(_)));
 
     plan.policy.witness = Some(Witness::Cloud);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     plan.services[0].elsewhere = None;
     // The other guest takes over, which takes as long as after a host failure.
     let failover_time = downtimes(&plan).host_failure.unwrap();
-    assert_eq!(
-        assess_service(&plan).site,
-        SiteFailureOutcome::GoesOn(failover_time)
-    );
+    assert_eq!(assess_service(&plan).site, SiteFailureOutcome::GoesOn(failover_time));
     plan.services[0].takeover = None;
-    assert!(matches!(
-        assess_service(&plan).site,
-        SiteFailureOutcome::Restarts(_)
-    ));
+    assert!(matches!(assess_service(&plan).site, SiteFailureOutcome::Restarts(_)));
 }
 
 #[test]
@@ -244,10 +215,7 @@ fn guest_cluster_needs_its_own_quorum() {
         );
         plan.vms[0].count = nodes as u32;
         let hosts = ["a1", "b1", "a2", "b2", "a3"];
-        plan.vms[0].current_hosts = hosts[..nodes]
-            .iter()
-            .map(|host| (*host).to_owned())
-            .collect();
+        plan.vms[0].current_hosts = hosts[..nodes].iter().map(|host| (*host).to_owned()).collect();
         assess_service(&plan).goes_on_after
     };
     // An even number of nodes is assumed to have a witness.
@@ -262,11 +230,7 @@ fn no_alternative_beats_a_guest_cluster() {
     // A load balancer would be faster, but is not offered because a guest cluster is stateful.
     for alternative in &result.others {
         let times = &alternative.times;
-        assert!(
-            times.year.likely > current_downtime,
-            "{:?}",
-            alternative.takeover
-        );
+        assert!(times.year.likely > current_downtime, "{:?}", alternative.takeover);
         assert!(times.host_failure.unwrap().likely > Duration::from_secs(60));
     }
 }
@@ -353,15 +317,9 @@ fn crash_downtime_depends_on_monitoring() {
         plan.services[0].is_monitored = monitored;
         downtimes(&plan).guest_crash
     };
-    let (with_monitoring, without_monitoring, unspecified) = (
-        crash_downtime(Some(true)),
-        crash_downtime(Some(false)),
-        crash_downtime(None),
-    );
-    assert_eq!(
-        without_monitoring.likely - with_monitoring.likely,
-        Duration::from_secs(29 * 60)
-    );
+    let (with_monitoring, without_monitoring, unspecified) =
+        (crash_downtime(Some(true)), crash_downtime(Some(false)), crash_downtime(None));
+    assert_eq!(without_monitoring.likely - with_monitoring.likely, Duration::from_secs(29 * 60));
     assert_eq!(unspecified.likely, with_monitoring.likely);
     assert!(unspecified.high > with_monitoring.high && unspecified.high <= without_monitoring.high);
     // Outside of a cluster there is no watchdog.
@@ -388,16 +346,10 @@ fn host_cluster_alternative_protects_all_but_host_bound_vms() {
         (times.host_failure.unwrap().likely < DAY / 24, restarts)
     };
     assert_eq!(recovers_with_host_cluster(|_| {}), (true, true));
-    assert_eq!(
-        recovers_with_host_cluster(|vm| vm.highly_available = false),
-        (true, true)
-    );
+    assert_eq!(recovers_with_host_cluster(|vm| vm.highly_available = false), (true, true));
     let manual_start = |vm: &mut VmGroup| vm.priority = Priority::NoAutoStart;
     assert_eq!(recovers_with_host_cluster(manual_start), (true, true));
-    assert_eq!(
-        recovers_with_host_cluster(|vm| vm.host_bound = true),
-        (false, false)
-    );
+    assert_eq!(recovers_with_host_cluster(|vm| vm.host_bound = true), (false, false));
 }
 
 /// A load balancer requires a stateless service, and a guest cluster a cluster-aware one. A replica
@@ -413,26 +365,12 @@ fn only_possible_protections_are_compared() {
             alternatives.map(|alternative| (alternative.takeover, alternative.replica_seconds));
         alternatives.collect::<Vec<_>>()
     };
-    let (standalone, replicated) = (
-        (Takeover::Nothing, None),
-        (Takeover::HostCluster, Some(300)),
-    );
-    let (guest_cluster, load_balanced) = (
-        (Takeover::GuestCluster, None),
-        (Takeover::LoadBalancer, None),
-    );
-    assert_eq!(
-        options(None, None),
-        [standalone, guest_cluster, load_balanced, replicated]
-    );
-    assert_eq!(
-        options(Some(true), None),
-        [standalone, guest_cluster, replicated]
-    );
-    assert_eq!(
-        options(Some(false), Some(false)),
-        [standalone, load_balanced, replicated]
-    );
+    let (standalone, replicated) = ((Takeover::Nothing, None), (Takeover::HostCluster, Some(300)));
+    let (guest_cluster, load_balanced) =
+        ((Takeover::GuestCluster, None), (Takeover::LoadBalancer, None));
+    assert_eq!(options(None, None), [standalone, guest_cluster, load_balanced, replicated]);
+    assert_eq!(options(Some(true), None), [standalone, guest_cluster, replicated]);
+    assert_eq!(options(Some(false), Some(false)), [standalone, load_balanced, replicated]);
     let mut plan = service_plan(Takeover::HostCluster, ["a1", "a2"]);
     plan.policy.witness = Some(Witness::None);
     let result = assess_service(&plan);

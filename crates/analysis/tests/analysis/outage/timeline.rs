@@ -36,9 +36,7 @@ fn four_vms() -> Plan {
 fn recovery_seconds(plan: &Plan) -> Vec<f64> {
     let failures = failure_timelines(plan);
     let restarted = failures[0].restarted().iter();
-    restarted
-        .map(|restart| restart.answers.as_secs_f64())
-        .collect()
+    restarted.map(|restart| restart.answers.as_secs_f64()).collect()
 }
 
 #[test]
@@ -59,11 +57,7 @@ fn two_hosts(rule: QuorumRule, witness: Witness) -> Plan {
 
 #[test]
 fn nothing_restarts_without_quorum() {
-    for rule in [
-        QuorumRule::Majority,
-        QuorumRule::Dynamic,
-        QuorumRule::DynamicWithPool,
-    ] {
+    for rule in [QuorumRule::Majority, QuorumRule::Dynamic, QuorumRule::DynamicWithPool] {
         for failure in failure_timelines(&two_hosts(rule, Witness::None)) {
             assert_eq!(failure.restarts, Err(NeverStarts::NoMajority), "{rule:?}");
         }
@@ -77,12 +71,7 @@ fn nothing_restarts_without_quorum() {
     }
     let answers = answers(&two_hosts(QuorumRule::Majority, Witness::None));
     let stops = headroom::migration::StaysDown::ClusterStops;
-    assert!(
-        answers
-            .migration
-            .iter()
-            .all(|times| times.unplanned == Err(stops))
-    );
+    assert!(answers.migration.iter().all(|times| times.unplanned == Err(stops)));
 }
 
 /// Four boots demand twice the storage throughput. The I/O half of each boot doubles, so it takes
@@ -122,25 +111,12 @@ fn restarts_are_queued_by_priority() {
     plan.vms[3].priority = Priority::High;
     let failures = failure_timelines(&plan);
     let failure = &failures[0];
-    let vm_order: Vec<u32> = failure
-        .restarted()
-        .iter()
-        .map(|restart| restart.vm.0)
-        .collect();
+    let vm_order: Vec<u32> = failure.restarted().iter().map(|restart| restart.vm.0).collect();
     assert_eq!(vm_order, [1, 3, 0, 2]);
     let classes = failure.classes();
-    let class_sizes: Vec<(Priority, u32)> = classes
-        .iter()
-        .map(|class| (class.priority, class.vms))
-        .collect();
-    assert_eq!(
-        class_sizes,
-        [
-            (Priority::High, 1),
-            (Priority::Medium, 2),
-            (Priority::Low, 1)
-        ]
-    );
+    let class_sizes: Vec<(Priority, u32)> =
+        classes.iter().map(|class| (class.priority, class.vms)).collect();
+    assert_eq!(class_sizes, [(Priority::High, 1), (Priority::Medium, 2), (Priority::Low, 1)]);
     // The first pair responds after 18 + 5 + 60 = 83 s, and the second 5 + 60 s later.
     assert_seconds(classes[0].last.likely, 83.0);
     assert_seconds(classes[1].first.likely, 83.0);
@@ -172,10 +148,7 @@ fn worst_failure_leaves_most_vms_down_or_takes_longest() {
     assert!(worst.left_over.is_empty());
     let tight = simple_plan(&[8, 8], &[(7, 0), (1, 1), (1, 1)]);
     let failures = super::failure_timelines(&tight);
-    assert_eq!(
-        headroom::outage::worst(&failures).unwrap().left_over.len(),
-        1
-    );
+    assert_eq!(headroom::outage::worst(&failures).unwrap().left_over.len(), 1);
 }
 
 /// Two hosts in each of two sites, a VM on each host of the first.
@@ -198,10 +171,7 @@ fn site_failure_restarts_the_vms_of_all_its_hosts() {
     let names: Vec<String> = failures.iter().map(name).collect();
     // The four host failures come first, followed by the two site failures.
     assert_eq!(names[4..], ["east", "west"]);
-    let restarted: Vec<usize> = failures
-        .iter()
-        .map(|failure| failure.restarted().len())
-        .collect();
+    let restarted: Vec<usize> = failures.iter().map(|failure| failure.restarted().len()).collect();
     assert_eq!(restarted, [1, 1, 0, 0, 2, 0]);
     for restart in failures[4].restarted() {
         assert!(restart.host.0 >= 2, "{restart:?}");
@@ -223,18 +193,9 @@ fn corosync_waits_longer_in_a_larger_cluster() {
         let plan = test_support::sites::lightly_loaded(platform, hosts);
         Detection::from_plan(&plan).total().as_millis()
     };
-    assert_eq!(
-        milliseconds(PlatformId::KvmPacemaker, 2),
-        3_000 + 3_600 + 10_000
-    );
-    assert_eq!(
-        milliseconds(PlatformId::KvmPacemaker, 8),
-        6_900 + 8_280 + 10_000
-    );
-    assert_eq!(
-        milliseconds(PlatformId::Proxmox, 8),
-        milliseconds(PlatformId::Proxmox, 2)
-    );
+    assert_eq!(milliseconds(PlatformId::KvmPacemaker, 2), 3_000 + 3_600 + 10_000);
+    assert_eq!(milliseconds(PlatformId::KvmPacemaker, 8), 6_900 + 8_280 + 10_000);
+    assert_eq!(milliseconds(PlatformId::Proxmox, 8), milliseconds(PlatformId::Proxmox, 2));
 }
 
 /// The documented timers of each platform.
@@ -247,10 +208,8 @@ fn detection_follows_the_platforms_timers() {
         let mut plan = Plan::empty("test", platform);
         plan.operations.cross_subnet = cross_subnet;
         let detection = Detection::from_plan(&plan);
-        let actual = (
-            detection.total().as_secs(),
-            detection.when_isolated().map(|time| time.as_secs()),
-        );
+        let actual =
+            (detection.total().as_secs(), detection.when_isolated().map(|time| time.as_secs()));
         assert_eq!(actual, (failed_seconds, isolated_seconds), "{platform:?}");
     };
     check(PlatformId::HyperV2012, None, 5, Some(5));
@@ -269,17 +228,11 @@ fn detection_follows_the_platforms_timers() {
 fn nothing_restarts_with_zero_throughput_or_concurrency() {
     let mut plan = four_vms();
     plan.operations.storage_read = Some(ByteRate::from_bytes_per_second(0));
-    assert_eq!(
-        failure_timelines(&plan)[0].restarts,
-        Err(NeverStarts::NoStorage)
-    );
+    assert_eq!(failure_timelines(&plan)[0].restarts, Err(NeverStarts::NoStorage));
     plan.operations.boot_read = Some(Memory::ZERO);
     assert_eq!(failure_timelines(&plan)[0].restarted().len(), 4);
     plan.operations.starts_at_once = Some(0);
-    assert_eq!(
-        failure_timelines(&plan)[0].restarts,
-        Err(NeverStarts::NoStarts)
-    );
+    assert_eq!(failure_timelines(&plan)[0].restarts, Err(NeverStarts::NoStarts));
     // The second host has no VMs to restart, so its failure gives no error.
     assert_eq!(failure_timelines(&plan)[1].restarts, Ok(Vec::new()));
 }

@@ -27,10 +27,7 @@ fn explicit_plan() -> Plan {
             ..HostGroup::new(&format!("h{index}"), Memory::from_gib(64), 16)
         });
     }
-    plan.vms.push(VmGroup {
-        count: 8,
-        ..VmGroup::new("vm1", Memory::from_gib(10), 4)
-    });
+    plan.vms.push(VmGroup { count: 8, ..VmGroup::new("vm1", Memory::from_gib(10), 4) });
     plan.vms.push(VmGroup {
         count: 2,
         anti_affinity: Some("dns".to_owned()),
@@ -49,11 +46,8 @@ fn plan_variants() -> Vec<(&'static str, Plan)> {
     let mut rearranging = explicit_plan();
     rearranging.policy.after_failure = Some(AfterFailure::Rearrange);
     let mut with_current_hosts = explicit_plan();
-    with_current_hosts.vms[0].current_hosts = ["h0", "h1", "h2", "h3"]
-        .repeat(2)
-        .into_iter()
-        .map(str::to_owned)
-        .collect();
+    with_current_hosts.vms[0].current_hosts =
+        ["h0", "h1", "h2", "h3"].repeat(2).into_iter().map(str::to_owned).collect();
     let mut heterogeneous = explicit_plan();
     heterogeneous.hosts[1].memory = Memory::from_gib(128);
     heterogeneous.vms[0].memory = headroom::model::VmMemory::Static(Memory::from_gib(13));
@@ -80,24 +74,13 @@ fn map_column(table: &str, column: usize, change: impl Fn(&str) -> String) -> St
 
 /// Whether the checker script accepts the placement and restart tables.
 fn checker_accepts(dir: &TempDir, plan: &Plan, placement: &str, restarts: &str) -> bool {
-    let texts = [
-        document::encode(plan),
-        placement.to_owned(),
-        restarts.to_owned(),
-    ];
+    let texts = [document::encode(plan), placement.to_owned(), restarts.to_owned()];
     let paths = ["plan.json", "placement.csv", "restarts.csv"].map(|name| dir.0.join(name));
     for (path, text) in paths.iter().zip(texts) {
         fs::write(path, text).unwrap();
     }
-    let script = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../tests/check_placement.py"
-    );
-    let output = Command::new("python3")
-        .arg(script)
-        .args(paths)
-        .output()
-        .unwrap();
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/check_placement.py");
+    let output = Command::new("python3").arg(script).args(paths).output().unwrap();
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert!(stderr.is_empty(), "{}: {stderr}", plan.name);
     output.status.success()
@@ -112,35 +95,21 @@ fn checker_accepts_exports_and_rejects_corrupted_ones() {
     for (name, plan) in plan_variants() {
         let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;
         let (placement, restarts) = (export("placement"), export("restarts"));
-        assert!(
-            checker_accepts(&dir, &plan, &placement, &restarts),
-            "{name}"
-        );
+        assert!(checker_accepts(&dir, &plan, &placement, &restarts), "{name}");
         let truncated: Vec<&str> = placement.lines().take(8).collect();
         let invalid_placements = [
-            (
-                "all on one host",
-                map_column(&placement, 2, |_| "h3".to_owned()),
-            ),
+            ("all on one host", map_column(&placement, 2, |_| "h3".to_owned())),
             (
                 "not an owner",
-                map_column(&placement, 2, |host| {
-                    if host == "h1" { "h0" } else { "h1" }.to_owned()
-                }),
+                map_column(&placement, 2, |host| if host == "h1" { "h0" } else { "h1" }.to_owned()),
             ),
             ("a VM without a host", truncated.join("\r\n")),
         ];
         for (defect, invalid) in invalid_placements {
-            assert!(
-                !checker_accepts(&dir, &plan, &invalid, &restarts),
-                "{name}: {defect}"
-            );
+            assert!(!checker_accepts(&dir, &plan, &invalid, &restarts), "{name}: {defect}");
         }
         let invalid_restarts = [
-            (
-                "all on one host",
-                map_column(&restarts, 3, |_| "h3".to_owned()),
-            ),
+            ("all on one host", map_column(&restarts, 3, |_| "h3".to_owned())),
             ("nowhere", map_column(&restarts, 3, |_| String::new())),
         ];
         for (defect, invalid) in invalid_restarts {

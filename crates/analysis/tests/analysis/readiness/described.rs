@@ -42,10 +42,7 @@ fn render_page() -> String {
 
 #[test]
 fn readiness_page_is_up_to_date() {
-    let path = concat!(
-        env!("CARGO_MANIFEST_DIR"),
-        "/../../docs/reference/readiness.md"
-    );
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/readiness.md");
     if std::env::var_os("HEADROOM_BLESS").is_some() {
         std::fs::write(path, render_page()).unwrap();
     }

@@ -28,12 +28,7 @@ const CASES: [CheckCase; 27] = [
         || with_processors(["Intel Ice Lake", "Intel Cascade Lake"]),
     ),
     // Every VM fits into one NUMA node of the smallest host.
-    (
-        "H4",
-        || with_larger_vm(Some(4)),
-        || with_larger_vm(Some(1)),
-        || with_larger_vm(None),
-    ),
+    ("H4", || with_larger_vm(Some(4)), || with_larger_vm(Some(1)), || with_larger_vm(None)),
     // All hosts have the same number of GPU partitions, with enough spare.
     ("H6", || with_gpus(1), || with_gpus(2), three_hosts),
     // The cluster has at least two hosts, and no more than the platform supports.
@@ -75,9 +70,7 @@ const CASES: [CheckCase; 27] = [
         three_hosts,
         || {
             three_hosts_with(|plan| {
-                plan.hosts
-                    .iter_mut()
-                    .for_each(|host| host.reserve = Some(Memory::from_gib(8)))
+                plan.hosts.iter_mut().for_each(|host| host.reserve = Some(Memory::from_gib(8)))
             })
         },
         || {
@@ -102,12 +95,7 @@ const CASES: [CheckCase; 27] = [
         || with_drive_letters(None),
     ),
     // Every host network has two ports on two switches.
-    (
-        "P1",
-        || with_ports("1"),
-        || marked_as_passed("P1"),
-        three_hosts,
-    ),
+    ("P1", || with_ports("1"), || marked_as_passed("P1"), three_hosts),
     // Management, heartbeat, migration, storage and VM traffic are separated.
     (
         "P2",
@@ -116,12 +104,7 @@ const CASES: [CheckCase; 27] = [
         three_hosts,
     ),
     // SR-IOV VMs team two virtual NICs on different adapters.
-    (
-        "P9",
-        || with_ports("guests: 1 sr-iov"),
-        || marked_as_passed("P9"),
-        three_hosts,
-    ),
+    ("P9", || with_ports("guests: 1 sr-iov"), || marked_as_passed("P9"), three_hosts),
     // The NIC teaming mode supports its traffic.
     (
         "P10",
@@ -156,9 +139,7 @@ const CASES: [CheckCase; 27] = [
         || {
             let mut plan = with_service(|_| {});
             let host = plan.vms[0].current_hosts.clone();
-            plan.vms
-                .iter_mut()
-                .for_each(|vm| vm.current_hosts.clone_from(&host));
+            plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clone_from(&host));
             plan
         },
         || {
@@ -211,12 +192,7 @@ const CASES: [CheckCase; 27] = [
         || with_guest_witness(None),
     ),
     // Stretched storage is mirrored over a link with enough bandwidth and low latency.
-    (
-        "L6",
-        || mirrored(20),
-        || mirrored(2),
-        || in_sites(2, |_| {}),
-    ),
+    ("L6", || mirrored(20), || mirrored(2), || in_sites(2, |_| {})),
     // The cluster survives the failure of any one site.
     (
         "L2",
@@ -409,9 +385,6 @@ fn each_failed_check_points_to_a_plan_field() {
         let plan = failing();
         let findings = headroom::readiness::readiness(&plan, &test_support::simple::answers(&plan));
         let finding = findings.iter().find(|finding| finding.check.code == code);
-        assert!(
-            finding.is_some_and(|finding| finding.place.is_some()),
-            "{code}"
-        );
+        assert!(finding.is_some_and(|finding| finding.place.is_some()), "{code}");
     }
 }

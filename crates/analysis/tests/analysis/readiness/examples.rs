@@ -14,11 +14,7 @@ fn read_plan(path: &str) -> Plan {
 
 /// (Example name, all failed checks, some of the unanswered checks). `docs/reference/readiness.md` lists the
 /// codes.
-type Example = (
-    &'static str,
-    &'static [&'static str],
-    &'static [&'static str],
-);
+type Example = (&'static str, &'static [&'static str], &'static [&'static str]);
 
 const EXAMPLES: [Example; 10] = [
     // A single server is not a cluster, so its VMs stay down if it fails.
@@ -47,9 +43,7 @@ fn examples_fail_the_expected_checks() {
         assert_eq!(codes(State::Missing), expected_failed, "{name}");
         let unanswered = codes(State::NotTold);
         assert!(
-            expected_unanswered
-                .iter()
-                .all(|code| unanswered.contains(code)),
+            expected_unanswered.iter().all(|code| unanswered.contains(code)),
             "{name}: {unanswered:?}"
         );
     }
@@ -57,10 +51,7 @@ fn examples_fail_the_expected_checks() {
 
 #[test]
 fn drive_letter_limit_applies_only_without_shared_volumes() {
-    for (name, has_too_many) in [
-        ("sixteen-nodes-2008", true),
-        ("sixteen-nodes-2008-r2", false),
-    ] {
+    for (name, has_too_many) in [("sixteen-nodes-2008", true), ("sixteen-nodes-2008-r2", false)] {
         let plan = read_plan(&format!("examples/plans/{name}.json"));
         let problems = headroom::validate::check(&plan).problems;
         let is_reported = problems.iter().any(|problem| problem.code.0 == 2005);

@@ -13,13 +13,8 @@ fn messages(platform: PlatformId, storage: StorageKind) -> (String, Option<Strin
     plan.storage.kind = Some(storage);
     let assessment = assess(&plan, Effort::INTERACTIVE);
     let findings = readiness(&plan, &assessment.answers.unwrap());
-    let finding = findings
-        .into_iter()
-        .find(|finding| finding.check.code == "N1");
-    let warning = assessment
-        .problems
-        .iter()
-        .find(|problem| problem.code.0 == 2001);
+    let finding = findings.into_iter().find(|finding| finding.check.code == "N1");
+    let warning = assessment.problems.iter().find(|problem| problem.code.0 == 2001);
     (finding.unwrap().found, warning.map(ToString::to_string))
 }
 

@@ -98,11 +98,8 @@ fn mirror_needs_low_latency_and_enough_bandwidth() {
         plan.network.site_speed = Some(BitRate::from_megabits(megabits));
         state(&plan, "L6").unwrap()
     };
-    let (s2d, vsan, ceph) = (
-        StorageKind::StorageSpacesDirect,
-        StorageKind::VsanOriginal,
-        StorageKind::Ceph,
-    );
+    let (s2d, vsan, ceph) =
+        (StorageKind::StorageSpacesDirect, StorageKind::VsanOriginal, StorageKind::Ceph);
     let by_site = Some(FailureUnit::Site);
     for (kind, milliseconds, megabits, mirror_across, expected) in [
         (ceph, 5, 800, by_site, State::Met),
@@ -115,10 +112,7 @@ fn mirror_needs_low_latency_and_enough_bandwidth() {
         (vsan, 5, 10_000, by_site, State::Met),
     ] {
         let actual = state_of(kind, milliseconds, megabits, mirror_across);
-        assert_eq!(
-            actual, expected,
-            "{kind:?}, {milliseconds} ms, {megabits} Mbit/s"
-        );
+        assert_eq!(actual, expected, "{kind:?}, {milliseconds} ms, {megabits} Mbit/s");
     }
 }
 
@@ -132,10 +126,7 @@ fn reports_hosts_with_unequal_gpu_partitions() {
     let gpu_finding = |plan: &Plan| {
         let findings = readiness(plan, &answers(plan)).into_iter();
         let mut matching = findings.filter(|finding| finding.check.code == "H6");
-        matching
-            .next()
-            .map(|finding| (finding.state, finding.found))
-            .unwrap()
+        matching.next().map(|finding| (finding.state, finding.found)).unwrap()
     };
     for host in &mut plan.hosts {
         host.gpu_parts = Some(4);
@@ -161,10 +152,7 @@ fn reports_why_vms_are_not_live_migrated() {
     plan.vms[2].host_bound = true;
     let findings = readiness(&plan, &answers(&plan));
     // N4: every VM can be live migrated.
-    let finding = findings
-        .iter()
-        .find(|finding| finding.check.code == "N4")
-        .unwrap();
+    let finding = findings.iter().find(|finding| finding.check.code == "N4").unwrap();
     wording::check(&finding.found, &["v2", "v1"]);
 }
 
@@ -181,10 +169,7 @@ fn cpu_mismatch_points_to_the_responsible_field() {
         let findings = readiness(&plan, &answers(&plan));
         // H3: the CPUs are compatible. N4: every VM can be live migrated.
         for code in ["H3", "N4"] {
-            let finding = findings
-                .iter()
-                .find(|finding| finding.check.code == code)
-                .unwrap();
+            let finding = findings.iter().find(|finding| finding.check.code == code).unwrap();
             assert_eq!(finding.place.as_ref(), Some(&place), "{code}: {second_cpu}");
             assert_eq!(finding.state, State::Missing, "{code}: {second_cpu}");
         }
@@ -219,9 +204,7 @@ fn offline_host_changes_the_dynamic_vote_count() {
     }
     // N5: hosts reserve memory. The zero reserve of an offline host is ignored.
     let mut plan = with_offline_host(5, QuorumRule::Dynamic);
-    plan.hosts
-        .iter_mut()
-        .for_each(|host| host.reserve = Some(Memory::from_gib(8)));
+    plan.hosts.iter_mut().for_each(|host| host.reserve = Some(Memory::from_gib(8)));
     plan.hosts[4].reserve = Some(Memory::ZERO);
     assert_eq!(state(&plan, "N5"), Some(State::Met));
     // L3: the witness is at a third site. It applies while one site has half of the votes.

@@ -24,11 +24,7 @@ pub fn with_ports(ports: &str) -> Plan {
 
 #[track_caller]
 fn assert_port_check(code: &str, ports: &str, expected: State) {
-    assert_eq!(
-        state(&with_ports(ports), code),
-        Some(expected),
-        "{code}: {ports}"
-    );
+    assert_eq!(state(&with_ports(ports), code), Some(expected), "{code}: {ports}");
 }
 
 #[test]
@@ -37,11 +33,7 @@ fn each_role_needs_two_ports() {
     assert_port_check("P1", "2 x 25 Gbit/s switch-embedded", NotTold);
     assert_port_check("P1", "1 x 25 Gbit/s", Missing);
     // No port has the migration role.
-    assert_port_check(
-        "P1",
-        "management, heartbeat, guests: 2 x 10 Gbit/s",
-        Missing,
-    );
+    assert_port_check("P1", "management, heartbeat, guests: 2 x 10 Gbit/s", Missing);
     // Heartbeats fail over between networks by themselves. Without a NIC team, each VM depends on a
     // single port.
     let other_ports = "management, migration: 2";
@@ -50,16 +42,8 @@ fn each_role_needs_two_ports() {
         &format!("{other_ports}; heartbeat: 1; heartbeat: 1; guests: 2 lbfo"),
         NotTold,
     );
-    assert_port_check(
-        "P1",
-        &format!("{other_ports}; heartbeat: 2; guests: 2 none"),
-        Missing,
-    );
-    assert_port_check(
-        "P1",
-        &format!("{other_ports}; heartbeat: 1; guests: 2"),
-        Missing,
-    );
+    assert_port_check("P1", &format!("{other_ports}; heartbeat: 2; guests: 2 none"), Missing);
+    assert_port_check("P1", &format!("{other_ports}; heartbeat: 1; guests: 2"), Missing);
 }
 
 /// Storage Spaces Direct does not support MPIO, but a guest that attaches an iSCSI LUN still needs
@@ -70,10 +54,7 @@ fn external_storage_needs_two_paths() {
     assert_eq!(state(&plan, "P3"), Some(NotTold));
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     assert_eq!(state(&plan, "P3"), None);
-    plan.services.push(Service {
-        shared_disk: Some(SharedDisk::Iscsi),
-        ..Service::default()
-    });
+    plan.services.push(Service { shared_disk: Some(SharedDisk::Iscsi), ..Service::default() });
     assert_eq!(state(&plan, "P3"), Some(NotTold));
 }
 
@@ -81,16 +62,8 @@ fn external_storage_needs_two_paths() {
 fn heavy_traffic_must_be_separated() {
     assert_port_check("P2", "", NotTold);
     assert_port_check("P2", "2 x 25 Gbit/s", NotTold);
-    assert_port_check(
-        "P2",
-        "management, heartbeat: 2; migration: 2; guests: 2",
-        Met,
-    );
-    assert_port_check(
-        "P2",
-        "management, heartbeat: 2; migration, guests: 2",
-        NotTold,
-    );
+    assert_port_check("P2", "management, heartbeat: 2; migration: 2; guests: 2", Met);
+    assert_port_check("P2", "management, heartbeat: 2; migration, guests: 2", NotTold);
 }
 
 #[test]
@@ -98,15 +71,8 @@ fn migration_speed_comes_from_migration_ports() {
     assert_port_check("P4", "migration: 2 x 0.1 Gbit/s", Missing);
     assert_port_check("P4", "migration: 2 x 1 Gbit/s", Met);
     assert_port_check("P4", "migration: 2", NotTold);
-    let speed = |ports: &str| {
-        EffectiveNetwork::from_plan(&with_ports(ports))
-            .link_speed
-            .value
-    };
-    assert_eq!(
-        speed("migration: 2 x 40 Gbit/s"),
-        BitRate::from_gigabits(40)
-    );
+    let speed = |ports: &str| EffectiveNetwork::from_plan(&with_ports(ports)).link_speed.value;
+    assert_eq!(speed("migration: 2 x 40 Gbit/s"), BitRate::from_gigabits(40));
     assert_eq!(speed("guests: 2 x 40 Gbit/s"), speed(""));
 }
 
@@ -128,10 +94,7 @@ fn hyperconverged_hosts_need_two_fast_ports() {
     assert_eq!(state_for(4, "storage: 2 x 25 Gbit/s"), Some(NotTold));
     // A host in maintenance still counts as a storage node.
     let in_maintenance = |plan: &mut Plan| plan.hosts[3].state = HostState::Maintenance;
-    assert_eq!(
-        state_with(4, "storage: 2 x 10 Gbit/s rdma", in_maintenance),
-        Some(Missing)
-    );
+    assert_eq!(state_with(4, "storage: 2 x 10 Gbit/s rdma", in_maintenance), Some(Missing));
     let with_link_speed = |plan: &mut Plan| {
         plan.network.link_speed = Some(BitRate::from_gigabits(25));
         plan.network.transport = Some(Transport::Tcp);
@@ -195,11 +158,8 @@ fn teaming_mode_must_be_supported() {
         plan.platform = platform;
         state(&plan, "P10")
     };
-    let (v2012_r2, v2008_r2, v2022) = (
-        PlatformId::HyperV2012R2,
-        PlatformId::HyperV2008R2,
-        PlatformId::HyperV2022,
-    );
+    let (v2012_r2, v2008_r2, v2022) =
+        (PlatformId::HyperV2012R2, PlatformId::HyperV2008R2, PlatformId::HyperV2022);
     assert_eq!(state_on(v2012_r2, "guests: 2 lbfo"), Some(Met));
     assert_eq!(state_on(v2022, "guests: 2 lbfo"), Some(Missing));
     assert_eq!(state_on(v2022, "management: 2 lbfo"), Some(Met));
@@ -227,12 +187,8 @@ fn asynchronous_replication_needs_no_storage_network() {
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     assert_eq!(state(&plan, "P5"), None);
     plan.network.ports = read("2 x 1 Gbit/s").unwrap();
-    plan.network.ports[0].roles = vec![
-        PortRole::Management,
-        PortRole::Heartbeat,
-        PortRole::Migration,
-        PortRole::Guests,
-    ];
+    plan.network.ports[0].roles =
+        vec![PortRole::Management, PortRole::Heartbeat, PortRole::Migration, PortRole::Guests];
     assert_eq!(state(&plan, "P1"), Some(NotTold));
     // An additional synchronous pool does need a storage network.
     plan.pools.push(headroom::model::Pool {

@@ -19,10 +19,7 @@ fn totals_hide_fragmentation() {
     for (rule, line) in [
         ("aggregate", "memory | 24 GiB | 40 GiB | 30 GiB | yes"),
         ("node-count", "24 GiB | 10 GiB | 3 | 4 | 4"),
-        (
-            "vsphere-percentage",
-            "memory | 24 GiB | 40 GiB | 40% | 25% | 15% | yes",
-        ),
+        ("vsphere-percentage", "memory | 24 GiB | 40 GiB | 40% | 25% | 15% | yes"),
     ] {
         let result = evaluate_rule(&plan, rule);
         assert_eq!(result.agreement, Agreement::YesThoughNo, "{rule}");

@@ -20,10 +20,7 @@ fn flags_a_wrong_acceptance_beyond_the_target() {
     let plan = simple_plan(&[10; 4], &[(6, 0), (6, 1)]);
     for failures in [0, 1, 2] {
         let result = evaluate_rule(&tolerating(&plan, failures), "vsphere-slots");
-        assert_eq!(
-            (result.verdict, result.max_failures),
-            (RuleVerdict::Yes, Some(3))
-        );
+        assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(3)));
         assert_eq!(result.agreement, Agreement::YesThoughNo, "{failures}");
         wording::check(&result.explanation, &["3"]);
     }
@@ -42,9 +39,7 @@ fn bounds_refute_failure_counts_too_large_to_enumerate() {
     let plan = simple_plan(&[10; 40], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
     let answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
     let comparisons = compare(&plan, &answers);
-    let slots = comparisons
-        .iter()
-        .find(|comparison| comparison.rule.key == "vsphere-slots");
+    let slots = comparisons.iter().find(|comparison| comparison.rule.key == "vsphere-slots");
     let slots = slots.unwrap();
     assert_eq!(slots.answer.largest, Some(39));
     assert_eq!(slots.agreement, Agreement::YesThoughNo);
@@ -58,10 +53,7 @@ fn comparison_accounts_for_quorum() {
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
     let result = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
-    assert_eq!(
-        (result.verdict, result.max_failures),
-        (RuleVerdict::Yes, Some(1))
-    );
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(1)));
     assert_eq!(result.agreement, Agreement::YesThoughNo);
     wording::record(&result.explanation);
     let assessed = answers(&plan);

@@ -10,10 +10,7 @@ use test_support::rules::{evaluate_rule, read_plan_file};
 fn one_node_cannot_be_evacuated() {
     let plan = read_plan_file("tests/scenarios/ganeti-shared-n1-failure/plan.json");
     let result = evaluate_rule(&plan, "ganeti-global");
-    assert_eq!(
-        (result.verdict, result.agreement),
-        (RuleVerdict::No, Agreement::Right)
-    );
+    assert_eq!((result.verdict, result.agreement), (RuleVerdict::No, Agreement::Right));
     // Columns: node, instances, unplaced instances.
     assert_eq!(result.lines, ["C | 1 | 1"]);
     let drbd = evaluate_rule(&plan, "ganeti-drbd").verdict;

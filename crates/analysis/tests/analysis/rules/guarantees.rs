@@ -20,9 +20,7 @@ use test_support::simple::simple_plan;
 
 fn case_count() -> u64 {
     let configured = std::env::var("HEADROOM_RULE_CASES").ok();
-    configured
-        .and_then(|text| text.parse().ok())
-        .unwrap_or(4_000)
+    configured.and_then(|text| text.parse().ok()).unwrap_or(4_000)
 }
 
 /// A random cluster that meets the assumptions of every rule, with all VM memory reserved.
@@ -38,11 +36,7 @@ fn memory_only_plan(seed: u64) -> Plan {
     let has_extra_memory = random.chance(50);
     for host in &mut case.hosts {
         host.domain = None;
-        host.memory += if has_extra_memory {
-            4 + random.below(12)
-        } else {
-            0
-        };
+        host.memory += if has_extra_memory { 4 + random.below(12) } else { 0 };
     }
     let all_restart = random.chance(50);
     for vm in &mut case.vms {
@@ -75,10 +69,8 @@ struct Statistics {
 
 /// Evaluates every rule on `total` random clusters and asserts its guarantee.
 fn check_guarantees(total: u64) -> Statistics {
-    let mut stats = Statistics {
-        tallies: vec![Tally::default(); RULES.len()],
-        feasible_clusters: 0,
-    };
+    let mut stats =
+        Statistics { tallies: vec![Tally::default(); RULES.len()], feasible_clusters: 0 };
     for seed in 0..total {
         let plan = memory_only_plan(seed);
         let cluster = validate::check(&plan).cluster.unwrap();
@@ -99,19 +91,11 @@ fn check_guarantees(total: u64) -> Statistics {
             let rejects_wrongly = rule_verdict == RuleVerdict::No && proved == Verdict::Survives;
             match rule.guarantee {
                 Guarantee::NeverYesWrongly if covers_all_vms(rule) => {
-                    assert!(
-                        !accepts_wrongly,
-                        "{} accepts wrongly, seed {seed}",
-                        rule.key
-                    );
+                    assert!(!accepts_wrongly, "{} accepts wrongly, seed {seed}", rule.key);
                 }
                 // Rules that add up all VMs may reject because of VMs that would not restart.
                 Guarantee::NeverNoWrongly if all_restart => {
-                    assert!(
-                        !rejects_wrongly,
-                        "{} rejects wrongly, seed {seed}",
-                        rule.key
-                    );
+                    assert!(!rejects_wrongly, "{} rejects wrongly, seed {seed}", rule.key);
                 }
                 _ => {}
             }
@@ -139,11 +123,7 @@ fn record(tally: &mut Tally, rule_verdict: RuleVerdict, proved: Verdict) {
 #[test]
 fn no_rule_breaks_its_guarantee() {
     let stats = check_guarantees(case_count());
-    assert!(
-        stats.feasible_clusters * 3 > case_count(),
-        "only {} fit",
-        stats.feasible_clusters
-    );
+    assert!(stats.feasible_clusters * 3 > case_count(), "only {} fit", stats.feasible_clusters);
     for (rule, tally) in RULES.iter().zip(&stats.tallies) {
         println!("{:24} {tally:?}", rule.key);
         match rule.guarantee {
@@ -164,11 +144,7 @@ fn no_rule_breaks_its_guarantee() {
             Guarantee::NeverYesWrongly | Guarantee::Neither | Guarantee::Silent => {}
         }
     }
-    println!(
-        "{} of {} clusters fit",
-        stats.feasible_clusters,
-        case_count()
-    );
+    println!("{} of {} clusters fit", stats.feasible_clusters, case_count());
 }
 
 /// If a rule accepts as many host failures as the largest racks contain, the failure of those racks
@@ -215,10 +191,7 @@ fn ganeti_never_accepts_unsafe_drbd_clusters() {
         let mut plan = tolerating(&memory_only_plan(seed), 1);
         let hosts = plan.hosts.len() as u64;
         for vm in &mut plan.vms {
-            let primary: u64 = vm.current_hosts[0]
-                .trim_matches(['h', 'x'])
-                .parse()
-                .unwrap();
+            let primary: u64 = vm.current_hosts[0].trim_matches(['h', 'x']).parse().unwrap();
             let secondary = (primary + 1 + random.below(hosts - 1)) % hosts;
             vm.possible_owners = vec![format!("h{primary}x"), format!("h{secondary}x")];
         }
@@ -251,10 +224,7 @@ type SmallCluster = (&'static [u64], &'static [(u64, usize)]);
 fn assert_agreement(agreement: Agreement, rules: &[&str], (hosts, vms): SmallCluster) {
     let plan = all_reserved(&simple_plan(hosts, vms));
     for rule in rules {
-        let no_degradation = RuleOptions {
-            degradation: Percent::new(0),
-            ..RuleOptions::default()
-        };
+        let no_degradation = RuleOptions { degradation: Percent::new(0), ..RuleOptions::default() };
         let result = evaluate_rule_with(&plan, rule, no_degradation);
         assert_eq!(result.agreement, agreement, "{rule}");
         assert!(!result.explanation.is_empty(), "{rule}");
@@ -267,10 +237,7 @@ fn smallest_wrongly_accepted_clusters() {
         assert_agreement(Agreement::YesThoughNo, rules, cluster)
     };
     // 2 GiB remain for the 2 GiB VM, but they are split across two hosts.
-    wrongly_accepts(
-        &["aggregate", "vsphere-degradation"],
-        (&[2, 1, 1], &[(2, 0)]),
-    );
+    wrongly_accepts(&["aggregate", "vsphere-degradation"], (&[2, 1, 1], &[(2, 0)]));
     // Half of the 4 GiB is free, but the large host is more than half of the cluster.
     wrongly_accepts(&["node-count", "vsphere-percentage"], (&[3, 1], &[(2, 0)]));
     // The empty host is too small.
@@ -315,11 +282,7 @@ fn totals_include_unprotected_vms() {
     let mut plan = all_reserved(&simple_plan(&[2, 1], &[(2, 0)]));
     plan.vms[0].highly_available = false;
     for rule in ["aggregate", "node-count", "vsphere-percentage"] {
-        assert_eq!(
-            evaluate_rule(&plan, rule).agreement,
-            Agreement::NoThoughYes,
-            "{rule}"
-        );
+        assert_eq!(evaluate_rule(&plan, rule).agreement, Agreement::NoThoughYes, "{rule}");
     }
 }
 
@@ -328,11 +291,7 @@ fn totals_include_unprotected_vms() {
 fn without_reservations_vsphere_guards_nothing() {
     let plan = simple_plan(&[2, 1], &[(2, 0)]);
     for rule in ["vsphere-slots", "vsphere-percentage"] {
-        assert_eq!(
-            evaluate_rule(&plan, rule).agreement,
-            Agreement::YesThoughNo,
-            "{rule}"
-        );
+        assert_eq!(evaluate_rule(&plan, rule).agreement, Agreement::YesThoughNo, "{rule}");
     }
 }
 
@@ -341,18 +300,7 @@ fn without_reservations_vsphere_guards_nothing() {
 fn rules_ignore_possible_owners() {
     let mut plan = all_reserved(&simple_plan(&[8; 3], &[(2, 0), (2, 1)]));
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
-    for rule in [
-        "scvmm",
-        "vmm-2008",
-        "vsphere-slots",
-        "xapi",
-        "nutanix",
-        "aggregate",
-    ] {
-        assert_eq!(
-            evaluate_rule(&plan, rule).agreement,
-            Agreement::YesThoughNo,
-            "{rule}"
-        );
+    for rule in ["scvmm", "vmm-2008", "vsphere-slots", "xapi", "nutanix", "aggregate"] {
+        assert_eq!(evaluate_rule(&plan, rule).agreement, Agreement::YesThoughNo, "{rule}");
     }
 }

@@ -34,9 +34,7 @@ use test_support::wording;
 
 /// VMware vSphere Availability 6.0.1, page 26: hosts of 9 GHz / 9 GB, 9 / 6 and 6 / 6.
 fn vsphere_guide_plan() -> Plan {
-    all_reserved(&read_plan_file(
-        "tests/scenarios/vsphere-slot-example/plan.json",
-    ))
+    all_reserved(&read_plan_file("tests/scenarios/vsphere-slot-example/plan.json"))
 }
 
 /// The cluster from Microsoft KB 3023928. It tolerates 0, 1 or 2 failures, depending on the rule.
@@ -54,34 +52,19 @@ fn four_hosts() -> Plan {
 fn one_cluster_survives_zero_one_or_two_failures() {
     let plan = four_hosts();
     let slots = evaluate_rule(&plan, "vsphere-slots");
-    assert_eq!(
-        (slots.verdict, slots.max_failures),
-        (RuleVerdict::No, Some(0))
-    );
+    assert_eq!((slots.verdict, slots.max_failures), (RuleVerdict::No, Some(0)));
     assert_eq!(slots.agreement, Agreement::NoThoughYes);
     slots.assert_lines(&["A, B and D | 2 | 2", "C | 1 | 1"]);
     let xapi = evaluate_rule(&plan, "xapi");
-    assert_eq!(
-        (xapi.verdict, xapi.max_failures),
-        (RuleVerdict::Yes, Some(2))
-    );
-    xapi.assert_lines(&[
-        "exact | – |  |  |  | yes",
-        "approximate |  | 8 GiB | 4 | 1 | no",
-    ]);
+    assert_eq!((xapi.verdict, xapi.max_failures), (RuleVerdict::Yes, Some(2)));
+    xapi.assert_lines(&["exact | – |  |  |  | yes", "approximate |  | 8 GiB | 4 | 1 | no"]);
     let one_failure = evaluate_rule(&tolerating(&plan, 1), "xapi");
-    one_failure.assert_lines(&[
-        "exact | – |  |  |  | yes",
-        "approximate |  | 8 GiB | 2 | 2 | yes",
-    ]);
+    one_failure.assert_lines(&["exact | – |  |  |  | yes", "approximate |  | 8 GiB | 2 | 2 | yes"]);
     assert_eq!(evaluate_rule(&plan, "scvmm").agreement, Agreement::Right);
     // Small VMs share 8 GiB slots. The hosts have 1, 1, 0 and 1 free, and use 1 each. The 3 free
     // slots exceed the 2 slots of one host, but not the 4 of two.
     let vmm_2008 = evaluate_rule(&plan, "vmm-2008");
-    assert_eq!(
-        (vmm_2008.verdict, vmm_2008.max_failures),
-        (RuleVerdict::No, Some(1))
-    );
+    assert_eq!((vmm_2008.verdict, vmm_2008.max_failures), (RuleVerdict::No, Some(1)));
     for rule in ["xapi", "scvmm", "vsphere-slots", "vmm-2008"] {
         let result = evaluate_rule(&tolerating(&plan, 3), rule);
         assert_eq!(
@@ -115,27 +98,18 @@ fn greedy_rules_reject_a_feasible_cluster() {
     let plan = simple_plan(&[9, 5, 4], &[(4, 0), (3, 0), (2, 0)]);
     let xapi = evaluate_rule(&plan, "xapi");
     // A restart plan exists, but both rules guard against the order that strands a VM.
-    assert_eq!(
-        (xapi.verdict, xapi.agreement),
-        (RuleVerdict::No, Agreement::Right)
-    );
+    assert_eq!((xapi.verdict, xapi.agreement), (RuleVerdict::No, Agreement::Right));
     wording::check(&xapi.explanation, &["h0", "v0"]);
     assert_eq!(evaluate_rule(&plan, "scvmm").agreement, Agreement::Right);
     let ganeti = evaluate_rule(&plan, "ganeti-global");
     assert_eq!(ganeti.agreement, Agreement::NoThoughYes);
-    wording::check(
-        &ganeti.explanation,
-        &["3", "h0", "2", "v0", "h2", "v1", "h1", "v2"],
-    );
+    wording::check(&ganeti.explanation, &["3", "h0", "2", "v0", "h2", "v1", "h1", "v2"]);
 }
 
 #[test]
 fn every_platform_has_a_rule_of_its_own() {
     for platform in PlatformId::all() {
-        let rule_count = RULES
-            .iter()
-            .filter(|rule| rule.is_for_platform(platform))
-            .count();
+        let rule_count = RULES.iter().filter(|rule| rule.is_for_platform(platform)).count();
         assert!(rule_count > 0, "{platform:?}");
     }
 }
@@ -147,11 +121,7 @@ fn every_rule_has_a_unique_key_assumptions_and_source() {
     keys.dedup();
     assert_eq!(keys.len(), RULES.len());
     for rule in RULES {
-        assert!(
-            !rule.assumptions.is_empty() && !rule.source.is_empty(),
-            "{}",
-            rule.key
-        );
+        assert!(!rule.assumptions.is_empty() && !rule.source.is_empty(), "{}", rule.key);
     }
 }
 
@@ -169,20 +139,13 @@ fn fault_domain_counts_as_its_number_of_hosts() {
     }
     for rule in ["xapi", "aggregate"] {
         let result = evaluate_rule(&all_reserved(&plan), rule);
-        assert_eq!(
-            (result.verdict, result.max_failures),
-            (RuleVerdict::No, Some(1)),
-            "{rule}"
-        );
+        assert_eq!((result.verdict, result.max_failures), (RuleVerdict::No, Some(1)), "{rule}");
         assert_eq!(result.agreement, Agreement::NoThoughYes, "{rule}");
         wording::check(&result.explanation, &["h1", "h2"]);
     }
     // Two racks contain all four hosts. Three racks map to more hosts than exist.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
-    assert_eq!(
-        [0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))),
-        [0, 2, 4, 5]
-    );
+    assert_eq!([0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))), [0, 2, 4, 5]);
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     let text = report::rules::rules(&answers, &compare(&plan, &answers));
     wording::record_advice(&text);
@@ -194,14 +157,11 @@ fn fault_domain_counts_as_its_number_of_hosts() {
 fn handles_degenerate_clusters() {
     let empty = simple_plan(&[8, 8], &[]);
     let mut oversized_vm = simple_plan(&[4], &[]);
-    oversized_vm
-        .vms
-        .push(VmGroup::new("large", Memory::from_gib(8), 1));
+    oversized_vm.vms.push(VmGroup::new("large", Memory::from_gib(8), 1));
     let mut many_hosts = Plan::empty("crowd", PlatformId::Vsphere8);
-    many_hosts.hosts.push(HostGroup {
-        count: 200,
-        ..HostGroup::new("h", Memory::from_gib(64), 16)
-    });
+    many_hosts
+        .hosts
+        .push(HostGroup { count: 200, ..HostGroup::new("h", Memory::from_gib(64), 16) });
     for (plan, failures, wrong_verdict) in [
         (&empty, 0, RuleVerdict::No),
         (&empty, 1, RuleVerdict::No),
@@ -212,11 +172,7 @@ fn handles_degenerate_clusters() {
     ] {
         for rule in RULES {
             let result = evaluate_rule(&tolerating(plan, failures), rule.key);
-            assert_ne!(
-                result.verdict, wrong_verdict,
-                "{}, {failures} failures",
-                rule.key
-            );
+            assert_ne!(result.verdict, wrong_verdict, "{}, {failures} failures", rule.key);
             // Without VMs the slot count is unbounded, and must not be printed as a huge number.
             let has_huge_count =
                 |line: &String| line.contains(",294,967,") || line.contains(",143,98");

@@ -28,10 +28,7 @@ use test_support::wording;
 fn matches_the_published_example() {
     let _wording = wording::snapshot!();
     let result = evaluate_rule(&four_hosts(), "scvmm");
-    assert_eq!(
-        (result.verdict, result.max_failures),
-        (RuleVerdict::Yes, Some(2))
-    );
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(2)));
     result.assert_lines(&[
         "A and B | 15 GiB | 2 | 8 GiB | 4 GiB",
         "C | 7 GiB | 1 | 8 GiB | 8 GiB",
@@ -60,38 +57,21 @@ fn matches_the_published_example() {
 fn one_failure_passes_every_check_of_scvmm() {
     let _wording = wording::snapshot!();
     let result = evaluate_rule(&tolerating(&four_hosts(), 1), "scvmm");
-    assert_eq!(
-        (result.verdict, result.agreement),
-        (RuleVerdict::Yes, Agreement::Right)
-    );
-    wording::check_line(
-        &result.lines.join("\n"),
-        &["slot-simple", "| 8 GiB | 7 | 7 | yes"],
-    );
-    let checks = result
-        .lines
-        .iter()
-        .filter(|line| line.contains("slot-") || line.contains("proof-"));
-    assert_eq!(
-        checks.filter(|line| line.ends_with("| yes")).count(),
-        10,
-        "{result:#?}"
-    );
+    assert_eq!((result.verdict, result.agreement), (RuleVerdict::Yes, Agreement::Right));
+    wording::check_line(&result.lines.join("\n"), &["slot-simple", "| 8 GiB | 7 | 7 | yes"]);
+    let checks =
+        result.lines.iter().filter(|line| line.contains("slot-") || line.contains("proof-"));
+    assert_eq!(checks.filter(|line| line.ends_with("| yes")).count(), 10, "{result:#?}");
 }
 
 /// With the overhead, the proof check for two failures no longer passes. The failure of A and B
 /// needs 16.25 − 4.0625 = 12.1875 GiB, and C and D have 2.8125 + 8.75 = 11.5625 GiB.
 #[test]
 fn scvmm_adds_64_mb_to_each_vm() {
-    let options = RuleOptions {
-        scvmm_overhead: Some(Memory::from_mib(64)),
-        ..RuleOptions::default()
-    };
+    let options =
+        RuleOptions { scvmm_overhead: Some(Memory::from_mib(64)), ..RuleOptions::default() };
     let result = evaluate_rule_with(&four_hosts(), "scvmm", options);
-    assert_eq!(
-        (result.verdict, result.max_failures),
-        (RuleVerdict::No, Some(1))
-    );
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::No, Some(1)));
     // The table rounds to three decimal places.
     result.assert_lines(&["proof-full | A and B | 4.063 GiB | 12.188 GiB | 11.563 GiB | no"]);
 }
@@ -101,15 +81,9 @@ fn scvmm_adds_64_mb_to_each_vm() {
 #[test]
 fn proof_check_fails_if_a_lone_vm_fits_nowhere() {
     let plan = read_plan_file("tests/scenarios/ganeti-shared-n1-failure/plan.json");
-    let options = RuleOptions {
-        scvmm_overhead: Some(Memory::ZERO),
-        ..RuleOptions::default()
-    };
+    let options = RuleOptions { scvmm_overhead: Some(Memory::ZERO), ..RuleOptions::default() };
     let result = evaluate_rule_with(&plan, "scvmm", options);
-    assert_eq!(
-        (result.verdict, result.agreement),
-        (RuleVerdict::No, Agreement::Right)
-    );
+    assert_eq!((result.verdict, result.agreement), (RuleVerdict::No, Agreement::Right));
     result.assert_lines(&["proof-full | C | 2.93 GiB | 0 GiB | 0 GiB | no"]);
 }
 

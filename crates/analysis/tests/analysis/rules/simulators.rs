@@ -14,9 +14,7 @@ fn simulate(plan: &Plan) -> ([RuleVerdict; 2], bool) {
     let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
     let comparisons = compare(plan, &answers);
     let verdicts = ["proxcenter", "pegaprox"].map(|key| {
-        let comparison = comparisons
-            .iter()
-            .find(|comparison| comparison.rule.key == key);
+        let comparison = comparisons.iter().find(|comparison| comparison.rule.key == key);
         comparison.unwrap().answer.says
     });
     (verdicts, answers.tolerated() >= Some(1))
@@ -38,10 +36,7 @@ fn proxmox_plan(hosts: &[u64], vms: &[(u64, usize)]) -> Plan {
 fn greedy_placement_rejects_a_feasible_cluster() {
     let plan = proxmox_plan(&[9, 9, 9], &[(4, 0), (3, 0), (2, 0), (4, 1), (5, 2)]);
     let (verdicts, is_survived) = simulate(&plan);
-    assert_eq!(
-        (verdicts, is_survived),
-        ([RuleVerdict::No, RuleVerdict::No], true)
-    );
+    assert_eq!((verdicts, is_survived), ([RuleVerdict::No, RuleVerdict::No], true));
 }
 
 /// Both VMs use a tenth of their configured memory. One host fits their usage, but not their
@@ -53,10 +48,7 @@ fn current_usage_hides_a_memory_shortfall() {
         vm.memory_in_use = Some(Memory::from_gib(6));
     }
     let (verdicts, is_survived) = simulate(&plan);
-    assert_eq!(
-        (verdicts, is_survived),
-        ([RuleVerdict::Yes, RuleVerdict::Yes], false)
-    );
+    assert_eq!((verdicts, is_survived), ([RuleVerdict::Yes, RuleVerdict::Yes], false));
 }
 
 /// Each VM uses 8 GiB and can grow to 60 GiB, while the surviving hosts have 56 GiB free.

@@ -13,14 +13,6 @@ fn vmm_2008_requires_one_extra_slot() {
     let result = evaluate_rule(&plan, "vmm-2008");
     // Host rows: name, free slots, used slots. Last row: slot size, total free slots, slots of the
     // largest host, enough.
-    result.assert_lines(&[
-        "h0 | 0 | 2",
-        "h1 | 1 | 1",
-        "h2 | 2 | 1",
-        "4 GiB | 3 | 3 | no",
-    ]);
-    assert_eq!(
-        (result.verdict, result.agreement),
-        (RuleVerdict::No, Agreement::NoThoughYes)
-    );
+    result.assert_lines(&["h0 | 0 | 2", "h1 | 1 | 1", "h2 | 2 | 1", "4 GiB | 3 | 3 | no"]);
+    assert_eq!((result.verdict, result.agreement), (RuleVerdict::No, Agreement::NoThoughYes));
 }

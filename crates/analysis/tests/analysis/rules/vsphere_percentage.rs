@@ -11,15 +11,9 @@ use test_support::simple::simple_plan;
 /// 45.8% and 46.4% remain. The table rounds down.
 #[test]
 fn percentages_of_the_vsphere_guide() {
-    let options = RuleOptions {
-        reserved: Some(Percent::new(25)),
-        ..RuleOptions::default()
-    };
+    let options = RuleOptions { reserved: Some(Percent::new(25)), ..RuleOptions::default() };
     let result = evaluate_rule_with(&vsphere_guide_plan(), "vsphere-percentage", options);
-    assert_eq!(
-        (result.verdict, result.max_failures),
-        (RuleVerdict::Yes, None)
-    );
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, None));
     result.assert_lines(&[
         "CPU | 7 GHz | 24 GHz | 70% | 25% | 45% | yes",
         "memory | 6 GiB | 21 GiB | 71% | 25% | 46% | yes",
@@ -40,10 +34,6 @@ fn reserved_share_is_failures_divided_by_hosts() {
         let line = &evaluate_rule(&plan, "vsphere-percentage").lines[1];
         assert_eq!(line.split(" | ").nth(4), Some(share), "{line}");
         let reserved_percent: f64 = share.trim_end_matches("%").parse().unwrap();
-        assert_eq!(
-            (100.0 - reserved_percent).round(),
-            max_utilization,
-            "{line}"
-        );
+        assert_eq!((100.0 - reserved_percent).round(), max_utilization, "{line}");
     }
 }

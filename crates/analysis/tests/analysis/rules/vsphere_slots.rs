@@ -18,10 +18,7 @@ use test_support::simple::simple_plan;
 #[test]
 fn slots_of_the_vsphere_guide() {
     let result = evaluate_rule(&vsphere_guide_plan(), "vsphere-slots");
-    assert_eq!(
-        (result.verdict, result.max_failures),
-        (RuleVerdict::Yes, Some(1))
-    );
+    assert_eq!((result.verdict, result.max_failures), (RuleVerdict::Yes, Some(1)));
     result.assert_lines(&[
         "2 GHz | 2 GiB | 1",
         "H1 | 4 | 2",
@@ -30,10 +27,7 @@ fn slots_of_the_vsphere_guide() {
         "6 | 5 | 1 | 2",
     ]);
     let two_failures = evaluate_rule(&tolerating(&vsphere_guide_plan(), 2), "vsphere-slots");
-    assert_eq!(
-        (two_failures.verdict, two_failures.agreement),
-        (RuleVerdict::No, Agreement::Right)
-    );
+    assert_eq!((two_failures.verdict, two_failures.agreement), (RuleVerdict::No, Agreement::Right));
     two_failures.assert_lines(&["3 | 5 | 0 | 2"]);
 }
 
@@ -70,31 +64,21 @@ fn scarcer_resource_limits_the_slots() {
 #[test]
 fn capped_slots_hide_fragmentation() {
     let plan = all_reserved(&simple_plan(&[6, 4, 4], &[(6, 0)]));
-    let options = RuleOptions {
-        slot_memory_cap: Some(Memory::from_gib(2)),
-        ..RuleOptions::default()
-    };
+    let options =
+        RuleOptions { slot_memory_cap: Some(Memory::from_gib(2)), ..RuleOptions::default() };
     let result = evaluate_rule_with(&plan, "vsphere-slots", options);
     result.assert_lines(&["32 MHz | 2 GiB | 3", "h0 | 3 | 3", "4 | 3 | 1 | 2"]);
-    assert_eq!(
-        (result.verdict, result.agreement),
-        (RuleVerdict::Yes, Agreement::YesThoughNo)
-    );
+    assert_eq!((result.verdict, result.agreement), (RuleVerdict::Yes, Agreement::YesThoughNo));
     let uncapped = evaluate_rule(&plan, "vsphere-slots");
-    assert_eq!(
-        (uncapped.verdict, uncapped.agreement),
-        (RuleVerdict::No, Agreement::Right)
-    );
+    assert_eq!((uncapped.verdict, uncapped.agreement), (RuleVerdict::No, Agreement::Right));
 }
 
 /// A 5 GiB VM needs three slots of 2 GiB.
 #[test]
 fn partial_slots_round_up() {
     let plan = all_reserved(&simple_plan(&[6, 6], &[(5, 0)]));
-    let options = RuleOptions {
-        slot_memory_cap: Some(Memory::from_gib(2)),
-        ..RuleOptions::default()
-    };
+    let options =
+        RuleOptions { slot_memory_cap: Some(Memory::from_gib(2)), ..RuleOptions::default() };
     evaluate_rule_with(&plan, "vsphere-slots", options)
         .assert_lines(&["32 MHz | 2 GiB | 3", "h0 | 3 | 3"]);
 }

@@ -38,11 +38,7 @@ fn azure_local_matches_the_odin_sizer() {
             &with_drives(host_request(gib, cores), drives),
         );
         assert_eq!(sized.hosts(), hosts, "{group:?}: {:#?}", sized.needs);
-        assert_eq!(
-            sized.clusters[0].vm_count(),
-            u64::from(group.0) + 1,
-            "the resource bridge"
-        );
+        assert_eq!(sized.clusters[0].vm_count(), u64::from(group.0) + 1, "the resource bridge");
         assert_passes(&sized);
     }
 }
@@ -51,28 +47,17 @@ fn azure_local_matches_the_odin_sizer() {
 fn matches_the_presizion_sizer_under_its_assumptions() {
     let mut request = host_request(1024, 32);
     request.reserved_cores = Some(0);
-    assert_eq!(
-        first_design(&with_disks(AzureLocal, (120, 8, 4), 100), &request).hosts(),
-        5
-    );
+    assert_eq!(first_design(&with_disks(AzureLocal, (120, 8, 4), 100), &request).hosts(), 5);
 
     // 216 GHz on hosts that offer 80% of 80 GHz.
     let mut plan = workload(Vsphere8, &[(100, 8, 4)]);
     plan.set_cpu_load(Megahertz::new(216_000), false);
     request.vcpus_per_core = Some(CpuRatio::new(8));
     let sized = first_design(&plan, &request);
-    let needs: Vec<_> = sized
-        .needs
-        .iter()
-        .map(|need| (need.constraint, need.hosts))
-        .collect();
+    let needs: Vec<_> = sized.needs.iter().map(|need| (need.constraint, need.hosts)).collect();
     assert_eq!(
         needs,
-        [
-            (Constraint::Memory, 2),
-            (Constraint::CpuRatio, 3),
-            (Constraint::CpuLoad, 5)
-        ]
+        [(Constraint::Memory, 2), (Constraint::CpuRatio, 3), (Constraint::CpuLoad, 5)]
     );
     assert_eq!((sized.hosts(), sized.bare_minimum), (5, Some(4)));
     request.host_details.push(HostDetails::default());
@@ -86,41 +71,23 @@ fn storage_has_space_to_rebuild_a_failed_host() {
         // 1 spare + ceil(54 TB × 3 copies / 0.85 maximum fill / 23.04 TB per host)
         (Proxmox, StorageKind::Ceph, Protection::ThreeCopies, 10),
         (NutanixAhv, StorageKind::Nutanix, Protection::TwoCopies, 7),
-        (
-            Vsphere8,
-            StorageKind::VsanOriginal,
-            Protection::TwoCopies,
-            7,
-        ),
-        (
-            Vsphere8,
-            StorageKind::VsanExpress,
-            Protection::SingleParity,
-            7,
-        ),
+        (Vsphere8, StorageKind::VsanOriginal, Protection::TwoCopies, 7),
+        (Vsphere8, StorageKind::VsanExpress, Protection::SingleParity, 7),
     ] {
         let mut request = with_drives(host_request(512, 32), 6);
         (request.storage, request.protection) = (Some(kind), Some(protection));
         let sized = first_design(&with_disks(platform, (60, 8, 2), 900), &request);
-        assert_eq!(
-            (sized.hosts(), sized.summary.status),
-            (hosts, SummaryStatus::Safe),
-            "{kind:?}"
-        );
+        assert_eq!((sized.hosts(), sized.summary.status), (hosts, SummaryStatus::Safe), "{kind:?}");
     }
 }
 
 #[test]
 fn without_drives_the_raw_space_is_reported() {
     let mut plan = with_disks(Vsphere8, (99, 16, 4), 800);
-    let external = first_design(&plan, &host_request(2048, 64))
-        .storage
-        .external;
+    let external = first_design(&plan, &host_request(2048, 64)).storage.external;
     assert_eq!(external, Some(DiskSpace::from_gigabytes(79_200)));
-    (plan.storage.kind, plan.storage.protection) = (
-        Some(StorageKind::VsanOriginal),
-        Some(Protection::DualParity),
-    );
+    (plan.storage.kind, plan.storage.protection) =
+        (Some(StorageKind::VsanOriginal), Some(Protection::DualParity));
     let sized = first_design(&plan, &host_request(2048, 64));
     // With one more VM, 80 TB × 1.5 / 0.8 on the six hosts of RAID-6.
     assert_eq!(
@@ -142,17 +109,9 @@ fn two_failures_raise_the_protection_of_the_plan() {
         ),
     ] {
         let mut plan = workload(platform, &[(10, 8, 2)]);
-        (
-            plan.storage.kind,
-            plan.storage.protection,
-            plan.policy.tolerate,
-        ) = (Some(kind), specified, Some(2));
-        assert_eq!(
-            first_design(&plan, &host_request(512, 32))
-                .storage
-                .protection,
-            Some(required)
-        );
+        (plan.storage.kind, plan.storage.protection, plan.policy.tolerate) =
+            (Some(kind), specified, Some(2));
+        assert_eq!(first_design(&plan, &host_request(512, 32)).storage.protection, Some(required));
     }
 }
 

@@ -18,11 +18,8 @@ fn pick<T: Copy>(random: &mut Random, values: &[T]) -> T {
 
 fn add_vms(plan: &mut Plan, random: &mut Random, count: u64) {
     let memory = Memory::from_gib(pick(random, &[2, 4, 8, 8, 16, 32, 64]));
-    let mut vm = VmGroup::new(
-        &format!("g{}-", plan.vms.len()),
-        memory,
-        pick(random, &[1, 2, 4, 8]),
-    );
+    let mut vm =
+        VmGroup::new(&format!("g{}-", plan.vms.len()), memory, pick(random, &[1, 2, 4, 8]));
     vm.count = count as u32;
     vm.disk = Some(DiskSpace::from_gigabytes(pick(random, &[50, 200, 800])));
     vm.disk_used = vm.disk.map(|size| size.mul_div(1, 2));
@@ -30,16 +27,8 @@ fn add_vms(plan: &mut Plan, random: &mut Random, count: u64) {
 }
 
 fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
-    let platforms = [
-        Vsphere8,
-        HyperV2025,
-        AzureLocal,
-        Proxmox,
-        KvmPacemaker,
-        NutanixAhv,
-        XcpNg,
-        Ganeti,
-    ];
+    let platforms =
+        [Vsphere8, HyperV2025, AzureLocal, Proxmox, KvmPacemaker, NutanixAhv, XcpNg, Ganeti];
     let mut plan = Plan::empty("", platforms[seed as usize % platforms.len()]);
     add_vms(&mut plan, random, 2);
     plan.vms[0].anti_affinity = random.chance(40).then(|| "pair".to_owned());
@@ -48,27 +37,17 @@ fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
         add_vms(&mut plan, random, count);
     }
     if random.chance(50) {
-        plan.set_cpu_load(
-            Megahertz::new(plan.running_vcpus() * (100 + random.below(600))),
-            false,
-        );
+        plan.set_cpu_load(Megahertz::new(plan.running_vcpus() * (100 + random.below(600))), false);
     }
-    let mut request = with_drives(
-        host_request(pick(random, &[384, 512, 1024]), pick(random, &[24, 48])),
-        4,
-    );
+    let mut request =
+        with_drives(host_request(pick(random, &[384, 512, 1024]), pick(random, &[24, 48])), 4);
     let details = &mut request.host_details[0];
     details.drive_size = details.drive_size.filter(|_| random.chance(70));
     details.drives = details.drives.filter(|_| details.drive_size.is_some());
-    (details.clock, details.price) = (
-        Some(Megahertz::new(2000 + random.below(1500))),
-        Some(20_000),
-    );
+    (details.clock, details.price) =
+        (Some(Megahertz::new(2000 + random.below(1500))), Some(20_000));
     request.tolerate = Some(pick(random, &[1, 1, 2]));
-    request.vcpus_per_core = Some(CpuRatio::from_thousandths(pick(
-        random,
-        &[2500, 4000, 10_000],
-    )));
+    request.vcpus_per_core = Some(CpuRatio::from_thousandths(pick(random, &[2500, 4000, 10_000])));
     request.reserved_cores = Some(random.below(5) as u32);
     request.host_reserve = Some(Memory::from_gib(16 + random.below(40)));
     request.memory_target = Some(Percent::new(75 + random.below(21)));
@@ -82,53 +61,28 @@ fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
 
 /// Asserts that the saved plan contains every setting of the request.
 fn assert_keeps_inputs(saved: &Plan, request: &Request) {
-    let (host, policy, storage, details) = (
-        &saved.hosts[0],
-        &saved.policy,
-        &saved.storage,
-        request.host_details[0],
-    );
-    assert_eq!(
-        (host.memory, host.cores),
-        (request.hosts[0].memory, request.hosts[0].cores)
-    );
+    let (host, policy, storage, details) =
+        (&saved.hosts[0], &saved.policy, &saved.storage, request.host_details[0]);
+    assert_eq!((host.memory, host.cores), (request.hosts[0].memory, request.hosts[0].cores));
     assert_eq!(
         (Some(host.clock), host.price, host.reserve),
         (details.clock, details.price, request.host_reserve)
     );
-    assert_eq!(
-        (policy.tolerate, policy.target),
-        (request.tolerate, request.memory_target)
-    );
+    assert_eq!((policy.tolerate, policy.target), (request.tolerate, request.memory_target));
     assert_eq!(
         (policy.vcpu_target, policy.reserved_cores, policy.cpu_target),
-        (
-            request.vcpus_per_core,
-            request.reserved_cores,
-            request.cpu_target
-        )
+        (request.vcpus_per_core, request.reserved_cores, request.cpu_target)
     );
     assert_eq!(
-        (
-            storage.fill,
-            storage.data_reduction,
-            storage.count_provisioned
-        ),
-        (
-            request.storage_target,
-            request.data_reduction,
-            request.count_provisioned
-        )
+        (storage.fill, storage.data_reduction, storage.count_provisioned),
+        (request.storage_target, request.data_reduction, request.count_provisioned)
     );
     assert_eq!(
         (saved.costs.core_year, saved.costs.years_of_use),
         (request.core_price, request.license_years)
     );
     if !saved.platform_facts().storages.is_empty() {
-        assert_eq!(
-            (storage.drives, storage.drive_size),
-            (details.drives, details.drive_size)
-        );
+        assert_eq!((storage.drives, storage.drive_size), (details.drives, details.drive_size));
     }
 }
 
@@ -137,12 +91,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
     for seed in test_support::oracle::rotating(SEEDS) {
         let (plan, request) = random_case(seed, &mut Random::new(seed));
         let sized = first_design(&plan, &request);
-        assert_eq!(
-            sized.summary.status,
-            SummaryStatus::Safe,
-            "seed {seed}: {:#?}",
-            sized.summary
-        );
+        assert_eq!(sized.summary.status, SummaryStatus::Safe, "seed {seed}: {:#?}", sized.summary);
         // Azure Local adds one resource bridge VM to each cluster.
         let resource_bridges = sized.clusters.len() as u64 * u64::from(plan.platform == AzureLocal);
         assert_eq!(
@@ -154,10 +103,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
             assert_keeps_inputs(&saved, &request);
             assert_eq!(saved.policy.cpu_load, plan.policy.cpu_load);
             let mut unplaced = saved.clone();
-            unplaced
-                .vms
-                .iter_mut()
-                .for_each(|vm| vm.current_hosts.clear());
+            unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
             for plan in [saved, unplaced] {
                 let summary = headroom::analyze(&plan).answers().unwrap().summary();
                 assert_eq!(
@@ -175,12 +121,7 @@ fn the_saved_plan_keeps_every_input_and_is_safe() {
                 .iter()
                 .filter(|line| (line.item == Item::Installed) == is_installed);
             let amounts = lines.map(|line| {
-                [
-                    line.memory.kib(),
-                    line.vcpus,
-                    line.cpu_load.mhz(),
-                    line.storage.bytes(),
-                ]
+                [line.memory.kib(), line.vcpus, line.cpu_load.mhz(), line.storage.bytes()]
             });
             amounts.reduce(|sum, amount| std::array::from_fn(|index| sum[index] + amount[index]))
         };

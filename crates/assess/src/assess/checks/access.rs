@@ -15,13 +15,8 @@ pub(super) fn apply(answers: &Answers, levels: &[Level], check: Check) -> Check 
         return check;
     }
     let kind = check.kind;
-    let gaps = answers
-        .access_gaps()
-        .iter()
-        .filter(|gap| check_of(gap) == kind);
-    let failed = gaps
-        .take(MAX_GAPS)
-        .map(|gap| Check::new(kind, CheckState::Fail, gap.reason()));
+    let gaps = answers.access_gaps().iter().filter(|gap| check_of(gap) == kind);
+    let failed = gaps.take(MAX_GAPS).map(|gap| Check::new(kind, CheckState::Fail, gap.reason()));
     failed.fold(check, Check::worst_of)
 }
 

@@ -48,19 +48,12 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
             .and("The plan has no current placement, so the VMs are assumed to be spread evenly."),
         Basis::Given | Basis::Completed(_) => fit,
     };
-    let fit = memory_assumptions(answers, verdict, worst)
-        .into_iter()
-        .fold(fit, Check::and);
+    let fit = memory_assumptions(answers, verdict, worst).into_iter().fold(fit, Check::and);
     let limit = answers.findings.limits.first();
     let limit =
         limit.map(|problem| fail("The VMs exceed a limit of the platform.").and(&problem.cause));
-    let results = already_down(&answers.cluster)
-        .into_iter()
-        .chain([fit])
-        .chain(limit);
-    results
-        .reduce(Check::worst_of)
-        .unwrap_or_else(|| undecided(answers))
+    let results = already_down(&answers.cluster).into_iter().chain([fit]).chain(limit);
+    results.reduce(Check::worst_of).unwrap_or_else(|| undecided(answers))
 }
 
 /// The sentences on how memory is counted. There are none if only a restriction blocks the restart.
@@ -73,21 +66,12 @@ fn memory_assumptions<'a>(
     if fails && worst.is_some_and(|worst| !worst.left_over.is_empty() && worst.shortage.is_none()) {
         return Vec::new();
     }
-    let mut sentences = Vec::from_iter(
-        answers
-            .memory_comparison()
-            .map(|comparison| comparison.sentence(verdict)),
-    );
+    let mut sentences =
+        Vec::from_iter(answers.memory_comparison().map(|comparison| comparison.sentence(verdict)));
     if answers.simulator.admits_by_startup {
         sentences.push("This counts dynamic memory as it is assigned now.");
     }
-    sentences.extend(
-        answers
-            .findings
-            .assumed_reserve
-            .as_deref()
-            .filter(|_| fails),
-    );
+    sentences.extend(answers.findings.assumed_reserve.as_deref().filter(|_| fails));
     sentences
 }
 
@@ -97,15 +81,12 @@ pub(super) fn assumed_reserve(plan: &Plan, answers: &Answers) -> Option<String> 
         return None;
     };
     let (cluster, worst) = (&answers.cluster, level.worst.as_ref()?);
-    let shortage = worst
-        .shortage
-        .filter(|shortage| shortage.dimension == Dimension::Memory)?;
+    let shortage = worst.shortage.filter(|shortage| shortage.dimension == Dimension::Memory)?;
     let reserve = host_reserve(plan, &plan.hosts[cluster.host(shortage.host).group]);
     let hosts = match worst.reason {
-        Some(Reason::Sum { hosts: None, .. }) if !worst.hosts.is_empty() => cluster
-            .hosts_in_service()
-            .count()
-            .saturating_sub(worst.hosts.len()),
+        Some(Reason::Sum { hosts: None, .. }) if !worst.hosts.is_empty() => {
+            cluster.hosts_in_service().count().saturating_sub(worst.hosts.len())
+        }
         _ => 1,
     };
     let decides = reserve.is_default()
@@ -144,9 +125,7 @@ fn pass(answers: &Answers) -> Check {
         return check;
     }
     let names = vm_names(cluster, &shed);
-    check.and(format!(
-        "The policy allows {names} to stay down or be shut down."
-    ))
+    check.and(format!("The policy allows {names} to stay down or be shut down."))
 }
 
 /// Returns a failed check if protected VMs are down now, because no host that may run them is in
@@ -170,11 +149,7 @@ fn already_down(cluster: &Cluster) -> Option<Check> {
 /// failure.
 pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
     let cluster = &answers.cluster;
-    let further = if cluster.hosts.iter().all(|host| host.in_service) {
-        ""
-    } else {
-        "further "
-    };
+    let further = if cluster.hosts.iter().all(|host| host.in_service) { "" } else { "further " };
     let first_unplaced = worst.left_over.first();
     let is_placed = first_unplaced.is_some_and(|unit| answers.placement.host_of(*unit).is_some());
     let names = vm_names(cluster, &vms_of(cluster, &worst.left_over));
@@ -182,10 +157,8 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
         ([], Some(shortage)) if is_placed => {
             let host = cluster.host_label(shortage.host);
             let excess = shortfall(shortage.dimension, shortage.missing);
-            return fail(format!(
-                "{host} is over capacity before any {further}host fails."
-            ))
-            .and(format!("It is {excess} short."));
+            return fail(format!("{host} is over capacity before any {further}host fails."))
+                .and(format!("It is {excess} short."));
         }
         (_, _) if first_unplaced.is_none() => return refuted(answers),
         ([], _) => format!("{names} cannot be placed even if no {further}host fails."),
@@ -193,11 +166,8 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
             let clause = failed_clause(cluster, failed);
             let failures = answers.tested_failures();
             // The scheduler matters only if quorum and storage (`ground`) are not lost.
-            let keeps_running = answers
-                .ground
-                .after(failures.units(failed).len() as u32)
-                .overall()
-                != Health::Lost;
+            let keeps_running =
+                answers.ground.after(failures.units(failed).len() as u32).overall() != Health::Lost;
             if failures.ha_blocker().is_some() {
                 format!("If {clause}, there is no capacity for {names}.")
             } else if keeps_running
@@ -206,9 +176,7 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
                 return check;
             } else {
                 let check = fail(format!("If {clause}, {names} cannot restart."));
-                return check
-                    .with_effect(RestartEffect::VmsDown)
-                    .and(evidence(cluster, worst));
+                return check.with_effect(RestartEffect::VmsDown).and(evidence(cluster, worst));
             }
         }
     };
@@ -239,15 +207,10 @@ fn scheduler_finding(
     names: &str,
 ) -> Option<Check> {
     let (cluster, failures) = (&answers.cluster, answers.tested_failures());
-    let predicted = failures
-        .scheduler_matters()
-        .then(|| failures.predictor()(&worst.hosts))?;
+    let predicted = failures.scheduler_matters().then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
         // The scheduler may choose a worse host than the closest fit.
-        let excess = predicted
-            .overcommitted
-            .first()
-            .map_or(0, |host| host.excess_kib);
+        let excess = predicted.overcommitted.first().map_or(0, |host| host.excess_kib);
         let missing = memory_rounded_up(missing_memory(worst).max(excess));
         let risk = if answers.simulator.admits_below_demand() {
             "slow down"
@@ -257,16 +220,11 @@ fn scheduler_finding(
         let check = fail(format!(
             "If {clause}, HA restarts {names}, but memory is overcommitted by {missing}."
         ));
-        let check = check.and(format!(
-            "No host has capacity for {names}, so VMs may {risk}."
-        ));
+        let check = check.and(format!("No host has capacity for {names}, so VMs may {risk}."));
         return Some(check.with_effect(RestartEffect::Overcommitted));
     }
     // The scheduler also leaves these VMs down, so its prediction adds nothing.
-    if vms_of(cluster, &worst.left_over)
-        .iter()
-        .all(|vm| predicted.stranded.contains(vm))
-    {
+    if vms_of(cluster, &worst.left_over).iter().all(|vm| predicted.stranded.contains(vm)) {
         return None;
     }
     // The scheduler starts some of them. If it is certain to leave VMs down, name those instead.
@@ -276,9 +234,7 @@ fn scheduler_finding(
                 "If {clause}, {} cannot restart.",
                 vm_names(cluster, &predicted.stranded)
             ));
-            check
-                .with_effect(RestartEffect::VmsDown)
-                .and("No arrangement fits all VMs.")
+            check.with_effect(RestartEffect::VmsDown).and("No arrangement fits all VMs.")
         });
     }
     // Pacemaker may displace running VMs. Lead with a prediction that leaves a VM down, for this
@@ -289,11 +245,8 @@ fn scheduler_finding(
     let check = match predictions.find(|prediction| !prediction.stranded.is_empty()) {
         Some(prediction) => {
             let effect = describe_effect(cluster, prediction, &|stem| verb(1, stem));
-            fail(format!(
-                "If {}, Pacemaker {effect}.",
-                failed_clause(cluster, &prediction.failed)
-            ))
-            .and(shortage_sentence)
+            fail(format!("If {}, Pacemaker {effect}.", failed_clause(cluster, &prediction.failed)))
+                .and(shortage_sentence)
         }
         None => fail(shortage_sentence),
     };
@@ -306,9 +259,7 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
     let name = vm_names(cluster, &vms_of(cluster, first_unplaced));
     let needs = verb(vms_of(cluster, first_unplaced).len() as u64, "need");
     let Some(shortage) = worst.shortage else {
-        let all_hosts_fail = cluster
-            .hosts_in_service()
-            .all(|host| worst.hosts.contains(&host));
+        let all_hosts_fail = cluster.hosts_in_service().all(|host| worst.hosts.contains(&host));
         return if all_hosts_fail {
             "No host would be left.".to_owned()
         } else {
@@ -316,24 +267,15 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
         };
     };
     // A shortfall of the entire cluster (`hosts: None`) takes precedence over that of one host.
-    if let Some(Reason::Sum {
-        dimension,
-        needed,
-        room: available,
-        hosts: None,
-    }) = worst.reason
+    if let Some(Reason::Sum { dimension, needed, room: available, hosts: None }) = worst.reason
         && needed > available
     {
-        return format!(
-            "The cluster is {} short.",
-            shortfall(dimension, needed - available)
-        );
+        return format!("The cluster is {} short.", shortfall(dimension, needed - available));
     }
     let host = cluster.host_label(shortage.host);
     let missing = shortfall(shortage.dimension, shortage.missing);
-    let demand = first_unplaced
-        .iter()
-        .map(|unit| cluster.restarted_claim(cluster.unit(*unit).kind));
+    let demand =
+        first_unplaced.iter().map(|unit| cluster.restarted_claim(cluster.unit(*unit).kind));
     match shortage.dimension {
         Dimension::Memory => format!(
             "{name} {needs} {}, and the closest fit, {host}, is {} short.",
@@ -348,9 +290,7 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
 fn refuted(answers: &Answers) -> Check {
     let failures = answers.refuted().unwrap_or(answers.target());
     let clause = failures_clause(&answers.cluster, failures);
-    fail(format!(
-        "The VMs do not fit if {clause}, whatever their placement."
-    ))
+    fail(format!("The VMs do not fit if {clause}, whatever their placement."))
 }
 
 fn undecided(answers: &Answers) -> Check {

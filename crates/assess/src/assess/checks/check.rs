@@ -119,11 +119,7 @@ impl Check {
 
     /// The display label of the result.
     pub fn state_label(&self) -> &'static str {
-        if self.is_overcommitted() {
-            "Overcommitted"
-        } else {
-            self.state.label()
-        }
+        if self.is_overcommitted() { "Overcommitted" } else { self.state.label() }
     }
 
     /// Appends a sentence to the detail, unless it is empty.
@@ -174,11 +170,8 @@ impl Check {
     /// Combines two results of one check. The worse one comes first, and a harmless one is dropped.
     #[doc(hidden)]
     pub fn worst_of(self, other: Check) -> Check {
-        let (worse, better) = if other.severity() > self.severity() {
-            (other, self)
-        } else {
-            (self, other)
-        };
+        let (worse, better) =
+            if other.severity() > self.severity() { (other, self) } else { (self, other) };
         if better.severity() == 0 || worse.reason().contains(&better.reason()) {
             worse
         } else {
@@ -190,15 +183,10 @@ impl Check {
     pub(super) fn with_notes(self, notes: &[ImportNote]) -> Check {
         let kind = self.kind;
         let relevant_notes = notes.iter().filter(|note| note.check == kind);
-        let worst = relevant_notes
-            .clone()
-            .filter_map(from_note)
-            .fold(self, Check::worst_of);
+        let worst = relevant_notes.clone().filter_map(from_note).fold(self, Check::worst_of);
         // A note about input that was read can still state an assumption.
         let assumptions = relevant_notes.filter(|note| note.result == NoteResult::Read);
-        assumptions
-            .filter_map(|note| note.text.as_deref())
-            .fold(worst, Check::and)
+        assumptions.filter_map(|note| note.text.as_deref()).fold(worst, Check::and)
     }
 }
 
@@ -221,9 +209,7 @@ fn from_note(note: &ImportNote) -> Option<Check> {
         ),
     };
     let text = note.text.as_deref().map(str::trim);
-    let text = text
-        .filter(|text| !text.is_empty())
-        .unwrap_or(&fallback_text);
+    let text = text.filter(|text| !text.is_empty()).unwrap_or(&fallback_text);
     let check = Check::new(note.check, state, text);
     Some(match note.result {
         NoteResult::Unread => check.blocking(),

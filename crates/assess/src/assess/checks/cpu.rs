@@ -26,10 +26,7 @@ pub const MAX_VCPUS_PER_CORE: u64 = 8;
 pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
     let counted = cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let vcpus = counted.map(|vm| u64::from(plan.vms[vm.group].vcpus)).sum();
-    (
-        vcpus,
-        min_remaining(plan, cluster, |host| plan.cores_for_vms(host).into()),
-    )
+    (vcpus, min_remaining(plan, cluster, |host| plan.cores_for_vms(host).into()))
 }
 
 /// Sums `amount` over the hosts that remain if the target failures hit the largest failure units.
@@ -39,18 +36,12 @@ pub(in crate::assess) fn min_remaining(
     amount: impl Fn(&HostGroup) -> u64,
 ) -> u64 {
     let unit_total = |unit: &FailureUnit| {
-        let hosts = unit
-            .hosts
-            .iter()
-            .map(|host| &plan.hosts[cluster.host(*host).group]);
+        let hosts = unit.hosts.iter().map(|host| &plan.hosts[cluster.host(*host).group]);
         hosts.map(&amount).fold(0, u64::saturating_add)
     };
     let mut amounts: Vec<u64> = cluster.failure_units.iter().map(unit_total).collect();
     sort_by_key(&mut amounts, |amount| Reverse(*amount));
-    amounts
-        .into_iter()
-        .skip(cluster.failures as usize)
-        .fold(0, u64::saturating_add)
+    amounts.into_iter().skip(cluster.failures as usize).fold(0, u64::saturating_add)
 }
 
 fn remaining_capacity(plan: &Plan, cluster: &Cluster) -> Megahertz {
@@ -90,10 +81,7 @@ pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
 pub fn uses_default_ratio(plan: &Plan) -> bool {
     plan.policy.vcpu_target.is_none()
         && !has_peak(plan)
-        && EffectivePolicy::from_plan(plan)
-            .vcpus_per_core
-            .value
-            .is_none()
+        && EffectivePolicy::from_plan(plan).vcpus_per_core.value.is_none()
 }
 
 /// The average ratio above which the check is unconfirmed.
@@ -150,11 +138,7 @@ fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
 fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     let (vcpus, cores) = vcpus_and_cores(plan, cluster);
     if cores == 0 {
-        return Check::new(
-            CheckKind::Cpu,
-            CheckState::NotApplicable,
-            "No host would be left.",
-        );
+        return Check::new(CheckKind::Cpu, CheckState::NotApplicable, "No host would be left.");
     }
     let tenths = (vcpus * 10).div_ceil(cores);
     let ratio = match tenths % 10 {
@@ -168,10 +152,8 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     let is_above = |ratio: &CpuRatio| {
         u128::from(vcpus) * 1000 > u128::from(cores) * u128::from(ratio.thousandths())
     };
-    if let (Some(target), None) = (
-        plan.policy.vcpu_target.filter(is_above),
-        limit.filter(is_above),
-    ) {
+    if let (Some(target), None) = (plan.policy.vcpu_target.filter(is_above), limit.filter(is_above))
+    {
         return result(CheckState::Unconfirmed)
             .and(format!("That is above the target of {target}."));
     }
@@ -185,22 +167,16 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
         };
     };
     // VMs that stay down after a failure need no CPU then.
-    let protected = cluster
-        .vms
-        .iter()
-        .filter(|vm| vm.unit.is_some() && vm.restarts);
-    let needed: u64 = protected
-        .map(|vm| u64::from(plan.vms[vm.group].vcpus))
-        .sum();
+    let protected = cluster.vms.iter().filter(|vm| vm.unit.is_some() && vm.restarts);
+    let needed: u64 = protected.map(|vm| u64::from(plan.vms[vm.group].vcpus)).sum();
     let allowed = u128::from(cores) * u128::from(limit.thousandths());
     let exceeds = |vcpus: u64| u128::from(vcpus) * 1000 > allowed;
     let limit = significant(limit.thousandths() as f64 / 1000.0);
     if exceeds(needed) {
         result(CheckState::Fail).and(format!("The limit is {limit}:1."))
     } else if exceeds(vcpus) {
-        result(CheckState::Pass).and(format!(
-            "The protected VMs are within the limit of {limit}:1."
-        ))
+        result(CheckState::Pass)
+            .and(format!("The protected VMs are within the limit of {limit}:1."))
     } else {
         result(CheckState::Pass).and(format!("The limit is {limit}:1."))
     }

@@ -19,10 +19,8 @@ impl HaGaps {
     pub(super) fn result(plan: &Plan, cluster: &Cluster, notes: &[ImportNote]) -> HaGaps {
         let (mut stuck, all_unprotected) = unprotected_vms(cluster);
         // The nodes of a guest cluster are bound to their hosts by design.
-        let protects_none = all_unprotected
-            && !stuck
-                .iter()
-                .all(|vm| plan.vms[cluster.vms[*vm].group].is_bound());
+        let protects_none =
+            all_unprotected && !stuck.iter().all(|vm| plan.vms[cluster.vms[*vm].group].is_bound());
         let has_fault = notes
             .iter()
             .any(|note| note.check == CheckKind::Ha && note.result == NoteResult::Failed);
@@ -34,10 +32,7 @@ impl HaGaps {
             is_ha_requested
                 && vm.unit.is_some()
                 && !group.restarts()
-                && !plan
-                    .services
-                    .iter()
-                    .any(|service| service.members(group).contains(&vm.member))
+                && !plan.services.iter().any(|service| service.members(group).contains(&vm.member))
         });
         let blocker = if plan.policy.ha_enabled == Some(false) || protects_none {
             Some(RestartBlocker::HaOff)
@@ -50,13 +45,8 @@ impl HaGaps {
 
 /// Returns the running VMs that HA does not restart, and whether that includes every running VM.
 fn unprotected_vms(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
-    let running = (0..)
-        .map(VmIndex)
-        .zip(&cluster.vms)
-        .filter(|(_, vm)| !vm.is_stopped);
-    let unprotected = running
-        .clone()
-        .filter(|(_, vm)| !vm.restarts && !vm.sheddable);
+    let running = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| !vm.is_stopped);
+    let unprotected = running.clone().filter(|(_, vm)| !vm.restarts && !vm.sheddable);
     let unprotected: Vec<VmIndex> = unprotected.map(|(index, _)| index).collect();
     let all_unprotected = !unprotected.is_empty() && unprotected.len() == running.count();
     (unprotected, all_unprotected)
@@ -65,16 +55,10 @@ fn unprotected_vms(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
 pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
     let result = |state, finding: &str| Check::new(CheckKind::Ha, state, finding);
     if cluster.failures == 0 {
-        return result(
-            CheckState::NotApplicable,
-            "The target is to survive no failure.",
-        );
+        return result(CheckState::NotApplicable, "The target is to survive no failure.");
     }
     if plan.policy.ha_enabled == Some(false) {
-        return result(
-            CheckState::Fail,
-            "HA is off, so no VM restarts after a host failure.",
-        );
+        return result(CheckState::Fail, "HA is off, so no VM restarts after a host failure.");
     }
     if gaps.blocker == Some(RestartBlocker::HaOff) {
         return result(
@@ -97,12 +81,7 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
     });
     let is_reported =
         |vm: &VmIndex| has_finding && plan.vms[cluster.vms[*vm].group].is_bound_by_access();
-    let stuck: Vec<VmIndex> = gaps
-        .stuck
-        .iter()
-        .copied()
-        .filter(|vm| !is_reported(vm))
-        .collect();
+    let stuck: Vec<VmIndex> = gaps.stuck.iter().copied().filter(|vm| !is_reported(vm)).collect();
     if let Some(first) = stuck.first() {
         let host = cluster.vms[*first]
             .home

@@ -20,9 +20,7 @@ pub(super) fn check(answers: &Answers) -> Check {
     let vms = vms(answers.cluster.vms.len() as u64);
     let notes = &answers.findings.notes;
     let mut check = if was_read(notes, CheckKind::Inventory) {
-        let mut inventory_notes = notes
-            .iter()
-            .filter(|note| note.check == CheckKind::Inventory);
+        let mut inventory_notes = notes.iter().filter(|note| note.check == CheckKind::Inventory);
         let skipped = if inventory_notes.any(ImportNote::is_about_stopped_vms) {
             "no running VM"
         } else {

@@ -87,10 +87,7 @@ fn capacity_by(
     }
     let placement = tested_placement(&cluster, &planned).placement;
     let state = PlacementState::new(&cluster, &placement);
-    let effort = Effort {
-        counts: false,
-        ..effort
-    };
+    let effort = Effort { counts: false, ..effort };
     Some(survival::level(&state, answers.target(), effort).verdict)
 }
 
@@ -98,10 +95,8 @@ impl Answers {
     /// Whether the verdict counts configured memory, and the VMs fit only by consumed memory.
     #[doc(hidden)]
     pub fn fits_only_by_consumed_memory(&self) -> bool {
-        let fits_by_consumed = MemoryComparison {
-            basis: MemoryBasis::Configured,
-            other: Verdict::Survives,
-        };
+        let fits_by_consumed =
+            MemoryComparison { basis: MemoryBasis::Configured, other: Verdict::Survives };
         self.memory_comparison() == Some(fits_by_consumed)
             && self.capacity_in(&self.levels).0 != Verdict::Survives
     }

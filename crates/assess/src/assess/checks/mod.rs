@@ -78,9 +78,7 @@ pub struct Findings {
 impl Findings {
     /// Collects the inputs of the checks from a plan and its problems.
     pub(super) fn new(plan: &Plan, problems: &[Problem]) -> Findings {
-        let limits = problems
-            .iter()
-            .filter(|problem| capacity::is_platform_limit(problem));
+        let limits = problems.iter().filter(|problem| capacity::is_platform_limit(problem));
         Findings {
             notes: inventory::effective_notes(plan),
             guessed_platform: inventory::guessed_platform(plan),
@@ -94,8 +92,7 @@ impl Findings {
     /// Updates the inputs that depend on where VMs run.
     pub(super) fn relocate(&mut self, plan: &Plan, cluster: &Cluster) {
         self.notes = inventory::effective_notes(plan);
-        self.limits
-            .retain(|problem| problem.code.0 != code::HOST_VCPU_LIMIT);
+        self.limits.retain(|problem| problem.code.0 != code::HOST_VCPU_LIMIT);
         self.limits.extend(validate::running_vcpus(plan, cluster));
     }
 
@@ -130,12 +127,7 @@ impl Answers {
             is_spread: self.basis == Basis::Planned,
             platform: self.findings.guessed_platform,
         };
-        Summary::new(
-            checks,
-            &self.success_headline(),
-            self.tight_reason(levels),
-            assumptions,
-        )
+        Summary::new(checks, &self.success_headline(), self.tight_reason(levels), assumptions)
     }
 
     /// Returns the first of the capacity, quorum and storage checks that does not pass at this
@@ -158,9 +150,7 @@ impl Answers {
     pub fn is_over_budget(&self) -> bool {
         let (levels, restart) = self
             .spread_results()
-            .map_or((&self.levels, &self.restart), |(levels, restart)| {
-                (levels, restart)
-            });
+            .map_or((&self.levels, &self.restart), |(levels, restart)| (levels, restart));
         (restart.evidence == Evidence::OverBudget
             || self.capacity_in(levels).0 == Verdict::Undecided)
             && self.summary().status == SummaryStatus::Unconfirmed
@@ -226,11 +216,8 @@ impl Answers {
     /// Where the VMs are assumed to run: the tested placement, unless an even spread gives a worse result.
     #[doc(hidden)]
     pub fn assumed_placement(&self) -> &Placement {
-        let even_spread = self
-            .findings
-            .spread
-            .as_ref()
-            .and_then(|spread| spread.placement.as_ref());
+        let even_spread =
+            self.findings.spread.as_ref().and_then(|spread| spread.placement.as_ref());
         even_spread.unwrap_or(&self.placement)
     }
 
@@ -243,10 +230,7 @@ impl Answers {
     /// one.
     fn with_spread(&self, check: Check) -> Check {
         let applies = |concern: &&Check| concern.kind == check.kind && check.state.is_acceptable();
-        self.spread_concern()
-            .filter(applies)
-            .cloned()
-            .unwrap_or(check)
+        self.spread_concern().filter(applies).cloned().unwrap_or(check)
     }
 
     /// The number of failures to survive, capped at the number of failure units.
@@ -287,11 +271,7 @@ impl Answers {
             CheckKind::Rules => rules::check(self, levels),
             CheckKind::Inventory => inventory::check(self),
             _ => {
-                let precomputed = self
-                    .findings
-                    .precomputed
-                    .iter()
-                    .find(|check| check.kind == kind);
+                let precomputed = self.findings.precomputed.iter().find(|check| check.kind == kind);
                 precomputed.cloned().unwrap_or_else(|| {
                     Check::new(kind, CheckState::Unconfirmed, "This was not evaluated.").blocking()
                 })
@@ -310,9 +290,7 @@ impl Answers {
         let running = cluster.vms.iter().filter(|vm| !vm.is_stopped);
         let (running_count, protected_count) = (
             running.clone().count(),
-            running
-                .filter(|vm| vm.restarts || vm.restarts_if_room)
-                .count(),
+            running.filter(|vm| vm.restarts || vm.restarts_if_room).count(),
         );
         let mut headline = format!("{subject} can fail{}", words::order_suffix(cluster, target));
         if (1..running_count).contains(&protected_count) {
@@ -342,10 +320,8 @@ fn exempt_check(answers: &Answers, kind: CheckKind, exemption: Exemption) -> Che
     match (exemption, kind) {
         (Exemption::NoVms, _) => Check::new(kind, CheckState::NotApplicable, "There are no VMs."),
         (Exemption::Standalone, CheckKind::Capacity) => capacity::check(answers, &answers.levels),
-        (Exemption::Standalone, _) => Check::new(
-            kind,
-            CheckState::NotApplicable,
-            "A standalone host has no failover.",
-        ),
+        (Exemption::Standalone, _) => {
+            Check::new(kind, CheckState::NotApplicable, "A standalone host has no failover.")
+        }
     }
 }

@@ -15,10 +15,7 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
     let (cluster, quorum) = (&answers.cluster, &answers.ground.quorum);
     let result = |state, finding: String| Check::new(CheckKind::Quorum, state, finding);
     if !quorum.counts_votes() {
-        return result(
-            CheckState::NotApplicable,
-            "This cluster needs no quorum.".to_owned(),
-        );
+        return result(CheckState::NotApplicable, "This cluster needs no quorum.".to_owned());
     }
     if quorum.after(0) == Health::Lost {
         return result(CheckState::Fail, "The cluster has no quorum.".to_owned())
@@ -26,11 +23,10 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
     }
     let clause = failures_clause(cluster, target);
     match quorum.after(target) {
-        Health::Lost => result(
-            CheckState::Fail,
-            format!("The cluster can lose quorum if {clause}."),
-        )
-        .and(describe_votes(quorum.failing_tally(&[], target), "left")),
+        Health::Lost => {
+            result(CheckState::Fail, format!("The cluster can lose quorum if {clause}."))
+                .and(describe_votes(quorum.failing_tally(&[], target), "left"))
+        }
         Health::IfElsewhere => result(
             CheckState::Unconfirmed,
             format!(
@@ -54,15 +50,11 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
                 let witness = quorum.voting.witness.word().phrase;
                 let finding =
                     format!("A witness is assumed ({witness}), because the plan names none.");
-                result(CheckState::Assumed, finding).and(format!(
-                    "Without it, the cluster can lose quorum if {clause}."
-                ))
+                result(CheckState::Assumed, finding)
+                    .and(format!("Without it, the cluster can lose quorum if {clause}."))
             } else {
-                result(
-                    CheckState::Pass,
-                    format!("The cluster keeps quorum if {clause}."),
-                )
-                .and(describe_votes(quorum.tally(target), "left"))
+                result(CheckState::Pass, format!("The cluster keeps quorum if {clause}."))
+                    .and(describe_votes(quorum.tally(target), "left"))
             }
         }
     }

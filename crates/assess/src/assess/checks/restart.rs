@@ -33,11 +33,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let new_check = |finding: &str| Check::new(CheckKind::Restart, state, finding);
     let scheduler = simulator.effective.scheduler;
     let name = scheduler.word().phrase;
-    let order_note = if simulator.assumes_start_order() {
-        ORDER_NOTE
-    } else {
-        ""
-    };
+    let order_note = if simulator.assumes_start_order() { ORDER_NOTE } else { "" };
     let check = match (&result.finding, result.evidence) {
         (Some(prediction), _) => describe_failure(answers, prediction, state).and(order_note),
         (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
@@ -79,12 +75,9 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
 
 /// Makes the restart check agree with the HA and capacity checks, which it does not consider by itself.
 pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
-    let capacity = checks
-        .iter()
-        .find(|check| check.kind == CheckKind::Capacity);
-    let capacity_effect = capacity
-        .filter(|check| check.state == CheckState::Fail)
-        .and_then(|check| check.effect);
+    let capacity = checks.iter().find(|check| check.kind == CheckKind::Capacity);
+    let capacity_effect =
+        capacity.filter(|check| check.state == CheckState::Fail).and_then(|check| check.effect);
     let is_ha_off = answers.findings.ha.blocker == Some(RestartBlocker::HaOff);
     let new_check = |state, finding| Check::new(CheckKind::Restart, state, finding);
     for check in checks {
@@ -122,14 +115,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
 /// A warning about guests that reach a node with their disks only because of the present load.
 /// It is empty if there are none.
 fn missing_rules_warning(plan: &Plan, answers: &Answers) -> String {
-    match restrictions::find(
-        plan,
-        &answers.simulator,
-        &answers.cluster,
-        &answers.placement,
-    )
-    .len()
-    {
+    match restrictions::find(plan, &answers.simulator, &answers.cluster, &answers.placement).len() {
         0 => String::new(),
         count => format!(
             "No HA rule keeps {} on the nodes that have the disks, so starting another guest can change \
@@ -145,10 +131,7 @@ pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
     let allocates_all = plan.platform.is_windows()
         || matches!(plan.platform, PlatformId::XenServer8 | PlatformId::XcpNg);
     let is_static = |vm: &VmGroup| matches!(vm.memory, VmMemory::Static(_));
-    let share = plan
-        .policy
-        .memory_overcommit
-        .filter(|share| *share > Percent::HUNDRED)?;
+    let share = plan.policy.memory_overcommit.filter(|share| *share > Percent::HUNDRED)?;
     (allocates_all && plan.vms.iter().all(is_static)).then(|| {
         let finding = format!(
             "The plan overcommits memory to {share}, but this platform starts a VM only if all its memory is free."
@@ -159,10 +142,7 @@ pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
 
 /// Whether this default scheduler is one of several that a cluster may use.
 fn has_modes(default: Scheduler) -> bool {
-    matches!(
-        default,
-        Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic
-    )
+    matches!(default, Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic)
 }
 
 /// Builds the check for a prediction that leaves a VM down or overloads a host.
@@ -237,16 +217,10 @@ pub fn describe_effect(
             format!("{} {name}{others} down", inflect("leave"))
         };
     }
-    prediction
-        .overcommitted
-        .first()
-        .map_or_else(String::new, |worst| {
-            let (host, excess) = (
-                cluster.host_label(worst.host),
-                memory_rounded_up(worst.excess_kib),
-            );
-            format!("{} {host} by {excess}", inflect("overcommit"))
-        })
+    prediction.overcommitted.first().map_or_else(String::new, |worst| {
+        let (host, excess) = (cluster.host_label(worst.host), memory_rounded_up(worst.excess_kib));
+        format!("{} {host} by {excess}", inflect("overcommit"))
+    })
 }
 
 /// A sentence with the VM and the amount behind [`describe_effect`].
@@ -269,11 +243,8 @@ pub fn describe_shortfall(cluster: &Cluster, prediction: &Prediction) -> String 
             None => format!("Its restrictions leave no host for {name}."),
         };
     }
-    prediction
-        .overcommitted
-        .first()
-        .map_or_else(String::new, |worst| {
-            let (vm, host) = (vm_name(cluster, worst.vm), cluster.host_label(worst.host));
-            format!("It starts {vm} on {host} without checking free memory.")
-        })
+    prediction.overcommitted.first().map_or_else(String::new, |worst| {
+        let (vm, host) = (vm_name(cluster, worst.vm), cluster.host_label(worst.host));
+        format!("It starts {vm} on {host} without checking free memory.")
+    })
 }

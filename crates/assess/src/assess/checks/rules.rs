@@ -36,20 +36,15 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     } else if was_read(&answers.findings.notes, CheckKind::Rules) {
         result(CheckState::Pass, "The inventory has no placement rules.")
     } else {
-        result(
-            CheckState::Assumed,
-            "The plan specifies no placement rules.",
-        )
+        result(CheckState::Assumed, "The plan specifies no placement rules.")
     }
 }
 
 /// Whether the rules were imported from a vSphere that is newer than the source for treating affinity as soft
 /// (vSphere Availability 6.7, "vSphere HA and DRS Affinity Rules").
 pub(super) fn may_enforce_affinity(plan: &Plan) -> bool {
-    matches!(
-        plan.platform,
-        PlatformId::Vsphere7 | PlatformId::Vsphere8 | PlatformId::Vsphere9
-    ) && was_read(&plan.import_notes, CheckKind::Rules)
+    matches!(plan.platform, PlatformId::Vsphere7 | PlatformId::Vsphere8 | PlatformId::Vsphere9)
+        && was_read(&plan.import_notes, CheckKind::Rules)
 }
 
 /// Whether a soft rule is broken now, or after a failure within the target.
@@ -122,11 +117,7 @@ fn describe_broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<Stri
         return Some("Restarts after a failure may break a soft anti-affinity rule.".to_owned());
     }
     let survives = answers.capacity_in(levels).0 == Verdict::Survives;
-    let rules = answers
-        .findings
-        .soft_affinity
-        .as_ref()
-        .filter(|_| survives)?;
+    let rules = answers.findings.soft_affinity.as_ref().filter(|_| survives)?;
     Some(match rules.first() {
         Some(rule) => format!(
             "Restarts after a failure may break the soft affinity rule “{}”.",
@@ -143,11 +134,7 @@ fn describe_clash(cluster: &Cluster, clash: &Clash) -> String {
         FailureUnit::Host => format!("run on {}", excerpt(&cluster.host_label(clash.place))),
         by => format!("share {}", by.word().phrase),
     };
-    let effect = if cluster.is_hard(clash.group) {
-        "violates the hard"
-    } else {
-        "breaks the soft"
-    };
+    let effect = if cluster.is_hard(clash.group) { "violates the hard" } else { "breaks the soft" };
     format!(
         "{} {location}, which {effect} anti-affinity rule “{}”.",
         vm_names(cluster, &clash.vms),
@@ -165,18 +152,12 @@ fn describe_blocking_rules(answers: &Answers, levels: &[Level]) -> Option<String
     let (Verdict::Fails, Some(level)) = answers.capacity_in(levels) else {
         return None;
     };
-    let rules = answers
-        .blame_for_loss
-        .rules
-        .iter()
-        .filter_map(|rule| match rule {
-            VmRule::AntiAffinity(name) => {
-                Some(format!("the anti-affinity rule “{}”", excerpt(name)))
-            }
-            VmRule::Affinity(name) => Some(format!("the affinity rule “{}”", excerpt(name))),
-            VmRule::PossibleOwners(_) => Some("a list of possible owners".to_owned()),
-            VmRule::HostBound | VmRule::CopiesOn | VmRule::VmsPerHost => None,
-        });
+    let rules = answers.blame_for_loss.rules.iter().filter_map(|rule| match rule {
+        VmRule::AntiAffinity(name) => Some(format!("the anti-affinity rule “{}”", excerpt(name))),
+        VmRule::Affinity(name) => Some(format!("the affinity rule “{}”", excerpt(name))),
+        VmRule::PossibleOwners(_) => Some("a list of possible owners".to_owned()),
+        VmRule::HostBound | VmRule::CopiesOn | VmRule::VmsPerHost => None,
+    });
     let rules = list(rules, 3);
     let failed = failed_clause(&answers.cluster, &level.worst.as_ref()?.hosts);
     (!rules.is_empty()).then(|| format!("If {failed}, a restart is blocked by {rules}."))

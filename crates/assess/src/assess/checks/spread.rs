@@ -42,22 +42,13 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Option<FailedSpread> {
             results = Some((spread_answers.levels, spread_answers.restart));
             check
         }
-        None => Check::new(
-            CheckKind::Capacity,
-            CheckState::Fail,
-            "They do not all fit in that way.",
-        ),
+        None => {
+            Check::new(CheckKind::Capacity, CheckState::Fail, "They do not all fit in that way.")
+        }
     };
     let check = Check::new(concern.kind, CheckState::Unconfirmed, format!("An even spread of the VMs may not be enough. {}", concern.finding))
         .and("The proposed placement passes this check, so adopt it or enter the current host of each VM.");
-    Some(FailedSpread {
-        placement,
-        results,
-        check: Check {
-            effect: concern.effect,
-            ..check
-        },
-    })
+    Some(FailedSpread { placement, results, check: Check { effect: concern.effect, ..check } })
 }
 
 /// Runs the capacity and restart checks for `placement`. Returns the first that does not pass, with
@@ -68,20 +59,12 @@ fn first_concern(
     placement: &Placement,
 ) -> Option<(Check, Answers)> {
     // The effort is fixed, because longer searches for the tested placement do not repeat this one.
-    let effort = Effort {
-        counts: false,
-        ..Effort::thorough(plan).to_decide(plan)
-    };
+    let effort = Effort { counts: false, ..Effort::thorough(plan).to_decide(plan) };
     let mut spread_answers = answers.clone();
     spread_answers.placement.clone_from(placement);
-    spread_answers.levels = vec![survival::level(
-        &spread_answers.placement_state(),
-        spread_answers.target(),
-        effort,
-    )];
-    spread_answers.restart = spread_answers
-        .simulator
-        .check(&spread_answers.cluster, placement);
+    spread_answers.levels =
+        vec![survival::level(&spread_answers.placement_state(), spread_answers.target(), effort)];
+    spread_answers.restart = spread_answers.simulator.check(&spread_answers.cluster, placement);
     let checks = [
         capacity::check(&spread_answers, &spread_answers.levels),
         restart::check(plan, &spread_answers),

@@ -42,15 +42,9 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
     let overfull = pools().filter_map(|pool| overfull_by_assumed_usage(plan, pool));
     let guesses = pools().flat_map(|pool| {
-        [
-            guessed_protection(plan, answers, pool),
-            guessed_monitors(plan, answers, pool),
-        ]
+        [guessed_protection(plan, answers, pool), guessed_monitors(plan, answers, pool)]
     });
-    rebuilds
-        .chain(overfull)
-        .chain(guesses.flatten())
-        .fold(availability_check, Check::worst_of)
+    rebuilds.chain(overfull).chain(guesses.flatten()).fold(availability_check, Check::worst_of)
 }
 
 /// The findings about too little measured space, and about degraded volumes.
@@ -104,11 +98,9 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
     }
     let failures = match pool.tolerated_failures() {
         None | Some(0) => format!("no {noun} failure"),
-        Some(max_failures) => counted(
-            max_failures.into(),
-            &format!("{noun} failure"),
-            &format!("{noun} failures"),
-        ),
+        Some(max_failures) => {
+            counted(max_failures.into(), &format!("{noun} failure"), &format!("{noun} failures"))
+        }
     };
     let absent = pool.hosts_in_maintenance();
     let absent_replicas = pool.absent_replica_hosts();
@@ -118,21 +110,14 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
             host_names(cluster, &absent_replicas)
         ),
         0 => String::new(),
-        number => format!(
-            " while {} {} in maintenance",
-            host_names(cluster, &absent),
-            are(number)
-        ),
+        number => format!(" while {} {} in maintenance", host_names(cluster, &absent), are(number)),
     };
     let storage = &pool.storage;
     let kind = match storage.kind {
         StorageKind::Replicated => "Replication",
         kind => kind.word().label,
     };
-    format!(
-        "{kind} with {} tolerates {failures}{condition}.",
-        storage.protection.word().phrase
-    )
+    format!("{kind} with {} tolerates {failures}{condition}.", storage.protection.word().phrase)
 }
 
 /// The failed result for storage that is unsupported, too small, or unavailable after `target`
@@ -140,26 +125,17 @@ fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
 fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) -> Check {
     if let Some(pool) = model.unsupported_pool() {
         let kind = pool.storage.kind.word().label;
-        return new_check(
-            CheckState::Fail,
-            format!("This platform does not support {kind}."),
-        );
+        return new_check(CheckState::Fail, format!("This platform does not support {kind}."));
     }
     if let Some((pool, capacity)) = model.overfull_pool() {
         return does_not_fit(CheckState::Fail, pool, pool.storage.written, capacity);
     }
     let is_unavailable_now = model.survives(&[], 0) == Health::Lost;
     let check = if is_unavailable_now {
-        new_check(
-            CheckState::Fail,
-            "Some disks are unavailable before any host fails.",
-        )
+        new_check(CheckState::Fail, "Some disks are unavailable before any host fails.")
     } else {
         let clause = failures_clause(&answers.cluster, target);
-        new_check(
-            CheckState::Fail,
-            format!("Disks can become unavailable if {clause}."),
-        )
+        new_check(CheckState::Fail, format!("Disks can become unavailable if {clause}."))
     };
     match model.weakest(target) {
         _ if model.lacks_monitors(&[], target) => check.and(describe_monitors(answers, model)),
@@ -176,11 +152,7 @@ fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) ->
 }
 
 fn describe_monitors(answers: &Answers, model: &StorageModel) -> String {
-    match model
-        .pools
-        .iter()
-        .find_map(|pool| pool.storage.monitors.as_deref())
-    {
+    match model.pools.iter().find_map(|pool| pool.storage.monitors.as_deref()) {
         None => "Ceph's monitors need a majority.".to_owned(),
         Some([]) => "No host runs a Ceph monitor. Create three.".to_owned(),
         Some(hosts) => format!(
@@ -200,9 +172,7 @@ fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Che
     };
     let noun = failure_noun(&answers.cluster, 1);
     let finding = format!("Disks stay available only if {subject} is outside every {noun}.");
-    new_check(CheckState::Unconfirmed, finding)
-        .and("Enter its location.")
-        .blocking()
+    new_check(CheckState::Unconfirmed, finding).and("Enter its location.").blocking()
 }
 
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
@@ -211,10 +181,8 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
     let is_replicated = |pool: &Pool| pool.storage.kind == StorageKind::Replicated;
     let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts());
     let is_witness_assumed = plan.policy.witness.is_none() && plan.policy.witness_place.is_none();
-    let host_pools = model
-        .pools
-        .iter()
-        .filter(|pool| pool.storage.is_needed && !pool.is_external());
+    let host_pools =
+        model.pools.iter().filter(|pool| pool.storage.is_needed && !pool.is_external());
     let check = match host_pools.min_by_key(|pool| pool.tolerated_failures()) {
         Some(pool) if is_replicated(pool) && protected.any(|vm| vm.copies_on.is_empty()) => {
             new_check(
@@ -242,11 +210,7 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
         ),
         None => new_check(CheckState::Pass, "The disks are on external storage."),
     };
-    let check = if model
-        .pools
-        .iter()
-        .any(|pool| are_monitors_guessed(plan, pool))
-    {
+    let check = if model.pools.iter().any(|pool| are_monitors_guessed(plan, pool)) {
         check.and("Three monitors are assumed.")
     } else {
         check
@@ -283,9 +247,7 @@ fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Che
             "Disks stay available only with {}, which the inventory does not show.",
             pool.storage.protection.word().phrase
         );
-        new_check(CheckState::Unconfirmed, finding)
-            .and("Enter the data protection.")
-            .blocking()
+        new_check(CheckState::Unconfirmed, finding).and("Enter the data protection.").blocking()
     })
 }
 
@@ -328,28 +290,17 @@ fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
 /// Reports disks of unknown usage that are larger than their pool. An imported cluster evidently
 /// runs with them, so they are probably thin provisioned and the result is only unconfirmed.
 fn overfull_by_assumed_usage(plan: &Plan, pool: &Pool) -> Option<Check> {
-    let capacity = pool
-        .max_capacity()
-        .filter(|capacity| pool.storage.used > *capacity)?;
+    let capacity = pool.max_capacity().filter(|capacity| pool.storage.used > *capacity)?;
     let is_imported = !plan.import_notes.is_empty();
-    let state = if is_imported {
-        CheckState::Unconfirmed
-    } else {
-        CheckState::Fail
-    };
+    let state = if is_imported { CheckState::Unconfirmed } else { CheckState::Fail };
     let check = does_not_fit(state, pool, pool.storage.used, capacity);
     Some(check.and("If the disks are thin provisioned, enter the space that they use."))
 }
 
 fn does_not_fit(state: CheckState, pool: &Pool, needed: DiskSpace, capacity: DiskSpace) -> Check {
     let [needed, capacity] = DiskSpace::compared([needed, capacity]);
-    new_check(
-        state,
-        format!("The disks do not fit in {}.", pool_phrase(pool)),
-    )
-    .and(format!(
-        "They need {needed}, and its usable capacity is {capacity}."
-    ))
+    new_check(state, format!("The disks do not fit in {}.", pool_phrase(pool)))
+        .and(format!("They need {needed}, and its usable capacity is {capacity}."))
 }
 
 /// The assumed protection of the first pool, if the result depends on it.

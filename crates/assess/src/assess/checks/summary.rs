@@ -111,20 +111,14 @@ impl Summary {
             .platform
             .map_or(String::new(), |name| format!(", if the platform is {name}"));
         let sentence = |spread: &str| format!("{success}{spread}{caveat}{platform}.");
-        let success_headline = sentence(if assumptions.is_spread {
-            WITH_PROPOSED
-        } else {
-            ""
-        });
+        let success_headline = sentence(if assumptions.is_spread { WITH_PROPOSED } else { "" });
         let in_state = |state| checks.iter().find(|check| check.state == state);
         let is_unconfirmed = in_state(CheckState::Unconfirmed).is_some();
         let (status, label, headline) = match (leading_failure(&checks), tight_reason) {
             (Some(failed), _) => (SummaryStatus::NotSafe, "Not safe", failed.finding.clone()),
-            _ if is_unconfirmed => (
-                SummaryStatus::Unconfirmed,
-                "Unconfirmed",
-                unconfirmed_headline(&checks),
-            ),
+            _ if is_unconfirmed => {
+                (SummaryStatus::Unconfirmed, "Unconfirmed", unconfirmed_headline(&checks))
+            }
             (_, Some(_)) => (SummaryStatus::Tight, "Tight", success_headline),
             (_, None) => (SummaryStatus::Safe, "Safe", success_headline),
         };
@@ -140,10 +134,9 @@ impl Summary {
     /// The summary of a plan that gets no status.
     pub(super) fn exempt(checks: Vec<Check>, exemption: Exemption) -> Summary {
         let (label, headline) = match exemption {
-            Exemption::Standalone => (
-                "Standalone",
-                "This is a single host, so its VMs have nowhere to restart.",
-            ),
+            Exemption::Standalone => {
+                ("Standalone", "This is a single host, so its VMs have nowhere to restart.")
+            }
             Exemption::NoVms => ("No VMs", "There are no VMs to protect."),
         };
         Summary {
@@ -157,8 +150,7 @@ impl Summary {
 
     /// The state of one check.
     pub fn state(&self, kind: CheckKind) -> CheckState {
-        self.check(kind)
-            .map_or(CheckState::NotApplicable, |check| check.state)
+        self.check(kind).map_or(CheckState::NotApplicable, |check| check.state)
     }
 
     /// Returns the check of this kind.
@@ -174,16 +166,13 @@ impl Summary {
 
     /// The checks that make a requirement fail. With `strict`, every unconfirmed check does.
     pub fn unmet(&self, strict: bool) -> impl Iterator<Item = &Check> {
-        self.concerns()
-            .filter(move |check| strict || check.blocks_requirement)
+        self.concerns().filter(move |check| strict || check.blocks_requirement)
     }
 }
 
 /// The failed check for the headline. HA that is off comes first, and VMs that stay down precede overcommitment.
 fn leading_failure(checks: &[Check]) -> Option<&Check> {
-    let failed = checks
-        .iter()
-        .filter(|check| check.state == CheckState::Fail);
+    let failed = checks.iter().filter(|check| check.state == CheckState::Fail);
     failed.min_by_key(|check| match check.effect {
         Some(effect) => effect,
         None if check.kind <= CheckKind::Storage => RestartEffect::VmsDown,

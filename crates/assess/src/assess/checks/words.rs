@@ -68,20 +68,13 @@ pub fn failed_clause(cluster: &Cluster, failed: &[HostIndex]) -> String {
 
 /// Lists up to [`MAX_NAMES`] of these hosts by name, and counts the rest.
 pub fn host_names(cluster: &Cluster, hosts: &[HostIndex]) -> String {
-    list(
-        hosts.iter().map(|host| cluster.host_label(*host)),
-        MAX_NAMES,
-    )
+    list(hosts.iter().map(|host| cluster.host_label(*host)), MAX_NAMES)
 }
 
 /// The name of a VM in a sentence.
 pub fn vm_name(cluster: &Cluster, vm: VmIndex) -> String {
     let name = cluster.vm_name(vm);
-    if name.trim().is_empty() {
-        "Unnamed VM".to_owned()
-    } else {
-        name
-    }
+    if name.trim().is_empty() { "Unnamed VM".to_owned() } else { name }
 }
 
 /// Lists up to [`MAX_NAMES`] of these VMs by name, and counts the rest.

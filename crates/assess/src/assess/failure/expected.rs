@@ -43,10 +43,7 @@ impl Failures<'_> {
         best_case: &FailureOutcome,
         prediction: &Prediction,
     ) -> Option<(FailureOutcome, bool)> {
-        let shortage = best_case
-            .lack
-            .as_ref()
-            .and_then(|deficiency| deficiency.shortage);
+        let shortage = best_case.lack.as_ref().and_then(|deficiency| deficiency.shortage);
         let starts_all_anyway =
             best_case.verdict == Verdict::Fails && self.overcommits(prediction, shortage);
         if starts_all_anyway && prediction.kind != PredictionKind::Simulated {
@@ -58,10 +55,7 @@ impl Failures<'_> {
         }
 
         let decisions = [&prediction.restarts[..], &prediction.displaced].concat();
-        Some((
-            self.with_decisions(best_case, &decisions),
-            !prediction.overcommitted.is_empty(),
-        ))
+        Some((self.with_decisions(best_case, &decisions), !prediction.overcommitted.is_empty()))
     }
 
     /// Whether the prediction describes the failure better than the best restart plan does.
@@ -86,10 +80,7 @@ impl Failures<'_> {
     /// The outcome if HA does nothing.
     pub(super) fn without_restarts(&self, best_case: &FailureOutcome) -> FailureOutcome {
         let vms = self.vms_on(&best_case.failed).into_iter();
-        self.with_outcomes(
-            best_case,
-            vms.map(|vm| (vm, VmOutcome::NotRestarted)).collect(),
-        )
+        self.with_outcomes(best_case, vms.map(|vm| (vm, VmOutcome::NotRestarted)).collect())
     }
 
     /// Adds each VM that does not fit to the permitted host with the most free memory. The prediction counts only
@@ -103,9 +94,8 @@ impl Failures<'_> {
         let mut free = FreeCapacity::empty(cluster, cluster.exclusion_is_hard)
             .after_failure_of(&best_case.failed);
         for unit in cluster.unit_indices() {
-            if let Some(host) = new_placement
-                .host_of(unit)
-                .filter(|host| !best_case.failed.contains(host))
+            if let Some(host) =
+                new_placement.host_of(unit).filter(|host| !best_case.failed.contains(host))
             {
                 free.put(&cluster.kind_of(unit).running, host, 1);
             }
@@ -120,18 +110,9 @@ impl Failures<'_> {
             free.put(claim, host, 1);
             new_placement.0[*unit] = Some(host);
         }
-        let decision = |vm: VmIndex| {
-            (
-                vm,
-                cluster.vms[vm]
-                    .unit
-                    .and_then(|unit| new_placement.host_of(unit)),
-            )
-        };
-        best_case
-            .vms(VmOutcome::FindsNoRoom)
-            .map(decision)
-            .collect()
+        let decision =
+            |vm: VmIndex| (vm, cluster.vms[vm].unit.and_then(|unit| new_placement.host_of(unit)));
+        best_case.vms(VmOutcome::FindsNoRoom).map(decision).collect()
     }
 
     /// Overrides the best case for the VMs of the failed hosts. Other VMs change only by these decisions.
@@ -151,9 +132,7 @@ impl Failures<'_> {
         let indexed = (0..).map(VmIndex).zip(outcomes);
         self.with_outcomes(
             best_case,
-            indexed
-                .filter_map(|(vm, outcome)| Some((vm, outcome?)))
-                .collect(),
+            indexed.filter_map(|(vm, outcome)| Some((vm, outcome?))).collect(),
         )
     }
 
@@ -182,11 +161,7 @@ impl Failures<'_> {
         unplaced.dedup();
         sort_by_key(&mut shed, |vm| *vm);
         FailureOutcome {
-            verdict: if unplaced.is_empty() {
-                Verdict::Survives
-            } else {
-                Verdict::Fails
-            },
+            verdict: if unplaced.is_empty() { Verdict::Survives } else { Verdict::Fails },
             fates: outcomes,
             restarts,
             moves,

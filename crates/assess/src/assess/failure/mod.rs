@@ -99,12 +99,7 @@ impl<'a> Failures<'a> {
             }
             _ => (&[][..], &answers.restart),
         };
-        Failures {
-            answers,
-            placement,
-            levels,
-            restart,
-        }
+        Failures { answers, placement, levels, restart }
     }
 
     /// The cluster.
@@ -133,14 +128,10 @@ impl<'a> Failures<'a> {
 
     /// [`Failures::evaluate_unit`] for many failures. The placement is prepared only once.
     pub fn evaluator(self, effort: Effort) -> impl Fn(&FailureUnit) -> FailureResult + 'a {
-        let (state, predict) = (
-            PlacementState::new(self.cluster(), self.placement),
-            self.predictor(),
-        );
+        let (state, predict) =
+            (PlacementState::new(self.cluster(), self.placement), self.predictor());
         move |unit| {
-            let best_case = self
-                .answers
-                .fail_unit_in_state(&state, self.placement, unit, effort);
+            let best_case = self.answers.fail_unit_in_state(&state, self.placement, unit, effort);
             self.evaluate_with(best_case, &predict)
         }
     }
@@ -157,9 +148,8 @@ impl<'a> Failures<'a> {
         predict: &dyn Fn(&[HostIndex]) -> Prediction,
     ) -> FailureResult {
         // The capacity check may have decided this failure with a longer search.
-        if let Some(reported) = self
-            .capacity_finding()
-            .filter(|set| is_same_host_set(&set.hosts, &best_case.failed))
+        if let Some(reported) =
+            self.capacity_finding().filter(|set| is_same_host_set(&set.hosts, &best_case.failed))
             && reported.reason.is_some()
             && best_case.verdict == Verdict::Undecided
         {
@@ -184,20 +174,14 @@ impl<'a> Failures<'a> {
         };
         let should_run =
             |vm: &VmIndex| blocker.is_some() || self.answers.findings.ha.stuck.contains(vm);
-        let mut down: Vec<VmIndex> = expected
-            .vms(VmOutcome::NotRestarted)
-            .filter(should_run)
-            .collect();
+        let mut down: Vec<VmIndex> =
+            expected.vms(VmOutcome::NotRestarted).filter(should_run).collect();
         let verdict = if down.is_empty() && !best_case.stops() {
             self.recovery_verdict(&best_case, predicted.as_ref())
         } else {
             Verdict::Fails
         };
-        down.extend(
-            expected
-                .vms(VmOutcome::FindsNoRoom)
-                .chain(expected.vms(VmOutcome::Stops)),
-        );
+        down.extend(expected.vms(VmOutcome::FindsNoRoom).chain(expected.vms(VmOutcome::Stops)));
         let mut result = FailureResult {
             verdict,
             blocker,
@@ -239,9 +223,7 @@ impl<'a> Failures<'a> {
     /// The hosts, fault domains or sites that a failure affects.
     pub fn units(&self, hosts: &[HostIndex]) -> Vec<&'a FailureUnit> {
         let units = self.cluster().failure_units.iter();
-        units
-            .filter(|unit| unit.hosts.iter().any(|host| hosts.contains(host)))
-            .collect()
+        units.filter(|unit| unit.hosts.iter().any(|host| hosts.contains(host))).collect()
     }
 
     /// Whether these hosts span more failure units than the plan must tolerate.
@@ -264,16 +246,11 @@ impl<'a> Failures<'a> {
 
     /// The failure that the restart check reports, if that check describes this placement.
     fn restart_finding(&self) -> Option<&'a Prediction> {
-        self.restart
-            .finding
-            .as_ref()
-            .filter(|_| !self.levels.is_empty())
+        self.restart.finding.as_ref().filter(|_| !self.levels.is_empty())
     }
 
     fn is_on(&self, vm: VmIndex, hosts: &[HostIndex]) -> bool {
-        let host = self.cluster().vms[vm]
-            .unit
-            .and_then(|unit| self.placement.host_of(unit));
+        let host = self.cluster().vms[vm].unit.and_then(|unit| self.placement.host_of(unit));
         host.is_some_and(|host| hosts.contains(&host))
     }
 
@@ -290,10 +267,7 @@ impl<'a> Failures<'a> {
     /// restart check's finding takes precedence, because that check also tries other
     /// interpretations of the plan.
     pub(super) fn predictor(self) -> impl Fn(&[HostIndex]) -> Prediction + 'a {
-        let predict = self
-            .answers
-            .simulator
-            .predictor(self.cluster(), self.placement);
+        let predict = self.answers.simulator.predictor(self.cluster(), self.placement);
         move |hosts| match self.restart_finding() {
             Some(finding)
                 if self.restart.earlier.is_empty() && is_same_host_set(&finding.failed, hosts) =>

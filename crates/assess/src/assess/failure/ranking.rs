@@ -47,9 +47,7 @@ impl Failures<'_> {
     /// already insufficient for those.
     pub fn ranked_size(&self) -> u32 {
         let level = self.answers.capacity_in(self.levels).1;
-        level
-            .map_or(self.answers.target(), |level| level.failures)
-            .max(1)
+        level.map_or(self.answers.target(), |level| level.failures).max(1)
     }
 
     /// The most demanding failures, the worst first. Among equals, the one that leaves least memory is first.
@@ -60,9 +58,7 @@ impl Failures<'_> {
     /// The hosts of the worst failure within the target. Empty if the target is 0 or capacity is short already.
     pub fn worst(&self) -> Vec<HostIndex> {
         if self.answers.target() == 0
-            || self
-                .capacity_finding()
-                .is_some_and(|set| set.hosts.is_empty())
+            || self.capacity_finding().is_some_and(|set| set.hosts.is_empty())
         {
             return Vec::new();
         }
@@ -71,13 +67,8 @@ impl Failures<'_> {
             self.is_reported(hosts).contains(&true) || self.health(hosts).overall() == Health::Lost
         });
         // No other failure can outrank a reported one that leaves VMs down.
-        if let Some(first) = self
-            .evaluate_and_sort(reported.cloned().collect())
-            .into_iter()
-            .next()
-            && first
-                .result
-                .is_some_and(|result| result.rank.certainly_leaves_vms_down)
+        if let Some(first) = self.evaluate_and_sort(reported.cloned().collect()).into_iter().next()
+            && first.result.is_some_and(|result| result.rank.certainly_leaves_vms_down)
         {
             return first.hosts;
         }
@@ -101,10 +92,8 @@ impl Failures<'_> {
         }
         let (hosts, fails) = (&result.expected.failed, result.verdict == Verdict::Fails);
         let [is_capacity_finding, is_restart_finding] = self.is_reported(hosts);
-        let memory = result
-            .down
-            .iter()
-            .map(|vm| self.cluster().vms[*vm].claim.demand[Dimension::Memory]);
+        let memory =
+            result.down.iter().map(|vm| self.cluster().vms[*vm].claim.demand[Dimension::Memory]);
         FailureRank {
             stops_cluster: result.expected.stops(),
             certainly_leaves_vms_down: fails && !result.down.is_empty(),
@@ -145,13 +134,7 @@ impl Failures<'_> {
         let mut ranked: Vec<_> = candidates.into_iter().map(evaluate).enumerate().collect();
         sort_by_key(&mut ranked, |(position, failure)| {
             (
-                Reverse(
-                    failure
-                        .result
-                        .as_ref()
-                        .map(|result| result.rank)
-                        .unwrap_or_default(),
-                ),
+                Reverse(failure.result.as_ref().map(|result| result.rank).unwrap_or_default()),
                 *position,
             )
         });
@@ -163,14 +146,9 @@ impl Failures<'_> {
     fn candidates(&self) -> Vec<Vec<HostIndex>> {
         let units = self.units_by_demand();
         let with_others = |unit: &&FailureUnit| {
-            let others = units
-                .iter()
-                .filter(|other| *other != unit)
-                .take(self.ranked_size() as usize - 1);
-            others
-                .chain([unit])
-                .flat_map(|unit| unit.hosts.clone())
-                .collect()
+            let others =
+                units.iter().filter(|other| *other != unit).take(self.ranked_size() as usize - 1);
+            others.chain([unit]).flat_map(|unit| unit.hosts.clone()).collect()
         };
         let reported = self.reported_failures().into_iter().flatten().cloned();
         let mut candidates = Vec::new();

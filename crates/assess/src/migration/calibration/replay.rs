@@ -37,19 +37,14 @@ pub fn check(plan: &Plan, logged: &[LoggedMigration]) -> CheckedCalibration {
         .collect();
     let error = |calibration: &Calibration| {
         let environment = Environment::from_plan(&calibration.apply_to(plan).0);
-        replayed
-            .iter()
-            .map(|(entry, vm)| total_error(&environment, entry, vm))
-            .sum::<f64>()
+        replayed.iter().map(|(entry, vm)| total_error(&environment, entry, vm)).sum::<f64>()
             / replayed.len().max(1) as f64
     };
     // The rate and the setup time can compensate for each other, so they are also dropped together.
     for (drops_rate, drops_setup) in [(true, false), (false, true), (true, true)] {
         let mut reduced = accepted.clone();
-        let (rate, setup) = (
-            reduced.rate.take_if(|_| drops_rate),
-            reduced.setup.take_if(|_| drops_setup),
-        );
+        let (rate, setup) =
+            (reduced.rate.take_if(|_| drops_rate), reduced.setup.take_if(|_| drops_setup));
         if error(&reduced) + TOLERANCE < error(&accepted) {
             (accepted, rejected.rate, rejected.setup) =
                 (reduced, rejected.rate.or(rate), rejected.setup.or(setup));
@@ -66,26 +61,19 @@ fn reject_memory(
     accepted: &mut Calibration,
     rejected: &mut Calibration,
 ) {
-    let (environment, sizes) = (
-        Environment::from_plan(&accepted.apply_to(plan).0),
-        accepted.in_use.clone(),
-    );
+    let (environment, sizes) =
+        (Environment::from_plan(&accepted.apply_to(plan).0), accepted.in_use.clone());
     let fits_worse = |name: &str| {
         let entry = logged.iter().rfind(|entry| entry.vm == name)?;
         let vm = find_vm_group(plan, name).filter(|vm| vm.memory_in_use.is_some())?;
-        let learned = VmGroup {
-            memory_in_use: find_size(&sizes, name),
-            ..vm.clone()
-        };
+        let learned = VmGroup { memory_in_use: find_size(&sizes, name), ..vm.clone() };
         Some(
             total_error(&environment, entry, vm) + TOLERANCE
                 < total_error(&environment, entry, &learned),
         )
     };
-    rejected.in_use = accepted
-        .in_use
-        .extract_if(.., |(name, _)| fits_worse(name) == Some(true))
-        .collect();
+    rejected.in_use =
+        accepted.in_use.extract_if(.., |(name, _)| fits_worse(name) == Some(true)).collect();
 }
 
 /// The VM with which a log entry is replayed. `None` if its size is unknown.
@@ -114,7 +102,6 @@ fn total_error(environment: &Environment, entry: &LoggedMigration, vm: &VmGroup)
     let Some(logged) = total(entry).filter(|time| !time.is_zero()) else {
         return 0.0;
     };
-    predict(environment, entry, vm).map_or(UNFINISHED_ERROR, |times| {
-        libm::log(times.total.div_duration_f64(logged)).abs()
-    })
+    predict(environment, entry, vm)
+        .map_or(UNFINISHED_ERROR, |times| libm::log(times.total.div_duration_f64(logged)).abs())
 }

@@ -68,14 +68,10 @@ pub(super) fn required(
         let results = likely.is_none().then(|| compare(&changed, vm))?;
         slowest_sufficient(request, &results, |range| Some(range.likely))
     };
-    let Environment {
-        network, platform, ..
-    } = Environment::from_plan(&request.plan());
+    let Environment { network, platform, .. } = Environment::from_plan(&request.plan());
     let scan = VmInputs::from_group(vm, platform.id).dirty_scan;
-    let lower_limit = request
-        .max_downtime
-        .filter(|_| tunables::has_downtime_limit(platform))
-        .and_then(|max| {
+    let lower_limit =
+        request.max_downtime.filter(|_| tunables::has_downtime_limit(platform)).and_then(|max| {
             let limit = max.checked_sub(network.resume.value + scan)?;
             let limit = Duration::from_millis(u64::try_from(limit.as_millis()).ok()?);
             (!limit.is_zero() && limit < network.downtime_limit.value?).then_some(limit)
@@ -88,10 +84,7 @@ pub(super) fn required(
         whole_range: slowest_sufficient(request, results, |range| range.high),
         with_downtime_limit: lower_limit.and_then(|limit| {
             let downtime_limit = Some(limit);
-            let changed = EstimateRequest {
-                downtime_limit,
-                ..*request
-            };
+            let changed = EstimateRequest { downtime_limit, ..*request };
             Some((limit, retry(changed)?))
         }),
         with_streams: more_streams.find_map(|count| {
@@ -123,8 +116,6 @@ fn slowest_sufficient(
     let meets_limits = |live: MigrationRanges| {
         within(&live.downtime, request.max_downtime) && within(&live.total, request.max_duration)
     };
-    let first_sufficient = results
-        .iter()
-        .find(|result| result.live.is_some_and(meets_limits));
+    let first_sufficient = results.iter().find(|result| result.live.is_some_and(meets_limits));
     first_sufficient.map(|result| result.speed)
 }

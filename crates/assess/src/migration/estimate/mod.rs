@@ -113,10 +113,8 @@ impl Scenario {
     /// The times of a VM with a plan's settings, without the comparison of links.
     #[doc(hidden)]
     pub fn in_plan(plan: &crate::model::Plan, vm: VmGroup) -> Scenario {
-        let (environment, inputs) = (
-            Environment::from_plan(plan),
-            VmInputs::from_group(&vm, plan.platform),
-        );
+        let (environment, inputs) =
+            (Environment::from_plan(plan), VmInputs::from_group(&vm, plan.platform));
         Scenario {
             inputs,
             disk_copy: environment.disk_copy(&inputs, 1),

@@ -100,20 +100,15 @@ impl EstimateRequest {
     /// Selects a platform or one of its versions by its key. Returns false if the key is unknown.
     pub fn set_platform_key(&mut self, key: &str) -> bool {
         self.platform_version = PlatformVersion::from_key(key);
-        self.platform = self
-            .platform_version
-            .map(PlatformVersion::base)
-            .or(PlatformId::from_key(key));
+        self.platform =
+            self.platform_version.map(PlatformVersion::base).or(PlatformId::from_key(key));
         self.platform.is_some()
     }
 
     /// This request with another link speed. A measured throughput that saturated the original
     /// links does not limit faster ones.
     pub fn with_link_speed(&self, speed: BitRate) -> EstimateRequest {
-        let mut changed = EstimateRequest {
-            link_speed: Some(speed),
-            ..*self
-        };
+        let mut changed = EstimateRequest { link_speed: Some(speed), ..*self };
         if let Some(rate) = self.throughput {
             let (old_line_rate, new_line_rate) = (self.line_rate(), changed.line_rate());
             let was_saturated = rate.bytes_per_second() as f64
@@ -152,10 +147,8 @@ impl EstimateRequest {
     /// A plan with the platform, the network and three hosts, but without VMs.
     pub fn plan(&self) -> Plan {
         let mut plan = Plan::empty("", self.platform.unwrap_or(DEFAULT_PLATFORM));
-        plan.hosts.push(HostGroup {
-            count: HOSTS,
-            ..HostGroup::new("host1", self.memory.times(2), 16)
-        });
+        plan.hosts
+            .push(HostGroup { count: HOSTS, ..HostGroup::new("host1", self.memory.times(2), 16) });
         self.applied_to(plan)
     }
 
@@ -183,11 +176,8 @@ impl EstimateRequest {
                 rate.bytes_per_second().saturating_mul(8) / u64::from(network.streams.value.max(1));
             plan.network.stream_limit = Some(BitRate::from_bits_per_second(bits));
             // A measurement overrides the default cap and compression speed that it exceeds.
-            plan.network.bandwidth_cap = network
-                .bandwidth_cap
-                .value
-                .filter(|cap| *cap < rate)
-                .map(|_| rate);
+            plan.network.bandwidth_cap =
+                network.bandwidth_cap.value.filter(|cap| *cap < rate).map(|_| rate);
             let ratio = network.compression_ratio.value.factor();
             let needed_speed = ByteRate::from_bytes_per_second((bits as f64 / 8.0 * ratio) as u64);
             plan.network.compression_speed = (ratio > 1.0
@@ -230,10 +220,8 @@ impl EstimateRequest {
     pub fn validate(&self) -> Result<(), Problem> {
         check("memory", Some(self.memory), MAX_VM_MEMORY)?;
         if let Some(in_use) = self.memory_in_use.filter(|in_use| *in_use > self.memory) {
-            let cause = format!(
-                "The memory in use ({in_use}) exceeds the VM's memory ({}).",
-                self.memory
-            );
+            let cause =
+                format!("The memory in use ({in_use}) exceeds the VM's memory ({}).", self.memory);
             return Err(invalid(cause, "Correct one of the two."));
         }
         check("memory in use", self.memory_in_use, self.memory)?;
@@ -243,20 +231,14 @@ impl EstimateRequest {
         check("number of streams", self.streams, MAX_CONNECTIONS)?;
         check_positive("throughput", self.throughput)?;
         if let Some(rate) = self.throughput.filter(|rate| *rate > self.line_rate()) {
-            let cause = format!(
-                "The throughput ({rate}) exceeds the link speed ({}).",
-                self.line_rate()
-            );
+            let cause =
+                format!("The throughput ({rate}) exceeds the link speed ({}).", self.line_rate());
             return Err(invalid(
                 cause,
                 "Correct it, or enter the speed and number of the links and connections.",
             ));
         }
-        check(
-            "working set",
-            self.working_set,
-            self.memory_in_use.unwrap_or(self.memory),
-        )?;
+        check("working set", self.working_set, self.memory_in_use.unwrap_or(self.memory))?;
         check(
             "setup time in milliseconds",
             self.setup.map(|time| time.as_millis()),

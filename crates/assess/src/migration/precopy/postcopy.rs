@@ -34,10 +34,7 @@ pub(super) fn after_pass(migration: &Migration) -> Outcome {
         migration,
         &migration.writer,
     ));
-    let postcopy_phase = Migration {
-        in_use: dirtied.min(migration.in_use),
-        ..*migration
-    };
+    let postcopy_phase = Migration { in_use: dirtied.min(migration.in_use), ..*migration };
     match outcome(&postcopy_phase) {
         Outcome::PostCopy { times, at_risk } => {
             let pass_seconds = migration.in_use.bytes() / goodput(migration).max(1.0);
@@ -62,11 +59,7 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
     if speed <= 0.0 && bytes > 0.0 {
         return stall(StallReason::NoGoodput);
     }
-    let at_risk = if speed > 0.0 {
-        seconds(bytes / speed)
-    } else {
-        Duration::ZERO
-    };
+    let at_risk = if speed > 0.0 { seconds(bytes / speed) } else { Duration::ZERO };
     let handover = seconds(IN_FLIGHT.min(bytes) / speed.max(1.0));
     let downtime = seconds(migration.fixed.resume.as_secs_f64() + handover.as_secs_f64());
     let fixed = migration.fixed.setup.as_secs_f64() + downtime.as_secs_f64();

@@ -61,10 +61,6 @@ impl StallDetector {
         let latest = (self.previous_pending - pending).abs();
         self.previous_pending = pending;
         self.recent_changes = [latest, previous];
-        if latest <= previous && previous <= oldest {
-            latest
-        } else {
-            f64::INFINITY
-        }
+        if latest <= previous && previous <= oldest { latest } else { f64::INFINITY }
     }
 }

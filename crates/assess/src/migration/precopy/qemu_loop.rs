@@ -83,10 +83,7 @@ pub(super) fn outcome(migration: &Migration, observer: &mut PassObserver) -> Out
             speed: Percent::from_hundredths((simulation.throttle.speed() * 10_000.0 + 0.5) as u64),
         },
         StopReason::Converged => Outcome::Converged(simulation.times()),
-        StopReason::Limit(limit) => Outcome::Forced {
-            times: simulation.times(),
-            limit,
-        },
+        StopReason::Limit(limit) => Outcome::Forced { times: simulation.times(), limit },
         StopReason::NoGoodput => stall(StallReason::NoGoodput),
         StopReason::Stalled => stall(simulation.stall_reason()),
     }
@@ -121,9 +118,7 @@ fn pass_limit(migration: &Migration) -> u32 {
 /// The first `max_passes` passes of this migration.
 pub(super) fn passes(migration: &Migration, max_passes: usize) -> Vec<Pass> {
     let mut observer = PassObserver::recording();
-    let max_passes = u32::try_from(max_passes)
-        .unwrap_or(u32::MAX)
-        .min(MAX_PASSES);
+    let max_passes = u32::try_from(max_passes).unwrap_or(u32::MAX).min(MAX_PASSES);
     LoopSimulation::new(migration).run(max_passes, &mut observer);
     observer.passes.unwrap_or_default()
 }
@@ -139,9 +134,7 @@ pub(super) fn must_converge(migration: &Migration, factor: f64) -> bool {
     let threshold = max_final_copy(migration);
     let sent = shortest_pass_bytes(migration).min(threshold);
     migration.writer.working_set.bytes() * factor < threshold
-        || migration
-            .writer
-            .dirties_less_than(sent / goodput(migration), sent / factor)
+        || migration.writer.dirties_less_than(sent / goodput(migration), sent / factor)
 }
 
 fn shortest_pass_bytes(migration: &Migration) -> f64 {
@@ -277,11 +270,7 @@ impl<'a> LoopSimulation<'a> {
             let remaining = self.pending();
             if let Some(passes) = &mut observer.passes {
                 let (sent, time) = (self.wire_bytes - wire_bytes_before, self.now - started_at);
-                passes.push(Pass {
-                    sent,
-                    time,
-                    remaining,
-                });
+                passes.push(Pass { sent, time, remaining });
             }
             if remaining < self.threshold {
                 return StopReason::Converged;
@@ -452,10 +441,8 @@ impl<'a> LoopSimulation<'a> {
                 }
                 Pattern::Random | Pattern::Skewed => dirtied,
             };
-            let unsent_working_set = fast_max(
-                self.unsent - DEVICE_PAGES * PAGE_BYTES - self.cold_memory,
-                0.0,
-            );
+            let unsent_working_set =
+                fast_max(self.unsent - DEVICE_PAGES * PAGE_BYTES - self.cold_memory, 0.0);
             let already_pending =
                 self.dirty / working_set * overlap + unsent_working_set / working_set * dirtied;
             newly_pending = fast_min(
@@ -465,18 +452,14 @@ impl<'a> LoopSimulation<'a> {
         }
         self.dirty += newly_pending;
         self.dirty_at_last_sync = self.dirty;
-        self.throttle
-            .update(self.migration, self.now, newly_pending, self.wire_bytes);
+        self.throttle.update(self.migration, self.now, newly_pending, self.wire_bytes);
     }
 
     /// Blames the dirty rate, unless the guest dirties less than the final copy allows.
     fn stall_reason(&self) -> StallReason {
         match dirty_rate_stall(self.migration) {
             StallReason::ChangesFasterThanSent { changed, permitted } if changed < permitted => {
-                StallReason::TooSlow {
-                    rounds: self.passes,
-                    rest: bytes_to_memory(self.pending()),
-                }
+                StallReason::TooSlow { rounds: self.passes, rest: bytes_to_memory(self.pending()) }
             }
             reason => reason,
         }

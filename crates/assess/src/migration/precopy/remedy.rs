@@ -36,10 +36,7 @@ pub struct Remedy {
 ///
 /// For a migration that already converges, these are thresholds that it meets.
 pub fn remedy(migration: &Migration) -> Remedy {
-    Remedy {
-        goodput: min_goodput(migration),
-        downtime_limit: min_downtime_limit(migration),
-    }
+    Remedy { goodput: min_goodput(migration), downtime_limit: min_downtime_limit(migration) }
 }
 
 fn min_goodput(migration: &Migration) -> Option<ByteRate> {
@@ -86,9 +83,9 @@ fn min_downtime_limit(migration: &Migration) -> Option<Duration> {
         changed
     };
     let min_millis = match migration.passes {
-        MigrationLoop::Rounds => find_threshold(0, MAX_LIMIT_MILLIS, |limit| {
-            converges_unaided(&with_limit(limit))
-        }),
+        MigrationLoop::Rounds => {
+            find_threshold(0, MAX_LIMIT_MILLIS, |limit| converges_unaided(&with_limit(limit)))
+        }
         MigrationLoop::Windows => {
             let speed = goodput(migration) / migration.compression.factor().max(1.0);
             let limit_for = |memory: Memory| {
@@ -98,9 +95,8 @@ fn min_downtime_limit(migration: &Migration) -> Option<Duration> {
             // Rewritten pages may keep the other pages from being sent. All memory in use must then
             // fit the limit.
             let candidates = [migration.writer.working_set, migration.in_use].map(limit_for);
-            let mut candidates = candidates
-                .into_iter()
-                .filter(|limit| speed > 0.0 && *limit <= MAX_LIMIT_MILLIS);
+            let mut candidates =
+                candidates.into_iter().filter(|limit| speed > 0.0 && *limit <= MAX_LIMIT_MILLIS);
             candidates.find(|limit| outcome(&with_limit(*limit)).converges())
         }
     };

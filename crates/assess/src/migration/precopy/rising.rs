@@ -80,10 +80,7 @@ pub(super) fn outcome_with_rising_limit(migration: &Migration, rises: &RisingLim
 /// Marks a migration that converges only with the raised `limit` as forced.
 fn mark_as_forced(outcome: Outcome, limit: Duration) -> Outcome {
     match outcome {
-        Outcome::Converged(times) => Outcome::Forced {
-            times,
-            limit: Limit::Raised(limit),
-        },
+        Outcome::Converged(times) => Outcome::Forced { times, limit: Limit::Raised(limit) },
         others => others,
     }
 }
@@ -141,10 +138,7 @@ impl RaiseSchedule {
             self.elapsed_passes += 1;
         }
         // Passes beyond the simulated ones take as long as the last one.
-        let last_pass_seconds = self
-            .passes
-            .last()
-            .map_or(0.0, |pass| pass.time.max(POLL_SECONDS));
+        let last_pass_seconds = self.passes.last().map_or(0.0, |pass| pass.time.max(POLL_SECONDS));
         self.raised_at +=
             last_pass_seconds * (end - self.elapsed_passes) as f64 + self.step_seconds;
         self.elapsed_passes = end;
@@ -188,9 +182,7 @@ fn delay_until(mut outcome: Outcome, raised_at: Duration, migration: &Migration)
         *times = Times {
             total: times.total.saturating_add(delay),
             source_total: times.source_total.saturating_add(delay),
-            sent: times
-                .sent
-                .plus(bytes_to_memory(delay.as_secs_f64() * goodput(migration))),
+            sent: times.sent.plus(bytes_to_memory(delay.as_secs_f64() * goodput(migration))),
             ..*times
         };
     }

@@ -17,10 +17,8 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
         return stall(StallReason::NoGoodput);
     }
     let copy_seconds = bytes / speed.max(1.0);
-    let (setup, resume) = (
-        migration.fixed.setup.as_secs_f64(),
-        migration.fixed.resume.as_secs_f64(),
-    );
+    let (setup, resume) =
+        (migration.fixed.setup.as_secs_f64(), migration.fixed.resume.as_secs_f64());
     Outcome::Forced {
         times: Times {
             rounds: 0,

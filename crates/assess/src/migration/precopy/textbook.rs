@@ -48,10 +48,7 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
             .unwrap_or_else(|| Outcome::Converged(simulation.times(migration))),
         _ if migration.goodput.bytes_per_second() == 0 => stall(StallReason::NoGoodput),
         _ if migration.rule.slows_guest => throttled_outcome(migration),
-        StopReason::Limit(limit) => Outcome::Forced {
-            times: simulation.times(migration),
-            limit,
-        },
+        StopReason::Limit(limit) => Outcome::Forced { times: simulation.times(migration), limit },
         StopReason::Stalled => stall(dirty_rate_stall(migration)),
         StopReason::TooManyRounds => stall(StallReason::TooSlow {
             rounds: simulation.rounds,
@@ -63,20 +60,12 @@ pub(super) fn outcome(migration: &Migration) -> Outcome {
 /// The first `max_rounds` rounds of this migration.
 pub(super) fn passes(migration: &Migration, max_rounds: usize) -> Vec<Pass> {
     let mut passes = Vec::new();
-    let on_round = |sent, time, remaining| {
-        passes.push(Pass {
-            sent,
-            time,
-            remaining,
-        })
-    };
+    let on_round = |sent, time, remaining| passes.push(Pass { sent, time, remaining });
     let later_writer = match outcome(migration) {
         Outcome::Slowed { .. } => throttled_writer(migration),
         _ => migration.writer,
     };
-    let round_limit = u32::try_from(max_rounds)
-        .unwrap_or(u32::MAX)
-        .min(MAX_ROUNDS);
+    let round_limit = u32::try_from(max_rounds).unwrap_or(u32::MAX).min(MAX_ROUNDS);
     RoundSimulation::run(migration, &later_writer, round_limit, on_round);
     passes
 }
@@ -154,11 +143,7 @@ impl RoundSimulation {
             return simulation;
         }
         while simulation.rounds < max_rounds {
-            let writer = if simulation.rounds == 0 {
-                &migration.writer
-            } else {
-                later_writer
-            };
+            let writer = if simulation.rounds == 0 { &migration.writer } else { later_writer };
             let (bytes, time) = (simulation.remaining, simulation.remaining / goodput);
             simulation.rounds += 1;
             simulation.sent += bytes;
@@ -227,10 +212,7 @@ fn throttled_outcome(migration: &Migration) -> Outcome {
 fn throttled_writer(migration: &Migration) -> Writer {
     let throttled_rate = goodput(migration) * SLOWED_RATE.value.factor();
     Writer {
-        rate: migration
-            .writer
-            .rate
-            .min(ByteRate::from_bytes_per_second(throttled_rate as u64)),
+        rate: migration.writer.rate.min(ByteRate::from_bytes_per_second(throttled_rate as u64)),
         ..migration.writer
     }
 }

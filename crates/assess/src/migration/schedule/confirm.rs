@@ -21,10 +21,7 @@ pub struct WaveConcern {
 impl WaveConcern {
     #[doc(hidden)]
     pub fn new(finding: String, depends_on_placement: bool) -> WaveConcern {
-        WaveConcern {
-            finding,
-            depends_on_placement,
-        }
+        WaveConcern { finding, depends_on_placement }
     }
 }
 

@@ -45,13 +45,11 @@ pub fn stuck_without_return(
         let unplaced = units_without_capacity(&wave);
         if !unplaced.is_empty() {
             let wave_from_original = WavePlanner::new(cluster, placement, effort).wave(&[host]);
-            return units_without_capacity(&wave_from_original)
-                .is_empty()
-                .then_some(StuckDrain {
-                    host,
-                    patched,
-                    left: unplaced,
-                });
+            return units_without_capacity(&wave_from_original).is_empty().then_some(StuckDrain {
+                host,
+                patched,
+                left: unplaced,
+            });
         }
         // A unit that is shut down with its host restarts on the same host.
         for unit in cluster.unit_indices() {

@@ -49,26 +49,14 @@ impl WavePlanner<'_> {
     ) -> DrainedUnits {
         let mut base_placement = self.placement.clone();
         let mut units = Vec::new();
-        for unit in remaining
-            .unit_indices()
-            .filter(|unit| self.is_on(*unit, hosts))
-        {
+        for unit in remaining.unit_indices().filter(|unit| self.is_on(*unit, hosts)) {
             base_placement.0[unit] = None;
             if !down.contains(&unit) {
                 units.push(unit);
             }
         }
-        let batches = into_batches(
-            units
-                .iter()
-                .map(|unit| remaining.unit(*unit).kind)
-                .collect(),
-        );
-        DrainedUnits {
-            base_placement,
-            units,
-            batches,
-        }
+        let batches = into_batches(units.iter().map(|unit| remaining.unit(*unit).kind).collect());
+        DrainedUnits { base_placement, units, batches }
     }
 
     /// Finds candidate placements for the units of these hosts. They include a complete one if a
@@ -103,9 +91,7 @@ impl WavePlanner<'_> {
                 break;
             }
         }
-        let complete = attempts
-            .iter()
-            .filter(|attempt| attempt.unplaced.is_empty());
+        let complete = attempts.iter().filter(|attempt| attempt.unplaced.is_empty());
         let mut regrouped =
             complete.filter_map(|attempt| self.regroup(remaining, &drained, attempt));
         if let Some(preferred) = regrouped.next() {
@@ -166,13 +152,8 @@ impl WavePlanner<'_> {
                 surviving.is_some()
             };
             let (free, need) = (&mut free.clone(), Need::Running);
-            let search_result = search_for(
-                free,
-                &drained.batches,
-                need,
-                MAX_SEARCH_STEPS,
-                Some(&mut accept),
-            );
+            let search_result =
+                search_for(free, &drained.batches, need, MAX_SEARCH_STEPS, Some(&mut accept));
             if let Some(attempt) = surviving {
                 return WaveSearchResult::Found(Box::new(
                     self.wave_meeting_target(hosts, &down, target, attempt),
@@ -180,11 +161,7 @@ impl WavePlanner<'_> {
             }
             is_undecided |= search_result == SearchResult::Limit;
         }
-        if is_undecided {
-            WaveSearchResult::Undecided
-        } else {
-            WaveSearchResult::Infeasible
-        }
+        if is_undecided { WaveSearchResult::Undecided } else { WaveSearchResult::Infeasible }
     }
 
     /// Places the drained units as assigned. Returns `None` if the result fails the audit.
@@ -208,10 +185,6 @@ impl WavePlanner<'_> {
             unplaced.push(unit);
         }
         let violations = audit::completed(remaining, &drained.base_placement, &placement);
-        violations.is_empty().then_some(Attempt {
-            placement,
-            unplaced,
-            breaks_soft_rules,
-        })
+        violations.is_empty().then_some(Attempt { placement, unplaced, breaks_soft_rules })
     }
 }

@@ -22,14 +22,9 @@ pub fn weakest_moment(cluster: &Cluster, wave: &Wave) -> Vec<HostIndex> {
     };
     let mut down_sets = possible_down_sets(cluster, &wave.hosts).unwrap_or_default();
     sort_by_key(&mut down_sets, |down_hosts| Reverse(down_hosts.len()));
-    let worst = down_sets
-        .iter()
-        .map(|down_hosts| health_without(down_hosts))
-        .max();
+    let worst = down_sets.iter().map(|down_hosts| health_without(down_hosts)).max();
     let worst = worst.unwrap_or(Health::Kept);
-    let weakest = down_sets
-        .into_iter()
-        .find(|down_hosts| health_without(down_hosts) == worst);
+    let weakest = down_sets.into_iter().find(|down_hosts| health_without(down_hosts) == worst);
     weakest.unwrap_or_else(|| wave.hosts.clone())
 }
 
@@ -56,26 +51,16 @@ pub(super) fn possible_down_sets(
     };
     // Build the Cartesian product of the possible counts in each class.
     let (domains, ungrouped): (Vec<_>, Vec<_>) = units.iter().partition(|unit| unit.name.is_some());
-    let ungrouped: Vec<HostIndex> = ungrouped
-        .iter()
-        .flat_map(|unit| &unit.hosts)
-        .copied()
-        .collect();
-    let classes = domains
-        .iter()
-        .map(|unit| &unit.hosts[..])
-        .chain([&ungrouped[..]]);
-    let mut classes: Vec<Class> = classes
-        .map(|class| Class::new(cluster, class, hosts, witness_host))
-        .collect();
+    let ungrouped: Vec<HostIndex> =
+        ungrouped.iter().flat_map(|unit| &unit.hosts).copied().collect();
+    let classes = domains.iter().map(|unit| &unit.hosts[..]).chain([&ungrouped[..]]);
+    let mut classes: Vec<Class> =
+        classes.map(|class| Class::new(cluster, class, hosts, witness_host)).collect();
     // The hosts outside any domain are last, and fail singly.
     if let Some(ungrouped) = classes.last_mut() {
         ungrouped.shape = None;
     }
-    classes.push(Class {
-        shape: None,
-        ..Class::new(cluster, witness_host, hosts, &[])
-    });
+    classes.push(Class { shape: None, ..Class::new(cluster, witness_host, hosts, &[]) });
     classes.retain(|class| !class.members.is_empty());
     sort_by_key(&mut classes, |class| class.shape);
 
@@ -87,11 +72,7 @@ pub(super) fn possible_down_sets(
         let is_repeated = shape.is_some() && *shape == previous_shape;
         let mut extended = Vec::new();
         for (prefix, previous_count) in &down_sets {
-            let max_count = if is_repeated {
-                *previous_count
-            } else {
-                members.len()
-            };
+            let max_count = if is_repeated { *previous_count } else { members.len() };
             extended.extend(
                 (0..=max_count).map(|count| ([&prefix[..], &members[..count]].concat(), count)),
             );
@@ -128,9 +109,6 @@ impl Class {
         let is_interchangeable = cluster.storage.is_empty()
             && class.iter().all(is_ordinary)
             && !matches!(voters.place, Location::In(unit) | Location::On(unit, _) if voters.units[unit].hosts == class);
-        Class {
-            shape: is_interchangeable.then_some((class.len(), members.len())),
-            members,
-        }
+        Class { shape: is_interchangeable.then_some((class.len(), members.len())), members }
     }
 }

@@ -67,13 +67,8 @@ fn best_drain_packing(
     kinds: Vec<KindIndex>,
 ) -> Packing {
     let batches = into_batches(kinds);
-    let unplaced_count = |packing: &Packing| {
-        packing
-            .left_over
-            .iter()
-            .map(|batch| batch.count)
-            .sum::<u32>()
-    };
+    let unplaced_count =
+        |packing: &Packing| packing.left_over.iter().map(|batch| batch.count).sum::<u32>();
     let mut best: Option<Packing> = None;
     for free in state.before.iter() {
         let free = free.after_failure_of(&[host]);
@@ -82,10 +77,7 @@ fn best_drain_packing(
             if packing.is_complete() {
                 return packing;
             }
-            if best
-                .as_ref()
-                .is_none_or(|best| unplaced_count(&packing) < unplaced_count(best))
-            {
+            if best.as_ref().is_none_or(|best| unplaced_count(&packing) < unplaced_count(best)) {
                 best = Some(packing);
             }
         }
@@ -119,10 +111,9 @@ pub(super) fn pack_exactly(
     let mut batches = batches.to_vec();
     ranks.sort(Order::WeightedLargest, &mut batches);
     match search(&mut free.clone(), &batches, Need::Running, MAX_SEARCH_STEPS) {
-        SearchResult::Arrangement(assignments) => Some(Packing {
-            puts: assignments,
-            left_over: Vec::new(),
-        }),
+        SearchResult::Arrangement(assignments) => {
+            Some(Packing { puts: assignments, left_over: Vec::new() })
+        }
         SearchResult::Nothing { .. } | SearchResult::Limit => None,
     }
 }

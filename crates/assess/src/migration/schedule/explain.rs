@@ -16,11 +16,7 @@ pub fn explain(plan: &Plan, update: &RollingUpdate) -> Explanation {
     let schedule = &update.schedule;
     let patch = EffectiveOperations::from_plan(plan).patch_minutes;
     let mut inputs = wave_inputs(schedule);
-    inputs.push(Input::new(
-        "patch",
-        format!("{} min", count(patch.value.into())),
-        patch.origin,
-    ));
+    inputs.push(Input::new("patch", format!("{} min", count(patch.value.into())), patch.origin));
     if !update.limits.repair.is_zero() {
         inputs.push(Input::new(
             "between waves",
@@ -76,9 +72,8 @@ fn wave_inputs(schedule: &Schedule) -> Vec<Input> {
     let unlisted = rows.len().saturating_sub(MAX_LISTED_WAVES);
     if unlisted > 0 {
         rows.truncate(MAX_LISTED_WAVES);
-        let unlisted_start = starts
-            .get(MAX_LISTED_WAVES)
-            .map_or(schedule.total, |(_, start)| *start);
+        let unlisted_start =
+            starts.get(MAX_LISTED_WAVES).map_or(schedule.total, |(_, start)| *start);
         let unlisted_time = duration(schedule.total.saturating_sub(unlisted_start));
         let name = format!("{} more waves", count(unlisted as u64));
         rows.push(Input::new(&name, unlisted_time, "simulated"));
@@ -94,21 +89,13 @@ fn concurrency_inputs(limits: &Limits, schedule: &Schedule) -> [Input; 2] {
             number(schedule.at_once),
             "chosen to keep the most VMs running, then for the shortest window",
         ),
-        Input::new(
-            "concurrent migration limit",
-            number(limits.at_once),
-            limits.origin,
-        ),
+        Input::new("concurrent migration limit", number(limits.at_once), limits.origin),
     ]
 }
 
 /// The data transferred by all steps whose kind of move matches. `None` if there are none.
 fn bytes_moved(schedule: &Schedule, is_match: impl Fn(MoveKind) -> bool) -> Option<Memory> {
-    let mut steps = schedule
-        .steps
-        .iter()
-        .filter(|step| is_match(step.way))
-        .peekable();
+    let mut steps = schedule.steps.iter().filter(|step| is_match(step.way)).peekable();
     steps.peek()?;
     let bytes = steps.fold(0u64, |sum, step| sum.saturating_add(step.bytes));
     Some(Memory::from_bytes_up(bytes))

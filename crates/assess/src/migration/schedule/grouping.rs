@@ -93,27 +93,20 @@ impl<'a> Grouping<'a> {
     pub(super) fn waves_of_at_most(&self, max_hosts: u32) -> Vec<Wave> {
         let max_size = (max_hosts as usize).clamp(1, self.hosts.len().max(1));
         if max_size == 1 {
-            return self
-                .hosts
-                .iter()
-                .map(|host| self.planner.wave(&[*host]))
-                .collect();
+            return self.hosts.iter().map(|host| self.planner.wave(&[*host])).collect();
         }
         // The lowest number of shutdowns so far, and the partition that has it.
         let mut best: Option<(usize, Vec<Vec<HostIndex>>)> = None;
         for size in candidate_sizes(max_size) {
             let groups = self.partition(size);
-            let shutdowns: usize = groups
-                .iter()
-                .map(|hosts| self.planner.avoidable_shutdowns(hosts))
-                .sum();
+            let shutdowns: usize =
+                groups.iter().map(|hosts| self.planner.avoidable_shutdowns(hosts)).sum();
             // Nodes of a service can also be down for lack of capacity. Waves of one host always pass.
             let is_allowed = |hosts: &Vec<HostIndex>| {
                 hosts.len() == 1 || self.services.allow_wave(&self.planner.wave(hosts))
             };
-            let is_better = best
-                .as_ref()
-                .is_none_or(|(min_shutdowns, _)| shutdowns < *min_shutdowns);
+            let is_better =
+                best.as_ref().is_none_or(|(min_shutdowns, _)| shutdowns < *min_shutdowns);
             if is_better
                 && (shutdowns == 0 || self.services.is_empty() || groups.iter().all(is_allowed))
             {
@@ -139,12 +132,7 @@ impl<'a> Grouping<'a> {
         };
         let groupings = self.minimize_waves(initial).into_iter();
         groupings
-            .map(|waves| {
-                waves
-                    .into_iter()
-                    .map(|wave| self.with_obstacle(wave))
-                    .collect()
-            })
+            .map(|waves| waves.into_iter().map(|wave| self.with_obstacle(wave)).collect())
             .collect()
     }
 
@@ -157,10 +145,7 @@ impl<'a> Grouping<'a> {
         if replanned.tolerates < wave.tolerates {
             // Keep the better placement, which came from the exhaustive search.
             Wave {
-                doubt: Some(
-                    self.planner
-                        .non_capacity_obstacle(&wave.hosts, wave.first_unproved()),
-                ),
+                doubt: Some(self.planner.non_capacity_obstacle(&wave.hosts, wave.first_unproved())),
                 ..wave
             }
         } else {
@@ -195,9 +180,7 @@ impl<'a> Grouping<'a> {
         let first_fit = self.first_fit(size);
         let min_waves = self.hosts.len().div_ceil(size);
         let mut wave_counts = (min_waves..first_fit.len()).take(MAX_SPREAD_ATTEMPTS);
-        wave_counts
-            .find_map(|wave_count| self.spread_evenly(wave_count, size))
-            .unwrap_or(first_fit)
+        wave_counts.find_map(|wave_count| self.spread_evenly(wave_count, size)).unwrap_or(first_fit)
     }
 
     /// Adds each host, in plan order, to the smallest of `wave_count` groups that accepts it.
@@ -205,9 +188,8 @@ impl<'a> Grouping<'a> {
     fn spread_evenly(&self, wave_count: usize, size: usize) -> Option<Vec<Vec<HostIndex>>> {
         let mut groups: Vec<Vec<HostIndex>> = vec![Vec::new(); wave_count];
         for host in &self.hosts {
-            let mut candidates: Vec<usize> = (0..wave_count)
-                .filter(|index| groups[*index].len() < size)
-                .collect();
+            let mut candidates: Vec<usize> =
+                (0..wave_count).filter(|index| groups[*index].len() < size).collect();
             sort_by_key(&mut candidates, |index| (groups[*index].len(), *index));
             let accepts = |index: &usize| {
                 let extended: Vec<HostIndex> =
@@ -300,11 +282,7 @@ impl<'a> Grouping<'a> {
             self.undecided_count += usize::from(wave.is_none());
         }
         wave = wave.filter(|wave| hosts.len() == 1 || self.adds_no_cluster_outage(wave));
-        if hosts.len() > 1
-            && wave
-                .as_ref()
-                .is_some_and(|wave| !self.keeps_host_tolerance(wave))
-        {
+        if hosts.len() > 1 && wave.as_ref().is_some_and(|wave| !self.keeps_host_tolerance(wave)) {
             // The wave is undecided, because other destinations for its VMs might pass.
             self.undecided_count += 1;
             wave = None;
@@ -365,9 +343,8 @@ impl<'a> Grouping<'a> {
     /// The tolerance required of a wave, which is the minimum over its hosts when each is down
     /// alone.
     fn target(&self, hosts: &[HostIndex]) -> Option<Tolerance> {
-        let mut targets = hosts
-            .iter()
-            .map(|host| self.single_host_targets.get(host).copied().flatten());
+        let mut targets =
+            hosts.iter().map(|host| self.single_host_targets.get(host).copied().flatten());
         let first = targets.next()??;
         targets.try_fold(first, |weakest, target| Some(weakest.min(target?)))
     }
@@ -450,9 +427,7 @@ impl<'a> Grouping<'a> {
             if self.wave_cache.len() >= cache_limit {
                 return None;
             }
-            let mut extended = waves
-                .get(index)
-                .map_or_else(Vec::new, |wave| wave.hosts.clone());
+            let mut extended = waves.get(index).map_or_else(Vec::new, |wave| wave.hosts.clone());
             extended.push(*host);
             let Some(wave) = self.prove(&extended) else {
                 continue;

@@ -273,14 +273,7 @@ pub fn plan_rolling_update(
     effort: Effort,
 ) -> RollingUpdate {
     let max_wave_size = EffectiveOperations::from_plan(plan).hosts_at_once.value;
-    let update = rolling_update(
-        plan,
-        cluster,
-        placement,
-        max_wave_size,
-        &|_, _, _| None,
-        effort,
-    );
+    let update = rolling_update(plan, cluster, placement, max_wave_size, &|_, _, _| None, effort);
     explain_waves(cluster, placement, update, effort)
 }
 
@@ -315,13 +308,7 @@ pub fn drain_host(
 ) -> HostSchedule {
     let planner = wave::WavePlanner::new(cluster, placement, effort);
     let moves = move_model::MoveModel::from_plan(plan, cluster, &Case::LIKELY);
-    drain(
-        &planner,
-        &moves,
-        Limits::from_plan(plan),
-        single_wave(&planner, host),
-        concurrency,
-    )
+    drain(&planner, &moves, Limits::from_plan(plan), single_wave(&planner, host), concurrency)
 }
 
 /// Drains each host in service independently. See [`drain_host`].
@@ -350,13 +337,9 @@ pub fn drain_each_with(
     let hosts = cluster.hosts_in_service();
     let wave = |host: HostIndex| {
         let planned_wave = planned_waves.iter().find(|wave| wave.hosts == [host]);
-        planned_wave
-            .cloned()
-            .unwrap_or_else(|| single_wave(&planner, host))
+        planned_wave.cloned().unwrap_or_else(|| single_wave(&planner, host))
     };
-    hosts
-        .map(|host| drain(&planner, &moves, limits, wave(host), concurrency))
-        .collect()
+    hosts.map(|host| drain(&planner, &moves, limits, wave(host), concurrency)).collect()
 }
 
 fn single_wave(planner: &wave::WavePlanner, host: HostIndex) -> Wave {
@@ -407,11 +390,7 @@ fn best_schedule(
         });
         let cost = |schedule: &Schedule| (schedule.quick_fallbacks(), schedule.total);
         let is_allowed = concurrency <= max_concurrency;
-        if is_allowed
-            && best
-                .as_ref()
-                .is_none_or(|best| cost(&schedule) < cost(best))
-        {
+        if is_allowed && best.as_ref().is_none_or(|best| cost(&schedule) < cost(best)) {
             best = Some(schedule);
         }
     }
@@ -427,16 +406,12 @@ impl Wave {
     /// The smallest number of additional failures that is not proved survivable. [`Wave::doubt`]
     /// refers to it.
     pub fn first_unproved(&self) -> u32 {
-        self.tolerates
-            .map_or(0, |failures| failures.saturating_add(1))
+        self.tolerates.map_or(0, |failures| failures.saturating_add(1))
     }
 
     /// Whether the cluster stops during the wave even without a failure.
     pub fn stops(&self) -> bool {
-        matches!(
-            self.doubt,
-            Some(WaveObstacle::Ground(_, QuorumOrStorageRisk::Stops))
-        )
+        matches!(self.doubt, Some(WaveObstacle::Ground(_, QuorumOrStorageRisk::Stops)))
     }
 }
 

@@ -124,12 +124,7 @@ impl<'a> MoveModel<'a> {
             shapes.insert_full(shape).0 as u32
         });
         let shape_by_group = shape_by_group.collect();
-        MoveModel {
-            cluster,
-            environment,
-            shape_by_group,
-            shapes: shapes.into_iter().collect(),
-        }
+        MoveModel { cluster, environment, shape_by_group, shapes: shapes.into_iter().collect() }
     }
 
     /// The number of distinct shapes.
@@ -145,20 +140,14 @@ impl<'a> MoveModel<'a> {
     /// The position of a VM's shape.
     pub(super) fn shape(&self, vm: VmIndex) -> usize {
         let group = self.cluster.vms[vm].group;
-        self.shape_by_group
-            .get(group)
-            .map_or(0, |shape| *shape as usize)
+        self.shape_by_group.get(group).map_or(0, |shape| *shape as usize)
     }
 
     /// How long a VM takes to start.
     pub(super) fn boot_time(&self, vm: VmIndex) -> Duration {
         let shape = self.shapes.get(self.shape(vm));
         shape.map_or(Duration::ZERO, |shape| {
-            if shape.is_stopped {
-                Duration::ZERO
-            } else {
-                shape.inputs.boot
-            }
+            if shape.is_stopped { Duration::ZERO } else { shape.inputs.boot }
         })
     }
 
@@ -216,10 +205,7 @@ impl<'a> MoveModel<'a> {
         // unused VM.
         let send_seconds = bytes as f64 / (share.bytes_per_second() as f64).max(1.0);
         let fixed = setup.saturating_add(migration.fixed.resume);
-        let extra_time = times
-            .total
-            .saturating_sub(fixed)
-            .saturating_sub(seconds(send_seconds));
+        let extra_time = times.total.saturating_sub(fixed).saturating_sub(seconds(send_seconds));
         let extra_time = Duration::from_millis(extra_time.as_millis() as u64);
         // Without goodput, only a migration that sends nothing can finish.
         (share.bytes_per_second() > 0 || bytes == 0).then_some(StagedMove {
@@ -246,9 +232,7 @@ impl<'a> MoveModel<'a> {
         let storage = &self.environment.storage;
         // The time that the network adds to reading the state from another host's local storage.
         let local_read_time = seconds(bytes as f64 / storage.read.value.bytes_per_second() as f64);
-        let fixed = quick
-            .fixed
-            .saturating_add(quick.read.saturating_sub(local_read_time));
+        let fixed = quick.fixed.saturating_add(quick.read.saturating_sub(local_read_time));
         Some(StagedMove {
             kind: MoveKind::Quick(reason),
             stages: [

@@ -75,19 +75,9 @@ impl<'a> DrainPlatform<'a> {
         effort: Effort,
     ) -> DrainPlatform<'a> {
         let moves = MoveModel::from_plan(plan, cluster, &Case::LIKELY);
-        let kinds = (0..moves.shape_count())
-            .map(|shape| Some(moves.staged_move(shape, 1)?.kind))
-            .collect();
-        DrainPlatform {
-            plan,
-            cluster,
-            placement,
-            effort,
-            scheduler,
-            moves,
-            kinds,
-            make_space,
-        }
+        let kinds =
+            (0..moves.shape_count()).map(|shape| Some(moves.staged_move(shape, 1)?.kind)).collect();
+        DrainPlatform { plan, cluster, placement, effort, scheduler, moves, kinds, make_space }
     }
 
     /// The drain of one host, as in its wave of the rolling update.
@@ -95,13 +85,7 @@ impl<'a> DrainPlatform<'a> {
         let planner = WavePlanner::new(self.cluster, self.placement, self.effort);
         let mut wave = self.confirm(&planner, planner.wave(&[host]), check);
         planner.explain(&mut wave);
-        drain(
-            &planner,
-            &self.moves,
-            Limits::from_plan(self.plan),
-            wave,
-            concurrency,
-        )
+        drain(&planner, &self.moves, Limits::from_plan(self.plan), wave, concurrency)
     }
 
     /// The wave as the platform drains it, with the tolerance that `check` confirms.
@@ -114,10 +98,7 @@ impl<'a> DrainPlatform<'a> {
             return actual;
         }
         let is_unaided = actual.drain.is_by_platform;
-        let actual = Wave {
-            drain: WaveDrain::default(),
-            ..actual
-        };
+        let actual = Wave { drain: WaveDrain::default(), ..actual };
         if is_unaided && actual.tolerates >= wave.tolerates {
             return actual;
         }
@@ -145,11 +126,8 @@ impl<'a> DrainPlatform<'a> {
         if placement == wave.placement {
             return Wave { drain, ..wave };
         }
-        let attempt = Attempt {
-            placement,
-            unplaced: Vec::new(),
-            breaks_soft_rules: wave.breaks_soft_rules,
-        };
+        let attempt =
+            Attempt { placement, unplaced: Vec::new(), breaks_soft_rules: wave.breaks_soft_rules };
         let mut actual = planner.best_wave(&wave.hosts, &remaining, &[attempt], &down);
         if actual.tolerates < wave.tolerates && actual.doubt == Some(WaveObstacle::Undecided) {
             let finding = "On the hosts that the platform chooses, the drained VMs leave too little free capacity for a further failure.";
@@ -168,10 +146,7 @@ impl<'a> DrainPlatform<'a> {
 
     /// Whether the maintenance command moves a VM by the method that the schedule assumes.
     fn is_moved_by_command(&self, index: VmIndex) -> bool {
-        let (vm, tool) = (
-            &self.cluster.vms[index],
-            self.plan.platform_facts().move_tool,
-        );
+        let (vm, tool) = (&self.cluster.vms[index], self.plan.platform_facts().move_tool);
         let group = &self.plan.vms[vm.group];
         let is_by_ha = matches!(tool, MoveTool::Proxmox | MoveTool::Libvirt);
         let is_managed = match tool {
@@ -203,10 +178,7 @@ impl DrainSearch<'_> {
     /// The placement after the drain, and its steps. `None` if some VM fits nowhere, or if the
     /// command cannot empty several hosts without help.
     fn run(&self, wave: &Wave) -> Option<(Placement, WaveDrain)> {
-        let lacks_capacity = wave
-            .down
-            .iter()
-            .any(|(_, reason)| *reason == ShutdownReason::NoRoom);
+        let lacks_capacity = wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom);
         let is_by_platform = self.platform.has_drain_command();
         let assumed = self.assumed_placement().filter(|_| is_by_platform);
         let moves = if lacks_capacity {
@@ -225,16 +197,10 @@ impl DrainSearch<'_> {
             !self.planner.is_on(unit, self.hosts)
                 || moves[..*position].iter().any(|(other, _)| *other == unit)
         };
-        let (ordered, others) = moves.split_at(
-            (0..moves.len())
-                .rfind(is_from_elsewhere)
-                .map_or(0, |last| last + 1),
-        );
-        let mut drain = WaveDrain {
-            single_moves: ordered.to_vec(),
-            is_by_platform,
-            ..WaveDrain::default()
-        };
+        let (ordered, others) =
+            moves.split_at((0..moves.len()).rfind(is_from_elsewhere).map_or(0, |last| last + 1));
+        let mut drain =
+            WaveDrain { single_moves: ordered.to_vec(), is_by_platform, ..WaveDrain::default() };
         if !is_by_platform {
             return Some((planned, drain));
         }
@@ -255,13 +221,7 @@ impl DrainSearch<'_> {
         }
         let (needed, outcome) = self
             .fewest_single_moves(&drain.single_moves, &optional)
-            .unwrap_or((
-                optional,
-                Outcome {
-                    placement: planned,
-                    rebooted: Vec::new(),
-                },
-            ));
+            .unwrap_or((optional, Outcome { placement: planned, rebooted: Vec::new() }));
         drain.rebooted = outcome.rebooted;
         // A VM that moves by a restart reboots its dependents, in a single move too.
         if !needed.is_empty()
@@ -285,11 +245,8 @@ impl DrainSearch<'_> {
         if self.platform.scheduler.is_some() {
             return None;
         }
-        let first = self
-            .planner
-            .attempts(self.hosts, self.remaining, self.down)
-            .into_iter()
-            .next()?;
+        let first =
+            self.planner.attempts(self.hosts, self.remaining, self.down).into_iter().next()?;
         first.unplaced.is_empty().then_some(first.placement)
     }
 
@@ -298,11 +255,7 @@ impl DrainSearch<'_> {
         let mut units: Vec<UnitIndex> = self
             .remaining
             .unit_indices()
-            .filter(|unit| {
-                placement
-                    .host_of(*unit)
-                    .is_some_and(|host| self.hosts.contains(&host))
-            })
+            .filter(|unit| placement.host_of(*unit).is_some_and(|host| self.hosts.contains(&host)))
             .collect();
         sort_by_key(&mut units, |unit| {
             Reverse(self.remaining.kind_of(*unit).running.demand[Dimension::Memory])
@@ -312,9 +265,7 @@ impl DrainSearch<'_> {
 
     fn moves_to(&self, target: &Placement) -> Vec<UnitMove> {
         let units = self.occupants(self.platform.placement).into_iter();
-        units
-            .filter_map(|unit| Some((unit, target.host_of(unit)?)))
-            .collect()
+        units.filter_map(|unit| Some((unit, target.host_of(unit)?))).collect()
     }
 
     /// The placement after these moves and the shutdowns.
@@ -332,11 +283,8 @@ impl DrainSearch<'_> {
     /// Whether the hosts are empty, and every moved unit fits and keeps running.
     fn is_valid(&self, placement: &Placement) -> bool {
         let before = self.platform.placement;
-        let unmoved = before
-            .0
-            .iter()
-            .zip(&placement.0)
-            .map(|(old, new)| old.filter(|_| old == new));
+        let unmoved =
+            before.0.iter().zip(&placement.0).map(|(old, new)| old.filter(|_| old == new));
         self.occupants(placement).is_empty()
             && crossing_units(self.platform.cluster, before, placement).is_empty()
             && audit::completed(self.remaining, &Placement(unmoved.collect()), placement).is_empty()
@@ -388,10 +336,7 @@ impl DrainSearch<'_> {
         } else {
             self.spread(&mut placement)?;
         }
-        self.is_valid(&placement).then_some(Outcome {
-            placement,
-            rebooted,
-        })
+        self.is_valid(&placement).then_some(Outcome { placement, rebooted })
     }
 
     /// Moves the hosts' units as an unknown scheduler is assumed to.

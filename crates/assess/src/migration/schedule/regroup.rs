@@ -20,14 +20,9 @@ pub(super) fn restore_soft_affinity(
 ) -> Option<Placement> {
     let rules = &cluster.soft_affinity;
     let satisfied_count = |placement: &Placement| {
-        rules
-            .iter()
-            .filter(|rule| rule.is_satisfied(cluster, placement))
-            .count()
+        rules.iter().filter(|rule| rule.is_satisfied(cluster, placement)).count()
     };
-    let broken = rules
-        .iter()
-        .filter(|rule| !rule.is_satisfied(cluster, placement));
+    let broken = rules.iter().filter(|rule| !rule.is_satisfied(cluster, placement));
     let movable = broken.filter_map(|rule| {
         let is_member = |unit: &UnitIndex| {
             let mut vms = rule.vms.iter();
@@ -40,9 +35,7 @@ pub(super) fn restore_soft_affinity(
     for (rule, units) in movable.take(MAX_RULES) {
         let before = best.as_ref().unwrap_or(placement);
         let after = colocate(cluster, before, rule, &units);
-        best = after
-            .filter(|after| satisfied_count(after) > satisfied_count(before))
-            .or(best);
+        best = after.filter(|after| satisfied_count(after) > satisfied_count(before)).or(best);
     }
     best
 }

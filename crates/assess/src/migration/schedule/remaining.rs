@@ -18,10 +18,7 @@ impl RemainingCluster {
         placement: &Placement,
         hosts: &[HostIndex],
     ) -> (Rc<Cluster>, Vec<UnitIndex>) {
-        let mut copy = self
-            .0
-            .take()
-            .unwrap_or_else(|| Rc::new(full_cluster.clone()));
+        let mut copy = self.0.take().unwrap_or_else(|| Rc::new(full_cluster.clone()));
         let remaining = Rc::make_mut(&mut copy);
         restore(remaining, full_cluster);
         remaining.apart.clear();
@@ -32,21 +29,15 @@ impl RemainingCluster {
         for unit in &mut remaining.failure_units {
             unit.hosts.retain(|host| !hosts.contains(host));
         }
-        remaining
-            .failure_units
-            .retain(|unit| !unit.hosts.is_empty());
+        remaining.failure_units.retain(|unit| !unit.hosts.is_empty());
         let is_stuck = |unit: &UnitIndex| {
             let is_allowed = |host| remaining.is_allowed(&remaining.kind_of(*unit).running, host);
-            placement
-                .host_of(*unit)
-                .is_some_and(|home| hosts.contains(&home))
+            placement.host_of(*unit).is_some_and(|home| hosts.contains(&home))
                 && !remaining.hosts_in_service().any(is_allowed)
         };
         let down: Vec<UnitIndex> = remaining.unit_indices().filter(is_stuck).collect();
         for unit in &down {
-            remaining
-                .kinds
-                .resize_with(full_cluster.kinds.len() + 1, Kind::default);
+            remaining.kinds.resize_with(full_cluster.kinds.len() + 1, Kind::default);
             remaining.units[*unit].kind = KindIndex(full_cluster.kinds.len() as u32);
         }
         self.0.set(Some(copy.clone()));

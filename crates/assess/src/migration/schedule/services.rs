@@ -64,11 +64,7 @@ impl ServiceNodes {
             members[vm.group].binary_search(&vm.member).ok()?;
             let runs = plan.vms[vm.group].power == Power::Running;
             let unit = vm.unit.filter(|_| runs)?;
-            Some(Node {
-                vm: VmIndex(index),
-                unit,
-                host: placement.host_of(unit)?,
-            })
+            Some(Node { vm: VmIndex(index), unit, host: placement.host_of(unit)? })
         });
         let nodes: Vec<Node> = nodes.collect();
         let settings = EffectiveService::from_service(service);
@@ -82,17 +78,10 @@ impl ServiceNodes {
             |local_count: usize| settings.elsewhere.value.saturating_add(local_count as u32);
         let total_nodes = plus_external(members.iter().map(Vec::len).sum());
         // Without a specified number, the service needs all its nodes.
-        let (running, needed) = (
-            plus_external(nodes.len()),
-            needed.unwrap_or(total_nodes).max(1),
-        );
+        let (running, needed) = (plus_external(nodes.len()), needed.unwrap_or(total_nodes).max(1));
         // A witness is assumed unless the plan rules it out.
         let witness = service.has_witness != Some(false);
-        ServiceNodes {
-            nodes,
-            running,
-            spare: spare_nodes(takeover, running, needed, witness),
-        }
+        ServiceNodes { nodes, running, spare: spare_nodes(takeover, running, needed, witness) }
     }
 
     /// The running VMs of each anti-affinity group that is not part of one of the `services`.
@@ -104,19 +93,13 @@ impl ServiceNodes {
     ) -> Vec<ServiceNodes> {
         let mut groups = vec![Vec::new(); cluster.exclusion_groups.len()];
         for (vm, index) in cluster.vms.iter().zip(0..) {
-            let unit = vm
-                .unit
-                .filter(|_| plan.vms[vm.group].power == Power::Running);
+            let unit = vm.unit.filter(|_| plan.vms[vm.group].power == Power::Running);
             let Some((unit, host)) = unit.and_then(|unit| Some((unit, placement.host_of(unit)?)))
             else {
                 continue;
             };
             for group in &vm.claim.exclusions {
-                groups[*group as usize].push(Node {
-                    vm: VmIndex(index),
-                    unit,
-                    host,
-                });
+                groups[*group as usize].push(Node { vm: VmIndex(index), unit, host });
             }
         }
         // A service takes precedence over a group of its nodes, because it specifies how many it
@@ -125,22 +108,15 @@ impl ServiceNodes {
         let members = groups.into_iter().map(|nodes| {
             let running = nodes.len() as u32;
             let spare = spare_nodes(Takeover::GuestCluster, running, 1, false);
-            ServiceNodes {
-                nodes,
-                running,
-                spare,
-            }
+            ServiceNodes { nodes, running, spare }
         });
         members.collect()
     }
 
     /// Whether this service has a spare node and includes all of `nodes`.
     fn covers(&self, nodes: &[Node]) -> bool {
-        let is_member = |node: &Node| {
-            self.nodes
-                .binary_search_by_key(&node.vm, |member| member.vm)
-                .is_ok()
-        };
+        let is_member =
+            |node: &Node| self.nodes.binary_search_by_key(&node.vm, |member| member.vm).is_ok();
         self.spare.is_some_and(|spare| spare > 0) && nodes.iter().all(is_member)
     }
 
@@ -184,11 +160,7 @@ impl ServiceConstraints {
         let mut kind_cache = BTreeMap::new();
         let mut move_kind = |vm: VmIndex| {
             let shape = moves.shape(vm);
-            let find = || {
-                moves
-                    .staged_move(shape, concurrency)
-                    .map(|staged_move| staged_move.kind)
-            };
+            let find = || moves.staged_move(shape, concurrency).map(|staged_move| staged_move.kind);
             *kind_cache.entry(shape).or_insert_with(find)
         };
         let nodes = services.iter().flat_map(|members| &members.nodes);
@@ -197,18 +169,11 @@ impl ServiceConstraints {
             let mut hosts = cluster.hosts_in_service();
             let has_target = hosts.any(|host| host != node.host && cluster.is_allowed(claim, host));
             // One VM that cannot move keeps its whole affinity group on the host.
-            let can_move = cluster
-                .unit(node.unit)
-                .vms
-                .iter()
-                .all(|vm| move_kind(*vm).is_some());
+            let can_move = cluster.unit(node.unit).vms.iter().all(|vm| move_kind(*vm).is_some());
             !has_target || !can_move || move_kind(node.vm) != Some(MoveKind::Live)
         });
         let interrupted = interrupted.map(|node| node.vm).collect();
-        ServiceConstraints {
-            services,
-            interrupted,
-        }
+        ServiceConstraints { services, interrupted }
     }
 
     pub(super) fn is_empty(&self) -> bool {
@@ -272,9 +237,8 @@ pub fn service_outages(
         let steps = schedule.steps.iter();
         let steps =
             steps.filter(|step| matches!(step.way, MoveKind::Quick(_) | MoveKind::ShutDown(_)));
-        let down: Vec<(&Step, &Node)> = steps
-            .filter_map(|step| Some((step, node_of(step)?)))
-            .collect();
+        let down: Vec<(&Step, &Node)> =
+            steps.filter_map(|step| Some((step, node_of(step)?))).collect();
         let (mut hosts, mut vms) = (BTreeSet::new(), BTreeSet::new());
         // The steps are sorted by their start.
         let mut overlapping: Vec<(&Step, &Node)> = Vec::new();

@@ -124,9 +124,9 @@ fn time_for(remaining_work: u128, (capacity, users): (u64, u64)) -> u128 {
     match (capacity, users) {
         (_, 0) => remaining_work,
         (0, _) => u128::from(u64::MAX),
-        (capacity, users) => remaining_work
-            .saturating_mul(u128::from(users))
-            .div_ceil(u128::from(capacity)),
+        (capacity, users) => {
+            remaining_work.saturating_mul(u128::from(users)).div_ceil(u128::from(capacity))
+        }
     }
 }
 

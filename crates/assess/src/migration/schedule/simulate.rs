@@ -209,10 +209,7 @@ impl UpdateSimulation<'_> {
         }
         let (mut placement, mut jobs) = (self.input.placement.clone(), Vec::new());
         let displaced = self.input.cluster.unit_indices().filter_map(|unit| {
-            let (home, host) = (
-                self.input.placement.host_of(unit)?,
-                wave.placement.host_of(unit)?,
-            );
+            let (home, host) = (self.input.placement.host_of(unit)?, wave.placement.host_of(unit)?);
             (home != host && !wave.hosts.contains(&home)).then_some((unit, host))
         });
         for (unit, to) in wave.drain.single_moves.iter().copied().chain(displaced) {
@@ -248,12 +245,7 @@ impl UpdateSimulation<'_> {
                 .host_of(job.unit)
                 .is_some_and(|home| !wave.hosts.contains(&home))
             {
-                self.run_alone(Job {
-                    from: job.to,
-                    to: job.from,
-                    is_return: true,
-                    ..*job
-                });
+                self.run_alone(Job { from: job.to, to: job.from, is_return: true, ..*job });
                 self.record_refilled(wave.hosts[0]);
             }
         }
@@ -279,12 +271,7 @@ impl UpdateSimulation<'_> {
             self.down.push((unit, reason));
             return;
         }
-        if wave
-            .drain
-            .single_moves
-            .iter()
-            .any(|(moved, _)| *moved == unit)
-        {
+        if wave.drain.single_moves.iter().any(|(moved, _)| *moved == unit) {
             return;
         }
         self.pending_departures[from] += 1;
@@ -309,11 +296,7 @@ impl UpdateSimulation<'_> {
         let shape = self.move_model.shape(vm);
         let cached = self.move_cache.get(shape)?;
         cached
-            .get_or_init(|| {
-                self.move_model
-                    .staged_move(shape, self.concurrency)
-                    .map(Rc::new)
-            })
+            .get_or_init(|| self.move_model.staged_move(shape, self.concurrency).map(Rc::new))
             .clone()
     }
 
@@ -369,9 +352,8 @@ impl UpdateSimulation<'_> {
     }
 
     fn refresh_senders(&mut self) {
-        self.senders = (0..self.waiting.len())
-            .filter(|host| !self.waiting[*host].is_empty())
-            .collect();
+        self.senders =
+            (0..self.waiting.len()).filter(|host| !self.waiting[*host].is_empty()).collect();
     }
 
     /// Changes the slot that a job occupies. Releasing one lets waiting jobs try again.
@@ -432,15 +414,8 @@ impl UpdateSimulation<'_> {
     /// Advances the clock to the next event, and handles the stages that end then. `ended` is an
     /// empty buffer.
     fn advance(&mut self, ended: &mut Vec<ActiveJob>) {
-        let next_patch_end = self
-            .patching
-            .first()
-            .map(|(patch_end, _)| *patch_end)
-            .into_iter();
-        self.now = next_patch_end
-            .chain(self.events.next_end(self.now))
-            .min()
-            .unwrap_or(u64::MAX);
+        let next_patch_end = self.patching.first().map(|(patch_end, _)| *patch_end).into_iter();
+        self.now = next_patch_end.chain(self.events.next_end(self.now)).min().unwrap_or(u64::MAX);
         ended.extend(std::iter::from_fn(|| self.events.pop_ended(self.now)));
         for active in ended.drain(..) {
             self.next_stage(active);
@@ -457,12 +432,7 @@ impl UpdateSimulation<'_> {
             return;
         }
         let vms = &self.input.cluster.unit(active.job.unit).vms;
-        let stages = active
-            .staged_move
-            .stages
-            .iter()
-            .enumerate()
-            .skip(active.stage + 1);
+        let stages = active.staged_move.stages.iter().enumerate().skip(active.stage + 1);
         let mut stages = stages.filter(|(_, stage)| stage_work(**stage) > 0);
         let next = stages.next();
         // Only the last VM of a unit releases the slot.
@@ -558,11 +528,7 @@ impl UpdateSimulation<'_> {
                     start,
                     end,
                     held: [start, end],
-                    downtime: if was_running {
-                        end.saturating_sub(start)
-                    } else {
-                        Duration::ZERO
-                    },
+                    downtime: if was_running { end.saturating_sub(start) } else { Duration::ZERO },
                     bytes: 0,
                 });
             }
@@ -573,11 +539,7 @@ impl UpdateSimulation<'_> {
     fn finish_patches(&mut self, wave: &Wave) {
         let now = self.now;
         // All patches take equally long, so the first one ends first.
-        if self
-            .patching
-            .first()
-            .is_none_or(|(patch_end, _)| *patch_end > now)
-        {
+        if self.patching.first().is_none_or(|(patch_end, _)| *patch_end > now) {
             return;
         }
         let ready: Vec<HostIndex> = self

@@ -110,11 +110,7 @@ struct SlotUsage {
 impl SlotUsage {
     fn is_free(&self, host: usize, used_in_direction: u32) -> bool {
         let total = self.outgoing[host] + self.incoming[host];
-        let used = if self.is_per_direction {
-            used_in_direction
-        } else {
-            total
-        };
+        let used = if self.is_per_direction { used_in_direction } else { total };
         used < self.limit
     }
 }

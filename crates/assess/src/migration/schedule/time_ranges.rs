@@ -112,9 +112,7 @@ impl ScheduleRanges {
         }
         for (lane, drain_range) in likely.lanes.iter().zip(&mut self.emptying) {
             for range in [drain_range, &mut self.total] {
-                range.low = range
-                    .low
-                    .max(min_times[lane.host.position()].min(range.likely));
+                range.low = range.low.max(min_times[lane.host.position()].min(range.likely));
             }
         }
     }
@@ -202,9 +200,8 @@ pub fn drains(
     let is_sampled = |drain: &HostSchedule| drain.schedule.steps.len() <= MAX_SAMPLED_VMS;
     // Build the models of the samples only if some drain uses them.
     let cases = Case::draws().filter(|_| drains.iter().any(is_sampled));
-    let sampled_moves: Vec<MoveModel> = cases
-        .map(|case| MoveModel::from_plan(plan, cluster, case))
-        .collect();
+    let sampled_moves: Vec<MoveModel> =
+        cases.map(|case| MoveModel::from_plan(plan, cluster, case)).collect();
     let ranges = drains.iter().map(|drain| {
         let input = SimulationInput {
             cluster,
@@ -218,9 +215,8 @@ pub fn drains(
             [0, 1].map(|index: usize| simulate_waves(&input, &moves[index], likely.at_once));
         let mut ranges = ranges_from_cases(cluster, likely, &best, &worst, true);
         if is_sampled(drain) {
-            let samples = sampled_moves
-                .iter()
-                .map(|moves| simulate_waves(&input, moves, likely.at_once));
+            let samples =
+                sampled_moves.iter().map(|moves| simulate_waves(&input, moves, likely.at_once));
             ranges = ranges.with_samples(cluster, likely, &samples.collect::<Vec<_>>());
         }
         ranges.limit_to_line_rate(plan, cluster, likely);
@@ -259,11 +255,8 @@ fn ranges_from_cases(
 ) -> ScheduleRanges {
     let [likely_downtimes, best_downtimes, worst_downtimes] =
         [likely, best, worst].map(|schedule| schedule.downtime_by_vm(cluster));
-    let stuck = if is_drain {
-        stuck_vms(cluster, likely, worst)
-    } else {
-        vec![false; cluster.vms.len()]
-    };
+    let stuck =
+        if is_drain { stuck_vms(cluster, likely, worst) } else { vec![false; cluster.vms.len()] };
     let drain_time = |schedule: &Schedule, index: usize| {
         let lane = schedule.lanes.get(index);
         lane.map_or(Duration::ZERO, |lane| lane.empty.saturating_sub(lane.start))
@@ -288,16 +281,10 @@ fn ranges_from_cases(
 
 /// For each VM, whether it moves in the likely schedule but cannot move in the worst one.
 fn stuck_vms(cluster: &Cluster, likely: &Schedule, worst: &Schedule) -> Vec<bool> {
-    let moves = vms_with_step(cluster, likely, |kind| {
-        !matches!(kind, MoveKind::ShutDown(_))
-    });
+    let moves = vms_with_step(cluster, likely, |kind| !matches!(kind, MoveKind::ShutDown(_)));
     let is_down = |kind| kind == MoveKind::ShutDown(ShutdownReason::CannotMove);
     let down = vms_with_step(cluster, worst, is_down);
-    moves
-        .into_iter()
-        .zip(down)
-        .map(|(moves, is_down)| moves && is_down)
-        .collect()
+    moves.into_iter().zip(down).map(|(moves, is_down)| moves && is_down).collect()
 }
 
 /// The VMs that migrate live in the first schedule but not in the second.

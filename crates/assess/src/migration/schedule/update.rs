@@ -31,9 +31,7 @@ pub fn rolling_update(
     check: WaveCheck,
     effort: Effort,
 ) -> RollingUpdate {
-    with_search(plan, cluster, placement, check, effort, |search| {
-        search.run(max_wave_size, None)
-    })
+    with_search(plan, cluster, placement, check, effort, |search| search.run(max_wave_size, None))
 }
 
 /// Like [`rolling_update`], but the platform's maintenance command drains each wave.
@@ -58,22 +56,14 @@ pub fn parallel_update(
     serial: &RollingUpdate,
     check: WaveCheck,
 ) -> Option<RollingUpdate> {
-    let DrainPlatform {
-        plan,
-        cluster,
-        placement,
-        effort,
-        ..
-    } = *platform;
+    let DrainPlatform { plan, cluster, placement, effort, .. } = *platform;
     if serial.hosts_at_once > 1 || !serial.is_proved() {
         return None;
     }
     let serial_risk = Risk::of(&serial.waves);
     with_search(plan, cluster, placement, check, effort, |search| {
         let (safe_groupings, mut limit) = (search.grouping.safe_groupings(), None);
-        safe_groupings
-            .iter()
-            .find(|waves| largest_wave_size(waves) > 1)?;
+        safe_groupings.iter().find(|waves| largest_wave_size(waves) > 1)?;
         loop {
             let (candidates, are_fewest) =
                 search.candidates(&safe_groupings, limit, Some(platform));
@@ -106,10 +96,7 @@ pub fn explain_waves(
     effort: Effort,
 ) -> RollingUpdate {
     let planner = WavePlanner::new(cluster, placement, effort);
-    update
-        .waves
-        .iter_mut()
-        .for_each(|wave| planner.explain(wave));
+    update.waves.iter_mut().for_each(|wave| planner.explain(wave));
     update
 }
 
@@ -164,20 +151,13 @@ fn with_search<T>(
     let planner = &WavePlanner::new(cluster, placement, effort);
     let host_cluster = (cluster.failure_unit != FailureUnit::Host)
         .then(|| Cluster::failing_by(plan, FailureUnit::Host));
-    let host_planner = host_cluster
-        .as_ref()
-        .map(|cluster| WavePlanner::new(cluster, placement, effort));
+    let host_planner =
+        host_cluster.as_ref().map(|cluster| WavePlanner::new(cluster, placement, effort));
     let moves = &MoveModel::from_plan(plan, cluster, &Case::LIKELY);
     let services =
         ServiceConstraints::from_plan(plan, planner, moves, Limits::from_plan(plan).at_once);
     let grouping = Grouping::new(planner, host_planner.as_ref(), &services);
-    run(&mut UpdateSearch {
-        plan,
-        planner,
-        grouping,
-        moves,
-        check,
-    })
+    run(&mut UpdateSearch { plan, planner, grouping, moves, check })
 }
 
 impl UpdateSearch<'_> {
@@ -225,15 +205,9 @@ impl UpdateSearch<'_> {
 
     /// The candidate with the lowest risk, then the least downtime, then the shortest time.
     fn best(&self, candidates: Vec<Vec<Wave>>, are_fewest: bool) -> RollingUpdate {
-        let updates = candidates
-            .into_iter()
-            .map(|waves| self.simulate(waves, are_fewest));
+        let updates = candidates.into_iter().map(|waves| self.simulate(waves, are_fewest));
         let best = updates.min_by_key(|update| {
-            (
-                Risk::of(&update.waves),
-                update.schedule.downtime(),
-                update.schedule.total,
-            )
+            (Risk::of(&update.waves), update.schedule.downtime(), update.schedule.total)
         });
         best.unwrap_or_else(|| self.simulate(Vec::new(), false))
     }
@@ -244,10 +218,7 @@ impl UpdateSearch<'_> {
             cluster: self.planner.original,
             placement: self.planner.placement,
             waves: &waves,
-            patch_time: Some(patch_time(
-                &EffectiveOperations::from_plan(self.plan),
-                &Case::LIKELY,
-            )),
+            patch_time: Some(patch_time(&EffectiveOperations::from_plan(self.plan), &Case::LIKELY)),
             limits,
         };
         let (schedule, by_concurrency) = best_schedule(&input, self.moves);

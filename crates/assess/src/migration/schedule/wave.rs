@@ -69,10 +69,7 @@ pub(super) struct Tolerance {
 impl Tolerance {
     /// The same number of failures for capacity, quorum and storage.
     pub(super) fn uniform(failures: u32) -> Tolerance {
-        Tolerance {
-            capacity: failures,
-            quorum_and_storage: failures,
-        }
+        Tolerance { capacity: failures, quorum_and_storage: failures }
     }
 
     /// The field-wise minimum.
@@ -130,9 +127,7 @@ impl<'a> WavePlanner<'a> {
     ) -> Vec<Attempt> {
         let find = || self.find_attempts(hosts, remaining, down);
         match hosts {
-            [host] => self.single_host_attempts[host.position()]
-                .get_or_init(find)
-                .clone(),
+            [host] => self.single_host_attempts[host.position()].get_or_init(find).clone(),
             _ => find(),
         }
     }
@@ -148,9 +143,7 @@ impl<'a> WavePlanner<'a> {
         down_hosts: &[HostIndex],
         failed_host: HostIndex,
     ) -> bool {
-        self.quorum_and_storage
-            .after_failure_of(down_hosts, &[failed_host])
-            .overall()
+        self.quorum_and_storage.after_failure_of(down_hosts, &[failed_host]).overall()
             == Health::Lost
     }
 
@@ -167,10 +160,7 @@ impl<'a> WavePlanner<'a> {
         let attempts = self.attempts(&[host], &remaining, &down);
         let (_, capacity) = self.most_tolerant_attempt(&remaining, &attempts, &down)?;
         let quorum_and_storage = self.quorum_and_storage_tolerance(&[host])?;
-        self.is_initially_valid.then_some(Tolerance {
-            capacity,
-            quorum_and_storage,
-        })
+        self.is_initially_valid.then_some(Tolerance { capacity, quorum_and_storage })
     }
 
     /// Whether the wave, with its own placement, is proved to survive any `failures` additional
@@ -203,12 +193,7 @@ impl<'a> WavePlanner<'a> {
     /// Plans the wave of these hosts, whether or not it meets the plan's target.
     pub(super) fn wave(&self, hosts: &[HostIndex]) -> Wave {
         let (remaining, down) = self.without(hosts);
-        self.best_wave(
-            hosts,
-            &remaining,
-            &self.attempts(hosts, &remaining, &down),
-            &down,
-        )
+        self.best_wave(hosts, &remaining, &self.attempts(hosts, &remaining, &down), &down)
     }
 
     /// Builds the wave from the attempt that tolerates the most failures.
@@ -242,10 +227,8 @@ impl<'a> WavePlanner<'a> {
         remaining: &'b Cluster,
         placement: &'b Placement,
     ) -> (PlacementState<'b>, bool) {
-        let drained = self
-            .initial_state
-            .as_ref()
-            .and_then(|state| state.drained(remaining, placement));
+        let drained =
+            self.initial_state.as_ref().and_then(|state| state.drained(remaining, placement));
         drained.unwrap_or_else(|| checked_state(remaining, placement))
     }
 
@@ -280,10 +263,8 @@ impl<'a> WavePlanner<'a> {
         remaining: &Cluster,
         target: Tolerance,
     ) -> bool {
-        let is_healthy = self
-            .worst_health(hosts, target.quorum_and_storage)
-            .overall()
-            == Health::Kept;
+        let is_healthy =
+            self.worst_health(hosts, target.quorum_and_storage).overall() == Health::Kept;
         self.is_initially_valid
             && is_healthy
             && leaves_survivor(remaining, target.capacity.min(target.quorum_and_storage))
@@ -439,17 +420,11 @@ impl<'a> WavePlanner<'a> {
         attempts: &'b [Attempt],
         down: &[UnitIndex],
     ) -> Option<(&'b Attempt, u32)> {
-        let complete = || {
-            attempts
-                .iter()
-                .filter(|attempt| attempt.unplaced.is_empty())
-        };
+        let complete = || attempts.iter().filter(|attempt| attempt.unplaced.is_empty());
         self.maximize_failures(|failures| {
             let survives =
                 |attempt: &&Attempt| self.survives(remaining, &attempt.placement, down, failures);
-            leaves_survivor(remaining, failures)
-                .then(|| complete().find(survives))
-                .flatten()
+            leaves_survivor(remaining, failures).then(|| complete().find(survives)).flatten()
         })
     }
 
@@ -490,8 +465,7 @@ impl<'a> WavePlanner<'a> {
             && possible_down_sets(&self.cluster, &wave.hosts).is_some()
         {
             let (remaining, _) =
-                self.remaining_original
-                    .without(self.original, self.placement, &wave.hosts);
+                self.remaining_original.without(self.original, self.placement, &wave.hosts);
             wave.doubt =
                 Some(self.capacity_obstacle(
                     &remaining,
@@ -503,10 +477,7 @@ impl<'a> WavePlanner<'a> {
     /// The obstacle to this number of failures during the wave. Capacity is left to
     /// [`WavePlanner::explain`].
     pub(super) fn non_capacity_obstacle(&self, hosts: &[HostIndex], failures: u32) -> WaveObstacle {
-        match (
-            self.quorum_or_storage_risk(hosts, failures),
-            self.is_initially_valid,
-        ) {
+        match (self.quorum_or_storage_risk(hosts, failures), self.is_initially_valid) {
             (Some((cause, risk)), _) => WaveObstacle::Ground(cause, risk),
             (None, true) => WaveObstacle::Undecided,
             (None, false) => WaveObstacle::NotSoundBefore,
@@ -526,16 +497,12 @@ impl<'a> WavePlanner<'a> {
             return if failures == 0 {
                 health
             } else {
-                ClusterHealth {
-                    votes: Health::Lost,
-                    ..health
-                }
+                ClusterHealth { votes: Health::Lost, ..health }
             };
         };
-        let healths = down_sets.iter().map(|down_hosts| {
-            self.quorum_and_storage
-                .survives_capped(down_hosts, failures)
-        });
+        let healths = down_sets
+            .iter()
+            .map(|down_hosts| self.quorum_and_storage.survives_capped(down_hosts, failures));
         healths.fold(ClusterHealth::HEALTHY, ClusterHealth::worse)
     }
 

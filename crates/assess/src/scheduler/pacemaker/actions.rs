@@ -37,15 +37,12 @@ impl Transition<'_> {
         }
         let mut is_changed = true;
         while std::mem::take(&mut is_changed) {
-            self.budget
-                .spend(imported.orders.len() + imported.colocations.len())?;
+            self.budget.spend(imported.orders.len() + imported.colocations.len())?;
             for order in imported.orders.iter().filter(|order| !order.is_optional) {
                 is_changed |= self.apply_order(order);
             }
-            for colocation in imported
-                .colocations
-                .iter()
-                .filter(|colocation| colocation.score == INFINITY)
+            for colocation in
+                imported.colocations.iter().filter(|colocation| colocation.score == INFINITY)
             {
                 let dependent = cib.first_member(colocation.dependent);
                 if self

@@ -72,34 +72,28 @@ fn partners(cib: &Cib, profile: usize) -> usize {
 /// Whether VMs that fit a node in this attribute also fit it in all others.
 fn runs_out_first(layout: &Layout, cib: &Cib, scarce: usize) -> bool {
     let resources = || 0..cib.resources.len();
-    (0..Dimension::COUNT)
-        .filter(|attribute| *attribute != scarce)
-        .all(|attribute| {
-            let total: i64 = resources()
-                .map(|resource| cib.demand(resource, true)[attribute])
-                .sum();
-            let nodes = layout.hard.open_hosts().map(|host| &cib.capacity[host]);
-            let mut limited_nodes = nodes
-                .filter(|capacity| capacity[attribute] < total)
-                .peekable();
-            if limited_nodes.peek().is_none() {
-                return true;
+    (0..Dimension::COUNT).filter(|attribute| *attribute != scarce).all(|attribute| {
+        let total: i64 = resources().map(|resource| cib.demand(resource, true)[attribute]).sum();
+        let nodes = layout.hard.open_hosts().map(|host| &cib.capacity[host]);
+        let mut limited_nodes = nodes.filter(|capacity| capacity[attribute] < total).peekable();
+        if limited_nodes.peek().is_none() {
+            return true;
+        }
+        // The highest ratio of this attribute to the scarce one, as a fraction.
+        let (mut max_numerator, mut max_denominator) = (0_i128, 1_i128);
+        for resource in resources() {
+            let numerator = i128::from(cib.demand(resource, true)[attribute]);
+            let denominator = i128::from(cib.demand(resource, false)[scarce]);
+            if numerator * max_denominator > max_numerator * denominator {
+                (max_numerator, max_denominator) = (numerator, denominator);
             }
-            // The highest ratio of this attribute to the scarce one, as a fraction.
-            let (mut max_numerator, mut max_denominator) = (0_i128, 1_i128);
-            for resource in resources() {
-                let numerator = i128::from(cib.demand(resource, true)[attribute]);
-                let denominator = i128::from(cib.demand(resource, false)[scarce]);
-                if numerator * max_denominator > max_numerator * denominator {
-                    (max_numerator, max_denominator) = (numerator, denominator);
-                }
-            }
-            max_denominator > 0
-                && limited_nodes.all(|capacity| {
-                    max_numerator * i128::from(capacity[scarce])
-                        <= max_denominator * i128::from(capacity[attribute])
-                })
-        })
+        }
+        max_denominator > 0
+            && limited_nodes.all(|capacity| {
+                max_numerator * i128::from(capacity[scarce])
+                    <= max_denominator * i128::from(capacity[attribute])
+            })
+    })
 }
 
 /// The demand of one node's VMs in the scarce attribute.
@@ -122,10 +116,8 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
         let (node, partners) = (&mut nodes[profile.home?], partners(cib, index));
         let victim = victims.entry((profile.allowed, partners)).or_default();
         for resource in &cib.by_profile[index] {
-            let (running, restarting) = (
-                cib.demand(*resource, false)[scarce],
-                cib.demand(*resource, true)[scarce],
-            );
+            let (running, restarting) =
+                (cib.demand(*resource, false)[scarce], cib.demand(*resource, true)[scarce]);
             node.running += running;
             node.restarting += restarting;
             node.largest = node.largest.max(running);
@@ -160,15 +152,10 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
 
 /// The bound for the default strategy, which balances the number of resources.
 fn by_count(layout: &Layout, cib: &Cib, max_failed: usize) -> Option<Condition> {
-    cib.sets
-        .iter()
-        .all(|set| set.members.len() == 2)
-        .then_some(())?;
+    cib.sets.iter().all(|set| set.members.len() == 2).then_some(())?;
     let hosts = cib.capacity.len();
-    let (mut by_host, mut blocked) = (
-        vec![Vec::new(); hosts],
-        vec![None; layout.cluster.vms.len()],
-    );
+    let (mut by_host, mut blocked) =
+        (vec![Vec::new(); hosts], vec![None; layout.cluster.vms.len()]);
     // A member of a set may be assigned ahead of its turn.
     let (mut counts, mut early_counts) = (vec![0_i32; hosts], vec![0_i32; hosts]);
     // `leads[a][b]` is the most by which the count of node `a` exceeds that of `b` at any point of

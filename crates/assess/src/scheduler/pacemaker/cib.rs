@@ -102,11 +102,7 @@ pub(super) struct Instances {
 
 impl Instances {
     pub(super) fn in_role(&self, is_promoted: bool) -> &[HostIndex] {
-        if is_promoted {
-            &self.promoted
-        } else {
-            &self.running
-        }
+        if is_promoted { &self.promoted } else { &self.running }
     }
 }
 
@@ -138,15 +134,8 @@ impl<'a> Cib<'a> {
             sort_by_key(&mut top_level, rank);
         }
         let mut nodes_by_name: Vec<HostIndex> = layout.cluster.host_indices().collect();
-        sort_by_key(&mut nodes_by_name, |host| {
-            layout.simulator.nodes[*host].name_rank
-        });
-        Cib {
-            top_level,
-            by_profile: Rc::new(by_profile),
-            nodes_by_name,
-            ..cib
-        }
+        sort_by_key(&mut nodes_by_name, |host| layout.simulator.nodes[*host].name_rank);
+        Cib { top_level, by_profile: Rc::new(by_profile), nodes_by_name, ..cib }
     }
 
     /// The number of sets that each resource belongs to.
@@ -183,15 +172,9 @@ impl<'a> Cib<'a> {
     /// A set is simple if it separates hosts, and its members are on distinct nodes, have no owners
     /// and belong to no other set.
     fn add_shortcuts(&mut self) {
-        let profiles = || {
-            self.resources
-                .iter()
-                .map(|resource| &self.profiles[resource.profile])
-        };
+        let profiles = || self.resources.iter().map(|resource| &self.profiles[resource.profile]);
         let unconstrained = |profile: &Profile| {
-            profile
-                .home
-                .filter(|_| profile.sole_resource.is_none() && profile.allowed.is_none())
+            profile.home.filter(|_| profile.sole_resource.is_none() && profile.allowed.is_none())
         };
         let mut shortcuts = Shortcuts {
             homes: profiles().map(|profile| profile.home).collect(),
@@ -200,10 +183,8 @@ impl<'a> Cib<'a> {
             memberships: vec![None; self.profiles.len()],
         };
         for (index, resource) in self.resources.iter().enumerate() {
-            for (total, amount) in shortcuts.totals[resource.profile]
-                .0
-                .iter_mut()
-                .zip(self.demand(index, false))
+            for (total, amount) in
+                shortcuts.totals[resource.profile].0.iter_mut().zip(self.demand(index, false))
             {
                 *total += amount;
             }
@@ -234,15 +215,9 @@ impl<'a> Cib<'a> {
         preferred: &'a [HostIndex],
     ) -> Option<()> {
         self.imported.is_none().then_some(())?;
-        let resource = self
-            .resources
-            .iter()
-            .position(|resource| resource.vm == Some(vm))?;
+        let resource = self.resources.iter().position(|resource| resource.vm == Some(vm))?;
         let shared_profile = self.resources[resource].profile;
-        self.profiles[shared_profile]
-            .sole_resource
-            .is_none()
-            .then_some(())?;
+        self.profiles[shared_profile].sole_resource.is_none().then_some(())?;
         // Give the VM a copy of the profile, so that the other VMs keep their preferences.
         if self.by_profile[shared_profile].len() > 1 {
             let demand = Size(self.demand(resource, false).try_into().ok()?);
@@ -262,10 +237,7 @@ impl<'a> Cib<'a> {
     /// Derives a configuration with one primitive for each HA VM.
     fn from_plan(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let cluster = layout.cluster;
-        let mut cib = Cib {
-            attribute_count: Dimension::ALL.len(),
-            ..Cib::default()
-        };
+        let mut cib = Cib { attribute_count: Dimension::ALL.len(), ..Cib::default() };
         let mut capacity: Vec<Size> = cluster.hosts.iter().map(|host| host.capacity).collect();
         let mut managed: Vec<VmIndex> = Vec::new();
         let mut positions = vec![None; cluster.vms.len()];
@@ -300,9 +272,8 @@ impl<'a> Cib<'a> {
                 ..Profile::from_vm(layout, vm)
             };
             let priority = profile.priority;
-            let cacheable_home = profile
-                .home
-                .filter(|_| profile.sole_resource.is_none() && !profile.has_owners());
+            let cacheable_home =
+                profile.home.filter(|_| profile.sole_resource.is_none() && !profile.has_owners());
             let profile = match cacheable_home.map(|home| &mut previous[home]) {
                 Some(Some((cached_priority, profile_index))) if *cached_priority == priority => {
                     *profile_index
@@ -310,11 +281,7 @@ impl<'a> Cib<'a> {
                 Some(slot) => slot.insert((priority, profiles.insert_full(profile).0)).1,
                 None => profiles.insert_full(profile).0,
             };
-            cib.resources.push(Resource {
-                vm: Some(vm),
-                profile,
-                control: Control::Managed,
-            });
+            cib.resources.push(Resource { vm: Some(vm), profile, control: Control::Managed });
             cib.demands.extend(layout.running_demand(vm).0);
             cib.demands.extend(layout.restart_demand(vm).0);
         }
@@ -358,9 +325,8 @@ impl<'a> Cib<'a> {
         sort_by_key(&mut added, |vm| layout.simulator.orders[order].ranks[*vm]);
         for vm in added {
             let guest = layout.simulator.guest(&cluster.vms[vm]);
-            let demand: Vec<i64> = imported
-                .demand_of_added_vm(guest.configured, guest.vcpus)
-                .collect();
+            let demand: Vec<i64> =
+                imported.demand_of_added_vm(guest.configured, guest.vcpus).collect();
             let profile = Profile {
                 priority: imported.priority_number(cluster.vms[vm].priority),
                 stickiness: imported.stickiness,
@@ -375,11 +341,8 @@ impl<'a> Cib<'a> {
                     positions[vm] = Some(position);
                 }
             }
-            let has_plan_rule = |vm: VmIndex| {
-                imported
-                    .groups_with_new_rules
-                    .contains(&cluster.vms[vm].group)
-            };
+            let has_plan_rule =
+                |vm: VmIndex| imported.groups_with_new_rules.contains(&cluster.vms[vm].group);
             (cib.sets, cib.is_approximate) = colocation_sets(cluster, &positions, has_plan_rule);
         }
         cib.is_approximate |= imported.is_approximate;
@@ -407,9 +370,7 @@ impl<'a> Cib<'a> {
             None if stored.disabled || stored.kind == ResourceKind::Vm => Control::Disabled,
             _ => Control::Managed,
         };
-        let mut profile = vm
-            .map(|vm| Profile::from_vm(layout, vm))
-            .unwrap_or_default();
+        let mut profile = vm.map(|vm| Profile::from_vm(layout, vm)).unwrap_or_default();
         (profile.priority, profile.stickiness) = (entry.priority, stored.stickiness);
         if stored.kind != ResourceKind::Vm {
             profile.home = entry.hosts.first().copied();
@@ -417,11 +378,7 @@ impl<'a> Cib<'a> {
         let mut instances = Instances::default();
         if stored.kind == ResourceKind::Clone {
             let sorted = |hosts: &[HostIndex]| {
-                layout
-                    .cluster
-                    .host_indices()
-                    .filter(|host| hosts.contains(host))
-                    .collect()
+                layout.cluster.host_indices().filter(|host| hosts.contains(host)).collect()
             };
             (instances.running, instances.promoted) =
                 (sorted(&entry.hosts), sorted(&entry.promoted_hosts));
@@ -433,15 +390,8 @@ impl<'a> Cib<'a> {
     /// Adds a resource with its own profile, and with the same demand to run and to restart.
     fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
         let position = self.resources.len();
-        self.profiles.push(Profile {
-            sole_resource: Some(position),
-            ..profile
-        });
-        self.resources.push(Resource {
-            vm,
-            profile: position,
-            control,
-        });
+        self.profiles.push(Profile { sole_resource: Some(position), ..profile });
+        self.resources.push(Resource { vm, profile: position, control });
         self.demands.extend(demand.iter().chain(demand));
     }
 
@@ -453,10 +403,8 @@ impl<'a> Cib<'a> {
         // Repeat until nothing moves, because a follower can have followers of its own.
         let mut is_changed = true;
         while std::mem::take(&mut is_changed) {
-            for colocation in imported
-                .colocations
-                .iter()
-                .filter(|colocation| colocation.score == INFINITY)
+            for colocation in
+                imported.colocations.iter().filter(|colocation| colocation.score == INFINITY)
             {
                 let [dependent, primary] = [colocation.dependent, colocation.primary]
                     .map(|resource| self.first_member(resource));
@@ -485,11 +433,8 @@ impl<'a> Cib<'a> {
         // A new host is allowed if the possible owners came from bans, but not in an opt-in
         // cluster.
         let new_hosts = &self.imported?.new_hosts;
-        let has_owners = !new_hosts.is_empty()
-            && self
-                .profiles
-                .iter()
-                .any(|profile| profile.allowed.is_some());
+        let has_owners =
+            !new_hosts.is_empty() && self.profiles.iter().any(|profile| profile.allowed.is_some());
         (has_owners || !self.relocated.is_empty()).then_some(())?;
         let mut chosen = self.clone();
         if has_owners {
@@ -513,9 +458,8 @@ impl<'a> Cib<'a> {
     ) -> Option<Cib<'a>> {
         self.imported?;
         let primitives = (0..self.resources.len()).filter(|resource| self.is_primitive(*resource));
-        let moved: Vec<usize> = primitives
-            .filter(|resource| self.home(*resource) != hosts[*resource])
-            .collect();
+        let moved: Vec<usize> =
+            primitives.filter(|resource| self.home(*resource) != hosts[*resource]).collect();
         if moved.is_empty() && self.instances == instances {
             return None;
         }
@@ -527,10 +471,7 @@ impl<'a> Cib<'a> {
         // A clone that has left its home gets its first running node. Other resources have no
         // instances, and keep their home.
         for (profile, instances) in next.profiles.iter_mut().zip(instances) {
-            if !profile
-                .home
-                .is_some_and(|home| instances.running.contains(&home))
-            {
+            if !profile.home.is_some_and(|home| instances.running.contains(&home)) {
                 profile.home = instances.running.first().copied().or(profile.home);
             }
         }
@@ -542,15 +483,11 @@ impl<'a> Cib<'a> {
     }
 
     pub(super) fn kind(&self, resource: usize) -> ResourceKind {
-        self.entry(resource)
-            .map_or(ResourceKind::Vm, |entry| entry.stored.kind)
+        self.entry(resource).map_or(ResourceKind::Vm, |entry| entry.stored.kind)
     }
 
     pub(super) fn is_primitive(&self, resource: usize) -> bool {
-        matches!(
-            self.kind(resource),
-            ResourceKind::Vm | ResourceKind::Primitive
-        )
+        matches!(self.kind(resource), ResourceKind::Vm | ResourceKind::Primitive)
     }
 
     pub(super) fn is_clone(&self, resource: usize) -> bool {

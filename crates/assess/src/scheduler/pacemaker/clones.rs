@@ -28,9 +28,7 @@ impl Transition<'_> {
                 .collect(),
             Control::Managed => {
                 let available = self.available(&self.scored[clone].scores);
-                available
-                    .filter(|host| self.fits(self.demand(clone), *host))
-                    .collect()
+                available.filter(|host| self.fits(self.demand(clone), *host)).collect()
             }
         };
         let running = self.select(eligible, stored.clone_max.unwrap_or(u32::MAX), |host| {
@@ -42,11 +40,7 @@ impl Transition<'_> {
         let promoted = if control == Control::Managed && stored.promoted_max > 0 {
             self.promote(clone, &running)?
         } else {
-            running
-                .iter()
-                .copied()
-                .filter(|host| previous.promoted.contains(host))
-                .collect()
+            running.iter().copied().filter(|host| previous.promoted.contains(host)).collect()
         };
         self.outcome.instances[clone] = Instances { running, promoted };
         Some(())
@@ -85,11 +79,8 @@ impl Transition<'_> {
         while let Some(highest) = nodes.iter().map(|host| rank(*host)).max()
             && selected.len() < count as usize
         {
-            let tied: Vec<HostIndex> = nodes
-                .iter()
-                .copied()
-                .filter(|host| rank(*host) == highest)
-                .collect();
+            let tied: Vec<HostIndex> =
+                nodes.iter().copied().filter(|host| rank(*host) == highest).collect();
             if selected.len() + tied.len() <= count as usize {
                 selected.extend(tied);
             } else {

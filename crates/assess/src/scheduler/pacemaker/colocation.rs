@@ -22,10 +22,8 @@ impl Transition<'_> {
     /// order.
     pub(super) fn add_colocations(&mut self, scored: &[usize]) -> Option<()> {
         let (cib, settings, node_count) = (self.cib, self.settings, self.online.len());
-        let imported = cib
-            .imported
-            .iter()
-            .flat_map(|imported| imported.colocations.iter().copied());
+        let imported =
+            cib.imported.iter().flat_map(|imported| imported.colocations.iter().copied());
         let sets = cib.sets.iter().enumerate();
         let derived = sets
             .filter(|(_, set)| !set.has_closed_form(node_count))
@@ -48,12 +46,7 @@ impl Transition<'_> {
     pub(super) fn apply_primaries(&mut self, resource: usize, depth: usize) -> Option<()> {
         let (cib, cluster) = (self.cib, self.layout.cluster);
         for colocation in self.scored[resource].primaries.clone() {
-            let Colocation {
-                primary,
-                score,
-                scope,
-                ..
-            } = colocation;
+            let Colocation { primary, score, scope, .. } = colocation;
             self.assign(primary, depth + 1)?;
             self.budget.spend(self.counts.len())?;
             // In a cycle, the primary is still being assigned and has no node yet.
@@ -102,12 +95,7 @@ impl Transition<'_> {
         for colocation in self.scored[resource].dependents.clone() {
             if self.has_influence(colocation) && is_selected(&colocation) {
                 let mut scores = self.scored[resource].scores.clone();
-                self.merge(
-                    colocation.dependent,
-                    &mut scores,
-                    options.through(colocation),
-                    0,
-                )?;
+                self.merge(colocation.dependent, &mut scores, options.through(colocation), 0)?;
                 self.scored[resource].scores = scores;
             }
         }
@@ -134,10 +122,7 @@ impl Transition<'_> {
         (depth < MAX_DEPTH).then_some(())?;
         self.budget.spend(scores.len())?;
         self.scored[resource].is_merging = true;
-        let (first, last) = (
-            self.cib.first_member(resource),
-            self.cib.last_member(resource),
-        );
+        let (first, last) = (self.cib.first_member(resource), self.cib.last_member(resource));
         let mut merged = scores.clone();
         // A group is merged through one of its members.
         if first != resource {
@@ -216,18 +201,11 @@ impl Transition<'_> {
                 continue;
             }
             let entry = &self.scored[current];
-            let primaries = entry
-                .primaries
-                .iter()
-                .map(|colocation| (colocation.score, colocation.primary));
-            let dependents = entry
-                .dependents
-                .iter()
-                .map(|colocation| (colocation.score, colocation.dependent));
-            let members = cib
-                .members(current)
-                .iter()
-                .map(|member| (INFINITY, *member));
+            let primaries =
+                entry.primaries.iter().map(|colocation| (colocation.score, colocation.primary));
+            let dependents =
+                entry.dependents.iter().map(|colocation| (colocation.score, colocation.dependent));
+            let members = cib.members(current).iter().map(|member| (INFINITY, *member));
             for (score, other) in primaries.chain(dependents).chain(members) {
                 if score == INFINITY && !colocated.contains(&other) {
                     colocated.push(other);

@@ -52,15 +52,10 @@ impl MergeOptions {
         keeps_a_node: true,
         keeps_all_nodes: false,
     };
-    pub(super) const DEPENDENTS_OF_CLONE: MergeOptions = MergeOptions {
-        keeps_all_nodes: true,
-        ..MergeOptions::DEPENDENTS
-    };
-    pub(super) const PRIMARIES: MergeOptions = MergeOptions {
-        follows_primaries: true,
-        keeps_a_node: false,
-        ..MergeOptions::DEPENDENTS
-    };
+    pub(super) const DEPENDENTS_OF_CLONE: MergeOptions =
+        MergeOptions { keeps_all_nodes: true, ..MergeOptions::DEPENDENTS };
+    pub(super) const PRIMARIES: MergeOptions =
+        MergeOptions { follows_primaries: true, keeps_a_node: false, ..MergeOptions::DEPENDENTS };
 
     /// The settings for the resource at the other end of a colocation.
     pub(super) fn through(self, colocation: Colocation) -> MergeOptions {
@@ -74,10 +69,7 @@ impl MergeOptions {
 
     /// A weighted score, which is rounded but never to zero.
     pub(super) fn weigh(self, score: i32) -> i32 {
-        let (product, unit) = (
-            i64::from(self.factor) * i64::from(score),
-            i64::from(INFINITY),
-        );
+        let (product, unit) = (i64::from(self.factor) * i64::from(score), i64::from(INFINITY));
         match (product + product.signum() * unit / 2) / unit {
             0 if score != 0 => self.factor.signum(),
             weight => weight as i32,

@@ -79,10 +79,7 @@ pub(super) struct OrderConstraint {
 type HostsByName = BTreeMap<String, HostIndex>;
 
 fn find_hosts(hosts: &HostsByName, names: &[String]) -> Vec<HostIndex> {
-    names
-        .iter()
-        .filter_map(|name| hosts.get(name).copied())
-        .collect()
+    names.iter().filter_map(|name| hosts.get(name).copied()).collect()
 }
 
 fn find_scores(hosts: &HostsByName, scores: &BTreeMap<String, i32>) -> Vec<(HostIndex, i32)> {
@@ -103,11 +100,9 @@ fn has_matching_rule(
         None if vm.affinity.as_ref() == Some(name) => {
             (RuleKind::Affinity, vm.affinity_by, Some(true))
         }
-        None if vm.anti_affinity.as_ref() == Some(name) => (
-            RuleKind::AntiAffinity,
-            vm.anti_affinity_by,
-            plan.policy.anti_affinity_is_hard,
-        ),
+        None if vm.anti_affinity.as_ref() == Some(name) => {
+            (RuleKind::AntiAffinity, vm.anti_affinity_by, plan.policy.anti_affinity_is_hard)
+        }
         None => return false,
     };
     by == FailureUnit::Host
@@ -133,11 +128,7 @@ impl ImportedConfig {
     ) -> Option<ImportedConfig> {
         let configuration = plan.pacemaker_configuration()?;
         let attributes: Vec<String> = configuration.attributes().into_iter().cloned().collect();
-        let is_used = |name| {
-            configuration
-                .vms()
-                .any(|vm| vm.utilization.contains_key(name))
-        };
+        let is_used = |name| configuration.vms().any(|vm| vm.utilization.contains_key(name));
         let mut imported = ImportedConfig {
             entries: Vec::new(),
             vms: BTreeMap::new(),
@@ -205,9 +196,7 @@ impl ImportedConfig {
     pub(super) fn priority_number(&self, priority: Priority) -> i32 {
         let number = |wanted_level| {
             let mut priority_levels = self.priority_levels.iter();
-            priority_levels
-                .find(|(_, level)| **level == wanted_level)
-                .map(|(number, _)| *number)
+            priority_levels.find(|(_, level)| **level == wanted_level).map(|(number, _)| *number)
         };
         // A level that the import does not use is numbered by its distance from medium.
         let offset = Priority::Medium as i32 - priority as i32;
@@ -231,8 +220,7 @@ impl ImportedConfig {
             let imported_node = nodes.iter().find(|node| node.name == name);
             self.is_approximate |= imported_node.is_none() && has_missing_node;
             let group = &plan.hosts[cluster.host(host).group];
-            self.new_hosts
-                .extend(imported_node.is_none().then_some(host));
+            self.new_hosts.extend(imported_node.is_none().then_some(host));
             let template = imported_node.or(nodes.first()).unwrap_or(&empty);
             let size = Some((group.memory.kib(), group.cores));
             self.capacity[host] = self.amounts(configuration, &template.utilization, size);
@@ -255,10 +243,7 @@ impl ImportedConfig {
             let position = self.entries.len();
             let mut vm: Option<&VmGroup> = None;
             if resource.kind == ResourceKind::Vm {
-                match vms
-                    .get(&resource.name)
-                    .filter(|key| !self.vms.contains_key(key))
-                {
+                match vms.get(&resource.name).filter(|key| !self.vms.contains_key(key)) {
                     Some(key) => {
                         self.vms.insert(*key, position);
                         vm = Some(&plan.vms[key.0]);
@@ -272,10 +257,7 @@ impl ImportedConfig {
                 }
             }
             let is_primitive = matches!(resource.kind, ResourceKind::Vm | ResourceKind::Primitive);
-            let group = resource
-                .group
-                .as_deref()
-                .and_then(|name| positions.get(name).copied());
+            let group = resource.group.as_deref().and_then(|name| positions.get(name).copied());
             let group = group.filter(|index| {
                 is_primitive && self.entries[*index].stored.kind == ResourceKind::Group
             });
@@ -355,9 +337,8 @@ impl ImportedConfig {
             };
             let score = clamp_score(colocation.score);
             if let Some(name) = &colocation.rule {
-                let vms: Vec<usize> = vm_groups_in(dependent)
-                    .chain(vm_groups_in(primary))
-                    .collect();
+                let vms: Vec<usize> =
+                    vm_groups_in(dependent).chain(vm_groups_in(primary)).collect();
                 let has_rule = |vm: usize| {
                     has_matching_rule(plan, &plan.vms[vm], name, rules.get(name).copied(), score)
                 };

@@ -102,10 +102,7 @@ fn run_transitions<'a>(
         let before = state.as_ref().unwrap_or(cib);
         let outcome = Transition::run(layout, before, failed, settings, choices, budget)?;
         let prediction = outcome.prediction(layout, before, failed);
-        if reported
-            .as_ref()
-            .is_none_or(|reported| reported.succeeds() && !prediction.succeeds())
-        {
+        if reported.as_ref().is_none_or(|reported| reported.succeeds() && !prediction.succeeds()) {
             reported = Some(prediction);
         }
         match before.after_transition(&outcome.hosts, &outcome.instances) {

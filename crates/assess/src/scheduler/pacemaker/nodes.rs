@@ -41,10 +41,7 @@ impl Transition<'_> {
             *free -= needed;
         }
         self.counts[host] += u64::from(primitives);
-        let key = self
-            .ranking
-            .as_ref()
-            .map(|(_, attribute)| self.balanced_key(host, *attribute));
+        let key = self.ranking.as_ref().map(|(_, attribute)| self.balanced_key(host, *attribute));
         if let Some(((ranking, _), key)) = self.ranking.as_mut().zip(key) {
             ranking.set(host.position(), key);
         }
@@ -52,11 +49,8 @@ impl Transition<'_> {
 
     /// Orders nodes by free capacity, by their number of primitives, and by name. The low bits are the name's rank.
     fn balanced_key(&self, host: HostIndex, attribute: usize) -> i128 {
-        let free = if self.host_state.is_open(host) {
-            self.free(host)[attribute]
-        } else {
-            -i64::MAX
-        };
+        let free =
+            if self.host_state.is_open(host) { self.free(host)[attribute] } else { -i64::MAX };
         let rank = self.layout.simulator.nodes[host].name_rank;
         // The lowest key wins. Bits 0–15 are the rank, 16–63 the count, and the rest the negated
         // free capacity.
@@ -67,9 +61,7 @@ impl Transition<'_> {
     fn best_balanced_node(&mut self, attribute: usize) -> Option<HostIndex> {
         if self.ranking.is_none() {
             let hosts = self.layout.cluster.host_indices();
-            let keys: Vec<i128> = hosts
-                .map(|host| self.balanced_key(host, attribute))
-                .collect();
+            let keys: Vec<i128> = hosts.map(|host| self.balanced_key(host, attribute)).collect();
             self.ranking = Some((Tournament::new(&keys), attribute));
         }
         // The cast extracts the name's rank from the key.
@@ -88,9 +80,7 @@ impl Transition<'_> {
 
     /// The nodes that are up and have no negative score.
     pub(super) fn available(&self, scores: &[i32]) -> impl Iterator<Item = HostIndex> {
-        self.host_state
-            .open_hosts()
-            .filter(|host| scores[*host] >= 0)
+        self.host_state.open_hosts().filter(|host| scores[*host] >= 0)
     }
 
     /// The highest score of an available node, if there is one.
@@ -111,10 +101,8 @@ impl Transition<'_> {
         {
             return home;
         }
-        let tied: Vec<HostIndex> = self
-            .available(scores)
-            .filter(|host| scores[*host] == highest)
-            .collect();
+        let tied: Vec<HostIndex> =
+            self.available(scores).filter(|host| scores[*host] == highest).collect();
         let winners = possible_winners(&tied, |a, b| self.compare(a, b, home));
         self.choices.pick(&winners)
     }
@@ -204,13 +192,9 @@ impl Transition<'_> {
         nodes[..right].clone_into(left);
         for left_node in left.iter().copied() {
             let is_better = |right_node: &HostIndex| {
-                let by_state = self
-                    .host_state
-                    .is_open(left_node)
-                    .cmp(&self.host_state.is_open(*right_node));
-                by_state
-                    .then(self.compare(*right_node, left_node, None))
-                    .is_lt()
+                let by_state =
+                    self.host_state.is_open(left_node).cmp(&self.host_state.is_open(*right_node));
+                by_state.then(self.compare(*right_node, left_node, None)).is_lt()
             };
             while nodes.get(right).is_some_and(is_better) {
                 nodes[next] = nodes[right];
@@ -225,9 +209,7 @@ impl Transition<'_> {
     fn compare_capacity(&self, a: HostIndex, b: HostIndex) -> Ordering {
         let (a, b) = (self.free(a), self.free(b));
         let attributes = self.cib.compared_attributes.iter();
-        let votes: i32 = attributes
-            .map(|attribute| b[*attribute].cmp(&a[*attribute]) as i32)
-            .sum();
+        let votes: i32 = attributes.map(|attribute| b[*attribute].cmp(&a[*attribute]) as i32).sum();
         votes.cmp(&0)
     }
 

@@ -33,11 +33,7 @@ impl SortKeys {
         }
         let mut starts = Vec::with_capacity(profiles + 1);
         starts.push(0);
-        SortKeys {
-            weights,
-            values: Vec::with_capacity(4 * profiles),
-            starts,
-        }
+        SortKeys { weights, values: Vec::with_capacity(4 * profiles), starts }
     }
 
     /// Adds the next profile. `scores` begins with the best node.
@@ -47,11 +43,9 @@ impl SortKeys {
         home_score: i32,
         scores: impl Iterator<Item = (HostIndex, i32)>,
     ) {
-        self.values
-            .push((i64::from(priority) << 24) + i64::from(home_score));
+        self.values.push((i64::from(priority) << 24) + i64::from(home_score));
         for (host, score) in scores.filter(|(_, score)| *score != 0) {
-            self.values
-                .push(i64::from(score.signum()) * self.weights[host] + i64::from(score));
+            self.values.push(i64::from(score.signum()) * self.weights[host] + i64::from(score));
         }
         self.values.push(0);
         self.starts.push(self.values.len());
@@ -100,9 +94,8 @@ impl Transition<'_> {
     /// without changes, if some might not stay there.
     fn keep_in_place(&mut self, profiles: &[usize]) -> Option<()> {
         let cib = self.cib;
-        let home = cib.profiles[*profiles.first()?]
-            .home
-            .filter(|home| self.host_state.is_open(*home))?;
+        let home =
+            cib.profiles[*profiles.first()?].home.filter(|home| self.host_state.is_open(*home))?;
         let (mut total, mut count) = (Size::ZERO, 0);
         for index in profiles {
             let (profile, demand) = (&cib.profiles[*index], cib.shortcuts.totals.get(*index)?);
@@ -117,10 +110,7 @@ impl Transition<'_> {
         }
         self.fits(&total.0, home).then_some(())?;
         self.consume(&total.0, home, count);
-        for resource in profiles
-            .iter()
-            .filter_map(|index| cib.profiles[*index].sole_resource)
-        {
+        for resource in profiles.iter().filter_map(|index| cib.profiles[*index].sole_resource) {
             self.progress[resource] = AssignmentState::Assigned;
         }
         Some(())
@@ -146,9 +136,8 @@ impl Transition<'_> {
                     }
                     None => scores = self.location_scores(profile),
                 }
-                let home = profile
-                    .sole_resource
-                    .map_or(profile.home, |resource| cib.home(resource));
+                let home =
+                    profile.sole_resource.map_or(profile.home, |resource| cib.home(resource));
                 let home_score = home.map_or(-INFINITY, |home| scores[home]);
                 keys.push(
                     profile.priority,
@@ -159,11 +148,7 @@ impl Transition<'_> {
             }
             // A primary's primary is merged with a positive factor, which bans the nodes that are down.
             let has_bans = member.is_some_and(|member| member.position > 1);
-            let banned = if has_bans {
-                &nodes[self.online.len()..]
-            } else {
-                &[]
-            };
+            let banned = if has_bans { &nodes[self.online.len()..] } else { &[] };
             let stickiness = profile.stickiness.clamp(0, INFINITY);
             let home = profile.home.filter(|home| !banned.contains(home));
             let avoided = member
@@ -184,11 +169,7 @@ impl Transition<'_> {
             }
             let bans = banned.iter().map(|host| (*host, -INFINITY));
             let home_score = home.map_or(-INFINITY, |_| stickiness);
-            keys.push(
-                profile.priority,
-                home_score,
-                scores.into_iter().flatten().chain(bans),
-            );
+            keys.push(profile.priority, home_score, scores.into_iter().flatten().chain(bans));
         }
         Some(keys)
     }

@@ -38,10 +38,7 @@ impl TransitionOutcome {
         let mut decisions = Vec::with_capacity(self.sequence.len());
         let (mut rebooted, mut waits) = (Vec::new(), Vec::new());
         for resource in &self.sequence {
-            let Some(vm) = cib.resources[*resource]
-                .vm
-                .filter(|vm| layout.is_managed(*vm))
-            else {
+            let Some(vm) = cib.resources[*resource].vm.filter(|vm| layout.is_managed(*vm)) else {
                 continue;
             };
             let (home, host) = (layout.host_of(vm), self.hosts[*resource]);

@@ -39,11 +39,7 @@ impl ColocationSet {
 
     #[inline]
     pub(super) fn member(&self, position: usize, is_reversed: bool) -> usize {
-        self.members[if is_reversed {
-            self.members.len() - 1 - position
-        } else {
-            position
-        }]
+        self.members[if is_reversed { self.members.len() - 1 - position } else { position }]
     }
 
     /// The constraints of a resource set: a chain for affinity, and all pairs for anti-affinity.
@@ -81,22 +77,14 @@ pub(super) fn colocation_sets(
     let affinity = units.map(|unit| (&unit.vms, INFINITY, FailureUnit::Host));
     let mut sets = Vec::new();
     let mut is_approximate = !cluster.soft_affinity.is_empty() || !cluster.apart.is_empty();
-    for (vms, score, scope) in anti_affinity
-        .chain(affinity)
-        .filter(|rule| rule.0.len() > 1)
-    {
+    for (vms, score, scope) in anti_affinity.chain(affinity).filter(|rule| rule.0.len() > 1) {
         let selected = vms.iter().filter(|vm| is_selected(**vm));
         let mut members: Vec<usize> = selected.clone().filter_map(|vm| positions[*vm]).collect();
         members.sort_unstable();
         is_approximate |= !members.is_empty() && members.len() < selected.count();
         if members.len() > 1 {
             is_approximate |= score == SOFT_SCORE;
-            sets.push(ColocationSet {
-                members,
-                score,
-                scope,
-                is_simple: false,
-            });
+            sets.push(ColocationSet { members, score, scope, is_simple: false });
         }
     }
     crate::base::sorting::sort_by(&mut sets, |a, b| {

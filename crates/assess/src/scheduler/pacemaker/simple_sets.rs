@@ -21,18 +21,11 @@ impl<'a> Transition<'a> {
     #[inline]
     pub(super) fn simple_member(&self, profile: usize) -> Option<Member<'a>> {
         let (set_index, index) = (*self.cib.shortcuts.memberships.get(profile)?)?;
-        let (set, is_reversed) = (
-            &self.cib.sets[set_index],
-            self.settings.is_reversed(set_index),
-        );
+        let (set, is_reversed) = (&self.cib.sets[set_index], self.settings.is_reversed(set_index));
         set.has_closed_form(self.online.len()).then(|| Member {
             set,
             is_reversed,
-            position: if is_reversed {
-                set.members.len() - 1 - index
-            } else {
-                index
-            },
+            position: if is_reversed { set.members.len() - 1 - index } else { index },
         })
     }
 

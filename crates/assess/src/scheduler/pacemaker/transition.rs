@@ -119,10 +119,7 @@ impl<'a> Transition<'a> {
             free: cib.capacity.concat(),
             counts: vec![0; cib.capacity.len()],
             ranking: None,
-            scored: ScoreTable {
-                resources: &cib.resources,
-                by_profile: Vec::new(),
-            },
+            scored: ScoreTable { resources: &cib.resources, by_profile: Vec::new() },
             progress: vec![AssignmentState::Waiting; cib.resources.len()],
             outcome: TransitionOutcome::new(cib),
         };
@@ -131,10 +128,7 @@ impl<'a> Transition<'a> {
             if let Some(resource) = profile.sole_resource
                 && transition.simple_member(index).is_none()
             {
-                transition
-                    .scored
-                    .by_profile
-                    .resize_with(index + 1, ResourceScores::default);
+                transition.scored.by_profile.resize_with(index + 1, ResourceScores::default);
                 transition.scored[resource].scores = transition.location_scores(profile);
                 scored.push(resource);
             }
@@ -149,10 +143,7 @@ impl<'a> Transition<'a> {
     /// up.
     pub(super) fn demand(&self, resource: usize) -> &'a [i64] {
         let home = self.cib.profile(resource).home;
-        self.cib.demand(
-            resource,
-            !home.is_some_and(|home| self.host_state.is_open(home)),
-        )
+        self.cib.demand(resource, !home.is_some_and(|home| self.host_state.is_open(home)))
     }
 
     /// Whether the profile's possible owners permit this host.
@@ -160,10 +151,7 @@ impl<'a> Transition<'a> {
         if profile.allowed.is_none() || self.cib.unrestricted.contains(&host) {
             return true;
         }
-        let owners = Claim {
-            allowed: profile.allowed,
-            ..Claim::default()
-        };
+        let owners = Claim { allowed: profile.allowed, ..Claim::default() };
         let set = self.host_state.allowed(&owners);
         set.is_none_or(|set| self.layout.cluster.allowed_sets[set].contains(host))
     }
@@ -173,12 +161,9 @@ impl<'a> Transition<'a> {
     /// The order is imported scores, preferred owners, bans, and stickiness. A preferred owner gets
     /// a score only if it has none yet.
     pub(super) fn location_scores(&self, profile: &Profile) -> Vec<i32> {
-        let entry = profile
-            .sole_resource
-            .and_then(|resource| self.cib.entry(resource));
-        let is_vm = profile
-            .sole_resource
-            .is_none_or(|resource| self.cib.resources[resource].vm.is_some());
+        let entry = profile.sole_resource.and_then(|resource| self.cib.entry(resource));
+        let is_vm =
+            profile.sole_resource.is_none_or(|resource| self.cib.resources[resource].vm.is_some());
         let mut scores = vec![0; self.counts.len()];
         for (host, score) in entry.iter().flat_map(|entry| &entry.scores) {
             // A VM's imported ban or preference ends when its owners in the plan no longer show it.
@@ -192,11 +177,7 @@ impl<'a> Transition<'a> {
         // An exported restart preference consists of the current host and one other.
         let is_exported = self.cib.imported.is_some()
             && other_preferred.is_some_and(|other_preferred| other_preferred.len() == 1);
-        let highest = if is_exported {
-            RESTART_PREFERENCE
-        } else {
-            PREFERENCE
-        };
+        let highest = if is_exported { RESTART_PREFERENCE } else { PREFERENCE };
         let was_home = |host| {
             entry.is_some_and(|entry| !entry.scores.is_empty() && entry.hosts.contains(host))
         };
@@ -206,11 +187,8 @@ impl<'a> Transition<'a> {
                     (highest - rank * i32::from(self.settings.ranks_preferences)).max(1);
             }
         }
-        for host in self
-            .layout
-            .cluster
-            .host_indices()
-            .filter(|host| !self.is_allowed(profile, *host))
+        for host in
+            self.layout.cluster.host_indices().filter(|host| !self.is_allowed(profile, *host))
         {
             // An indirect ban comes from a resource that this one needs, so it is no location
             // score.
@@ -223,15 +201,9 @@ impl<'a> Transition<'a> {
             .sole_resource
             .is_some_and(|resource| self.cib.resources[resource].control == Control::Unmanaged);
         if let Some(home) = profile.home
-            && profile
-                .sole_resource
-                .is_none_or(|resource| self.cib.is_primitive(resource))
+            && profile.sole_resource.is_none_or(|resource| self.cib.is_primitive(resource))
         {
-            let stickiness = if is_unmanaged {
-                INFINITY
-            } else {
-                profile.stickiness.max(0)
-            };
+            let stickiness = if is_unmanaged { INFINITY } else { profile.stickiness.max(0) };
             scores[home] = add_scores(scores[home], stickiness);
         }
         scores
@@ -288,9 +260,7 @@ impl<'a> Transition<'a> {
         self.scored[last].dependents.extend(dependents);
         self.sort_colocations(first);
         self.sort_colocations(last);
-        cib.members(group)
-            .iter()
-            .try_for_each(|member| self.assign(*member, depth + 1))
+        cib.members(group).iter().try_for_each(|member| self.assign(*member, depth + 1))
     }
 
     /// Colocations apply by priority, then clones before groups before primitives, then by id.
@@ -312,10 +282,7 @@ impl<'a> Transition<'a> {
             sort_by_key(&mut entry.primaries, |colocation| key(colocation.primary));
         }
         if entry.dependents.len() > 1 {
-            sort_by_key(
-                &mut entry.dependents,
-                |colocation| key(colocation.dependent),
-            );
+            sort_by_key(&mut entry.dependents, |colocation| key(colocation.dependent));
         }
     }
 
@@ -362,9 +329,8 @@ impl<'a> Transition<'a> {
         self.budget.spend(self.counts.len())?;
         let colocated_demand = self.colocated_demand(resource)?;
         let mut scores = std::mem::take(&mut self.scored[resource].scores);
-        let fits_with_colocated = self
-            .available(&scores)
-            .any(|host| self.fits(&colocated_demand, host));
+        let fits_with_colocated =
+            self.available(&scores).any(|host| self.fits(&colocated_demand, host));
         let mut max_capacity_node = None;
         if fits_with_colocated {
             self.ban_full_nodes(&mut scores, &colocated_demand);
@@ -374,9 +340,8 @@ impl<'a> Transition<'a> {
             let available: Vec<HostIndex> = self.available(&scores).collect();
             self.ban_full_nodes(&mut scores, self.demand(resource));
             if let Some(highest) = self.highest_score(&scores) {
-                max_capacity_node = self
-                    .max_capacity_node(&available)
-                    .filter(|host| scores[*host] == highest);
+                max_capacity_node =
+                    self.max_capacity_node(&available).filter(|host| scores[*host] == highest);
             }
         }
         let host = max_capacity_node.or_else(|| self.best_node(&scores, home));

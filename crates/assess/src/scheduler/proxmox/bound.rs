@@ -92,10 +92,7 @@ struct MinMax {
 }
 
 impl MinMax {
-    const EMPTY: MinMax = MinMax {
-        min: f64::INFINITY,
-        max: 0.0,
-    };
+    const EMPTY: MinMax = MinMax { min: f64::INFINITY, max: 0.0 };
 
     fn include(&mut self, value: f64) {
         (self.min, self.max) = (self.min.min(value), self.max.max(value));

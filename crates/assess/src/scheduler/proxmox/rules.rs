@@ -40,10 +40,7 @@ impl Rules {
 
     /// A guest's affinity group, or else the guest alone.
     pub(super) fn group<'a>(&'a self, layout: &Layout, vm: &'a VmIndex) -> &'a [VmIndex] {
-        let group = layout
-            .simulator
-            .guest(&layout.cluster.vms[*vm])
-            .affinity_group;
+        let group = layout.simulator.guest(&layout.cluster.vms[*vm]).affinity_group;
         group
             .and_then(|group| self.affinity.get(&group))
             .map_or(std::slice::from_ref(vm), Vec::as_slice)
@@ -60,9 +57,8 @@ impl Rules {
         let (cluster, group) = (layout.cluster, self.group(layout, &vm));
         for member in group {
             for rule in cluster.hard_groups(&cluster.vms[*member].claim) {
-                for rival in self.anti_affinity[rule as usize]
-                    .iter()
-                    .filter(|rival| *rival != member)
+                for rival in
+                    self.anti_affinity[rule as usize].iter().filter(|rival| *rival != member)
                 {
                     // The manager extends a rule to the group on one side at a time.
                     let avoided = if *member == vm {
@@ -84,9 +80,7 @@ impl Rules {
         for node in group.iter().filter_map(|member| node_of(*member)) {
             *partners.entry(node).or_default() += 1;
         }
-        let permitted = partners
-            .into_iter()
-            .filter(|(node, _)| nodes.contains(node));
+        let permitted = partners.into_iter().filter(|(node, _)| nodes.contains(node));
         if let Some((node, _)) =
             permitted.min_by_key(|(node, count)| (-count, layout.simulator.nodes[*node].name_rank))
         {
@@ -117,12 +111,5 @@ pub(super) fn permits(layout: &Layout, free: &FreeCapacity, vm: VmIndex, node: H
 /// Whether a node is permitted for a guest and has its disks.
 pub(super) fn can_run(layout: &Layout, free: &FreeCapacity, vm: VmIndex, node: HostIndex) -> bool {
     let allowed = layout.cluster.vms[vm].claim.allowed;
-    allowed.is_none()
-        || free.is_legal(
-            &Claim {
-                allowed,
-                ..Claim::default()
-            },
-            node,
-        )
+    allowed.is_none() || free.is_legal(&Claim { allowed, ..Claim::default() }, node)
 }

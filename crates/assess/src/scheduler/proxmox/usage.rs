@@ -26,10 +26,7 @@ impl Usage {
 
     /// The CPU share and the memory share.
     pub(super) fn shares(&self, node: &Node) -> [f64; 2] {
-        [
-            self.cpus as f64 / f64::from(node.cpus),
-            self.memory as f64 / node.installed as f64,
-        ]
+        [self.cpus as f64 / f64::from(node.cpus), self.memory as f64 / node.installed as f64]
     }
 }
 
@@ -55,11 +52,7 @@ impl Loads {
     pub(super) fn by_shares<'a>(nodes: impl Iterator<Item = (&'a Node, Usage)>) -> Loads {
         let alternatives = nodes.map(|(node, usage)| {
             let size = [node.cpus.into(), node.installed as f64];
-            Alternative::new(
-                size,
-                [usage.cpus as f64, usage.memory as f64],
-                node.name_rank,
-            )
+            Alternative::new(size, [usage.cpus as f64, usage.memory as f64], node.name_rank)
         });
         Loads::Shares(alternatives.collect())
     }

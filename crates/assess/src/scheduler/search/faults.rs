@@ -52,10 +52,7 @@ impl Faults {
     }
 
     fn add_violation(&mut self, host: Option<HostIndex>, missing_kib: i64) {
-        self.score.violations = self
-            .score
-            .violations
-            .saturating_add(FAULT_KIB + missing_kib);
+        self.score.violations = self.score.violations.saturating_add(FAULT_KIB + missing_kib);
         self.hosts.extend(host);
     }
 }
@@ -100,11 +97,7 @@ impl<'a> Tester<'a> {
         Tester {
             simulator,
             cluster,
-            effort: Effort {
-                counts: false,
-                explains: false,
-                ..effort
-            },
+            effort: Effort { counts: false, explains: false, ..effort },
             watched,
             steps: 0,
             is_overwhelmed: false,
@@ -118,9 +111,7 @@ impl<'a> Tester<'a> {
             return None;
         }
         let mut budget = Budget::new(self.simulator.has_long_budget);
-        let restart = self
-            .simulator
-            .try_placement(cluster, placement, &mut budget);
+        let restart = self.simulator.try_placement(cluster, placement, &mut budget);
         self.steps += budget.used + self.preparation_steps();
         self.is_overwhelmed = budget.is_spent();
         // No placement confirms a scheduler whose rules are only approximated.
@@ -130,11 +121,8 @@ impl<'a> Tester<'a> {
             self.watch(restart.finding?.failed);
             return None;
         }
-        let level = survival::level(
-            &PlacementState::new(cluster, placement),
-            target(cluster),
-            self.effort,
-        );
+        let level =
+            survival::level(&PlacementState::new(cluster, placement), target(cluster), self.effort);
         self.steps += self.preparation_steps();
         if level.verdict != Verdict::Survives {
             self.is_overwhelmed =
@@ -149,19 +137,13 @@ impl<'a> Tester<'a> {
             .map(|(unit, host)| unit.home.filter(|_| unit.home == *host));
         let is_valid =
             audit::completed(cluster, &Placement(staying.collect()), placement).is_empty();
-        is_valid.then(|| Passing {
-            placement: placement.clone(),
-            restart,
-            level,
-        })
+        is_valid.then(|| Passing { placement: placement.clone(), restart, level })
     }
 
     fn watch(&mut self, failed: Vec<HostIndex>) {
         match self.watched.iter().position(|(other, _)| *other == failed) {
             Some(position) => self.watched[..=position].rotate_right(1),
-            None => self
-                .watched
-                .insert(0, (failed, is_sequential(self.cluster))),
+            None => self.watched.insert(0, (failed, is_sequential(self.cluster))),
         }
     }
 
@@ -173,12 +155,7 @@ impl<'a> Tester<'a> {
     where
         'a: 'p,
     {
-        Engine::new(Layout::new(
-            self.simulator,
-            self.cluster,
-            placement,
-            placement,
-        ))
+        Engine::new(Layout::new(self.simulator, self.cluster, placement, placement))
     }
 
     /// Scores a placement, and stops once the score of its failures exceeds `limit`.
@@ -214,10 +191,8 @@ impl<'a> Tester<'a> {
                 left[Dimension::Memory] += cluster.host(host).kept_free_at_start;
             }
             if !Size::ZERO.fits(&left) {
-                faults.add_violation(
-                    Some(host),
-                    left.0.iter().map(|amount| (-amount).max(0)).sum(),
-                );
+                faults
+                    .add_violation(Some(host), left.0.iter().map(|amount| (-amount).max(0)).sum());
             }
         }
         for group in &cluster.apart {
@@ -292,14 +267,10 @@ fn restart_fault(
 
 fn missing_memory(cluster: &Cluster, prediction: &Prediction) -> i64 {
     let excess = prediction.overcommitted.iter().map(|host| host.excess_kib);
-    let first = prediction
-        .shortfall
-        .map(|shortfall| shortfall.needed - shortfall.most_free.unwrap_or(0));
-    let others = prediction
-        .stranded
-        .iter()
-        .skip(1)
-        .map(|vm| cluster.vms[*vm].to_restart[Dimension::Memory]);
+    let first =
+        prediction.shortfall.map(|shortfall| shortfall.needed - shortfall.most_free.unwrap_or(0));
+    let others =
+        prediction.stranded.iter().skip(1).map(|vm| cluster.vms[*vm].to_restart[Dimension::Memory]);
     excess.chain(first).chain(others).sum()
 }
 
@@ -310,9 +281,7 @@ fn blocking_surplus(layout: &Layout, failed: &[HostIndex]) -> i64 {
     let free = layout.hard.after_failure_of(failed);
     let mut worst = 0;
     for priority in [Priority::High, Priority::Medium, Priority::Low] {
-        let peers = batches
-            .iter()
-            .filter(|batch| batch.is_required && batch.priority == priority);
+        let peers = batches.iter().filter(|batch| batch.is_required && batch.priority == priority);
         let Some(victim) = peers.max_by_key(|batch| batch.memory()) else {
             continue;
         };
@@ -321,10 +290,7 @@ fn blocking_surplus(layout: &Layout, failed: &[HostIndex]) -> i64 {
         });
         let mut surplus = rivals.map(|batch| batch.memory()).sum::<i64>() - victim.memory();
         let mut shortfall = victim.memory();
-        for host in free
-            .open_hosts()
-            .filter(|host| free.is_legal(&victim.claim, *host))
-        {
+        for host in free.open_hosts().filter(|host| free.is_legal(&victim.claim, *host)) {
             let slack = free.on_host(host)[Dimension::Memory] - victim.memory();
             surplus -= slack.max(0);
             shortfall = shortfall.min(-slack).max(0);
@@ -336,23 +302,14 @@ fn blocking_surplus(layout: &Layout, failed: &[HostIndex]) -> i64 {
 
 /// The memory that a brief search for the best restarts cannot place, if any.
 fn capacity_shortfall(state: &PlacementState, failed: &[HostIndex]) -> Option<i64> {
-    let effort = Effort {
-        steps: 100,
-        explains: false,
-        ..Effort::INTERACTIVE
-    };
+    let effort = Effort { steps: 100, explains: false, ..Effort::INTERACTIVE };
     let (Restart::Impossible(left, _) | Restart::Undecided(left)) =
         survival::test(state, failed, effort)
     else {
         return None;
     };
     let memory = left.lots.iter().map(|batch| {
-        state
-            .cluster
-            .kind(batch.kind)
-            .restart
-            .demand
-            .times(batch.count)[Dimension::Memory]
+        state.cluster.kind(batch.kind).restart.demand.times(batch.count)[Dimension::Memory]
     });
     Some(memory.sum::<i64>() + left.shortage.map_or(0, |shortage| shortage.missing))
 }

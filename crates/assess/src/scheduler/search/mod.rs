@@ -62,12 +62,7 @@ pub struct Search<'a> {
 impl<'a> Search<'a> {
     /// Prepares a search. `effort` limits the capacity check of each placement.
     pub fn new(simulator: &'a Simulator, cluster: &'a Cluster, effort: Effort) -> Search<'a> {
-        Search {
-            simulator,
-            cluster,
-            effort,
-            accepts: &|_| true,
-        }
+        Search { simulator, cluster, effort, accepts: &|_| true }
     }
 
     /// Adds a condition for passing, such as that the moves can be ordered.
@@ -94,11 +89,7 @@ impl<'a> Search<'a> {
                 if starts.contains(&start) {
                     continue;
                 }
-                let found = if starts.is_empty() {
-                    run.verify(&start)
-                } else {
-                    run.test(&start)
-                };
+                let found = if starts.is_empty() { run.verify(&start) } else { run.test(&start) };
                 if found.is_some() {
                     return found;
                 }
@@ -125,15 +116,10 @@ impl<'a> Search<'a> {
             accepted.broken_soft_rules = accepted.broken_soft_rules.min(possible.broken_soft_rules);
             accepted.unmet_preferences = accepted.unmet_preferences.min(possible.unmet_preferences);
         }
-        let starts = [Some(first), fewest_moves.cloned()]
-            .into_iter()
-            .flatten()
-            .collect();
-        self.run(
-            &space,
-            if is_new { PROPOSAL_STEPS } else { MOVE_STEPS },
-            |run| best_placement(run, starts, planned),
-        )
+        let starts = [Some(first), fewest_moves.cloned()].into_iter().flatten().collect();
+        self.run(&space, if is_new { PROPOSAL_STEPS } else { MOVE_STEPS }, |run| {
+            best_placement(run, starts, planned)
+        })
     }
 
     /// Evens out the load of a passing placement as far as it keeps passing.
@@ -155,11 +141,7 @@ impl<'a> Search<'a> {
         steps: u64,
         work: impl FnOnce(&mut Run) -> Option<Passing>,
     ) -> Option<Passing> {
-        let factor = if self.simulator.has_long_budget {
-            LONG_FACTOR
-        } else {
-            1
-        };
+        let factor = if self.simulator.has_long_budget { LONG_FACTOR } else { 1 };
         let mut run = Run {
             space,
             tester: Tester::new(self.simulator, self.cluster, self.effort),
@@ -190,9 +172,7 @@ impl Best {
 
     /// Whether it has no drawback, and takes at most this many moves.
     fn is_within(&self, moves: usize) -> bool {
-        self.0
-            .as_ref()
-            .is_some_and(|(rank, _)| !rank.has_drawbacks() && rank.moves <= moves)
+        self.0.as_ref().is_some_and(|(rank, _)| !rank.has_drawbacks() && rank.moves <= moves)
     }
 }
 
@@ -216,14 +196,9 @@ fn best_placement(
         try_sequences(run, &mut starts, &mut best);
     }
     if !best.is_within(usize::MAX) {
-        let solved = planned
-            .into_iter()
-            .flat_map(|planned| [space.aligned(planned), planned.clone()]);
-        for start in FILLS
-            .into_iter()
-            .map(|fill| space.refilled(fill))
-            .chain(solved)
-        {
+        let solved =
+            planned.into_iter().flat_map(|planned| [space.aligned(planned), planned.clone()]);
+        for start in FILLS.into_iter().map(|fill| space.refilled(fill)).chain(solved) {
             if !starts.contains(&start) {
                 let found = run.test(&start);
                 best.offer(run, found);
@@ -249,28 +224,13 @@ fn try_sequences(run: &mut Run, starts: &mut Vec<Placement>, best: &mut Best) {
         return;
     };
     let hosts = space.emptiest_hosts(&start);
-    let unit_size = space
-        .cluster
-        .failure_units
-        .iter()
-        .map(|unit| unit.hosts.len())
-        .max()
-        .unwrap_or(1);
+    let unit_size =
+        space.cluster.failure_units.iter().map(|unit| unit.hosts.len()).max().unwrap_or(1);
     let spares = target(space.cluster) as usize * unit_size;
-    let ranges = [
-        0..spares + 1,
-        0..spares,
-        0..hosts.len() / 2,
-        1..spares + 1,
-        2..spares + 2,
-    ];
-    let sources: Interner<&[HostIndex]> = ranges
-        .into_iter()
-        .filter_map(|range| hosts.get(range))
-        .collect();
-    let gatherings = sources
-        .into_iter()
-        .map(|sources| space.gathering(&start, sources));
+    let ranges = [0..spares + 1, 0..spares, 0..hosts.len() / 2, 1..spares + 1, 2..spares + 2];
+    let sources: Interner<&[HostIndex]> =
+        ranges.into_iter().filter_map(|range| hosts.get(range)).collect();
+    let gatherings = sources.into_iter().map(|sources| space.gathering(&start, sources));
     for moves in std::iter::once(space.leveling(&start, 0)).chain(gatherings) {
         let found = run.with_share(3, |run| run.follow(&start, &moves));
         best.offer(run, found);

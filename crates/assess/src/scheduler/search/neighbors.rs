@@ -12,9 +12,7 @@ fn sample<T: Copy>(items: &[T], count: usize) -> Vec<T> {
     if items.len() <= count {
         return items.to_vec();
     }
-    (0..count)
-        .map(|index| items[index * (items.len() - 1) / (count - 1)])
-        .collect()
+    (0..count).map(|index| items[index * (items.len() - 1) / (count - 1)]).collect()
 }
 
 /// The units and hosts to try from one placement.
@@ -61,19 +59,9 @@ impl<'a> Neighborhood<'a> {
                     entry.vms.first().map(|vm| space.cluster.vms[*vm].priority),
                 )
             });
-            units.extend(
-                sample(&distinct, width)
-                    .into_iter()
-                    .map(|unit: UnitIndex| (unit, host)),
-            );
+            units.extend(sample(&distinct, width).into_iter().map(|unit: UnitIndex| (unit, host)));
         }
-        Neighborhood {
-            space,
-            placement,
-            width,
-            units,
-            hosts,
-        }
+        Neighborhood { space, placement, width, units, hosts }
     }
 
     /// The moves to hosts that have capacity. A unit that needs a host anyway may also go to the
@@ -90,11 +78,7 @@ impl<'a> Neighborhood<'a> {
             targets.retain(|to| {
                 *to != from && (free.accepts(claim, *to) || is_waiting && free.is_legal(claim, *to))
             });
-            moves.extend(
-                sample(&targets, self.width)
-                    .into_iter()
-                    .map(|to| vec![(unit, to)]),
-            );
+            moves.extend(sample(&targets, self.width).into_iter().map(|to| vec![(unit, to)]));
             free.put(claim, from, 1);
         }
         moves

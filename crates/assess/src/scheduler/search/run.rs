@@ -33,17 +33,12 @@ impl Run<'_> {
 
     /// Runs the full checks, whatever steps remain.
     pub(super) fn verify(&mut self, placement: &Placement) -> Option<Passing> {
-        self.tester
-            .verify(placement)
-            .filter(|_| (self.accepts)(placement))
+        self.tester.verify(placement).filter(|_| (self.accepts)(placement))
     }
 
     /// Like [`Run::verify`], but faster for a placement that probably fails.
     pub(super) fn test(&mut self, placement: &Placement) -> Option<Passing> {
-        self.tester
-            .score(placement, 0)
-            .is_empty()
-            .then(|| self.verify(placement))?
+        self.tester.score(placement, 0).is_empty().then(|| self.verify(placement))?
     }
 
     /// Greedy best-first search for a passing placement. Swaps are tried only where no move lowers the score.
@@ -52,10 +47,7 @@ impl Run<'_> {
         starts: &[Placement],
         allows_drawbacks: bool,
     ) -> Option<Passing> {
-        let mut frontier = Frontier {
-            allows_drawbacks,
-            ..Frontier::default()
-        };
+        let mut frontier = Frontier { allows_drawbacks, ..Frontier::default() };
         if let Some(found) = self.visit(&mut frontier, starts.iter().cloned(), i64::MAX) {
             return Some(found);
         }
@@ -63,23 +55,15 @@ impl Run<'_> {
             let (score, _, position) = frontier.queue.pop_first()?;
             let (placement, faults) = frontier.nodes[position].clone();
             let neighborhood = Neighborhood::new(self.space, &placement, &faults.hosts);
-            let limit = if score.failures == 0 {
-                i64::MAX
-            } else {
-                score.failures.saturating_mul(2)
-            };
+            let limit =
+                if score.failures == 0 { i64::MAX } else { score.failures.saturating_mul(2) };
             for changes in [Neighborhood::moves, Neighborhood::swaps] {
-                let neighbors = changes(&neighborhood)
-                    .into_iter()
-                    .map(|moves| after(&placement, &moves));
+                let neighbors =
+                    changes(&neighborhood).into_iter().map(|moves| after(&placement, &moves));
                 if let Some(found) = self.visit(&mut frontier, neighbors, limit) {
                     return Some(found);
                 }
-                if frontier
-                    .queue
-                    .first()
-                    .is_some_and(|(next, ..)| *next < score)
-                {
+                if frontier.queue.first().is_some_and(|(next, ..)| *next < score) {
                     break;
                 }
             }
@@ -118,9 +102,7 @@ impl Run<'_> {
                 // The full checks may have added a failure to watch.
                 faults = self.tester.score(&placement, limit);
             }
-            frontier
-                .queue
-                .insert((faults.score, rank.moves, frontier.nodes.len()));
+            frontier.queue.insert((faults.score, rank.moves, frontier.nodes.len()));
             frontier.nodes.push((placement, faults));
         }
         best.map(|(_, found)| found)
@@ -147,9 +129,8 @@ impl Run<'_> {
     pub(super) fn absorb(&mut self, mut current: Passing, moves: &[Move]) -> Passing {
         let mut pending = std::collections::VecDeque::from([moves]);
         let mut drawbacks = self.space.rank(&current.placement).drawbacks;
-        while let Some(part) = pending
-            .pop_front()
-            .filter(|part| !part.is_empty() && self.has_steps())
+        while let Some(part) =
+            pending.pop_front().filter(|part| !part.is_empty() && self.has_steps())
         {
             let changed = after(&current.placement, part);
             let new_drawbacks = self.space.rank(&changed).drawbacks;

@@ -108,13 +108,8 @@ impl<'a> Space<'a> {
 
     /// The moves that would return each moved unit to its current host.
     pub(super) fn returns(&self, placement: &Placement) -> Vec<Move> {
-        let moved = self
-            .units
-            .iter()
-            .filter(|unit| self.has_left_home(placement, **unit));
-        moved
-            .filter_map(|unit| Some((*unit, self.origin.host_of(*unit)?)))
-            .collect()
+        let moved = self.units.iter().filter(|unit| self.has_left_home(placement, **unit));
+        moved.filter_map(|unit| Some((*unit, self.origin.host_of(*unit)?))).collect()
     }
 
     pub(super) fn rank(&self, placement: &Placement) -> Rank {
@@ -125,9 +120,7 @@ impl<'a> Space<'a> {
                 - free.on_host(*host)[Dimension::Memory];
             i128::from(used) * i128::from(used_share(&free, *host))
         };
-        let moved_vms = returns
-            .iter()
-            .flat_map(|(unit, _)| &self.cluster.unit(*unit).vms);
+        let moved_vms = returns.iter().flat_map(|(unit, _)| &self.cluster.unit(*unit).vms);
         Rank {
             drawbacks: Drawbacks {
                 empty_hosts: all.empty_hosts.saturating_sub(self.accepted.empty_hosts),

@@ -51,10 +51,7 @@ impl Space<'_> {
         let slot =
             |unit: UnitIndex, host: Option<HostIndex>| (self.compatible.unit(unit).kind, host);
         for &(unit, _) in &returns {
-            arrivals
-                .entry(slot(unit, target.host_of(unit)))
-                .or_default()
-                .push(unit);
+            arrivals.entry(slot(unit, target.host_of(unit))).or_default().push(unit);
         }
         for (unit, home) in returns {
             let host = placement.host_of(unit);
@@ -111,9 +108,7 @@ impl Space<'_> {
     pub(super) fn gathering(&self, placement: &Placement, sources: &[HostIndex]) -> Vec<Move> {
         let (mut free, mut moves) = (self.free(placement, true).without(sources), Vec::new());
         for &unit in &self.units {
-            if !placement
-                .host_of(unit)
-                .is_some_and(|host| sources.contains(&host))
+            if !placement.host_of(unit).is_some_and(|host| sources.contains(&host))
                 || !self.is_untied(unit)
             {
                 continue;
@@ -144,10 +139,7 @@ impl Space<'_> {
                 .iter()
                 .take_while(|from| used_share(&free, **from) - used_share(&free, to) > gap);
             let Some((from, unit)) = sources.find_map(|from| {
-                Some((
-                    *from,
-                    self.leveling_unit(&free, &by_host[*from], *from, to)?,
-                ))
+                Some((*from, self.leveling_unit(&free, &by_host[*from], *from, to)?))
             }) else {
                 hosts.pop();
                 continue;

@@ -34,10 +34,7 @@ fn fragmented_free_capacity_tolerates_no_failure() {
     let Answer::Impossible(refutation) = &answers.planned else {
         panic!("{:?}", answers.planned);
     };
-    assert_eq!(
-        replay::refutation(&answers.cluster, 0, refutation),
-        Check::Holds
-    );
+    assert_eq!(replay::refutation(&answers.cluster, 0, refutation), Check::Holds);
 }
 
 /// Ganeti's test `shared-n1-failure` with one node offline. Nodes A to D have 4096 MiB each. C runs
@@ -53,9 +50,7 @@ fn plan_with_offline_node(node: usize) -> Plan {
 /// As with `hbal -O nodeA`, nodes B, C and D each have 1096 MiB free and take one instance.
 #[test]
 fn offline_node_is_drained() {
-    let answers = assess(&plan_with_offline_node(0), Effort::THOROUGH)
-        .answers
-        .unwrap();
+    let answers = assess(&plan_with_offline_node(0), Effort::THOROUGH).answers.unwrap();
     assert_eq!(answers.basis, Basis::Completed(3));
     let mut instances = [0; 4];
     for unit in answers.cluster.unit_indices() {
@@ -69,9 +64,7 @@ fn offline_node_is_drained() {
 /// instances gives 3000 + 1000, 4 × 1000 and 4 × 1000 MiB on the three nodes.
 #[test]
 fn draining_large_instance_requires_moving_others() {
-    let answers = assess(&plan_with_offline_node(2), Effort::THOROUGH)
-        .answers
-        .unwrap();
+    let answers = assess(&plan_with_offline_node(2), Effort::THOROUGH).answers.unwrap();
     assert_eq!(answers.levels[0].verdict, Verdict::Fails);
     let worst = answers.levels[0].worst.as_ref().unwrap();
     assert_eq!(worst.left_over.len(), 1);
@@ -90,12 +83,8 @@ fn drained_vm_joins_its_affinity_group_if_it_fits() {
             vm.affinity = Some("together".to_owned());
         }
         let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-        let homes: Vec<Option<u32>> = answers
-            .placement
-            .0
-            .iter()
-            .map(|host| Some((*host)?.0))
-            .collect();
+        let homes: Vec<Option<u32>> =
+            answers.placement.0.iter().map(|host| Some((*host)?.0)).collect();
         assert_eq!(homes, [Some(0), Some(host)], "{gib} GiB");
         assert_eq!(answers.levels[0].verdict, Verdict::Survives);
         assert!(answers.cluster.breaks_rules());

@@ -47,8 +47,5 @@ fn vms_without_a_host_are_placed_first() {
     let one_failure = levels.find(|level| level.failures == 1).unwrap();
     assert_eq!(one_failure.verdict, Verdict::Survives);
     let without_sites = simple_plan(&[64; 2], &[(8, 0)]);
-    assert_eq!(
-        answers(&without_sites).by_site(&without_sites, Effort::QUICK),
-        None
-    );
+    assert_eq!(answers(&without_sites).by_site(&without_sites, Effort::QUICK), None);
 }

@@ -30,30 +30,15 @@ fn summary_after(change: impl FnOnce(&mut Plan)) -> Summary {
 fn sole_concern(summary: &Summary) -> (CheckKind, CheckState, bool) {
     let concerns: Vec<_> = summary.concerns().collect();
     assert_eq!(concerns.len(), 1, "{summary:#?}");
-    (
-        concerns[0].kind,
-        concerns[0].state,
-        concerns[0].blocks_requirement,
-    )
+    (concerns[0].kind, concerns[0].state, concerns[0].blocks_requirement)
 }
 
 #[test]
 fn omitted_settings_of_manual_plan_are_assumed() {
     let summary = summary_after(|_| {});
     assert_eq!(summary.status, SummaryStatus::Safe);
-    assert!(
-        summary
-            .checks
-            .iter()
-            .map(|check| &check.kind)
-            .eq(CheckKind::ALL)
-    );
-    for kind in [
-        CheckKind::Storage,
-        CheckKind::Rules,
-        CheckKind::Ha,
-        CheckKind::Inventory,
-    ] {
+    assert!(summary.checks.iter().map(|check| &check.kind).eq(CheckKind::ALL));
+    for kind in [CheckKind::Storage, CheckKind::Rules, CheckKind::Ha, CheckKind::Inventory] {
         assert_eq!(summary.state(kind), CheckState::Assumed);
     }
     let vsphere = summary_after(|plan| plan.platform = PlatformId::Vsphere8);
@@ -66,10 +51,7 @@ fn a_protected_vm_that_is_down_fails_capacity() {
         plan.hosts[3].state = HostState::Offline;
         plan.vms[3].possible_owners = vec!["h3".to_owned()];
     });
-    assert_eq!(
-        sole_concern(&summary),
-        (CheckKind::Capacity, CheckState::Fail, true)
-    );
+    assert_eq!(sole_concern(&summary), (CheckKind::Capacity, CheckState::Fail, true));
     assert!(summary.headline.contains("v3"));
 }
 
@@ -85,40 +67,22 @@ fn an_exceeded_platform_limit_fails_capacity() {
 #[test]
 fn ha_fails_if_it_is_off_or_protects_nothing() {
     let disabled = summary_after(|plan| plan.policy.ha_enabled = Some(false));
-    let unprotected = summary_after(|plan| {
-        plan.vms
-            .iter_mut()
-            .for_each(|vm| vm.highly_available = false)
-    });
+    let unprotected =
+        summary_after(|plan| plan.vms.iter_mut().for_each(|vm| vm.highly_available = false));
     for summary in [disabled, unprotected] {
-        assert_eq!(
-            sole_concern(&summary),
-            (CheckKind::Ha, CheckState::Fail, true)
-        );
+        assert_eq!(sole_concern(&summary), (CheckKind::Ha, CheckState::Fail, true));
     }
     let partly_protected = summary_after(|plan| plan.vms[2].highly_available = false);
     assert_eq!(partly_protected.status, SummaryStatus::Safe);
-    assert!(
-        partly_protected
-            .check(CheckKind::Ha)
-            .unwrap()
-            .reason()
-            .contains("v2")
-    );
+    assert!(partly_protected.check(CheckKind::Ha).unwrap().reason().contains("v2"));
 }
 
 #[test]
 fn a_cluster_in_which_no_vm_can_restart_is_not_safe() {
     let local = summary_after(|plan| plan.vms.iter_mut().for_each(|vm| vm.local_disks = true));
-    assert_eq!(
-        sole_concern(&local),
-        (CheckKind::Ha, CheckState::Fail, true)
-    );
+    assert_eq!(sole_concern(&local), (CheckKind::Ha, CheckState::Fail, true));
     let bound = summary_after(|plan| plan.vms.iter_mut().for_each(|vm| vm.host_bound = true));
-    assert_eq!(
-        sole_concern(&bound),
-        (CheckKind::Ha, CheckState::Unconfirmed, false)
-    );
+    assert_eq!(sole_concern(&bound), (CheckKind::Ha, CheckState::Unconfirmed, false));
 }
 
 #[test]
@@ -126,20 +90,14 @@ fn static_memory_cannot_be_overcommitted_on_hyper_v() {
     let summary = summary_after(|plan| {
         plan.policy.memory_overcommit = Some(headroom::units::Percent::new(150))
     });
-    assert_eq!(
-        sole_concern(&summary),
-        (CheckKind::Restart, CheckState::Unconfirmed, false)
-    );
+    assert_eq!(sole_concern(&summary), (CheckKind::Restart, CheckState::Unconfirmed, false));
 }
 
 #[test]
 fn the_witness_of_two_storage_hosts_is_an_assumption() {
     let mut plan = simple_plan(&[128; 2], &[(8, 0)]);
     plan.platform = PlatformId::NutanixAhv;
-    assert_eq!(
-        answers(&plan).summary().state(CheckKind::Storage),
-        CheckState::Assumed
-    );
+    assert_eq!(answers(&plan).summary().state(CheckKind::Storage), CheckState::Assumed);
 }
 
 #[test]
@@ -147,12 +105,8 @@ fn a_high_cpu_ratio_needs_a_limit() {
     let with_limit = |count: u32, limit: Option<u64>| {
         summary_after(|plan| {
             plan.hosts.iter_mut().for_each(|host| host.cores = 1);
-            plan.vms
-                .iter_mut()
-                .for_each(|vm| (vm.count, vm.vcpus) = (count, 2));
-            (0..)
-                .zip(&mut plan.vms)
-                .for_each(|(index, vm)| vm.name = format!("g{index}-"));
+            plan.vms.iter_mut().for_each(|vm| (vm.count, vm.vcpus) = (count, 2));
+            (0..).zip(&mut plan.vms).for_each(|(index, vm)| vm.name = format!("g{index}-"));
             plan.policy.vcpus_per_core = limit.map(CpuRatio::new);
         })
     };
@@ -162,14 +116,8 @@ fn a_high_cpu_ratio_needs_a_limit() {
         sole_concern(&with_limit(4, None)),
         (CheckKind::Cpu, CheckState::Unconfirmed, false)
     );
-    assert_eq!(
-        with_limit(4, Some(16)).state(CheckKind::Cpu),
-        CheckState::Pass
-    );
-    assert_eq!(
-        with_limit(4, Some(10)).state(CheckKind::Cpu),
-        CheckState::Fail
-    );
+    assert_eq!(with_limit(4, Some(16)).state(CheckKind::Cpu), CheckState::Pass);
+    assert_eq!(with_limit(4, Some(10)).state(CheckKind::Cpu), CheckState::Fail);
 }
 
 #[test]
@@ -183,10 +131,7 @@ fn an_unknown_witness_location_blocks_a_requirement() {
         plan.storage.kind = Some(StorageKind::External);
         plan.storage.place = Some(headroom::model::WitnessPlace::Elsewhere);
     });
-    assert_eq!(
-        sole_concern(&summary),
-        (CheckKind::Quorum, CheckState::Unconfirmed, true)
-    );
+    assert_eq!(sole_concern(&summary), (CheckKind::Quorum, CheckState::Unconfirmed, true));
 }
 
 #[test]
@@ -215,10 +160,7 @@ fn disks_larger_than_their_pool_fail_unless_they_are_thin() {
             plan.vms[0].disk_used = used.map(DiskSpace::from_gigabytes);
         })
     };
-    assert_eq!(
-        sole_concern(&with_usage(None)),
-        (CheckKind::Storage, CheckState::Fail, true)
-    );
+    assert_eq!(sole_concern(&with_usage(None)), (CheckKind::Storage, CheckState::Fail, true));
     assert_eq!(with_usage(Some(100)).status, SummaryStatus::Safe);
 }
 
@@ -232,10 +174,7 @@ fn an_import_note_never_improves_a_failed_check() {
             ImportNote::read(CheckKind::Inventory),
         ];
     });
-    assert_eq!(
-        sole_concern(&summary),
-        (CheckKind::Ha, CheckState::Fail, true)
-    );
+    assert_eq!(sole_concern(&summary), (CheckKind::Ha, CheckState::Fail, true));
     assert_eq!(summary.state(CheckKind::Inventory), CheckState::Pass);
 }
 
@@ -243,23 +182,14 @@ fn an_import_note_never_improves_a_failed_check() {
 fn a_standalone_host_and_an_empty_cluster_get_no_status() {
     let standalone = answers(&simple_plan(&[64], &[(8, 0)])).summary();
     let empty = summary_after(|plan| plan.vms.clear());
-    assert_eq!(
-        [standalone.status, empty.status],
-        [SummaryStatus::NotApplicable; 2]
-    );
-    assert_eq!(
-        (standalone.unmet(false).count(), empty.unmet(true).count()),
-        (1, 0)
-    );
+    assert_eq!([standalone.status, empty.status], [SummaryStatus::NotApplicable; 2]);
+    assert_eq!((standalone.unmet(false).count(), empty.unmet(true).count()), (1, 0));
 }
 
 #[test]
 fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
     let results = |summary: &Summary| {
-        let checks = summary
-            .checks
-            .iter()
-            .map(|check| (check.state, check.blocks_requirement));
+        let checks = summary.checks.iter().map(|check| (check.state, check.blocks_requirement));
         (summary.status, checks.collect::<Vec<_>>())
     };
     let mut statuses = std::collections::BTreeSet::new();
@@ -271,11 +201,7 @@ fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
         let shared = link::decode(&link::encode(&saved)).unwrap();
         assert_eq!(answers(&shared).summary(), summary, "seed {seed}");
         let anonymous = link::decode(&link::encode(&link::anonymized(&plan))).unwrap();
-        assert_eq!(
-            results(&answers(&anonymous).summary()),
-            results(&summary),
-            "seed {seed}"
-        );
+        assert_eq!(results(&answers(&anonymous).summary()), results(&summary), "seed {seed}");
     }
     assert!(statuses.len() >= 4, "{statuses:?}");
 }
@@ -288,10 +214,7 @@ fn a_site_failure_needs_specified_storage() {
             host.site = Some(format!("site of {}", host.name));
         }
     });
-    assert_eq!(
-        sole_concern(&summary),
-        (CheckKind::Storage, CheckState::Unconfirmed, false)
-    );
+    assert_eq!(sole_concern(&summary), (CheckKind::Storage, CheckState::Unconfirmed, false));
 }
 
 #[test]

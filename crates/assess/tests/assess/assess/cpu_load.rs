@@ -9,14 +9,8 @@ use test_support::simple::answers;
 /// Three hosts of 60 GHz with 30 VMs of `vcpus` each, and a total measured load of `gigahertz`.
 fn plan_with_load(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
     let mut plan = Plan::empty("", PlatformId::HyperV2022);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("h1", Memory::from_gib(512), 24)
-    });
-    plan.vms.push(VmGroup {
-        count: 30,
-        ..VmGroup::new("vm1", Memory::from_gib(4), vcpus)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(512), 24) });
+    plan.vms.push(VmGroup { count: 30, ..VmGroup::new("vm1", Memory::from_gib(4), vcpus) });
     plan.set_cpu_load(Megahertz::new(gigahertz * 1000), is_peak);
     plan
 }
@@ -27,10 +21,7 @@ fn cpu_check_state(plan: &Plan) -> CheckState {
 
 #[test]
 fn the_load_must_fit_after_the_failure() {
-    assert_eq!(
-        cpu_check_state(&plan_with_load(120, 4, false)),
-        CheckState::Pass
-    );
+    assert_eq!(cpu_check_state(&plan_with_load(120, 4, false)), CheckState::Pass);
     let summary = answers(&plan_with_load(144, 4, false)).summary();
     let check = summary.concerns().next().unwrap();
     assert_eq!(check.state, CheckState::Unconfirmed);
@@ -69,23 +60,14 @@ fn a_ratio_target_replaces_the_default_and_limits_no_host() {
     assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.vms[0].count += 1;
     let summary = answers(&plan).summary();
-    let concerns: Vec<_> = summary
-        .concerns()
-        .map(|check| (check.kind, check.state))
-        .collect();
+    let concerns: Vec<_> = summary.concerns().map(|check| (check.kind, check.state)).collect();
     assert_eq!(concerns, [(CheckKind::Cpu, CheckState::Unconfirmed)]);
 }
 
 #[test]
 fn only_a_peak_confirms_a_high_ratio() {
-    assert_eq!(
-        cpu_check_state(&plan_with_load(20, 16, false)),
-        CheckState::Unconfirmed
-    );
-    assert_eq!(
-        cpu_check_state(&plan_with_load(20, 16, true)),
-        CheckState::Pass
-    );
+    assert_eq!(cpu_check_state(&plan_with_load(20, 16, false)), CheckState::Unconfirmed);
+    assert_eq!(cpu_check_state(&plan_with_load(20, 16, true)), CheckState::Pass);
 }
 
 #[test]
@@ -103,10 +85,7 @@ fn advice_and_sizing_provide_for_the_load() {
     assert_eq!(fixes.actions[0].plan.host_count(), 4);
     assert_eq!(cpu_check_state(&fixes.actions[0].plan), CheckState::Pass);
     let mut request = Request::default();
-    request.hosts.push(HostModel {
-        memory: Memory::from_gib(1024),
-        cores: 16,
-    });
+    request.hosts.push(HostModel { memory: Memory::from_gib(1024), cores: 16 });
     let sizing = size(&[plan], &request, Effort::QUICK).unwrap();
     // Hosts of 40 GHz take 32 GHz at the default target.
     let design = sizing.options[0].design.as_ref().unwrap();

@@ -14,9 +14,7 @@ use test_support::wording;
 
 /// VMs without hosts that fill five hosts to the last GiB, so that the sixth stays empty.
 fn tight_plan() -> Plan {
-    let vms = [
-        37, 36, 37, 90, 43, 40, 40, 77, 42, 39, 50, 69, 50, 47, 50, 53, 56, 50, 46, 48,
-    ];
+    let vms = [37, 36, 37, 90, 43, 40, 40, 77, 42, 39, 50, 69, 50, 47, 50, 53, 56, 50, 46, 48];
     let mut plan = simple_plan(&[200; 6], &vms.map(|gib| (gib, 0)));
     for vm in &mut plan.vms {
         vm.current_hosts.clear();

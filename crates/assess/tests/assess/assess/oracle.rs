@@ -46,11 +46,7 @@ fn current_placements_agree_with_the_oracle() {
             completed += 1;
             check_completed(seed, &current, &case, &answers);
         }
-        if case
-            .vms
-            .iter()
-            .any(|vm| vm.is_active && vm.current_host.is_none())
-        {
+        if case.vms.iter().any(|vm| vm.is_active && vm.current_host.is_none()) {
             continue;
         }
         let oracle = Oracle::new(&case);
@@ -78,10 +74,7 @@ fn current_placements_agree_with_the_oracle() {
         check_soft_rules(seed, &generated, &case, &answers);
         check_outcomes(seed, &case, &answers);
     }
-    assert!(
-        undecided * 100 <= tested,
-        "{undecided} of {tested} levels are undecided"
-    );
+    assert!(undecided * 100 <= tested, "{undecided} of {tested} levels are undecided");
     // At least 5% of the cases must make the engine place VMs.
     assert!(completed * 20 >= total, "{completed}");
     println!("{total} clusters, {completed} completed, {tested} levels, {undecided} undecided");
@@ -131,17 +124,10 @@ fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, orac
             Verdict::Fails => !survives,
             Verdict::Undecided => true,
         };
-        assert!(
-            is_correct,
-            "seed {seed}, k {failures}: {level:?} of {plan:?}"
-        );
+        assert!(is_correct, "seed {seed}, k {failures}: {level:?} of {plan:?}");
     }
     // Check the failure of each single host too, unless it is the only one.
-    for host in answers
-        .cluster
-        .hosts_in_service()
-        .filter(|_| units.concat().len() > 1)
-    {
+    for host in answers.cluster.hosts_in_service().filter(|_| units.concat().len() > 1) {
         let outcome = answers.fail(&[host], Effort::THOROUGH);
         let has_quorum = match generated.quorum_and_storage.quorum {
             Some(_) => quorum_oracle::keeps_quorum_without_host(&plan, host.position()),
@@ -179,9 +165,8 @@ fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &Answers)
     // A VM that stays down is in no rule for Headroom, but would anchor the oracle's affinity group.
     let all_participate = case.vms.iter().all(|vm| vm.is_active);
     let is_comparable = survives && all_participate && answers.basis == Basis::Given;
-    let Some(strict) = generated
-        .with_hard_rules()
-        .filter(|_| is_comparable && !generated.rules.is_empty())
+    let Some(strict) =
+        generated.with_hard_rules().filter(|_| is_comparable && !generated.rules.is_empty())
     else {
         return;
     };
@@ -192,18 +177,12 @@ fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &Answers)
     // A placement that violates a hard rule may keep a soft rule that contradicts it.
     let is_exact =
         case.after_failure == AfterFailure::RestartOnly && !answers.cluster.breaks_rules();
-    assert!(
-        !(is_exact && can_be_kept && is_reported),
-        "seed {seed}: {generated:?}"
-    );
+    assert!(!(is_exact && can_be_kept && is_reported), "seed {seed}: {generated:?}");
 }
 
 /// Whether a result was withheld because it failed the internal audit, which must never happen.
 fn is_withheld(assessment: &Assessment) -> bool {
-    assessment
-        .problems
-        .iter()
-        .any(|problem| problem.code == Code(2090))
+    assessment.problems.iter().any(|problem| problem.code == Code(2090))
 }
 
 /// Checks that VMs without a host were given valid ones, and that a placement reported as
@@ -219,10 +198,7 @@ fn check_completed(seed: u64, current: &Case, case: &Case, answers: &Answers) {
     );
     // The engine claims that the VMs without a host cannot all be placed.
     if answers.homeless_reason.is_some() {
-        assert!(
-            !Oracle::new(current).can_be_completed(),
-            "seed {seed}: {current:?}"
-        );
+        assert!(!Oracle::new(current).can_be_completed(), "seed {seed}: {current:?}");
     }
 }
 
@@ -235,9 +211,7 @@ fn check_outcomes(seed: u64, case: &Case, answers: &Answers) {
             let cluster = &answers.cluster;
             let violations = audit::outcome(cluster, &answers.placement, outcome.claimed());
             assert!(
-                violations
-                    .iter()
-                    .all(|violation| !caused_by_restart(violation, &outcome, answers)),
+                violations.iter().all(|violation| !caused_by_restart(violation, &outcome, answers)),
                 "seed {seed}: {violations:?}"
             );
         }
@@ -247,10 +221,7 @@ fn check_outcomes(seed: u64, case: &Case, answers: &Answers) {
 /// Checks that the worst failure is survived once the rules reported as blocking are removed.
 fn check_blocking_rules(seed: u64, case: &Case, answers: &Answers) {
     let blame = &answers.blame_for_loss;
-    let failing = answers
-        .levels
-        .iter()
-        .find(|level| level.verdict == Verdict::Fails);
+    let failing = answers.levels.iter().find(|level| level.verdict == Verdict::Fails);
     let Some(worst) = failing.and_then(|level| level.worst.as_ref()) else {
         assert!(blame.rules.is_empty(), "seed {seed}: {blame:?}");
         return;
@@ -259,23 +230,11 @@ fn check_blocking_rules(seed: u64, case: &Case, answers: &Answers) {
     let survives = |case: &Case| Oracle::new(case).survives(&failed);
     // Either all rules must be removed together, or any one is enough.
     let relaxed_cases: Vec<Case> = if blame.together {
-        vec![
-            blame
-                .rules
-                .iter()
-                .fold(case.clone(), |case, rule| case.without_rule(rule)),
-        ]
+        vec![blame.rules.iter().fold(case.clone(), |case, rule| case.without_rule(rule))]
     } else {
-        blame
-            .rules
-            .iter()
-            .map(|rule| case.without_rule(rule))
-            .collect()
+        blame.rules.iter().map(|rule| case.without_rule(rule)).collect()
     };
-    assert!(
-        relaxed_cases.iter().all(survives),
-        "seed {seed}: {blame:?} {case:?}"
-    );
+    assert!(relaxed_cases.iter().all(survives), "seed {seed}: {blame:?} {case:?}");
 }
 
 fn rearranges_between_failures(case: &Case) -> bool {
@@ -302,19 +261,14 @@ fn caused_by_restart(
 /// Whether a refutation rests on an exhaustive search. It cannot be replayed, so the oracle's
 /// search verifies it.
 fn is_proof_by_search(reason: &Reason) -> bool {
-    matches!(
-        reason,
-        Reason::NoPlacement { .. } | Reason::Exhausted { .. }
-    )
+    matches!(reason, Reason::NoPlacement { .. } | Reason::Exhausted { .. })
 }
 
 /// Checks the counts and the capacity verdict for one number of failures against the oracle.
 fn compare_level(seed: u64, plan: &Plan, level: &Level, oracle: &Oracle) {
     let survived = oracle.survived(level.failures);
-    let (sets, survived_count) = (
-        survived.len() as u64,
-        survived.iter().filter(|survives| **survives).count(),
-    );
+    let (sets, survived_count) =
+        (survived.len() as u64, survived.iter().filter(|survives| **survives).count());
     assert_eq!(level.sets, sets, "seed {seed}");
     assert!(
         level.survived <= survived_count as u64 && level.failed <= sets - survived_count as u64,
@@ -404,8 +358,5 @@ fn planned_placements_agree_with_the_oracle() {
         }
     }
     println!("{total} clusters, {undecided} undecided");
-    assert!(
-        undecided * 10 <= total,
-        "{undecided} of {total} are undecided"
-    );
+    assert!(undecided * 10 <= total, "{undecided} of {total} are undecided");
 }

@@ -32,13 +32,7 @@ fn collect_schema_paths(
         children.extend(schema.pointer(name.trim_start_matches('#')));
     }
     for keyword in ["anyOf", "oneOf", "allOf"] {
-        children.extend(
-            subschema
-                .get(keyword)
-                .and_then(Value::as_array)
-                .into_iter()
-                .flatten(),
-        );
+        children.extend(subschema.get(keyword).and_then(Value::as_array).into_iter().flatten());
     }
     let mut has_fields = false;
     for child in children {
@@ -64,11 +58,7 @@ fn collect_schema_paths(
 /// prefix.
 fn is_irrelevant(field: &str) -> bool {
     let matches_field = |entry: &&str| {
-        if entry.ends_with('.') {
-            field.starts_with(*entry)
-        } else {
-            field == *entry
-        }
+        if entry.ends_with('.') { field.starts_with(*entry) } else { field == *entry }
     };
     IRRELEVANT.iter().any(matches_field)
 }
@@ -76,10 +66,7 @@ fn is_irrelevant(field: &str) -> bool {
 #[test]
 fn every_field_is_modeled_or_irrelevant() {
     let fields = schema_fields();
-    assert!(
-        fields.contains("vms.dynamicMemory.startupMib"),
-        "{fields:?}"
-    );
+    assert!(fields.contains("vms.dynamicMemory.startupMib"), "{fields:?}");
     let unknown: Vec<&String> = fields
         .iter()
         .filter(|field| !COVERED.contains(&field.as_str()) && !is_irrelevant(field))
@@ -89,10 +76,7 @@ fn every_field_is_modeled_or_irrelevant() {
         "teach the oracle (tests/support/src/oracle) these fields, or say why they have no bearing \
          on placement: {unknown:?}"
     );
-    let obsolete: Vec<&&str> = COVERED
-        .iter()
-        .filter(|field| !fields.contains(**field))
-        .collect();
+    let obsolete: Vec<&&str> = COVERED.iter().filter(|field| !fields.contains(**field)).collect();
     assert!(obsolete.is_empty(), "no such fields: {obsolete:?}");
 }
 
@@ -106,10 +90,7 @@ fn random_cases_exercise_every_modeled_field() {
             collect_value_paths(&document::to_value(&case.plan()), "", &mut seen);
         }
     }
-    let missing: Vec<&&str> = COVERED
-        .iter()
-        .filter(|field| !seen.contains(**field))
-        .collect();
+    let missing: Vec<&&str> = COVERED.iter().filter(|field| !seen.contains(**field)).collect();
     assert!(missing.is_empty(), "{missing:?}");
 }
 
@@ -122,9 +103,7 @@ fn collect_value_paths(value: &Value, path: &str, seen: &mut BTreeSet<String>) {
                 collect_value_paths(value, &format!("{path}{dot}{name}"), seen);
             }
         }
-        Value::Array(items) => items
-            .iter()
-            .for_each(|item| collect_value_paths(item, path, seen)),
+        Value::Array(items) => items.iter().for_each(|item| collect_value_paths(item, path, seen)),
         _ => {}
     }
     seen.insert(path.to_owned());

@@ -55,10 +55,7 @@ fn levels_of_both<'a>(
 /// Disables the file of failing seeds. The failing plan is printed, and is more useful as a
 /// scenario.
 fn config() -> ProptestConfig {
-    ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    }
+    ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
 }
 
 proptest! {
@@ -326,11 +323,7 @@ fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
         let all_hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
         let _ = answers.fail(&all_hosts, EFFORT);
     }
-    prop_assert!(
-        start.elapsed() < Duration::from_secs(20),
-        "took {:?}",
-        start.elapsed()
-    );
+    prop_assert!(start.elapsed() < Duration::from_secs(20), "took {:?}", start.elapsed());
     Ok(())
 }
 
@@ -345,9 +338,7 @@ fn permuted(plan: &Plan, seed: u64) -> Plan {
 /// A Fisher-Yates shuffle driven by a linear congruential generator.
 fn shuffle<T>(items: &mut [T], mut seed: u64) {
     for end in (1..items.len()).rev() {
-        seed = seed
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
+        seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         items.swap(end, (seed >> 33) as usize % (end + 1));
     }
 }

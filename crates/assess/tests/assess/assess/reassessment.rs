@@ -33,12 +33,8 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
             vm.affinity = Some("pair".to_owned());
         }
         let before = answers(&plan);
-        let advice = fewest_moves(
-            &before.cluster,
-            &before.planned,
-            &before.migration,
-            Effort::THOROUGH,
-        );
+        let advice =
+            fewest_moves(&before.cluster, &before.planned, &before.migration, Effort::THOROUGH);
         let Advice::Moves(moves) = advice else {
             continue;
         };
@@ -48,27 +44,17 @@ fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
         }
         let final_placement = moves.leads_to(&before.cluster);
         for vm in &before.cluster.vms {
-            let host = vm
-                .unit
-                .and_then(|unit| final_placement.host_of(unit))
-                .unwrap();
+            let host = vm.unit.and_then(|unit| final_placement.host_of(unit)).unwrap();
             plan.vms[vm.group].current_hosts = vec![before.cluster.host_name(host)];
         }
         let after = answers(&plan);
-        assert_eq!(
-            after.levels[1].verdict,
-            Verdict::Survives,
-            "seed {seed}: {plan:?}"
-        );
+        assert_eq!(after.levels[1].verdict, Verdict::Survives, "seed {seed}: {plan:?}");
         moved_count += 1;
         reunited_count +=
             u32::from(!before.cluster.apart.is_empty() && after.cluster.apart.is_empty());
     }
     println!("{moved_count} clusters with moves, in {reunited_count} a group came together");
-    assert!(
-        moved_count > 300 && reunited_count > 40,
-        "{moved_count}, {reunited_count}"
-    );
+    assert!(moved_count > 300 && reunited_count > 40, "{moved_count}, {reunited_count}");
 }
 
 /// v0 runs on h0, but its only possible owner is h1. It can restart there, but once it has moved
@@ -98,15 +84,10 @@ fn host_storage_never_survives_failure_of_all_hosts() {
         plan.storage.drives = Some(4);
         plan.storage.protection = Some(Protection::TwoCopies);
         for is_sequential in [false, true] {
-            let pool = StorageModel::from_cluster(&answers(&plan).cluster)
-                .unwrap()
-                .pools[0]
+            let pool = StorageModel::from_cluster(&answers(&plan).cluster).unwrap().pools[0]
                 .with_sequential_failures(is_sequential);
             let survived = pool.tolerated_failures().unwrap();
-            assert!(
-                (survived as usize) < host_count,
-                "{survived} of {host_count}"
-            );
+            assert!((survived as usize) < host_count, "{survived} of {host_count}");
         }
     }
 }

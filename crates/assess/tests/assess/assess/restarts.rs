@@ -9,10 +9,7 @@ use test_support::simple::{answers, simple_plan};
 #[track_caller]
 fn assert_stays_down(plan: &Plan, expected: &[Option<StaysDown>]) {
     let times = answers(plan).migration;
-    let actual: Vec<_> = times
-        .iter()
-        .map(|vm_times| vm_times.unplanned.err())
-        .collect();
+    let actual: Vec<_> = times.iter().map(|vm_times| vm_times.unplanned.err()).collect();
     assert_eq!(actual, expected);
 }
 
@@ -22,10 +19,7 @@ fn vm_restarts_only_if_another_host_has_capacity() {
     // Either VM of h0 fits on h1, but not both, so the second stays down.
     let competing = simple_plan(&[64, 44], &[(30, 0), (30, 0), (4, 1)]);
     assert_stays_down(&competing, &[None, no_capacity, None]);
-    assert_stays_down(
-        &simple_plan(&[64; 2], &[(40, 0), (40, 1)]),
-        &[no_capacity; 2],
-    );
+    assert_stays_down(&simple_plan(&[64; 2], &[(40, 0), (40, 1)]), &[no_capacity; 2]);
     assert_stays_down(&simple_plan(&[64], &[(8, 0)]), &[no_capacity]);
     let mut bound = simple_plan(&[64; 2], &[(8, 0), (8, 1)]);
     bound.vms[0].host_bound = true;
@@ -39,10 +33,7 @@ fn reports_group_that_restarts_only_partly() {
     plan.vms[0].current_hosts = vec!["h0".to_owned(), "h1".to_owned()];
     // If h0 fails, the 34 GiB free on h1 take only the larger of its two VMs. If h1 fails, h0 has
     // only 14 GiB free.
-    assert_stays_down(
-        &plan,
-        &[Some(StaysDown::SomeNoRoom), Some(StaysDown::NoRoom)],
-    );
+    assert_stays_down(&plan, &[Some(StaysDown::SomeNoRoom), Some(StaysDown::NoRoom)]);
 }
 
 #[test]

@@ -61,10 +61,7 @@ fn preferred_owners_do_not_override_hard_anti_affinity() {
     }
     let answers = answers(&plan);
     let hosts = [planned_host(&answers, 0), planned_host(&answers, 1)];
-    assert!(
-        hosts.contains(&"h1".to_owned()) && hosts[0] != hosts[1],
-        "{hosts:?}"
-    );
+    assert!(hosts.contains(&"h1".to_owned()) && hosts[0] != hosts[1], "{hosts:?}");
 }
 
 /// Both VMs are pinned to h1 and must not share a host, so no placement exists however many hosts
@@ -156,12 +153,7 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     let text = report::placement::basis(&assessed.cluster, assessed.basis);
     wording::check(&text, &["2"]);
     let times = &assessed.migration;
-    let advice = fewest_moves(
-        &assessed.cluster,
-        &assessed.planned,
-        times,
-        Effort::THOROUGH,
-    );
+    let advice = fewest_moves(&assessed.cluster, &assessed.planned, times, Effort::THOROUGH);
     let Advice::Moves(moves) = &advice else {
         panic!("{advice:?}");
     };
@@ -172,21 +164,10 @@ fn a_host_in_maintenance_is_emptied_by_moves() {
     assert!(moves.steps.iter().all(|step| step.time.total.is_some()));
     // The destinations match the assessed placement.
     let target = |unit: UnitIndex| assessed.placement.host_of(unit);
-    assert!(
-        moves
-            .steps
-            .iter()
-            .all(|step| Some(step.to) == target(step.unit))
-    );
-    assert!(
-        moves.are_fewest() && moves.proof == Proof::Mending,
-        "{moves:?}"
-    );
+    assert!(moves.steps.iter().all(|step| Some(step.to) == target(step.unit)));
+    assert!(moves.are_fewest() && moves.proof == Proof::Mending, "{moves:?}");
     let rows = report::placement::moves(&assessed);
-    assert!(
-        rows.iter()
-            .any(|row| row.vm == VmIndex(0) && row.from == HostIndex(0))
-    );
+    assert!(rows.iter().any(|row| row.vm == VmIndex(0) && row.from == HostIndex(0)));
 }
 
 /// A plan with one VM for each host index in `homes`. Each VM runs with 1 GiB, but needs
@@ -224,19 +205,9 @@ fn only_restarting_vms_need_their_startup_memory() {
     wording::record(&reason);
     // The only VM of h0 fits exactly into the free memory of h1.
     let plan = dynamic_memory_plan(&[10, 10], &[0, 1, 1, 1, 1, 1, 1], 4);
-    assert_eq!(
-        answers(&plan)
-            .fail(&[HostIndex(0)], Effort::THOROUGH)
-            .verdict,
-        Verdict::Survives
-    );
+    assert_eq!(answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict, Verdict::Survives);
     let plan = dynamic_memory_plan(&[10, 10], &[0, 1, 1, 1, 1, 1, 1, 1], 4);
-    assert_eq!(
-        answers(&plan)
-            .fail(&[HostIndex(0)], Effort::THOROUGH)
-            .verdict,
-        Verdict::Fails
-    );
+    assert_eq!(answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH).verdict, Verdict::Fails);
 }
 
 /// If a VM's assigned memory exceeds its startup memory, a restart needs the larger amount by
@@ -272,10 +243,8 @@ fn a_planned_placement_leaves_capacity_for_startup_memory() {
         counts[*host] += 1;
     }
     for failed in 0..3 {
-        let restart_slots: u64 = (0..3)
-            .filter(|host| *host != failed)
-            .map(|host| (12 - counts[host]) / 2)
-            .sum();
+        let restart_slots: u64 =
+            (0..3).filter(|host| *host != failed).map(|host| (12 - counts[host]) / 2).sum();
         assert!(counts[failed] <= restart_slots, "{counts:?}");
     }
 }
@@ -321,11 +290,7 @@ fn places_all_vms_even_if_no_failure_can_be_survived() {
     let mut plan = simple_plan(&[0, 0, 0], &[(3, 2), (6, 0), (2, 0), (3, 0), (6, 0)]);
     plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
     plan.policy.anti_affinity_is_hard = Some(true);
-    for (host, (mib, cores)) in plan
-        .hosts
-        .iter_mut()
-        .zip([(9_953, 6), (9_953, 9), (9_123, 9)])
-    {
+    for (host, (mib, cores)) in plan.hosts.iter_mut().zip([(9_953, 6), (9_953, 9), (9_123, 9)]) {
         (host.memory, host.cores) = (Memory::from_mib(mib), cores);
     }
     for (vm, vcpus) in plan.vms.iter_mut().zip([3, 3, 2, 2, 5]) {
@@ -339,11 +304,7 @@ fn places_all_vms_even_if_no_failure_can_be_survived() {
     plan.vms[2].possible_owners = ["h0", "h1", "h2"].map(str::to_owned).to_vec();
     plan.vms[4].highly_available = false;
     let assessed = answers(&plan);
-    assert!(
-        matches!(assessed.planned, Answer::Impossible(_)),
-        "{:?}",
-        assessed.planned
-    );
+    assert!(matches!(assessed.planned, Answer::Impossible(_)), "{:?}", assessed.planned);
     assert_eq!(assessed.levels[0].verdict, Verdict::Survives);
     assert_eq!(assessed.levels[1].verdict, Verdict::Fails);
 }

@@ -10,9 +10,8 @@ use test_support::wording;
 
 /// Two hosts of 64 GiB, with VMs that run with 4 GiB and need 16 GiB to start.
 fn dynamic_memory_plan(vms_per_host: u64) -> Plan {
-    let vms: Vec<(u64, usize)> = (0..2 * vms_per_host)
-        .map(|index| (4, index as usize % 2))
-        .collect();
+    let vms: Vec<(u64, usize)> =
+        (0..2 * vms_per_host).map(|index| (4, index as usize % 2)).collect();
     let mut plan = simple_plan(&[64, 64], &vms);
     for vm in &mut plan.vms {
         vm.power = Power::Running;
@@ -34,14 +33,8 @@ fn sequential_restarts_need_startup_memory_for_one_vm_at_a_time() {
         let answers = answers(&dynamic_memory_plan(vms_per_host));
         assert_eq!(answers.tolerated(), Some(0), "{vms_per_host}: all at once");
         let variants = answers.variants.iter();
-        let actual: Vec<_> = variants
-            .map(|variant| (variant.count, variant.tolerated))
-            .collect();
-        assert_eq!(
-            actual,
-            [(MemoryAccounting::GivingBack, Some(expected))],
-            "{vms_per_host}"
-        );
+        let actual: Vec<_> = variants.map(|variant| (variant.count, variant.tolerated)).collect();
+        assert_eq!(actual, [(MemoryAccounting::GivingBack, Some(expected))], "{vms_per_host}");
     }
 }
 

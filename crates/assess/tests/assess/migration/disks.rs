@@ -50,13 +50,7 @@ fn simulated_seconds(write_rate: f64, replica_age: Option<u64>) -> f64 {
 
 #[test]
 fn the_formula_agrees_with_a_simulation() {
-    for (megabytes, age) in [
-        (0, None),
-        (10, None),
-        (90, None),
-        (5, Some(60)),
-        (80, Some(300)),
-    ] {
+    for (megabytes, age) in [(0, None), (10, None), (90, None), (5, Some(60)), (80, Some(300))] {
         let time = disk_copy(megabytes, age).while_running().unwrap();
         let expected = simulated_seconds(megabytes as f64 * 1e6, age);
         assert_near(time.as_secs_f64(), expected, 1e-3);

@@ -57,18 +57,13 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
         let plan = headroom::read_plan(plan.to_string()).unwrap().plan;
         let assessed = headroom::to_json(&headroom::analyze(&plan), &[]);
         let assessed: Value = serde_json::from_str(&assessed).unwrap();
-        let (assessed, estimated) = (
-            &assessed["answers"]["migration"]["vms"][0],
-            estimate_json(&input),
-        );
+        let (assessed, estimated) =
+            (&assessed["answers"]["migration"]["vms"][0], estimate_json(&input));
         // In JSON, `bands` has the ranges, and `helps` the remedies for a migration that stalls.
         let ranges = &assessed["bands"];
         assert!(ranges["quickDowntime"].is_object(), "{input}");
         assert_eq!(estimated["live"]["total"], ranges["liveTotal"], "{input}");
-        assert_eq!(
-            estimated["live"]["downtime"], ranges["liveDowntime"],
-            "{input}"
-        );
+        assert_eq!(estimated["live"]["downtime"], ranges["liveDowntime"], "{input}");
         assert_eq!(estimated["live"]["helps"], ranges["helps"], "{input}");
         assert_eq!(estimated["quick"]["downtime"], ranges["quickDowntime"]);
         assert_eq!(
@@ -94,10 +89,7 @@ fn entered_memory_is_never_sent_faster_than_the_line_rate() {
                     let Some(live) = link.live else { continue };
                     let bits = scenario.inputs.in_use.bytes() * 8.0 / compression;
                     let min_seconds = bits / link.speed.bits_per_second() as f64;
-                    assert!(
-                        live.total.low.as_secs_f64() >= min_seconds,
-                        "{request:?} {link:?}"
-                    );
+                    assert!(live.total.low.as_secs_f64() >= min_seconds, "{request:?} {link:?}");
                     checked += 1;
                 }
             }
@@ -128,11 +120,8 @@ fn compares_three_workloads_if_none_is_specified() {
     let keys: Vec<&Value> = workloads.iter().map(|entry| &entry["workload"]).collect();
     assert_eq!(keys, ["idle", "general", "database-write"]);
     assert_eq!(estimated["live"], workloads[1]["live"]);
-    let likely = |index: usize| {
-        workloads[index]["live"]["total"]["likelySeconds"]
-            .as_f64()
-            .unwrap()
-    };
+    let likely =
+        |index: usize| workloads[index]["live"]["total"]["likelySeconds"].as_f64().unwrap();
     assert!(likely(0) < likely(1) && likely(1) < likely(2));
 }
 
@@ -140,17 +129,10 @@ fn compares_three_workloads_if_none_is_specified() {
 fn the_required_link_is_the_slowest_that_meets_the_duration() {
     let mut with_deadline = request(64, 10, General);
     with_deadline.max_duration = Some(Duration::from_secs(60));
-    let required = estimate(&with_deadline)
-        .unwrap()
-        .main
-        .required_link
-        .unwrap();
+    let required = estimate(&with_deadline).unwrap().main.required_link.unwrap();
     assert_eq!(required.likely, Some(BitRate::from_gigabits(25)));
     let total = |gigabits| {
-        let ranges = estimate(&request(64, gigabits, General))
-            .unwrap()
-            .main
-            .ranges;
+        let ranges = estimate(&request(64, gigabits, General)).unwrap().main.ranges;
         ranges.live.unwrap().total.likely.as_secs()
     };
     assert!(total(25) < 60 && total(10) > 60);
@@ -169,11 +151,7 @@ fn suggests_a_sufficient_setting_if_no_link_is_enough() {
 
     let mut short_duration = request(64, 10, General);
     short_duration.max_duration = Some(Duration::from_secs(12));
-    let required = estimate(&short_duration)
-        .unwrap()
-        .main
-        .required_link
-        .unwrap();
+    let required = estimate(&short_duration).unwrap().main.required_link.unwrap();
     let (streams, speed) = required.with_streams.unwrap();
     (short_duration.streams, short_duration.link_speed) = (Some(streams), Some(speed));
     let live = estimate(&short_duration).unwrap().main.ranges.live.unwrap();
@@ -208,11 +186,8 @@ fn invalid_input_is_rejected() {
         json!({"memoryMib": 1024, "maxDowntimeSeconds": -1}),
         json!({"memoryMib": 1024, "replicated": true}),
     ];
-    let unreadable = [
-        json!({"memoryMib": 1024, "workload": "unknown"}),
-        json!({"memory": 1024}),
-        json!([1024]),
-    ];
+    let unreadable =
+        [json!({"memoryMib": 1024, "workload": "unknown"}), json!({"memory": 1024}), json!([1024])];
     let assert_rejected = |input: Value, code| {
         let result = request_from_json(&input.to_string()).and_then(|request| estimate(&request));
         assert_eq!(result.unwrap_err().code.0, code, "{input}");
@@ -223,10 +198,7 @@ fn invalid_input_is_rejected() {
     for input in unreadable {
         assert_rejected(input, UNREADABLE_OPTIONS);
     }
-    assert_rejected(
-        json!({"memoryMib": 1024, "platform": "unknown"}),
-        UNKNOWN_PLATFORM,
-    );
+    assert_rejected(json!({"memoryMib": 1024, "platform": "unknown"}), UNKNOWN_PLATFORM);
 }
 
 #[test]

@@ -14,32 +14,20 @@ fn every_time_of_a_vm_has_an_explanation() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 2);
     vm.workload.dirty_rate = Some(ByteRate::from_megabytes(5));
     let plan = plan(PlatformId::HyperV2022, &[vm]);
-    let explanations = [
-        explain::quick(&plan, 0),
-        explain::live(&plan, 0),
-        outage::explain::unplanned(&plan, 0),
-    ];
+    let explanations =
+        [explain::quick(&plan, 0), explain::live(&plan, 0), outage::explain::unplanned(&plan, 0)];
     for explanation in explanations {
         let explanation = explanation.expect("Hyper-V has all three times");
         assert!(!explanation.result.is_empty());
         assert!(explanation.inputs.len() >= 3, "{explanation:?}");
         for input in explanation.inputs {
-            assert!(
-                !input.value.is_empty() && !input.origin.is_empty(),
-                "{input:?}"
-            );
+            assert!(!input.value.is_empty() && !input.origin.is_empty(), "{input:?}");
         }
     }
     let live = explain::live(&plan, 0);
-    let pinned = live
-        .iter()
-        .flat_map(|live| &live.inputs)
-        .find(|input| input.value == "5 MB/s")
-        .unwrap();
-    assert_eq!(
-        pinned.origin,
-        headroom::settings::Origin::Pinned.to_string()
-    );
+    let pinned =
+        live.iter().flat_map(|live| &live.inputs).find(|input| input.value == "5 MB/s").unwrap();
+    assert_eq!(pinned.origin, headroom::settings::Origin::Pinned.to_string());
     wording::record(&format!("{}: {}", pinned.name, pinned.origin));
     assert_eq!(explain::live(&plan, 1), None);
 }
@@ -67,15 +55,9 @@ fn the_sweep_has_a_point_for_every_pair() {
     assert_eq!(points[5].memory, memories[1]);
     assert_eq!(points[5].link_speed, speeds[1]);
     for row in points.chunks(4) {
-        let totals: Vec<_> = row
-            .iter()
-            .filter_map(|point| point.live?.times())
-            .map(|times| times.total)
-            .collect();
+        let totals: Vec<_> =
+            row.iter().filter_map(|point| point.live?.times()).map(|times| times.total).collect();
         assert_eq!(totals.len(), 4);
-        assert!(
-            totals.windows(2).all(|pair| pair[1] <= pair[0]),
-            "{totals:?}"
-        );
+        assert!(totals.windows(2).all(|pair| pair[1] <= pair[0]), "{totals:?}");
     }
 }

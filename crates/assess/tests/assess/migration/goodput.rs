@@ -36,22 +36,14 @@ fn assert_goodput(gigabits: u64, mtu: u32, megabytes: f64) {
 /// IP and TCP headers take 52 bytes, and Ethernet framing adds 38.
 #[test]
 fn headers_are_subtracted() {
-    for (gigabits, megabytes) in [
-        (1, 117.7),
-        (10, 1177.0),
-        (25, 2942.0),
-        (40, 4707.0),
-        (100, 11_768.0),
-    ] {
+    for (gigabits, megabytes) in
+        [(1, 117.7), (10, 1177.0), (25, 2942.0), (40, 4707.0), (100, 11_768.0)]
+    {
         assert_goodput(gigabits, 1500, megabytes);
     }
-    for (gigabits, megabytes) in [
-        (1, 123.8),
-        (10, 1238.0),
-        (25, 3094.0),
-        (40, 4950.0),
-        (100, 12_376.0),
-    ] {
+    for (gigabits, megabytes) in
+        [(1, 123.8), (10, 1238.0), (25, 3094.0), (40, 4950.0), (100, 12_376.0)]
+    {
         assert_goodput(gigabits, 9000, megabytes);
     }
     assert_eq!(goodput::efficiency(1500), Percent::from_hundredths(9415));
@@ -135,10 +127,7 @@ fn the_default_stream_limit_is_higher_on_faster_links() {
     assert_near(goodput_at(25), 1_375.0, 1e-4);
     let actual = environment.link_speed_for(ByteRate::from_megabytes(1_000));
     assert_eq!(actual, Some(BitRate::from_gigabits(25)));
-    assert_eq!(
-        environment.link_speed_for(ByteRate::from_megabytes(2_000)),
-        None
-    );
+    assert_eq!(environment.link_speed_for(ByteRate::from_megabytes(2_000)), None);
 }
 
 /// 10 GbE at an MTU of 1500: 1448 of 1542 bytes with a VLAN tag; 1440 of 1538 with RDMA.

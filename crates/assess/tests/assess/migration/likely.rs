@@ -21,17 +21,11 @@ fn point_estimates_equal_the_likely_values_of_the_ranges() {
             let live = times.live.and_then(|live| live.times());
             assert_eq!(
                 live.map(|live| [live.total, live.downtime]),
-                ranges
-                    .live
-                    .map(|live| [live.total.likely, live.downtime.likely]),
+                ranges.live.map(|live| [live.total.likely, live.downtime.likely]),
                 "{platform:?}"
             );
             let quick = times.quick.ok().map(|quick| quick.downtime());
-            assert_eq!(
-                quick,
-                ranges.quick.map(|quick| quick.likely),
-                "{platform:?}"
-            );
+            assert_eq!(quick, ranges.quick.map(|quick| quick.likely), "{platform:?}");
             let outage = times.unplanned.map(|outage| outage.total());
             assert_eq!(outage, Ok(ranges.outage.likely), "{platform:?}");
         }

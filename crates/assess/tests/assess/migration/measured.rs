@@ -192,11 +192,7 @@ fn error_stats(rows: impl Iterator<Item = (f64, f64)>) -> [[f64; 2]; 2] {
     [&mut total, &mut blackout].map(|values| {
         values.sort_by(f64::total_cmp);
         let (middle, is_even) = (values.len() / 2, values.len() % 2 == 0);
-        let lower = if is_even {
-            values[middle - 1]
-        } else {
-            values[middle]
-        };
+        let lower = if is_even { values[middle - 1] } else { values[middle] };
         [(lower + values[middle]) / 2.0, values[values.len() - 1]]
     })
 }
@@ -254,10 +250,7 @@ fn the_disturbed_row_matches_at_its_actual_throughput() {
     let row = rows_in_mode(Link).find(|row| row.id == DISTURBED).unwrap();
     let sent = predict(row).times().unwrap().sent.bytes();
     assert!((sent / SENT - 1.0).abs() < 0.01, "{sent}");
-    let slower = Row {
-        goodput_mb_s: 373.1 / 8.0,
-        ..*row
-    };
+    let slower = Row { goodput_mb_s: 373.1 / 8.0, ..*row };
     let (total, blackout) = errors(&slower).unwrap();
     assert!(total <= 6.0 && blackout <= 75.0);
 }
@@ -272,12 +265,9 @@ fn bandwidth_limited_migrations() {
 
 #[test]
 fn migrations_with_optional_qemu_features() {
-    for (mode, max_percent) in [
-        (LinkAutoConverge, 6.0),
-        (LinkStreams, 4.0),
-        (LinkDelta, 8.0),
-        (LinkPostCopy, 3.0),
-    ] {
+    for (mode, max_percent) in
+        [(LinkAutoConverge, 6.0), (LinkStreams, 4.0), (LinkDelta, 8.0), (LinkPostCopy, 3.0)]
+    {
         let [total, _] = error_stats(rows_in_mode(mode).filter_map(errors));
         assert!(total[MAXIMUM] <= max_percent, "{mode:?}: {total:?}");
     }

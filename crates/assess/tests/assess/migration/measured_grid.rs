@@ -56,9 +56,7 @@ fn parse_row(line: &'static str) -> Row {
         limited_by: cells[0],
         auto_converges: live.rule.slows_guest,
         predicted: outcome(&live),
-        measured: number(10)
-            .zip(number(12))
-            .map(|(total, blackout)| [total, blackout]),
+        measured: number(10).zip(number(12)).map(|(total, blackout)| [total, blackout]),
     }
 }
 

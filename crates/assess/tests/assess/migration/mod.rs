@@ -33,10 +33,7 @@ const QEMU: StopRule = StopRule {
     sent_times_memory: None,
     slows_guest: false,
 };
-const NO_OVERHEAD: LiveOverhead = LiveOverhead {
-    setup: Duration::ZERO,
-    resume: Duration::ZERO,
-};
+const NO_OVERHEAD: LiveOverhead = LiveOverhead { setup: Duration::ZERO, resume: Duration::ZERO };
 
 /// A pre-copy migration at 100 MB/s. The guest rewrites all its memory sequentially, at
 /// `dirty_megabytes` MB/s.
@@ -66,10 +63,7 @@ fn migration(in_use: Memory, dirty_megabytes: u64, rule: StopRule) -> Migration 
 
 /// A plan with these VMs and every setting at its default.
 fn plan(platform: PlatformId, vms: &[VmGroup]) -> Plan {
-    Plan {
-        vms: vms.to_vec(),
-        ..Plan::empty("test", platform)
-    }
+    Plan { vms: vms.to_vec(), ..Plan::empty("test", platform) }
 }
 
 /// Asserts that the relative error is at most `tolerance`.

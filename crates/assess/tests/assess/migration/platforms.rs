@@ -28,12 +28,8 @@ fn live_ranges(request: &EstimateRequest) -> MigrationRanges {
 
 #[test]
 fn vmotion_fills_fast_links_from_version_7() {
-    let seconds = |platform, link| {
-        live_ranges(&request(platform, 512, link))
-            .total
-            .likely
-            .as_secs_f64()
-    };
+    let seconds =
+        |platform, link| live_ranges(&request(platform, 512, link)).total.likely.as_secs_f64();
     for platform in [Vsphere7, Vsphere8, Vsphere9] {
         for link in [25, 40, 100] {
             let at_line_rate = 0.7 * Memory::from_gib(512).bytes() * 8e-9 / link as f64;
@@ -41,11 +37,8 @@ fn vmotion_fills_fast_links_from_version_7() {
         }
     }
     assert!(seconds(Vsphere6, 100) > 200.0);
-    let concurrent = |link| {
-        EffectiveNetwork::from_plan(&request(Vsphere8, 8, link).plan())
-            .concurrent
-            .value
-    };
+    let concurrent =
+        |link| EffectiveNetwork::from_plan(&request(Vsphere8, 8, link).plan()).concurrent.value;
     assert_eq!([1, 10].map(concurrent), [4, 8]);
 }
 
@@ -68,16 +61,12 @@ fn advice_names_only_settings_that_the_platform_has() {
         let mut large = request(platform, 512, 25);
         large.max_duration = Some(Duration::from_secs(120));
         let required = estimate(&large).unwrap().main.required_link.unwrap();
-        assert_eq!(
-            required.with_streams.is_some(),
-            matches!(platform, KvmPacemaker | NutanixAhv)
-        );
+        assert_eq!(required.with_streams.is_some(), matches!(platform, KvmPacemaker | NutanixAhv));
         let mut busy = request(platform, 64, 1);
         busy.workload = Some(WorkloadProfile::Cache);
         let remedies = estimate(&busy).unwrap().main.helps;
-        let raises_limit = remedies
-            .iter()
-            .any(|remedy| matches!(remedy, Change::LongerDowntime(_)));
+        let raises_limit =
+            remedies.iter().any(|remedy| matches!(remedy, Change::LongerDowntime(_)));
         assert_eq!(raises_limit, matches!(platform, KvmPacemaker | Proxmox));
     }
 }
@@ -109,9 +98,6 @@ fn a_measured_throughput_caps_faster_links_unless_it_saturated_its_link() {
         let mut slow = request(Proxmox, 32, 1);
         slow.throughput = Some(ByteRate::from_megabytes(megabytes));
         let fast = slow.with_link_speed(BitRate::from_gigabits(10));
-        assert_eq!(
-            live_ranges(&fast).total.likely < live_ranges(&slow).total.likely,
-            is_faster
-        );
+        assert_eq!(live_ranges(&fast).total.likely < live_ranges(&slow).total.likely, is_faster);
     }
 }

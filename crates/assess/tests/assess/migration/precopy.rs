@@ -15,11 +15,7 @@ use headroom::units::{BitRate, ByteRate, Memory, Percent};
 use super::{QEMU, assert_near, migration, plan};
 
 fn writer(pattern: Pattern) -> Writer {
-    Writer {
-        pattern,
-        rate: ByteRate::from_megabytes(50),
-        working_set: Memory::from_mib(64),
-    }
+    Writer { pattern, rate: ByteRate::from_megabytes(50), working_set: Memory::from_mib(64) }
 }
 
 /// In time T, a sequential writer dirties min(D·T, W), and a random one W·(1 − exp(−D·T/W)).
@@ -41,11 +37,7 @@ fn saturates_at_the_working_set() {
 #[track_caller]
 fn check_closed_form(gib: u64, dirty_megabytes: u64) {
     let migration = migration(Memory::from_gib(gib), dirty_megabytes, QEMU);
-    let (v0, b, lambda) = (
-        Memory::from_gib(gib).bytes(),
-        100e6,
-        dirty_megabytes as f64 / 100.0,
-    );
+    let (v0, b, lambda) = (Memory::from_gib(gib).bytes(), 100e6, dirty_megabytes as f64 / 100.0);
     let rounds = (libm::log(b * 0.3 / v0) / libm::log(lambda)).ceil();
     let rest = v0 * libm::pow(lambda, rounds);
     let sent = v0 * (1.0 - libm::pow(lambda, rounds + 1.0)) / (1.0 - lambda);
@@ -72,11 +64,7 @@ fn idle_memory_is_sent_once_at_goodput() {
     let at_1_gbe = ByteRate::from_bytes_per_second(117_700_000);
     let half_gib = migration(Memory::from_mib(512), 0, QEMU).with_goodput(at_1_gbe);
     let times = precopy::outcome(&half_gib).times();
-    assert_near(
-        times.map_or(0.0, |times| times.total.as_secs_f64()),
-        4.6,
-        0.01,
-    );
+    assert_near(times.map_or(0.0, |times| times.total.as_secs_f64()), 4.6, 0.01);
     let large = migration(Memory::from_gib(80), 0, QEMU).with_goodput(at_1_gbe);
     let times = precopy::outcome(&large).times();
     let total = times.map_or(0.0, |times| times.total.as_secs_f64());
@@ -87,10 +75,7 @@ fn idle_memory_is_sent_once_at_goodput() {
 /// overhead.
 #[test]
 fn hyper_v_adds_its_fixed_overhead() {
-    let mut plan = plan(
-        PlatformId::HyperV2012,
-        &[VmGroup::new("vm", Memory::from_mib(512), 1)],
-    );
+    let mut plan = plan(PlatformId::HyperV2012, &[VmGroup::new("vm", Memory::from_mib(512), 1)]);
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     plan.vms[0].workload.profile = WorkloadProfile::Idle;
     plan.vms[0].memory_in_use = Some(Memory::from_mib(512));
@@ -106,10 +91,7 @@ fn a_writer_faster_than_the_link_stalls_and_has_remedies() {
     let Outcome::DoesNotConverge(stall) = precopy::outcome(&migration) else {
         unreachable!("150 MB/s cannot converge on 100 MB/s");
     };
-    assert!(matches!(
-        stall.reason,
-        StallReason::ChangesFasterThanSent { .. }
-    ));
+    assert!(matches!(stall.reason, StallReason::ChangesFasterThanSent { .. }));
     // The working set is no limit here, so B must exceed D. The remedy adds a margin of 1%.
     let remedy = precopy::remedy(&migration);
     let goodput = remedy.goodput.unwrap_or_default();
@@ -117,11 +99,7 @@ fn a_writer_faster_than_the_link_stalls_and_has_remedies() {
     assert!(precopy::outcome(&migration.with_goodput(goodput)).converges());
     // Alternatively, a downtime limit of W / B covers the whole working set.
     let limit = remedy.downtime_limit.unwrap_or_default();
-    assert_near(
-        limit.as_secs_f64(),
-        Memory::from_gib(4).bytes() / 100e6 * 1.01,
-        0.001,
-    );
+    assert_near(limit.as_secs_f64(), Memory::from_gib(4).bytes() / 100e6 * 1.01, 0.001);
     let mut relaxed = migration;
     relaxed.rule.remaining_fits = Some(limit);
     assert!(precopy::outcome(&relaxed).converges());
@@ -141,10 +119,7 @@ fn a_small_working_set_converges_at_any_dirty_rate() {
 /// According to Directions on Microsoft, the VM is suspended after at most 10 passes.
 #[test]
 fn a_round_limit_forces_a_switchover_with_a_long_downtime() {
-    let rule = StopRule {
-        rounds: Some(10),
-        ..QEMU
-    };
+    let rule = StopRule { rounds: Some(10), ..QEMU };
     let migration = migration(Memory::from_gib(4), 150, rule);
     let Outcome::Forced { times, limit } = precopy::outcome(&migration) else {
         unreachable!("ten rounds end every migration");
@@ -180,11 +155,8 @@ fn a_limit_on_sent_memory_forces_the_switchover() {
 /// Broadcom on vMotion: a guest that outruns the link is slowed until the rest fits.
 #[test]
 fn a_throttled_guest_converges_and_is_reported_as_slowed() {
-    let rule = StopRule {
-        remaining_fits: Some(Duration::from_millis(500)),
-        slows_guest: true,
-        ..QEMU
-    };
+    let rule =
+        StopRule { remaining_fits: Some(Duration::from_millis(500)), slows_guest: true, ..QEMU };
     let outcome = precopy::outcome(&migration(Memory::from_gib(4), 200, rule));
     let Outcome::Slowed { times, speed } = outcome else {
         unreachable!("{outcome:?}");
@@ -231,12 +203,7 @@ fn results_are_the_same_on_every_machine() {
     migration.writer.pattern = Pattern::Random;
     migration.writer.working_set = Memory::from_mib(2_345);
     let times = precopy::outcome(&migration).times();
-    let results = times.map(|times| {
-        (
-            times.rounds,
-            times.total.as_micros(),
-            times.downtime.as_micros(),
-        )
-    });
+    let results =
+        times.map(|times| (times.rounds, times.total.as_micros(), times.downtime.as_micros()));
     assert_eq!(results, Some((18, 473_905_684, 299_150)));
 }

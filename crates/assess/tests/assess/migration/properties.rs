@@ -18,10 +18,7 @@ use proptest::prelude::*;
 
 /// Disables failure persistence, because the tests also run on targets without a file system.
 fn config() -> ProptestConfig {
-    ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::with_cases(128)
-    }
+    ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(128) }
 }
 
 /// A mix of small, realistic and extreme numbers.
@@ -41,11 +38,8 @@ fn any_u32() -> impl Strategy<Value = u32> {
 }
 
 fn writer(number: impl Strategy<Value = u64> + Clone) -> impl Strategy<Value = Writer> {
-    let pattern = prop_oneof![
-        Just(Pattern::Sequential),
-        Just(Pattern::Random),
-        Just(Pattern::Skewed)
-    ];
+    let pattern =
+        prop_oneof![Just(Pattern::Sequential), Just(Pattern::Random), Just(Pattern::Skewed)];
     (pattern, number.clone(), number).prop_map(|(pattern, rate, kib)| Writer {
         pattern,
         rate: ByteRate::from_bytes_per_second(rate),

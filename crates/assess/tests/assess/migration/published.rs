@@ -54,9 +54,7 @@ fn detailed_plan(point: &Measurement, conditions: &Conditions) -> Plan {
     vm.workload.working_set = conditions.working_set_mib.map(memory);
     // A published transfer size comes from QEMU, whose times exclude the management overhead.
     // `u64::MAX >> 20` is not a size. It marks a guest that uses all its memory.
-    let has_sent_size = conditions
-        .in_use_mib
-        .is_some_and(|mib| mib < u64::MAX >> 20);
+    let has_sent_size = conditions.in_use_mib.is_some_and(|mib| mib < u64::MAX >> 20);
     let qemu_setup_ms = (has_sent_size && point.platform == PlatformId::KvmPacemaker).then_some(1);
     let setup = conditions.setup_ms.or(qemu_setup_ms);
     plan.network.setup = setup.map(Duration::from_millis);
@@ -78,10 +76,7 @@ fn detailed_plan(point: &Measurement, conditions: &Conditions) -> Plan {
 
 /// The ranges of the first VM's live migration, which must converge.
 fn live_ranges(plan: &Plan) -> MigrationRanges {
-    RangeSampler::from_plan(plan)
-        .downtime(&plan.vms[0])
-        .live
-        .unwrap()
+    RangeSampler::from_plan(plan).downtime(&plan.vms[0]).live.unwrap()
 }
 
 /// Statistics on how well predictions match measured times.
@@ -172,10 +167,7 @@ fn compare_basic(
         downtimes.count,
         median(&downtimes.widths)
     );
-    println!(
-        "Within a factor of two, [model, formula]: {:?} of {}",
-        totals.close, totals.count
-    );
+    println!("Within a factor of two, [model, formula]: {:?} of {}", totals.close, totals.count);
     (totals, downtimes)
 }
 
@@ -211,9 +203,8 @@ fn compare_set(set: &str) -> (Accuracy, Accuracy) {
             ("rdma", _) => network.transport = Some(Transport::Rdma),
             ("streams", number) => network.streams = Some(number.parse().unwrap()),
             ("cap", mib) => {
-                network.bandwidth_cap = Some(ByteRate::from_bytes_per_second(
-                    mib.parse::<u64>().unwrap() << 20,
-                ))
+                network.bandwidth_cap =
+                    Some(ByteRate::from_bytes_per_second(mib.parse::<u64>().unwrap() << 20))
             }
             (other, _) => assert_eq!(other, ""),
         }
@@ -230,40 +221,21 @@ fn compare_set(set: &str) -> (Accuracy, Accuracy) {
             median(&accuracy.widths)
         );
     }
-    println!(
-        "Within a factor of two, [model, formula]: {:?} of {}",
-        totals.close, totals.count
-    );
+    println!("Within a factor of two, [model, formula]: {:?} of {}", totals.close, totals.count);
     (totals, downtimes)
 }
 
 #[test]
 fn the_tuning_set_matches_the_manual() {
     let (totals, downtimes) = compare_set("tuning");
-    assert_eq!(
-        [
-            totals.inside,
-            totals.count,
-            downtimes.inside,
-            downtimes.count
-        ],
-        [17, 19, 16, 16]
-    );
+    assert_eq!([totals.inside, totals.count, downtimes.inside, downtimes.count], [17, 19, 16, 16]);
 }
 
 /// Do not tune the model to these rows. If the counts change, update the manual and the README.
 #[test]
 fn the_held_out_set_matches_the_manual() {
     let (totals, downtimes) = compare_set("held-out");
-    assert_eq!(
-        [
-            totals.inside,
-            totals.count,
-            downtimes.inside,
-            downtimes.count
-        ],
-        [6, 10, 4, 6]
-    );
+    assert_eq!([totals.inside, totals.count, downtimes.inside, downtimes.count], [6, 10, 4, 6]);
 }
 
 /// The group that was collected last. Most of its guests use little memory, whatever their workload.
@@ -319,10 +291,7 @@ fn the_likely_time_is_accurate_with_the_reported_conditions() {
 fn detailed_ranges() -> impl Iterator<Item = (&'static Measurement, MigrationRanges)> {
     let points = FIRST_SET.iter().chain(&SECOND_SET).chain(&THIRD_SET);
     points.filter_map(|point| {
-        Some((
-            point,
-            live_ranges(&detailed_plan(point, point.conditions.as_ref()?)),
-        ))
+        Some((point, live_ranges(&detailed_plan(point, point.conditions.as_ref()?))))
     })
 }
 
@@ -333,10 +302,7 @@ fn detailed_ranges() -> impl Iterator<Item = (&'static Measurement, MigrationRan
 fn a_guest_with_a_known_dirty_rate_uses_the_full_downtime_limit() {
     let mut downtimes = Accuracy::default();
     for (point, ranges) in detailed_ranges() {
-        if point
-            .conditions
-            .is_some_and(|conditions| conditions.dirty_mb_s.is_some())
-        {
+        if point.conditions.is_some_and(|conditions| conditions.dirty_mb_s.is_some()) {
             downtimes.add(point.label, &ranges.downtime, point.downtime);
         }
     }
@@ -364,10 +330,7 @@ fn downtimes_are_nearly_as_accurate_as_the_best_fitted_constant() {
         let best_error = (1..1_000).map(error_of).fold(f64::MAX, f64::min);
         let model_error = median(&downtimes.errors);
         println!("{platform:?}: {model_error:.2} median error, with hindsight {best_error:.2}");
-        assert!(
-            model_error <= best_error + 0.1,
-            "{platform:?}: {model_error}, {best_error}"
-        );
+        assert!(model_error <= best_error + 0.1, "{platform:?}: {model_error}, {best_error}");
     }
 }
 
@@ -378,10 +341,8 @@ fn the_best_documented_times_lie_in_their_ranges() {
         let Some(conditions) = &point.conditions else {
             continue;
         };
-        let (ranges, mut accuracy) = (
-            live_ranges(&detailed_plan(point, conditions)),
-            Accuracy::default(),
-        );
+        let (ranges, mut accuracy) =
+            (live_ranges(&detailed_plan(point, conditions)), Accuracy::default());
         accuracy.add(point.label, &ranges.total, point.total);
         accuracy.add(point.label, &ranges.downtime, point.downtime);
         assert_eq!(accuracy.inside, accuracy.count, "{}", point.label);
@@ -393,20 +354,15 @@ fn the_best_documented_times_lie_in_their_ranges() {
 /// separate steps, so a larger VM can have less downtime.
 #[test]
 fn the_likely_times_grow_with_the_memory() {
-    let explicit_rates = [20, 100, 120, 1_200].map(|rate| {
-        (
-            WorkloadProfile::General,
-            Some(ByteRate::from_megabytes(rate)),
-        )
-    });
+    let explicit_rates = [20, 100, 120, 1_200]
+        .map(|rate| (WorkloadProfile::General, Some(ByteRate::from_megabytes(rate))));
     let profiles = WorkloadProfile::ALL.iter().map(|profile| (*profile, None));
     let workloads: Vec<_> = profiles.chain(explicit_rates).collect();
     let mut violations = Vec::new();
     let platforms = PlatformId::all().filter(|id| id.facts().live_migration.value);
     for platform in platforms.filter(|id| *id != PlatformId::Proxmox) {
-        for ((profile, rate), gigabits) in workloads
-            .iter()
-            .flat_map(|workload| [1, 10, 25].map(|gigabits| (*workload, gigabits)))
+        for ((profile, rate), gigabits) in
+            workloads.iter().flat_map(|workload| [1, 10, 25].map(|gigabits| (*workload, gigabits)))
         {
             let mut peaks = [0.0f64; 2];
             let mut max_drop = 0.0f64;
@@ -448,10 +404,7 @@ fn the_downtime_follows_the_downtime_limit() {
         plan.network.downtime_limit = Some(Duration::from_millis(limit));
         let downtime = live_ranges(&plan).downtime;
         let [low, high] = [downtime.low, downtime.high.unwrap()].map(|time| time.as_secs_f64());
-        assert!(
-            low <= measured && measured <= high,
-            "{limit} ms: {downtime:?}"
-        );
+        assert!(low <= measured && measured <= high, "{limit} ms: {downtime:?}");
     }
 }
 
@@ -470,10 +423,7 @@ fn compression_and_rdma_shorten_as_microsoft_shows() {
         live_ranges(&plan).total
     };
     let uncompressed = total(|plan| plan.network.compression_ratio = Some(Percent::HUNDRED));
-    assert!(
-        uncompressed.likely > Duration::from_secs(60),
-        "{uncompressed:?}"
-    );
+    assert!(uncompressed.likely > Duration::from_secs(60), "{uncompressed:?}");
     let compressed = total(|plan| plan.network.compression_ratio = Some(Percent::new(400)));
     let [low, high] = [compressed.low, compressed.high.unwrap()].map(|time| time.as_secs_f64());
     assert!(low <= 19.0 && high >= 15.0, "{compressed:?}");
@@ -481,10 +431,7 @@ fn compression_and_rdma_shorten_as_microsoft_shows() {
         plan.network.transport = Some(Transport::Rdma);
         plan.network.link_speed = Some(BitRate::from_gigabits(40));
     });
-    assert!(
-        smb_direct.likely < Duration::from_secs(10),
-        "{smb_direct:?}"
-    );
+    assert!(smb_direct.likely < Duration::from_secs(10), "{smb_direct:?}");
 }
 
 /// About half of the sampled outages are shorter than the sum of the likely detection, startup and
@@ -516,14 +463,8 @@ fn ratios_to_median(plan: &Plan) -> Option<[f64; 2]> {
     let likely = times(&Case::LIKELY)?;
     let samples = Case::draws().map(|case| times(case).unwrap_or([f64::MAX; 2]));
     let all_times: Vec<[f64; 2]> = samples.chain([likely]).collect();
-    let median_time = |index: usize| {
-        median(
-            &all_times
-                .iter()
-                .map(|times| times[index])
-                .collect::<Vec<_>>(),
-        )
-    };
+    let median_time =
+        |index: usize| median(&all_times.iter().map(|times| times[index]).collect::<Vec<_>>());
     Some([0, 1].map(|index| likely[index] / median_time(index)))
 }
 
@@ -569,9 +510,7 @@ fn likely_times_keep_their_ratio_to_the_median() {
                 (actual - expected).abs() <= (0.03 * expected).max(0.001)
             };
             if !actual.iter().zip(expected).all(is_near) {
-                changed.push(format!(
-                    "{platform:?}: {actual:.3?} instead of {expected:?}"
-                ));
+                changed.push(format!("{platform:?}: {actual:.3?} instead of {expected:?}"));
             }
         }
     }

@@ -68,39 +68,24 @@ const UNSPECIFIED: Conditions = Conditions {
 
 /// Conditions from a log that gives the amount of memory sent, but no dirty rate.
 const fn sent(in_use_mib: u64) -> Conditions {
-    Conditions {
-        in_use_mib: Some(in_use_mib),
-        ..UNSPECIFIED
-    }
+    Conditions { in_use_mib: Some(in_use_mib), ..UNSPECIFIED }
 }
 
 const fn at_throughput(throughput_mb_s: u64, conditions: Conditions) -> Conditions {
-    Conditions {
-        throughput_mb_s: Some(throughput_mb_s),
-        ..conditions
-    }
+    Conditions { throughput_mb_s: Some(throughput_mb_s), ..conditions }
 }
 
 const fn with_setup(setup_ms: u64, conditions: Conditions) -> Conditions {
-    Conditions {
-        setup_ms: Some(setup_ms),
-        ..conditions
-    }
+    Conditions { setup_ms: Some(setup_ms), ..conditions }
 }
 
 /// Sets the zero page scan of older QEMU versions, 1,000 ns instead of the default 200 ns.
 const fn with_slow_scan(conditions: Conditions) -> Conditions {
-    Conditions {
-        zero_page_ns: Some(1_000),
-        ..conditions
-    }
+    Conditions { zero_page_ns: Some(1_000), ..conditions }
 }
 
 const fn capped(conditions: Conditions) -> Conditions {
-    Conditions {
-        is_capped: true,
-        ..conditions
-    }
+    Conditions { is_capped: true, ..conditions }
 }
 
 /// One table row. The pairs are (memory in MiB, Gbit/s) and (total time, downtime) in seconds. `8
@@ -247,10 +232,7 @@ pub static THIRD_SET: [Measurement; 38] = [
 /// Conditions with a measured dirty rate. All memory counts as in use, because the guest touched
 /// more than its working set.
 const fn with_dirty_rate(dirty_mb_s: u64) -> Conditions {
-    Conditions {
-        dirty_mb_s: Some(dirty_mb_s),
-        ..ALL_IN_USE
-    }
+    Conditions { dirty_mb_s: Some(dirty_mb_s), ..ALL_IN_USE }
 }
 
 /// All of the memory is in use. The value is the most MiB whose bytes fit into a `u64`.

@@ -20,13 +20,7 @@ fn downtime(platform: PlatformId, vm: &VmGroup, megabytes: u64) -> f64 {
 /// Pro, R2 questions); "15 seconds to a few minutes" (Dell, Solutions for Hyper-V).
 #[test]
 fn agrees_with_the_published_range_for_gigabit_storage() {
-    for (mib, seconds) in [
-        (512, 8.0),
-        (1024, 16.0),
-        (2048, 32.0),
-        (4096, 64.0),
-        (8192, 128.0),
-    ] {
+    for (mib, seconds) in [(512, 8.0), (1024, 16.0), (2048, 32.0), (4096, 64.0), (8192, 128.0)] {
         let vm = VmGroup::new("vm", Memory::from_mib(mib), 1);
         assert_near(downtime(PlatformId::HyperV2008, &vm, 128), seconds, 0.06);
     }
@@ -42,15 +36,9 @@ fn agrees_with_the_published_range_for_gigabit_storage() {
 fn the_state_file_depends_on_the_platform() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 1);
     vm.memory_in_use = Some(Memory::from_gib(2));
-    let (hyper_v, qemu) = (
-        downtime(PlatformId::HyperV2022, &vm, 1000),
-        downtime(PlatformId::Proxmox, &vm, 1000),
-    );
-    assert_near(
-        hyper_v,
-        2.0 * Memory::from_gib(8).bytes() / 1e9 + 0.06,
-        1e-6,
-    );
+    let (hyper_v, qemu) =
+        (downtime(PlatformId::HyperV2022, &vm, 1000), downtime(PlatformId::Proxmox, &vm, 1000));
+    assert_near(hyper_v, 2.0 * Memory::from_gib(8).bytes() / 1e9 + 0.06, 1e-6);
     assert_near(qemu, 2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06, 1e-6);
 }
 
@@ -66,18 +54,10 @@ fn dynamic_memory_counts_as_assigned() {
     };
     vm.memory = dynamic(Some(Memory::from_gib(4)));
     let with_assigned = downtime(PlatformId::HyperV2022, &vm, 1000);
-    assert_near(
-        with_assigned,
-        2.0 * Memory::from_gib(4).bytes() / 1e9 + 0.06,
-        1e-6,
-    );
+    assert_near(with_assigned, 2.0 * Memory::from_gib(4).bytes() / 1e9 + 0.06, 1e-6);
     vm.memory = dynamic(None);
     let with_startup = downtime(PlatformId::HyperV2022, &vm, 1000);
-    assert_near(
-        with_startup,
-        2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06,
-        1e-6,
-    );
+    assert_near(with_startup, 2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06, 1e-6);
 }
 
 /// 256 MiB at 100 and 50 MB/s took 8.149 s, 64 MiB at 50 and 50 MB/s 2.748 s, 128 MiB at 50 and
@@ -85,11 +65,9 @@ fn dynamic_memory_counts_as_assigned() {
 #[test]
 fn agrees_with_measured_saved_states() {
     let mut mean_error = 0.0;
-    for (megabytes, write, read, measured) in [
-        (67.89, 50, 50, 2.748),
-        (135.13, 50, 100, 4.084),
-        (269.61, 100, 50, 8.149),
-    ] {
+    for (megabytes, write, read, measured) in
+        [(67.89, 50, 50, 2.748), (135.13, 50, 100, 4.084), (269.61, 100, 50, 8.149)]
+    {
         let state = Memory::from_bytes_up((megabytes * 1e6) as u64);
         let mut vm = VmGroup::new("vm", state, 1);
         vm.memory_in_use = Some(state);
@@ -107,30 +85,19 @@ fn agrees_with_measured_saved_states() {
 /// read.
 #[test]
 fn concurrent_saves_share_the_storage() {
-    let mut plan = plan(
-        PlatformId::HyperV2022,
-        &[VmGroup::new("vm", Memory::from_gib(1), 1)],
-    );
+    let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);
     plan.storage.write = Some(ByteRate::from_megabytes(500));
     plan.storage.read = Some(ByteRate::from_megabytes(500));
     let alone = migration::migration_times(&plan)[0].quick;
-    let actual = alone.map_or(f64::NAN, |quick| {
-        quick.with_concurrency(4).downtime().as_secs_f64()
-    });
+    let actual = alone.map_or(f64::NAN, |quick| quick.with_concurrency(4).downtime().as_secs_f64());
     assert_near(actual, 4.0 * 2.0 * 1073.741824 / 500.0 + 0.06, 1e-6);
 }
 
 #[test]
 fn reports_storage_without_throughput() {
-    let mut plan = plan(
-        PlatformId::HyperV2008,
-        &[VmGroup::new("vm", Memory::from_gib(1), 1)],
-    );
+    let mut plan = plan(PlatformId::HyperV2008, &[VmGroup::new("vm", Memory::from_gib(1), 1)]);
     plan.storage.read = Some(ByteRate::default());
     let times = migration::migration_times(&plan);
     assert_eq!(times[0].quick, Err(Obstacle::Read));
-    assert_eq!(
-        times[0].live, None,
-        "Windows Server 2008 has quick migration only"
-    );
+    assert_eq!(times[0].live, None, "Windows Server 2008 has quick migration only");
 }

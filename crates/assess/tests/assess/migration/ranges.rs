@@ -76,10 +76,7 @@ fn assert_dominant_input(change: impl Fn(&mut VmGroup, &mut Plan), expected: Unc
     let mut vm = plan.vms.remove(0);
     change(&mut vm, &mut plan);
     let environment = Environment::from_plan(&plan);
-    assert_eq!(
-        band::most_influential_input(&environment, &vm),
-        Some(expected)
-    );
+    assert_eq!(band::most_influential_input(&environment, &vm), Some(expected));
 }
 
 #[test]
@@ -113,23 +110,14 @@ fn a_specified_zero_page_time_narrows_the_range() {
     plan.network.stream_limit = Some(BitRate::from_gigabits(25));
     let dominant_input =
         |plan: &Plan| band::most_influential_input(&Environment::from_plan(plan), &plan.vms[0]);
-    let total = |plan: &Plan| {
-        RangeSampler::from_plan(plan)
-            .downtime(&plan.vms[0])
-            .live
-            .unwrap()
-            .total
-    };
+    let total =
+        |plan: &Plan| RangeSampler::from_plan(plan).downtime(&plan.vms[0]).live.unwrap().total;
     let width = |range: band::Range| range.high.unwrap().as_secs_f64() / range.low.as_secs_f64();
     assert_eq!(dominant_input(&plan), Some(UncertainInput::ZeroPages));
     assert!(width(total(&plan)) > 3.0);
     // At 1,000 ns per page, the scan covers 1,024 - 102 = 922 GiB of 262,144 pages each.
     plan.network.empty_page = Some(1_000);
-    assert_near(
-        total(&plan).likely.as_secs_f64(),
-        922.0 * 262_144.0 * 1e-6,
-        0.02,
-    );
+    assert_near(total(&plan).likely.as_secs_f64(), 922.0 * 262_144.0 * 1e-6, 0.02);
     assert!(width(total(&plan)) < 1.6);
 }
 
@@ -143,15 +131,9 @@ fn formats_a_range_without_repeating_its_unit() {
     };
     let text = |range| likely(&range);
     assert_eq!(text(seconds(9.0, 14.0, Some(25.0))), "14 s (range 9–25 s)");
-    assert_eq!(
-        text(seconds(0.5, 14.0, Some(25.0))),
-        "14 s (range 500 ms–25 s)"
-    );
+    assert_eq!(text(seconds(0.5, 14.0, Some(25.0))), "14 s (range 500 ms–25 s)");
     wording::check(&text(seconds(9.0, 14.0, None)), &["14", "9"]);
-    assert_eq!(
-        text(seconds(72.0, 90.0, Some(132.0))),
-        "90 s (range 72 s–2.2 min)"
-    );
+    assert_eq!(text(seconds(72.0, 90.0, Some(132.0))), "90 s (range 72 s–2.2 min)");
 }
 
 /// Asserts that each suggested remedy makes a stalled migration converge, with exactly the
@@ -168,10 +150,7 @@ fn assert_remedies_converge(platform: PlatformId) {
     let remedies = changes(&environment, &inputs);
     // Hyper-V has no downtime limit to raise, and its compression is too slow for faster links to help.
     if platform == PlatformId::HyperV2022 {
-        assert!(
-            matches!(remedies[..], [Change::SlowerGuest(_)]),
-            "{remedies:?}"
-        );
+        assert!(matches!(remedies[..], [Change::SlowerGuest(_)]), "{remedies:?}");
     } else {
         assert!(remedies.len() >= 2, "{platform:?}: {remedies:?}");
     }
@@ -241,11 +220,7 @@ fn suggests_post_copy_only_if_the_platform_supports_it() {
     assert_eq!(seconds_at_risk(PlatformId::Proxmox), None);
     // After the switchover, Ganeti sends all memory, and libvirt only the 8 GiB working set.
     let for_all_memory = seconds_at_risk(PlatformId::Ganeti).unwrap();
-    assert_near(
-        seconds_at_risk(PlatformId::KvmPacemaker).unwrap(),
-        for_all_memory / 2.0,
-        0.01,
-    );
+    assert_near(seconds_at_risk(PlatformId::KvmPacemaker).unwrap(), for_all_memory / 2.0, 0.01);
 }
 
 /// At 100 MB/s, the initial limit of 100 ms covers 10 MB. A 40 MiB working set needs the third
@@ -261,15 +236,9 @@ fn proxmox_doubles_the_downtime_after_each_six_passes() {
     // The first pass takes 10.7 s, the others less than a second.
     assert_near(total, 10.7 + 17.0 + 0.42, 0.03);
     // A migration with the rising limit built in, as in a plan, has the same outcome.
-    let with_rising_limit = Migration {
-        rises: Some(unthrottled.rises),
-        passes: MigrationLoop::Windows,
-        ..busy
-    };
-    assert_eq!(
-        RuleOutcome::Ends(outcome(&with_rising_limit)),
-        unthrottled.evaluate(&busy)
-    );
+    let with_rising_limit =
+        Migration { rises: Some(unthrottled.rises), passes: MigrationLoop::Windows, ..busy };
+    assert_eq!(RuleOutcome::Ends(outcome(&with_rising_limit)), unthrottled.evaluate(&busy));
     // Throttling the guest as well does not make it finish later.
     let RuleOutcome::Ends(slowed) = known_rule("Proxmox VE").evaluate(&busy) else {
         unreachable!("it ends");
@@ -309,10 +278,9 @@ fn known_rule(name: &str) -> &'static KnownRule {
 #[track_caller]
 fn final_limit_and_seconds(rule: &KnownRule, migration: &Migration) -> (Duration, f64) {
     match rule.evaluate(migration) {
-        RuleOutcome::Ends(Outcome::Forced {
-            times,
-            limit: Limit::Raised(limit),
-        }) => (limit, times.total.as_secs_f64()),
+        RuleOutcome::Ends(Outcome::Forced { times, limit: Limit::Raised(limit) }) => {
+            (limit, times.total.as_secs_f64())
+        }
         other => unreachable!("{other:?}"),
     }
 }
@@ -322,16 +290,10 @@ fn final_limit_and_seconds(rule: &KnownRule, migration: &Migration) -> (Duration
 fn kubevirt_gives_up_after_150_s_for_each_gib() {
     let slow = migration(Memory::from_gib(1), 0, known_rule("KubeVirt").rule)
         .with_goodput(ByteRate::from_megabytes(5));
-    assert!(matches!(
-        known_rule("KubeVirt").evaluate(&slow),
-        RuleOutcome::GivenUp(_)
-    ));
+    assert!(matches!(known_rule("KubeVirt").evaluate(&slow), RuleOutcome::GivenUp(_)));
     // At 8 MB/s, it takes 134 s.
     let fast = slow.with_goodput(ByteRate::from_megabytes(8));
-    assert!(matches!(
-        known_rule("KubeVirt").evaluate(&fast),
-        RuleOutcome::Ends(_)
-    ));
+    assert!(matches!(known_rule("KubeVirt").evaluate(&fast), RuleOutcome::Ends(_)));
 }
 
 /// At 100 MB/s, a 40 MiB working set can be sent in 500 ms, but not in 400 ms.
@@ -342,10 +304,7 @@ fn ovirt_tries_one_downtime_after_another() {
     unthrottled.rule.slows_guest = false;
     let mut busy = migration(Memory::from_gib(1), 10_000, unthrottled.rule);
     busy.writer.working_set = Memory::from_mib(40);
-    assert_eq!(
-        final_limit_and_seconds(&unthrottled, &busy).0,
-        Duration::from_millis(500)
-    );
+    assert_eq!(final_limit_and_seconds(&unthrottled, &busy).0, Duration::from_millis(500));
     busy.writer.working_set = Memory::from_mib(400);
     assert_eq!(unthrottled.evaluate(&busy), RuleOutcome::Never);
     // A guest that is throttled almost to a halt dirties little enough.
@@ -437,30 +396,15 @@ fn reports_implausible_migration_settings() {
     };
     check(|_| {}, &[]);
     check(|plan| plan.network.streams = Some(0), &[ZERO_BANDWIDTH]);
-    check(
-        |plan| plan.network.stream_limit = Some(BitRate::default()),
-        &[ZERO_BANDWIDTH],
-    );
-    check(
-        |plan| plan.network.bandwidth_cap = Some(ByteRate::default()),
-        &[ZERO_BANDWIDTH],
-    );
-    check(
-        |plan| plan.network.downtime_limit = Some(Duration::ZERO),
-        &[ZERO_DOWNTIME_LIMIT],
-    );
+    check(|plan| plan.network.stream_limit = Some(BitRate::default()), &[ZERO_BANDWIDTH]);
+    check(|plan| plan.network.bandwidth_cap = Some(ByteRate::default()), &[ZERO_BANDWIDTH]);
+    check(|plan| plan.network.downtime_limit = Some(Duration::ZERO), &[ZERO_DOWNTIME_LIMIT]);
     check(
         |plan| plan.network.compression_ratio = Some(Percent::new(50)),
         &[RATIO_BELOW_100_PERCENT],
     );
-    check(
-        |plan| plan.network.delta_ratio = Some(Percent::new(99)),
-        &[RATIO_BELOW_100_PERCENT],
-    );
-    check(
-        |plan| plan.vms[0].memory_in_use = Some(Memory::from_gib(17)),
-        &[EXCEEDS_VM_MEMORY],
-    );
+    check(|plan| plan.network.delta_ratio = Some(Percent::new(99)), &[RATIO_BELOW_100_PERCENT]);
+    check(|plan| plan.vms[0].memory_in_use = Some(Memory::from_gib(17)), &[EXCEEDS_VM_MEMORY]);
     check(
         |plan| plan.vms[0].workload.working_set = Some(Memory::from_gib(17)),
         &[EXCEEDS_VM_MEMORY],
@@ -469,10 +413,7 @@ fn reports_implausible_migration_settings() {
 
 /// A QEMU migration with a random memory size, dirty rate, working set and link speed.
 fn random_migration(random: &mut Random) -> Migration {
-    let rule = StopRule {
-        remaining_fits: Some(Duration::from_millis(100)),
-        ..QEMU
-    };
+    let rule = StopRule { remaining_fits: Some(Duration::from_millis(100)), ..QEMU };
     let in_use = Memory::from_mib(500 + random.below(16_000));
     // The dirty rate is roughly log-uniform from 1 to 16,383 MB/s.
     let base_rate = 1 << random.below(14);
@@ -499,14 +440,8 @@ fn a_reported_stall_never_reaches_the_stop_threshold() {
         // with it, allowing 1 KiB for rounding.
         let threshold_kib = busy.goodput.bytes_per_second() / 10 / 1024;
         let passes = rounds(&busy, 1_000);
-        let final_pass = passes
-            .iter()
-            .take(40)
-            .find(|pass| pass.left.kib() + 1 < threshold_kib);
-        assert!(
-            final_pass.is_none(),
-            "{final_pass:?} of {threshold_kib} KiB: {busy:?}"
-        );
+        let final_pass = passes.iter().take(40).find(|pass| pass.left.kib() + 1 < threshold_kib);
+        assert!(final_pass.is_none(), "{final_pass:?} of {threshold_kib} KiB: {busy:?}");
     }
     println!("{stalled} given up");
     // More than a tenth of the cases must exercise the check.
@@ -522,10 +457,7 @@ fn finishes_at_the_first_sufficient_doubling_of_the_limit() {
     for _ in 0..4_000 {
         let mut fixed_limit = random_migration(&mut random);
         let rising = Migration {
-            rises: Some(RisingLimit {
-                steps: LimitSteps::Doubled,
-                each: RaiseCondition::Stall,
-            }),
+            rises: Some(RisingLimit { steps: LimitSteps::Doubled, each: RaiseCondition::Stall }),
             ..fixed_limit
         };
         // The initial limit, and the model's `MAX_DOUBLINGS` of 25.

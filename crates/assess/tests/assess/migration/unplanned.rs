@@ -18,10 +18,7 @@ fn detection_start_up_and_boot_add_up() {
     vm.workload.boot_seconds = Some(40);
     let plan = plan(PlatformId::Vsphere8, &[vm]);
     let outage = migration::migration_times(&plan)[0].unplanned;
-    assert_eq!(
-        outage.map(|outage| outage.total()),
-        Ok(Duration::from_secs(18 + 5 + 40))
-    );
+    assert_eq!(outage.map(|outage| outage.total()), Ok(Duration::from_secs(18 + 5 + 40)));
 }
 
 #[test]
@@ -42,10 +39,7 @@ fn a_vm_that_is_not_restarted_stays_down() {
 /// boot 60 s.
 #[test]
 fn an_outage_lies_between_good_and_bad_values() {
-    let mut plan = plan(
-        PlatformId::HyperV2022,
-        &[VmGroup::new("vm", Memory::from_gib(4), 1)],
-    );
+    let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(4), 1)]);
     let seconds = |plan: &Plan| {
         let range = range(plan, &plan.vms[0]);
         let high = range.high.unwrap();
@@ -65,10 +59,7 @@ fn an_outage_lies_between_good_and_bad_values() {
 /// The longer cross-subnet timeout applies to both the point estimate and the range.
 #[test]
 fn failure_detection_takes_longer_across_subnets() {
-    let mut plan = plan(
-        PlatformId::HyperV2022,
-        &[VmGroup::new("vm", Memory::from_gib(4), 1)],
-    );
+    let mut plan = plan(PlatformId::HyperV2022, &[VmGroup::new("vm", Memory::from_gib(4), 1)]);
     let outage = |plan: &Plan| {
         let likely = migration::migration_times(plan)[0].unplanned.unwrap();
         assert_eq!(range(plan, &plan.vms[0]).likely, likely.total());

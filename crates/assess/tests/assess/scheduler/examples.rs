@@ -39,11 +39,7 @@ fn a_stated_scheduler_fails_and_an_assumed_one_is_unconfirmed() {
 
 #[test]
 fn proxmox_sorts_ids_as_text() {
-    let mut plan = plan(
-        PlatformId::Proxmox,
-        Some(Scheduler::ProxmoxStatic),
-        &SMALL_FIRST,
-    );
+    let mut plan = plan(PlatformId::Proxmox, Some(Scheduler::ProxmoxStatic), &SMALL_FIRST);
     assert_eq!(Case::new(&plan).restarts(1), "vm2:h1 vm3:h3");
     for earlier_id in ["vm:1000", "ct:900"] {
         plan.vms[1].ids = vec!["vm:101".to_owned()];
@@ -90,11 +86,7 @@ fn pacemaker_strands_the_large_vm_with_every_strategy_that_checks_capacity() {
 #[test]
 fn pacemaker_stops_a_running_vm_for_a_higher_priority() {
     let hosts: [&[u64]; 3] = [&[16, 16], &[56], &[]];
-    let mut plan = plan(
-        PlatformId::KvmPacemaker,
-        Some(Scheduler::PacemakerBalanced),
-        &hosts,
-    );
+    let mut plan = plan(PlatformId::KvmPacemaker, Some(Scheduler::PacemakerBalanced), &hosts);
     plan.vms[0].priority = Priority::High;
     plan.vms[1].priority = Priority::High;
     assert_eq!(Case::new(&plan).restarts(0), "vm1:h2 vm2:h3 vm3:down");
@@ -161,10 +153,7 @@ fn failures_in_sequence_start_from_the_earlier_restarts() {
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     let check = Case::new(&plan).check();
     assert_eq!(check.state, RestartState::Fail);
-    assert_eq!(
-        (check.earlier.len(), check.finding.unwrap().failed.len()),
-        (1, 2)
-    );
+    assert_eq!((check.earlier.len(), check.finding.unwrap().failed.len()), (1, 2));
 }
 
 #[test]
@@ -183,13 +172,8 @@ fn a_scheduler_of_another_platform_is_an_error() {
 fn an_unknown_scheduler_name_is_an_error() {
     let text = r#"{"format": "headroom-plan", "version": 3, "platform": "proxmox-ve",
         "policy": {"scheduler": "proxmox-statik"}}"#;
-    let problem = headroom::read_plan(text.as_bytes())
-        .unwrap_err()
-        .to_string();
-    assert!(
-        problem.contains("proxmox-statik") && problem.contains("proxmox-static"),
-        "{problem}"
-    );
+    let problem = headroom::read_plan(text.as_bytes()).unwrap_err().to_string();
+    assert!(problem.contains("proxmox-statik") && problem.contains("proxmox-static"), "{problem}");
 }
 
 #[test]

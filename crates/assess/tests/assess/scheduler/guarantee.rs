@@ -91,13 +91,9 @@ impl BruteForce<'_> {
         let (vm, name) = (&self.plan.vms[vm_index], &self.plan.hosts[host].name);
         let residents = || {
             let vms = self.plan.vms.iter().zip(&self.vm_hosts);
-            vms.filter(|(_, vm_host)| **vm_host == Some(host))
-                .map(|(vm, _)| vm)
+            vms.filter(|(_, vm_host)| **vm_host == Some(host)).map(|(vm, _)| vm)
         };
-        let memory: u64 = residents()
-            .chain([vm])
-            .map(|vm| vm.memory.assigned().kib())
-            .sum();
+        let memory: u64 = residents().chain([vm]).map(|vm| vm.memory.assigned().kib()).sum();
         let vcpus: u32 = residents().chain([vm]).map(|vm| vm.vcpus).sum();
         !self.failed.contains(&host)
             && memory <= self.usable.kib()
@@ -110,15 +106,11 @@ impl BruteForce<'_> {
     /// Whether some continuation strands a VM, with up to `failures` further failures.
     fn strands(&mut self, failures: u32) -> bool {
         // The search stops at the first stranded VM, so a repeated state has none.
-        if !self
-            .visited
-            .insert((self.vm_hosts.clone(), self.failed.clone()))
-        {
+        if !self.visited.insert((self.vm_hosts.clone(), self.failed.clone())) {
             return false;
         }
-        let waiting: Vec<usize> = (0..self.vm_hosts.len())
-            .filter(|vm| self.vm_hosts[*vm].is_none())
-            .collect();
+        let waiting: Vec<usize> =
+            (0..self.vm_hosts.len()).filter(|vm| self.vm_hosts[*vm].is_none()).collect();
         let is_sequence = self.plan.policy.failure_order == Some(FailureOrder::OneAfterAnother);
         if waiting.is_empty() {
             // All VMs run. This is either the start, or the point at which the next failure of a
@@ -136,10 +128,7 @@ impl BruteForce<'_> {
             hosts.retain(|host| self.accepts(*host, vm));
             let mut owners = self.plan.vms[vm].preferred_owners.iter();
             let preferred = owners.find_map(|name| {
-                hosts
-                    .iter()
-                    .find(|host| self.plan.hosts[**host].name == *name)
-                    .copied()
+                hosts.iter().find(|host| self.plan.hosts[**host].name == *name).copied()
             });
             if hosts.is_empty() {
                 return true;
@@ -205,12 +194,7 @@ fn the_guarantee_agrees_with_a_brute_force() {
             && plan.vms.iter().all(|vm| vm.preferred_owners.is_empty());
         if is_exact {
             assert_eq!(passes, !strands, "seed {seed}");
-            assert_eq!(
-                check
-                    .finding
-                    .is_some_and(|order| !order.stranded.is_empty()),
-                strands
-            );
+            assert_eq!(check.finding.is_some_and(|order| !order.stranded.is_empty()), strands);
         }
         safe += u32::from(passes);
         stranding += u32::from(strands);

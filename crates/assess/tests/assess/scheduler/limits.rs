@@ -33,8 +33,7 @@ fn needing_simulation(hosts: usize) -> Plan {
 fn check_with_budget(plan: &Plan, steps: u64) -> (Evidence, u64) {
     let case = Case::new(plan);
     let (check, usage) = budget::separate(steps, || {
-        case.simulator
-            .check_up_to(&case.cluster, &case.placement, case.cluster.failures)
+        case.simulator.check_up_to(&case.cluster, &case.placement, case.cluster.failures)
     });
     (check.evidence, usage.steps)
 }
@@ -86,16 +85,9 @@ fn bounds_decide_half_full_clusters_with_rules_without_a_simulation() {
         let mut plan = plan(platform, Some(scheduler), &[&[2; 12][..]; 32]);
         add_groups(&mut plan, 2);
         plan.policy.tolerate = Some(4);
-        let expected = if scheduler == Scheduler::Any {
-            Evidence::Guarantee
-        } else {
-            Evidence::Simulation
-        };
-        assert_eq!(
-            check_with_budget(&plan, u64::MAX),
-            (expected, 0),
-            "{scheduler:?}"
-        );
+        let expected =
+            if scheduler == Scheduler::Any { Evidence::Guarantee } else { Evidence::Simulation };
+        assert_eq!(check_with_budget(&plan, u64::MAX), (expected, 0), "{scheduler:?}");
     }
 }
 

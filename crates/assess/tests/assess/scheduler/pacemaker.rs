@@ -26,9 +26,7 @@ fn requested_clusters() -> Option<u64> {
 /// A random plan. Consecutive seeds cycle through the strategies, and then through the feature bit
 /// masks.
 fn plan(seed: u64) -> Plan {
-    let features = [
-        0b00011, 0, 0b11101, 0b00001, 0b00010, 0b01111, 0b10000, 0b01000,
-    ];
+    let features = [0b00011, 0, 0b11101, 0b00001, 0b00010, 0b01111, 0b10000, 0b01000];
     let has_feature = |bit: u32| (features[(seed / 4 % 8) as usize] >> bit) & 1 == 1;
     let mix = Mix {
         priorities: has_feature(0),
@@ -65,10 +63,8 @@ fn every_predicted_host_matches_crm_simulate() {
         let mut failure_sets: Vec<Vec<u32>> = vec![vec![0, hosts - 1]];
         failure_sets.extend((0..requested_clusters().map_or(2, |_| hosts)).map(|host| vec![host]));
         for failed in failure_sets {
-            let names: Vec<&str> = failed
-                .iter()
-                .map(|host| plan.hosts[*host as usize].name.as_str())
-                .collect();
+            let names: Vec<&str> =
+                failed.iter().map(|host| plan.hosts[*host as usize].name.as_str()).collect();
             let actual = if is_installed {
                 crm_simulate(&cib, &names).unwrap()
             } else {
@@ -91,17 +87,12 @@ fn every_predicted_host_matches_crm_simulate() {
                 continue;
             }
             let failed: Vec<HostIndex> = failed.into_iter().map(HostIndex).collect();
-            if case
-                .simulator
-                .predict(&case.cluster, &case.placement, &failed)
-                .is_exact
-            {
+            if case.simulator.predict(&case.cluster, &case.placement, &failed).is_exact {
                 mismatches.push((seed, names.join("+")));
             } else {
                 inexact += 1;
                 let check =
-                    case.simulator
-                        .check_up_to(&case.cluster, &case.placement, failed.len() as u32);
+                    case.simulator.check_up_to(&case.cluster, &case.placement, failed.len() as u32);
                 assert_ne!(check.state, RestartState::Pass, "seed {seed}");
             }
         }
@@ -128,11 +119,7 @@ fn every_predicted_host_matches_crm_simulate() {
 fn a_pass_holds_for_other_directions_of_the_colocations() {
     let mut passes = 0;
     for seed in 0.. {
-        let mix = Mix {
-            anti_affinity: true,
-            priorities: seed % 2 == 0,
-            ..Mix::default()
-        };
+        let mix = Mix { anti_affinity: true, priorities: seed % 2 == 0, ..Mix::default() };
         let mut plan = random_plan(seed, mix);
         plan.policy.scheduler = Some(STRATEGIES[1 + (seed % 3) as usize]);
         if Case::new(&plan).check().evidence != Evidence::Simulation {
@@ -143,11 +130,7 @@ fn a_pass_holds_for_other_directions_of_the_colocations() {
             let Some(actual) = crm_simulate(&cib, &[&host.name]) else {
                 return;
             };
-            assert!(
-                actual.values().all(Option::is_some),
-                "seed {seed}, {}",
-                host.name
-            );
+            assert!(actual.values().all(Option::is_some), "seed {seed}, {}", host.name);
         }
         passes += 1;
         if passes > requested_clusters().unwrap_or(40) / 10 {

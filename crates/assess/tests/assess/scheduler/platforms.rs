@@ -34,14 +34,8 @@ fn proxmox_needs_a_rule_to_find_the_disks() {
     for plan in [replicated, shared] {
         let check = Case::new(&plan).check();
         assert_eq!(check.state, Fail);
-        assert_eq!(
-            check.finding.unwrap().misplaced,
-            [(VmIndex(0), HostIndex(1))]
-        );
-        assert_eq!(
-            with_restart_preferences(&plan).vms[0].possible_owners,
-            ["h1", "h3"]
-        );
+        assert_eq!(check.finding.unwrap().misplaced, [(VmIndex(0), HostIndex(1))]);
+        assert_eq!(with_restart_preferences(&plan).vms[0].possible_owners, ["h1", "h3"]);
         assert_eq!(restart_state(&with_restart_preferences(&plan)), Pass);
     }
 }
@@ -57,11 +51,7 @@ fn an_affinity_group_gets_one_rule_for_the_disks_of_all_members() {
     assert!(changed.vms[1].possible_owners.is_empty());
     assert_eq!(Case::new(&changed).restarts(0), "vm1:h4 vm2:h4");
     plan.vms[1].preferred_owners = names("h1");
-    assert_eq!(
-        with_restart_preferences(&plan),
-        plan,
-        "a second node rule would disable both"
-    );
+    assert_eq!(with_restart_preferences(&plan), plan, "a second node rule would disable both");
 }
 
 #[test]
@@ -78,11 +68,7 @@ fn guests_outside_ha_count_by_version() {
     ] {
         let mut changed = for_any_version.clone();
         assert!(plan.set_platform_key(key) && changed.set_platform_key(key));
-        assert_eq!(
-            (restart_state(&plan), restart_state(&changed)),
-            (expected, Pass),
-            "{key}"
-        );
+        assert_eq!((restart_state(&plan), restart_state(&changed)), (expected, Pass), "{key}");
     }
 }
 
@@ -106,22 +92,13 @@ fn a_recovery_that_splits_an_affinity_group_is_not_exact() {
         (vm.power, vm.anti_affinity) = (Power::Stopped, Some("x".into()));
     }
     let case = Case::new(&plan);
-    assert!(
-        !case
-            .simulator
-            .predict(&case.cluster, &case.placement, &[HostIndex(0)])
-            .is_exact
-    );
+    assert!(!case.simulator.predict(&case.cluster, &case.placement, &[HostIndex(0)]).is_exact);
     assert_eq!(restart_state(&plan), Unconfirmed);
 }
 
 #[test]
 fn xapi_starts_best_effort_vms_last_and_in_any_order() {
-    let mut plan = plan(
-        PlatformId::XcpNg,
-        Some(Scheduler::Xapi),
-        &[&[8], &[16, 48], &[24]],
-    );
+    let mut plan = plan(PlatformId::XcpNg, Some(Scheduler::Xapi), &[&[8], &[16, 48], &[24]]);
     assert_eq!(restart_state(&plan), Pass);
     plan.vms[2].priority = Priority::Low;
     assert_eq!(restart_state(&plan), Fail);

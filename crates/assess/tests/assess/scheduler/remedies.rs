@@ -35,16 +35,9 @@ fn preferences_make_the_check_pass_and_none_can_be_dropped() {
         }
         let suggested = preferences(&plan, &case);
         assert_eq!(suggested.unresolved, [], "seed {seed}");
-        let restart_state = |list: &[_]| {
-            Case::new(&with_preferences(&plan, &case.cluster, list))
-                .check()
-                .state
-        };
-        assert_eq!(
-            restart_state(&suggested.list),
-            RestartState::Pass,
-            "seed {seed}"
-        );
+        let restart_state =
+            |list: &[_]| Case::new(&with_preferences(&plan, &case.cluster, list)).check().state;
+        assert_eq!(restart_state(&suggested.list), RestartState::Pass, "seed {seed}");
         for dropped in 0..suggested.list.len() {
             let mut fewer = suggested.list.clone();
             fewer.remove(dropped);
@@ -96,11 +89,8 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
 
 #[test]
 fn fewer_vms_fit_with_the_check_passing() {
-    let mut plan = plan(
-        PlatformId::KvmPacemaker,
-        Some(Scheduler::Any),
-        &[&[32, 8, 8], &[24], &[24]],
-    );
+    let mut plan =
+        plan(PlatformId::KvmPacemaker, Some(Scheduler::Any), &[&[32, 8, 8], &[24], &[24]]);
     let mut headroom = |gib: u64, vcpus: u32| {
         let memory = Memory::from_gib(gib);
         plan.probe = Some(ProbeVm { memory, vcpus });

@@ -34,26 +34,17 @@ pub(super) fn platforms() -> Vec<&'static str> {
 
 /// The keys of all platform versions, and `null`.
 pub(super) fn platform_versions() -> Vec<Option<&'static str>> {
-    PlatformVersion::all()
-        .map(|version| Some(version.key()))
-        .chain([None])
-        .collect()
+    PlatformVersion::all().map(|version| Some(version.key())).chain([None]).collect()
 }
 
 /// The keys of the platforms that were added after version 1.
 pub(super) fn newer_platforms() -> Vec<&'static str> {
     let platforms = PlatformId::all().map(PlatformId::facts);
-    platforms
-        .filter(|facts| facts.since > 1)
-        .map(|facts| facts.key)
-        .collect()
+    platforms.filter(|facts| facts.since > 1).map(|facts| facts.key).collect()
 }
 
 /// The keywords of a choice that were added after version 1.
 pub(super) fn newer<T: Choice>() -> Vec<&'static str> {
     let keywords = T::ALL.iter().map(|option| option.word());
-    keywords
-        .filter(|keyword| keyword.since > 1)
-        .map(|keyword| keyword.key)
-        .collect()
+    keywords.filter(|keyword| keyword.since > 1).map(|keyword| keyword.key).collect()
 }

@@ -42,10 +42,8 @@ proptest! {
 
 fn small_plan() -> Plan {
     let mut plan = Plan::empty("Production", PlatformId::Proxmox);
-    plan.hosts
-        .push(HostGroup::new("node1", Memory::from_gib(512), 32));
-    plan.vms
-        .push(VmGroup::new("web1", Memory::from_kib(1025), 2));
+    plan.hosts.push(HostGroup::new("node1", Memory::from_gib(512), 32));
+    plan.vms.push(VmGroup::new("web1", Memory::from_kib(1025), 2));
     plan
 }
 
@@ -87,10 +85,7 @@ fn encodes_failover_policy_as_keywords() {
         search_budget: Some(SearchBudget::Long),
         ..FailoverPolicy::default()
     };
-    plan.second_probe = Some(ProbeVm {
-        memory: Memory::from_gib(1),
-        vcpus: 1,
-    });
+    plan.second_probe = Some(ProbeVm { memory: Memory::from_gib(1), vcpus: 1 });
     plan.growth_per_month = Some(Percent::from_hundredths(250));
     let text = document::encode_compact(&plan);
     for part in [
@@ -155,24 +150,12 @@ fn each_kind_of_invalid_text_has_a_specific_error() {
             "\"operations\": {\"patchMinutes\": -5 }, \"hosts\": [",
             "operations.patchMinutes",
         ),
-        (
-            "\"hosts\": [",
-            "\"storage\": {\"protection\": 0}, \"hosts\": [",
-            "storage.protection",
-        ),
+        ("\"hosts\": [", "\"storage\": {\"protection\": 0}, \"hosts\": [", "storage.protection"),
     ] {
         assert_rejected(&valid.replace(from, to), "E3001", &[field]);
     }
-    assert_rejected(
-        &valid.replace("proxmox-ve", "bare-metal"),
-        "E3004",
-        &["bare-metal"],
-    );
-    assert_rejected(
-        &valid.replace("\"memoryMib\": 1.0009765625,", ""),
-        "E3005",
-        &["web1"],
-    );
+    assert_rejected(&valid.replace("proxmox-ve", "bare-metal"), "E3004", &["bare-metal"]);
+    assert_rejected(&valid.replace("\"memoryMib\": 1.0009765625,", ""), "E3005", &["web1"]);
     assert_rejected(&" ".repeat(17 << 20), "E3006", &["16777216"]);
 }
 
@@ -209,11 +192,7 @@ fn text_with_the_plan_format_is_never_imported_as_an_inventory() {
         ("\"version\":99999999999,", "E3003", "99999999999"),
         ("", "E3002", "version"),
         ("\"version\":1,\"version\":1,", "E3001", "version"),
-        (
-            "\"format\":\"headroom-plan\",\"version\":1,",
-            "E3001",
-            "format",
-        ),
+        ("\"format\":\"headroom-plan\",\"version\":1,", "E3001", "format"),
         ("\"format\":\"other\",\"version\":1,", "E3001", "format"),
         ("\"version\":1,\"hosts\":[],", "E3001", "hosts"),
         ("\"version\":1,\"surprise\":[],", "E3001", "surprise"),
@@ -255,9 +234,7 @@ fn with_duplicate_key(value: &Value, keys_to_skip: &mut Option<usize>, key: &mut
             format!("{{{}}}", parts.join(","))
         }
         Value::Array(items) => {
-            let items = items
-                .iter()
-                .map(|item| with_duplicate_key(item, keys_to_skip, key));
+            let items = items.iter().map(|item| with_duplicate_key(item, keys_to_skip, key));
             format!("[{}]", items.collect::<Vec<_>>().join(","))
         }
         other => other.to_string(),

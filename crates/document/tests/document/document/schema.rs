@@ -32,9 +32,7 @@ fn generated_schema(version: u32) -> String {
 /// The lines of a schema, without the text of its descriptions.
 fn constraints(schema: &str) -> Vec<&str> {
     let lines = schema.lines();
-    lines
-        .map(|line| line.split("\"description\": \"").next().unwrap())
-        .collect()
+    lines.map(|line| line.split("\"description\": \"").next().unwrap()).collect()
 }
 
 /// The files of earlier versions keep the descriptions with which they were published.
@@ -187,23 +185,11 @@ fn version_2_examples() -> Vec<(&'static str, Value)> {
         ("Network/emptyPageNanoseconds", "/network", json!(1_000)),
         ("Transport/smb", "/network", json!("smb")),
         ("Transport/tunnel", "/network", json!("tunnel")),
-        (
-            "Method/post-copy-after-pass",
-            "/network",
-            json!("post-copy-after-pass"),
-        ),
+        ("Method/post-copy-after-pass", "/network", json!("post-copy-after-pass")),
         ("Method/stop-and-copy", "/network", json!("stop-and-copy")),
-        (
-            "Operations/resiliencyLevel",
-            "/operations",
-            json!("always-isolate"),
-        ),
+        ("Operations/resiliencyLevel", "/operations", json!("always-isolate")),
         ("always-isolate", "/operations", json!("always-isolate")),
-        (
-            "isolate-on-special-heartbeat",
-            "/operations",
-            json!("isolate-on-special-heartbeat"),
-        ),
+        ("isolate-on-special-heartbeat", "/operations", json!("isolate-on-special-heartbeat")),
         ("Operations/resiliencySeconds", "/operations", json!(10)),
         ("Operations/guestPatchesPerYear", "/operations", json!(6)),
         ("Operations/guestPatchMinutes", "/operations", json!(8)),
@@ -239,25 +225,16 @@ fn version_2_examples() -> Vec<(&'static str, Value)> {
         documents.push((kind, with_field("/storage", "kind", &json!(kind))));
     }
     for protection in Protection::ALL.iter().map(|choice| choice.word().key) {
-        documents.push((
-            protection,
-            with_field("/storage", "protection", &json!(protection)),
-        ));
+        documents.push((protection, with_field("/storage", "protection", &json!(protection))));
     }
     for takeover in Takeover::ALL.iter().map(|choice| choice.word().key) {
-        documents.push((
-            takeover,
-            with_field("/services/0", "takeover", &json!(takeover)),
-        ));
+        documents.push((takeover, with_field("/services/0", "takeover", &json!(takeover))));
     }
     for disk in SharedDisk::ALL.iter().map(|choice| choice.word().key) {
         documents.push((disk, with_field("/services/0", "sharedDisk", &json!(disk))));
     }
     for role in PortRole::ALL.iter().map(|choice| choice.word().key) {
-        documents.push((
-            role,
-            with_field("/network/ports/0", "roles", &json!([role])),
-        ));
+        documents.push((role, with_field("/network/ports/0", "roles", &json!([role]))));
     }
     for team in Team::ALL.iter().map(|choice| choice.word().key) {
         documents.push((team, with_field("/network/ports/0", "team", &json!(team))));
@@ -298,11 +275,7 @@ fn version_2_fields_round_trip_and_are_rejected_in_version_1() {
     for (name, mut document) in examples {
         assert_eq!(schema_errors(&document), Vec::<String>::new(), "{name}");
         let plan = document::from_value(document.clone()).unwrap();
-        assert_eq!(
-            document::to_value(&plan),
-            without_defaults(&document),
-            "{name}"
-        );
+        assert_eq!(document::to_value(&plan), without_defaults(&document), "{name}");
         document["version"] = 1.into();
         assert_ne!(schema_errors(&document), Vec::<String>::new(), "{name}");
         let problem = document::from_value(document).unwrap_err();
@@ -412,10 +385,7 @@ fn assert_rejected(change: impl Fn(&mut Value)) {
     assert_eq!(schema_errors(&document), Vec::<String>::new());
     change(&mut document);
     assert!(!schema_errors(&document).is_empty(), "{document}");
-    assert!(
-        document::from_value(document.clone()).is_err(),
-        "{document}"
-    );
+    assert!(document::from_value(document.clone()).is_err(), "{document}");
 }
 
 #[test]
@@ -470,10 +440,7 @@ fn a_document_may_name_its_schema() {
         "platform": "proxmox-ve"}"#;
     let plan = document::decode(text).unwrap();
     assert!(!document::encode(&plan).contains("$schema"));
-    assert_eq!(
-        schema_errors(&serde_json::from_str(text).unwrap()),
-        Vec::<String>::new()
-    );
+    assert_eq!(schema_errors(&serde_json::from_str(text).unwrap()), Vec::<String>::new());
 }
 
 /// Editors show these descriptions to users who write a document by hand.

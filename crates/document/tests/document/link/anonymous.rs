@@ -33,14 +33,8 @@ fn removes_all_names_and_free_text() {
 #[test]
 fn hosts_keep_their_positions_and_the_order_of_their_names() {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
-    plan.hosts.push(HostGroup {
-        count: 3,
-        ..HostGroup::new("pve8", Memory::from_gib(64), 8)
-    });
-    plan.hosts.push(HostGroup {
-        count: 2,
-        ..HostGroup::new("a1", Memory::from_gib(32), 8)
-    });
+    plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("pve8", Memory::from_gib(64), 8) });
+    plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("a1", Memory::from_gib(32), 8) });
     let mut vm = VmGroup::new("web", Memory::from_gib(1), 1);
     (vm.current_hosts, vm.ids) = (vec!["pve10".to_owned()], vec!["vm:100".to_owned()]);
     plan.vms.push(vm);

@@ -74,14 +74,11 @@ fn to_plan(cluster: &Value) -> Plan {
     plan.policy.tolerate = Some(number(&policy["hostFailuresToTolerate"]) as u32);
     plan.policy.vcpus_per_core = Some(CpuRatio::new(number(&policy["cpuOvercommit"])));
     plan.policy.memory_reserve = Some(Percent::new(number(&policy["headroomPct"])));
-    plan.network.link_speed = Some(BitRate::from_megabits(
-        1000 * number(&network["migrationGbps"]),
-    ));
+    plan.network.link_speed =
+        Some(BitRate::from_megabits(1000 * number(&network["migrationGbps"])));
     plan.network.concurrent = Some(number(&network["parallelMigrations"]) as u32);
     plan.hosts = rows(cluster, "hosts").iter().map(to_host).collect();
-    let vms = rows(cluster, "vms")
-        .iter()
-        .chain(rows(cluster, "workloads"));
+    let vms = rows(cluster, "vms").iter().chain(rows(cluster, "workloads"));
     plan.vms = vms.map(to_vm).collect();
     plan
 }
@@ -112,11 +109,7 @@ fn to_host(row: &Value) -> HostGroup {
 
 fn to_vm(row: &Value) -> VmGroup {
     let memory = Memory::from_mib(number(&row["memoryMib"]));
-    let mut vm = VmGroup::new(
-        row["name"].as_str().unwrap(),
-        memory,
-        number(&row["vcpus"]) as u32,
-    );
+    let mut vm = VmGroup::new(row["name"].as_str().unwrap(), memory, number(&row["vcpus"]) as u32);
     vm.count = row["count"].as_u64().unwrap_or(1) as u32;
     vm.memory_reservation = Memory::from_mib(row["memoryReservedMib"].as_u64().unwrap_or(0));
     let tenths = (row["dirtyRateMibS"].as_f64().unwrap() * 10.0).round() as u64;
@@ -134,10 +127,7 @@ fn to_vm(row: &Value) -> VmGroup {
 /// The entropy of all tables, in base64 characters.
 fn entropy_characters(cluster: &Value) -> f64 {
     let tables = ["hosts", "vms", "workloads"];
-    let bits: f64 = tables
-        .iter()
-        .map(|table| entropy_bits(rows(cluster, table)))
-        .sum();
+    let bits: f64 = tables.iter().map(|table| entropy_bits(rows(cluster, table))).sum();
     bits / 6.0
 }
 
@@ -152,10 +142,7 @@ fn entropy_bits(rows: &[Value]) -> f64 {
             *frequencies.entry(row[key].to_string()).or_default() += 1.0;
         }
         let row_count = rows.len() as f64;
-        frequencies
-            .values()
-            .map(|count| count * (row_count / count).log2())
-            .sum::<f64>()
+        frequencies.values().map(|count| count * (row_count / count).log2()).sum::<f64>()
     };
     first.keys().map(column_bits).sum()
 }
@@ -168,9 +155,7 @@ fn columnar_zlib_length(cluster: &Value) -> usize {
         let mut columns: Map<String, Value> = Map::new();
         for row in rows(cluster, table) {
             for (key, value) in row.as_object().unwrap() {
-                let column = columns
-                    .entry(key.clone())
-                    .or_insert_with(|| Value::Array(Vec::new()));
+                let column = columns.entry(key.clone()).or_insert_with(|| Value::Array(Vec::new()));
                 column.as_array_mut().unwrap().push(value.clone());
             }
         }
@@ -184,10 +169,7 @@ fn columnar_zlib_length(cluster: &Value) -> usize {
 
 /// Replaces each VM's host name with the host's index, as a good columnar format would.
 fn index_hosts(cluster: &Value, columns: &mut Map<String, Value>) {
-    let hosts: Vec<&Value> = rows(cluster, "hosts")
-        .iter()
-        .map(|host| &host["name"])
-        .collect();
+    let hosts: Vec<&Value> = rows(cluster, "hosts").iter().map(|host| &host["name"]).collect();
     if let Some(Value::Array(column)) = columns.get_mut("host") {
         for host in column {
             let position = hosts.iter().position(|name| *name == host).unwrap();

@@ -63,10 +63,8 @@ proptest! {
 
 fn small_plan() -> Plan {
     let mut plan = Plan::empty("Small", PlatformId::Vsphere8);
-    plan.hosts
-        .push(HostGroup::new("esx1", Memory::from_gib(256), 16));
-    plan.vms
-        .push(VmGroup::new("db=1/2", Memory::from_gib(8), 2));
+    plan.hosts.push(HostGroup::new("esx1", Memory::from_gib(256), 16));
+    plan.vms.push(VmGroup::new("db=1/2", Memory::from_gib(8), 2));
     plan
 }
 
@@ -126,16 +124,10 @@ fn opens_after_rewriting_by_other_tools() {
     let payload = link::encode(&small_plan());
     let url = format!("https://example.org/headroom/#{payload}");
     assert_opens(&format!("[The plan]({url} \"Plan #1\")"));
-    assert_opens(&format!(
-        "[InternetShortcut]\r\nURL={url}\r\nIconIndex=0\r\n"
-    ));
+    assert_opens(&format!("[InternetShortcut]\r\nURL={url}\r\nIconIndex=0\r\n"));
     assert_opens(&format!("{url}?utm_source=mail&utm_medium=x"));
     assert_opens(&format!("\u{200e}{url}\u{202c}\u{2069}"));
-    assert_opens(
-        &url.replace('-', "+")
-            .replace("_", "/")
-            .replace("https:++", "https://"),
-    );
+    assert_opens(&url.replace('-', "+").replace("_", "/").replace("https:++", "https://"));
     let (start, rest) = url.split_at(60);
     assert_opens(&format!("{}=\r\n{rest}", start.replace('#', "=23")));
     let proofpoint_encode = |text: &str| {
@@ -150,10 +142,7 @@ fn opens_after_rewriting_by_other_tools() {
         "https://urldefense.proofpoint.com/v2/url?u={}&d=DwMFaQ&c=x",
         proofpoint_encode(&url)
     ));
-    assert_opens(&format!(
-        "https://urldefense.com/v3/__{}__;Iw!!ABC!xyz$",
-        url.replace('#', "*")
-    ));
+    assert_opens(&format!("https://urldefense.com/v3/__{}__;Iw!!ABC!xyz$", url.replace('#', "*")));
     assert_opens(&url.replace('_', "\\_"));
     assert_opens(&url.replace('-', " "));
     assert_opens(&format!("{url}:~:text=Small"));
@@ -162,13 +151,8 @@ fn opens_after_rewriting_by_other_tools() {
         "https://urldefense.proofpoint.com/v2/url?u={}&d=DwMFaQ&c=x",
         proofpoint_encode(&url)
     );
-    let nested = nested
-        .replace('?', "%3F")
-        .replace('&', "%26")
-        .replace('=', "%3D");
-    assert_opens(&format!(
-        "https://eur01.safelinks.protection.outlook.com/?url={nested}&data=05"
-    ));
+    let nested = nested.replace('?', "%3F").replace('&', "%26").replace('=', "%3D");
+    assert_opens(&format!("https://eur01.safelinks.protection.outlook.com/?url={nested}&data=05"));
     let encoded = base64::engine::general_purpose::STANDARD.encode(&url);
     assert_opens(&format!(
         "https://eu-west-1.protection.sophos.com?d=example.org&u={encoded}&i=1&h=2"
@@ -210,21 +194,14 @@ fn inventory_round_trips_through_a_link() {
         for link in [
             format!("{}\n\n{signature}", wrap_lines("\n")),
             format!("Hello,\n\n{}\n\n{signature}", wrap_lines("=\r\n")),
-            format!(
-                "<a href=3D\"{}\">{}…</a>\n{signature}",
-                wrap_lines("=\r\n"),
-                &url[..60]
-            ),
+            format!("<a href=3D\"{}\">{}…</a>\n{signature}", wrap_lines("=\r\n"), &url[..60]),
         ] {
             let decoded = link::inventory::decode(&link);
             assert_eq!(decoded, Some(Ok(text.clone().into_bytes())), "{link}");
         }
     }
-    let decode_error = |payload: &str| {
-        link::inventory::decode(&format!("#{payload}"))
-            .unwrap()
-            .unwrap_err()
-    };
+    let decode_error =
+        |payload: &str| link::inventory::decode(&format!("#{payload}")).unwrap().unwrap_err();
     let truncated = decode_error(&payload[..payload.len() - 20]);
     assert_eq!(truncated.code.to_string(), "E3102", "{truncated}");
     let nested = link::inventory::encode(format!("#{payload}").as_bytes());
@@ -273,15 +250,9 @@ fn distinguishes_links_from_tables() {
     ] {
         assert!(link::looks_like_link(&text), "{text}");
     }
-    for text in [
-        "",
-        "name,memory\na,1",
-        "web 1",
-        "1234",
-        "{\"a\": 1}",
-        "host1\nhost2",
-        "# hosts of site A",
-    ] {
+    for text in
+        ["", "name,memory\na,1", "web 1", "1234", "{\"a\": 1}", "host1\nhost2", "# hosts of site A"]
+    {
         assert!(!link::looks_like_link(text), "{text}");
     }
 }
@@ -383,17 +354,11 @@ fn witness_domain(plan: &Plan) -> Option<String> {
 fn names(plan: &Plan) -> Vec<String> {
     let hosts = plan.hosts.iter();
     let domains = hosts.clone().filter_map(|host| host.fault_domain.clone());
-    let rules = plan
-        .vms
-        .iter()
-        .flat_map(|vm| [vm.anti_affinity.clone(), vm.affinity.clone()]);
-    let owners = plan
-        .vms
-        .iter()
-        .flat_map(|vm| vm.possible_owners.iter().chain(&vm.current_hosts).cloned());
-    let machine_names = hosts
-        .map(|host| host.name.clone())
-        .chain(plan.vms.iter().map(|vm| vm.name.clone()));
+    let rules = plan.vms.iter().flat_map(|vm| [vm.anti_affinity.clone(), vm.affinity.clone()]);
+    let owners =
+        plan.vms.iter().flat_map(|vm| vm.possible_owners.iter().chain(&vm.current_hosts).cloned());
+    let machine_names =
+        hosts.map(|host| host.name.clone()).chain(plan.vms.iter().map(|vm| vm.name.clone()));
     let all_names = machine_names
         .chain(domains)
         .chain(rules.flatten())
@@ -434,8 +399,7 @@ proptest! {
 fn short_link_groups_identical_hosts_and_vms() {
     let mut plan = Plan::empty("Secret", PlatformId::Vsphere8);
     for name in ["paris", "rome", "oslo"] {
-        plan.hosts
-            .push(HostGroup::new(name, Memory::from_gib(256), 16));
+        plan.hosts.push(HostGroup::new(name, Memory::from_gib(256), 16));
     }
     plan.hosts[2].memory = Memory::from_gib(512);
     for (name, owner) in [("a", "rome"), ("b", "rome"), ("c", "oslo"), ("d", "bern")] {
@@ -445,23 +409,9 @@ fn short_link_groups_identical_hosts_and_vms() {
         plan.vms.push(vm);
     }
     let short = link::without_names(&plan);
-    let hosts: Vec<_> = short
-        .hosts
-        .iter()
-        .map(|host| (&*host.name, host.count))
-        .collect();
+    let hosts: Vec<_> = short.hosts.iter().map(|host| (&*host.name, host.count)).collect();
     assert_eq!(hosts, [("host1", 2), ("host3", 1)]);
-    let vms: Vec<_> = short
-        .vms
-        .iter()
-        .map(|vm| (&*vm.name, vm.count, &*vm.possible_owners[0]))
-        .collect();
-    assert_eq!(
-        vms,
-        [
-            ("group1-", 2, "host2"),
-            ("group2", 1, "host3"),
-            ("group3", 1, "missing1")
-        ]
-    );
+    let vms: Vec<_> =
+        short.vms.iter().map(|vm| (&*vm.name, vm.count, &*vm.possible_owners[0])).collect();
+    assert_eq!(vms, [("group1-", 2, "host2"), ("group2", 1, "host3"), ("group3", 1, "missing1")]);
 }

@@ -36,57 +36,31 @@ pub(crate) struct Finding {
 
 impl Finding {
     pub(crate) const fn about_vms(self) -> Finding {
-        Finding {
-            subject: Some(PlanPart::Vms),
-            ..self
-        }
+        Finding { subject: Some(PlanPart::Vms), ..self }
     }
 
     pub(crate) const fn about_hosts(self) -> Finding {
-        Finding {
-            subject: Some(PlanPart::Hosts),
-            ..self
-        }
+        Finding { subject: Some(PlanPart::Hosts), ..self }
     }
 
     /// A finding that does not affect the result of the check.
     pub(crate) const fn informational(check: CheckKind, text: &'static str) -> Finding {
-        Finding {
-            check,
-            result: NoteResult::Read,
-            text,
-            subject: None,
-        }
+        Finding { check, result: NoteResult::Read, text, subject: None }
     }
 
     /// The export lacks something that the check needs, so the check is unconfirmed.
     pub(crate) const fn unconfirmed(check: CheckKind, text: &'static str) -> Finding {
-        Finding {
-            check,
-            result: NoteResult::NotExported,
-            text,
-            subject: None,
-        }
+        Finding { check, result: NoteResult::NotExported, text, subject: None }
     }
 
     /// Relevant input could not be used, so the check is unconfirmed and no requirement is met.
     pub(crate) const fn blocking(check: CheckKind, text: &'static str) -> Finding {
-        Finding {
-            check,
-            result: NoteResult::Unread,
-            text,
-            subject: None,
-        }
+        Finding { check, result: NoteResult::Unread, text, subject: None }
     }
 
     /// The input shows that the check fails.
     pub(crate) const fn failed(check: CheckKind, text: &'static str) -> Finding {
-        Finding {
-            check,
-            result: NoteResult::Failed,
-            text,
-            subject: None,
-        }
+        Finding { check, result: NoteResult::Failed, text, subject: None }
     }
 }
 
@@ -120,10 +94,8 @@ const TOO_MANY_VMS: Finding = Finding::blocking(
     CheckKind::Inventory,
     "These VMs exceed the import limit and are left out: {}.",
 );
-const NO_HOST: Finding = Finding::failed(
-    CheckKind::Rules,
-    "Rules or storage leave no host for these VMs: {}.",
-);
+const NO_HOST: Finding =
+    Finding::failed(CheckKind::Rules, "Rules or storage leave no host for these VMs: {}.");
 
 /// One cluster of an inventory.
 #[derive(Debug, Clone, PartialEq)]
@@ -198,8 +170,7 @@ impl CollectedCluster {
             names.register(existing.name.clone());
         }
         host.name = names.register(name_or(&host.name, id));
-        self.host_indices
-            .insert(id.to_owned(), self.plan.hosts.len());
+        self.host_indices.insert(id.to_owned(), self.plan.hosts.len());
         self.plan.hosts.push(host);
         Ok(())
     }
@@ -243,21 +214,14 @@ impl CollectedCluster {
         &self,
         ids: impl IntoIterator<Item = S>,
     ) -> Vec<String> {
-        let indices = ids
-            .into_iter()
-            .filter_map(|id| self.host_index(id.as_ref()));
-        indices
-            .map(|index| self.plan.hosts[index].name.clone())
-            .collect()
+        let indices = ids.into_iter().filter_map(|id| self.host_index(id.as_ref()));
+        indices.map(|index| self.plan.hosts[index].name.clone()).collect()
     }
 
     /// The names of all hosts except these.
     pub(crate) fn other_hosts(&self, names: &[String]) -> Vec<String> {
         let all_hosts = self.plan.hosts.iter().map(|host| &host.name);
-        all_hosts
-            .filter(|name| !names.contains(name))
-            .cloned()
-            .collect()
+        all_hosts.filter(|name| !names.contains(name)).cloned().collect()
     }
 
     /// Sets a host's reserve to the measured value, if that exceeds the platform's default.
@@ -274,10 +238,8 @@ impl CollectedCluster {
         let all_hosts = self.plan.hosts.iter().map(|host| &host.name);
         let current_owners = all_hosts
             .filter(|name| vm.possible_owners.is_empty() || vm.possible_owners.contains(name));
-        let remaining_owners: Vec<String> = current_owners
-            .filter(|name| hosts.contains(name))
-            .cloned()
-            .collect();
+        let remaining_owners: Vec<String> =
+            current_owners.filter(|name| hosts.contains(name)).cloned().collect();
         if remaining_owners.is_empty() {
             // An empty list of possible owners would mean all hosts.
             self.flag_vm(NO_HOST, index);
@@ -297,11 +259,8 @@ impl CollectedCluster {
         name: &str,
         hosts: &[String],
     ) {
-        let mut in_service = self
-            .plan
-            .hosts
-            .iter()
-            .filter(|host| host.state == HostState::InService);
+        let mut in_service =
+            self.plan.hosts.iter().filter(|host| host.state == HostState::InService);
         if in_service.all(|host| hosts.contains(&host.name)) {
             return;
         }
@@ -340,20 +299,14 @@ impl CollectedCluster {
             (std::cmp::Reverse(*rank), !vm.current_hosts.contains(host))
         });
 
-        let allowed_count = if owners.is_empty() {
-            self.plan.hosts.len()
-        } else {
-            owners.len()
-        };
+        let allowed_count = if owners.is_empty() { self.plan.hosts.len() } else { owners.len() };
         let are_equal = ranks.first().map(|ranked| ranked.1) == ranks.last().map(|ranked| ranked.1);
         // The same rank for every allowed host is no preference.
         if are_equal && ranks.len() == allowed_count {
             return;
         }
-        (vm.preferred_owners, vm.owner_priorities) = ranks
-            .into_iter()
-            .map(|(host, rank)| (host, rank.to_string()))
-            .unzip();
+        (vm.preferred_owners, vm.owner_priorities) =
+            ranks.into_iter().map(|(host, rank)| (host, rank.to_string())).unzip();
     }
 
     /// Adds a rule between VMs. A rule with fewer than two VMs has no effect.
@@ -378,9 +331,7 @@ impl CollectedCluster {
     }
 
     pub(crate) fn note(&mut self, check: CheckKind, result: NoteResult, text: &str) {
-        self.plan
-            .import_notes
-            .push(ImportNote::new(check, result, text));
+        self.plan.import_notes.push(ImportNote::new(check, result, text));
     }
 
     /// Records a finding for a host, VM or rule. All names with the same finding share one note.
@@ -402,22 +353,15 @@ impl CollectedCluster {
     /// Whether any finding concerns this check.
     pub(crate) fn has_finding(&self, check: CheckKind) -> bool {
         self.findings.keys().any(|finding| finding.check == check)
-            || self
-                .plan
-                .import_notes
-                .iter()
-                .any(|note| note.check == check)
+            || self.plan.import_notes.iter().any(|note| note.check == check)
     }
 
     /// Turns the findings into notes.
     pub(super) fn note_findings(&mut self) {
         for (finding, names) in std::mem::take(&mut self.findings) {
             let listed = list_names(&Vec::from_iter(names.iter().map(String::as_str)));
-            let mut note = ImportNote::new(
-                finding.check,
-                finding.result,
-                finding.text.replace("{}", &listed),
-            );
+            let mut note =
+                ImportNote::new(finding.check, finding.result, finding.text.replace("{}", &listed));
             note.code = (finding == LOCAL_IMAGE.about_vms()).then_some(code::LOCAL_STORAGE.into());
             if finding == AWAITS_RESTART {
                 note.code = Some(code::AWAITS_RESTART.into());
@@ -431,19 +375,14 @@ impl CollectedCluster {
 
     /// The names of the VMs that `local_disks_warning` concerns.
     pub(super) fn single_host_names(&self) -> Vec<String> {
-        let vms = self
-            .single_host_vms
-            .iter()
-            .filter_map(|index| self.plan.vms.get(*index));
+        let vms = self.single_host_vms.iter().filter_map(|index| self.plan.vms.get(*index));
         vms.map(|vm| vm.name.clone()).collect()
     }
 
     /// Reports an attached ISO image that is on local storage with this name.
     pub(super) fn flag_local_image(&mut self, index: usize, storage: &str) {
         self.flag_vm(LOCAL_IMAGE, index);
-        self.plan.vms[index]
-            .limited_by
-            .add(AccessKind::Image, storage);
+        self.plan.vms[index].limited_by.add(AccessKind::Image, storage);
     }
 
     /// Turns the findings into notes and warnings.
@@ -451,10 +390,8 @@ impl CollectedCluster {
         self.restart_warning = self.findings.iter().any(|(finding, _)| *finding == AWAITS_RESTART).then(|| Problem::warning(code::AWAITS_RESTART, Place::Text, "A host is off, and VMs wait for a restart.".to_owned(), "Check the failure of that host as a what-if, which gives the steps that start them."));
         self.note_findings();
         let warning = |vms: &BTreeSet<usize>, code: u16, description: &str, action: &str| {
-            let names: Vec<&str> = vms
-                .iter()
-                .map(|&index| self.plan.vms[index].name.as_str())
-                .collect();
+            let names: Vec<&str> =
+                vms.iter().map(|&index| self.plan.vms[index].name.as_str()).collect();
             let cause = format!("{description}: {}.", list_names(&names));
             (!names.is_empty()).then(|| Problem::warning(code, Place::Text, cause, action))
         };
@@ -484,9 +421,7 @@ impl CollectedCluster {
             }
         }
         if !self.has_finding(CheckKind::Rules) {
-            self.plan
-                .import_notes
-                .push(ImportNote::read(CheckKind::Rules));
+            self.plan.import_notes.push(ImportNote::read(CheckKind::Rules));
         }
     }
 }
@@ -498,11 +433,6 @@ fn is_protected(vm: &VmGroup) -> bool {
 
 /// Returns `name`, or `fallback` if it is blank, truncated to the length that a plan allows.
 fn name_or(name: &str, fallback: &str) -> String {
-    let name = [name.trim(), fallback, "unnamed"]
-        .into_iter()
-        .find(|name| !name.is_empty());
-    name.unwrap_or_default()
-        .chars()
-        .take(limits::NAME_CHARACTERS)
-        .collect()
+    let name = [name.trim(), fallback, "unnamed"].into_iter().find(|name| !name.is_empty());
+    name.unwrap_or_default().chars().take(limits::NAME_CHARACTERS).collect()
 }

@@ -26,11 +26,7 @@ impl<'a> Corosync<'a> {
     pub(super) fn parse(text: &'a str) -> Corosync<'a> {
         let mut config = Corosync::default();
         let mut is_in_node = false;
-        for line in text
-            .lines()
-            .map(str::trim)
-            .filter(|line| !line.starts_with('#'))
-        {
+        for line in text.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
             if let Some(section) = line.strip_suffix('{').map(str::trim) {
                 is_in_node = section == "node";
                 config.has_quorum_device |= section == "device";
@@ -58,19 +54,14 @@ impl<'a> Corosync<'a> {
     /// The effective `[token, consensus]` timeouts in milliseconds. Both are `None` if no timer is
     /// configured.
     pub(super) fn timeouts(&self) -> [Option<u32>; 2] {
-        let number = |key| {
-            self.options
-                .get(key)
-                .and_then(|value| value.parse::<u32>().ok())
-        };
+        let number = |key| self.options.get(key).and_then(|value| value.parse::<u32>().ok());
         let [token, coefficient, consensus] =
             ["token", "token_coefficient", "consensus"].map(number);
         if token.or(coefficient).or(consensus).is_none() {
             return [None; 2];
         }
-        let per_node_extension = coefficient
-            .unwrap_or(650)
-            .saturating_mul(self.nodes.len().saturating_sub(2) as u32);
+        let per_node_extension =
+            coefficient.unwrap_or(650).saturating_mul(self.nodes.len().saturating_sub(2) as u32);
         let token = token.unwrap_or(3_000).saturating_add(per_node_extension);
         [token, consensus.unwrap_or(token.saturating_add(token / 5))].map(Some)
     }
@@ -95,11 +86,7 @@ impl<'a> Corosync<'a> {
                 ),
             }
         }
-        let number = |key: &str| {
-            self.options
-                .get(key)
-                .and_then(|value| value.parse::<u64>().ok())
-        };
+        let number = |key: &str| self.options.get(key).and_then(|value| value.parse::<u64>().ok());
         if number("expected_votes").is_some_and(|expected| expected > total_votes)
             && !self.has_quorum_device
         {
@@ -114,18 +101,12 @@ impl<'a> Corosync<'a> {
         let policy = &mut cluster.plan.policy;
         policy.two_node =
             (is_two_node && !self.has_quorum_device && self.nodes.len() == 2).then_some(true);
-        policy.witness = Some(if self.has_quorum_device {
-            Witness::QuorumDevice
-        } else {
-            Witness::None
-        });
+        policy.witness =
+            Some(if self.has_quorum_device { Witness::QuorumDevice } else { Witness::None });
         if self.has_quorum_device && !is_device_connected {
             // Its votes still count toward the total, so this is worse than having no device.
-            let result = if self.nodes.len() <= 3 {
-                NoteResult::Failed
-            } else {
-                NoteResult::Unread
-            };
+            let result =
+                if self.nodes.len() <= 3 { NoteResult::Failed } else { NoteResult::Unread };
             cluster.note(
                 CheckKind::Quorum,
                 result,

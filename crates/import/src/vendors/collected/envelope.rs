@@ -43,9 +43,7 @@ impl<'a> Envelope<'a> {
         let mut parts = body.split("\n#section ");
         let header = parts.next().unwrap_or_default();
         let format = header.strip_prefix(HEADER).unwrap_or(header).trim();
-        let kind = format
-            .strip_prefix("1 ")
-            .ok_or_else(|| unsupported_format(format))?;
+        let kind = format.strip_prefix("1 ").ok_or_else(|| unsupported_format(format))?;
         let mut sections = BTreeMap::new();
         for part in parts {
             let (name, content) = part.split_once('\n').unwrap_or((part, ""));
@@ -56,9 +54,7 @@ impl<'a> Envelope<'a> {
                 )));
             }
             if sections.len() > MAX_SECTIONS {
-                return Err(malformed_input(&format!(
-                    "it has more than {MAX_SECTIONS} sections"
-                )));
+                return Err(malformed_input(&format!("it has more than {MAX_SECTIONS} sections")));
             }
         }
         Ok(Envelope { kind, sections })
@@ -141,10 +137,7 @@ impl<'a> Envelope<'a> {
 pub(super) fn unsupported_format(format: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
-        format!(
-            "The inventory format {} is unknown to this version of Headroom.",
-            excerpt(format)
-        ),
+        format!("The inventory format {} is unknown to this version of Headroom.", excerpt(format)),
         "Update Headroom, or use the collector of this version.",
     )
 }

@@ -20,16 +20,12 @@ pub(crate) trait Fields {
     /// A non-negative integer, given as a number or a string.
     fn number(&self, key: &str) -> Option<u64> {
         let value = self.field(key);
-        value
-            .as_u64()
-            .or_else(|| value.as_str()?.trim().parse().ok())
+        value.as_u64().or_else(|| value.as_str()?.trim().parse().ok())
     }
 
     /// A positive number of bytes.
     fn disk_space(&self, key: &str) -> Option<DiskSpace> {
-        self.number(key)
-            .filter(|bytes| *bytes > 0)
-            .map(DiskSpace::from_bytes)
+        self.number(key).filter(|bytes| *bytes > 0).map(DiskSpace::from_bytes)
     }
 
     /// A number of CPUs or votes.
@@ -82,7 +78,5 @@ pub(crate) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 
 /// The records whose `type` field has this value.
 pub(super) fn of_type<'a>(records: &'a [Value], kind: &'a str) -> impl Iterator<Item = &'a Value> {
-    records
-        .iter()
-        .filter(move |record| record.text("type") == kind)
+    records.iter().filter(move |record| record.text("type") == kind)
 }

@@ -17,111 +17,68 @@ const MAX_FOLDER_DEPTH: usize = 64;
 
 pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     let objects = |name: &str| {
-        Ok::<Vec<Value>, Problem>(
-            envelope
-                .records(name)?
-                .into_iter()
-                .map(flatten_update)
-                .collect(),
-        )
+        Ok::<Vec<Value>, Problem>(envelope.records(name)?.into_iter().map(flatten_update).collect())
     };
-    let (folders, datacenters, clusters) = (
-        objects("folders")?,
-        objects("datacenters")?,
-        objects("clusters")?,
-    );
+    let (folders, datacenters, clusters) =
+        (objects("folders")?, objects("datacenters")?, objects("clusters")?);
     let parents = folders
         .iter()
         .chain(&clusters)
         .map(|record| (record.text("id"), reference(record, "parent")));
     let parents: BTreeMap<&str, &str> = parents.collect();
-    let datacenter_names: BTreeMap<&str, &str> = datacenters
-        .iter()
-        .map(|record| (record.text("id"), record.text("name")))
-        .collect();
+    let datacenter_names: BTreeMap<&str, &str> =
+        datacenters.iter().map(|record| (record.text("id"), record.text("name"))).collect();
     // Follows a host's cluster and folders up to its datacenter's name, or `""` if there is none.
     let datacenter_of = |host: &Value| {
-        let ancestors = std::iter::successors(Some(reference(host, "parent")), |id| {
-            parents.get(id).copied()
-        });
+        let ancestors =
+            std::iter::successors(Some(reference(host, "parent")), |id| parents.get(id).copied());
         ancestors
             .take(MAX_FOLDER_DEPTH)
             .find_map(|id| datacenter_names.get(id).copied())
             .unwrap_or_default()
             .to_owned()
     };
-    let overrides = clusters
-        .iter()
-        .flat_map(|cluster| cluster.field("configurationEx").list("dasVmConfig"));
+    let overrides =
+        clusters.iter().flat_map(|cluster| cluster.field("configurationEx").list("dasVmConfig"));
     // A VM's override has the priority in two places. The one in `dasSettings` takes precedence.
     let priorities = overrides.map(|vm_config| {
         let priority = vm_config.field("dasSettings").text("restartPriority");
         (
             reference(vm_config, "key"),
-            if priority.is_empty() {
-                vm_config.text("restartPriority")
-            } else {
-                priority
-            },
+            if priority.is_empty() { vm_config.text("restartPriority") } else { priority },
         )
     });
     let priorities: BTreeMap<&str, &str> = priorities.collect();
     // Each line has a VM's id and the property that marks a passthrough device, as in `vm-42
     // systemid`. The other properties are `alloweddevice` and `vgpu`. Lines about disks and images have a value too.
     let mut devices: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-    for (vm, kind) in envelope
-        .required("passthrough")?
-        .lines()
-        .filter_map(|line| line.split_once(' '))
+    for (vm, kind) in
+        envelope.required("passthrough")?.lines().filter_map(|line| line.split_once(' '))
     {
         devices.entry(vm).or_default().push(kind);
     }
     let types = rule_types(envelope.required("rule-types")?);
 
-    let clusters: Vec<Value> = clusters
-        .iter()
-        .map(|record| convert_cluster(record, &types))
-        .collect();
-    let networks = if envelope.optional("networks").is_some() {
-        objects("networks")?
-    } else {
-        Vec::new()
-    };
-    let networks: BTreeMap<&str, &Value> = networks
-        .iter()
-        .map(|record| (record.text("id"), record))
-        .collect();
+    let clusters: Vec<Value> =
+        clusters.iter().map(|record| convert_cluster(record, &types)).collect();
+    let networks =
+        if envelope.optional("networks").is_some() { objects("networks")? } else { Vec::new() };
+    let networks: BTreeMap<&str, &Value> =
+        networks.iter().map(|record| (record.text("id"), record)).collect();
     let hosts: Vec<Value> = objects("hosts")?
         .iter()
         .map(|record| convert_host(record, &datacenter_of(record), &networks))
         .collect();
     let vms = objects("vms")?.into_iter().map(|record| {
-        let priority = priorities
-            .get(record.text("id"))
-            .copied()
-            .unwrap_or_default();
-        convert_vm(
-            &record,
-            priority,
-            devices.get(record.text("id")).map_or(&[], Vec::as_slice),
-        )
+        let priority = priorities.get(record.text("id")).copied().unwrap_or_default();
+        convert_vm(&record, priority, devices.get(record.text("id")).map_or(&[], Vec::as_slice))
     });
     let vms: Vec<Value> = vms.collect();
-    let datastores: Vec<Value> = objects("datastores")?
-        .iter()
-        .map(convert_datastore)
-        .collect();
-    let lists = [
-        ("clusters", clusters),
-        ("hosts", hosts),
-        ("vms", vms),
-        ("datastores", datastores),
-    ];
+    let datastores: Vec<Value> = objects("datastores")?.iter().map(convert_datastore).collect();
+    let lists =
+        [("clusters", clusters), ("hosts", hosts), ("vms", vms), ("datastores", datastores)];
     Ok(Value::Object(
-        lists
-            .into_iter()
-            .map(|(key, list)| (key.to_owned(), Value::Array(list)))
-            .collect(),
+        lists.into_iter().map(|(key, list)| (key.to_owned(), Value::Array(list))).collect(),
     ))
 }
 
@@ -141,11 +98,7 @@ fn reference<'a>(record: &'a Value, key: &str) -> &'a str {
 }
 
 fn references<'a>(record: &'a Value, key: &str) -> Vec<&'a str> {
-    record
-        .list(key)
-        .iter()
-        .map(|item| item.text("value"))
-        .collect()
+    record.list(key).iter().map(|item| item.text("value")).collect()
 }
 
 /// The type of each rule, by the id of its cluster and its name.
@@ -173,11 +126,8 @@ fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
 fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
     let config = record.field("configurationEx");
     let ha_config = config.field("dasConfig");
-    let groups: BTreeMap<&str, &Value> = config
-        .list("group")
-        .iter()
-        .map(|group| (group.text("name"), group))
-        .collect();
+    let groups: BTreeMap<&str, &Value> =
+        config.list("group").iter().map(|group| (group.text("name"), group)).collect();
     let rules = config.list("rule").iter().map(|rule| {
         // A VM-to-VM rule lists its VMs itself. A VM-to-host rule names a VM group and either an
         // affine or an anti-affine host group.
@@ -226,15 +176,10 @@ fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Valu
 }
 
 fn convert_host(record: &Value, datacenter: &str, networks: &BTreeMap<&str, &Value>) -> Value {
-    let named: Vec<_> = references(record, "network")
-        .iter()
-        .filter_map(|id| networks.get(id))
-        .collect();
+    let named: Vec<_> =
+        references(record, "network").iter().filter_map(|id| networks.get(id)).collect();
     let hardware = record.field("summary.hardware");
-    let state = match (
-        record.text("runtime.connectionState"),
-        record.text("runtime.powerState"),
-    ) {
+    let state = match (record.text("runtime.connectionState"), record.text("runtime.powerState")) {
         ("connected", "poweredOn") if record.is_true("runtime.inMaintenanceMode") => "maintenance",
         ("connected", "poweredOn") => "connected",
         _ => "offline",
@@ -312,8 +257,5 @@ fn convert_datastore(record: &Value) -> Value {
 
 /// The values of one key in lines such as `disk datastore-12`.
 fn device_values<'a>(devices: &[&'a str], key: &str) -> impl Iterator<Item = &'a str> {
-    devices
-        .iter()
-        .filter_map(move |line| line.strip_prefix(key))
-        .map(str::trim)
+    devices.iter().filter_map(move |line| line.strip_prefix(key)).map(str::trim)
 }

@@ -61,10 +61,8 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     let mut networks = Networks::default();
     for node in inventory.list("nodes") {
         let id = short_name(node.text("name"));
-        let record = inventory
-            .list("hosts")
-            .iter()
-            .find(|host| short_name(host.text("name")) == id);
+        let record =
+            inventory.list("hosts").iter().find(|host| short_name(host.text("name")) == id);
         let record = record.unwrap_or(&Value::Null);
         cluster.add_host(&id, read_host(node, record))?;
         networks.add_host(&cluster, &id, record);
@@ -77,15 +75,8 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         _ => {}
     }
     hyperv_settings::read(&mut cluster, &inventory);
-    for free in inventory
-        .list("sharedVolumes")
-        .iter()
-        .filter_map(|volume| volume.number("free"))
-    {
-        cluster
-            .free_space
-            .get_or_insert_default()
-            .add_external(DiskSpace::from_bytes(free));
+    for free in inventory.list("sharedVolumes").iter().filter_map(|volume| volume.number("free")) {
+        cluster.free_space.get_or_insert_default().add_external(DiskSpace::from_bytes(free));
     }
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
@@ -99,9 +90,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         else {
             continue;
         };
-        let group = groups
-            .find(&id, record.text("name"))
-            .filter(|_| record.is_true("clustered"));
+        let group = groups.find(&id, record.text("name")).filter(|_| record.is_true("clustered"));
         let resources = group.map_or(&[][..], |group| groups.resources(group));
         if let Some(group) = group {
             apply_group(&mut cluster, index, group, resources);
@@ -119,19 +108,11 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     for (name, vms) in anti_affinity_classes {
         let hard = settings.flag("enforcedAntiAffinity");
         cluster.add_rule(
-            PlacementRule {
-                name: name.to_owned(),
-                hard,
-                ..PlacementRule::default()
-            },
+            PlacementRule { name: name.to_owned(), hard, ..PlacementRule::default() },
             vms,
         );
     }
-    for rule in inventory
-        .list("rules")
-        .iter()
-        .filter(|rule| rule.flag("enabled") != Some(false))
-    {
+    for rule in inventory.list("rules").iter().filter(|rule| rule.flag("enabled") != Some(false)) {
         add_rule(&mut cluster, rule, &members);
     }
     // `Get-VM` cannot list the VMs of a node that is down.
@@ -150,13 +131,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
 fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
     let loads = inventory.list("hosts").iter().filter_map(|record| {
         let host = &cluster.plan.hosts[cluster.host_index(&short_name(record.text("name")))?];
-        Some(
-            host.clock
-                .times(host.cores.into())
-                .times(record.number("cpuPercent")?)
-                .mhz()
-                / 100,
-        )
+        Some(host.clock.times(host.cores.into()).times(record.number("cpuPercent")?).mhz() / 100)
     });
     let load = loads.fold(0, u64::saturating_add);
     if load > 0 {
@@ -166,37 +141,21 @@ fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
 
 /// Azure Local if any host runs it, and otherwise the version of the oldest node.
 fn detect_platform(inventory: &Value) -> Option<PlatformId> {
-    let mut systems = inventory
-        .list("hosts")
-        .iter()
-        .map(|host| host.text("system"));
+    let mut systems = inventory.list("hosts").iter().map(|host| host.text("system"));
     if systems.any(|system| system.contains("Azure") && !system.contains("Azure Edition")) {
         return Some(PlatformId::AzureLocal);
     }
-    let build = inventory
-        .list("nodes")
-        .iter()
-        .filter_map(|node| node.number("build"))
-        .min()?;
-    BUILDS
-        .iter()
-        .find(|(first_build, _)| build >= *first_build)
-        .map(|(_, platform)| *platform)
+    let build = inventory.list("nodes").iter().filter_map(|node| node.number("build")).min()?;
+    BUILDS.iter().find(|(first_build, _)| build >= *first_build).map(|(_, platform)| *platform)
 }
 
 fn read_host(node: &Value, record: &Value) -> HostGroup {
     let memory = Memory::from_kib(record.number("memory").unwrap_or(0) / 1024);
-    let cores = record
-        .count("cores")
-        .filter(|&cores| cores > 0)
-        .or(record.count("threads"));
+    let cores = record.count("cores").filter(|&cores| cores > 0).or(record.count("threads"));
     let mut host = HostGroup::new(node.text("name"), memory, cores.unwrap_or(0));
     host.threads = record.count("threads");
     host.processor = Some(record.text("processor").to_owned()).filter(|name| !name.is_empty());
-    host.clock = record
-        .number("mhz")
-        .filter(|&mhz| mhz > 0)
-        .map_or(host.clock, Megahertz::new);
+    host.clock = record.number("mhz").filter(|&mhz| mhz > 0).map_or(host.clock, Megahertz::new);
     host.state = match node.text("state") {
         "Up" => HostState::InService,
         "Paused" => HostState::Maintenance,
@@ -204,15 +163,11 @@ fn read_host(node: &Value, record: &Value) -> HostGroup {
     };
     let domains = node.texts("faultDomains");
     let domain_at = |level: &str| {
-        let mut names = domains
-            .iter()
-            .filter_map(|domain| domain.strip_prefix(level));
+        let mut names = domains.iter().filter_map(|domain| domain.strip_prefix(level));
         names.find(|name| !name.is_empty()).map(str::to_owned)
     };
     // Use the smallest fault domain.
-    host.fault_domain = domain_at("Chassis:")
-        .or(domain_at("Rack:"))
-        .or(domain_at("Site:"));
+    host.fault_domain = domain_at("Chassis:").or(domain_at("Rack:")).or(domain_at("Site:"));
     host.site = domain_at("Site:");
     host
 }
@@ -231,12 +186,8 @@ fn set_reserves(cluster: &mut CollectedCluster, inventory: &Value) {
             continue;
         };
         let host = &mut cluster.plan.hosts[index];
-        let unassigned = host
-            .memory
-            .minus(assigned.get(&id).copied().unwrap_or_default());
-        let available = record
-            .count("availableMiB")
-            .map(|mib| Memory::from_mib(mib.into()));
+        let unassigned = host.memory.minus(assigned.get(&id).copied().unwrap_or_default());
+        let available = record.count("availableMiB").map(|mib| Memory::from_mib(mib.into()));
         // A counter that does not work reads zero.
         if let Some(available) =
             available.filter(|memory| *memory > Memory::ZERO && *memory < unassigned)
@@ -280,47 +231,22 @@ fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
             "Repair the witness, then collect the inventory again.",
         ));
     }
-    for node in inventory
-        .list("nodes")
-        .iter()
-        .filter(|node| node.number("weight") == Some(0))
-    {
+    for node in inventory.list("nodes").iter().filter(|node| node.number("weight") == Some(0)) {
         const NO_VOTE: &str =
             "These nodes have no vote, but are counted with one: {}. Check quorum by hand.";
-        cluster.flag(
-            Finding::blocking(CheckKind::Quorum, NO_VOTE).about_hosts(),
-            node.text("name"),
-        );
+        cluster
+            .flag(Finding::blocking(CheckKind::Quorum, NO_VOTE).about_hosts(), node.text("name"));
     }
 }
 
 fn read_vm(record: &Value) -> VmGroup {
-    let memory = |key| {
-        record
-            .number(key)
-            .filter(|&bytes| bytes > 0)
-            .map(Memory::from_bytes_up)
-    };
-    let size = memory("startup")
-        .max(memory("assigned"))
-        .unwrap_or_default();
-    let mut vm = VmGroup::new(
-        record.text("name"),
-        size,
-        record.count("vcpus").unwrap_or(1),
-    );
-    if let (true, Some(startup), Some(minimum), Some(maximum)) = (
-        record.is_true("dynamic"),
-        memory("startup"),
-        memory("minimum"),
-        memory("maximum"),
-    ) {
-        vm.memory = VmMemory::Dynamic {
-            startup,
-            minimum,
-            maximum,
-            assigned: memory("assigned"),
-        };
+    let memory = |key| record.number(key).filter(|&bytes| bytes > 0).map(Memory::from_bytes_up);
+    let size = memory("startup").max(memory("assigned")).unwrap_or_default();
+    let mut vm = VmGroup::new(record.text("name"), size, record.count("vcpus").unwrap_or(1));
+    if let (true, Some(startup), Some(minimum), Some(maximum)) =
+        (record.is_true("dynamic"), memory("startup"), memory("minimum"), memory("maximum"))
+    {
+        vm.memory = VmMemory::Dynamic { startup, minimum, maximum, assigned: memory("assigned") };
     }
 
     vm.highly_available = record.is_true("clustered");
@@ -345,26 +271,18 @@ struct Groups<'a> {
 
 impl<'a> Groups<'a> {
     fn new(inventory: &'a Value) -> Groups<'a> {
-        let by_name = inventory
-            .list("groups")
-            .iter()
-            .map(|group| (group.text("name"), group));
+        let by_name = inventory.list("groups").iter().map(|group| (group.text("name"), group));
         let mut groups = Groups {
             by_name: by_name.collect(),
             by_vm: BTreeMap::new(),
             resources: BTreeMap::new(),
         };
         for resource in inventory.list("resources") {
-            groups
-                .resources
-                .entry(resource.text("group"))
-                .or_default()
-                .push(resource);
+            groups.resources.entry(resource.text("group")).or_default().push(resource);
             if !resource.text("vmId").is_empty() {
-                groups.by_vm.insert(
-                    resource.text("vmId").to_ascii_lowercase(),
-                    resource.text("group"),
-                );
+                groups
+                    .by_vm
+                    .insert(resource.text("vmId").to_ascii_lowercase(), resource.text("group"));
             }
         }
         groups
@@ -382,9 +300,7 @@ impl<'a> Groups<'a> {
     }
 
     fn resources(&self, group: &Value) -> &[&'a Value] {
-        self.resources
-            .get(group.text("name"))
-            .map_or(&[], Vec::as_slice)
+        self.resources.get(group.text("name")).map_or(&[], Vec::as_slice)
     }
 }
 
@@ -407,10 +323,7 @@ fn apply_group(cluster: &mut CollectedCluster, index: usize, group: &Value, reso
         cluster.flag(VM_IS_DOWN, &name);
     }
     // A group can run only where all of its resources can.
-    for owners in resources
-        .iter()
-        .map(|resource| resource.texts("possibleOwners"))
-    {
+    for owners in resources.iter().map(|resource| resource.texts("possibleOwners")) {
         if !owners.is_empty() {
             let owners = hosts(cluster, owners);
             cluster.restrict(index, &owners);
@@ -439,17 +352,10 @@ fn apply_storage(
         let drives: BTreeSet<String> = paths
             .iter()
             .filter(|path| !is_shared(path))
-            .map(|path| {
-                path.chars()
-                    .take(2)
-                    .collect::<String>()
-                    .to_ascii_lowercase()
-            })
+            .map(|path| path.chars().take(2).collect::<String>().to_ascii_lowercase())
             .collect();
-        let disks = resources
-            .iter()
-            .filter(|resource| resource.text("type") == "Physical Disk")
-            .count();
+        let disks =
+            resources.iter().filter(|resource| resource.text("type") == "Physical Disk").count();
         // A drive letter can fail over only if it is a cluster disk in the VM's group.
         if disks == 0 || drives.contains("c:") {
             for drive in drives.iter().filter(|drive| disks == 0 || *drive == "c:") {
@@ -459,11 +365,7 @@ fn apply_storage(
             cluster.flag_vm(UNKNOWN_DISKS, index);
         }
     }
-    for path in record
-        .texts("images")
-        .into_iter()
-        .filter(|path| !is_shared(path))
-    {
+    for path in record.texts("images").into_iter().filter(|path| !is_shared(path)) {
         cluster.flag_local_image(index, path.get(..2).unwrap_or(path));
     }
     if record.is_true("devices") {
@@ -486,19 +388,7 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, members: &BTreeMap<&st
     }
     // `soft` applies only to anti-affinity.
     let hard = Some(kind == RuleKind::Affinity || !rule.is_true("soft"));
-    let vms = rule
-        .texts("groups")
-        .into_iter()
-        .filter_map(|group| members.get(group))
-        .flatten()
-        .copied();
-    cluster.add_rule(
-        PlacementRule {
-            name: name.to_owned(),
-            kind,
-            hard,
-            by,
-        },
-        vms,
-    );
+    let vms =
+        rule.texts("groups").into_iter().filter_map(|group| members.get(group)).flatten().copied();
+    cluster.add_rule(PlacementRule { name: name.to_owned(), kind, hard, by }, vms);
 }

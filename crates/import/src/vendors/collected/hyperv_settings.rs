@@ -28,9 +28,8 @@ pub(super) fn read(cluster: &mut CollectedCluster, inventory: &Value) {
         migration_limit(settings).or(hosts.iter().filter_map(migration_limit).min());
 
     let operations = &mut cluster.plan.operations;
-    if let Some((milliseconds, missed)) = settings
-        .count("heartbeatDelay")
-        .zip(settings.count("heartbeatThreshold"))
+    if let Some((milliseconds, missed)) =
+        settings.count("heartbeatDelay").zip(settings.count("heartbeatThreshold"))
     {
         operations.heartbeat_seconds = Some(milliseconds.saturating_mul(missed).div_ceil(1000));
     }
@@ -42,10 +41,7 @@ pub(super) fn read(cluster: &mut CollectedCluster, inventory: &Value) {
     };
 
     // A plan has one compatibility mode, so it is on only if every running VM has it.
-    let running = inventory
-        .list("vms")
-        .iter()
-        .filter(|vm| vm.text("state") == "Running");
+    let running = inventory.list("vms").iter().filter(|vm| vm.text("state") == "Running");
     cluster.hides_processor = running.filter_map(|vm| vm.flag("compatible")).min();
 }
 

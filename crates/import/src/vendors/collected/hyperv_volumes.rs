@@ -39,30 +39,18 @@ pub(super) fn read(cluster: &mut CollectedCluster, volumes: &[Value]) {
     }
     let (hosts, mut found) = (cluster.plan.hosts.len(), Vec::new());
     // Windows creates this volume for its own metrics.
-    for volume in volumes
-        .iter()
-        .filter(|volume| volume.text("name") != "ClusterPerformanceHistory")
+    for volume in volumes.iter().filter(|volume| volume.text("name") != "ClusterPerformanceHistory")
     {
         if !matches!(volume.text("health"), "Healthy" | "0") {
-            cluster
-                .plan
-                .storage
-                .degraded_volumes
-                .push(excerpt(volume.text("name")));
+            cluster.plan.storage.degraded_volumes.push(excerpt(volume.text("name")));
         }
-        let tiers: Vec<_> = volume
-            .list("tiers")
-            .iter()
-            .map(|tier| protection(tier, hosts))
-            .collect();
+        let tiers: Vec<_> =
+            volume.list("tiers").iter().map(|tier| protection(tier, hosts)).collect();
         if tiers.is_empty() || tiers.contains(&None) {
             cluster.flag(UNPROTECTED, volume.text("name"));
         }
         found.extend(
-            tiers
-                .into_iter()
-                .flatten()
-                .map(|protection| (protection, volume.text("name"))),
+            tiers.into_iter().flatten().map(|protection| (protection, volume.text("name"))),
         );
     }
     for protection in WEAKEST_FIRST {
@@ -71,37 +59,24 @@ pub(super) fn read(cluster: &mut CollectedCluster, volumes: &[Value]) {
         if names.is_empty() {
             continue;
         }
-        let (name, plan) = (
-            format!("{names} ({})", protection.word().phrase),
-            &mut cluster.plan,
-        );
+        let (name, plan) = (format!("{names} ({})", protection.word().phrase), &mut cluster.plan);
         if plan.storage.protection.is_none() {
             (plan.storage.name, plan.storage.protection) = (Some(name), Some(protection));
         } else {
-            plan.pools.push(Pool {
-                name,
-                protection: Some(protection),
-                ..Pool::default()
-            });
+            plan.pools.push(Pool { name, protection: Some(protection), ..Pool::default() });
         }
     }
 }
 
 fn protection(tier: &Value, hosts: usize) -> Option<Protection> {
-    Some(
-        match (
-            tier.text("type"),
-            tier.number("copies")?,
-            tier.number("redundancy"),
-        ) {
-            ("Mirror", 2, _) => Protection::TwoCopies,
-            ("Mirror", 3, _) => Protection::ThreeCopies,
-            ("Mirror", 4, _) if hosts == 2 => Protection::NestedMirror,
-            ("Mirror", 4, _) => Protection::FourCopies,
-            ("Parity", 2, _) => Protection::NestedParity,
-            ("Parity", 1, Some(1)) => Protection::SingleParity,
-            ("Parity", 1, Some(2)) => Protection::DualParity,
-            _ => return None,
-        },
-    )
+    Some(match (tier.text("type"), tier.number("copies")?, tier.number("redundancy")) {
+        ("Mirror", 2, _) => Protection::TwoCopies,
+        ("Mirror", 3, _) => Protection::ThreeCopies,
+        ("Mirror", 4, _) if hosts == 2 => Protection::NestedMirror,
+        ("Mirror", 4, _) => Protection::FourCopies,
+        ("Parity", 2, _) => Protection::NestedParity,
+        ("Parity", 1, Some(1)) => Protection::SingleParity,
+        ("Parity", 1, Some(2)) => Protection::DualParity,
+        _ => return None,
+    })
 }

@@ -73,11 +73,7 @@ fn malformed_input(reason: &str) -> Problem {
 fn too_many_hosts(cluster: &str) -> Problem {
     refusal(
         code::TOO_MANY_ROWS,
-        format!(
-            "The cluster {} has more than {} hosts.",
-            excerpt(cluster),
-            limits::HOSTS
-        ),
+        format!("The cluster {} has more than {} hosts.", excerpt(cluster), limits::HOSTS),
         "Import a smaller cluster.",
     )
 }

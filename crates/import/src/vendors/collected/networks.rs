@@ -25,16 +25,10 @@ pub(super) struct Networks {
 impl Networks {
     pub(super) fn add_host(&mut self, cluster: &CollectedCluster, id: &str, record: &Value) {
         for network in record.list("networkNames") {
-            self.names.insert(
-                network.text("id").to_owned(),
-                network.text("name").to_owned(),
-            );
+            self.names.insert(network.text("id").to_owned(), network.text("name").to_owned());
         }
         for network in record.texts("networks") {
-            self.hosts
-                .entry(network.to_lowercase())
-                .or_default()
-                .extend(cluster.host_names([id]));
+            self.hosts.entry(network.to_lowercase()).or_default().extend(cluster.host_names([id]));
         }
     }
 

@@ -61,9 +61,8 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         set_failback(&mut cluster, &managed, &envelope.records("ha-groups")?);
     }
     set_scheduler(&mut cluster, &envelope.object("scheduler")?);
-    cluster.plan.platform_version = envelope
-        .optional("versions")
-        .and_then(|text| common_version(&cluster, text));
+    cluster.plan.platform_version =
+        envelope.optional("versions").and_then(|text| common_version(&cluster, text));
     if let Some(load) = cpu_load(&cluster, &resources) {
         cluster.plan.set_cpu_load(load, false);
     }
@@ -85,15 +84,9 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
 
 /// Reads lines such as `pve1 5.0.8`. Any online node can become the manager, so all must agree.
 fn common_version(cluster: &CollectedCluster, text: &str) -> Option<PlatformVersion> {
-    let releases: BTreeMap<&str, &str> = text
-        .lines()
-        .filter_map(|line| line.split_once(' '))
-        .collect();
-    let online = cluster
-        .plan
-        .hosts
-        .iter()
-        .filter(|host| host.state != HostState::Offline);
+    let releases: BTreeMap<&str, &str> =
+        text.lines().filter_map(|line| line.split_once(' ')).collect();
+    let online = cluster.plan.hosts.iter().filter(|host| host.state != HostState::Offline);
     let mut versions = online.map(|host| {
         PlatformVersion::from_release(PlatformId::Proxmox, releases.get(host.name.as_str())?)
     });
@@ -106,16 +99,10 @@ pub(crate) fn cpu_load(cluster: &CollectedCluster, resources: &[Value]) -> Optio
     let mut loads = BTreeMap::new();
     for node in of_type(resources, "node").filter(|node| node.text("status") == "online") {
         let index = cluster.host_index(node.text("node"))?;
-        let share = node
-            .field("cpu")
-            .as_f64()
-            .or_else(|| node.text("cpu").parse().ok());
+        let share = node.field("cpu").as_f64().or_else(|| node.text("cpu").parse().ok());
         let share = share.filter(|share| *share >= 0.0)?.min(1.0);
         let host = &cluster.plan.hosts[index];
-        loads.insert(
-            index,
-            share * host.clock.times(host.cores.into()).mhz() as f64,
-        );
+        loads.insert(index, share * host.clock.times(host.cores.into()).mhz() as f64);
     }
     let total = libm::round(loads.values().sum()) as u64;
     (total > 0).then(|| Megahertz::new(total))
@@ -146,16 +133,10 @@ fn add_guest(cluster: &mut CollectedCluster, guest: &Value) {
     let Some(id) = service_id(guest.text("id")) else {
         return;
     };
-    let memory = |key| {
-        guest
-            .number(key)
-            .filter(|&bytes| bytes > 0)
-            .map(Memory::from_bytes_up)
-    };
+    let memory = |key| guest.number(key).filter(|&bytes| bytes > 0).map(Memory::from_bytes_up);
     // A container's CPU limit can be a fraction.
-    let vcpus = guest
-        .count("maxcpu")
-        .or_else(|| Some(libm::ceil(guest.field("maxcpu").as_f64()?) as u32));
+    let vcpus =
+        guest.count("maxcpu").or_else(|| Some(libm::ceil(guest.field("maxcpu").as_f64()?) as u32));
     let mut vm = VmGroup::new(
         guest.text("name"),
         memory("maxmem").unwrap_or_default(),
@@ -203,10 +184,7 @@ pub(crate) fn flag_ha_states(cluster: &mut CollectedCluster, resources: &[Value]
                 cluster.plan.vms[index].power = Power::Running;
             }
             let name = guest.text("name");
-            cluster.flag(
-                finding.about_vms(),
-                if name.is_empty() { &id } else { name },
-            );
+            cluster.flag(finding.about_vms(), if name.is_empty() { &id } else { name });
         }
     }
 }
@@ -252,20 +230,15 @@ pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
         return;
     }
     let name = rule.text("rule");
-    if rule
-        .field("errors")
-        .as_object()
-        .is_some_and(|errors| !errors.is_empty())
-    {
+    if rule.field("errors").as_object().is_some_and(|errors| !errors.is_empty()) {
         const CONFLICT: Finding = Finding::blocking(
             CheckKind::Rules,
             "HA ignores these rules, because they conflict: {}. Correct them in Proxmox VE.",
         );
         return cluster.flag(CONFLICT, name);
     }
-    let members: Vec<usize> = split_list(rule.text("resources"))
-        .filter_map(|id| cluster.vm_index(id))
-        .collect();
+    let members: Vec<usize> =
+        split_list(rule.text("resources")).filter_map(|id| cluster.vm_index(id)).collect();
     let kind = match (rule.text("type"), rule.text("affinity")) {
         ("resource-affinity", "positive") => RuleKind::Affinity,
         ("resource-affinity", "negative") => RuleKind::AntiAffinity,
@@ -277,33 +250,21 @@ pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
         }
         _ => return cluster.flag(UNREAD_RULE, name),
     };
-    let rule = PlacementRule {
-        name: name.to_owned(),
-        kind,
-        hard: Some(true),
-        ..PlacementRule::default()
-    };
+    let rule =
+        PlacementRule { name: name.to_owned(), kind, hard: Some(true), ..PlacementRule::default() };
     cluster.add_rule(rule, members);
 }
 
 /// Applies the HA groups of Proxmox VE 8 and earlier.
 pub(crate) fn apply_groups(cluster: &mut CollectedCluster, managed: &[Value], groups: &[Value]) {
-    let groups: BTreeMap<&str, &Value> = groups
-        .iter()
-        .map(|group| (group.text("group"), group))
-        .collect();
+    let groups: BTreeMap<&str, &Value> =
+        groups.iter().map(|group| (group.text("group"), group)).collect();
     // After the migration to rules, resources may still name groups that no longer exist.
     for resource in managed {
-        if let (Some(group), Some(index)) = (
-            groups.get(resource.text("group")),
-            cluster.vm_index(resource.text("sid")),
-        ) {
-            apply_nodes(
-                cluster,
-                index,
-                group.text("nodes"),
-                group.is_true("restricted"),
-            );
+        if let (Some(group), Some(index)) =
+            (groups.get(resource.text("group")), cluster.vm_index(resource.text("sid")))
+        {
+            apply_nodes(cluster, index, group.text("nodes"), group.is_true("restricted"));
         }
     }
 }
@@ -316,12 +277,7 @@ fn apply_nodes(cluster: &mut CollectedCluster, index: usize, nodes: &str, is_str
     for item in split_list(nodes) {
         let (node, priority) = item.split_once(':').unwrap_or((item, "0"));
         let priority: i64 = priority.parse().unwrap_or(0);
-        ranks.extend(
-            cluster
-                .host_names([node])
-                .into_iter()
-                .map(|name| (name, priority)),
-        );
+        ranks.extend(cluster.host_names([node]).into_iter().map(|name| (name, priority)));
     }
     if is_strict {
         cluster.restrict(index, &ranks.keys().cloned().collect::<Vec<_>>());
@@ -337,19 +293,15 @@ fn set_scheduler(cluster: &mut CollectedCluster, crs: &Value) {
     {
         cluster.note(CheckKind::Restart, NoteResult::Read, "Automatic rebalancing is on. The result applies to the collected placement, which HA can change.");
     }
-    let in_string = crs
-        .as_str()
-        .and_then(|text| split_list(text).find_map(|item| item.strip_prefix("ha=")));
+    let in_string =
+        crs.as_str().and_then(|text| split_list(text).find_map(|item| item.strip_prefix("ha=")));
     cluster.plan.policy.scheduler = Some(match in_string.unwrap_or(crs.text("ha")) {
         "" | "basic" => Scheduler::ProxmoxBasic,
         "static" => Scheduler::ProxmoxStatic,
         "dynamic" => Scheduler::ProxmoxDynamic,
         other => {
             return cluster.flag(
-                Finding::unconfirmed(
-                    CheckKind::Restart,
-                    "The scheduler mode {} is not simulated.",
-                ),
+                Finding::unconfirmed(CheckKind::Restart, "The scheduler mode {} is not simulated."),
                 other,
             );
         }

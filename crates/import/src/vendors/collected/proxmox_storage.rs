@@ -36,9 +36,7 @@ struct Storage<'a> {
 impl Storage<'_> {
     fn supports_guest(&self, is_container: bool) -> bool {
         self.content.is_empty()
-            || self
-                .content
-                .contains(if is_container { "rootdir" } else { "images" })
+            || self.content.contains(if is_container { "rootdir" } else { "images" })
     }
 }
 
@@ -81,26 +79,19 @@ pub(super) fn read(
         // For example, `vm:100 scsi0: san:100/vm-100-disk-0.qcow2,size=32G`.
         let (id, device) = line.split_once(' ').unwrap_or((line, ""));
         if let Some(index) = cluster.vm_index(id) {
-            configs
-                .entry(index)
-                .or_default()
-                .extend(device.split_once(':'));
+            configs.entry(index).or_default().extend(device.split_once(':'));
         }
     }
     let mut replicas: BTreeMap<usize, Vec<String>> = BTreeMap::new();
     for job in envelope.records("replication")? {
         // A job ID such as `100-0` has the guest's number, but not whether it is a container.
         let guest = job.text("id").split('-').next().unwrap_or_default();
-        let index = ["vm", "ct"]
-            .iter()
-            .find_map(|kind| cluster.vm_index(&format!("{kind}:{guest}")));
+        let index =
+            ["vm", "ct"].iter().find_map(|kind| cluster.vm_index(&format!("{kind}:{guest}")));
         if let Some(index) =
             index.filter(|_| !job.is_true("disable") && job.field("remove_job").is_null())
         {
-            replicas
-                .entry(index)
-                .or_default()
-                .extend(cluster.host_names([job.text("target")]));
+            replicas.entry(index).or_default().extend(cluster.host_names([job.text("target")]));
         }
     }
     let mut shared_plugins = BTreeSet::new();
@@ -129,11 +120,7 @@ pub(super) fn read(
     if envelope.optional("ceph-pools").is_some()
         && (shared_plugins.contains("rbd") || shared_plugins.contains("cephfs"))
     {
-        set_ceph(
-            cluster,
-            &envelope.records("ceph-pools")?,
-            &envelope.records("ceph-monitors")?,
-        );
+        set_ceph(cluster, &envelope.records("ceph-pools")?, &envelope.records("ceph-monitors")?);
     } else if shared_plugins.contains("drbd") || shared_plugins.contains("glusterfs") {
         cluster.note(
             CheckKind::Storage,
@@ -187,9 +174,8 @@ fn apply_config<'a>(
             .or(option("volume"))
             .or(option("host"))
             .unwrap_or_default();
-        let is_device = ["hostpci", "usb", "dev", "virtiofs"]
-            .iter()
-            .any(|kind| key.starts_with(kind));
+        let is_device =
+            ["hostpci", "usb", "dev", "virtiofs"].iter().any(|kind| key.starts_with(kind));
         // An empty drive, a SPICE USB port and a volume marked as shared need no particular node.
         if matches!(volume, "none" | "spice") || option("shared") == Some("1") {
             continue;
@@ -198,9 +184,8 @@ fn apply_config<'a>(
             cluster.flag_vm(POOLED_DEVICE, index);
             continue;
         }
-        let storage_and_image = volume
-            .split_once(':')
-            .filter(|_| !is_device && !volume.starts_with('/'));
+        let storage_and_image =
+            volume.split_once(':').filter(|_| !is_device && !volume.starts_with('/'));
         let Some((name, image)) = storage_and_image else {
             // A device or a host path exists only on the current node.
             cluster.require_access(index, AccessKind::Device, key, &[]);
@@ -246,13 +231,10 @@ fn apply_config<'a>(
 /// Parses a size such as `32G`.
 fn parse_size(text: &str) -> Option<DiskSpace> {
     let digits = text.trim_end_matches(['K', 'M', 'G', 'T']);
-    let shift = ["", "K", "M", "G", "T"]
-        .iter()
-        .position(|unit| Some(*unit) == text.get(digits.len()..))?;
+    let shift =
+        ["", "K", "M", "G", "T"].iter().position(|unit| Some(*unit) == text.get(digits.len()..))?;
     let number: u64 = digits.parse().ok()?;
-    Some(DiskSpace::from_bytes(
-        number.saturating_mul(1 << (10 * shift)),
-    ))
+    Some(DiskSpace::from_bytes(number.saturating_mul(1 << (10 * shift))))
 }
 
 /// Uses the least redundant pool, because the inventory does not map storage names to pools.
@@ -263,9 +245,7 @@ fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value])
     );
     cluster.plan.storage.kind = Some(StorageKind::Ceph);
     // Ceph's internal pools, such as `.mgr`, store no guest disks.
-    let pools = pools
-        .iter()
-        .filter(|pool| !pool.text("pool_name").starts_with('.'));
+    let pools = pools.iter().filter(|pool| !pool.text("pool_name").starts_with('.'));
     for pool in pools.clone() {
         if pool.text("type") == "erasure" || pool.number("min_size") >= pool.number("size") {
             cluster.flag(UNMODELED_POOL, pool.text("pool_name"));
@@ -281,10 +261,7 @@ fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value])
 
 /// Marks the hosts of the monitors, which Proxmox VE names after their nodes by default.
 fn set_monitors(cluster: &mut CollectedCluster, monitors: &[Value]) {
-    let names: Vec<&str> = monitors
-        .iter()
-        .map(|monitor| monitor.text("name"))
-        .collect();
+    let names: Vec<&str> = monitors.iter().map(|monitor| monitor.text("name")).collect();
     let hosts = cluster.host_names(&names);
     if hosts.len() == names.len() {
         for host in &mut cluster.plan.hosts {
@@ -312,21 +289,14 @@ pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
     );
     let storages = read_storages(cluster, resources);
     cluster.free_space = free_space(&storages);
-    let in_service = cluster
-        .plan
-        .hosts
-        .iter()
-        .filter(|host| host.state == HostState::InService);
+    let in_service = cluster.plan.hosts.iter().filter(|host| host.state == HostState::InService);
     let in_service: Vec<String> = in_service.map(|host| host.name.clone()).collect();
     for index in 0..cluster.plan.vms.len() {
         let vm = &cluster.plan.vms[index];
         let usable = storages.values().filter(|storage| {
             // Containers are the only guests that restart to move.
             storage.supports_guest(vm.restarts_to_move)
-                && vm
-                    .current_hosts
-                    .iter()
-                    .all(|host| storage.nodes.contains(host))
+                && vm.current_hosts.iter().all(|host| storage.nodes.contains(host))
         });
         let (shared, local): (Vec<_>, Vec<_>) = usable.partition(|storage| storage.is_shared);
         let is_everywhere =
@@ -335,10 +305,8 @@ pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
         if !shared.is_empty() && local.is_empty() {
             // The disks must be on some of these storages. Their combined nodes are exact only if
             // all storages have the same ones.
-            let nodes: Vec<String> = shared
-                .iter()
-                .flat_map(|storage| storage.nodes.iter().cloned())
-                .collect();
+            let nodes: Vec<String> =
+                shared.iter().flat_map(|storage| storage.nodes.iter().cloned()).collect();
             cluster.require_access(index, AccessKind::Datastore, "", &nodes);
             if !have_same_nodes {
                 cluster.flag_vm(UNEVEN, index);

@@ -45,32 +45,24 @@ impl Inventory {
                 rows: cluster.plan.hosts.len() + cluster.plan.vms.len(),
                 ..TableRecord::default()
             });
-            self.hosts
-                .extend(cluster.plan.hosts.iter().zip(merged.cores_assumed).map(
-                    |(host, cores_assumed)| HostRecord {
-                        cluster: name.clone(),
-                        has_cluster_column: true,
-                        cores_assumed,
-                        evc_enabled: cluster.hides_processor,
-                        platform: HostPlatform {
-                            from_format: Some(cluster.plan.platform),
-                            named: cluster.is_version_known.then_some(cluster.plan.platform),
-                            ..HostPlatform::default()
-                        },
-                        ..HostRecord::from(host.clone())
-                    },
-                ));
-            let rules: BTreeMap<&String, &PlacementRule> = cluster
-                .plan
-                .rules
-                .iter()
-                .map(|rule| (&rule.name, rule))
-                .collect();
-            for vm in &cluster.plan.vms {
-                let mut record = VmRecord {
+            self.hosts.extend(cluster.plan.hosts.iter().zip(merged.cores_assumed).map(
+                |(host, cores_assumed)| HostRecord {
                     cluster: name.clone(),
-                    ..VmRecord::from(vm.clone())
-                };
+                    has_cluster_column: true,
+                    cores_assumed,
+                    evc_enabled: cluster.hides_processor,
+                    platform: HostPlatform {
+                        from_format: Some(cluster.plan.platform),
+                        named: cluster.is_version_known.then_some(cluster.plan.platform),
+                        ..HostPlatform::default()
+                    },
+                    ..HostRecord::from(host.clone())
+                },
+            ));
+            let rules: BTreeMap<&String, &PlacementRule> =
+                cluster.plan.rules.iter().map(|rule| (&rule.name, rule)).collect();
+            for vm in &cluster.plan.vms {
+                let mut record = VmRecord { cluster: name.clone(), ..VmRecord::from(vm.clone()) };
                 let names = std::mem::take(&mut record.vm.rules);
                 record.rules = names
                     .iter()
@@ -86,11 +78,8 @@ impl Inventory {
                 self.vms.push(record);
             }
             let host = cluster.plan.hosts.first().map(|host| host.name.clone());
-            let origin = Origin {
-                cluster: name,
-                host: host.unwrap_or_default(),
-                file: String::new(),
-            };
+            let origin =
+                Origin { cluster: name, host: host.unwrap_or_default(), file: String::new() };
             self.add_findings(&origin, cluster);
             for (warning, note) in merged.warnings {
                 self.problems.push_for(origin.clone(), warning, note);
@@ -98,11 +87,7 @@ impl Inventory {
             if let Some(is_enabled) = cluster.plan.policy.ha_enabled {
                 self.set_ha(origin.clone(), is_enabled);
             }
-            let settings = Plan {
-                hosts: Vec::new(),
-                vms: Vec::new(),
-                ..cluster.plan.clone()
-            };
+            let settings = Plan { hosts: Vec::new(), vms: Vec::new(), ..cluster.plan.clone() };
             let has_own_platform =
                 options.platform.is_none() && self.platform != Some(settings.platform);
             self.add_fact(origin, move |plan| {
@@ -128,16 +113,13 @@ impl Inventory {
             .chain(&cluster.restart_warning)
             .chain(&cluster.warnings)
         {
-            self.problems
-                .push_for(origin.clone(), warning.clone(), None);
+            self.problems.push_for(origin.clone(), warning.clone(), None);
         }
         if let Some(warning) = &cluster.local_disks_warning {
             let mark = self.problems.mark();
             let note = Some((CheckKind::Storage, NoteResult::Failed));
-            self.problems
-                .push_for(origin.clone(), warning.clone(), note);
-            self.problems
-                .attribute_to_names(mark, PlanPart::Vms, &cluster.single_host_names());
+            self.problems.push_for(origin.clone(), warning.clone(), note);
+            self.problems.attribute_to_names(mark, PlanPart::Vms, &cluster.single_host_names());
         }
     }
 }
@@ -174,9 +156,7 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
             }
         }
     }
-    plan.storage
-        .degraded_volumes
-        .clone_from(&from.storage.degraded_volumes);
+    plan.storage.degraded_volumes.clone_from(&from.storage.degraded_volumes);
     copy_timing(from, plan);
 }
 
@@ -191,7 +171,5 @@ fn copy_timing(from: &Plan, plan: &mut Plan) {
     let (imported, operations) = (&from.operations, &mut plan.operations);
     operations.heartbeat_seconds = imported.heartbeat_seconds.or(operations.heartbeat_seconds);
     operations.resiliency = imported.resiliency.or(operations.resiliency);
-    operations.resiliency_seconds = imported
-        .resiliency_seconds
-        .or(operations.resiliency_seconds);
+    operations.resiliency_seconds = imported.resiliency_seconds.or(operations.resiliency_seconds);
 }

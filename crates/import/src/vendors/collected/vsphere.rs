@@ -37,11 +37,7 @@ struct ComputeResource<'a> {
 
 pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> {
     let by_id = |key: &str| -> BTreeMap<&str, &Value> {
-        inventory
-            .list(key)
-            .iter()
-            .map(|record| (record.text("id"), record))
-            .collect()
+        inventory.list(key).iter().map(|record| (record.text("id"), record)).collect()
     };
     let (configs, datastores) = (by_id("clusters"), by_id("datastores"));
     let mut resources: BTreeMap<&str, ComputeResource<'_>> = BTreeMap::new();
@@ -55,15 +51,8 @@ pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> 
         resource_of_host.insert(host.text("id"), key);
     }
     let mut orphans = Vec::new();
-    for vm in inventory
-        .list("vms")
-        .iter()
-        .filter(|vm| !vm.is_true("template"))
-    {
-        match resource_of_host
-            .get(vm.text("host"))
-            .and_then(|key| resources.get_mut(key))
-        {
+    for vm in inventory.list("vms").iter().filter(|vm| !vm.is_true("template")) {
+        match resource_of_host.get(vm.text("host")).and_then(|key| resources.get_mut(key)) {
             Some(resource) => resource.vms.push(vm),
             None if is_running(vm) => orphans.push(vm.text("name")),
             None => {}
@@ -100,19 +89,12 @@ fn read_cluster(
     let mut cluster = CollectedCluster::new(name, platform.unwrap_or(PlatformId::Vsphere8));
     cluster.is_version_known = platform.is_some();
     // With Enhanced vMotion Compatibility (EVC), VMs see the same CPU generation on every host.
-    cluster.hides_processor = Some(
-        resource
-            .hosts
-            .iter()
-            .all(|host| !host.text("evc").is_empty()),
-    );
+    cluster.hides_processor = Some(resource.hosts.iter().all(|host| !host.text("evc").is_empty()));
     let is_ha_enabled = config.is_true("haEnabled") && config.text("hostMonitoring") != "disabled";
     cluster.plan.policy.ha_enabled = resource.config.map(|_| is_ha_enabled);
     let mut networks = Networks::default();
     for record in &resource.hosts {
-        record
-            .text("datacenter")
-            .clone_into(&mut cluster.name.datacenter);
+        record.text("datacenter").clone_into(&mut cluster.name.datacenter);
         record.text("vCenter").clone_into(&mut cluster.name.source);
         let mut host = read_host(record);
         host.failover_only = is_ha_enabled
@@ -122,21 +104,16 @@ fn read_cluster(
         let has_agent = ["", "master", "connectedToMaster"].contains(&record.text("haState"));
         if is_ha_enabled && host.state == HostState::InService && !has_agent {
             const NO_AGENT: &str = "The HA agent is not ready on these hosts: {}.";
-            cluster.flag(
-                Finding::blocking(CheckKind::Ha, NO_AGENT).about_hosts(),
-                &host.name,
-            );
+            cluster.flag(Finding::blocking(CheckKind::Ha, NO_AGENT).about_hosts(), &host.name);
         }
         cluster.add_host(record.text("id"), host)?;
         networks.add_host(&cluster, record.text("id"), record);
     }
     let mut has_vsan = false;
     for record in &resource.vms {
-        let Some(index) = cluster.add_vm(
-            record.text("id"),
-            record.text("host"),
-            read_vm(record, config),
-        ) else {
+        let Some(index) =
+            cluster.add_vm(record.text("id"), record.text("host"), read_vm(record, config))
+        else {
             continue;
         };
         if is_ha_enabled && record.flag("protected") == Some(false) {
@@ -148,16 +125,10 @@ fn read_cluster(
     }
     if has_vsan {
         let is_express = config.is_true("vsanEsa");
-        cluster.plan.storage.kind = Some(if is_express {
-            StorageKind::VsanExpress
-        } else {
-            StorageKind::VsanOriginal
-        });
+        cluster.plan.storage.kind =
+            Some(if is_express { StorageKind::VsanExpress } else { StorageKind::VsanOriginal });
     }
-    let rules = config
-        .list("rules")
-        .iter()
-        .filter(|rule| rule.is_true("enabled"));
+    let rules = config.list("rules").iter().filter(|rule| rule.is_true("enabled"));
     // Preferences apply within the hosts that the mandatory rules leave.
     let (soft, hard): (Vec<_>, Vec<_>) =
         rules.partition(|rule| rule.text("type").starts_with("Should"));
@@ -201,11 +172,7 @@ fn detect_platform(hosts: &[&Value]) -> Option<PlatformId> {
 
 fn read_host(record: &Value) -> HostGroup {
     let memory = Memory::from_kib(record.number("memory").unwrap_or(0) / 1024);
-    let mut host = HostGroup::new(
-        record.text("name"),
-        memory,
-        record.count("cores").unwrap_or(0),
-    );
+    let mut host = HostGroup::new(record.text("name"), memory, record.count("cores").unwrap_or(0));
     host.threads = record.count("threads");
     let from_total = || record.number("totalMhz")?.checked_div(host.cores.into());
     host.clock = record
@@ -215,10 +182,7 @@ fn read_host(record: &Value) -> HostGroup {
         .map_or(host.clock, Megahertz::new);
     // The newest supported EVC mode takes precedence over the CPU model.
     let names = [record.text("maxEvc"), record.text("processor")];
-    host.processor = names
-        .into_iter()
-        .find(|name| vendor(name).is_some())
-        .map(str::to_owned);
+    host.processor = names.into_iter().find(|name| vendor(name).is_some()).map(str::to_owned);
     host.state = match record.text("state").to_ascii_lowercase().as_str() {
         "connected" => HostState::InService,
         "maintenance" => HostState::Maintenance,
@@ -233,12 +197,7 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
     let name = record.text("name");
     let mut vm = VmGroup::new(name, memory("memoryMB"), record.count("vcpus").unwrap_or(1));
     // PowerCLI's keys start with the vCenter.
-    vm.ids = record
-        .text("id")
-        .rsplit('/')
-        .take(1)
-        .map(str::to_owned)
-        .collect();
+    vm.ids = record.text("id").rsplit('/').take(1).map(str::to_owned).collect();
     vm.memory_reservation = memory("memoryReservationMB").min(memory("memoryMB"));
     vm.cpu_reservation = Megahertz::new(record.number("cpuReservationMhz").unwrap_or(0));
     vm.memory_in_use =
@@ -251,11 +210,8 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
     }
     let vm_priority = record.text("priority").to_ascii_lowercase();
     let is_inherited = vm_priority.is_empty() || vm_priority == "clusterrestartpriority";
-    let priority = if is_inherited {
-        config.text("priority").to_ascii_lowercase()
-    } else {
-        vm_priority
-    };
+    let priority =
+        if is_inherited { config.text("priority").to_ascii_lowercase() } else { vm_priority };
     match priority.as_str() {
         "disabled" => vm.highly_available = false,
         "lowest" | "low" => vm.priority = Priority::Low,
@@ -278,10 +234,8 @@ fn apply_storage(
     datastores: &BTreeMap<&str, &Value>,
 ) -> bool {
     let ids = record.texts("datastores");
-    let vm_datastores: Vec<&Value> = ids
-        .iter()
-        .filter_map(|id| datastores.get(id).copied())
-        .collect();
+    let vm_datastores: Vec<&Value> =
+        ids.iter().filter_map(|id| datastores.get(id).copied()).collect();
     if vm_datastores.is_empty() || vm_datastores.len() < ids.len() {
         cluster.flag_vm(UNKNOWN_DISKS, index);
     }
@@ -291,10 +245,7 @@ fn apply_storage(
             "" => datastore.text("id").rsplit('/').next().unwrap_or_default(),
             name => name,
         };
-        let kind = if record
-            .texts("imageDatastores")
-            .contains(&datastore.text("id"))
-        {
+        let kind = if record.texts("imageDatastores").contains(&datastore.text("id")) {
             AccessKind::Image
         } else {
             AccessKind::Datastore
@@ -315,20 +266,11 @@ fn apply_storage(
     if record.number("ftRole").is_some() {
         const FAULT_TOLERANT: &str =
             "Fault Tolerance is not modeled. These VMs count as ordinary VMs: {}.";
-        cluster.flag_vm(
-            Finding::unconfirmed(CheckKind::Rules, FAULT_TOLERANT),
-            index,
-        );
+        cluster.flag_vm(Finding::unconfirmed(CheckKind::Rules, FAULT_TOLERANT), index);
     }
     let is_on_vsan = vm_datastores.into_iter().any(is_vsan);
-    if let Some(kib) = record
-        .number("capacityKiB")
-        .filter(|kib| is_on_vsan && *kib > 0)
-    {
-        remove_vsan_copies(
-            &mut cluster.plan.vms[index],
-            DiskSpace::from_bytes(1024).times(kib),
-        );
+    if let Some(kib) = record.number("capacityKiB").filter(|kib| is_on_vsan && *kib > 0) {
+        remove_vsan_copies(&mut cluster.plan.vms[index], DiskSpace::from_bytes(1024).times(kib));
     }
     is_on_vsan
 }
@@ -340,41 +282,30 @@ fn is_vsan(datastore: &Value) -> bool {
 /// Applies a DRS rule. VM-to-VM rules become placement rules, and VM-to-host rules become possible
 /// or preferred owners.
 fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
-    let members: Vec<usize> = rule
-        .texts("vms")
-        .into_iter()
-        .filter_map(|id| cluster.vm_index(id))
-        .collect();
+    let members: Vec<usize> =
+        rule.texts("vms").into_iter().filter_map(|id| cluster.vm_index(id)).collect();
     let kind = rule.text("type");
     let mut hosts = cluster.host_names(rule.texts("hosts"));
     if kind.ends_with("NotRunOn") {
         hosts = cluster.other_hosts(&hosts);
     }
-    let base_rule = PlacementRule {
-        name: rule.text("name").to_owned(),
-        ..PlacementRule::default()
-    };
+    let base_rule =
+        PlacementRule { name: rule.text("name").to_owned(), ..PlacementRule::default() };
     match kind {
-        "Affinity" => cluster.add_rule(
-            PlacementRule {
-                kind: RuleKind::Affinity,
-                ..base_rule
-            },
-            members,
-        ),
+        "Affinity" => {
+            cluster.add_rule(PlacementRule { kind: RuleKind::Affinity, ..base_rule }, members)
+        }
         "AntiAffinity" => {
             let mut options = config.list("options").iter();
             let option = options.find(|option| {
-                option
-                    .text("key")
-                    .eq_ignore_ascii_case("das.respectVmVmAntiAffinityRules")
+                option.text("key").eq_ignore_ascii_case("das.respectVmVmAntiAffinityRules")
             });
             let hard = option.and_then(|option| option.flag("value"));
             cluster.add_rule(PlacementRule { hard, ..base_rule }, members);
         }
-        "MustRunOn" | "MustNotRunOn" => members
-            .into_iter()
-            .for_each(|index| cluster.restrict(index, &hosts)),
+        "MustRunOn" | "MustNotRunOn" => {
+            members.into_iter().for_each(|index| cluster.restrict(index, &hosts))
+        }
         "ShouldRunOn" | "ShouldNotRunOn" => {
             for index in members {
                 let vm = &mut cluster.plan.vms[index];
@@ -383,10 +314,7 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
                     vm.possible_owners.is_empty() || vm.possible_owners.contains(host)
                 });
                 // A host that meets the earlier rules too is better than one that meets only this one.
-                if preferred
-                    .iter()
-                    .any(|host| vm.preferred_owners.contains(host))
-                {
+                if preferred.iter().any(|host| vm.preferred_owners.contains(host)) {
                     preferred.retain(|host| vm.preferred_owners.contains(host));
                 }
                 // The current host comes first.
@@ -403,24 +331,15 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
 /// Divides the memory that vCenter does not offer to VMs among the hosts in service.
 fn set_reserves(cluster: &mut CollectedCluster, config: &Value) {
     let hosts = &cluster.plan.hosts;
-    let in_service: Vec<usize> = (0..hosts.len())
-        .filter(|&index| hosts[index].state == HostState::InService)
-        .collect();
-    let total = in_service
-        .iter()
-        .fold(Memory::ZERO, |sum, &index| sum.plus(hosts[index].memory));
-    let Some(effective) = config
-        .number("effectiveMemoryMB")
-        .filter(|&effective| effective > 0)
+    let in_service: Vec<usize> =
+        (0..hosts.len()).filter(|&index| hosts[index].state == HostState::InService).collect();
+    let total = in_service.iter().fold(Memory::ZERO, |sum, &index| sum.plus(hosts[index].memory));
+    let Some(effective) = config.number("effectiveMemoryMB").filter(|&effective| effective > 0)
     else {
         return;
     };
     let reserved_kib = total.minus(Memory::from_mib(effective)).kib();
-    let per_host = Memory::from_kib(
-        reserved_kib
-            .checked_div(in_service.len() as u64)
-            .unwrap_or(0),
-    );
+    let per_host = Memory::from_kib(reserved_kib.checked_div(in_service.len() as u64).unwrap_or(0));
     for index in in_service {
         cluster.raise_reserve(index, per_host);
     }

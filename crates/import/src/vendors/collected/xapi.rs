@@ -33,11 +33,8 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         map_value(host.text("software-version"), "product_brand")
             .is_some_and(|brand| brand != "XCP-ng")
     };
-    let platform = if hosts.iter().any(is_xenserver) {
-        PlatformId::XenServer8
-    } else {
-        PlatformId::XcpNg
-    };
+    let platform =
+        if hosts.iter().any(is_xenserver) { PlatformId::XenServer8 } else { PlatformId::XcpNg };
     let name = Some(pool.text("name-label")).filter(|name| !name.is_empty());
     let mut cluster = CollectedCluster::new(name.unwrap_or("Pool"), platform);
     cluster.has_only_threads = true;
@@ -57,26 +54,21 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
             "The pool reports that it is overcommitted for its configured number of host failures.",
         );
     }
-    let control_domains: Vec<&Value> = vms
-        .iter()
-        .filter(|vm| vm.is_true("is-control-domain"))
-        .collect();
+    let control_domains: Vec<&Value> =
+        vms.iter().filter(|vm| vm.is_true("is-control-domain")).collect();
     for record in &hosts {
         cluster.add_host(record.text("uuid"), read_host(record, &control_domains))?;
     }
-    for record in vms
-        .iter()
-        .filter(|vm| !vm.is_true("is-control-domain") && !vm.is_true("is-a-snapshot"))
+    for record in
+        vms.iter().filter(|vm| !vm.is_true("is-control-domain") && !vm.is_true("is-a-snapshot"))
     {
         add_vm(&mut cluster, record);
     }
-    for group in section("groups")?
-        .iter()
-        .filter(|group| group.text("placement") == "anti-affinity")
+    for group in
+        section("groups")?.iter().filter(|group| group.text("placement") == "anti-affinity")
     {
-        let members: Vec<usize> = split_list(group.text("vm-uuids"))
-            .filter_map(|id| cluster.vm_index(id))
-            .collect();
+        let members: Vec<usize> =
+            split_list(group.text("vm-uuids")).filter_map(|id| cluster.vm_index(id)).collect();
         // xapi breaks these rules if a VM could not start otherwise.
         let rule = PlacementRule {
             name: group.text("name-label").to_owned(),
@@ -107,10 +99,7 @@ fn parse_records(text: &str) -> Result<Vec<Value>, Problem> {
             }
             records.push(Map::new());
         }
-        if let Some(record) = records
-            .last_mut()
-            .filter(|record| record.len() < limits::COLUMNS)
-        {
+        if let Some(record) = records.last_mut().filter(|record| record.len() < limits::COLUMNS) {
             record.insert(name.trim().to_owned(), value.trim().into());
         }
     }
@@ -120,9 +109,7 @@ fn parse_records(text: &str) -> Result<Vec<Value>, Problem> {
 /// An entry of a map such as `cpu_count: 32; socket_count: 2`.
 fn map_value<'a>(map: &'a str, key: &str) -> Option<&'a str> {
     let mut entries = map.split(';').filter_map(|entry| entry.split_once(':'));
-    entries
-        .find(|(name, _)| name.trim() == key)
-        .map(|(_, value)| value.trim())
+    entries.find(|(name, _)| name.trim() == key).map(|(_, value)| value.trim())
 }
 
 fn memory(record: &Value, key: &str) -> Memory {
@@ -139,36 +126,30 @@ fn read_host(record: &Value, control_domains: &[&Value]) -> HostGroup {
         threads.unwrap_or(0),
     );
     host.threads = threads;
-    host.processor = map_value(cpu, "modelname")
-        .filter(|name| vendor(name).is_some())
-        .map(str::to_owned);
+    host.processor =
+        map_value(cpu, "modelname").filter(|name| vendor(name).is_some()).map(str::to_owned);
     host.state = match (record.flag("host-metrics-live"), record.is_true("enabled")) {
         (Some(false), _) => HostState::Offline,
         (_, false) => HostState::Maintenance,
         (_, true) => HostState::InService,
     };
-    let resident = control_domains
-        .iter()
-        .filter(|domain| domain.text("resident-on") == record.text("uuid"));
+    let resident =
+        control_domains.iter().filter(|domain| domain.text("resident-on") == record.text("uuid"));
     let sizes = resident.map(|domain| {
         let size = memory(domain, "memory-actual").max(memory(domain, "memory-static-max"));
         size.plus(memory(domain, "memory-overhead"))
     });
     // The reserve is dom0 plus the host's own overhead. It stays unspecified if no dom0 is listed.
-    host.reserve = sizes
-        .reduce(Memory::plus)
-        .map(|dom0| dom0.plus(memory(record, "memory-overhead")));
+    host.reserve =
+        sizes.reduce(Memory::plus).map(|dom0| dom0.plus(memory(record, "memory-overhead")));
     host
 }
 
 fn add_vm(cluster: &mut CollectedCluster, record: &Value) {
     // HA plans with the static maximum, whatever a VM has now.
     let size = memory(record, "memory-static-max");
-    let mut vm = VmGroup::new(
-        record.text("name-label"),
-        size,
-        record.count("VCPUs-max").unwrap_or(1),
-    );
+    let mut vm =
+        VmGroup::new(record.text("name-label"), size, record.count("VCPUs-max").unwrap_or(1));
     // A paused VM keeps its memory.
     if !matches!(record.text("power-state"), "running" | "paused") {
         vm.power = Power::Stopped;
@@ -199,9 +180,8 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
     }
     for (id, sr) in &srs {
         let is_shared = hosts_by_sr.get(id).is_some_and(|hosts| hosts.len() > 1);
-        if let Some((size, used)) = sr
-            .disk_space("physical-size")
-            .zip(sr.number("physical-utilisation"))
+        if let Some((size, used)) =
+            sr.disk_space("physical-size").zip(sr.number("physical-utilisation"))
             && is_shared
             && sr.text("type") != "iso"
         {
@@ -224,14 +204,9 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
         if vdi.is_true("is-tools-iso") {
             continue;
         }
-        let hosts = hosts_by_sr
-            .get(vdi.text("sr-uuid"))
-            .map_or(&[][..], Vec::as_slice);
+        let hosts = hosts_by_sr.get(vdi.text("sr-uuid")).map_or(&[][..], Vec::as_slice);
         has_shared |= hosts.len() > 1;
-        let sr = srs
-            .get(vdi.text("sr-uuid"))
-            .copied()
-            .unwrap_or(&Value::Null);
+        let sr = srs.get(vdi.text("sr-uuid")).copied().unwrap_or(&Value::Null);
         let name = match sr.text("name-label") {
             "" => vdi.text("sr-uuid"),
             name => name,
@@ -241,11 +216,8 @@ fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Res
         } else {
             cluster.require_access(index, AccessKind::Datastore, name, hosts);
             let vm = &mut cluster.plan.vms[index];
-            vm.disk = vm
-                .disk
-                .into_iter()
-                .chain(vdi.disk_space("virtual-size"))
-                .reduce(DiskSpace::plus);
+            vm.disk =
+                vm.disk.into_iter().chain(vdi.disk_space("virtual-size")).reduce(DiskSpace::plus);
         }
         // These repositories are on the hosts' own drives.
         if matches!(sr.text("type"), "linstor" | "xosan") {

@@ -80,11 +80,7 @@ pub(super) fn to_host(
     };
     Ok(HostGroup {
         reserve,
-        state: if node.offline {
-            HostState::Offline
-        } else {
-            HostState::InService
-        },
+        state: if node.offline { HostState::Offline } else { HostState::InService },
         ..HostGroup::new(&name, memory, cores)
     })
 }

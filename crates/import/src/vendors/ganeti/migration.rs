@@ -34,17 +34,11 @@ pub(super) fn migration_matrix(dump: &ClusterDump<'_>) -> Vec<Vec<bool>> {
     let accepted: Vec<BTreeSet<&str>> = accepted.collect();
     let sources = required.iter();
     sources
-        .map(|node_tags| {
-            accepted
-                .iter()
-                .map(|accepted| node_tags.is_subset(accepted))
-                .collect()
-        })
+        .map(|node_tags| accepted.iter().map(|accepted| node_tags.is_subset(accepted)).collect())
         .collect()
 }
 
 /// Whether a tag has the form `prefix:value`.
 pub(super) fn has_prefix(tag: &str, prefix: &str) -> bool {
-    tag.strip_prefix(prefix)
-        .is_some_and(|rest| rest.starts_with(':'))
+    tag.strip_prefix(prefix).is_some_and(|rest| rest.starts_with(':'))
 }

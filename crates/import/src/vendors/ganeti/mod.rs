@@ -46,18 +46,12 @@ pub(super) fn open_groups(
     to_plan::validate(&dump)?;
     let dump = dump.retain_groups(is_selected);
     let groups = dump.nodes.iter().map(|node| dump.group_of(node).to_owned());
-    Ok(GanetiCluster {
-        group_of_host: groups.collect(),
-        opened: to_plan::convert(&dump)?,
-    })
+    Ok(GanetiCluster { group_of_host: groups.collect(), opened: to_plan::convert(&dump)? })
 }
 
 /// Whether a text begins with the section of node groups.
 pub fn detect(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
     let fields: Vec<&str> = first.split('|').map(str::trim).collect();
-    matches!(
-        fields.as_slice(),
-        [_, _, "preferred" | "last_resort" | "unallocable", ..]
-    )
+    matches!(fields.as_slice(), [_, _, "preferred" | "last_resort" | "unallocable", ..])
 }

@@ -86,10 +86,7 @@ pub(super) fn parse(text: &str) -> Result<ClusterDump<'_>, Problem> {
     Ok(ClusterDump {
         groups: groups.iter().map(parse_group).collect::<Result<_, _>>()?,
         nodes: nodes.iter().map(parse_node).collect::<Result<_, _>>()?,
-        instances: instances
-            .iter()
-            .map(parse_instance)
-            .collect::<Result<_, _>>()?,
+        instances: instances.iter().map(parse_instance).collect::<Result<_, _>>()?,
         tags,
         vcpu_ratio: policies.first().and_then(parse_vcpu_ratio),
     })
@@ -140,10 +137,7 @@ fn split_sections(text: &str) -> Result<Vec<Vec<Line<'_>>>, Problem> {
     if rows > limits::ROWS {
         return Err(refusal(
             code::TOO_MANY_ROWS,
-            format!(
-                "The text has {rows} lines, but the limit is {}.",
-                limits::ROWS
-            ),
+            format!("The text has {rows} lines, but the limit is {}.", limits::ROWS),
             "Export one cluster at a time.",
         ));
     }
@@ -152,10 +146,7 @@ fn split_sections(text: &str) -> Result<Vec<Vec<Line<'_>>>, Problem> {
 
 fn parse_group<'a>(line: &Line<'a>) -> Result<Group<'a>, Problem> {
     line.require_fields(3, "a group")?;
-    Ok(Group {
-        name: line.fields[0],
-        uuid: line.fields[1],
-    })
+    Ok(Group { name: line.fields[0], uuid: line.fields[1] })
 }
 
 fn parse_node<'a>(line: &Line<'a>) -> Result<Node<'a>, Problem> {
@@ -164,11 +155,7 @@ fn parse_node<'a>(line: &Line<'a>) -> Result<Node<'a>, Problem> {
     Ok(Node {
         line: line.number,
         name: line.fields[0],
-        resources: if unreachable {
-            None
-        } else {
-            Some(parse_resources(line)?)
-        },
+        resources: if unreachable { None } else { Some(parse_resources(line)?) },
         offline: unreachable || line.fields[7] == "Y",
         group: line.fields[8],
         tags: parse_tags(line, 10),

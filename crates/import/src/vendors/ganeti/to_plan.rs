@@ -23,9 +23,8 @@ pub(super) fn validate(dump: &ClusterDump<'_>) -> Result<(), Problem> {
 pub(super) fn convert(dump: &ClusterDump<'_>) -> Result<Opened, Problem> {
     let mut problems = Problems::default();
     let indexed_nodes = (0..).zip(&dump.nodes);
-    let nodes: NodeIndices = indexed_nodes
-        .map(|(index, node)| (node.name.to_owned(), index))
-        .collect();
+    let nodes: NodeIndices =
+        indexed_nodes.map(|(index, node)| (node.name.to_owned(), index)).collect();
     let name = match dump.groups.as_slice() {
         [only] => format!("Ganeti group {}", only.name),
         _ => "Ganeti cluster".to_owned(),
@@ -33,36 +32,26 @@ pub(super) fn convert(dump: &ClusterDump<'_>) -> Result<Opened, Problem> {
     let mut plan = Plan::empty(&name, PlatformId::Ganeti);
     let usage = NodeUsage::new(dump, &nodes);
     for (index, node) in dump.nodes.iter().enumerate() {
-        plan.hosts
-            .push(to_host(node, index, &usage, &mut problems)?);
+        plan.hosts.push(to_host(node, index, &usage, &mut problems)?);
     }
     let mut names = UniqueNames::default();
     let converter = InstanceConverter::new(dump, &nodes);
     for instance in dump.instances.iter().filter(|vm| !vm.forthcoming) {
         let name = checked_name(instance.name, instance.line)?;
         let name = names.register_or_warn(name, instance.line, &mut problems);
-        plan.vms
-            .push(converter.to_vm(name, instance, &mut problems));
+        plan.vms.push(converter.to_vm(name, instance, &mut problems));
     }
     plan.policy.vcpus_per_core = vcpus_per_core(dump, &mut problems);
     warn_about_groups(dump, &mut problems);
     warn_about_instances(dump, &nodes, &mut problems);
-    Ok(Opened {
-        plan,
-        problems: problems.into_list(),
-        kind: Kind::Ganeti,
-    })
+    Ok(Opened { plan, problems: problems.into_list(), kind: Kind::Ganeti })
 }
 
 fn validate_nodes(dump: &ClusterDump<'_>) -> Result<NodeIndices, Problem> {
     if dump.nodes.len() > limits::HOSTS {
         return Err(refusal(
             code::TOO_MANY_ROWS,
-            format!(
-                "The text has {} nodes, but the limit is {}.",
-                dump.nodes.len(),
-                limits::HOSTS
-            ),
+            format!("The text has {} nodes, but the limit is {}.", dump.nodes.len(), limits::HOSTS),
             "Export one node group at a time.",
         ));
     }
@@ -165,11 +154,7 @@ fn warn_about_groups(dump: &ClusterDump<'_>, problems: &mut Problems) {
         problems.warn(
             code::GANETI_SEVERAL_GROUPS,
             Place::Plan,
-            format!(
-                "The cluster has {} node groups: {}.",
-                used.len(),
-                list_names(&used)
-            ),
+            format!("The cluster has {} node groups: {}.", used.len(), list_names(&used)),
             "Each instance stays within its group. Choose one group to assess it separately.",
         );
     }
@@ -183,11 +168,7 @@ fn warn_about_instances(dump: &ClusterDump<'_>, nodes: &NodeIndices, problems: &
         let affected = dump.instances.iter().filter(|vm| is_affected(vm));
         let names: Vec<&str> = affected.map(|vm| vm.name).collect();
         if !names.is_empty() {
-            let cause = format!(
-                "{} instances {description}: {}.",
-                names.len(),
-                list_names(&names)
-            );
+            let cause = format!("{} instances {description}: {}.", names.len(), list_names(&names));
             problems.warn(code, Place::Text, cause, action);
         }
     };

@@ -24,9 +24,8 @@ pub(super) struct InstanceConverter<'a> {
 impl<'a> InstanceConverter<'a> {
     pub(super) fn new(dump: &'a ClusterDump<'a>, nodes: &'a NodeIndices) -> InstanceConverter<'a> {
         let prefixes = dump.tags.iter();
-        let prefixes: Vec<&str> = prefixes
-            .filter_map(|tag| tag.strip_prefix("htools:iextags:"))
-            .collect();
+        let prefixes: Vec<&str> =
+            prefixes.filter_map(|tag| tag.strip_prefix("htools:iextags:")).collect();
         let mut exclusions = BTreeMap::new();
         for instance in &dump.instances {
             // A tag may be written twice.
@@ -36,12 +35,7 @@ impl<'a> InstanceConverter<'a> {
                 *exclusions.entry(tag).or_default() += 1;
             }
         }
-        InstanceConverter {
-            dump,
-            nodes,
-            permitted: migration_matrix(dump),
-            exclusions,
-        }
+        InstanceConverter { dump, nodes, permitted: migration_matrix(dump), exclusions }
     }
 
     /// Converts an instance to a VM.
@@ -52,11 +46,7 @@ impl<'a> InstanceConverter<'a> {
         problems: &mut Problems,
     ) -> VmGroup {
         VmGroup {
-            power: if instance.uses_memory {
-                Power::Running
-            } else {
-                Power::Stopped
-            },
+            power: if instance.uses_memory { Power::Running } else { Power::Stopped },
             current_hosts: vec![instance.primary.to_owned()],
             possible_owners: self.possible_owners(instance),
             anti_affinity: self.exclusion_tag(instance, problems),
@@ -66,10 +56,7 @@ impl<'a> InstanceConverter<'a> {
 
     /// The nodes that an instance can run on. An empty list means all nodes.
     fn possible_owners(&self, instance: &Instance<'_>) -> Vec<String> {
-        let index = self
-            .nodes
-            .get(instance.primary)
-            .map(|index| *index as usize);
+        let index = self.nodes.get(instance.primary).map(|index| *index as usize);
         let primary =
             index.and_then(|index| Some((self.dump.nodes.get(index)?, self.permitted.get(index)?)));
         let Some((primary, permitted)) = primary else {
@@ -110,8 +97,6 @@ impl<'a> InstanceConverter<'a> {
             );
         }
         let enforced = shared.first().copied();
-        enforced
-            .or_else(|| tags.find(|tag| instance_count(tag) > 0))
-            .map(str::to_owned)
+        enforced.or_else(|| tags.find(|tag| instance_count(tag) > 0)).map(str::to_owned)
     }
 }

@@ -25,31 +25,25 @@ const CPU_MANAGER: &str = "metadatalabelscpumanager, metadatalabelskubevirtio/cp
 pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let labeled = rows(tables, NODES).filter(|node| node.field(CPU_MANAGER) == Some("true"));
     let with_cpu_manager: Vec<_> = labeled.collect();
-    inventory.edit_vms(
-        rows(tables, VMS).chain(instances(tables)),
-        |entry, record| {
-            let is_dedicated = domain_field(entry, "cpudedicatedcpuplacement") == Some("true");
-            read_cpu(entry, record, is_dedicated);
-            read_memory(entry, record);
-            if is_dedicated && !with_cpu_manager.is_empty() {
-                let nodes = with_cpu_manager
-                    .iter()
-                    .filter(|node| node.table().cluster == entry.table().cluster);
-                apply_to_vm(
-                    record,
-                    &RuleEffect::MustRunOn(
-                        nodes.map(|node| node.text_or_empty(Column::Name)).collect(),
-                    ),
-                    "dedicated CPUs",
-                );
-            }
-        },
-    );
+    inventory.edit_vms(rows(tables, VMS).chain(instances(tables)), |entry, record| {
+        let is_dedicated = domain_field(entry, "cpudedicatedcpuplacement") == Some("true");
+        read_cpu(entry, record, is_dedicated);
+        read_memory(entry, record);
+        if is_dedicated && !with_cpu_manager.is_empty() {
+            let nodes = with_cpu_manager
+                .iter()
+                .filter(|node| node.table().cluster == entry.table().cluster);
+            apply_to_vm(
+                record,
+                &RuleEffect::MustRunOn(
+                    nodes.map(|node| node.text_or_empty(Column::Name)).collect(),
+                ),
+                "dedicated CPUs",
+            );
+        }
+    });
     for table in tables.iter().filter(|table| table.format == NODES) {
-        let (result, text) = if table
-            .entries()
-            .all(|node| other_pods_memory(&node).is_some())
-        {
+        let (result, text) = if table.entries().all(|node| other_pods_memory(&node).is_some()) {
             (
                 NoteResult::Read,
                 "The VMs of a failed node are assumed to be scheduled before its other pods.",
@@ -60,19 +54,13 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
                 "The export does not show what other pods request. Collect the cluster with kubevirt.sh.",
             )
         };
-        inventory.note(
-            table.origin(),
-            ImportNote::new(CheckKind::Capacity, result, text),
-        );
+        inventory.note(table.origin(), ImportNote::new(CheckKind::Capacity, result, text));
     }
 }
 
 /// The memory that the pods other than VMs request on a node.
 pub(super) fn other_pods_memory(node: &Entry<'_>) -> Option<Memory> {
-    node.field("otherpodrequestsmemory")?
-        .parse()
-        .ok()
-        .map(Memory::from_bytes_up)
+    node.field("otherpodrequestsmemory")?.parse().ok().map(Memory::from_bytes_up)
 }
 
 /// Adds other pods to the host's reserve, and lowers its clock to the share of its CPUs that VMs can request.
@@ -86,11 +74,8 @@ pub(super) fn withhold_from_node(node: &Entry<'_>, host: &mut HostGroup) {
         .and_then(millicores)
         .unwrap_or(total_millicores)
         .min(total_millicores);
-    let free = allocatable.saturating_sub(
-        node.field("otherpodrequestscpu")
-            .and_then(millicores)
-            .unwrap_or(0),
-    );
+    let free = allocatable
+        .saturating_sub(node.field("otherpodrequestscpu").and_then(millicores).unwrap_or(0));
     if let Some(mhz) = (free * NOMINAL_MHZ).checked_div(total_millicores) {
         host.clock = Megahertz::new(mhz.max(1));
     }
@@ -98,19 +83,13 @@ pub(super) fn withhold_from_node(node: &Entry<'_>, host: &mut HostGroup) {
 
 /// A field of the domain of a VM or an instance.
 fn domain_field<'a>(entry: &Entry<'a>, key: &str) -> Option<&'a str> {
-    let prefix = if entry.table().format == VMS {
-        "spectemplatespecdomain"
-    } else {
-        "specdomain"
-    };
+    let prefix = if entry.table().format == VMS { "spectemplatespecdomain" } else { "specdomain" };
     entry.field(&[prefix, key].concat())
 }
 
 /// Reads a CPU quantity such as `1.5` or `1500m`.
 fn millicores(cell: &str) -> Option<u64> {
-    let (number, scale) = cell
-        .strip_suffix('m')
-        .map_or((cell, 1000.0), |number| (number, 1.0));
+    let (number, scale) = cell.strip_suffix('m').map_or((cell, 1000.0), |number| (number, 1.0));
     Some(libm::round(number.parse::<f64>().ok()? * scale) as u64)
 }
 
@@ -146,9 +125,6 @@ fn read_memory(entry: &Entry<'_>, record: &mut VmRecord) {
         .filter_map(parse_quantity);
     let size = sizes.fold(vm.memory.assigned(), Memory::max);
     // The real pod also has sidecars and the overhead of devices.
-    let pod = entry
-        .field("podrequestsmemory")
-        .and_then(parse_quantity)
-        .unwrap_or_default();
+    let pod = entry.field("podrequestsmemory").and_then(parse_quantity).unwrap_or_default();
     vm.memory = VmMemory::Static(size.max(pod.minus(kubevirt_overhead(size, vm.vcpus))));
 }

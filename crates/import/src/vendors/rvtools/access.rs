@@ -13,9 +13,7 @@ use crate::values::states;
 /// Whether a device is connected now or when its VM starts. One without a state counts as connected.
 pub(super) fn is_connected(entry: &Entry<'_>) -> bool {
     entry.text(Column::Enabled).is_none()
-        || entry
-            .texts(Column::Enabled)
-            .any(|cell| states::parse_bool(cell) != Ok(false))
+        || entry.texts(Column::Enabled).any(|cell| states::parse_bool(cell) != Ok(false))
 }
 
 /// The hosts that can access a datastore or a network.
@@ -67,11 +65,7 @@ impl ClusterHosts {
                 || cluster.source.is_empty()
                 || access.vcenter == cluster.source;
             if is_same_vcenter
-                && hosts
-                    .iter()
-                    .filter(|(short, _)| access.hosts.contains(short))
-                    .count()
-                    > 1
+                && hosts.iter().filter(|(short, _)| access.hosts.contains(short)).count() > 1
             {
                 origins.push(Origin {
                     cluster: cluster.clone(),
@@ -96,9 +90,8 @@ impl ClusterHosts {
         [one_host_issue, some_hosts_issue]: [&'static Issue; 2],
     ) {
         let cluster_hosts = self.0.get(&record.cluster).map_or(&[][..], Vec::as_slice);
-        let hosts_with_access = cluster_hosts
-            .iter()
-            .filter(|(short, _)| access.hosts.contains(short));
+        let hosts_with_access =
+            cluster_hosts.iter().filter(|(short, _)| access.hosts.contains(short));
         let count = hosts_with_access.clone().count();
         if count == 0 || count == cluster_hosts.len() || record.is_bound_by_design() {
             return;

@@ -49,44 +49,37 @@ pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable
     // a distributed port group of the same name.
     let mut port_groups: BTreeMap<_, (HostAccess, BTreeSet<_>)> = BTreeMap::new();
     for entry in rows(tables, PORT_GROUPS) {
-        let (access, switches) = port_groups
-            .entry((vcenter(&entry), entry.field("portgroup")))
-            .or_default();
+        let (access, switches) =
+            port_groups.entry((vcenter(&entry), entry.field("portgroup"))).or_default();
         access.hosts.insert(host(&entry));
         switches.insert(entry.field("switch"));
     }
     let mut distributed_switches: BTreeMap<_, HostAccess> = BTreeMap::new();
     for entry in rows(tables, SWITCHES) {
         let hosts = values::split_names(entry.text(Column::Members).unwrap_or_default());
-        let access = distributed_switches
-            .entry((vcenter(&entry), entry.text(Column::Name)))
-            .or_default();
-        access
-            .hosts
-            .extend(hosts.iter().map(|host| short_name(host)));
+        let access =
+            distributed_switches.entry((vcenter(&entry), entry.text(Column::Name))).or_default();
+        access.hosts.extend(hosts.iter().map(|host| short_name(host)));
     }
     let cluster_hosts = ClusterHosts::new(inventory);
-    inventory.edit_vms(
-        rows(tables, ADAPTERS).filter(is_connected),
-        |entry, record| {
-            let (network, switch) = (entry.field("network"), entry.field("switch"));
-            let access = match port_groups.get(&(vcenter(entry), network)) {
-                Some((access, switches)) if switch.is_none() || switches.contains(&switch) => {
-                    Some(access)
-                }
-                _ => distributed_switches.get(&(vcenter(entry), switch)),
-            };
-            if let Some(access) = access.filter(|access| access.applies_to(record)) {
-                cluster_hosts.restrict_vm(
-                    record,
-                    AccessKind::Network,
-                    network.unwrap_or_default(),
-                    access,
-                    [&ON_ONE_HOST, &ON_SOME_HOSTS],
-                );
+    inventory.edit_vms(rows(tables, ADAPTERS).filter(is_connected), |entry, record| {
+        let (network, switch) = (entry.field("network"), entry.field("switch"));
+        let access = match port_groups.get(&(vcenter(entry), network)) {
+            Some((access, switches)) if switch.is_none() || switches.contains(&switch) => {
+                Some(access)
             }
-        },
-    );
+            _ => distributed_switches.get(&(vcenter(entry), switch)),
+        };
+        if let Some(access) = access.filter(|access| access.applies_to(record)) {
+            cluster_hosts.restrict_vm(
+                record,
+                AccessKind::Network,
+                network.unwrap_or_default(),
+                access,
+                [&ON_ONE_HOST, &ON_SOME_HOSTS],
+            );
+        }
+    });
 }
 
 /// Limits the migration link to each host's fastest connected NIC. The export does not show which one vMotion uses.
@@ -94,21 +87,14 @@ pub(super) fn limit_link_speed(inventory: &mut Inventory, tables: &[MappedTable<
     // The speed in Mbit/s, by host name and then by vCenter.
     let mut fastest_nics: BTreeMap<String, BTreeMap<&str, u32>> = BTreeMap::new();
     for entry in rows(tables, NICS) {
-        let megabits = entry
-            .field("speed")
-            .and_then(|cell| entry.parse_integer(cell));
-        let max_megabits = fastest_nics
-            .entry(host(&entry))
-            .or_default()
-            .entry(vcenter(&entry))
-            .or_default();
+        let megabits = entry.field("speed").and_then(|cell| entry.parse_integer(cell));
+        let max_megabits =
+            fastest_nics.entry(host(&entry)).or_default().entry(vcenter(&entry)).or_default();
         *max_megabits = megabits.unwrap_or(0).max(*max_megabits);
     }
     let limits = inventory.hosts.iter().filter_map(|row| {
         let by_vcenter = fastest_nics.get(&short_name(&row.host.name))?;
-        let &megabits = by_vcenter
-            .get(row.cluster.source.as_str())
-            .or(by_vcenter.get(""))?;
+        let &megabits = by_vcenter.get(row.cluster.source.as_str()).or(by_vcenter.get(""))?;
         (megabits > 0).then(|| (row.origin(), BitRate::from_megabits(megabits.into())))
     });
     for (origin, limit) in limits.collect::<Vec<_>>() {

@@ -18,13 +18,10 @@ use headroom_document::code;
 
 /// Adds the rules that vInfo names and that no rule table defines.
 pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    let explicit_rules = tables
-        .iter()
-        .filter(|table| table.kind == RowKind::Rules)
-        .flat_map(MappedTable::entries);
-    let explicit_rules: BTreeSet<&str> = explicit_rules
-        .filter_map(|rule| rule.text(Column::Name))
-        .collect();
+    let explicit_rules =
+        tables.iter().filter(|table| table.kind == RowKind::Rules).flat_map(MappedTable::entries);
+    let explicit_rules: BTreeSet<&str> =
+        explicit_rules.filter_map(|rule| rule.text(Column::Name)).collect();
     let mut vm_lookup = None;
     // Each VM's cell of rule names. The entry is removed if one of its rules cannot be rebuilt.
     let mut resolved_cells = BTreeMap::new();
@@ -44,15 +41,10 @@ pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             .collect();
         let is_aligned = kinds.len() == split_commas(cell).count();
         resolved_cells.insert(index, cell);
-        for (position, name) in split_commas(cell)
-            .enumerate()
-            .filter(|(_, name)| !explicit_rules.contains(name))
+        for (position, name) in
+            split_commas(cell).enumerate().filter(|(_, name)| !explicit_rules.contains(name))
         {
-            let kind = kinds
-                .get(position)
-                .copied()
-                .flatten()
-                .filter(|_| is_aligned);
+            let kind = kinds.get(position).copied().flatten().filter(|_| is_aligned);
             rules
                 .entry((inventory.vms[index].cluster.clone(), name))
                 .or_default()
@@ -63,11 +55,7 @@ pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         let kind = satisfied_rule_kind(&members, &inventory.vms);
         for index in members.into_keys() {
             if let Some(kind) = kind {
-                apply_to_vm(
-                    &mut inventory.vms[index],
-                    &RuleEffect::Rule(kind, None),
-                    name,
-                );
+                apply_to_vm(&mut inventory.vms[index], &RuleEffect::Rule(kind, None), name);
             } else {
                 resolved_cells.remove(&index);
             }
@@ -82,9 +70,7 @@ pub(super) fn rebuild(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 }
 
 fn split_commas(cell: &str) -> impl Iterator<Item = &str> {
-    cell.split(',')
-        .map(str::trim)
-        .filter(|part| !part.is_empty())
+    cell.split(',').map(str::trim).filter(|part| !part.is_empty())
 }
 
 fn parse_rule_kind(text: &str) -> Option<RuleKind> {
@@ -102,10 +88,8 @@ fn satisfied_rule_kind(
     vms: &[VmRecord],
 ) -> Option<RuleKind> {
     let kind = (*members.values().next()?)?;
-    let running = members
-        .keys()
-        .map(|&index| &vms[index].vm)
-        .filter(|vm| vm.power == Power::Running);
+    let running =
+        members.keys().map(|&index| &vms[index].vm).filter(|vm| vm.power == Power::Running);
     let hosts = running.filter_map(|vm| vm.current_host(0));
     let distinct_hosts = hosts.clone().collect::<BTreeSet<_>>().len();
     let is_satisfied = match kind {
@@ -114,8 +98,6 @@ fn satisfied_rule_kind(
     };
     (is_satisfied
         && members.len() > 1
-        && members
-            .values()
-            .all(|member_kind| *member_kind == Some(kind)))
+        && members.values().all(|member_kind| *member_kind == Some(kind)))
     .then_some(kind)
 }

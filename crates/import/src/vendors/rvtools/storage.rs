@@ -38,10 +38,7 @@ const PARTLY_MOUNTED: Issue = Issue {
 const INACCESSIBLE: Issue = Issue {
     code: code::LOCAL_STORAGE,
     note: None,
-    text: (
-        "VM is on an inaccessible datastore",
-        "VMs are on inaccessible datastores",
-    ),
+    text: ("VM is on an inaccessible datastore", "VMs are on inaccessible datastores"),
     action: "Restore access to the datastore, then export again.",
 };
 
@@ -77,24 +74,15 @@ struct Datastore {
 impl Datastore {
     fn new(entry: &Entry<'_>) -> Datastore {
         // "# Hosts" and "Hosts" have the same key.
-        let (counts, names): (Vec<_>, Vec<_>) = entry
-            .texts(Column::HostCount)
-            .partition(|cell| cell.parse::<u32>().is_ok());
-        let hosts: BTreeSet<_> = names
-            .into_iter()
-            .flat_map(values::split_names)
-            .map(|host| short_name(&host))
-            .collect();
+        let (counts, names): (Vec<_>, Vec<_>) =
+            entry.texts(Column::HostCount).partition(|cell| cell.parse::<u32>().is_ok());
+        let hosts: BTreeSet<_> =
+            names.into_iter().flat_map(values::split_names).map(|host| short_name(&host)).collect();
         Datastore {
             free: mebibytes(entry, "free"),
             is_local: hosts.len() == 1 || counts == ["1"],
-            access: HostAccess {
-                vcenter: entry.text_or_empty(Column::Source),
-                hosts,
-            },
-            is_vsan: entry
-                .field("type")
-                .is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
+            access: HostAccess { vcenter: entry.text_or_empty(Column::Source), hosts },
+            is_vsan: entry.field("type").is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
             is_accessible: entry.field("accessible").map(states::parse_bool) != Some(Ok(false)),
         }
     }
@@ -107,11 +95,7 @@ fn correct_vsan_disks(
     tables: &[MappedTable<'_>],
     datastores: &BTreeMap<String, Vec<Datastore>>,
 ) {
-    if !datastores
-        .values()
-        .flatten()
-        .any(|datastore| datastore.is_vsan)
-    {
+    if !datastores.values().flatten().any(|datastore| datastore.is_vsan) {
         return;
     }
     inventory.edit_vms(rows(tables, VMS), |entry, record| {
@@ -154,11 +138,8 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             if record.is_bound_by_design() {
                 return;
             }
-            let kind = if *local_issue == LOCAL_IMAGE {
-                AccessKind::Image
-            } else {
-                AccessKind::Datastore
-            };
+            let kind =
+                if *local_issue == LOCAL_IMAGE { AccessKind::Image } else { AccessKind::Datastore };
             if !datastore.is_accessible {
                 record.flag(&INACCESSIBLE, name);
             } else if datastore.is_local {
@@ -174,11 +155,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             }
         };
     for record in &mut inventory.vms {
-        require(
-            record,
-            &record.datastore.clone(),
-            [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST],
-        );
+        require(record, &record.datastore.clone(), [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]);
     }
     let images = rows(tables, CD_DRIVES).filter(is_connected);
     inventory.edit_vms(rows(tables, DISKS).chain(images), |entry, record| {
@@ -188,10 +165,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]
         };
         // An image is listed as "ISO [datastore] file".
-        let path = entry
-            .text(Column::Path)
-            .unwrap_or_default()
-            .trim_start_matches("ISO");
+        let path = entry.text(Column::Path).unwrap_or_default().trim_start_matches("ISO");
         if let Some(name) = values::datastore(path).filter(|name| *name != record.datastore) {
             require(record, &name, issues);
         }
@@ -238,10 +212,7 @@ fn record_free_space(
             continue;
         };
         for origin in cluster_hosts.sharing(&datastore.access) {
-            by_cluster
-                .entry(origin)
-                .or_default()
-                .add_datastore(free, datastore.is_vsan);
+            by_cluster.entry(origin).or_default().add_datastore(free, datastore.is_vsan);
         }
     }
     for (origin, free) in by_cluster {

@@ -68,18 +68,11 @@ fn fixture() -> String {
             ("runtime.inMaintenanceMode", maintenance),
             ("runtime.dasHostState", r#"{"state":"connectedToMaster"}"#),
         ];
-        object_update(
-            &format!("host-{number}"),
-            &format!("esx{number}"),
-            &properties,
-        )
+        object_update(&format!("host-{number}"), &format!("esx{number}"), &properties)
     };
     let vm = |id: &str, name: &str, host: &str| {
         let properties = [
-            (
-                "datastore",
-                &*format!(r#"{{"_value":[{}]}}"#, object_reference("datastore-1")),
-            ),
+            ("datastore", &*format!(r#"{{"_value":[{}]}}"#, object_reference("datastore-1"))),
             ("summary.config.memorySizeMB", "8192"),
             ("summary.config.numCpu", "2"),
             ("network", &format!("[{}]", object_reference("lan"))),
@@ -117,55 +110,25 @@ fn fixture() -> String {
         ("host.info", format!(r#"{{"hostSystems":[{},{}]}}"#, host_info(1), host_info(2))),
         ("vm.info", format!(r#"{{"virtualMachines":[{{"summary":{{"runtime":{{"host":{h1},"powerState":"poweredOn"}},"config":{{"name":"db","memorySizeMB":8192,"numCpu":2}}}}}}]}}"#)),
     ];
-    files
-        .iter()
-        .map(|(name, text)| format!("\n@@ {name}\n{text}"))
-        .collect()
+    files.iter().map(|(name, text)| format!("\n@@ {name}\n{text}")).collect()
 }
 
 #[test]
 fn unsafe_clusters_are_never_safe() {
-    let (vcenter, script) = (
-        MockTool::new("govc", "govc", GOVC, &fixture()),
-        script("vsphere-govc.sh"),
-    );
+    let (vcenter, script) =
+        (MockTool::new("govc", "govc", GOVC, &fixture()), script("vsphere-govc.sh"));
     let plan = vcenter.check_cases(
         &script,
         &[
             (r#"{"enabled":true"#, r#"{"enabled":false"#, Ha, Fail),
-            (
-                r#""hostMonitoring":"enabled""#,
-                r#""hostMonitoring":"disabled""#,
-                Ha,
-                Fail,
-            ),
+            (r#""hostMonitoring":"enabled""#, r#""hostMonitoring":"disabled""#, Ha, Fail),
             ("connectedToMaster", "initializationError", Ha, Unconfirmed),
-            (
-                r#""dasProtected":true"#,
-                r#""dasProtected":false"#,
-                Ha,
-                Unconfirmed,
-            ),
-            (
-                r#""mandatory":false"#,
-                r#""mandatory":true"#,
-                Capacity,
-                Fail,
-            ),
-            (
-                r#"{"name":"left","#,
-                r#"{"name":"renamed","#,
-                Rules,
-                Unconfirmed,
-            ),
+            (r#""dasProtected":true"#, r#""dasProtected":false"#, Ha, Unconfirmed),
+            (r#""mandatory":false"#, r#""mandatory":true"#, Capacity, Fail),
+            (r#"{"name":"left","#, r#"{"name":"renamed","#, Rules, Unconfirmed),
             (r#""enabled":false"#, r#""enabled":true"#, Rules, Fail),
             (r#""val":null"#, r#""val":true"#, Capacity, Fail),
-            (
-                r#""accessible":true"#,
-                r#""accessible":false"#,
-                Storage,
-                Fail,
-            ),
+            (r#""accessible":true"#, r#""accessible":false"#, Storage, Fail),
             ("fileName", "systemId", Storage, Fail),
             (r#""lan"}]"#, r#""edge-1"}]"#, Rules, Fail),
             ("1234", "30000", Cpu, Unconfirmed),
@@ -181,14 +144,8 @@ fn unsafe_clusters_are_never_safe() {
     vcenter.check_secrets(
         &script,
         &[
-            (
-                r#""hostMonitoring""#,
-                r#""option":[{"key":"das.token","value":"a\"S3CRET"}],"#,
-            ),
-            (
-                r#""cpuMhz""#,
-                r#""otherIdentifyingInfo":[{"identifierValue": "S3CRET"}],"#,
-            ),
+            (r#""hostMonitoring""#, r#""option":[{"key":"das.token","value":"a\"S3CRET"}],"#),
+            (r#""cpuMhz""#, r#""otherIdentifyingInfo":[{"identifierValue": "S3CRET"}],"#),
             (r#""fileName""#, r#""serviceURI": "S3CRET","#),
         ],
     );
@@ -196,14 +153,7 @@ fn unsafe_clusters_are_never_safe() {
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(6)));
     vcenter.check_failures(
         &script,
-        &[
-            "-type c /",
-            "-type h",
-            "-type s",
-            "find",
-            "rule.info",
-            "hardware.device",
-        ],
+        &["-type c /", "-type h", "-type s", "find", "rule.info", "hardware.device"],
     );
 }
 
@@ -212,10 +162,7 @@ fn one_liner_leaves_uncollected_checks_unconfirmed() {
     if !test_support::require_tool("jq") {
         return;
     }
-    let (vcenter, line) = (
-        MockTool::new("govc-line", "govc", GOVC, &fixture()),
-        one_liner("govc"),
-    );
+    let (vcenter, line) = (MockTool::new("govc-line", "govc", GOVC, &fixture()), one_liner("govc"));
     assert_unconfirmed(&vcenter.collect_plan(line, &[]), &[Storage, Rules, Ha]);
     vcenter.check_secrets(line, &[
 (r#""numCpu":2"#, r#""annotation":"S3CRET","#),

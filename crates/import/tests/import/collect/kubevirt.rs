@@ -24,12 +24,8 @@ fn unsafe_clusters_are_never_safe() {
     if !test_support::require_tool("jq") {
         return;
     }
-    let cluster = MockTool::new(
-        "kubevirt",
-        "kubectl",
-        r#"[ "$1" = get ] && cat files/list"#,
-        FIXTURE,
-    );
+    let cluster =
+        MockTool::new("kubevirt", "kubectl", r#"[ "$1" = get ] && cat files/list"#, FIXTURE);
     let script = script("kubevirt.sh");
     assert_safe(&cluster.collect_plan(&script, &[]));
     for edit in [
@@ -38,26 +34,11 @@ fn unsafe_clusters_are_never_safe() {
         ("500Mi", "56Gi"),
         ("100m", "31900m"),
         (r#""cores":2"#, r#""cores":32,"dedicatedCpuPlacement":true"#),
-        (
-            r#""domain":{"#,
-            r#""domain":{"resources":{"requests":{"memory":"65000Mi"}},"#,
-        ),
-        (
-            r#""domain":{"#,
-            r#""domain":{"devices":{"gpus":[{"name":"a","deviceName":"b"}]},"#,
-        ),
-        (
-            r#""dataVolume":{"name":"db"}"#,
-            r#""hostDisk":{"path":"/db.img","type":"Disk"}"#,
-        ),
-        (
-            r#""volumes""#,
-            r#""nodeSelector":{"kubernetes.io/hostname":"k1"},"volumes""#,
-        ),
-        (
-            r#""status":"True""#,
-            r#""status":"False","reason":"DisksNotLiveMigratable""#,
-        ),
+        (r#""domain":{"#, r#""domain":{"resources":{"requests":{"memory":"65000Mi"}},"#),
+        (r#""domain":{"#, r#""domain":{"devices":{"gpus":[{"name":"a","deviceName":"b"}]},"#),
+        (r#""dataVolume":{"name":"db"}"#, r#""hostDisk":{"path":"/db.img","type":"Disk"}"#),
+        (r#""volumes""#, r#""nodeSelector":{"kubernetes.io/hostname":"k1"},"volumes""#),
+        (r#""status":"True""#, r#""status":"False","reason":"DisksNotLiveMigratable""#),
     ] {
         let summary = summary(&cluster.collect_plan(&script, &[edit]));
         assert!(!summary.status.recovers(), "{edit:?}: {summary:#?}");
@@ -73,15 +54,9 @@ fn unsafe_clusters_are_never_safe() {
                 r#""namespace""#,
                 r#""annotations":{"last-applied":"S3CRET"},"labels":{"token":"S3CRET"},"#,
             ),
-            (
-                r#""resources""#,
-                r#""env":[{"name":"KEY","value":"S3CRET"}],"#,
-            ),
+            (r#""resources""#, r#""env":[{"name":"KEY","value":"S3CRET"}],"#),
             (r#""type":"Live"#, r#""message":"S3CRET","#),
-            (
-                r#""cpu":{"cores""#,
-                r#""firmware":{"kernelBoot":{"kernelArgs":"S3CRET"}},"#,
-            ),
+            (r#""cpu":{"cores""#, r#""firmware":{"kernelBoot":{"kernelArgs":"S3CRET"}},"#),
         ],
     );
     cluster.check_failures(&script, &["get"]);

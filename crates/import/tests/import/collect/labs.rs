@@ -20,10 +20,8 @@ fn can_run(tool: &str) -> bool {
         return require_tool(tool);
     }
     // The test harness hides what the print macros write in a passing test.
-    let _ = writeln!(
-        std::io::stderr(),
-        "Skipped the comparison with `{tool}`. Run `.ci/run --full`."
-    );
+    let _ =
+        writeln!(std::io::stderr(), "Skipped the comparison with `{tool}`. Run `.ci/run --full`.");
     false
 }
 
@@ -41,28 +39,18 @@ fn run(lab: &str, files: &[(String, String)], arguments: &[String]) -> String {
     }
     let output = Command::new("timeout")
         .args("--signal=KILL 900 unshare --net --pid --kill-child --mount-proc bash".split(' '))
-        .arg(format!(
-            "{ROOT}/crates/import/tests/import/collect/labs/{lab}-lab.sh"
-        ))
+        .arg(format!("{ROOT}/crates/import/tests/import/collect/labs/{lab}-lab.sh"))
         .arg(&folder)
         .args(arguments)
         .output()
         .unwrap();
-    assert!(
-        output.status.success(),
-        "{}",
-        String::from_utf8_lossy(&output.stderr)
-    );
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     std::fs::remove_dir_all(&folder).unwrap();
     String::from_utf8(output.stdout).unwrap()
 }
 
 fn pass_if(condition: bool) -> CheckState {
-    if condition {
-        CheckState::Pass
-    } else {
-        CheckState::Fail
-    }
+    if condition { CheckState::Pass } else { CheckState::Fail }
 }
 
 fn failures_that_ceph_tolerates(arguments: &[u32]) -> u32 {
@@ -172,19 +160,11 @@ fn cluster(number: i64) -> [Vec<Value>; 2] {
     for index in 0..2 + number % 4 {
         // Each VM has a launcher pod, which requests the VM's size plus overhead. Only vm1 runs on
         // the small node.
-        let (name, host) = (
-            format!("vm{index}"),
-            if index == 1 { &small } else { &large },
-        );
-        let (gib, vcpus) = (
-            2 + (number * 7 + index * 5) % 30,
-            1 + (number + index * 3) % 8,
-        );
+        let (name, host) = (format!("vm{index}"), if index == 1 { &small } else { &large });
+        let (gib, vcpus) = (2 + (number * 7 + index * 5) % 30, 1 + (number + index * 3) % 8);
         let is_dedicated = (number + index) % 5 == 0;
-        let request = [
-            gib * 1026 + 400 + 8 * vcpus,
-            5 + vcpus * if is_dedicated { 1000 } else { 100 },
-        ];
+        let request =
+            [gib * 1026 + 400 + 8 * vcpus, 5 + vcpus * if is_dedicated { 1000 } else { 100 }];
         needed = [needed[0] + request[0], needed[1] + request[1]];
         let cpu = json!({"cores": vcpus, "dedicatedCpuPlacement": is_dedicated});
         initial_objects.push(json!({
@@ -223,21 +203,13 @@ fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
             files.push((format!("{number}.{stage}"), list.to_string()));
         }
     }
-    let output = run(
-        "kube",
-        &files,
-        &[format!("{ROOT}/docs/collect/kubevirt.sh")],
-    );
+    let output = run("kube", &files, &[format!("{ROOT}/docs/collect/kubevirt.sh")]);
     assert_eq!(output.lines().count(), CLUSTERS);
     assert_eq!(output.matches(" true ").count(), CLUSTERS / 3);
     for line in output.lines() {
         // Each line has the scenario, whether all pods were scheduled, and the collector's link.
         let parts: Vec<&str> = line.split(' ').collect();
         let expected = pass_if(parts[1].parse().unwrap());
-        assert_eq!(
-            summary(&open(parts[2])).state(CheckKind::Capacity),
-            expected,
-            "{line}"
-        );
+        assert_eq!(summary(&open(parts[2])).state(CheckKind::Capacity), expected, "{line}");
     }
 }

@@ -14,10 +14,7 @@ const FIXTURE: &str = include_str!("pacemaker.txt");
 const CONSTRAINTS_END: &str = "</constraints>";
 
 pub(super) fn fixture_cib() -> &'static str {
-    FIXTURE
-        .split("\n@@ ")
-        .find_map(|file| file.strip_prefix("cib.xml\n"))
-        .unwrap()
+    FIXTURE.split("\n@@ ").find_map(|file| file.strip_prefix("cib.xml\n")).unwrap()
 }
 
 /// Shell code that runs the real `cibadmin` on the fixture, or prints the fixture if the tool is
@@ -46,25 +43,16 @@ fn the_collector_keeps_fence_targets_and_no_secrets() {
         </primitive>
         </resources>"#;
     let fixture = replace_text(FIXTURE, "</resources>", device);
-    let fixture = replace_text(
-        &fixture,
-        r#"call-id="9""#,
-        r#"op-digest="MARKER" call-id="9""#,
-    );
+    let fixture = replace_text(&fixture, r#"call-id="9""#, r#"op-digest="MARKER" call-id="9""#);
     let cluster = MockTool::new("pacemaker-secrets", "cibadmin", &cibadmin(), &fixture);
     let text = super::readers::decode_link(&cluster.run(&script("pacemaker.sh"), &fixture, "").1);
-    assert!(
-        text.contains("kvm1:7") && text.contains("17s") && !text.contains("MARKER"),
-        "{text}"
-    );
+    assert!(text.contains("kvm1:7") && text.contains("17s") && !text.contains("MARKER"), "{text}");
 }
 
 #[test]
 fn unsafe_clusters_are_never_safe() {
-    let (cluster, script) = (
-        MockTool::new("pacemaker", "cibadmin", &cibadmin(), FIXTURE),
-        script("pacemaker.sh"),
-    );
+    let (cluster, script) =
+        (MockTool::new("pacemaker", "cibadmin", &cibadmin(), FIXTURE), script("pacemaker.sh"));
     let plan = cluster.check_cases(
         &script,
         &[
@@ -77,11 +65,8 @@ fn unsafe_clusters_are_never_safe() {
             (CONSTRAINTS_END, r#"<rsc_location id="x" rsc="gfs-clone" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
         ],
     );
-    let placement: Vec<_> = plan
-        .vms
-        .iter()
-        .map(|vm| (vm.id(0).unwrap(), vm.current_host(0).unwrap()))
-        .collect();
+    let placement: Vec<_> =
+        plan.vms.iter().map(|vm| (vm.id(0).unwrap(), vm.current_host(0).unwrap())).collect();
     assert_eq!(placement, [("vm_web", "kvm1"), ("vm_db", "kvm2")]);
     assert_eq!(
         (plan.policy.scheduler, plan.policy.two_node),
@@ -94,12 +79,7 @@ fn unsafe_clusters_are_never_safe() {
 
 #[test]
 fn faulty_or_unverifiable_cibs_are_not_safe() {
-    assert_unsafe(
-        &open(fixture_cib()),
-        Quorum,
-        Unconfirmed,
-        "two nodes without corosync.conf",
-    );
+    assert_unsafe(&open(fixture_cib()), Quorum, Unconfirmed, "two nodes without corosync.conf");
     let base = replace_text(
         fixture_cib(),
         r#"name="maintenance-mode" value="false""#,
@@ -110,12 +90,7 @@ fn faulty_or_unverifiable_cibs_are_not_safe() {
     let ping_rule = r#"<rsc_location id="x" rsc="vm_db"><rule id="r" score="-INFINITY">
         <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location></constraints>"#;
     for (from, to, check, state) in [
-        (
-            option,
-            r#"name="stonith-enabled" value="false""#,
-            Ha,
-            Unconfirmed,
-        ),
+        (option, r#"name="stonith-enabled" value="false""#, Ha, Unconfirmed),
         (r#"class="stonith""#, r#"class="ocf""#, Ha, Fail),
         (
             r#"name="allow-migrate" value="true""#,
@@ -123,19 +98,9 @@ fn faulty_or_unverifiable_cibs_are_not_safe() {
             Ha,
             Unconfirmed,
         ),
-        (
-            r#"call-id="9" rc-code="0""#,
-            r#"call-id="9" rc-code="1""#,
-            Ha,
-            Fail,
-        ),
+        (r#"call-id="9" rc-code="0""#, r#"call-id="9" rc-code="1""#, Ha, Fail),
         (r#"crmd="1767607200""#, r#"crmd="0""#, Capacity, Fail),
-        (
-            r#"name="site" value="a""#,
-            r#"name="standby" value="true""#,
-            Capacity,
-            Fail,
-        ),
+        (r#"name="site" value="a""#, r#"name="standby" value="true""#, Capacity, Fail),
         (
             r#"name="site" value="a""#,
             r#"name="fail-count-vm_web#start_0" value="INFINITY""#,
@@ -143,24 +108,14 @@ fn faulty_or_unverifiable_cibs_are_not_safe() {
             Fail,
         ),
         (r#"value="32""#, r#"value="5""#, Capacity, Fail),
-        (
-            r#"id="du2" name="cpu""#,
-            r#"id="du2" name="gpus""#,
-            Restart,
-            Fail,
-        ),
+        (r#"id="du2" name="cpu""#, r#"id="du2" name="gpus""#, Restart, Fail),
         (
             r#"id="du1" name="hv_memory" value="16384""#,
             r#"id="du1" name="hv_memory" value="0""#,
             Inventory,
             Unconfirmed,
         ),
-        (
-            r#"name="site" value="a""#,
-            r#"name="shutdown" value="1767607200""#,
-            Capacity,
-            Fail,
-        ),
+        (r#"name="site" value="a""#, r#"name="shutdown" value="1767607200""#, Capacity, Fail),
         (CONSTRAINTS_END, ping_rule, Rules, Fail),
         (
             CONSTRAINTS_END,
@@ -183,11 +138,7 @@ fn faulty_or_unverifiable_cibs_are_not_safe() {
     ] {
         assert_unsafe(&open(&replace_text(&base, from, to)), check, state, to);
     }
-    let opt_in = open(&replace_text(
-        &base,
-        option,
-        r#"name="symmetric-cluster" value="false""#,
-    ));
+    let opt_in = open(&replace_text(&base, option, r#"name="symmetric-cluster" value="false""#));
     assert!(!summary(&opt_in).status.recovers());
     let without_sizes = detect_and_open_text(&replace_text(&base, "hv_memory", "size"), None);
     assert_eq!(without_sizes.unwrap_err().code.0, 3403);
@@ -250,26 +201,10 @@ fn a_vm_stays_down_without_a_resource_that_it_needs() {
         ("ip", "", true),
         ("g", "", true),
         ("disk", "", false),
-        (
-            "disk",
-            r#"<rsc_order id="o" first="disk" then="vm_db"/>"#,
-            true,
-        ),
-        (
-            "disk",
-            r#"<rsc_order id="o" first="disk" then="ip"/>"#,
-            true,
-        ),
-        (
-            "disk",
-            r#"<rsc_order id="o" first="vm_db" then="disk"/>"#,
-            false,
-        ),
-        (
-            "disk",
-            r#"<rsc_order id="o" first="disk" then="vm_db" kind="Optional"/>"#,
-            false,
-        ),
+        ("disk", r#"<rsc_order id="o" first="disk" then="vm_db"/>"#, true),
+        ("disk", r#"<rsc_order id="o" first="disk" then="ip"/>"#, true),
+        ("disk", r#"<rsc_order id="o" first="vm_db" then="disk"/>"#, false),
+        ("disk", r#"<rsc_order id="o" first="disk" then="vm_db" kind="Optional"/>"#, false),
         (
             "disk",
             r#"<rsc_order id="o"><resource_set id="s"><resource_ref id="disk"/><resource_ref id="vm_db"/></resource_set></rsc_order>"#,
@@ -294,12 +229,9 @@ fn location_scores_become_preferences_after_the_current_host() {
         let constraint = format!(
             r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="{score}"/>{CONSTRAINTS_END}"#
         );
-        vm(
-            &open(&replace_text(fixture_cib(), CONSTRAINTS_END, &constraint)),
-            "vm_db",
-        )
-        .preferred_owners
-        .clone()
+        vm(&open(&replace_text(fixture_cib(), CONSTRAINTS_END, &constraint)), "vm_db")
+            .preferred_owners
+            .clone()
     };
     assert_eq!(preferred("50"), ["kvm2", "kvm1"]);
     assert_eq!(preferred("INFINITY"), ["kvm1", "kvm2"]);
@@ -308,43 +240,24 @@ fn location_scores_become_preferences_after_the_current_host() {
 #[test]
 fn plan_round_trips_through_cib() {
     let preserved_fields = |plan: &Plan| {
-        let hosts: Vec<_> = plan
-            .hosts
-            .iter()
-            .map(|host| (host.name.clone(), host.memory))
-            .collect();
+        let hosts: Vec<_> =
+            plan.hosts.iter().map(|host| (host.name.clone(), host.memory)).collect();
         let vms = plan.vms.iter().map(|vm| {
             let allowed =
                 |host: &&String| vm.possible_owners.is_empty() || vm.possible_owners.contains(host);
             let host_names = plan.hosts.iter().map(|host| &host.name);
-            let failover_hosts = host_names
-                .filter(allowed)
-                .filter(|host| !vm.current_hosts.contains(host));
+            let failover_hosts =
+                host_names.filter(allowed).filter(|host| !vm.current_hosts.contains(host));
             let failover_hosts: Vec<_> = failover_hosts
                 .map(|host| (host.clone(), vm.preferred_owners.contains(host)))
                 .collect();
-            (
-                vm.name.clone(),
-                vm.memory,
-                vm.current_hosts.clone(),
-                failover_hosts,
-            )
+            (vm.name.clone(), vm.memory, vm.current_hosts.clone(), failover_hosts)
         });
         (hosts, vms.collect::<Vec<_>>(), plan.policy.scheduler)
     };
     for seed in test_support::oracle::rotating(20) {
-        let mut plan = random_plan(
-            seed,
-            Mix {
-                preferences: true,
-                ..Mix::default()
-            },
-        );
+        let mut plan = random_plan(seed, Mix { preferences: true, ..Mix::default() });
         plan.policy.scheduler = Some(Scheduler::PacemakerBalanced);
-        assert_eq!(
-            preserved_fields(&open(&cib(&plan))),
-            preserved_fields(&plan),
-            "seed {seed}"
-        );
+        assert_eq!(preserved_fields(&open(&cib(&plan))), preserved_fields(&plan), "seed {seed}");
     }
 }

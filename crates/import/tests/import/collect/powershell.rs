@@ -32,16 +32,9 @@ fn run(
         cases.join("', '")
     );
     let output = powershell::run(&text, &[])?;
-    output
-        .lines()
-        .filter(|line| line.contains("#i1"))
-        .for_each(super::assert_no_secret);
+    output.lines().filter(|line| line.contains("#i1")).for_each(super::assert_no_secret);
     let lines = output.lines().filter_map(|line| line.split_once(' '));
-    Some(
-        lines
-            .map(|(case, link)| (case.to_owned(), link.to_owned()))
-            .collect(),
-    )
+    Some(lines.map(|(case, link)| (case.to_owned(), link.to_owned())).collect())
 }
 
 #[test]
@@ -63,25 +56,15 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
         ("line-Paused", Capacity, Fail),
         ("line-not-clustered", Ha, Fail),
     ];
-    let failures = [
-        "fail-quorum",
-        "fail-cim",
-        "fail-vm",
-        "fail-owners",
-        "line-fail-vm",
-    ];
+    let failures = ["fail-quorum", "fail-cim", "fail-vm", "fail-owners", "line-fail-vm"];
     let cases = [
         &["healthy", "own-disk", "balancer", "line-healthy"][..],
         &faults.map(|fault| fault.0),
         &failures,
     ]
     .concat();
-    let Some(links) = run(
-        "hyper-v.ps1",
-        "hyper-v.ps1",
-        one_liner("Get-ClusterNode"),
-        &cases,
-    ) else {
+    let Some(links) = run("hyper-v.ps1", "hyper-v.ps1", one_liner("Get-ClusterNode"), &cases)
+    else {
         return;
     };
     for (case, check, state) in faults {
@@ -99,10 +82,7 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
         |plan: &Plan| format!("{:?}", summary(plan)).contains("balances VMs automatically");
     assert!(mentions_balancer(&balanced) && !mentions_balancer(&plan));
     for case in ["network", "local-disk"] {
-        assert!(
-            vm(&open(&links[case]), "vm1").is_bound_by_access(),
-            "{case}"
-        );
+        assert!(vm(&open(&links[case]), "vm1").is_bound_by_access(), "{case}");
     }
     assert_eq!(
         (plan.platform, plan.policy.witness),
@@ -134,10 +114,7 @@ fn hyper_v_collector_reads_volumes_and_settings() {
     );
     // Of 64 GiB, 8 are assigned and 53 are available.
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(3)));
-    assert_eq!(
-        (plan.network.transport, plan.network.concurrent),
-        (Some(Transport::Smb), Some(4))
-    );
+    assert_eq!((plan.network.transport, plan.network.concurrent), (Some(Transport::Smb), Some(4)));
     assert_eq!(plan.operations.resiliency_seconds, Some(30));
     assert_eq!(plan.policy.processor_compatibility, Some(false));
     assert_eq!(vm(&plan, "vm1").memory_in_use, None);
@@ -151,11 +128,7 @@ fn hyper_v_collector_reads_volumes_and_settings() {
 
 fn clusters(text: &str) -> Vec<Plan> {
     let imported = detect_and_open_each(text.as_bytes()).unwrap();
-    imported
-        .clusters
-        .into_iter()
-        .map(|cluster| cluster.opened.unwrap().plan)
-        .collect()
+    imported.clusters.into_iter().map(|cluster| cluster.opened.unwrap().plan).collect()
 }
 
 #[test]
@@ -170,21 +143,16 @@ fn unsafe_vsphere_clusters_are_never_safe() {
         ("busy", Cpu, Unconfirmed),
         ("network", Rules, Fail),
     ];
-    let cases = [
-        &["healthy", "two", "fail-rules", "fail-datastore"][..],
-        &faults.map(|fault| fault.0),
-    ]
-    .concat();
+    let cases =
+        [&["healthy", "two", "fail-rules", "fail-datastore"][..], &faults.map(|fault| fault.0)]
+            .concat();
     let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &cases) else {
         return;
     };
     for (case, check, state) in faults {
         assert_unsafe(&open(&links[case]), check, state, case);
     }
-    assert_eq!(
-        [&links["fail-rules"], &links["fail-datastore"]],
-        ["error"; 2]
-    );
+    assert_eq!([&links["fail-rules"], &links["fail-datastore"]], ["error"; 2]);
     let plan = open(&links["healthy"]);
     assert_safe(&plan);
     let db = vm(&plan, "db");
@@ -193,10 +161,8 @@ fn unsafe_vsphere_clusters_are_never_safe() {
         (Some("vm-1"), Priority::High, Memory::from_gib(1))
     );
     // Both clusters have a VM "db", but only the one in cluster B has a rule.
-    let recovers: Vec<bool> = clusters(&links["two"])
-        .iter()
-        .map(|plan| summary(plan).status.recovers())
-        .collect();
+    let recovers: Vec<bool> =
+        clusters(&links["two"]).iter().map(|plan| summary(plan).status.recovers()).collect();
     assert_eq!(recovers, [true, false]);
 }
 
@@ -234,13 +200,7 @@ fn released_powercli_output_applies_no_rule_to_an_ambiguous_name() {
             r#"{{"Name":"web","Id":"VirtualMachine-{host}","PowerState":1,"NumCpu":2,"MemoryGB":4,"VMHostName":"{host}"}}"#
         )
     };
-    let hosts = [
-        host("e1", "A"),
-        host("e2", "A"),
-        host("e3", "B"),
-        host("e4", "B"),
-    ]
-    .join(",");
+    let hosts = [host("e1", "A"), host("e2", "A"), host("e3", "B"), host("e4", "B")].join(",");
     let plans = clusters(&format!(
         r#"{{"Get-VMHost":[{hosts}],"Get-VM":[{},{}],
         "Get-DrsVMHostRule":[{{"Name":"pin","Enabled":true,"Type":"MustRunOn","VMs":["web"],"Hosts":["e3"]}}]}}"#,

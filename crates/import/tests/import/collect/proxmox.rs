@@ -35,10 +35,7 @@ fn mock_pvesh(test: &str) -> MockTool {
 
 /// The fixture's output of `pvesh get /cluster/resources`.
 fn resources() -> &'static str {
-    FIXTURE
-        .split("\n@@ ")
-        .find_map(|file| file.strip_prefix("cluster/resources\n"))
-        .unwrap()
+    FIXTURE.split("\n@@ ").find_map(|file| file.strip_prefix("cluster/resources\n")).unwrap()
 }
 
 /// Each case is `(old text, new text, affected check, expected state)`.
@@ -49,18 +46,8 @@ fn unsafe_clusters_are_never_safe() {
     let plan = mock_pvesh("pve-unsafe").check_cases(
         &script("proxmox-ve.sh"),
         &[
-            (
-                r#""armed-state":"armed""#,
-                r#""armed-state":"disarmed""#,
-                Ha,
-                Fail,
-            ),
-            (
-                r#"1073741824,"hastate":"started""#,
-                r#"1073741824,"hastate":"error""#,
-                Ha,
-                Fail,
-            ),
+            (r#""armed-state":"armed""#, r#""armed-state":"disarmed""#, Ha, Fail),
+            (r#"1073741824,"hastate":"started""#, r#"1073741824,"hastate":"error""#, Ha, Fail),
             (
                 r#"1073741824,"hastate":"started""#,
                 r#"1073741824,"hastate":"freeze""#,
@@ -71,46 +58,16 @@ fn unsafe_clusters_are_never_safe() {
             (r#","disable":1"#, "", Capacity, Fail),
             // Three guests need separate nodes.
             (DISABLED_PIN_RULE, anti_affinity, Rules, Fail),
-            (
-                r#""disable":1"#,
-                r#""errors":{"resources":"conflict"}"#,
-                Rules,
-                Unconfirmed,
-            ),
+            (r#""disable":1"#, r#""errors":{"resources":"conflict"}"#, Rules, Unconfirmed),
             ("pve3 (idle,", "pve3 (maintenance mode,", Capacity, Fail),
             // pve1 has 3 of 5 votes.
-            (
-                "nodeid: 1\n    quorum_votes: 1",
-                "nodeid: 1\n    quorum_votes: 3",
-                Quorum,
-                Fail,
-            ),
-            (
-                "provider: corosync_votequorum",
-                "device {\nmodel: net\n}",
-                Quorum,
-                Fail,
-            ),
+            ("nodeid: 1\n    quorum_votes: 1", "nodeid: 1\n    quorum_votes: 3", Quorum, Fail),
+            ("provider: corosync_votequorum", "device {\nmodel: net\n}", Quorum, Fail),
             ("scsi1: san:", "scsi1: tank:", Storage, Fail),
-            (
-                "scsihw:",
-                "hostpci0: 0000:03:00.0,pcie=1\nscsihw:",
-                Storage,
-                Fail,
-            ),
-            (
-                "scsihw:",
-                "hostpci0: mapping=gpu\nscsihw:",
-                Rules,
-                Unconfirmed,
-            ),
+            ("scsihw:", "hostpci0: 0000:03:00.0,pcie=1\nscsihw:", Storage, Fail),
+            ("scsihw:", "hostpci0: mapping=gpu\nscsihw:", Rules, Unconfirmed),
             ("rootfs:", "mp0: /srv/data,mp=/data\nrootfs:", Storage, Fail),
-            (
-                "ide2: none",
-                "ide2: tank:iso/setup.iso",
-                Storage,
-                Unconfirmed,
-            ),
+            ("ide2: none", "ide2: tank:iso/setup.iso", Storage, Unconfirmed),
             // `san` is not active on pve3.
             (
                 r#""node":"pve3","status":"available""#,
@@ -122,27 +79,16 @@ fn unsafe_clusters_are_never_safe() {
     );
     assert_eq!((&*plan.name, plan.vms.len()), ("lab", 3));
     assert_eq!(plan.policy.scheduler, Some(Scheduler::ProxmoxStatic));
-    assert_eq!(
-        (vm(&plan, "db").id(0), vm(&plan, "dns").id(0)),
-        (Some("vm:100"), Some("ct:102"))
-    );
+    assert_eq!((vm(&plan, "db").id(0), vm(&plan, "dns").id(0)), (Some("vm:100"), Some("ct:102")));
     // 32 GiB + 1 TiB. The disk that exists only in a snapshot does not count.
     assert_eq!(vm(&plan, "db").disk, Some(DiskSpace::from_gib(1056)));
 }
 
 #[test]
 fn a_cluster_without_managed_guests_is_not_safe() {
-    let edits = [
-        (r#","hastate":"started""#, ""),
-        (r#"[{"sid""#, "[]\n@@ unused\n"),
-    ];
+    let edits = [(r#","hastate":"started""#, ""), (r#"[{"sid""#, "[]\n@@ unused\n")];
     for commands in [&script("proxmox-ve.sh"), one_liner("pvesh")] {
-        assert_unsafe(
-            &mock_pvesh("pve-no-ha").collect_plan(commands, &edits),
-            Ha,
-            Fail,
-            commands,
-        );
+        assert_unsafe(&mock_pvesh("pve-no-ha").collect_plan(commands, &edits), Ha, Fail, commands);
     }
 }
 
@@ -152,28 +98,12 @@ fn two_nodes_need_a_quorum_device() {
     // Remove pve3 from the resources and from Corosync, and shrink `db` to fit on pve2.
     let mut edits = vec![
         (r#""node/pve3","type":"node""#, r#""sdn/pve3","type":"sdn""#),
-        (
-            "  node {\n    name: pve3\n    nodeid: 3\n    quorum_votes: 1\n  }\n",
-            "",
-        ),
+        ("  node {\n    name: pve3\n    nodeid: 3\n    quorum_votes: 1\n  }\n", ""),
         ("65498251264", "4294967296"),
     ];
-    assert_unsafe(
-        &cluster.collect_plan(&script, &edits),
-        Quorum,
-        Fail,
-        "no device",
-    );
-    edits.push((
-        "provider: corosync_votequorum",
-        "device {\nmodel: net\nvotes: 1\n}",
-    ));
-    assert_unsafe(
-        &cluster.collect_plan(&script, &edits),
-        Quorum,
-        Fail,
-        "disconnected",
-    );
+    assert_unsafe(&cluster.collect_plan(&script, &edits), Quorum, Fail, "no device");
+    edits.push(("provider: corosync_votequorum", "device {\nmodel: net\nvotes: 1\n}"));
+    assert_unsafe(&cluster.collect_plan(&script, &edits), Quorum, Fail, "disconnected");
     edits.push(("qdevice\n{}", "qdevice\n{\"State\":\"Connected\"}"));
     let plan = cluster.collect_plan(&script, &edits);
     assert_eq!(plan.policy.witness, Some(Witness::QuorumDevice));
@@ -222,11 +152,7 @@ fn groups_priorities_replication_and_ceph_are_read() {
                 [{\"pool_name\":\"vms\",\"type\":\"replicated\",\"size\":2,\"min_size\":2}]\n@@ cluster/options";
     let plan = cluster.collect_plan(
         &script,
-        &[
-            ("nfs", "rbd"),
-            ("@@ cluster/options", ceph),
-            ("65498251264", "4294967296"),
-        ],
+        &[("nfs", "rbd"), ("@@ cluster/options", ceph), ("65498251264", "4294967296")],
     );
     assert_eq!(
         (plan.storage.kind, plan.storage.protection),
@@ -259,10 +185,7 @@ fn one_liner_leaves_uncollected_checks_unconfirmed() {
     let plan = mock_pvesh("pve-line").collect_plan(one_liner("pvesh"), &[]);
     assert_eq!(vm(&plan, "dns").id(0), Some("ct:102"));
     let summary = super::summary(&plan);
-    assert_eq!(
-        [Storage, Rules].map(|check| summary.state(check)),
-        [Unconfirmed; 2]
-    );
+    assert_eq!([Storage, Rules].map(|check| summary.state(check)), [Unconfirmed; 2]);
 }
 
 #[test]
@@ -273,12 +196,7 @@ fn resources_alone_show_ha_states_and_nodes_without_storage() {
         r#""storage/pve3/san","type":"storage""#,
         r#""sdn/x","type":"sdn""#,
     );
-    assert_unsafe(
-        &open(&without_san),
-        Storage,
-        Unconfirmed,
-        "local storage remains",
-    );
+    assert_unsafe(&open(&without_san), Storage, Unconfirmed, "local storage remains");
     let plan = open(&replace_text(
         &without_san,
         r#""shared":0,"content":"images,rootdir""#,
@@ -287,12 +205,7 @@ fn resources_alone_show_ha_states_and_nodes_without_storage() {
     assert_eq!(vm(&plan, "db").storage_hosts, ["pve1", "pve2"]);
     assert_unsafe(&plan, Capacity, Fail, "no storage on pve3");
     for (state, result) in [("error", Fail), ("freeze", Unconfirmed)] {
-        assert_unsafe(
-            &open(&replace_text(resources(), "started", state)),
-            Ha,
-            result,
-            state,
-        );
+        assert_unsafe(&open(&replace_text(resources(), "started", state)), Ha, result, state);
     }
 }
 
@@ -300,11 +213,7 @@ fn resources_alone_show_ha_states_and_nodes_without_storage() {
 fn a_stopped_guest_that_ha_should_run_needs_capacity() {
     let (from, to) = (r#""status":"running""#, r#""status":"stopped""#);
     for plan in [
-        open_with_form(
-            &[("resources.json", &replace_text(resources(), from, to))],
-            "",
-        )
-        .plan,
+        open_with_form(&[("resources.json", &replace_text(resources(), from, to))], "").plan,
         mock_pvesh("pve-down").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
         assert_eq!(vm(&plan, "db").power, headroom::model::Power::Running);
@@ -331,19 +240,10 @@ fn configuration_files_are_read_with_any_line_ending() {
     }
     let files = [
         ("resources.json", resources()),
-        (
-            "groups.cfg",
-            "group: left\n\tnodes pve1,pve3\n\trestricted 1\n",
-        ),
-        (
-            "resources.cfg",
-            "vm: 100\n\tgroup left\n\tstate started\n\nvm: 101\n\nct: 102\n",
-        ),
+        ("groups.cfg", "group: left\n\tnodes pve1,pve3\n\trestricted 1\n"),
+        ("resources.cfg", "vm: 100\n\tgroup left\n\tstate started\n\nvm: 101\n\nct: 102\n"),
     ];
-    assert_eq!(
-        vm(&open_with_form(&files, "").plan, "db").possible_owners,
-        ["pve1", "pve3"]
-    );
+    assert_eq!(vm(&open_with_form(&files, "").plan, "db").possible_owners, ["pve1", "pve3"]);
 }
 
 #[test]
@@ -404,9 +304,7 @@ fn the_version_is_known_if_all_nodes_agree() {
         }
         files += "@@ cluster/options";
         assert_eq!(
-            cluster
-                .collect_plan(&script, &[("@@ cluster/options", &files)])
-                .platform_key(),
+            cluster.collect_plan(&script, &[("@@ cluster/options", &files)]).platform_key(),
             key
         );
     }
@@ -416,11 +314,7 @@ fn the_version_is_known_if_all_nodes_agree() {
 fn the_cpu_load_is_a_snapshot_of_all_nodes() {
     let (from, to) = (r#""maxcpu":32"#, r#""maxcpu":32,"cpu":0.75"#);
     for plan in [
-        open_with_form(
-            &[("resources.json", &replace_text(resources(), from, to))],
-            "",
-        )
-        .plan,
+        open_with_form(&[("resources.json", &replace_text(resources(), from, to))], "").plan,
         mock_pvesh("pve-load").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
         // 3 nodes × 32 CPUs × 2,500 MHz (the default) × 0.75.

@@ -23,20 +23,12 @@ exec awk -v params=",${last#params=}," '!NF || params == ",all," || index(params
 /// Each case is `(old text, new text, affected check, expected state)`.
 #[test]
 fn unsafe_pools_are_never_safe() {
-    let (pool, script) = (
-        MockTool::new("xe-unsafe", "xe", XE, FIXTURE),
-        script("xcp-ng.sh"),
-    );
+    let (pool, script) = (MockTool::new("xe-unsafe", "xe", XE, FIXTURE), script("xcp-ng.sh"));
     let plan = pool.check_cases(
         &script,
         &[
             // HA is off for the pool.
-            (
-                "ha-enabled ( RO): true",
-                "ha-enabled ( RO): false",
-                Ha,
-                Fail,
-            ),
+            ("ha-enabled ( RO): true", "ha-enabled ( RO): false", Ha, Fail),
             // No VM is protected.
             ("( RW): restart", "( RW): ", Ha, Fail),
             // The second host is in maintenance.
@@ -49,12 +41,7 @@ fn unsafe_pools_are_never_safe() {
             // Control domains of 32 GiB leave 31 GiB per host for 32 GiB of VMs.
             ("4294967296", "34359738368", Capacity, Fail),
             // Disks are on local storage.
-            (
-                "nfs\n    is-tools-iso",
-                "local\n is-tools-iso",
-                Storage,
-                Fail,
-            ),
+            ("nfs\n    is-tools-iso", "local\n is-tools-iso", Storage, Fail),
             // The shared storage is detached.
             (
                 "nfs\n    currently-attached ( RO): true",
@@ -63,12 +50,7 @@ fn unsafe_pools_are_never_safe() {
                 Fail,
             ),
             // LINSTOR stores replicas on unknown hosts.
-            (
-                "type ( RO): nfs",
-                "type ( RO): linstor",
-                Storage,
-                Unconfirmed,
-            ),
+            ("type ( RO): nfs", "type ( RO): linstor", Storage, Unconfirmed),
             // `db` needs a vGPU.
             (
                 "@@ vgpu-list",
@@ -78,10 +60,7 @@ fn unsafe_pools_are_never_safe() {
             ),
         ],
     );
-    assert_eq!(
-        (&*plan.name, plan.vms.len(), vm(&plan, "db").id(0)),
-        ("lab", 2, Some("v1"))
-    );
+    assert_eq!((&*plan.name, plan.vms.len(), vm(&plan, "db").id(0)), ("lab", 2, Some("v1")));
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(5)));
     let no_failing_call = "";
     let (_, output) = pool.run(&script, FIXTURE, no_failing_call);
@@ -96,28 +75,15 @@ fn unsafe_pools_are_never_safe() {
     // The script prints no link if any of these commands fails.
     pool.check_failures(
         &script,
-        &[
-            "pool-list",
-            "host-list",
-            "vm-list",
-            "vm-group-list",
-            "vbd-list",
-            "pbd-list",
-        ],
+        &["pool-list", "host-list", "vm-list", "vm-group-list", "vbd-list", "pbd-list"],
     );
 }
 
 #[test]
 fn one_liner_leaves_uncollected_checks_unconfirmed() {
-    let (pool, line) = (
-        MockTool::new("xe-line", "xe", XE, FIXTURE),
-        one_liner("xe host-list"),
-    );
+    let (pool, line) = (MockTool::new("xe-line", "xe", XE, FIXTURE), one_liner("xe host-list"));
     let plan = pool.collect_plan(line, &[]);
-    assert_eq!(
-        (plan.vms.len(), plan.hosts[1].reserve),
-        (2, Some(Memory::from_gib(5)))
-    );
+    assert_eq!((plan.vms.len(), plan.hosts[1].reserve), (2, Some(Memory::from_gib(5))));
     assert!(vm(&plan, "db").possible_owners.is_empty());
     assert_unconfirmed(&plan, &[Storage, Ha]);
     assert_unsafe(
@@ -139,10 +105,7 @@ fn xen_orchestra_control_domains_are_reserves() {
         {"type":"VM","id":"v1","name_label":"db","memory":{"size":4294967296},"CPUs":{"number":2},
          "power_state":"Running","high_availability":"restart","$container":"h1","$pool":"p"}]"#,
     );
-    assert_eq!(
-        (plan.vms.len(), plan.hosts[0].reserve),
-        (1, Some(Memory::from_gib(6)))
-    );
+    assert_eq!((plan.vms.len(), plan.hosts[0].reserve), (1, Some(Memory::from_gib(6))));
 }
 
 #[test]
@@ -154,10 +117,7 @@ fn secrets_stay_out_of_the_link() {
             commands,
             &[
                 ("name-label", secrets),
-                (
-                    "currently-attached",
-                    "device-config (MRO): password: S3CRET\n ",
-                ),
+                ("currently-attached", "device-config (MRO): password: S3CRET\n "),
             ],
         );
     }
@@ -171,8 +131,7 @@ fn the_product_version_selects_xenserver_9() {
             "software-version (MRO): product_version: {release}; product_brand: XenServer\ncpu_info"
         );
         assert_eq!(
-            pool.collect_plan(&script("xcp-ng.sh"), &[("cpu_info", &lines)])
-                .platform_key(),
+            pool.collect_plan(&script("xcp-ng.sh"), &[("cpu_info", &lines)]).platform_key(),
             key
         );
     }

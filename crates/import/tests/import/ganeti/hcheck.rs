@@ -48,10 +48,7 @@ const FILES: [Expected; 11] = [
 fn test_cases() -> Vec<(String, Expected)> {
     let mut cases = vec![
         (n1_failure(), ("four full nodes", 5, 8, &[][..], Some(4))),
-        (
-            shared_n1_failure(),
-            ("one large instance", 4, 10, &[], Some(1)),
-        ),
+        (shared_n1_failure(), ("one large instance", 4, 10, &[], Some(1))),
     ];
     for (name, text) in corpus::files("ganeti") {
         let expected = FILES.into_iter().find(|(file, ..)| *file == name);

@@ -29,11 +29,8 @@ const LIVE_COMPRESSED: Fact<&str> = Fact::verified(
     "Microsoft, Msvm_VirtualSystemMigrationServiceSettingData",
 );
 
-pub(super) const UNKNOWN: Details = Details {
-    migration_methods: unknown(),
-    restart_priorities: unknown(),
-    counted_vms: unknown(),
-};
+pub(super) const UNKNOWN: Details =
+    Details { migration_methods: unknown(), restart_priorities: unknown(), counted_vms: unknown() };
 
 pub(super) const WINDOWS: Details = Details {
     migration_methods: LIVE_COMPRESSED,
@@ -47,21 +44,12 @@ pub(super) const WINDOWS: Details = Details {
     ),
 };
 
-pub(super) const WINDOWS_2008: Details = Details {
-    migration_methods: QUICK,
-    restart_priorities: unknown(),
-    ..WINDOWS
-};
+pub(super) const WINDOWS_2008: Details =
+    Details { migration_methods: QUICK, restart_priorities: unknown(), ..WINDOWS };
 
-pub(super) const WINDOWS_2008_R2: Details = Details {
-    migration_methods: LIVE,
-    ..WINDOWS_2008
-};
+pub(super) const WINDOWS_2008_R2: Details = Details { migration_methods: LIVE, ..WINDOWS_2008 };
 
-pub(super) const WINDOWS_2012: Details = Details {
-    migration_methods: LIVE,
-    ..WINDOWS
-};
+pub(super) const WINDOWS_2012: Details = Details { migration_methods: LIVE, ..WINDOWS };
 
 pub(super) const VSPHERE: Details = Details {
     migration_methods: Fact::verified(
@@ -101,10 +89,7 @@ pub(super) const PROXMOX: Details = Details {
     ..UNKNOWN
 };
 
-pub(super) const PACEMAKER: Details = Details {
-    migration_methods: QEMU_METHODS,
-    ..UNKNOWN
-};
+pub(super) const PACEMAKER: Details = Details { migration_methods: QEMU_METHODS, ..UNKNOWN };
 
 pub(super) const GANETI: Details = Details {
     counted_vms: Fact::verified(

@@ -79,22 +79,15 @@ const fn every_second(missed_heartbeats: u64) -> Heartbeats {
 }
 
 const fn heartbeat_timeout(seconds: u64) -> Heartbeats {
-    Heartbeats {
-        interval: None,
-        silence: Duration::from_secs(seconds),
-    }
+    Heartbeats { interval: None, silence: Duration::from_secs(seconds) }
 }
 
-const IMMEDIATE: Fact<Duration> = Fact::unverified(
-    Duration::ZERO,
-    "assumption: included in the heartbeat timeout",
-);
+const IMMEDIATE: Fact<Duration> =
+    Fact::unverified(Duration::ZERO, "assumption: included in the heartbeat timeout");
 const NO_FENCING: Fact<Duration> =
     Fact::unverified(Duration::ZERO, "assumption: no separate fencing step");
-const ISOLATION_AS_FAILURE: Fact<Isolation> = Fact::unverified(
-    Isolation::AsIfDead,
-    "assumption: handled like a host failure",
-);
+const ISOLATION_AS_FAILURE: Fact<Isolation> =
+    Fact::unverified(Isolation::AsIfDead, "assumption: handled like a host failure");
 const NO_SPREAD: Fact<[Duration; 2]> =
     Fact::unverified([Duration::ZERO; 2], "no published variation found");
 const NO_RESILIENCY: Fact<Resiliency> = Fact::verified(
@@ -116,27 +109,19 @@ const GUEST_DETECTION: Fact<Duration> = Fact::verified(
     Duration::from_secs(20),
     "TechNet dn440540: SameSubnetThreshold 20 is recommended for guest clusters, at 1 s",
 );
-const ASSUMED_GUEST_TIMEOUT: Fact<Duration> = Fact::unverified(
-    Duration::from_secs(60),
-    "assumption: same as Windows failover clustering",
-);
+const ASSUMED_GUEST_TIMEOUT: Fact<Duration> =
+    Fact::unverified(Duration::from_secs(60), "assumption: same as Windows failover clustering");
 const ALL_LIVE: Fact<bool> =
     Fact::unverified(false, "assumption: VMs of all priorities migrate live");
-const SHARED_MIGRATION_LIMIT: Fact<bool> = Fact::unverified(
-    false,
-    "assumption: incoming and outgoing migrations share one limit",
-);
+const SHARED_MIGRATION_LIMIT: Fact<bool> =
+    Fact::unverified(false, "assumption: incoming and outgoing migrations share one limit");
 const NO_SLOW_LINK_LIMIT: Fact<Option<(BitRate, u32)>> =
     Fact::verified(None, "no limit by link speed found");
 
-const WSFC_FIVE: Fact<Heartbeats> = Fact::verified(
-    every_second(5),
-    "Microsoft, SameSubnetDelay 1 s × SameSubnetThreshold 5",
-);
-const WSFC_TEN: Fact<Heartbeats> = Fact::verified(
-    every_second(10),
-    "Microsoft, SameSubnetDelay 1 s × SameSubnetThreshold 10",
-);
+const WSFC_FIVE: Fact<Heartbeats> =
+    Fact::verified(every_second(5), "Microsoft, SameSubnetDelay 1 s × SameSubnetThreshold 5");
+const WSFC_TEN: Fact<Heartbeats> =
+    Fact::verified(every_second(10), "Microsoft, SameSubnetDelay 1 s × SameSubnetThreshold 10");
 const WSFC_CROSS_FIVE: Fact<Option<Heartbeats>> = Fact::verified(
     Some(every_second(5)),
     "Microsoft, CrossSubnetDelay 1 s × CrossSubnetThreshold 5",
@@ -188,11 +173,8 @@ pub(super) const WSFC_2008: Failover = Failover {
 };
 
 /// Hyper-V clusters of 2012 R2 already use the timers that all clusters have since 2016.
-pub(super) const WSFC_2012_R2: Failover = Failover {
-    heartbeats: WSFC_TEN,
-    across_subnets: WSFC_CROSS_TWENTY,
-    ..WSFC
-};
+pub(super) const WSFC_2012_R2: Failover =
+    Failover { heartbeats: WSFC_TEN, across_subnets: WSFC_CROSS_TWENTY, ..WSFC };
 
 pub(super) const WSFC_2016: Failover = Failover {
     heartbeats: WSFC_TEN,
@@ -242,10 +224,7 @@ pub(super) const VSPHERE: Failover = Failover {
 
 pub(super) const XEN: Failover = Failover {
     heartbeats: Fact::verified(
-        Heartbeats {
-            interval: Some(Duration::from_secs(7)),
-            silence: Duration::from_secs(60),
-        },
+        Heartbeats { interval: Some(Duration::from_secs(7)), silence: Duration::from_secs(60) },
         "XenServer xhad.conf: heartbeat every 7 s, timeout 60 s",
     ),
     across_subnets: SAME_ACROSS_SUBNETS,
@@ -346,10 +325,7 @@ pub(super) const NUTANIX: Failover = Failover {
 };
 
 /// Ganeti publishes no timers.
-pub(super) const GANETI: Failover = Failover {
-    limits_each_way: SHARED_MIGRATION_LIMIT,
-    ..KVM
-};
+pub(super) const GANETI: Failover = Failover { limits_each_way: SHARED_MIGRATION_LIMIT, ..KVM };
 
 impl Failover {
     /// The timers of a cluster with this number of hosts.

@@ -16,10 +16,8 @@ const VSPHERE_65: [(u64, [u64; 4]); 4] = [
 /// More vCPUs or memory than the table covers are extrapolated with the slope of its last segment.
 pub(super) fn vsphere_65(memory: Memory, vcpus: u32) -> Memory {
     let mib = memory.kib().div_ceil(1 << 10);
-    let row = VSPHERE_65
-        .windows(2)
-        .position(|pair| mib <= pair[1].0)
-        .unwrap_or(VSPHERE_65.len() - 2);
+    let row =
+        VSPHERE_65.windows(2).position(|pair| mib <= pair[1].0).unwrap_or(VSPHERE_65.len() - 2);
     let (low, high) = (VSPHERE_65[row], VSPHERE_65[row + 1]);
     let overhead_in_row = |overheads: &[u64; 4]| interpolate_vcpus(overheads, vcpus.max(1));
     let (low_value, high_value) = (overhead_in_row(&low.1), overhead_in_row(&high.1));
@@ -34,14 +32,9 @@ pub(super) fn vsphere_65(memory: Memory, vcpus: u32) -> Memory {
 /// Interpolates linearly within one row of [`VSPHERE_65`].
 fn interpolate_vcpus(overheads: &[u64; 4], vcpus: u32) -> u64 {
     const VCPU_COLUMNS: [u32; 4] = [1, 2, 4, 8];
-    let column = VCPU_COLUMNS
-        .windows(2)
-        .position(|pair| vcpus <= pair[1])
-        .unwrap_or(VCPU_COLUMNS.len() - 2);
-    let (from, to) = (
-        u64::from(VCPU_COLUMNS[column]),
-        u64::from(VCPU_COLUMNS[column + 1]),
-    );
+    let column =
+        VCPU_COLUMNS.windows(2).position(|pair| vcpus <= pair[1]).unwrap_or(VCPU_COLUMNS.len() - 2);
+    let (from, to) = (u64::from(VCPU_COLUMNS[column]), u64::from(VCPU_COLUMNS[column + 1]));
     let offset = u64::from(vcpus) - from.min(u64::from(vcpus));
     overheads[column] + (offset * (overheads[column + 1] - overheads[column])).div_ceil(to - from)
 }

@@ -33,9 +33,7 @@ pub struct RunningVcpus {
 impl RunningVcpus {
     /// Maximum vCPUs on a host with these logical processors.
     pub fn limit_for(self, processors: u32) -> u32 {
-        let by_ratio = self
-            .each_processor
-            .map(|ratio| ratio.saturating_mul(processors));
+        let by_ratio = self.each_processor.map(|ratio| ratio.saturating_mul(processors));
         by_ratio.unwrap_or(u32::MAX).min(self.most)
     }
 }
@@ -66,10 +64,7 @@ const fn terabytes(number: u64) -> Memory {
 }
 
 const fn vcpu_limit(max_vcpus: u32) -> RunningVcpus {
-    RunningVcpus {
-        most: max_vcpus,
-        each_processor: None,
-    }
+    RunningVcpus { most: max_vcpus, each_processor: None }
 }
 
 pub(super) const UNKNOWN: Sizes = Sizes {
@@ -92,10 +87,7 @@ pub(super) const WINDOWS_2008_R2: Sizes = Sizes {
     logical_processors: verified(64, WINDOWS_2008_R2_SOURCE),
     host_memory: verified(terabytes(1), WINDOWS_2008_R2_SOURCE),
     running_vcpus: verified(
-        RunningVcpus {
-            most: 512,
-            each_processor: Some(8),
-        },
+        RunningVcpus { most: 512, each_processor: Some(8) },
         "Microsoft, Hyper-V requirements and limits, Windows Server 2008 R2 (with SP1, 12 per logical processor if all guests run Windows 7)",
     ),
     vcpus_per_vm: verified(4, WINDOWS_2008_R2_SOURCE),
@@ -226,13 +218,7 @@ mod tests {
 
     #[test]
     fn vcpu_ratio_limits_small_hosts() {
-        let limit = RunningVcpus {
-            most: 512,
-            each_processor: Some(8),
-        };
-        assert_eq!(
-            [8, 64, 128].map(|processors| limit.limit_for(processors)),
-            [64, 512, 512]
-        );
+        let limit = RunningVcpus { most: 512, each_processor: Some(8) };
+        assert_eq!([8, 64, 128].map(|processors| limit.limit_for(processors)), [64, 512, 512]);
     }
 }

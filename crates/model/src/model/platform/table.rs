@@ -80,12 +80,7 @@ pub(super) static PLATFORMS: [Platform; 19] = [
 /// Completes `facts` with the platform's id, key and display name.
 const fn row(id: PlatformId, facts: Platform) -> Platform {
     let [key, name] = names(id);
-    Platform {
-        id,
-        key,
-        name,
-        ..facts
-    }
+    Platform { id, key, name, ..facts }
 }
 
 /// The key and the display name of a platform.

@@ -26,10 +26,8 @@ const VIRT_V2V: TransferCommand = TransferCommand {
     command: "virt-v2v -ic vpx://USER@VCENTER/DATACENTER/ESXI VM -os POOL",
     source: "virt-v2v(1)",
 };
-const PROXMOX_OVF_IMPORT: TransferCommand = TransferCommand {
-    command: "qm importovf ID VM.ovf STORAGE",
-    source: "Proxmox VE, qm(1)",
-};
+const PROXMOX_OVF_IMPORT: TransferCommand =
+    TransferCommand { command: "qm importovf ID VM.ovf STORAGE", source: "Proxmox VE, qm(1)" };
 const PROXMOX_DISK_IMPORT: TransferCommand = TransferCommand {
     command: "qm disk import ID DISK STORAGE, after creating the target VM",
     source: "Proxmox VE, qm(1)",

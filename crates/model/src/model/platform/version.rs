@@ -26,9 +26,7 @@ impl PlatformVersion {
     pub fn from_release(base: PlatformId, release: &str) -> Option<PlatformVersion> {
         let parts = release.split(|letter: char| !letter.is_ascii_digit());
         let numbers: Vec<u32> = parts.map_while(|part| part.parse().ok()).collect();
-        base.versions()
-            .filter(|version| version.row().first_release <= numbers.as_slice())
-            .last()
+        base.versions().filter(|version| version.row().first_release <= numbers.as_slice()).last()
     }
 
     fn row(self) -> &'static Version {
@@ -84,9 +82,7 @@ impl PlatformId {
     /// The keys and facts of this platform and its versions, for a selection list.
     #[doc(hidden)]
     pub fn choices(self) -> impl Iterator<Item = (&'static str, &'static Platform)> {
-        let versions = self
-            .versions()
-            .map(|version| (version.key(), version.facts()));
+        let versions = self.versions().map(|version| (version.key(), version.facts()));
         std::iter::once((self.facts().key, self.facts())).chain(versions)
     }
 }

@@ -39,20 +39,11 @@ fn hyper_v_overhead_is_32_mb_plus_8_mb_per_additional_gb() {
 /// (152 pages).
 #[test]
 fn xapi_overhead_matches_upstream_formula() {
-    let table = [
-        ((1024, 1), 12),
-        ((4096, 2), 37),
-        ((16_384, 4), 135),
-        ((65_536, 8), 524),
-    ];
+    let table = [((1024, 1), 12), ((4096, 2), 37), ((16_384, 4), 135), ((65_536, 8), 524)];
     for ((mib, vcpus), expected) in table {
         for platform in [PlatformId::XenServer8, PlatformId::XcpNg] {
             let actual = overhead(platform, mib, vcpus);
-            assert_eq!(
-                actual,
-                Memory::from_mib(expected),
-                "{mib} MiB, {vcpus} vCPUs"
-            );
+            assert_eq!(actual, Memory::from_mib(expected), "{mib} MiB, {vcpus} vCPUs");
         }
     }
 }
@@ -99,12 +90,6 @@ fn ganeti_keeps_one_mib_free() {
 fn platforms_of_a_family_are_adjacent() {
     let mut families: Vec<&str> = PlatformId::all().map(|id| id.facts().family).collect();
     families.dedup();
-    let expected = [
-        "Microsoft Hyper-V",
-        "VMware vSphere",
-        "Xen",
-        "KVM",
-        "Others",
-    ];
+    let expected = ["Microsoft Hyper-V", "VMware vSphere", "Xen", "KVM", "Others"];
     assert_eq!(families, expected);
 }

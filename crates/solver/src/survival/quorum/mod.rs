@@ -67,10 +67,7 @@ impl Quorum {
                 witness: voters.witness,
                 witness_always_votes: voters.witness_always_votes,
             },
-            missing: LostVotes {
-                hosts: missing,
-                witness: voters.place.is_unavailable(&[]),
-            },
+            missing: LostVotes { hosts: missing, witness: voters.place.is_unavailable(&[]) },
             voters: voters.clone(),
             is_sequential: cluster.failure_order == FailureOrder::OneAfterAnother,
         }
@@ -98,16 +95,10 @@ impl Quorum {
         let already_lost = self.votes_lost_while_down(down);
         let survives = |with_witness: bool| {
             let hosts = lost.host_votes;
-            let newly_lost = LostVotes {
-                hosts,
-                witness: with_witness,
-            };
+            let newly_lost = LostVotes { hosts, witness: with_witness };
             self.is_quorate(already_lost, newly_lost)
         };
-        match (
-            survives(lost.loses_witness),
-            survives(lost.may_lose_witness),
-        ) {
+        match (survives(lost.loses_witness), survives(lost.may_lose_witness)) {
             (false, _) => Health::Lost,
             (true, true) => Health::Kept,
             (true, false) => self.health_if_location_unknown(),
@@ -185,10 +176,8 @@ impl Quorum {
 
     /// The votes after the worst set of `failures` failures, if quorum is kept by a plain majority.
     pub fn tally(&self, failures: u32) -> Option<Tally> {
-        let (already_lost, units) = (
-            self.votes_lost_while_down(&[]),
-            RankedUnits::new(&self.voters, &[]),
-        );
+        let (already_lost, units) =
+            (self.votes_lost_while_down(&[]), RankedUnits::new(&self.voters, &[]));
         let cases = match failures as usize {
             0 => vec![(already_lost, LostVotes::from_hosts(0))],
             count if self.is_sequential => {
@@ -239,11 +228,7 @@ impl Quorum {
 
     /// The state of quorum after `failures` failures, as the plan defines them.
     pub fn after(&self, failures: u32) -> Health {
-        if self.counts_votes() {
-            self.survives(&[], failures)
-        } else {
-            Health::Kept
-        }
+        if self.counts_votes() { self.survives(&[], failures) } else { Health::Kept }
     }
 
     /// Whether every set of `failures` units breaks quorum, even the one with the fewest votes.
@@ -263,8 +248,7 @@ impl Quorum {
     pub fn votes_now(&self) -> Option<u32> {
         if self.has_corosync_options() {
             return Some(
-                self.tally_after(self.votes_lost_while_down(&[]), LostVotes::from_hosts(0))
-                    .all,
+                self.tally_after(self.votes_lost_while_down(&[]), LostVotes::from_hosts(0)).all,
             );
         }
         self.voting.votes(self.missing)
@@ -273,11 +257,7 @@ impl Quorum {
     /// How many of [`Quorum::votes_now`] are a quorum.
     pub fn needed_now(&self) -> Option<u32> {
         let votes = self.votes_now()?;
-        Some(if self.is_two_node() {
-            1
-        } else {
-            survivors_needed(votes)
-        })
+        Some(if self.is_two_node() { 1 } else { survivors_needed(votes) })
     }
 
     /// Whether the cluster keeps quorum when any one host fails together with the witness.
@@ -349,11 +329,7 @@ impl Quorum {
     /// The result when survival depends on an unspecified witness location. Most witnesses may be
     /// in a third location, but a disk is assumed to share a location with the hosts that use it.
     fn health_if_location_unknown(&self) -> Health {
-        if self.witness_is_a_disk() {
-            Health::Lost
-        } else {
-            Health::IfElsewhere
-        }
+        if self.witness_is_a_disk() { Health::Lost } else { Health::IfElsewhere }
     }
 
     /// The votes that are unavailable while these hosts are down, including those of offline hosts.

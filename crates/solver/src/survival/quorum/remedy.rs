@@ -66,9 +66,7 @@ impl Quorum {
             });
             lost_votes.max().unwrap_or_default()
         };
-        let votes = self
-            .unequal_host_votes()
-            .map_or(self.voting.hosts, |votes| votes as u32);
+        let votes = self.unequal_host_votes().map_or(self.voting.hosts, |votes| votes as u32);
         let sufficient_votes = 2 * max_lost_votes(failures).min(1_000) + 2;
         let mut extra_counts = 0..=sufficient_votes.saturating_sub(votes);
         let is_enough = |extra_hosts: &u32| {
@@ -78,8 +76,6 @@ impl Quorum {
                 LostVotes::from_hosts(max_lost_votes(*extra_hosts)),
             )
         };
-        extra_counts
-            .find(is_enough)
-            .map(|extra_hosts| self.voting.hosts + extra_hosts)
+        extra_counts.find(is_enough).map(|extra_hosts| self.voting.hosts + extra_hosts)
     }
 }

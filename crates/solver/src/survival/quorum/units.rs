@@ -43,27 +43,15 @@ impl<'a> RankedUnits<'a> {
     pub(super) fn new(voters: &'a Voters, down: &[HostIndex]) -> RankedUnits<'a> {
         let remaining = |unit: &VotingUnit| {
             let up = unit.hosts.iter().filter(|host| !down.contains(host));
-            up.fold((0, 0), |(hosts, votes), host| {
-                (hosts + 1, votes + voters.votes_of(*host))
-            })
+            up.fold((0, 0), |(hosts, votes), host| (hosts + 1, votes + voters.votes_of(*host)))
         };
         let (host_counts, votes): (Vec<u32>, Vec<u32>) = voters.units.iter().map(remaining).unzip();
-        let mut order: Vec<usize> = (0..votes.len())
-            .filter(|index| host_counts[*index] > 0)
-            .collect();
+        let mut order: Vec<usize> =
+            (0..votes.len()).filter(|index| host_counts[*index] > 0).collect();
         sort_by_key(&mut order, |index| {
-            (
-                Reverse(votes[*index]),
-                voters.units[*index].name.is_none(),
-                *index,
-            )
+            (Reverse(votes[*index]), voters.units[*index].name.is_none(), *index)
         });
-        RankedUnits {
-            voters,
-            host_counts,
-            votes,
-            order,
-        }
+        RankedUnits { voters, host_counts, votes, order }
     }
 
     /// The number of units that can fail.
@@ -97,9 +85,7 @@ impl<'a> RankedUnits<'a> {
         for (index, unit) in self.voters.units.iter().enumerate() {
             let has_failed = |host: &&HostIndex| failed.contains(host);
             let failed_in_unit = unit.hosts.iter().filter(has_failed);
-            let votes = failed_in_unit
-                .clone()
-                .map(|host| self.voters.votes_of(*host));
+            let votes = failed_in_unit.clone().map(|host| self.voters.votes_of(*host));
             impact.host_votes += votes.sum::<u32>();
             let failed_count = failed_in_unit.count() as u32;
             if failed_count > 0 && failed_count >= self.host_counts[index] {
@@ -130,10 +116,7 @@ impl<'a> RankedUnits<'a> {
         };
         match witness_unit {
             // The witness either never fails, or fails with the largest unit.
-            None => vec![case(
-                self.largest_votes(count),
-                location == Location::NotTold,
-            )],
+            None => vec![case(self.largest_votes(count), location == Location::NotTold)],
             Some(witness_unit) => {
                 let others = self.order_without(witness_unit);
                 let largest_other_votes = |count: usize| self.sum_votes(others.iter().take(count));
@@ -143,10 +126,7 @@ impl<'a> RankedUnits<'a> {
                     self.votes[witness_unit] + largest_other_votes(count.saturating_sub(1)),
                     true,
                 );
-                witness_survives
-                    .into_iter()
-                    .chain([witness_fails])
-                    .collect()
+                witness_survives.into_iter().chain([witness_fails]).collect()
             }
         }
     }
@@ -172,37 +152,24 @@ impl<'a> RankedUnits<'a> {
         // Splits the lost votes into earlier and last. The largest unit fails last.
         let split_votes = |order: &[usize], count: usize| {
             let earlier_votes = self.sum_votes(order.iter().take(count).skip(1));
-            (
-                earlier_votes,
-                order.first().map_or(0, |largest| self.votes[*largest]),
-            )
+            (earlier_votes, order.first().map_or(0, |largest| self.votes[*largest]))
         };
         let witness_survives = |order: &[usize]| {
             let (earlier_votes, last) = split_votes(order, count);
             let is_possible = order.len() >= count;
-            is_possible.then(|| {
-                (
-                    lost_earlier(earlier_votes, false),
-                    LostVotes::from_hosts(last),
-                )
-            })
+            is_possible.then(|| (lost_earlier(earlier_votes, false), LostVotes::from_hosts(last)))
         };
         // The witness's unit fails either last or earlier.
         let witness_fails = |witness_unit: usize| {
             let others = self.order_without(witness_unit);
             let others_before = count.saturating_sub(1);
             let earlier_votes = self.sum_votes(others.iter().take(others_before));
-            let last = LostVotes {
-                hosts: self.votes[witness_unit],
-                witness: true,
-            };
+            let last = LostVotes { hosts: self.votes[witness_unit], witness: true };
             let (other_earlier_votes, largest) = split_votes(&others, others_before);
             let earlier = lost_earlier(self.votes[witness_unit] + other_earlier_votes, true);
             let witness_fails_earlier =
                 (count > 1).then(|| (earlier, LostVotes::from_hosts(largest)));
-            [(lost_earlier(earlier_votes, false), last)]
-                .into_iter()
-                .chain(witness_fails_earlier)
+            [(lost_earlier(earlier_votes, false), last)].into_iter().chain(witness_fails_earlier)
         };
         match location.unit() {
             None if location != Location::NotTold => {
@@ -211,9 +178,7 @@ impl<'a> RankedUnits<'a> {
             Some(witness_unit) => {
                 let witness_survives =
                     witness_survives(&self.order_without(witness_unit)).into_iter();
-                witness_survives
-                    .chain(witness_fails(witness_unit))
-                    .collect()
+                witness_survives.chain(witness_fails(witness_unit)).collect()
             }
             None => {
                 // The witness may be in any fault domain. Those with equal votes are equivalent.
@@ -222,10 +187,7 @@ impl<'a> RankedUnits<'a> {
                     self.order.iter().copied().filter(is_fault_domain).collect();
                 fault_domains.dedup_by_key(|index| self.votes[*index]);
                 let witness_fails = fault_domains.into_iter().flat_map(witness_fails);
-                witness_survives(&self.order)
-                    .into_iter()
-                    .chain(witness_fails)
-                    .collect()
+                witness_survives(&self.order).into_iter().chain(witness_fails).collect()
             }
         }
     }

@@ -50,10 +50,7 @@ pub struct LostVotes {
 impl LostVotes {
     /// The votes of `hosts` hosts, without the witness.
     pub fn from_hosts(hosts: u32) -> LostVotes {
-        LostVotes {
-            hosts,
-            witness: false,
-        }
+        LostVotes { hosts, witness: false }
     }
 }
 
@@ -82,11 +79,7 @@ impl Tally {
 
     /// The number of votes that must remain.
     pub fn needed(self) -> u32 {
-        if self.is_two_node {
-            1
-        } else {
-            survivors_needed(self.all)
-        }
+        if self.is_two_node { 1 } else { survivors_needed(self.all) }
     }
 
     pub(super) fn is_majority(self) -> bool {
@@ -102,17 +95,14 @@ impl Voting {
             hosts: already_lost.hosts + newly_lost.hosts,
             witness: already_lost.witness || newly_lost.witness,
         };
-        let reassigned = self
-            .remaining_voters(already_lost)
-            .dynamic_tally(newly_lost);
+        let reassigned = self.remaining_voters(already_lost).dynamic_tally(newly_lost);
         match self.rule {
             QuorumRule::NotNeeded => Tally::new(0, 0),
             QuorumRule::DiskOnly => Tally::new(1, u32::from(total_lost.witness)),
             QuorumRule::Majority => self.static_tally(total_lost),
-            QuorumRule::DynamicWithPool if reassigned.is_majority() => Tally {
-                is_of_pool: true,
-                ..self.for_pool().static_tally(total_lost)
-            },
+            QuorumRule::DynamicWithPool if reassigned.is_majority() => {
+                Tally { is_of_pool: true, ..self.for_pool().static_tally(total_lost) }
+            }
             QuorumRule::Dynamic | QuorumRule::DynamicWithPool => reassigned,
         }
     }
@@ -149,23 +139,17 @@ impl Voting {
     /// Whether quorum survives when any `newly_lost` voters fail after earlier sequential failures.
     pub fn survives(self, already_lost: LostVotes, newly_lost: LostVotes) -> bool {
         let hosts = already_lost.hosts + newly_lost.hosts;
-        let total_lost = LostVotes {
-            hosts,
-            witness: already_lost.witness || newly_lost.witness,
-        };
+        let total_lost = LostVotes { hosts, witness: already_lost.witness || newly_lost.witness };
         hosts < self.hosts
             && match self.rule {
                 QuorumRule::NotNeeded => true,
                 QuorumRule::DiskOnly => !total_lost.witness,
                 QuorumRule::Majority => self.static_tally(total_lost).is_majority(),
-                QuorumRule::Dynamic => self
-                    .remaining_voters(already_lost)
-                    .dynamic_tally(newly_lost)
-                    .is_majority(),
+                QuorumRule::Dynamic => {
+                    self.remaining_voters(already_lost).dynamic_tally(newly_lost).is_majority()
+                }
                 QuorumRule::DynamicWithPool => {
-                    self.remaining_voters(already_lost)
-                        .dynamic_tally(newly_lost)
-                        .is_majority()
+                    self.remaining_voters(already_lost).dynamic_tally(newly_lost).is_majority()
                         && self.for_pool().static_tally(total_lost).is_majority()
                 }
             }
@@ -190,10 +174,7 @@ impl Voting {
 
     /// Whether quorum survives when the witness fails together with `hosts` hosts.
     pub fn survives_without_witness(self, already_lost: LostVotes, hosts: u32) -> bool {
-        let newly_lost = LostVotes {
-            hosts,
-            witness: true,
-        };
+        let newly_lost = LostVotes { hosts, witness: true };
         self.survives(already_lost, newly_lost)
     }
 
@@ -211,11 +192,7 @@ impl Voting {
     fn remaining_voters(self, already_lost: LostVotes) -> Voting {
         Voting {
             hosts: self.hosts.saturating_sub(already_lost.hosts),
-            witness: if already_lost.witness {
-                Witness::None
-            } else {
-                self.witness
-            },
+            witness: if already_lost.witness { Witness::None } else { self.witness },
             ..self
         }
     }
@@ -256,10 +233,7 @@ impl Voting {
     /// The tally under static quorum.
     fn static_tally(self, failed: LostVotes) -> Tally {
         let witness = u32::from(failed.witness) * self.static_witness_votes();
-        Tally::new(
-            self.hosts + self.static_witness_votes(),
-            failed.hosts + witness,
-        )
+        Tally::new(self.hosts + self.static_witness_votes(), failed.hosts + witness)
     }
 }
 
@@ -269,12 +243,7 @@ mod tests {
     use super::*;
 
     fn voting(rule: QuorumRule, hosts: u32, witness: Witness) -> Voting {
-        Voting {
-            hosts,
-            rule,
-            witness,
-            witness_always_votes: false,
-        }
+        Voting { hosts, rule, witness, witness_always_votes: false }
     }
 
     /// The chances to survive one failure, two sequential failures and two simultaneous failures.
@@ -361,10 +330,7 @@ mod tests {
 
     #[test]
     fn legacy_modes_tolerate_documented_failure_counts() {
-        assert_eq!(
-            max_tolerated(voting(QuorumRule::Majority, 7, Witness::None)),
-            3
-        );
+        assert_eq!(max_tolerated(voting(QuorumRule::Majority, 7, Witness::None)), 3);
         let with_disk = voting(QuorumRule::Majority, 6, Witness::Disk);
         assert_eq!(max_tolerated(with_disk), 3);
         assert!(with_disk.survives_without_witness(LostVotes::from_hosts(0), 2));
@@ -392,19 +358,10 @@ mod tests {
 
     #[test]
     fn quorum_device_votes_depend_on_host_count_parity() {
-        assert_eq!(
-            max_tolerated(voting(QuorumRule::Majority, 2, Witness::QuorumDevice)),
-            1
-        );
-        assert_eq!(
-            max_tolerated(voting(QuorumRule::Majority, 4, Witness::QuorumDevice)),
-            2
-        );
+        assert_eq!(max_tolerated(voting(QuorumRule::Majority, 2, Witness::QuorumDevice)), 1);
+        assert_eq!(max_tolerated(voting(QuorumRule::Majority, 4, Witness::QuorumDevice)), 2);
         let odd = voting(QuorumRule::Majority, 3, Witness::QuorumDevice);
-        assert_eq!(
-            (odd.votes(LostVotes::from_hosts(0)), max_tolerated(odd)),
-            (Some(5), 2)
-        );
+        assert_eq!((odd.votes(LostVotes::from_hosts(0)), max_tolerated(odd)), (Some(5), 2));
         // In exchange, quorum is lost if the device fails together with any host.
         assert!(!odd.survives_without_witness(LostVotes::from_hosts(0), 1));
     }
@@ -429,10 +386,7 @@ mod tests {
     #[test]
     fn quorum_is_lost_when_static_witness_fails_with_one_of_three_hosts() {
         let dynamic_witness = voting(QuorumRule::Dynamic, 3, Witness::FileShare);
-        let static_witness = Voting {
-            witness_always_votes: true,
-            ..dynamic_witness
-        };
+        let static_witness = Voting { witness_always_votes: true, ..dynamic_witness };
         // If the witness votes, it and one of the three hosts have two of the four votes.
         assert!(dynamic_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
         assert!(!static_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
@@ -441,11 +395,7 @@ mod tests {
 
     #[test]
     fn adding_host_or_witness_never_lowers_tolerance() {
-        for rule in [
-            QuorumRule::Majority,
-            QuorumRule::Dynamic,
-            QuorumRule::DynamicWithPool,
-        ] {
+        for rule in [QuorumRule::Majority, QuorumRule::Dynamic, QuorumRule::DynamicWithPool] {
             for hosts in 1..=64 {
                 let baseline = max_tolerated(voting(rule, hosts, Witness::None));
                 assert!(max_tolerated(voting(rule, hosts, Witness::Disk)) >= baseline);

@@ -17,10 +17,7 @@ impl Pool {
 
     /// Whether any server is paused. Nothing is rebuilt in that case.
     pub(super) fn has_paused_server(&self) -> bool {
-        self.storage
-            .holders
-            .iter()
-            .any(|holder| self.is_paused(holder))
+        self.storage.holders.iter().any(|holder| self.is_paused(holder))
     }
 
     /// The hosts that serve no data because they are in maintenance.
@@ -35,10 +32,7 @@ impl Pool {
     #[doc(hidden)]
     pub fn rebuilt_hosts(&self) -> Vec<HostIndex> {
         if !self.is_self_healing()
-            || !self
-                .initial_state(&[], self.witness_location())
-                .missing
-                .is_empty()
+            || !self.initial_state(&[], self.witness_location()).missing.is_empty()
         {
             return Vec::new();
         }
@@ -62,11 +56,7 @@ impl Pool {
         for holder in &mut pool.storage.holders {
             holder.is_up |= self.is_in_maintenance(holder);
         }
-        pool.sibling_pools = self
-            .sibling_pools
-            .iter()
-            .map(Pool::after_maintenance)
-            .collect();
+        pool.sibling_pools = self.sibling_pools.iter().map(Pool::after_maintenance).collect();
         pool
     }
 }

@@ -91,9 +91,7 @@ impl Pool {
         let (online, offline): (Vec<_>, Vec<_>) =
             holders.partition(|holder| holder.is_up && !is_down(holder.host));
         let [online_drives, offline_drives] = [online, offline].map(|holders| {
-            let drives = holders
-                .iter()
-                .map(|holder: &&Holder| u64::from(holder.drives.max(1)));
+            let drives = holders.iter().map(|holder: &&Holder| u64::from(holder.drives.max(1)));
             drives.sum::<u64>()
         });
         online_drives > offline_drives

@@ -41,15 +41,13 @@ impl StorageModel {
         let sharing_drives = pools.iter().filter(|pool| pool.storage.shares_drives);
         let sharing_drives: Vec<Pool> = sharing_drives.cloned().collect();
         for pool in pools.iter_mut().filter(|pool| pool.storage.shares_drives) {
-            let others = sharing_drives
-                .iter()
-                .filter(|other| other.storage.name != pool.storage.name);
+            let others =
+                sharing_drives.iter().filter(|other| other.storage.name != pool.storage.name);
             pool.sibling_pools = others.cloned().collect();
         }
         for pool in &mut pools {
-            pool.exceeded_capacity = pool
-                .max_capacity()
-                .filter(|capacity| pool.storage.written > *capacity);
+            pool.exceeded_capacity =
+                pool.max_capacity().filter(|capacity| pool.storage.written > *capacity);
         }
         let model = StorageModel { pools };
         let is_in_use = model.pools_in_use().next().is_some();
@@ -83,10 +81,7 @@ impl StorageModel {
     /// The failures tolerated in the plan's failure order. `None` if some data is unavailable
     /// before any failure.
     pub fn tolerated_failures(&self) -> Option<u32> {
-        self.pools_in_use()
-            .map(Pool::tolerated_failures)
-            .min()
-            .flatten()
+        self.pools_in_use().map(Pool::tolerated_failures).min().flatten()
     }
 
     /// Whether storage fails only for lack of a Ceph monitor quorum, after `failures` failures
@@ -99,8 +94,7 @@ impl StorageModel {
 
     /// The first pool in use whose data exceeds its maximum capacity, with that capacity.
     pub fn overfull_pool(&self) -> Option<(&Pool, DiskSpace)> {
-        self.pools_in_use()
-            .find_map(|pool| Some((pool, pool.exceeded_capacity?)))
+        self.pools_in_use().find_map(|pool| Some((pool, pool.exceeded_capacity?)))
     }
 
     /// The first pool in use whose storage type the platform does not support.
@@ -117,7 +111,6 @@ impl StorageModel {
     /// The pool with the worst health after `failures` failures. The first one wins ties.
     pub fn weakest(&self, failures: u32) -> Option<&Pool> {
         let worst = self.survives(&[], failures);
-        self.pools_in_use()
-            .find(|pool| pool.survives(&[], failures) == worst)
+        self.pools_in_use().find(|pool| pool.survives(&[], failures) == worst)
     }
 }

@@ -100,15 +100,9 @@ impl Pool {
             let is_in_domain = |other: &usize| storage.holders[*other].domain == domain;
             let mut running_in_domain: Vec<usize> = if storage.is_apart_by_domain {
                 let hosts_in_domain = |unit: &usize| {
-                    up().filter(|holder| is_in(*unit, *holder))
-                        .filter(is_in_domain)
-                        .count()
+                    up().filter(|holder| is_in(*unit, *holder)).filter(is_in_domain).count()
                 };
-                units
-                    .iter()
-                    .map(hosts_in_domain)
-                    .filter(|hosts| *hosts > 0)
-                    .collect()
+                units.iter().map(hosts_in_domain).filter(|hosts| *hosts > 0).collect()
             } else {
                 Vec::new()
             };
@@ -121,9 +115,6 @@ impl Pool {
         });
         let mut hosts: Vec<HostSignature> = host_signatures.collect();
         sort_by(&mut hosts, Ord::cmp);
-        UnitSignature {
-            has_witness: witness.unit() == Some(unit),
-            hosts,
-        }
+        UnitSignature { has_witness: witness.unit() == Some(unit), hosts }
     }
 }

@@ -68,11 +68,8 @@ enum DamageMetric {
 }
 
 impl DamageMetric {
-    const ALL: [DamageMetric; 3] = [
-        DamageMetric::Pieces,
-        DamageMetric::Space,
-        DamageMetric::Locations,
-    ];
+    const ALL: [DamageMetric; 3] =
+        [DamageMetric::Pieces, DamageMetric::Space, DamageMetric::Locations];
 }
 
 impl Pool {
@@ -97,11 +94,7 @@ impl Pool {
     /// Whether the pool stays available when these hosts fail simultaneously while others are down.
     pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> Health {
         // If each VM names its replica hosts, hosts that are down are accounted for per VM.
-        let down = if self.storage.has_named_copies {
-            &[]
-        } else {
-            down
-        };
+        let down = if self.storage.has_named_copies { &[] } else { down };
         self.health_across_locations(|location| {
             let loses_dependency =
                 location.is_unavailable(down) || self.fails_location(down, failed, location);
@@ -111,11 +104,7 @@ impl Pool {
 
     /// The location of the external array, or of the witness if the hosts store the data.
     fn dependency_location(&self) -> Location {
-        if self.is_external() {
-            self.storage.place
-        } else {
-            self.witness_location()
-        }
+        if self.is_external() { self.storage.place } else { self.witness_location() }
     }
 
     /// Evaluates `survives_at` for the location of the pool's dependency. If the plan does not
@@ -161,9 +150,7 @@ impl Pool {
 
     /// Whether this failure takes down `location`, by failing its host or the rest of its unit.
     fn fails_location(&self, down: &[HostIndex], failed: &[HostIndex], location: Location) -> bool {
-        let unit = location
-            .unit()
-            .and_then(|unit| self.storage.units.get(unit));
+        let unit = location.unit().and_then(|unit| self.storage.units.get(unit));
         let unit_fails = |unit: &Vec<HostIndex>| {
             let is_down = |host: &HostIndex| down.contains(host) || failed.contains(host);
             unit.iter().all(is_down) && unit.iter().any(|host| failed.contains(host))
@@ -280,11 +267,8 @@ impl Pool {
     pub fn tolerated_failures(&self) -> Option<u32> {
         // A pool on the hosts' drives cannot survive the failure of all hosts.
         let unit_count = self.storage.units.len() as u32;
-        let max_failures = if self.is_external() {
-            unit_count
-        } else {
-            unit_count.saturating_sub(1)
-        };
+        let max_failures =
+            if self.is_external() { unit_count } else { unit_count.saturating_sub(1) };
         let failure_counts = 0..=max_failures;
         let survives = |failures: &u32| self.survives(&[], *failures) == Health::Kept;
         failure_counts.take_while(survives).last()
@@ -292,10 +276,7 @@ impl Pool {
 
     /// This pool, analyzed for simultaneous or sequential failures.
     pub fn with_sequential_failures(&self, is_sequential: bool) -> Pool {
-        Pool {
-            is_sequential,
-            ..self.clone()
-        }
+        Pool { is_sequential, ..self.clone() }
     }
 
     /// This pool with another protection, or `None` if the hosts do not support it or lack the
@@ -323,9 +304,8 @@ impl Pool {
     /// Prefers the current one.
     pub fn protection_on_more_hosts(&self, failures: u32) -> Option<Protection> {
         let mut storage = self.storage.clone();
-        let mut candidates = [self.storage.protection]
-            .into_iter()
-            .chain(Protection::ALL.iter().copied());
+        let mut candidates =
+            [self.storage.protection].into_iter().chain(Protection::ALL.iter().copied());
         candidates.find(|protection| {
             storage.protection = *protection;
             let hosts = storage.holders.len() as u32;
@@ -506,10 +486,8 @@ impl Pool {
             let pieces = scheme.places.max(scheme.pieces);
             pieces.div_ceil((locations + witness_count).max(1))
         };
-        let (per_location, per_host) = (
-            pieces_per(self.location_count()),
-            pieces_per(holders.len() as u32),
-        );
+        let (per_location, per_host) =
+            (pieces_per(self.location_count()), pieces_per(holders.len() as u32));
         let by_domain = missing.chunk_by(|a, b| a == b);
         let lost_pieces = by_domain.map(|hosts| {
             let on_hosts = (hosts.len() as u32).saturating_mul(per_host);
@@ -527,11 +505,7 @@ impl Pool {
     /// The maximum number of pieces of the same data in one fault domain.
     pub(super) fn max_pieces_per_domain(&self, scheme: Scheme) -> u32 {
         let domains = self.location_count();
-        if self.storage.is_apart_by_domain {
-            scheme.pieces.div_ceil(domains.max(1))
-        } else {
-            1
-        }
+        if self.storage.is_apart_by_domain { scheme.pieces.div_ceil(domains.max(1)) } else { 1 }
     }
 
     /// The number of distinct locations among these holders.
@@ -574,10 +548,8 @@ impl PoolState {
     /// Marks these hosts as failed and their pieces as missing.
     fn fail_hosts(&mut self, pool: &Pool, hosts: &[HostIndex]) {
         let holders = &pool.storage.holders;
-        let (failed, up): (Vec<usize>, Vec<usize>) = self
-            .up
-            .iter()
-            .partition(|index| hosts.contains(&holders[**index].host));
+        let (failed, up): (Vec<usize>, Vec<usize>) =
+            self.up.iter().partition(|index| hosts.contains(&holders[**index].host));
         self.up = up;
         self.missing.extend(failed);
     }

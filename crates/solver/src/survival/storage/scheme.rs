@@ -37,18 +37,11 @@ pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
     let holders = storage.holders.iter();
     let drives = holders.map(|holder| holder.drives).min().unwrap_or(0);
     let is_supported = !is_two_rack_s2d(storage)
-        || matches!(
-            storage.protection,
-            Protection::TwoCopies | Protection::FourCopies
-        );
+        || matches!(storage.protection, Protection::TwoCopies | Protection::FourCopies);
     if is_vsan(storage) && storage.protection == Protection::FourCopies {
         let scheme = vsan_four_copies(storage)?;
         let is_express = storage.kind == StorageKind::VsanExpress;
-        return Some(if is_express {
-            scheme.with_esa_overhead()
-        } else {
-            scheme
-        });
+        return Some(if is_express { scheme.with_esa_overhead() } else { scheme });
     }
     scheme(storage.kind, storage.protection, hosts, drives).filter(|_| is_supported)
 }
@@ -57,10 +50,7 @@ pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
 pub(super) const HOSTS_PER_SITE_MIRROR: u32 = 3;
 
 fn is_vsan(storage: &Storage) -> bool {
-    matches!(
-        storage.kind,
-        StorageKind::VsanOriginal | StorageKind::VsanExpress
-    )
+    matches!(storage.kind, StorageKind::VsanOriginal | StorageKind::VsanExpress)
 }
 
 /// Whether this is a stretched vSAN with a mirror in each of its two sites.
@@ -123,13 +113,7 @@ fn scheme(kind: StorageKind, protection: Protection, hosts: u32, drives: u32) ->
 
 /// A mirroring scheme. See [`Scheme`] for the other parameters.
 const fn copies(copies: u32, tolerates: u32, places: u32) -> Scheme {
-    Scheme {
-        pieces: copies,
-        taken: copies as u64,
-        written: 1,
-        tolerates,
-        places,
-    }
+    Scheme { pieces: copies, taken: copies as u64, written: 1, tolerates, places }
 }
 
 /// An erasure-coding scheme with `data` data fragments and `parity` parity fragments.
@@ -157,10 +141,7 @@ fn spaces_direct(protection: Protection, servers: u32, drives: u32) -> Option<Sc
             // Local parity for two groups of four, and one for both.
             _ => parity(8, 3, 2, 4),
         },
-        Protection::NestedMirror if servers == 2 => Scheme {
-            taken: 4,
-            ..copies(2, 1, 2)
-        },
+        Protection::NestedMirror if servers == 2 => Scheme { taken: 4, ..copies(2, 1, 2) },
         Protection::NestedParity if servers == 2 => nested_parity(drives),
         Protection::NestedMirror | Protection::NestedParity => return None,
     })
@@ -197,11 +178,7 @@ impl Scheme {
     /// Adds the 13.1% file system overhead of vSAN's Express Storage Architecture (ESA), which
     /// applies to both data and redundancy.
     fn with_esa_overhead(self) -> Scheme {
-        Scheme {
-            taken: self.taken * 1131,
-            written: self.written * 1000,
-            ..self
-        }
+        Scheme { taken: self.taken * 1131, written: self.written * 1000, ..self }
     }
 
     /// This two-copy scheme with the space of an unsupported protection, if that needs more.
@@ -218,11 +195,7 @@ impl Scheme {
                 (nested.taken, nested.written)
             }
         };
-        Scheme {
-            taken: self.taken * raw,
-            written: self.written * logical * 2,
-            ..self
-        }
+        Scheme { taken: self.taken * raw, written: self.written * logical * 2, ..self }
     }
 
     /// The raw space needed to store `written` data.
@@ -284,10 +257,7 @@ mod tests {
         let raw_space = |drives| {
             let kind = StorageKind::StorageSpacesDirect;
             let scheme = scheme(kind, Protection::NestedParity, 2, drives).unwrap();
-            scheme
-                .raw_space_for(DiskSpace::from_gigabytes(100_000))
-                .bytes()
-                / 1_000_000_000_000
+            scheme.raw_space_for(DiskSpace::from_gigabytes(100_000)).bytes() / 1_000_000_000_000
         };
         assert_eq!([4, 5, 6, 7, 12].map(raw_space), [280, 265, 256, 250, 250]);
     }
@@ -296,14 +266,9 @@ mod tests {
     /// fault domains.
     #[test]
     fn dual_parity_efficiency_matches_microsoft_table() {
-        for (servers, tenths_of_a_percent) in [
-            (4, 500),
-            (6, 500),
-            (7, 667),
-            (11, 667),
-            (12, 727),
-            (16, 727),
-        ] {
+        for (servers, tenths_of_a_percent) in
+            [(4, 500), (6, 500), (7, 667), (11, 667), (12, 727), (16, 727)]
+        {
             let kind = StorageKind::StorageSpacesDirect;
             let scheme = scheme(kind, Protection::DualParity, servers, 4).unwrap();
             let efficiency = (scheme.written * 1000 + scheme.taken / 2) / scheme.taken;

@@ -50,11 +50,7 @@ impl StorageModel {
         let (mut max_fitting, mut too_many) = (0, u32::MAX);
         while too_many - max_fitting > 1 {
             let middle = max_fitting + (too_many - max_fitting) / 2;
-            if fits(middle) {
-                max_fitting = middle
-            } else {
-                too_many = middle
-            }
+            if fits(middle) { max_fitting = middle } else { too_many = middle }
         }
         Some(max_fitting)
     }
@@ -66,9 +62,7 @@ impl Pool {
         let storage = &mut self.storage;
         let per_vm = storage.used.mul_div(1, storage.vms.max(1));
         storage.used = storage.used.plus(per_vm.times(extra_vms.into()));
-        self.sibling_pools
-            .iter_mut()
-            .for_each(|sibling| sibling.grow(extra_vms));
+        self.sibling_pools.iter_mut().for_each(|sibling| sibling.grow(extra_vms));
     }
 
     /// The usable capacity with full protection after the `failures` largest units fail. `None` if
@@ -96,8 +90,7 @@ impl Pool {
         };
         let can_protect = failures == 0
             || self.is_self_healing() && self.has_locations_to_rebuild(&survivors, has_witness);
-        self.capacity_on(&survivors, has_witness)
-            .filter(|_| can_protect)
+        self.capacity_on(&survivors, has_witness).filter(|_| can_protect)
     }
 
     /// Whether all missing pieces can be rebuilt on the hosts that are up.
@@ -139,16 +132,8 @@ impl Pool {
         // With fewer locations than the scheme requires, the number of copies is unknown. It is at
         // least one, so the raw space is an upper bound.
         let add_space = |sum: DiskSpace, holder: &Holder| sum.plus(holder.space);
-        let raw_space = self
-            .storage
-            .holders
-            .iter()
-            .fold(DiskSpace::default(), add_space);
-        Some(if standalone > DiskSpace::default() {
-            standalone
-        } else {
-            raw_space
-        })
+        let raw_space = self.storage.holders.iter().fold(DiskSpace::default(), add_space);
+        Some(if standalone > DiskSpace::default() { standalone } else { raw_space })
     }
 
     /// The capacity that leaves space to rebuild a failed drive within its host, if no other host
@@ -166,10 +151,8 @@ impl Pool {
         // Each host stores one piece of all data, so the smallest host is the limit. Its piece must
         // fit on all its drives but one.
         let min_space = holders.iter().map(|holder| holder.space).min()?;
-        let when_full = min_space.mul_div(
-            u64::from(scheme.pieces) * scheme.written,
-            scheme.taken.max(1),
-        );
+        let when_full =
+            min_space.mul_div(u64::from(scheme.pieces) * scheme.written, scheme.taken.max(1));
         let capacity = when_full.mul_div(BACKFILL_PERCENT * drives.saturating_sub(1), 100 * drives);
         must_rebuild_in_host.then(|| self.minus_sibling_shares(capacity, &all_holders, true))
     }
@@ -178,10 +161,9 @@ impl Pool {
     /// four.
     pub fn reserve(&self, servers: usize) -> DiskSpace {
         match self.storage.kind {
-            StorageKind::StorageSpacesDirect => self
-                .storage
-                .drive
-                .times(servers.min(MAX_RESERVE_DRIVES) as u64),
+            StorageKind::StorageSpacesDirect => {
+                self.storage.drive.times(servers.min(MAX_RESERVE_DRIVES) as u64)
+            }
             _ => DiskSpace::default(),
         }
     }
@@ -210,9 +192,8 @@ impl Pool {
         let failed = failed.filter(|holder| self.storage.units[unit].contains(&holder.host));
         let failed_domains: Vec<u32> = failed.map(|holder| holder.domain).collect();
         let surviving_domains = self.domains(after.up.iter().copied()).into_iter();
-        let surviving_peers = surviving_domains
-            .filter(|domain| failed_domains.contains(domain))
-            .count() as u64;
+        let surviving_peers =
+            surviving_domains.filter(|domain| failed_domains.contains(domain)).count() as u64;
         if failed_domains.is_empty() {
             (0, 0)
         } else {
@@ -254,9 +235,7 @@ impl Pool {
     /// unknown.
     fn degraded_capacity(&self, holders: &[usize]) -> Option<DiskSpace> {
         let scheme = self.scheme_of(holders, &[])?;
-        let spaces = holders
-            .iter()
-            .map(|index| self.storage.holders[*index].space);
+        let spaces = holders.iter().map(|index| self.storage.holders[*index].space);
         // Each host contributes an equal part of the reserve for failed drives.
         let hosts = holders.len().max(1) as u64;
         let reserve = DiskSpace::from_bytes(self.reserve(holders.len()).bytes().div_ceil(hosts));
@@ -295,9 +274,7 @@ impl Pool {
         let scheme = self.scheme_of(holders, &[])?;
         let mut spaces: Vec<u64> = self.space_per_location(holders, scheme);
         sort_by(&mut spaces, |a, b| b.cmp(a));
-        let total_space: u64 = spaces
-            .iter()
-            .fold(0, |sum, space| sum.saturating_add(*space));
+        let total_space: u64 = spaces.iter().fold(0, |sum, space| sum.saturating_add(*space));
         let pieces = u64::from(scheme.pieces);
         let has_space = |index: &usize| self.storage.holders[*index].space > DiskSpace::default();
         if !holders.iter().any(has_space) {
@@ -347,8 +324,6 @@ impl Pool {
             *space = space.saturating_add(host_space);
         }
         let parts = domains.values().map(|space| space / u64::from(per_domain));
-        parts
-            .flat_map(|part| vec![part; per_domain as usize])
-            .collect()
+        parts.flat_map(|part| vec![part; per_domain as usize]).collect()
     }
 }

@@ -46,11 +46,7 @@ fn each_host_of_a_rack_needs_a_spare_in_another_rack() {
 #[track_caller]
 fn assert_rejects_proof(cluster: &Cluster, reason: BoundReason) {
     let proof = PriceProof {
-        kinds: vec![PricedKind {
-            kind: cluster.units[0].kind,
-            count: 1,
-            points: 1,
-        }],
+        kinds: vec![PricedKind { kind: cluster.units[0].kind, count: 1, points: 1 }],
         classes: vec![PricedClass {
             hosts: cluster.host_indices().collect(),
             room: cluster.hosts[0].capacity,
@@ -61,10 +57,7 @@ fn assert_rejects_proof(cluster: &Cluster, reason: BoundReason) {
         possible: 0,
         unit: 1,
     };
-    let refutation = Refutation {
-        failed: Vec::new(),
-        reason: Reason::Prices(Box::new(proof)),
-    };
+    let refutation = Refutation { failed: Vec::new(), reason: Reason::Prices(Box::new(proof)) };
     let result = audit::refutation(cluster, 0, &refutation);
     assert!(matches!(result, Check::Wrong(_)), "{result:?}");
 }
@@ -82,9 +75,6 @@ fn degenerate_count_rows_prove_nothing() {
     cluster.hosts[0].capacity[Dimension::GpuParts] = 0;
     let no_capacity = vec![(Row::Count(Dimension::GpuParts, 1), 1)];
     assert_rejects_proof(&cluster, BoundReason::Rows(no_capacity));
-    let negative = vec![
-        (Row::Count(Dimension::Memory, -2), 1),
-        (Row::Room(Dimension::Memory), 1),
-    ];
+    let negative = vec![(Row::Count(Dimension::Memory, -2), 1), (Row::Room(Dimension::Memory), 1)];
     assert_rejects_proof(&cluster, BoundReason::Rows(negative));
 }

@@ -34,15 +34,11 @@ fn long_search_refutes_plan_with_many_vm_sizes() {
     for index in 0..170 {
         let (gib, vcpus) = (200 + index * 7_919 % 601, 200 + index * 10_007 % 601);
         let name = format!("vm{index}x");
-        plan.vms
-            .push(VmGroup::new(&name, Memory::from_gib(gib), vcpus as u32));
+        plan.vms.push(VmGroup::new(&name, Memory::from_gib(gib), vcpus as u32));
     }
     let [default_result, long_result] = solve_with_both_budgets(plan);
     assert_eq!(default_result, Answer::Undecided);
-    assert!(
-        matches!(long_result, Answer::Impossible(_)),
-        "{long_result:?}"
-    );
+    assert!(matches!(long_result, Answer::Impossible(_)), "{long_result:?}");
 }
 
 /// Any two of three hosts are filled to the last GiB, and some VMs may run on two hosts only.
@@ -58,11 +54,7 @@ fn long_search_places_tight_plan_with_owner_rules() {
         };
         plan.vms.push(VmGroup {
             possible_owners: owners.iter().map(|name| (*name).to_owned()).collect(),
-            ..VmGroup::new(
-                &format!("vm{index}x"),
-                Memory::from_gib(1 + index * 5 % 9),
-                1,
-            )
+            ..VmGroup::new(&format!("vm{index}x"), Memory::from_gib(1 + index * 5 % 9), 1)
         });
     }
     let [default_result, long_result] = solve_with_both_budgets(plan);

@@ -50,22 +50,14 @@ fn placement_preserves_spread_across_fault_domains() {
             for vm in &mut plan.vms[2..] {
                 vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(large_gib));
             }
-            assert_eq!(
-                sites_of_pair(&plan),
-                ["a", "b"],
-                "{large_gib} GiB, hard: {hard}"
-            );
+            assert_eq!(sites_of_pair(&plan), ["a", "b"], "{large_gib} GiB, hard: {hard}");
             // The same applies to sites, regardless of the failure unit.
             let domains = plan.hosts.iter_mut().map(|host| host.fault_domain.take());
             let domains: Vec<Option<String>> = domains.collect();
             for (host, site) in plan.hosts.iter_mut().zip(&domains) {
                 host.site.clone_from(site);
             }
-            assert_eq!(
-                sites_of_pair(&plan),
-                ["a", "b"],
-                "{large_gib} GiB, sites, hard: {hard}"
-            );
+            assert_eq!(sites_of_pair(&plan), ["a", "b"], "{large_gib} GiB, sites, hard: {hard}");
         }
     }
 }

@@ -12,10 +12,7 @@ use test_support::oracle::{Random, cases};
 use test_support::simple::answers;
 
 fn probe_vm(gib: u64, vcpus: u32) -> ProbeVm {
-    ProbeVm {
-        memory: Memory::from_gib(gib),
-        vcpus,
-    }
+    ProbeVm { memory: Memory::from_gib(gib), vcpus }
 }
 
 /// Hyper-V 2008 R2 hosts with ample memory and these threads, and VMs of 1 GiB.
@@ -26,10 +23,7 @@ fn cluster(threads: &[u32], vms: u32, vcpus: u32) -> Plan {
         host.threads = Some(*threads);
         plan.hosts.push(host);
     }
-    plan.vms.push(VmGroup {
-        count: vms,
-        ..VmGroup::new("vm", Memory::from_gib(1), vcpus)
-    });
+    plan.vms.push(VmGroup { count: vms, ..VmGroup::new("vm", Memory::from_gib(1), vcpus) });
     plan.probe = Some(probe_vm(1, vcpus));
     plan
 }
@@ -39,10 +33,7 @@ fn exceeds_a_limit(plan: &Plan) -> bool {
     let checked = check(plan);
     let mut codes = checked.problems.iter().map(|problem| problem.code.0);
     let is_reported = codes.any(|code| [2002, 2005, 2009, 2010, 2011].contains(&code));
-    assert_eq!(
-        checked.cluster.unwrap().exceeded_limit().is_some(),
-        is_reported
-    );
+    assert_eq!(checked.cluster.unwrap().exceeded_limit().is_some(), is_reported);
     is_reported
 }
 
@@ -51,14 +42,8 @@ fn exceeds_a_limit(plan: &Plan) -> bool {
 fn verified_headroom(plan: &Plan) -> (u32, PlatformLimit) {
     let headroom = answers(plan).headroom;
     let with_extra_vms = |count| with_vms(plan, plan.probe.unwrap(), count);
-    assert!(
-        !exceeds_a_limit(&with_extra_vms(headroom.at_least)),
-        "{plan:?}"
-    );
-    assert!(
-        exceeds_a_limit(&with_extra_vms(headroom.at_most + 1)),
-        "{plan:?}"
-    );
+    assert!(!exceeds_a_limit(&with_extra_vms(headroom.at_least)), "{plan:?}");
+    assert!(exceeds_a_limit(&with_extra_vms(headroom.at_most + 1)), "{plan:?}");
     assert_eq!(headroom.at_least, headroom.at_most);
     (headroom.at_most, headroom.platform_limit.unwrap())
 }
@@ -66,35 +51,20 @@ fn verified_headroom(plan: &Plan) -> (u32, PlatformLimit) {
 #[test]
 fn running_vcpus_count_on_the_hosts_that_remain() {
     let per_host = PlatformLimit::VcpusPerHost;
-    assert_eq!(
-        verified_headroom(&cluster(&[8; 3], 20, 4)),
-        (12, per_host(64))
-    );
+    assert_eq!(verified_headroom(&cluster(&[8; 3], 20, 4)), (12, per_host(64)));
     // The large host fails.
-    assert_eq!(
-        verified_headroom(&cluster(&[32, 4, 4], 10, 4)),
-        (6, per_host(256))
-    );
+    assert_eq!(verified_headroom(&cluster(&[32, 4, 4], 10, 4)), (6, per_host(256)));
     // Each host runs 21 whole VMs.
-    assert_eq!(
-        verified_headroom(&cluster(&[8; 4], 60, 3)),
-        (3, per_host(64))
-    );
+    assert_eq!(verified_headroom(&cluster(&[8; 4], 60, 3)), (3, per_host(64)));
 }
 
 #[test]
 fn the_number_and_size_of_vms_are_limited() {
     let mut plan = cluster(&[64; 5], 950, 1);
-    assert_eq!(
-        verified_headroom(&plan),
-        (50, PlatformLimit::VmsPerCluster(1_000))
-    );
+    assert_eq!(verified_headroom(&plan), (50, PlatformLimit::VmsPerCluster(1_000)));
     plan.vms[0].count = 18;
     plan.storage.drive_letter_per_vm = Some(true);
-    assert_eq!(
-        verified_headroom(&plan),
-        (3, PlatformLimit::DriveLetters(21))
-    );
+    assert_eq!(verified_headroom(&plan), (3, PlatformLimit::DriveLetters(21)));
     plan.probe = Some(probe_vm(1, 6));
     assert_eq!(verified_headroom(&plan), (0, PlatformLimit::VcpusPerVm(4)));
     plan.probe = Some(probe_vm(96, 1));

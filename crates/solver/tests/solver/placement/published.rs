@@ -29,16 +29,10 @@ fn verdicts_are_never_wrong() {
                 decided += 1;
             }
             Answer::Impossible(refutation) => {
-                assert_ne!(
-                    expected, "feasible",
-                    "{name}: refuted, but possible: {refutation:?}"
-                );
+                assert_ne!(expected, "feasible", "{name}: refuted, but possible: {refutation:?}");
                 let check = replay::refutation(&answers.cluster, 0, refutation);
                 println!("{name}: {check:?}");
-                assert!(
-                    !matches!(check, replay::Check::Wrong(_)),
-                    "{name}: {check:?}"
-                );
+                assert!(!matches!(check, replay::Check::Wrong(_)), "{name}: {check:?}");
                 decided += 1;
             }
             Answer::Undecided => {
@@ -48,10 +42,7 @@ fn verdicts_are_never_wrong() {
             }
         }
     }
-    println!(
-        "{decided} of {} decided; undecided: {undecided:?}",
-        cases.len()
-    );
+    println!("{decided} of {} decided; undecided: {undecided:?}", cases.len());
     assert!(decided * 2 > cases.len(), "{decided} of {}", cases.len());
 }
 

@@ -18,12 +18,7 @@ fn add_rule(plan: &mut Plan, kind: RuleKind, hard: bool, vms: &[usize]) {
     for vm in vms {
         plan.vms[*vm].rules.push(name.clone());
     }
-    plan.rules.push(PlacementRule {
-        name,
-        kind,
-        hard: Some(hard),
-        by: FailureUnit::Host,
-    });
+    plan.rules.push(PlacementRule { name, kind, hard: Some(hard), by: FailureUnit::Host });
 }
 
 /// Asserts the status and the state of the `rules` check, whose reason must name these values.
@@ -32,11 +27,7 @@ fn assert_rules_check(plan: &Plan, status: SummaryStatus, state: CheckState, val
     let summary = answers(plan).summary();
     let mut checks = summary.checks.iter();
     let rules = checks.find(|check| check.kind == CheckKind::Rules).unwrap();
-    assert_eq!(
-        (summary.status, rules.state),
-        (status, state),
-        "{summary:?}"
-    );
+    assert_eq!((summary.status, rules.state), (status, state), "{summary:?}");
     wording::check(&rules.reason(), values);
 }
 
@@ -55,12 +46,7 @@ fn anti_affinity_chain_fits_two_hosts_but_triangle_does_not() {
     let triangle = answers(&plan);
     assert_eq!(triangle.verdict_on(1), Verdict::Fails);
     let blamed = &triangle.blame_for_loss.rules;
-    assert!(
-        blamed.len() == 2
-            && blamed
-                .iter()
-                .all(|rule| matches!(rule, VmRule::AntiAffinity(_)))
-    );
+    assert!(blamed.len() == 2 && blamed.iter().all(|rule| matches!(rule, VmRule::AntiAffinity(_))));
 }
 
 #[test]
@@ -74,19 +60,9 @@ fn restart_breaks_only_the_soft_rule() {
     let hosts: Vec<HostIndex> = outcome.restarted().map(|(_, host)| host).collect();
     assert_eq!(hosts, [HostIndex(2)]);
     plan.vms[2].current_hosts = vec!["h0".to_owned()];
-    assert_rules_check(
-        &plan,
-        SummaryStatus::Tight,
-        CheckState::Pass,
-        &["v0", "v2", "h0", "r0"],
-    );
+    assert_rules_check(&plan, SummaryStatus::Tight, CheckState::Pass, &["v0", "v2", "h0", "r0"]);
     plan.vms[1].current_hosts = vec!["h0".to_owned()];
-    assert_rules_check(
-        &plan,
-        SummaryStatus::NotSafe,
-        CheckState::Fail,
-        &["v0", "v1", "h0", "r1"],
-    );
+    assert_rules_check(&plan, SummaryStatus::NotSafe, CheckState::Fail, &["v0", "v1", "h0", "r1"]);
 }
 
 #[test]
@@ -96,10 +72,7 @@ fn hard_affinity_rules_that_share_a_vm_merge() {
     assert_eq!(answers(&plan).verdict_on(1), Verdict::Survives);
     add_rule(&mut plan, Affinity, true, &[1, 2]);
     let merged = answers(&plan);
-    assert_eq!(
-        (merged.cluster.units.len(), merged.verdict_on(1)),
-        (1, Verdict::Fails)
-    );
+    assert_eq!((merged.cluster.units.len(), merged.verdict_on(1)), (1, Verdict::Fails));
 }
 
 #[test]
@@ -116,12 +89,7 @@ fn soft_affinity_is_kept_where_possible() {
     assert_rules_check(&small, SummaryStatus::Tight, CheckState::Pass, &["r0"]);
 
     plan.vms[1].current_hosts = vec!["h1".to_owned()];
-    assert_rules_check(
-        &plan,
-        SummaryStatus::Tight,
-        CheckState::Pass,
-        &["v0", "v1", "r0"],
-    );
+    assert_rules_check(&plan, SummaryStatus::Tight, CheckState::Pass, &["v0", "v1", "r0"]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     assert_rules_check(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
 }
@@ -135,42 +103,19 @@ fn invalid_rules_are_reported() {
         add_rule(&mut plan, Affinity, true, &[1, 2]);
         change(&mut plan);
         let checked = check(&plan);
-        let problem = checked
-            .problems
-            .iter()
-            .find(|problem| problem.code.0 == code);
+        let problem = checked.problems.iter().find(|problem| problem.code.0 == code);
         wording::check(&problem.unwrap().cause, values);
         assert_eq!(checked.cluster.is_some(), code == 1074);
     };
-    expect_problem(
-        &|plan| plan.vms[0].rules.push("gone".into()),
-        1070,
-        &["v0", "gone"],
-    );
+    expect_problem(&|plan| plan.vms[0].rules.push("gone".into()), 1070, &["v0", "gone"]);
     expect_problem(&|plan| plan.rules[1].name = "r0".into(), 1071, &["r0"]);
     expect_problem(&|plan| plan.rules[1].name = " ".into(), 1071, &["2"]);
-    expect_problem(
-        &|plan| plan.vms[0].rules.resize(101, "r0".into()),
-        1072,
-        &["v0", "101"],
-    );
-    expect_problem(
-        &|plan| plan.rules.resize(10_001, PlacementRule::default()),
-        1072,
-        &["10,001"],
-    );
+    expect_problem(&|plan| plan.vms[0].rules.resize(101, "r0".into()), 1072, &["v0", "101"]);
+    expect_problem(&|plan| plan.rules.resize(10_001, PlacementRule::default()), 1072, &["10,001"]);
     let two_scopes = |plan: &mut Plan| {
         (plan.rules[0].by, plan.rules[1].by) = (FailureUnit::FaultDomain, FailureUnit::Site);
     };
     expect_problem(&two_scopes, 1073, &["v1", "r0", "r1"]);
-    expect_problem(
-        &|plan| add_rule(plan, AntiAffinity, true, &[0, 2]),
-        1019,
-        &["r0", "r2"],
-    );
-    expect_problem(
-        &|plan| add_rule(plan, AntiAffinity, false, &[0, 2]),
-        1074,
-        &["r0", "r2"],
-    );
+    expect_problem(&|plan| add_rule(plan, AntiAffinity, true, &[0, 2]), 1019, &["r0", "r2"]);
+    expect_problem(&|plan| add_rule(plan, AntiAffinity, false, &[0, 2]), 1074, &["r0", "r2"]);
 }

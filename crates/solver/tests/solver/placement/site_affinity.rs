@@ -35,28 +35,16 @@ fn codes(plan: &Plan) -> Vec<Code> {
 /// A 16 GiB host fits only one of two 10 GiB VMs. The other stays down, although site b is empty.
 #[test]
 fn group_restarts_within_its_site() {
-    assert_eq!(
-        answers(&affinity_plan(8, [0, 1])).levels[1].verdict,
-        Verdict::Survives
-    );
+    assert_eq!(answers(&affinity_plan(8, [0, 1])).levels[1].verdict, Verdict::Survives);
     let tight = answers(&affinity_plan(10, [0, 1]));
     assert_eq!(tight.levels[1].verdict, Verdict::Fails);
-    assert_eq!(
-        tight.blame_for_loss.rules,
-        [VmRule::Affinity("pair".to_owned())]
-    );
+    assert_eq!(tight.blame_for_loss.rules, [VmRule::Affinity("pair".to_owned())]);
     assert!(matches!(tight.planned, Answer::Impossible(_)));
     // Each host in site b fits both.
-    assert_eq!(
-        answers(&affinity_plan(10, [2, 3])).levels[1].verdict,
-        Verdict::Survives
-    );
+    assert_eq!(answers(&affinity_plan(10, [2, 3])).levels[1].verdict, Verdict::Survives);
     // Without current hosts, the group goes to the site with the most memory.
     let mut unplaced = affinity_plan(10, [0, 1]);
-    unplaced
-        .vms
-        .iter_mut()
-        .for_each(|vm| vm.current_hosts.clear());
+    unplaced.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let result = answers(&unplaced);
     assert_eq!(result.levels[1].verdict, Verdict::Survives);
     let hosts = result.placement.0.iter().flatten();

@@ -41,9 +41,7 @@ fn planned_sites(plan: &Plan, members: usize) -> Vec<String> {
     };
     let members = answers.cluster.unit_indices().take(members);
     let hosts = members.filter_map(|unit| planned.placement.host_of(unit));
-    hosts
-        .filter_map(|host| plan.hosts[host.position()].site.clone())
-        .collect()
+    hosts.filter_map(|host| plan.hosts[host.position()].site.clone()).collect()
 }
 
 /// Both VMs run in site a, on different hosts. Exactly one must move.
@@ -60,12 +58,8 @@ fn one_move_separates_pair_in_same_site() {
     let problems = assess(&plan, Effort::INTERACTIVE).problems;
     let warning = problems.iter().find(|problem| problem.code == Code(1042));
     wording::check(&warning.unwrap().cause, &["v0", "v1", "pair"]);
-    let advice = fewest_moves(
-        &result.cluster,
-        &result.planned,
-        &result.migration,
-        Effort::THOROUGH,
-    );
+    let advice =
+        fewest_moves(&result.cluster, &result.planned, &result.migration, Effort::THOROUGH);
     let Advice::Moves(moves) = advice else {
         panic!("{advice:?}");
     };
@@ -84,24 +78,11 @@ fn three_members_do_not_fit_two_sites() {
     };
     assert!(refutation.is_without_failure());
     assert!(
-        matches!(
-            refutation.reason,
-            Reason::Exclusion {
-                members: 3,
-                hosts: 2,
-                ..
-            }
-        ),
+        matches!(refutation.reason, Reason::Exclusion { members: 3, hosts: 2, .. }),
         "{refutation:?}"
     );
-    assert_eq!(
-        replay::refutation(&result.cluster, 0, refutation),
-        Check::Holds
-    );
-    wording::check(
-        &report::refutation(&result.cluster, refutation, 1),
-        &["pair", "3", "2"],
-    );
+    assert_eq!(replay::refutation(&result.cluster, 0, refutation), Check::Holds);
+    wording::check(&report::refutation(&result.cluster, refutation, 1), &["pair", "3", "2"]);
 }
 
 /// When a site fails, its member stays down, because the other member occupies the only remaining
@@ -175,10 +156,7 @@ fn oversized_soft_group_is_spread_evenly() {
         for host in planned.placement.0.iter().flatten() {
             vms_per_host[host.position()] += 1;
         }
-        assert!(
-            vms_per_host.iter().all(|vms| *vms <= max_per_host),
-            "{vms_per_host:?}"
-        );
+        assert!(vms_per_host.iter().all(|vms| *vms <= max_per_host), "{vms_per_host:?}");
         assert!(answers.tolerated() >= Some(1));
     }
 }

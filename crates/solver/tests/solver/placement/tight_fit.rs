@@ -43,10 +43,8 @@ fn finds_perfect_packing() {
         for index in 12 * host..12 * host + 11 {
             let pseudorandom_size = |seed: u64| 50 + (index * 7_919 + seed * 10_007) % 81;
             vms.push((1, pseudorandom_size(1), pseudorandom_size(2) as u32));
-            remaining = (
-                remaining.0 - pseudorandom_size(1),
-                remaining.1 - pseudorandom_size(2) as u32,
-            );
+            remaining =
+                (remaining.0 - pseudorandom_size(1), remaining.1 - pseudorandom_size(2) as u32);
         }
         vms.push((1, remaining.0, remaining.1));
     }

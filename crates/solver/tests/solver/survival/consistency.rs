@@ -37,16 +37,8 @@ fn site_outage_counts_votes_of_hosts_in_maintenance() {
     let answers = answers(&plan);
     let outages = timelines(&plan, &answers, Effort::THOROUGH);
     let mut site_outages = outages.iter().filter(|outage| outage.failed.name.is_some());
-    assert!(
-        site_outages
-            .next()
-            .is_some_and(|first| first.restarts.is_err())
-    );
-    assert!(
-        site_outages
-            .next()
-            .is_some_and(|second| second.restarts.is_ok())
-    );
+    assert!(site_outages.next().is_some_and(|first| first.restarts.is_err()));
+    assert!(site_outages.next().is_some_and(|second| second.restarts.is_ok()));
 }
 
 /// A majority of four votes is three, whether or not a VM runs.
@@ -70,14 +62,8 @@ fn recommends_spreading_copies_across_sites() {
     plan.policy.witness = Some(Witness::Cloud);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     let suggestions = recommend_actions(&plan, Effort::THOROUGH).unwrap();
-    let first = suggestions
-        .actions
-        .first()
-        .map(|action| action.steps.as_slice());
-    assert!(matches!(
-        first,
-        Some([Step::KeepCopiesApart(FailureUnit::Site)])
-    ));
+    let first = suggestions.actions.first().map(|action| action.steps.as_slice());
+    assert!(matches!(first, Some([Step::KeepCopiesApart(FailureUnit::Site)])));
     let text = advice(&plan, "next", Effort::THOROUGH).unwrap();
     wording::record(&text.headline);
 }
@@ -109,10 +95,7 @@ fn the_copy_that_a_vm_runs_from_is_counted_once() {
         for vm in &mut plan.vms {
             vm.copies_on = copies.iter().map(|host| (*host).to_owned()).collect();
         }
-        QuorumAndStorage::from_cluster(&answers(&plan).cluster)
-            .data
-            .unwrap()
-            .tolerated_failures()
+        QuorumAndStorage::from_cluster(&answers(&plan).cluster).data.unwrap().tolerated_failures()
     };
     assert_eq!(tolerated(&["h2", "h3"]), Some(2));
     assert_eq!(tolerated(&["h0", "h1"]), Some(1));

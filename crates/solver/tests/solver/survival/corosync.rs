@@ -34,10 +34,7 @@ fn quorum(plan: &Plan) -> Quorum {
 }
 
 fn corosync_codes(plan: &Plan) -> Vec<u16> {
-    let codes = check(plan)
-        .problems
-        .into_iter()
-        .map(|problem| problem.code.0);
+    let codes = check(plan).problems.into_iter().map(|problem| problem.code.0);
     codes.filter(|code| (1080..1090).contains(code)).collect()
 }
 
@@ -75,18 +72,9 @@ fn two_node_is_ignored_where_corosync_would_not_use_it() {
     windows.policy.witness = Some(Witness::None);
     for mut plan in [two_node(PlatformId::KvmPacemaker, 4), with_device, windows] {
         assert_eq!(corosync_codes(&plan), [1084]);
-        let with_option = (
-            quorum(&plan).tolerated_failures(),
-            quorum(&plan).needed_now(),
-        );
+        let with_option = (quorum(&plan).tolerated_failures(), quorum(&plan).needed_now());
         plan.policy.two_node = None;
-        assert_eq!(
-            with_option,
-            (
-                quorum(&plan).tolerated_failures(),
-                quorum(&plan).needed_now()
-            )
-        );
+        assert_eq!(with_option, (quorum(&plan).tolerated_failures(), quorum(&plan).needed_now()));
     }
     assert_eq!(corosync_codes(&two_node(PlatformId::Proxmox, 2)), [1085]);
 }
@@ -94,16 +82,10 @@ fn two_node_is_ignored_where_corosync_would_not_use_it() {
 #[test]
 fn a_host_with_half_of_the_votes_must_not_fail() {
     let quorum = quorum(&with_votes(&[2, 1, 1]));
-    assert_eq!(
-        (quorum.votes_now(), quorum.needed_now()),
-        (Some(4), Some(3))
-    );
+    assert_eq!((quorum.votes_now(), quorum.needed_now()), (Some(4), Some(3)));
     let survives = [0, 1, 2].map(|host| quorum.survives_host_failure(HostIndex(host)));
     assert_eq!(survives, [false, true, true]);
-    assert_eq!(
-        (quorum.tolerated_failures(), quorum.hosts_for(1)),
-        (Some(0), Some(4))
-    );
+    assert_eq!((quorum.tolerated_failures(), quorum.hosts_for(1)), (Some(0), Some(4)));
 }
 
 #[test]
@@ -127,9 +109,7 @@ fn random_plan(random: &mut Random) -> Plan {
     votes[0] = 1 + random.below(3) as u32;
     let mut plan = with_votes(&votes);
     for host in &mut plan.hosts {
-        host.fault_domain = random
-            .chance(60)
-            .then(|| format!("rack{}", random.below(3)));
+        host.fault_domain = random.chance(60).then(|| format!("rack{}", random.below(3)));
     }
     for host in &mut plan.hosts[1..] {
         host.state = match random.below(10) {
@@ -147,14 +127,8 @@ fn random_plan(random: &mut Random) -> Plan {
     policy.witness_place = match random.below(4) {
         0 => None,
         1 => Some(WitnessPlace::Elsewhere),
-        2 => Some(WitnessPlace::FaultDomain(format!(
-            "rack{}",
-            random.below(3)
-        ))),
-        _ => Some(WitnessPlace::FaultDomain(format!(
-            "h{}",
-            random.below(hosts)
-        ))),
+        2 => Some(WitnessPlace::FaultDomain(format!("rack{}", random.below(3)))),
+        _ => Some(WitnessPlace::FaultDomain(format!("h{}", random.below(hosts)))),
     };
     plan
 }
@@ -195,38 +169,20 @@ fn quorum_agrees_with_counting_every_failure_set() {
         let context = format!("seed {seed}: {votes:?} {}", describe_config(&plan));
         for failures in 0..units.len() as u32 {
             let sets = failure_combinations(&units, failures);
-            let worst = sets
-                .iter()
-                .map(|set| spare_votes(&plan, set))
-                .min()
-                .unwrap();
+            let worst = sets.iter().map(|set| spare_votes(&plan, set)).min().unwrap();
             outcome_counts[usize::from(worst >= 0)] += 1;
             let has_quorum = quorum.after(failures) == Health::Kept;
             assert_eq!(has_quorum, worst >= 0, "{failures} failures, {context}");
             let tally = quorum.tally(failures);
             let spare = tally.map(|tally| i64::from(tally.left) - i64::from(tally.needed()));
-            assert_eq!(
-                spare,
-                (worst >= 0).then_some(worst),
-                "{failures} failures, {context}"
-            );
+            assert_eq!(spare, (worst >= 0).then_some(worst), "{failures} failures, {context}");
             for set in sets {
-                let failed: Vec<_> = set
-                    .concat()
-                    .iter()
-                    .map(|index| HostIndex(*index as u32))
-                    .collect();
+                let failed: Vec<_> =
+                    set.concat().iter().map(|index| HostIndex(*index as u32)).collect();
                 let has_quorum = quorum.after_failure_of(&[], &failed) == Health::Kept;
-                assert_eq!(
-                    has_quorum,
-                    spare_votes(&plan, &set) >= 0,
-                    "{set:?}, {context}"
-                );
+                assert_eq!(has_quorum, spare_votes(&plan, &set) >= 0, "{set:?}, {context}");
             }
         }
     }
-    assert!(
-        outcome_counts[0] > 0 && outcome_counts[1] > 0,
-        "{outcome_counts:?}"
-    );
+    assert!(outcome_counts[0] > 0 && outcome_counts[1] > 0, "{outcome_counts:?}");
 }

@@ -36,10 +36,7 @@ fn omitting_the_storage_is_the_same_as_naming_the_implied_one() {
     for (platform, kind) in IMPLIED {
         for (hosts, omitted) in [(2, None), (4, Some(UNSPECIFIED)), (8, None)] {
             let mut plan = cluster(platform, &vec![256; hosts]);
-            plan.pools.push(Pool {
-                name: "second".to_owned(),
-                ..Pool::default()
-            });
+            plan.pools.push(Pool { name: "second".to_owned(), ..Pool::default() });
             plan.storage.kind = omitted;
             assert_eq!(plan.storage_kinds().collect::<Vec<_>>(), [kind; 2]);
             let implied = check(&plan);
@@ -84,10 +81,7 @@ fn storage_is_implied_only_on_hyperconverged_platforms() {
         let plan = lightly_loaded(platform, 4);
         let implied = IMPLIED.iter().find(|(candidate, _)| *candidate == platform);
         let expected = implied.map_or(UNSPECIFIED, |(_, kind)| *kind);
-        assert_eq!(
-            (plan.storage_kind(), plan.unsupported_storage()),
-            (expected, None)
-        );
+        assert_eq!((plan.storage_kind(), plan.unsupported_storage()), (expected, None));
     }
 }
 
@@ -97,10 +91,7 @@ fn every_platform_has_a_reserve_that_leaves_most_of_a_small_host() {
         let reserve = reserve(&cluster(platform, &[16]));
         let is_hyperconverged = platform.facts().implied_storage.is_some();
         assert!(reserve > Memory::ZERO, "{platform:?}");
-        assert!(
-            is_hyperconverged || reserve <= Memory::from_gib(3),
-            "{platform:?}"
-        );
+        assert!(is_hyperconverged || reserve <= Memory::from_gib(3), "{platform:?}");
     }
 }
 
@@ -120,12 +111,7 @@ fn storage_services_use_memory_before_any_drive_is_entered() {
         (PlatformId::Proxmox, StorageKind::Ceph, 32, 8),
         (PlatformId::Vsphere8, StorageKind::VsanOriginal, 22, 8),
         (PlatformId::Vsphere8, StorageKind::VsanExpress, 32, 8),
-        (
-            PlatformId::HyperV2022,
-            StorageKind::StorageSpacesDirect,
-            4,
-            4,
-        ),
+        (PlatformId::HyperV2022, StorageKind::StorageSpacesDirect, 4, 4),
         (PlatformId::NutanixAhv, StorageKind::Nutanix, 32, 32),
     ] {
         for (installed, expected) in [(256, gib_on_large_host), (32, gib_on_small_host)] {
@@ -133,17 +119,9 @@ fn storage_services_use_memory_before_any_drive_is_entered() {
             plan.storage.kind = Some(StorageKind::External);
             let base_reserve = reserve(&plan);
             plan.storage.kind = Some(kind);
-            assert_eq!(
-                reserve(&plan).minus(base_reserve),
-                Memory::from_gib(expected),
-                "{kind:?}"
-            );
+            assert_eq!(reserve(&plan).minus(base_reserve), Memory::from_gib(expected), "{kind:?}");
             plan.hosts[0].drives = Some(0);
-            assert_eq!(
-                reserve(&plan),
-                base_reserve,
-                "{kind:?} on a host without drives"
-            );
+            assert_eq!(reserve(&plan), base_reserve, "{kind:?} on a host without drives");
         }
     }
 }
@@ -151,10 +129,7 @@ fn storage_services_use_memory_before_any_drive_is_entered() {
 #[test]
 fn ceph_without_a_number_of_drives_gets_a_warning() {
     let warns = |plan: &Plan| {
-        check(plan)
-            .problems
-            .iter()
-            .any(|problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY)
+        check(plan).problems.iter().any(|problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY)
     };
     let mut plan = cluster(PlatformId::Proxmox, &[256; 4]);
     assert!(!warns(&plan));

@@ -21,7 +21,5 @@ fn explanation(text: &headroom::report::VerdictText) -> String {
     let not_passed = checks.filter(|check| matches!(check.state, Fail | Unconfirmed));
     let parts = not_passed.flat_map(|check| [check.finding.as_str(), check.detail.as_str()]);
     let parts = parts.filter(|part| !part.is_empty() && *part != text.headline);
-    parts.fold(text.headline.clone(), |joined, part| {
-        format!("{joined} {part}")
-    })
+    parts.fold(text.headline.clone(), |joined, part| format!("{joined} {part}"))
 }

@@ -29,12 +29,7 @@ fn assert_tolerance(
 ) -> String {
     let answers = answers(plan);
     let text = verdict(&answers, &answers.levels);
-    assert_eq!(
-        answers.ground.quorum.tolerated_failures(),
-        quorum_tolerated,
-        "{}",
-        text.headline
-    );
+    assert_eq!(answers.ground.quorum.tolerated_failures(), quorum_tolerated, "{}", text.headline);
     assert_eq!(answers.tolerated(), tolerated, "{}", text.headline);
     assert_eq!(text.status, status, "{}", text.headline);
     crate::survival::explanation(&text)
@@ -57,11 +52,7 @@ fn quorum_applies_to_vms_without_ha() {
             0 | 1 => Health::Kept,
             _ => Health::Lost,
         };
-        assert_eq!(
-            answers.ground.quorum.after(level.failures),
-            expected,
-            "{level:?}"
-        );
+        assert_eq!(answers.ground.quorum.after(level.failures), expected, "{level:?}");
     }
     plan.policy.tolerate = Some(2);
     assert_tolerance(&plan, Some(1), Some(1), Status::Broken);
@@ -137,20 +128,13 @@ fn reports_missing_quorum_before_any_failure() {
     for host in &mut plan.hosts[2..] {
         host.state = HostState::Offline;
     }
-    wording::check(
-        &assert_tolerance(&plan, None, None, Status::Broken),
-        &["2", "5", "3"],
-    );
+    wording::check(&assert_tolerance(&plan, None, None, Status::Broken), &["2", "5", "3"]);
 }
 
 #[test]
 fn two_hosts_without_witness_tolerate_no_failure() {
     let _wording = wording::snapshot!();
-    for rule in [
-        QuorumRule::Majority,
-        QuorumRule::Dynamic,
-        QuorumRule::DynamicWithPool,
-    ] {
+    for rule in [QuorumRule::Majority, QuorumRule::Dynamic, QuorumRule::DynamicWithPool] {
         let mut plan = lightly_loaded(PlatformId::HyperV2022, 2);
         plan.policy.quorum = Some(rule);
         plan.policy.witness = Some(Witness::None);
@@ -187,11 +171,7 @@ fn all_outputs_agree_on_lost_quorum() {
         ..Options::default()
     };
     let (assessed_plan, assessment) = report::assessment(&plan, &options);
-    let json = report::to_json(&report::from_assessment(
-        &assessed_plan,
-        &assessment,
-        &options,
-    ));
+    let json = report::to_json(&report::from_assessment(&assessed_plan, &assessment, &options));
     let json: Value = serde_json::from_str(&json).unwrap();
     let capacity = &json["answers"]["failoverCapacity"];
     assert_eq!(capacity["tolerated"], 0);
@@ -200,11 +180,7 @@ fn all_outputs_agree_on_lost_quorum() {
     assert_eq!(capacity["levels"][1]["votes"], "lost");
     assert_eq!(capacity["restartPlans"][0]["verdict"], "fails");
     let failures = json["answers"]["outages"]["losses"].as_array().unwrap();
-    assert!(
-        failures
-            .iter()
-            .all(|entry| entry["neverStarts"] == "noMajority")
-    );
+    assert!(failures.iter().all(|entry| entry["neverStarts"] == "noMajority"));
     assert!(failures.iter().all(|entry| entry["verdict"] == "fails"));
     let methods = json["answers"]["year"]["methods"].as_array().unwrap();
     let live = methods.iter().find(|method| method["method"] == "live");
@@ -222,10 +198,7 @@ fn site_failure_is_undecided_without_witness_location() {
     // Two sites of two hosts and a device have five votes. One site and the device have three.
     let mut plan = sites(PlatformId::Proxmox, &[2, 2]);
     plan.policy.witness = Some(Witness::QuorumDevice);
-    wording::check(
-        &assert_tolerance(&plan, Some(0), Some(0), Status::Unknown),
-        &["witness"],
-    );
+    wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Unknown), &["witness"]);
     let result = answers(&plan);
     let text = verdict(&result, &result.levels);
     wording::check(text.next.as_deref().unwrap(), &["3", "5"]);
@@ -257,11 +230,7 @@ fn witness_on_one_of_two_hosts_does_not_help() {
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("hv03".to_owned()));
     assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     let problems = headroom::validate::check(&plan).problems;
-    assert!(
-        problems
-            .iter()
-            .any(|problem| problem.code.to_string() == "E1028")
-    );
+    assert!(problems.iter().any(|problem| problem.code.to_string() == "E1028"));
 }
 
 /// A site whose hosts are all offline counts as failed, including its witness.
@@ -315,10 +284,7 @@ fn disk_witness_is_assumed_to_be_in_a_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[4, 4]);
     plan.policy.witness = Some(Witness::Disk);
-    wording::check(
-        &assert_tolerance(&plan, Some(0), Some(0), Status::Broken),
-        &["4", "9", "5"],
-    );
+    wording::check(&assert_tolerance(&plan, Some(0), Some(0), Status::Broken), &["4", "9", "5"]);
     let result = answers(&plan);
     let text = verdict(&result, &result.levels);
     let advice = text.next.unwrap();

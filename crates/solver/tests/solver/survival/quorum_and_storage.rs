@@ -16,9 +16,8 @@ use test_support::sites::sites;
 
 /// Two or three small sites with a random quorum rule, witness, host states and storage.
 fn random_plan(random: &mut Random) -> Plan {
-    let sizes: Vec<usize> = (0..2 + random.below(2))
-        .map(|_| 1 + random.below(2) as usize)
-        .collect();
+    let sizes: Vec<usize> =
+        (0..2 + random.below(2)).map(|_| 1 + random.below(2) as usize).collect();
     let mut plan = sites(PlatformId::HyperV2022, &sizes);
     let policy = &mut plan.policy;
     policy.quorum = Some(match random.below(6) {
@@ -88,25 +87,15 @@ fn quorum_and_storage_match_brute_force() {
         let voting_units = failure_units(&plan);
         // The seed's bits select about one in eight hosts to be down already.
         let is_down = |host: &usize| seed >> (host % 8) & 7 == 7;
-        let down: Vec<usize> = voting_units
-            .iter()
-            .flatten()
-            .copied()
-            .filter(is_down)
-            .collect();
+        let down: Vec<usize> = voting_units.iter().flatten().copied().filter(is_down).collect();
         let host_indices = |hosts: &[usize]| {
-            hosts
-                .iter()
-                .map(|index| HostIndex(*index as u32))
-                .collect::<Vec<_>>()
+            hosts.iter().map(|index| HostIndex(*index as u32)).collect::<Vec<_>>()
         };
         let is_sequential = cluster.failure_order == FailureOrder::OneAfterAnother;
         for failures in 0..voting_units.len() as u32 {
             let failure_sets = failure_combinations(&voting_units, failures);
             let health = quorum_and_storage.after(failures);
-            let has_quorum = failure_sets
-                .iter()
-                .all(|failed| keeps_quorum(&plan, &[], failed));
+            let has_quorum = failure_sets.iter().all(|failed| keeps_quorum(&plan, &[], failed));
             assert_eq!(
                 health.votes == Health::Kept,
                 has_quorum,
@@ -132,14 +121,8 @@ fn quorum_and_storage_match_brute_force() {
                 }
             }
             // Skip offline hosts, whose data may have been rebuilt. Other tests cover that.
-            let are_all_up = plan
-                .hosts
-                .iter()
-                .all(|host| host.state != HostState::Offline);
-            let storage = quorum_and_storage
-                .data
-                .as_ref()
-                .map(|storage| &storage.pools[0]);
+            let are_all_up = plan.hosts.iter().all(|host| host.state != HostState::Offline);
+            let storage = quorum_and_storage.data.as_ref().map(|storage| &storage.pools[0]);
             if let Some(pool) = storage.filter(|_| !is_sequential && are_all_up) {
                 let failure_sets = failure_combinations(&pool.storage.units, failures);
                 let is_available = failure_sets.iter().all(|failed| {
@@ -150,11 +133,7 @@ fn quorum_and_storage_match_brute_force() {
                     oracle_is_available(pool, &missing)
                         && missing.len() < pool.storage.holders.len()
                 });
-                assert_eq!(
-                    health.data == Health::Kept,
-                    is_available,
-                    "seed {seed}: {failures}"
-                );
+                assert_eq!(health.data == Health::Kept, is_available, "seed {seed}: {failures}");
             }
         }
     }

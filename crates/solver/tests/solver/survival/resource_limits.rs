@@ -37,14 +37,8 @@ fn large_and_small_host(platform: PlatformId, vcpus: u32) -> Plan {
 fn vm_needs_a_logical_processor_per_vcpu() {
     let _wording = wording::snapshot!();
     for platform in [PlatformId::Vsphere8, PlatformId::HyperV2022] {
-        assert_eq!(
-            single_failure_verdict(&large_and_small_host(platform, 16)),
-            Verdict::Survives
-        );
-        assert_eq!(
-            single_failure_verdict(&large_and_small_host(platform, 17)),
-            Verdict::Fails
-        );
+        assert_eq!(single_failure_verdict(&large_and_small_host(platform, 16)), Verdict::Survives);
+        assert_eq!(single_failure_verdict(&large_and_small_host(platform, 17)), Verdict::Fails);
     }
     let mut plan = large_and_small_host(PlatformId::Vsphere8, 17);
     let result = answers(&plan);

@@ -6,10 +6,7 @@ use test_support::oracle::{Case, Oracle, Random, cases};
 use test_support::simple::{answers, simple_plan};
 
 /// Too little effort to enumerate the failures.
-const ONE_SET: Effort = Effort {
-    sets: 1,
-    ..Effort::INTERACTIVE
-};
+const ONE_SET: Effort = Effort { sets: 1, ..Effort::INTERACTIVE };
 
 #[test]
 fn a_few_rules_do_not_prevent_the_proof() {
@@ -37,11 +34,8 @@ fn the_oracle_confirms_every_proof() {
             vm.current_host = Some(index);
             vm.anti_affinity = random.chance(45).then(|| random.below(2));
             if random.chance(25) {
-                vm.allowed = Some(
-                    (0..7)
-                        .filter(|host| *host == index || random.chance(70))
-                        .collect(),
-                );
+                vm.allowed =
+                    Some((0..7).filter(|host| *host == index || random.chance(70)).collect());
             }
         }
         let answers = answers(&case.plan());

@@ -58,9 +58,7 @@ pub(super) fn storage_plan(
 
 pub(super) fn storage_model(plan: &Plan) -> StorageModel {
     let checked = check(plan);
-    let cluster = checked
-        .cluster
-        .unwrap_or_else(|| panic!("{:?}", checked.problems));
+    let cluster = checked.cluster.unwrap_or_else(|| panic!("{:?}", checked.problems));
     StorageModel::from_cluster(&cluster).expect("the plan specifies its storage")
 }
 
@@ -79,21 +77,12 @@ fn s2d_capacity_matches_microsoft_example() {
         assert_eq!(pool.reserve(4), DiskSpace::from_gigabytes(8 * TB));
         pool.usable(0).expect("the drives are known")
     };
-    assert_eq!(
-        usable(Protection::ThreeCopies),
-        DiskSpace::from_gigabytes(40 * TB)
-    );
-    assert_eq!(
-        usable(Protection::DualParity),
-        DiskSpace::from_gigabytes(60 * TB)
-    );
+    assert_eq!(usable(Protection::ThreeCopies), DiskSpace::from_gigabytes(40 * TB));
+    assert_eq!(usable(Protection::DualParity), DiskSpace::from_gigabytes(60 * TB));
     // The reserve is one drive per server, up to four.
     for (servers, reserve) in [(2, 2), (3, 3), (4, 4), (8, 4)] {
         let pool = first_pool(&storage_plan(kind, Protection::TwoCopies, servers, (8, TB)));
-        assert_eq!(
-            pool.reserve(servers),
-            DiskSpace::from_gigabytes(reserve * TB)
-        );
+        assert_eq!(pool.reserve(servers), DiskSpace::from_gigabytes(reserve * TB));
     }
 }
 
@@ -128,17 +117,9 @@ fn nutanix_resilient_capacity_excludes_largest_nodes() {
     assert_eq!(usable(Protection::ThreeCopies, 2), space(12_000));
     let three_nodes = storage_plan(StorageKind::Nutanix, Protection::TwoCopies, 3, (4, 2 * TB));
     let three_nodes = first_pool(&three_nodes);
-    assert_eq!(
-        (three_nodes.usable(0), three_nodes.usable(1)),
-        (space(10_800), space(7_200))
-    );
+    assert_eq!((three_nodes.usable(0), three_nodes.usable(1)), (space(10_800), space(7_200)));
     // Metadata needs three hosts to rebuild, so a second failure is not tolerated.
-    assert_eq!(
-        three_nodes
-            .with_sequential_failures(true)
-            .tolerated_failures(),
-        Some(1)
-    );
+    assert_eq!(three_nodes.with_sequential_failures(true).tolerated_failures(), Some(1));
 }
 
 #[test]
@@ -244,18 +225,12 @@ fn storage_capacity_limits_headroom() {
     // 8 TB raw with two copies at 80% fill gives 3.2 TB, or 2.4 TB after a failure. 1 TB is used.
     // The remaining 1.4 TB are enough for two more VMs of 500 GB.
     let answers = answers(&plan);
-    assert_eq!(
-        (answers.headroom.at_least, answers.headroom.at_most),
-        (2, 2)
-    );
+    assert_eq!((answers.headroom.at_least, answers.headroom.at_most), (2, 2));
     for vm in &mut plan.vms {
         vm.disk = Some(DiskSpace::from_gigabytes(2_000));
     }
     let problems = check(&plan).problems;
-    assert!(
-        problems.iter().any(|problem| problem.code.0 == 1047),
-        "{problems:?}"
-    );
+    assert!(problems.iter().any(|problem| problem.code.0 == 1047), "{problems:?}");
 }
 
 /// Whether all data stays available without the `missing` holders. Tries every layout of the
@@ -276,41 +251,31 @@ pub(super) fn oracle_is_available(pool: &Pool, missing: &[usize]) -> bool {
     let mut domains: Vec<u32> = storage.holders.iter().map(|holder| holder.domain).collect();
     domains.sort_unstable();
     domains.dedup();
-    let max_per_domain = if storage.is_apart_by_domain {
-        (pieces as usize).div_ceil(domains.len())
-    } else {
-        1
-    };
+    let max_per_domain =
+        if storage.is_apart_by_domain { (pieces as usize).div_ceil(domains.len()) } else { 1 };
     let is_valid_layout = |set: &u32| {
         let has_piece = |host: &usize| set >> host & 1 == 1;
         let in_domain = |domain: &u32| {
             let holders = (0..hosts).filter(has_piece);
-            holders
-                .filter(|host| storage.holders[*host].domain == *domain)
-                .count()
+            holders.filter(|host| storage.holders[*host].domain == *domain).count()
         };
         set.count_ones() == pieces
-            && domains
-                .iter()
-                .all(|domain| in_domain(domain) <= max_per_domain)
+            && domains.iter().all(|domain| in_domain(domain) <= max_per_domain)
     };
     // Ceph needs a majority of its monitors, and every host has one.
     if storage.kind == StorageKind::Ceph && 2 * (hosts - missing.len()) <= hosts {
         return false;
     }
     let lost_pieces = |set: u32| missing.iter().filter(|host| set >> **host & 1 == 1).count();
-    (0..1u32 << hosts)
-        .filter(is_valid_layout)
-        .all(|set| lost_pieces(set) <= tolerates)
+    (0..1u32 << hosts).filter(is_valid_layout).all(|set| lost_pieces(set) <= tolerates)
 }
 
 #[test]
 fn availability_matches_brute_force_over_layouts() {
     for seed in test_support::oracle::rotating(2_000) {
         let mut random = Random::new(seed);
-        let sizes: Vec<usize> = (0..2 + random.below(2))
-            .map(|_| 1 + random.below(3) as usize)
-            .collect();
+        let sizes: Vec<usize> =
+            (0..2 + random.below(2)).map(|_| 1 + random.below(3) as usize).collect();
         let hosts: usize = sizes.iter().sum();
         let mut plan = sites(PlatformId::HyperV2022, &sizes);
         let (kind, protection) = match random.below(4) {
@@ -350,10 +315,8 @@ fn availability_matches_brute_force_over_layouts() {
             );
             available_by_count[set.count_ones() as usize] &= is_available;
         }
-        for (failures, expected) in available_by_count
-            .into_iter()
-            .enumerate()
-            .take(pool.storage.units.len())
+        for (failures, expected) in
+            available_by_count.into_iter().enumerate().take(pool.storage.units.len())
         {
             let actual = pool.survives(&[], failures as u32) == Health::Kept;
             assert_eq!(
@@ -373,12 +336,7 @@ fn overfull_pool_counts_as_unavailable() {
     let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (1, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(3 * TB));
-    let warns = |plan: &Plan| {
-        check(plan)
-            .problems
-            .iter()
-            .any(|problem| problem.code.0 == 1047)
-    };
+    let warns = |plan: &Plan| check(plan).problems.iter().any(|problem| problem.code.0 == 1047);
     assert!(warns(&plan));
     assert_eq!(answers(&plan).tolerated(), Some(1));
     plan.vms[0].disk_used = Some(DiskSpace::from_gigabytes(2 * TB));
@@ -457,10 +415,7 @@ fn two_racks_hold_two_copies_or_four() {
     assert_eq!(first_pool(&plan).storage.protection, Protection::FourCopies);
     plan.storage.protection = Some(Protection::ThreeCopies);
     let problems = check(&plan).problems;
-    assert!(
-        problems.iter().any(|problem| problem.code.0 == 1044),
-        "{problems:?}"
-    );
+    assert!(problems.iter().any(|problem| problem.code.0 == 1044), "{problems:?}");
     assert_eq!(first_pool(&plan).storage.protection, Protection::TwoCopies);
     assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
@@ -469,22 +424,13 @@ fn two_racks_hold_two_copies_or_four() {
 #[test]
 fn data_fit_is_monotonic_in_failure_count() {
     for hosts in 3..8 {
-        let mut plan = storage_plan(
-            StorageKind::Ceph,
-            Protection::ThreeCopies,
-            hosts,
-            (4, 2 * TB),
-        );
+        let mut plan = storage_plan(StorageKind::Ceph, Protection::ThreeCopies, hosts, (4, 2 * TB));
         for terabytes in 1..20 {
             plan.vms[0].disk = Some(DiskSpace::from_gigabytes(terabytes * TB));
             let pool = first_pool(&plan);
-            let fits: Vec<bool> = (0..hosts as u32)
-                .map(|failures| pool.data_fits(failures))
-                .collect();
-            assert!(
-                fits.is_sorted_by(|previous, next| previous >= next),
-                "{fits:?}"
-            );
+            let fits: Vec<bool> =
+                (0..hosts as u32).map(|failures| pool.data_fits(failures)).collect();
+            assert!(fits.is_sorted_by(|previous, next| previous >= next), "{fits:?}");
         }
     }
 }

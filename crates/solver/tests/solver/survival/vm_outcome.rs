@@ -31,9 +31,7 @@ fn failure_text(solved: &Answers, host: u32) -> String {
 /// The VM names in a JSON array of names or objects.
 fn vm_names(list: &Value) -> Vec<&str> {
     let entries = list.as_array().unwrap().iter();
-    entries
-        .map(|entry| entry.as_str().or(entry["vm"].as_str()).unwrap())
-        .collect()
+    entries.map(|entry| entry.as_str().or(entry["vm"].as_str()).unwrap()).collect()
 }
 
 /// The answers of a report, with restarts and outages.
@@ -87,10 +85,7 @@ fn vm_is_shut_down_only_for_higher_priority() {
     plan.vms[0].priority = Priority::High;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(6));
     let solved = answers(&plan);
-    wording::check(
-        &failure_text(&solved, 0),
-        &["3", "h0", "h1", "v2", "v4", "v5"],
-    );
+    wording::check(&failure_text(&solved, 0), &["3", "h0", "h1", "v2", "v4", "v5"]);
 }
 
 /// Two 10 GiB hosts each run a 6 GiB VM. The VM without autostart keeps running under every
@@ -128,24 +123,13 @@ fn host_failure_does_not_imply_site_failure() {
     let solved = answers(&plan);
     wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
-    assert_eq!(
-        (&json[0]["verdict"], &json[0]["votes"]),
-        (&"survives".into(), &"kept".into())
-    );
+    assert_eq!((&json[0]["verdict"], &json[0]["votes"]), (&"survives".into(), &"kept".into()));
     let rows = restarts::table(&solved, &solved.placement, EFFORT);
     let events: Vec<(&str, &str)> = rows.iter().map(|row| (&*row.lost, row.what)).collect();
     let stops = "is down: the cluster stops";
     let (site_a, site_b) = ("A (h0)", "B (h1)");
     let (sites, hosts) = events.split_at(4);
-    assert_eq!(
-        sites,
-        [
-            (site_a, stops),
-            (site_a, stops),
-            (site_b, stops),
-            (site_b, stops)
-        ]
-    );
+    assert_eq!(sites, [(site_a, stops), (site_a, stops), (site_b, stops), (site_b, stops)]);
     assert_eq!(hosts, [("h0", "restarts"), ("h1", "restarts")]);
 }
 
@@ -171,12 +155,7 @@ fn restart_summary(scenario: &Value) -> RestartSummary {
     let restarts = scenario["restarts"].as_array().unwrap().iter();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
     let restarts = restarts.map(|entry| (text(&entry["vm"]), text(&entry["host"])));
-    let mut shed: Vec<String> = scenario["shed"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(text)
-        .collect();
+    let mut shed: Vec<String> = scenario["shed"].as_array().unwrap().iter().map(text).collect();
     shed.sort();
     (restarts.collect(), shed)
 }
@@ -206,36 +185,24 @@ fn all_outputs_report_same_restarts() {
         for ((restart_plan, outage), timeline) in plans.iter().zip(outages).zip(&timelines) {
             let host = restart_plan["failedHost"].as_str().unwrap();
             let (restarts, down) = restart_summary(restart_plan);
-            assert!(
-                down.iter().all(|vm| !restarts.contains_key(vm)),
-                "{seed}: {restart_plan}"
-            );
+            assert!(down.iter().all(|vm| !restarts.contains_key(vm)), "{seed}: {restart_plan}");
             // A restart plan is the best case. Everything else follows the platform.
             let (result, cluster) = (&timeline.result, &solved.cluster);
             let expected = result
                 .expected
                 .restarted()
                 .map(|(vm, host)| (cluster.vm_name(vm), cluster.host_name(host)));
-            let mut expected: RestartSummary = (
-                expected.collect(),
-                timeline.shed.all().map(|vm| cluster.vm_name(vm)).collect(),
-            );
+            let mut expected: RestartSummary =
+                (expected.collect(), timeline.shed.all().map(|vm| cluster.vm_name(vm)).collect());
             expected.1.sort();
             if solved.spread_concern().is_none() {
-                assert!(
-                    result.follows_scheduler || (restarts, down) == expected,
-                    "{seed}"
-                );
+                assert!(result.follows_scheduler || (restarts, down) == expected, "{seed}");
                 assert!(
                     restart_plan["verdict"] == "survives" || outage["verdict"] != "survives",
                     "{seed}"
                 );
             }
-            assert_eq!(
-                outage["verdict"],
-                format!("{:?}", result.verdict).to_lowercase(),
-                "{seed}"
-            );
+            assert_eq!(outage["verdict"], format!("{:?}", result.verdict).to_lowercase(), "{seed}");
             if outage["neverStarts"].is_null() {
                 assert_eq!(restart_summary(outage), expected, "{seed}");
             }
@@ -248,19 +215,12 @@ fn all_outputs_report_same_restarts() {
             let from_placement = from_placement.filter(|row| !row.restarts_on.is_empty());
             let from_placement =
                 from_placement.map(|row| (row.vm.clone(), row.restarts_on.clone()));
-            assert_eq!(
-                from_placement.collect::<BTreeMap<_, _>>(),
-                restarts,
-                "{seed}"
-            );
+            assert_eq!(from_placement.collect::<BTreeMap<_, _>>(), restarts, "{seed}");
             restarting += restarts.len();
             shed += down.len();
         }
     }
-    assert!(
-        restarting > 100 && shed > 10,
-        "{restarting} restart, {shed} do not"
-    );
+    assert!(restarting > 100 && shed > 10, "{restarting} restart, {shed} do not");
 }
 
 /// v0 (10 GiB) does not fit with v1 (8 GiB) on a 16 GiB host. The text gives a VM count only if the

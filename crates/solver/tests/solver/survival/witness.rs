@@ -31,21 +31,12 @@ fn witness_host_failure_costs_two_votes() {
     let quorum = &result.ground.quorum;
     // The failure of h1 costs two of five votes, or three together with another host.
     assert_eq!(quorum.tolerated_failures(), Some(1));
-    assert_eq!(
-        quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(2)]),
-        Health::Kept
-    );
-    assert_eq!(
-        quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(1)]),
-        Health::Lost
-    );
+    assert_eq!(quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(2)]), Health::Kept);
+    assert_eq!(quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(1)]), Health::Lost);
     // While h1 is patched, no host may fail. While another host is patched, h1 must not fail.
     assert_eq!(quorum.survives(&[HostIndex(1)], 1), Health::Lost);
     assert_eq!(quorum.survives(&[HostIndex(0)], 1), Health::Lost);
-    assert_eq!(
-        quorum.after_failure_of(&[HostIndex(0)], &[HostIndex(2)]),
-        Health::Kept
-    );
+    assert_eq!(quorum.after_failure_of(&[HostIndex(0)], &[HostIndex(2)]), Health::Kept);
 }
 
 #[test]
@@ -65,10 +56,7 @@ fn witness_host_is_patched_alone() {
     let on_h1 = WitnessPlace::FaultDomain("h1".to_owned());
     assert_eq!(wave_size_and_tolerance(on_h1), (Some(1), Some(0)));
     // With the share in a third location, three of five votes remain while two hosts are down.
-    assert_eq!(
-        wave_size_and_tolerance(WitnessPlace::Elsewhere),
-        (Some(1), Some(1))
-    );
+    assert_eq!(wave_size_and_tolerance(WitnessPlace::Elsewhere), (Some(1), Some(1)));
 }
 
 /// Two hosts, with the share on the second. If that host fails, only one of three votes remains.
@@ -79,10 +67,8 @@ fn survivor_restarts_nothing_without_quorum() {
     plan.hosts.truncate(2);
     let result = answers(&plan);
     let outages = timelines(&plan, &result, Effort::INTERACTIVE);
-    let stops: Vec<bool> = outages
-        .iter()
-        .map(|outage| outage.restarts == Err(NeverStarts::NoMajority))
-        .collect();
+    let stops: Vec<bool> =
+        outages.iter().map(|outage| outage.restarts == Err(NeverStarts::NoMajority)).collect();
     assert_eq!(stops, [false, true]);
     for times in &result.migration {
         assert_eq!(times.unplanned, Err(StaysDown::ClusterMayStop));

@@ -34,22 +34,10 @@ fn cluster(platform: PlatformId, hosts: u32, vms: u32) -> Plan {
 fn warns_above_hyper_v_cluster_limits() {
     let at_limit = cluster(PlatformId::HyperV2008R2, 16, 1000);
     assert_eq!(limit_codes(&at_limit), NONE);
-    assert_eq!(
-        limit_codes(&cluster(PlatformId::HyperV2008R2, 17, 1000)),
-        [2001]
-    );
-    assert_eq!(
-        limit_codes(&cluster(PlatformId::HyperV2008R2, 16, 1001)),
-        [2002]
-    );
-    assert_eq!(
-        limit_codes(&cluster(PlatformId::HyperV2012, 64, 8000)),
-        NONE
-    );
-    assert_eq!(
-        limit_codes(&cluster(PlatformId::HyperV2012, 65, 8001)),
-        [2001, 2002]
-    );
+    assert_eq!(limit_codes(&cluster(PlatformId::HyperV2008R2, 17, 1000)), [2001]);
+    assert_eq!(limit_codes(&cluster(PlatformId::HyperV2008R2, 16, 1001)), [2002]);
+    assert_eq!(limit_codes(&cluster(PlatformId::HyperV2012, 64, 8000)), NONE);
+    assert_eq!(limit_codes(&cluster(PlatformId::HyperV2012, 65, 8001)), [2001, 2002]);
 }
 
 /// The largest VM count that causes no limit warning, found by bisection.
@@ -73,11 +61,7 @@ fn vm_limits_match_microsoft_tables() {
         (total, total / (nodes - 1))
     };
     assert_eq!(
-        [
-            limits_of_2008_r2(2),
-            limits_of_2008_r2(3),
-            limits_of_2008_r2(4)
-        ],
+        [limits_of_2008_r2(2), limits_of_2008_r2(3), limits_of_2008_r2(4)],
         [(384, 384), (768, 384), (1000, 333)]
     );
     let average = [250, 200, 166, 142, 125, 111, 100, 90, 83, 76, 71, 66];
@@ -130,10 +114,7 @@ fn twenty_two_vms_are_too_many_for_a_drive_letter_each() {
     // Shared volumes came with 2008 R2.
     let action = |plan: &Plan| {
         let mut problems = check(plan).problems.into_iter();
-        problems
-            .find(|problem| problem.code.0 == 2005)
-            .unwrap()
-            .action
+        problems.find(|problem| problem.code.0 == 2005).unwrap().action
     };
     let before = action(&plan);
     plan.platform = PlatformId::HyperV2008R2;
@@ -183,19 +164,10 @@ fn warns_about_oversized_hosts_and_vms() {
     };
     let r2 = PlatformId::HyperV2012R2;
     assert_eq!(limit_codes(&sized(r2, (320, 4096), (64, 1024))), NONE);
-    assert_eq!(
-        limit_codes(&sized(r2, (321, 4097), (65, 1025))),
-        [2007, 2008, 2009, 2010]
-    );
+    assert_eq!(limit_codes(&sized(r2, (321, 4097), (65, 1025))), [2007, 2008, 2009, 2010]);
     // Windows Server 2016 supports these sizes, and no limits are known for vSphere 6.
-    assert_eq!(
-        limit_codes(&sized(PlatformId::HyperV2016, (321, 4097), (65, 1025))),
-        NONE
-    );
-    assert_eq!(
-        limit_codes(&sized(PlatformId::Vsphere6, (60_000, 4097), (60_000, 4000))),
-        NONE
-    );
+    assert_eq!(limit_codes(&sized(PlatformId::HyperV2016, (321, 4097), (65, 1025))), NONE);
+    assert_eq!(limit_codes(&sized(PlatformId::Vsphere6, (60_000, 4097), (60_000, 4000))), NONE);
     let old = sized(PlatformId::HyperV2008, (64, 512), (5, 64));
     wording::check(&check(&old).problems[0].cause, &["v0", "5", "2008", "4"]);
     let mut dynamic = sized(r2, (64, 4096), (4, 16));
@@ -247,10 +219,7 @@ fn azure_local_host_limit_depends_on_cluster_type() {
     assert_eq!(limit_codes(&zones([4, 4])), NONE);
     assert_eq!(limit_codes(&zones([5, 5])), [2001]);
     let problems = check(&zones([5, 5])).problems;
-    let warning = problems
-        .iter()
-        .find(|problem| problem.code.0 == 2001)
-        .unwrap();
+    let warning = problems.iter().find(|problem| problem.code.0 == 2001).unwrap();
     wording::check(&warning.cause, &["10", "16", "8", "64"]);
 }
 
@@ -267,14 +236,8 @@ fn warns_about_disk_witness_with_storage_pool() {
         assert_eq!(codes_for(platform, pool, Some(Witness::Cloud)), NONE);
         assert_eq!(codes_for(platform, pool, None), NONE);
     }
-    assert_eq!(
-        codes_for(PlatformId::AzureLocal, None, Some(Witness::Disk)),
-        [2004]
-    );
-    assert_eq!(
-        codes_for(PlatformId::HyperV2019, None, Some(Witness::Disk)),
-        NONE
-    );
+    assert_eq!(codes_for(PlatformId::AzureLocal, None, Some(Witness::Disk)), [2004]);
+    assert_eq!(codes_for(PlatformId::HyperV2019, None, Some(Witness::Disk)), NONE);
 }
 
 /// A 16-core host without a thread count may have 32 logical processors. 2008 R2 allows 8 vCPUs for
@@ -330,30 +293,12 @@ fn hosts_and_vms_of_other_platforms_have_limits() {
         )
     };
     let tib = |number: u64| Some(number << 10);
-    assert_eq!(
-        sizes(PlatformId::AzureLocal),
-        (Some(512), tib(24), Some(1024), tib(240))
-    );
-    assert_eq!(
-        sizes(PlatformId::Vsphere7),
-        (Some(768), tib(24), Some(768), tib(24))
-    );
-    assert_eq!(
-        sizes(PlatformId::Vsphere8),
-        (Some(896), tib(24), Some(768), tib(24))
-    );
-    assert_eq!(
-        sizes(PlatformId::XenServer8),
-        (Some(960), None, Some(64), Some(1536))
-    );
-    assert_eq!(
-        sizes(PlatformId::XcpNg),
-        (Some(960), tib(6), Some(128), tib(8))
-    );
-    assert_eq!(
-        sizes(PlatformId::NutanixAhv),
-        (None, None, None, Some(4608))
-    );
+    assert_eq!(sizes(PlatformId::AzureLocal), (Some(512), tib(24), Some(1024), tib(240)));
+    assert_eq!(sizes(PlatformId::Vsphere7), (Some(768), tib(24), Some(768), tib(24)));
+    assert_eq!(sizes(PlatformId::Vsphere8), (Some(896), tib(24), Some(768), tib(24)));
+    assert_eq!(sizes(PlatformId::XenServer8), (Some(960), None, Some(64), Some(1536)));
+    assert_eq!(sizes(PlatformId::XcpNg), (Some(960), tib(6), Some(128), tib(8)));
+    assert_eq!(sizes(PlatformId::NutanixAhv), (None, None, None, Some(4608)));
     assert_eq!(sizes(PlatformId::Proxmox), (None, None, None, None));
     let hosts = |platform: PlatformId| platform.facts().hosts_per_cluster.value;
     assert_eq!(hosts(PlatformId::KvmPacemaker), Some(32));
@@ -371,10 +316,7 @@ fn mtu_must_be_576_to_65535_bytes() {
         let problems = check(&plan).problems;
         problems.iter().any(|problem| problem.code.0 == 1031)
     };
-    assert_eq!(
-        [575, 576, 65_535, 65_536].map(warns),
-        [true, false, false, true]
-    );
+    assert_eq!([575, 576, 65_535, 65_536].map(warns), [true, false, false, true]);
 }
 
 #[test]

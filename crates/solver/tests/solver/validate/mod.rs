@@ -17,25 +17,14 @@ fn detects_mixed_currencies_in_any_notation() {
         let problems = check(&plan).problems;
         problems.iter().any(|problem| problem.code.0 == 1058)
     };
-    for mixed in [
-        "EUR/USD",
-        "eur/usd",
-        "euro and dollar",
-        "€ + $",
-        "CHF, Pfund or pound",
-        "EUR or THB",
-    ] {
+    for mixed in
+        ["EUR/USD", "eur/usd", "euro and dollar", "€ + $", "CHF, Pfund or pound", "EUR or THB"]
+    {
         assert!(warns(mixed), "{mixed}");
     }
-    for single in [
-        "EUR",
-        "eur",
-        "US dollars",
-        "EUR (€)",
-        "thousand euros",
-        "ABC",
-        "EUR (VAT excluded)",
-    ] {
+    for single in
+        ["EUR", "eur", "US dollars", "EUR (€)", "thousand euros", "ABC", "EUR (VAT excluded)"]
+    {
         assert!(!warns(single), "{single}");
     }
 }
@@ -48,13 +37,8 @@ fn last_listed_error_counts_omitted_ones() {
     // eighth's text.
     let eighth_error = |hosts: usize| {
         let problems = check(&simple_plan(&vec![0; hosts], &[])).problems;
-        let mut memory_errors = problems
-            .into_iter()
-            .filter(|problem| problem.code.0 == 1008);
-        (
-            memory_errors.by_ref().take(7).count(),
-            memory_errors.next().unwrap().cause,
-        )
+        let mut memory_errors = problems.into_iter().filter(|problem| problem.code.0 == 1008);
+        (memory_errors.by_ref().take(7).count(), memory_errors.next().unwrap().cause)
     };
     let (complete, truncated) = (eighth_error(8), eighth_error(9));
     assert_eq!((complete.0, truncated.0), (7, 7));

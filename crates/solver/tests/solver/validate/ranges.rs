@@ -10,10 +10,7 @@ use test_support::simple::simple_plan;
 /// Asserts that these settings cause exactly the expected warnings, given as `(code, field path)`.
 #[track_caller]
 fn assert_warnings(operations: Operations, expected: &[(&str, &str)]) {
-    let plan = Plan {
-        operations,
-        ..simple_plan(&[16, 16], &[(4, 0)])
-    };
+    let plan = Plan { operations, ..simple_plan(&[16, 16], &[(4, 0)]) };
     let problems = validate::check(&plan).problems;
     let actual: Vec<String> = problems
         .iter()
@@ -22,10 +19,8 @@ fn assert_warnings(operations: Operations, expected: &[(&str, &str)]) {
             format!("{} {:?}", problem.code, problem.place)
         })
         .collect();
-    let expected: Vec<String> = expected
-        .iter()
-        .map(|(code, field)| format!("{code} Field({field:?})"))
-        .collect();
+    let expected: Vec<String> =
+        expected.iter().map(|(code, field)| format!("{code} Field({field:?})")).collect();
     assert_eq!(actual, expected);
 }
 
@@ -52,21 +47,13 @@ fn warns_about_zero_and_excessive_values() {
             ("E1033", "operations.storageReadMegabytesPerSecond"),
         ],
     );
-    let excessive_share = Operations {
-        boot_storage_share: Some(Percent::new(101)),
-        ..Operations::default()
-    };
-    assert_warnings(
-        excessive_share,
-        &[("E1034", "operations.bootStoragePercent")],
-    );
+    let excessive_share =
+        Operations { boot_storage_share: Some(Percent::new(101)), ..Operations::default() };
+    assert_warnings(excessive_share, &[("E1034", "operations.bootStoragePercent")]);
     let excessive_patching = Operations {
         patches_per_year: Some(366),
         patch_minutes: Some(1_440),
         ..Operations::default()
     };
-    assert_warnings(
-        excessive_patching,
-        &[("E1035", "operations.patchesPerYear")],
-    );
+    assert_warnings(excessive_patching, &[("E1035", "operations.patchesPerYear")]);
 }

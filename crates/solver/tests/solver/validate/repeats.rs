@@ -24,27 +24,11 @@ fn repeats_are_one_warning_that_names_three_and_counts_the_rest() {
     let host = |name: &str| vec![name.to_owned()];
     let huge = VmMemory::Static(Memory::from_gib(100));
     assert_one_warning(1005, &|plan, vm| plan.vms[vm].count = 0, "0");
-    assert_one_warning(
-        1013,
-        &|plan, vm| plan.vms[vm].current_hosts = host("gone"),
-        "gone",
-    );
-    assert_one_warning(
-        1015,
-        &|plan, vm| plan.vms[vm].preferred_owners = host("gone"),
-        "gone",
-    );
+    assert_one_warning(1013, &|plan, vm| plan.vms[vm].current_hosts = host("gone"), "gone");
+    assert_one_warning(1015, &|plan, vm| plan.vms[vm].preferred_owners = host("gone"), "gone");
     assert_one_warning(1017, &|plan, vm| plan.vms[vm].memory = huge, "100");
-    assert_one_warning(
-        1022,
-        &|plan, _| plan.hosts[0].state = HostState::Maintenance,
-        "h0",
-    );
-    assert_one_warning(
-        1023,
-        &|plan, vm| plan.vms[vm].possible_owners = host("h1"),
-        "h0",
-    );
+    assert_one_warning(1022, &|plan, _| plan.hosts[0].state = HostState::Maintenance, "h0");
+    assert_one_warning(1023, &|plan, vm| plan.vms[vm].possible_owners = host("h1"), "h0");
     let bound_to_offline = |plan: &mut Plan, vm: usize| {
         plan.hosts[0].state = HostState::Offline;
         plan.vms[vm].host_bound = true;

@@ -47,10 +47,7 @@ pub fn balance(balance: &Balance) -> TextSection {
         )
     });
     let headline = headline + &cpu_note;
-    let rows = balance
-        .levels
-        .iter()
-        .map(|level| threshold_row(balance, level));
+    let rows = balance.levels.iter().map(|level| threshold_row(balance, level));
     let table = Table::new(
         "Moves for each load threshold",
         [
@@ -66,10 +63,7 @@ pub fn balance(balance: &Balance) -> TextSection {
     let note = "Windows Server balances at 80% by default, and optionally at 70% or 60%. Load is VM memory, or vCPUs \
      if the plan has a vCPU-to-core limit. Moves are recommended only if the cluster tolerates as many \
      failures afterward and no check gets worse.";
-    TextSection {
-        headline,
-        blocks: vec![Block::Table(table), method_note(note)],
-    }
+    TextSection { headline, blocks: vec![Block::Table(table), method_note(note)] }
 }
 
 /// States the result of the moves for one load threshold.
@@ -79,10 +73,9 @@ fn describe_moves(level: &Level) -> String {
         (0, _) => format!(
             "No moves were found that bring a host below {percent}% without making the cluster less safe."
         ),
-        (count, 0) => format!(
-            "Moving {} would bring every host to {percent}% or less.",
-            vms(count)
-        ),
+        (count, 0) => {
+            format!("Moving {} would bring every host to {percent}% or less.", vms(count))
+        }
         (count, still_above) => format!(
             "Moving {} would leave {} above {percent}%.",
             vms(count),
@@ -92,10 +85,7 @@ fn describe_moves(level: &Level) -> String {
 }
 
 fn move_count(level: &Level) -> u64 {
-    level
-        .moves
-        .as_ref()
-        .map_or(0, |moves| moves.steps.len() as u64)
+    level.moves.as_ref().map_or(0, |moves| moves.steps.len() as u64)
 }
 
 fn threshold_row(balance: &Balance, level: &Level) -> Row {
@@ -110,20 +100,15 @@ fn threshold_row(balance: &Balance, level: &Level) -> Row {
     };
     let tolerance = match level.survives {
         None => cannot_run_reason(&balance.cluster).to_owned(),
-        Some(0) => format!(
-            "at risk if 1 {} fails",
-            FailureModel::from_cluster(&balance.cluster).noun(1)
-        ),
-        Some(count) => format!(
-            "survives any {}",
-            FailureModel::from_cluster(&balance.cluster).failures(count)
-        ),
+        Some(0) => {
+            format!("at risk if 1 {} fails", FailureModel::from_cluster(&balance.cluster).noun(1))
+        }
+        Some(count) => {
+            format!("survives any {}", FailureModel::from_cluster(&balance.cluster).failures(count))
+        }
     };
     Row {
-        details: level
-            .moves
-            .as_ref()
-            .map(|moves| move_details(&balance.cluster, moves)),
+        details: level.moves.as_ref().map(|moves| move_details(&balance.cluster, moves)),
         changed: level.plan.clone().map(Box::new),
         ..Row::from(vec![
             Cell::from(format!("{}%", level.percent)),

@@ -15,21 +15,15 @@ use crate::units::excerpt;
 /// Describes the effect on the plan's slowest VM and on the slowest of `selected_groups`, a sorted
 /// list of VM group indices. Both plans must have the same groups.
 pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSection {
-    let environments = [
-        Environment::from_plan(before),
-        Environment::from_plan(after),
-    ];
+    let environments = [Environment::from_plan(before), Environment::from_plan(after)];
     let slowest_first = slowest(&migration_times(after));
-    let live = slowest_first
-        .iter()
-        .filter_map(|index| after.vms.get(*index));
+    let live = slowest_first.iter().filter_map(|index| after.vms.get(*index));
     let live =
         live.filter_map(|group| environments[1].live(&VmInputs::from_group(group, after.platform)));
     let headline = headline(&environments[1], live);
     let slowest_overall = slowest_first.first();
-    let slowest_selected = slowest_first
-        .iter()
-        .find(|index| selected_groups.binary_search(index).is_ok());
+    let slowest_selected =
+        slowest_first.iter().find(|index| selected_groups.binary_search(index).is_ok());
     let mut rows = Vec::new();
     for index in slowest_overall
         .into_iter()
@@ -52,22 +46,13 @@ pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSec
                 counted(count as u64, "group", "groups")
             ),
         },
-        [
-            "VM (migrating alone)",
-            "Live migration",
-            "Total time",
-            "Downtime",
-        ],
+        ["VM (migrating alone)", "Live migration", "Total time", "Downtime"],
         rows,
     );
     let times_sentence = slowest_overall.and_then(|index| {
         let [old, new] = [before, after].map(|plan| plan.vms.get(*index));
         let old = ranges::live(&environments[0], old?);
-        Some(describe_times(
-            new?,
-            old,
-            ranges::live(&environments[1], new?)?,
-        ))
+        Some(describe_times(new?, old, ranges::live(&environments[1], new?)?))
     });
     TextSection {
         headline: [Some(headline), times_sentence]
@@ -91,10 +76,8 @@ fn describe_times(
         }
         _ => String::new(),
     };
-    let (total, downtime) = (
-        previous_time(|ranges| &ranges.total),
-        previous_time(|ranges| &ranges.downtime),
-    );
+    let (total, downtime) =
+        (previous_time(|ranges| &ranges.total), previous_time(|ranges| &ranges.downtime));
     format!(
         "The slowest, {}, takes {}{total}, with {} of downtime{downtime}.",
         excerpt(&group.name),

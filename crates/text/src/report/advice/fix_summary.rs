@@ -19,25 +19,15 @@ use crate::units::Memory;
 pub fn result_label(action: &Action) -> String {
     let after = &action.then;
     let (label, answers) = (&after.summary.label, &after.answers);
-    let concerns = after
-        .summary
-        .concerns()
-        .map(|check| check.kind.word().phrase);
+    let concerns = after.summary.concerns().map(|check| check.kind.word().phrase);
     let concerns = list(concerns, usize::MAX);
     if !concerns.is_empty() {
         return format!("{label} ({concerns})");
     }
-    match action
-        .beyond_target()
-        .filter(|summary| summary.status.recovers())
-    {
+    match action.beyond_target().filter(|summary| summary.status.recovers()) {
         Some(_) => format!(
             "{label}, and tolerates {}",
-            counted(
-                u64::from(answers.cluster.failures) + 1,
-                "failure",
-                "failures"
-            )
+            counted(u64::from(answers.cluster.failures) + 1, "failure", "failures")
         ),
         None => label.clone(),
     }
@@ -58,15 +48,10 @@ pub fn duration_sentence(action: &Action) -> Option<String> {
 pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
     let current = &advice.now;
     let limits = current.limits.iter().take(1);
-    let mut notes: Vec<String> = limits
-        .map(|problem| format!("{} {}", problem.cause, problem.action))
-        .collect();
+    let mut notes: Vec<String> =
+        limits.map(|problem| format!("{} {}", problem.cause, problem.action)).collect();
     notes.extend(reservation_note(advice));
-    if advice
-        .actions
-        .iter()
-        .any(|action| action.then.improves_on(current))
-    {
+    if advice.actions.iter().any(|action| action.then.improves_on(current)) {
         return notes;
     }
     if let Some(partial) = &advice.partial {
@@ -78,15 +63,10 @@ pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
     } else if !current.summary.status.recovers() {
         notes.extend(verdict(&current.answers, &current.answers.levels).next);
     }
-    notes.extend(
-        current
-            .lacks
-            .iter()
-            .filter_map(|deficiency| match deficiency {
-                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
-                _ => None,
-            }),
-    );
+    notes.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
+        Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
+        _ => None,
+    }));
     notes
 }
 
@@ -110,10 +90,8 @@ pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
 /// Names the platform's own setting that keeps capacity free, if the fixes rely on where it is free.
 pub(super) fn reservation_note(advice: &RecommendedActions) -> Option<String> {
     let current = &advice.now;
-    let needs_spare = advice
-        .actions
-        .iter()
-        .any(|action| !action.emptied_hosts(&current.answers).is_empty());
+    let needs_spare =
+        advice.actions.iter().any(|action| !action.emptied_hosts(&current.answers).is_empty());
     let platform = current.answers.cluster.platform();
     let note = if platform == PlatformId::NutanixAhv
         && (needs_spare || current.summary.state(CheckKind::Restart) == CheckState::Unconfirmed)

@@ -46,10 +46,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             let prefix = match best.cost() {
                 // The action's own sentence names the month in which it is due.
                 Some(Cost::Later) => "",
-                _ if best
-                    .beyond_target()
-                    .is_some_and(|summary| summary.status.recovers()) =>
-                {
+                _ if best.beyond_target().is_some_and(|summary| summary.status.recovers()) => {
                     "To survive one more failure: "
                 }
                 _ => "Optional: ",
@@ -62,20 +59,15 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
                 };
                 format!("{state} {prefix}{}", sentences(best).join(" "))
             } else {
-                format!(
-                    "{} {prefix}{}",
-                    headline_without_fix(recommendations),
-                    with_status(best)
-                )
+                format!("{} {prefix}{}", headline_without_fix(recommendations), with_status(best))
             }
         }
         None => headline_without_fix(recommendations),
     };
     let mut blocks = Vec::new();
-    for (caption, is_optional) in [
-        ("Fixes, cheapest first", false),
-        ("Optional improvements", true),
-    ] {
+    for (caption, is_optional) in
+        [("Fixes, cheapest first", false), ("Optional improvements", true)]
+    {
         // Number before filtering, so that both tables share one sequence.
         let actions = (1..)
             .zip(&recommendations.actions)
@@ -93,13 +85,9 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
         let rows: Vec<Row> = rows.collect();
         if !rows.is_empty() {
             // Only the first table starts with the current plan for comparison.
-            let unchanged = blocks.is_empty().then(|| {
-                row(
-                    "No change".to_owned(),
-                    current,
-                    current.summary.headline.clone(),
-                )
-            });
+            let unchanged = blocks
+                .is_empty()
+                .then(|| row("No change".to_owned(), current, current.summary.headline.clone()));
             let headers = ["Action", "Status", "Result", "Open issues"];
             blocks.push(Block::Table(Table::new(
                 caption,
@@ -130,11 +118,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
     {
         notes.push("A load balancer may undo moves. For the scripts of fix N, run “headroom export --fix N” with “moves” or “restart-preferences”.".to_owned());
     }
-    if recommendations
-        .actions
-        .iter()
-        .all(|action| action.is_optional(current))
-    {
+    if recommendations.actions.iter().all(|action| action.is_optional(current)) {
         let concerns = current.summary.concerns();
         notes.extend(concerns.map(|check| format!("{}: {}", check.label(), check.reason())));
         if !current.survives(current.answers.cluster.failures) {
@@ -149,10 +133,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         );
     }
     let is_listed = |confirmation: &&Fix| {
-        recommendations
-            .actions
-            .iter()
-            .any(|action| action.fixes.contains(confirmation))
+        recommendations.actions.iter().any(|action| action.fixes.contains(confirmation))
     };
     let unlisted: Vec<String> = recommendations
         .confirmations
@@ -161,10 +142,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
         .map(fix)
         .collect();
     if !unlisted.is_empty() {
-        notes.push(format!(
-            "Some checks are unconfirmed. {}",
-            unlisted.join(" ")
-        ));
+        notes.push(format!("Some checks are unconfirmed. {}", unlisted.join(" ")));
     }
 
     notes
@@ -191,30 +169,21 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
         )),
         (None, SummaryStatus::NotSafe) if exceeds_limit => {
             parts.extend(
-                current
-                    .limits
-                    .first()
-                    .map(|limit| format!("{} {}", limit.cause, limit.action)),
+                current.limits.first().map(|limit| format!("{} {}", limit.cause, limit.action)),
             );
         }
         (None, SummaryStatus::NotSafe | SummaryStatus::Unconfirmed) => {
             parts.push("No fix was found.".to_owned())
         }
         (None, _) if current.lacks.is_empty() => {}
-        (None, _) => parts.push(format!(
-            "No fix was found for the open issues ({}).",
-            open_issues(current)
-        )),
+        (None, _) => {
+            parts.push(format!("No fix was found for the open issues ({}).", open_issues(current)))
+        }
     }
-    parts.extend(
-        current
-            .lacks
-            .iter()
-            .filter_map(|deficiency| match deficiency {
-                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
-                _ => None,
-            }),
-    );
+    parts.extend(current.lacks.iter().filter_map(|deficiency| match deficiency {
+        Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
+        _ => None,
+    }));
     parts.join(" ")
 }
 
@@ -235,11 +204,7 @@ fn describe_result(action: &Action) -> String {
     if let Some(summary) = action.beyond_target() {
         parts.push(format!(
             "For {}, the status is {}.",
-            counted(
-                u64::from(after.answers.cluster.failures) + 1,
-                "failure",
-                "failures"
-            ),
+            counted(u64::from(after.answers.cluster.failures) + 1, "failure", "failures"),
             summary.label
         ));
     }
@@ -251,12 +216,7 @@ fn describe_result(action: &Action) -> String {
 
 fn row(name: String, evaluation: &PlanEvaluation, result: String) -> Row {
     let status = status_cell(&evaluation.summary);
-    Row::from(vec![
-        Cell::from(name),
-        status,
-        result.into(),
-        open_issues(evaluation).into(),
-    ])
+    Row::from(vec![Cell::from(name), status, result.into(), open_issues(evaluation).into()])
 }
 
 /// Lists the failed and unconfirmed checks, and the plan's other deficiencies.
@@ -265,21 +225,16 @@ fn open_issues(evaluation: &PlanEvaluation) -> String {
     let checks = checks.map(|check| format!("{} check", check.label()));
     let storage = evaluation.answers.ground.data.as_ref();
     let disks_fit = storage.is_some_and(|storage| storage.data_fits(0));
-    let deficiencies = evaluation
-        .lacks
-        .iter()
-        .filter_map(|deficiency| match deficiency {
-            // The rules check reports it.
-            Deficiency::Rules => None,
-            Deficiency::DiskSpace if disks_fit => {
-                Some("free space to rebuild lost copies".to_owned())
-            }
-            Deficiency::DiskSpace => Some("space for the disks of all VMs".to_owned()),
-            Deficiency::Night => Some("too many hosts are patched simultaneously".to_owned()),
-            Deficiency::Danger { code, title, .. } => {
-                Some(format!("readiness check {code}, “{title}”"))
-            }
-        });
+    let deficiencies = evaluation.lacks.iter().filter_map(|deficiency| match deficiency {
+        // The rules check reports it.
+        Deficiency::Rules => None,
+        Deficiency::DiskSpace if disks_fit => Some("free space to rebuild lost copies".to_owned()),
+        Deficiency::DiskSpace => Some("space for the disks of all VMs".to_owned()),
+        Deficiency::Night => Some("too many hosts are patched simultaneously".to_owned()),
+        Deficiency::Danger { code, title, .. } => {
+            Some(format!("readiness check {code}, “{title}”"))
+        }
+    });
     let issues: Vec<String> = checks.chain(deficiencies).collect();
     match issues.as_slice() {
         [] => "none".to_owned(),

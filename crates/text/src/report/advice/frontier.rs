@@ -32,10 +32,7 @@ pub fn frontier(failure_model: FailureModel, frontier: &Frontier) -> TextSection
     };
     let tooltip = |point: &Point| {
         let first_count = vms(point.first.into());
-        format!(
-            "{first_count} of {first_size}, plus {} of {second_size}",
-            second_count(point)
-        )
+        format!("{first_count} of {first_size}, plus {} of {second_size}", second_count(point))
     };
     let chart_block = chart::frontier::frontier(frontier, tooltip).map(|drawing| {
         Block::Picture(Drawing {
@@ -45,19 +42,13 @@ pub fn frontier(failure_model: FailureModel, frontier: &Frontier) -> TextSection
             ..drawing
         })
     });
-    let headers = [
-        &format!("VMs of {first_size}"),
-        &*format!("Plus VMs of {second_size}"),
-    ];
+    let headers = [&format!("VMs of {first_size}"), &*format!("Plus VMs of {second_size}")];
     let caption = format!("Combinations that fit {condition}");
     let table = Table::new(caption, headers, frontier.points.iter().map(row));
     let note = "In a range, the lower number is proved to fit, and more than the upper number cannot fit. Existing \
      VMs may have to move.";
     let rest = [Block::Table(table), method_note(note)];
-    TextSection {
-        headline,
-        blocks: chart_block.into_iter().chain(rest).collect(),
-    }
+    TextSection { headline, blocks: chart_block.into_iter().chain(rest).collect() }
 }
 
 /// The row for a combination, with the reason for its limit as details.
@@ -75,11 +66,7 @@ fn row(point: &Point) -> Row {
             None => String::new(),
         },
     };
-    row_with_reason(
-        vec![count(point.first.into()), second_count(point)],
-        "Limit",
-        reason,
-    )
+    row_with_reason(vec![count(point.first.into()), second_count(point)], "Limit", reason)
 }
 
 /// Formats how many VMs of the second size fit, as `41` or the range `38–41`.

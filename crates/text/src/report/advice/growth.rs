@@ -30,15 +30,11 @@ pub fn growth(
     let months = &growth.months;
     let with_extra_host =
         alternatives.and_then(|alternatives| Some(&alternatives.one_more.as_ref()?.1));
-    let chart_block = runway(growth, with_extra_host, |month, capacity| {
-        month_tooltip(growth, month, capacity)
-    });
+    let chart_block =
+        runway(growth, with_extra_host, |month, capacity| month_tooltip(growth, month, capacity));
     let chart_block = chart_block.map(|drawing| {
         Block::Picture(Drawing {
-            title: format!(
-                "Free capacity {}",
-                tolerance_condition(failure_model, growth.failures)
-            ),
+            title: format!("Free capacity {}", tolerance_condition(failure_model, growth.failures)),
             ..drawing
         })
     });
@@ -52,11 +48,7 @@ pub fn growth(
         } else {
             format!("Not all VMs fit. {}", why_too_few(Some(bound)))
         };
-        rows.push(vec![
-            month_label(bound.number),
-            count(growth.vms_in(bound.number)),
-            result,
-        ]);
+        rows.push(vec![month_label(bound.number), count(growth.vms_in(bound.number)), result]);
     }
     let caption = format!(
         "Growth of {} a month, {}",
@@ -71,10 +63,7 @@ pub fn growth(
     let mut rest = vec![Block::Table(table)];
     rest.extend(scenarios);
     rest.extend(growth.verified.iter().map(|(month, outcome)| {
-        Block::Note(format!(
-            "Month {month} was assessed with all checks. {}",
-            describe(outcome)
-        ))
+        Block::Note(format!("Month {month} was assessed with all checks. {}", describe(outcome)))
     }));
     rest.push(method_note(note));
     TextSection {
@@ -93,11 +82,7 @@ fn scenario_table(
     forecasts.sort_by_key(|growth| growth.failures);
     let row = |condition: String, growth: &Growth| {
         let last_month = growth.months.below.as_ref().map(|bound| bound.number);
-        let full_month = growth
-            .months
-            .above
-            .as_ref()
-            .map(|bound| month_label(bound.number));
+        let full_month = growth.months.above.as_ref().map(|bound| month_label(bound.number));
         let duration = match last_month {
             Some(0) => "less than 1 month".to_owned(),
             Some(months) => counted(months.into(), "month", "months"),
@@ -113,44 +98,28 @@ fn scenario_table(
             (Some(last), _) => format!("{duration}{}", location_condition(last)),
             (None, _) => duration,
         };
-        vec![
-            condition,
-            duration,
-            full_month.unwrap_or_else(|| "unknown".to_owned()),
-        ]
+        vec![condition, duration, full_month.unwrap_or_else(|| "unknown".to_owned())]
     };
     let mut rows: Vec<Vec<String>> = forecasts
         .into_iter()
         .map(|growth| {
-            row(
-                capitalized(&tolerance_condition(failure_model, growth.failures)),
-                growth,
-            )
+            row(capitalized(&tolerance_condition(failure_model, growth.failures)), growth)
         })
         .collect();
     if let Some((template, growth)) = &alternatives.one_more {
         let size = words::exact_memory(template.memory);
         let scenario = tolerance_condition(failure_model, growth.failures);
-        rows.push(row(
-            format!("With 1 more host of {size}, {scenario}"),
-            growth,
-        ));
+        rows.push(row(format!("With 1 more host of {size}, {scenario}"), growth));
     }
-    Table::new(
-        "Forecast by scenario",
-        ["Scenario", "Capacity lasts", "Full in month"],
-        rows,
-    )
+    Table::new("Forecast by scenario", ["Scenario", "Capacity lasts", "Full in month"], rows)
 }
 
 /// The reason why a month fails on quorum or storage. `None` if both survive, or if capacity is
 /// also insufficient.
 fn quorum_or_storage_reason(bound: &BracketEnd) -> Option<String> {
     let trial = &bound.tried;
-    let (quorum_and_storage, failures) = (
-        QuorumAndStorage::from_cluster(&trial.cluster),
-        trial.cluster.failures,
-    );
+    let (quorum_and_storage, failures) =
+        (QuorumAndStorage::from_cluster(&trial.cluster), trial.cluster.failures);
     let is_full =
         matches!(trial.answer, Answer::Impossible(_)) || !trial.disks_fit_without_failures();
     let is_lost = quorum_and_storage.after(failures).overall() == Health::Lost;
@@ -160,16 +129,13 @@ fn quorum_or_storage_reason(bound: &BracketEnd) -> Option<String> {
 /// A trailing `, if …` clause if the result depends on an unspecified witness or storage location,
 /// or else empty.
 fn location_condition(bound: &BracketEnd) -> String {
-    let (quorum_and_storage, failures) = (
-        QuorumAndStorage::from_cluster(&bound.tried.cluster),
-        bound.tried.cluster.failures,
-    );
+    let (quorum_and_storage, failures) =
+        (QuorumAndStorage::from_cluster(&bound.tried.cluster), bound.tried.cluster.failures);
     let health = quorum_and_storage.after(failures);
     match health.overall() {
-        Health::IfElsewhere => format!(
-            ", if {}",
-            location_requirement(&quorum_and_storage, health, failures)
-        ),
+        Health::IfElsewhere => {
+            format!(", if {}", location_requirement(&quorum_and_storage, health, failures))
+        }
         Health::Kept | Health::Lost => String::new(),
     }
 }
@@ -183,10 +149,9 @@ fn month_tooltip(growth: &Growth, number: u32, capacity: MonthCapacity) -> Strin
     let vm_count = vms(growth.vms_in(number));
     match capacity {
         MonthCapacity::Left(0) => format!("{when} {vm_count}, all VMs fit."),
-        MonthCapacity::Left(headroom) => format!(
-            "{when} {vm_count}, at least {} more would fit.",
-            count(headroom)
-        ),
+        MonthCapacity::Left(headroom) => {
+            format!("{when} {vm_count}, at least {} more would fit.", count(headroom))
+        }
         MonthCapacity::Undecided => {
             format!("{when} {vm_count}, the search could not decide whether all VMs fit.")
         }
@@ -220,11 +185,7 @@ pub(super) fn headline(failure_model: FailureModel, growth: &Growth) -> String {
 /// States how long capacity lasts, from the last month proved to fit and the first proved not to.
 fn capacity_sentence(failure_model: FailureModel, growth: &Growth) -> String {
     let condition = tolerance_condition(failure_model, growth.failures);
-    let best_case = if growth.limiting_check.is_some() {
-        " and in the best case"
-    } else {
-        ""
-    };
+    let best_case = if growth.limiting_check.is_some() { " and in the best case" } else { "" };
     let rate = format!("At {} growth a month{best_case},", growth.per_month);
     let vms_at = |bound: &BracketEnd| vms(growth.vms_in(bound.number));
     match (&growth.months.below, &growth.months.above) {

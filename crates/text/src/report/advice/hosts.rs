@@ -40,25 +40,14 @@ pub fn describe_needed(analysis: &Analysis) -> Option<TextSection> {
 
 /// Describes the hosts to buy, with one entry of `purchases` per number of failures.
 pub fn hosts(failure_model: FailureModel, purchases: &[Purchases]) -> TextSection {
-    let sentences: Vec<String> = purchases
-        .iter()
-        .map(|purchase| describe_purchase(failure_model, purchase))
-        .collect();
-    let with_classes = purchases
-        .iter()
-        .filter(|purchase| !purchase.classes.is_empty());
-    let mut blocks: Vec<Block> = with_classes
-        .clone()
-        .map(|purchase| Block::Table(table(failure_model, purchase)))
-        .collect();
-    let alternatives = purchases
-        .iter()
-        .flat_map(|purchase| alternatives(failure_model, purchase));
+    let sentences: Vec<String> =
+        purchases.iter().map(|purchase| describe_purchase(failure_model, purchase)).collect();
+    let with_classes = purchases.iter().filter(|purchase| !purchase.classes.is_empty());
+    let mut blocks: Vec<Block> =
+        with_classes.clone().map(|purchase| Block::Table(table(failure_model, purchase))).collect();
+    let alternatives = purchases.iter().flat_map(|purchase| alternatives(failure_model, purchase));
     blocks.extend(alternatives.map(Block::Note));
-    if let Some(purchase) = with_classes
-        .clone()
-        .find(|purchase| purchase.other_classes > 0)
-    {
+    if let Some(purchase) = with_classes.clone().find(|purchase| purchase.other_classes > 0) {
         let others = counted(purchase.other_classes as u64, "class", "classes");
         blocks.push(Block::Note(format!(
             "Only the largest host classes are shown ({others} omitted)."
@@ -67,10 +56,7 @@ pub fn hosts(failure_model: FailureModel, purchases: &[Purchases]) -> TextSectio
     if let Some(first) = with_classes.clone().next() {
         blocks.push(method_note(assumptions(&first.now.cluster)));
     }
-    TextSection {
-        headline: sentences.join(" "),
-        blocks,
-    }
+    TextSection { headline: sentences.join(" "), blocks }
 }
 
 /// The method note, with the assumptions about new hosts and CPU.
@@ -115,11 +101,7 @@ fn describe_cheapest(failure_model: FailureModel, failures: u32, mix: &Mix) -> S
 pub(super) fn host_size(host: &HostGroup) -> String {
     let cores = counted(host.cores.into(), "core", "cores");
     let (memory, gpus) = (nominal(host.memory), gpus_suffix(host));
-    format!(
-        "{memory} and {cores}{gpus}{}{}",
-        drives_suffix(host),
-        reserve_suffix(host)
-    )
+    format!("{memory} and {cores}{gpus}{}{}", drives_suffix(host), reserve_suffix(host))
 }
 
 /// The next common server memory size: a power of two, or one and a half times that.
@@ -149,9 +131,8 @@ fn drives_suffix(host: &HostGroup) -> String {
         (None, None) => String::new(),
         (Some(0), _) => " (no data drives)".to_owned(),
         (number, drive_size) => {
-            let number = number.map_or("drives".to_owned(), |drives| {
-                counted(drives.into(), "drive", "drives")
-            });
+            let number = number
+                .map_or("drives".to_owned(), |drives| counted(drives.into(), "drive", "drives"));
             let drive_size =
                 drive_size.map_or(String::new(), |drive_size| format!(" of {drive_size}"));
             format!(" ({number}{drive_size})")
@@ -163,19 +144,16 @@ fn drives_suffix(host: &HostGroup) -> String {
 fn gpus_suffix(host: &HostGroup) -> String {
     match host.gpu_parts.unwrap_or_default() {
         0 => String::new(),
-        partitions => format!(
-            " with {}",
-            counted(partitions.into(), "GPU partition", "GPU partitions")
-        ),
+        partitions => {
+            format!(" with {}", counted(partitions.into(), "GPU partition", "GPU partitions"))
+        }
     }
 }
 
 /// The host reserve, if specified. Classes may differ only in this.
 fn reserve_suffix(host: &HostGroup) -> String {
     let reserve = host.reserve.filter(|reserve| *reserve > Memory::ZERO);
-    reserve.map_or(String::new(), |reserve| {
-        format!(" ({reserve} host reserve)")
-    })
+    reserve.map_or(String::new(), |reserve| format!(" ({reserve} host reserve)"))
 }
 
 fn counted_hosts(number: u32) -> String {
@@ -240,16 +218,10 @@ fn describe_purchase(failure_model: FailureModel, purchase: &Purchases) -> Strin
 /// The cheapest mix, and other purchases that are enough.
 fn alternatives(failure_model: FailureModel, purchase: &Purchases) -> Vec<String> {
     let mix = purchase.cheapest.iter();
-    let mut sentences: Vec<String> = mix
-        .map(|mix| describe_cheapest(failure_model, purchase.failures, mix))
-        .collect();
+    let mut sentences: Vec<String> =
+        mix.map(|mix| describe_cheapest(failure_model, purchase.failures, mix)).collect();
     if purchase.advised().is_some() {
-        sentences.extend(
-            purchase
-                .in_new_places
-                .iter()
-                .filter_map(describe_new_locations),
-        );
+        sentences.extend(purchase.in_new_places.iter().filter_map(describe_new_locations));
     }
     sentences
 }
@@ -259,22 +231,14 @@ fn describe_new_locations(class: &ClassPurchase) -> Option<String> {
     let bound = class.hosts.above.as_ref()?;
     let number = bound.number.into();
     let locations = new_host_locations(&bound.tried);
-    Some(format!(
-        "In new locations, {} {} enough ({locations}).",
-        count(number),
-        are(number)
-    ))
+    Some(format!("In new locations, {} {} enough ({locations}).", count(number), are(number)))
 }
 
 /// The consolidation ratio for a plan without hosts: ` That is 12 VMs on 2 hosts.`
 fn consolidation_ratio(purchase: &Purchases, bound: &BracketEnd) -> String {
     let vms = bound.tried.cluster.vms.len() as u64;
     if purchase.has_no_host && vms > 1 {
-        format!(
-            " That is {} on {}.",
-            counted(vms, "VM", "VMs"),
-            counted_hosts(bound.number)
-        )
+        format!(" That is {} on {}.", counted(vms, "VM", "VMs"), counted_hosts(bound.number))
     } else {
         String::new()
     }
@@ -283,10 +247,7 @@ fn consolidation_ratio(purchase: &Purchases, bound: &BracketEnd) -> String {
 /// Names the platform's limit on hosts, if it ended the search.
 fn platform_limit_clause(purchase: &Purchases) -> String {
     purchase.supported.map_or(String::new(), |max_hosts| {
-        format!(
-            ", up to the platform's limit of {},",
-            count(max_hosts.into())
-        )
+        format!(", up to the platform's limit of {},", count(max_hosts.into()))
     })
 }
 
@@ -301,11 +262,7 @@ fn existing_locations_clause(failure_model: FailureModel) -> String {
 
 /// Names the demand that needs more hosts, either the VMs or only their disks.
 fn shortfall_subject(current: &Trial) -> &'static str {
-    if current.lacks_only_disk_space() {
-        "the disks of all VMs"
-    } else {
-        "all VMs"
-    }
+    if current.lacks_only_disk_space() { "the disks of all VMs" } else { "all VMs" }
 }
 
 /// Lists the fault domains of the new hosts, or their sites if hosts fail independently.
@@ -333,10 +290,9 @@ pub(super) fn why_too_few(bound: Option<&BracketEnd>) -> String {
     if matches!(trial.answer, Answer::Impossible(_)) {
         return match list_locations(&trial.domains).as_str() {
             "" => refutation_text(bound),
-            locations => format!(
-                "Suppose that hosts are added ({locations}). {}",
-                refutation_text(bound)
-            ),
+            locations => {
+                format!("Suppose that hosts are added ({locations}). {}", refutation_text(bound))
+            }
         };
     }
     if let Some(limit) = trial.cluster.exceeded_limit() {
@@ -364,11 +320,7 @@ fn max_insufficient(bracket: &Bracket) -> Option<u32> {
 
 /// A sentence to append if fewer hosts than `enough` are not ruled out.
 fn minimality_caveat(bracket: &Bracket, enough: u32) -> &'static str {
-    if bracket.first_possible() < enough {
-        " Fewer might be enough."
-    } else {
-        ""
-    }
+    if bracket.first_possible() < enough { " Fewer might be enough." } else { "" }
 }
 
 /// Limits a proof of too few hosts to the locations that were tried, unless it also applies to
@@ -377,10 +329,7 @@ fn tried_locations_clause(failure_model: FailureModel, bound: &BracketEnd) -> St
     let cluster = &bound.tried.cluster;
     // New hosts come last. A failure unit without a name is a host that fails independently.
     let new_host = cluster.host_indices().last();
-    let mut independent_units = cluster
-        .failure_units
-        .iter()
-        .filter(|unit| unit.name.is_none());
+    let mut independent_units = cluster.failure_units.iter().filter(|unit| unit.name.is_none());
     if independent_units.any(|unit| new_host.is_some_and(|new_host| unit.hosts.contains(&new_host)))
     {
         String::new()
@@ -415,11 +364,7 @@ fn table(failure_model: FailureModel, purchase: &Purchases) -> Table {
             tolerance_condition(failure_model, purchase.failures)
         ),
         [
-            if purchase.has_no_host {
-                "Host size"
-            } else {
-                "Size of additional hosts"
-            },
+            if purchase.has_no_host { "Host size" } else { "Size of additional hosts" },
             "Enough",
             "Too few",
         ],
@@ -472,11 +417,9 @@ fn smallest_row(failure_model: FailureModel, host: &SmallestHost) -> Row {
             Some(bound) if host.is_impossible() => {
                 format!("any memory{}", tried_locations_clause(failure_model, bound))
             }
-            Some(bound) => format!(
-                "{}{}",
-                memory(bound),
-                tried_locations_clause(failure_model, bound)
-            ),
+            Some(bound) => {
+                format!("{}{}", memory(bound), tried_locations_clause(failure_model, bound))
+            }
             None if host.steps.is_exact() => "–".to_owned(),
             None => "not proved".to_owned(),
         },

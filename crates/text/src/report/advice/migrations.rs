@@ -44,18 +44,12 @@ pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
         .filter_map(|group_index| Some((*group_index, plan.vms.get(*group_index)?)));
     let rows = groups.clone().take(MAX_GROUPS);
     let rows = rows.map(|(group_index, group)| row(plan, &environment, group_index, group));
-    let table = Table::new(
-        "Time for one VM migrating alone, slowest first",
-        COLUMNS,
-        rows,
-    );
+    let table = Table::new("Time for one VM migrating alone, slowest first", COLUMNS, rows);
     let mut blocks = vec![Block::Table(table)];
     blocks.extend(effects::moves_warning(plan, &times).map(Block::Note));
     if slowest_first.len() > MAX_GROUPS {
         let omitted = count((slowest_first.len() - MAX_GROUPS) as u64);
-        blocks.push(Block::Note(format!(
-            "{omitted} faster groups are not shown."
-        )));
+        blocks.push(Block::Note(format!("{omitted} faster groups are not shown.")));
     }
     let slowest_group = groups.clone().next();
     blocks.extend(slowest_group.and_then(|(_, group)| stop_rule_comparison(&environment, group)));
@@ -66,10 +60,7 @@ pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
     let live = groups.filter_map(|(_, group)| {
         environment.live(&VmInputs::from_group(group, environment.platform.id))
     });
-    Some(TextSection {
-        headline: headline(&environment, live),
-        blocks,
-    })
+    Some(TextSection { headline: headline(&environment, live), blocks })
 }
 
 /// Summarizes how many of the live migrations converge.
@@ -128,26 +119,17 @@ fn details(
 ) -> Option<Details> {
     let live = environment.live(vm)?;
     let mut blocks = Vec::new();
-    let remedies: Vec<String> = convergence::changes(environment, vm)
-        .iter()
-        .map(remedy)
-        .collect();
+    let remedies: Vec<String> = convergence::changes(environment, vm).iter().map(remedy).collect();
     if !remedies.is_empty() {
         blocks.extend(effects::settings_warning(plan).map(|note| Block::Note(note.to_owned())));
         let remedies = alternatives(&remedies);
         blocks.push(Block::Note(format!("It converges with {remedies}.")));
     }
-    for explanation in [
-        explain::live(plan, group_index),
-        explain::quick(plan, group_index),
-    ] {
+    for explanation in [explain::live(plan, group_index), explain::quick(plan, group_index)] {
         blocks.extend(explanation.map(derivation).into_iter().flatten());
     }
     blocks.push(Block::Table(rounds_table(&live)));
-    Some(Details {
-        summary: "Calculation and possible fixes".to_owned(),
-        blocks,
-    })
+    Some(Details { summary: "Calculation and possible fixes".to_owned(), blocks })
 }
 
 /// A number with its formula, its source and its inputs.
@@ -166,10 +148,7 @@ fn derivation(explanation: Explanation) -> [Block; 2] {
 
 fn rounds_table(live: &Migration) -> Table {
     const MAX_ROUNDS: usize = 12;
-    let pre_copy = Migration {
-        method: MigrationMethod::PreCopy,
-        ..*live
-    };
+    let pre_copy = Migration { method: MigrationMethod::PreCopy, ..*live };
     let rounds = precopy::rounds(&pre_copy, MAX_ROUNDS);
     let rows = rounds.iter().enumerate().map(|(index, round)| {
         vec![
@@ -179,11 +158,7 @@ fn rounds_table(live: &Migration) -> Table {
             round.left.to_string(),
         ]
     });
-    Table::new(
-        "First pre-copy rounds",
-        ["Round", "Sent", "Time", "Remaining"],
-        rows,
-    )
+    Table::new("First pre-copy rounds", ["Round", "Sent", "Time", "Remaining"], rows)
 }
 
 /// Describes a change that makes the migration converge, as a noun phrase.
@@ -220,17 +195,13 @@ fn stop_rule_comparison(environment: &Environment, group: &VmGroup) -> Option<Bl
 fn rule_row(rule: &KnownRule, live: &Migration) -> Row {
     let result = rule.evaluate(live);
     let (outcome_cell, times) = match result {
-        RuleOutcome::Ends(Outcome::Forced {
-            times,
-            limit: Limit::Raised(limit),
-        }) => (
+        RuleOutcome::Ends(Outcome::Forced { times, limit: Limit::Raised(limit) }) => (
             Cell::with_status(format!("converges at {}", duration(limit)), Status::Tight),
             Some(times),
         ),
-        RuleOutcome::Ends(outcome) => (
-            Cell::with_status(ending(&outcome), tone(&outcome)),
-            outcome.times(),
-        ),
+        RuleOutcome::Ends(outcome) => {
+            (Cell::with_status(ending(&outcome), tone(&outcome)), outcome.times())
+        }
         RuleOutcome::GivenUp(_) => (Cell::with_status("aborted", Status::Broken), None),
         RuleOutcome::Never => (Cell::with_status("does not converge", Status::Broken), None),
     };

@@ -136,17 +136,11 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
             let (power_off, obstacle) = analysis.hosts_off_with_obstacle()?;
             Some(power_off::power_off(plan, power_off, obstacle.as_ref()))
         }
-        "worth" => Some(spare_value::spare_value(
-            plan,
-            analysis.spare_cost_benefit()?,
-        )),
+        "worth" => Some(spare_value::spare_value(plan, analysis.spare_cost_benefit()?)),
         "growth" => {
             let forecast = analysis.growth()?;
-            let text = growth(
-                FailureModel::from_plan(plan),
-                forecast,
-                analysis.growth_alternatives(),
-            );
+            let text =
+                growth(FailureModel::from_plan(plan), forecast, analysis.growth_alternatives());
             add_capacity_caveat(plan, text, forecast.months.below.is_some())
         }
         "moves" => moves_section(analysis),
@@ -170,10 +164,7 @@ pub fn runway(plan: &Plan, effort: Effort) -> Option<TextSection> {
 /// The topic `runway` alone, for callers that must not link the code of the other topics.
 pub fn describe_runway(analysis: &Analysis) -> Option<TextSection> {
     let (plan, forecast) = (analysis.plan(), analysis.growth()?);
-    let text = TextSection::new(
-        growth::headline(FailureModel::from_plan(plan), forecast),
-        [],
-    );
+    let text = TextSection::new(growth::headline(FailureModel::from_plan(plan), forecast), []);
     add_capacity_caveat(plan, text, forecast.months.below.is_some())
 }
 
@@ -192,9 +183,7 @@ pub fn describe_next(
     progress: &mut dyn FnMut(TextSection),
 ) -> Option<TextSection> {
     let mut progress = |partial: &RecommendedActions| {
-        fixes::describe_partial(partial)
-            .into_iter()
-            .for_each(&mut *progress)
+        fixes::describe_partial(partial).into_iter().for_each(&mut *progress)
     };
     Some(recommendations(analysis.next_actions(&mut progress)?))
 }
@@ -209,10 +198,7 @@ fn add_capacity_caveat(
         return Some(text);
     }
     let cluster = check(plan).cluster?;
-    Some(TextSection {
-        headline: with_caveat(text.headline, &cluster, cluster.failures),
-        ..text
-    })
+    Some(TextSection { headline: with_caveat(text.headline, &cluster, cluster.failures), ..text })
 }
 
 /// Describes the fewest moves.
@@ -229,10 +215,8 @@ fn moves_section(analysis: &Analysis) -> Option<TextSection> {
 /// A table row with `reason` as expandable details, unless that is empty.
 fn row_with_reason(cells: Vec<String>, summary: &str, reason: String) -> Row {
     Row {
-        details: (!reason.is_empty()).then(|| Details {
-            summary: summary.to_owned(),
-            blocks: vec![Block::Note(reason)],
-        }),
+        details: (!reason.is_empty())
+            .then(|| Details { summary: summary.to_owned(), blocks: vec![Block::Note(reason)] }),
         ..Row::from(cells.into_iter().map(Cell::from).collect::<Vec<Cell>>())
     }
 }

@@ -32,9 +32,8 @@ pub(super) fn move_instruction(relocation: &PlacementChange) -> String {
 /// Refers to the proposed placement, for VMs whose current hosts are unknown.
 fn placement_instruction(relocation: &PlacementChange) -> String {
     let (cluster, used_hosts) = (&relocation.cluster, relocation.places.concat());
-    let empty = cluster
-        .hosts_in_service()
-        .filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
+    let empty =
+        cluster.hosts_in_service().filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
     let empty = list(empty.map(|host| cluster.host_label(host)), 3);
     if !empty.is_empty() {
         return format!("Move the VMs to the proposed placement, and keep {empty} empty.");
@@ -61,9 +60,7 @@ fn named_moves(cluster: &Cluster, steps: &[&Move]) -> String {
         if step.time.way == MoveMethod::Start {
             started.push(format!("{name} on {to}"));
         } else if has_disk_replicas(cluster, step.unit) {
-            migrated.push(format!(
-                "{name} from {from} to {to}, and its copy to {from}"
-            ));
+            migrated.push(format!("{name} from {from} to {to}, and its copy to {from}"));
         } else {
             migrated.push(format!("{name} from {from} to {to}"));
         }
@@ -100,10 +97,6 @@ pub(super) fn move_details(cluster: &Cluster, moves: &Moves) -> Details {
     let notes = text.times.iter().chain(&text.notes).cloned();
     Details {
         summary: "Moves, in order".to_owned(),
-        blocks: text
-            .table()
-            .into_iter()
-            .chain(notes.map(Block::Note))
-            .collect(),
+        blocks: text.table().into_iter().chain(notes.map(Block::Note)).collect(),
     }
 }

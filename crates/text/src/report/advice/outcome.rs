@@ -23,10 +23,7 @@ pub(super) fn status_after_change(summary: &Summary) -> String {
 pub(super) fn describe(outcome: &Outcome) -> String {
     let summary = &outcome.summary;
     if outcome.moves_vms {
-        with_reason(
-            format!("After VMs are moved, the status is {}.", summary.label),
-            summary,
-        )
+        with_reason(format!("After VMs are moved, the status is {}.", summary.label), summary)
     } else {
         status_after_change(summary)
     }

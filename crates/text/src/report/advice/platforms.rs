@@ -80,10 +80,7 @@ pub(super) fn platforms(analysis: &Analysis) -> Option<TextSection> {
     let rows = [&current].into_iter().chain(&others);
     let caption = format!(
         "This plan on each platform (headroom in VMs of {}, {})",
-        vm_size(probe(
-            plan,
-            &crate::settings::EffectivePolicy::from_plan(plan)
-        )),
+        vm_size(probe(plan, &crate::settings::EffectivePolicy::from_plan(plan))),
         tolerance_condition(FailureModel::from_plan(plan), current.failures)
     );
     let table = Table::new(caption, COLUMNS, rows.map(|result| result.row(&current)));
@@ -158,11 +155,7 @@ fn headline(current: &PlatformResult, others: &[PlatformResult]) -> String {
 impl PlatformResult {
     fn from_analysis(analysis: &Analysis) -> Option<PlatformResult> {
         let plan = analysis.plan().clone();
-        let Assessment {
-            problems,
-            policy,
-            answers,
-        } = analysis.assessment();
+        let Assessment { problems, policy, answers } = analysis.assessment();
         let answers = answers.as_ref()?;
         let text = verdict(answers, &answers.levels);
         Some(PlatformResult {
@@ -194,10 +187,9 @@ impl PlatformResult {
         };
         let more = match new_problems.count() {
             0 => String::new(),
-            more => format!(
-                " {} exceeded.",
-                counted(more as u64, "more limit is", "more limits are")
-            ),
+            more => {
+                format!(" {} exceeded.", counted(more as u64, "more limit is", "more limits are"))
+            }
         };
         PlatformResult {
             status: Status::Broken,
@@ -221,11 +213,8 @@ impl PlatformResult {
 
     fn row(&self, current: &PlatformResult) -> Row {
         let is_current = self.plan.platform == current.plan.platform;
-        let name = if is_current {
-            format!("{} (current)", self.name())
-        } else {
-            self.name().to_owned()
-        };
+        let name =
+            if is_current { format!("{} (current)", self.name()) } else { self.name().to_owned() };
         let summary = &self.text.summary;
         let status = match self.status {
             Status::Ok if !self.lost_features(current).is_empty() => {
@@ -328,18 +317,9 @@ fn license_count(plan: &Plan) -> String {
 /// The table row that compares one property on the two platforms.
 fn fact_row((current, other): &(FactText, FactText)) -> Vec<String> {
     let value = |fact: &FactText| {
-        if fact.verified {
-            fact.value.clone()
-        } else {
-            format!("{} (not verified)", fact.value)
-        }
+        if fact.verified { fact.value.clone() } else { format!("{} (not verified)", fact.value) }
     };
-    vec![
-        other.subject.to_owned(),
-        value(current),
-        value(other),
-        other.source.to_owned(),
-    ]
+    vec![other.subject.to_owned(), value(current), value(other), other.source.to_owned()]
 }
 
 /// Formats the longest total time and the longest downtime, which may belong to different VMs.
@@ -363,10 +343,7 @@ fn longest_migration(times: &[VmTimes]) -> String {
         0 => String::new(),
         number => format!("; no convergence for {} of {} sizes", number, live.len()),
     };
-    match (
-        longest_by(|times| times.total),
-        longest_by(|times| times.downtime),
-    ) {
+    match (longest_by(|times| times.total), longest_by(|times| times.downtime)) {
         (Some(total), Some(downtime)) => {
             let (total, downtime) = (time(total), time(downtime));
             format!("{total}, downtime {downtime}{diverging}")
@@ -378,16 +355,11 @@ fn longest_migration(times: &[VmTimes]) -> String {
 /// The results of the platform's own admission rules, if it has any.
 fn native_rule_results(analysis: &Analysis) -> Option<String> {
     let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
-    let native = compared
-        .iter()
-        .filter(|comparison| comparison.rule.is_for_platform(plan.platform));
+    let native =
+        compared.iter().filter(|comparison| comparison.rule.is_for_platform(plan.platform));
     let results: Vec<String> = native
         .map(|comparison| {
-            format!(
-                "{} ({})",
-                comparison.rule.name,
-                answer_text(comparison.answer.says)
-            )
+            format!("{} ({})", comparison.rule.name, answer_text(comparison.answer.says))
         })
         .collect();
     (!results.is_empty())

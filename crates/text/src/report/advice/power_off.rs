@@ -34,9 +34,7 @@ pub fn power_off(
 ) -> TextSection {
     let condition = tolerance_condition(FailureModel::from_plan(plan), power_off.failures);
     let in_service = counted(power_off.serving.into(), "host", "hosts");
-    let is_storage_unspecified = plan
-        .storage_kinds()
-        .all(|kind| kind == StorageKind::NotTold);
+    let is_storage_unspecified = plan.storage_kinds().all(|kind| kind == StorageKind::NotTold);
     if needs_storage_type(plan) {
         let headline = format!(
             "The storage type is needed to decide how many hosts can be powered off {condition}. On {}, \
@@ -73,10 +71,7 @@ pub fn power_off(
     {
         headline = format!("{headline} {assumption}");
     }
-    let moves = power_off
-        .moves
-        .as_ref()
-        .filter(|(_, moves)| !moves.steps.is_empty());
+    let moves = power_off.moves.as_ref().filter(|(_, moves)| !moves.steps.is_empty());
     if let Some((_, moves)) = moves {
         headline = format!(
             "{headline} This needs the {} in the details.",
@@ -92,11 +87,7 @@ pub fn power_off(
             yearly_savings(plan, power_off).into(),
         ])
     };
-    let table = Table::new(
-        "Hosts to power off",
-        ["Hosts", "Result", "Yearly savings"],
-        [row],
-    );
+    let table = Table::new("Hosts to power off", ["Hosts", "Result", "Yearly savings"], [row]);
     let notes = [
         limiting_reason(power_off, obstacle),
         format!(
@@ -112,10 +103,7 @@ pub fn power_off(
         .filter(|note| !note.is_empty());
     TextSection {
         headline,
-        blocks: [Block::Table(table)]
-            .into_iter()
-            .chain(notes.map(Block::Note))
-            .collect(),
+        blocks: [Block::Table(table)].into_iter().chain(notes.map(Block::Note)).collect(),
     }
 }
 
@@ -133,9 +121,7 @@ fn limiting_reason(power_off: &PowerOffAdvice, obstacle: Option<&Obstacle>) -> S
         ),
         // The target is also missed with all hosts on.
         _ if power_off.tried.is_empty() => limit_clause(&quorum_and_storage, power_off.failures)
-            .map_or(String::new(), |reason| {
-                format!("With all hosts on, {reason}.")
-            }),
+            .map_or(String::new(), |reason| format!("With all hosts on, {reason}.")),
         _ if power_off.too_many.overall() == Health::IfElsewhere => {
             let reason =
                 location_clause(&quorum_and_storage, power_off.too_many, power_off.failures);
@@ -149,10 +135,9 @@ fn limiting_reason(power_off: &PowerOffAdvice, obstacle: Option<&Obstacle>) -> S
     };
     match power_off.tried.as_slice() {
         [] => reason,
-        hosts => format!(
-            "Powering off {} is not recommended. {reason}",
-            list(hosts, MAX_NAMED_HOSTS)
-        ),
+        hosts => {
+            format!("Powering off {} is not recommended. {reason}", list(hosts, MAX_NAMED_HOSTS))
+        }
     }
 }
 
@@ -164,20 +149,15 @@ fn describe_obstacle(obstacle: &Obstacle) -> String {
              cannot migrate to an incompatible CPU.",
             excerpt(vm)
         ),
-        Obstacle::Service(service) => format!(
-            "the nodes of service {} would be spread over fewer hosts.",
-            excerpt(service)
-        ),
+        Obstacle::Service(service) => {
+            format!("the nodes of service {} would be spread over fewer hosts.", excerpt(service))
+        }
         Obstacle::Check(check) => {
             let state = match check.state {
                 CheckState::Fail => "fail",
                 _ => "be unconfirmed",
             };
-            format!(
-                "the {} check would {state}. {}",
-                check.kind.word().phrase,
-                check.finding
-            )
+            format!("the {} check would {state}. {}", check.kind.word().phrase, check.finding)
         }
         Obstacle::AntiAffinity(rule) => format!(
             "the VMs of anti-affinity rule “{}” would be less widely spread.",
@@ -202,10 +182,7 @@ fn yearly_savings(plan: &Plan, power_off: &PowerOffAdvice) -> String {
 fn scvmm_note(plan: &Plan, power_off: &PowerOffAdvice) -> Option<String> {
     let [max_off, max_off_if_creator] = max_powered_off_for(plan.platform, power_off.serving)?;
     let creator_clause = if max_off_if_creator > max_off {
-        format!(
-            " ({} if it created the cluster)",
-            count(max_off_if_creator.into())
-        )
+        format!(" ({} if it created the cluster)", count(max_off_if_creator.into()))
     } else {
         String::new()
     };

@@ -25,10 +25,7 @@ fn triggers_scheduler(action: &Action) -> bool {
         )
     };
     let step_triggers = |step: &Step| {
-        matches!(
-            step,
-            Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_))
-        )
+        matches!(step, Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_)))
     };
     uses_pacemaker(&action.plan)
         && (action.fixes.iter().any(fix_triggers) || action.steps.iter().any(step_triggers))
@@ -37,18 +34,11 @@ fn triggers_scheduler(action: &Action) -> bool {
 /// Returns [a check to run before the action, Pacemaker's reaction after it].
 pub(super) fn for_action(action: &Action) -> [Option<String>; 2] {
     let Some(effect) = action.immediate_effect() else {
-        return [
-            triggers_scheduler(action).then(|| dry_run_instructions(action)),
-            None,
-        ];
+        return [triggers_scheduler(action).then(|| dry_run_instructions(action)), None];
     };
     let cluster = &action.then.answers.cluster;
     let migrations = effect.displaced.iter().filter_map(|(vm, host)| {
-        Some(format!(
-            "{} to {}",
-            vm_name(cluster, *vm),
-            cluster.host_label((*host)?)
-        ))
+        Some(format!("{} to {}", vm_name(cluster, *vm), cluster.host_label((*host)?)))
     });
     let after = match list(migrations, 6).as_str() {
         "" => {
@@ -120,29 +110,20 @@ pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
 
 /// Warns that VMs with preferred owners may move when a host returns to service.
 fn failback_warning(plan: &Plan) -> Option<String> {
-    let has_preferences = plan
-        .vms
-        .iter()
-        .any(|vm| !vm.preferred_owners.is_empty() && vm.failback != Some(false));
+    let has_preferences =
+        plan.vms.iter().any(|vm| !vm.preferred_owners.is_empty() && vm.failback != Some(false));
     (has_preferences && !uses_pacemaker(plan))
         .then(|| "With failback, VMs move to their preferred hosts at once.".to_owned())
 }
 
 /// Warns about moves that interrupt a VM, may time out, or are blocked by resource stickiness.
 fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
-    let (plan, cluster, moves) = (
-        &action.plan,
-        &relocation.cluster,
-        relocation.moves.as_ref()?,
-    );
+    let (plan, cluster, moves) = (&action.plan, &relocation.cluster, relocation.moves.as_ref()?);
     let overruns = timeout::overruns(plan, &action.then.answers.migration);
     let (mut interrupted, mut may_time_out) = (Vec::new(), Vec::new());
     for step in moves.steps.iter().chain(&moves.stuck) {
-        let mut groups = cluster
-            .unit(step.unit)
-            .vms
-            .iter()
-            .map(|vm| action.then.answers.cluster.vms[*vm].group);
+        let mut groups =
+            cluster.unit(step.unit).vms.iter().map(|vm| action.then.answers.cluster.vms[*vm].group);
         let names = match step.time.way {
             MoveMethod::Start => continue,
             MoveMethod::Live
@@ -160,23 +141,15 @@ fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
     }
     let mut sentences = Vec::from_iter(failback_note(cluster, &moves.steps));
     if !interrupted.is_empty() {
-        sentences.push(format!(
-            "This interrupts {}, which cannot migrate live.",
-            list(interrupted, 6)
-        ));
-        if plan
-            .pacemaker_configuration()
-            .is_some_and(|config| !config.orders.is_empty())
-        {
+        sentences
+            .push(format!("This interrupts {}, which cannot migrate live.", list(interrupted, 6)));
+        if plan.pacemaker_configuration().is_some_and(|config| !config.orders.is_empty()) {
             sentences.push(
                 "Pacemaker also restarts any VM that is ordered after a restarted one.".to_owned(),
             );
         }
     }
-    let mut resources = plan
-        .pacemaker_configuration()
-        .into_iter()
-        .flat_map(|config| config.vms());
+    let mut resources = plan.pacemaker_configuration().into_iter().flat_map(|config| config.vms());
     if resources.any(|vm| vm.stickiness >= INFINITY) {
         sentences.push(
             "Lower resource-stickiness to 100000 during the move, because INFINITY prevents it."

@@ -32,10 +32,7 @@ pub fn spare_value(plan: &Plan, spare_value: &CostComparison) -> TextSection {
                  determined."
             }
         };
-        return TextSection {
-            headline: headline.to_owned(),
-            blocks: Vec::new(),
-        };
+        return TextSection { headline: headline.to_owned(), blocks: Vec::new() };
     }
     let headline = match spare_value.cheapest() {
         Some(cheapest) => cost_headline(plan, spare_value, cheapest),
@@ -89,21 +86,12 @@ fn simplifications_note(plan: &Plan) -> Option<String> {
     let is_restricted = |vm: &VmGroup| !vm.is_bound() && !vm.usable_hosts().is_empty();
     let failure_unit = EffectivePolicy::from_plan(plan).failure_unit.value;
     let assumptions = [
-        (
-            plan.vms.iter().any(is_restricted),
-            "every VM that is not host-bound can run on any host",
-        ),
-        (
-            failure_unit != FailureUnit::Host,
-            "hosts fail independently",
-        ),
+        (plan.vms.iter().any(is_restricted), "every VM that is not host-bound can run on any host"),
+        (failure_unit != FailureUnit::Host, "hosts fail independently"),
         (has_storage, "lost disk copies must be rebuilt"),
     ];
-    let applicable: Vec<&str> = assumptions
-        .into_iter()
-        .filter(|(applies, _)| *applies)
-        .map(|(_, text)| text)
-        .collect();
+    let applicable: Vec<&str> =
+        assumptions.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text).collect();
     (!applicable.is_empty()).then(|| {
         format!(
             "This comparison assumes that {}. See “Hosts to buy” for the needs of the actual plan.",
@@ -121,13 +109,8 @@ fn spares_label(level: &Level) -> String {
 
 /// The headline if missing prices leave no cheapest level. It compares the first two levels.
 fn downtime_headline(comparison: &CostComparison) -> String {
-    let downtime = |level: &Level| {
-        format!(
-            "{} with {}",
-            with_range(&level.downtime),
-            spares_label(level)
-        )
-    };
+    let downtime =
+        |level: &Level| format!("{} with {}", with_range(&level.downtime), spares_label(level));
     let levels = comparison.levels.iter().take(2).map(downtime);
     format!("The yearly downtime of a VM is {}.", list(levels, 2))
 }
@@ -161,25 +144,16 @@ fn table(plan: &Plan, comparison: &CostComparison) -> Table {
             licenses.reduce(|sum, price| sum + price).map(amount_cell)
         }),
         ("Electricity", |level| level.amounts.energy.map(amount_cell)),
-        ("Downtime cost", |level| {
-            level.amounts.downtime.as_ref().map(cell)
-        }),
+        ("Downtime cost", |level| level.amounts.downtime.as_ref().map(cell)),
         ("Total", |level| level.amounts.sum().as_ref().map(cell)),
     ];
     let has_values = |(_, column): &&(&str, CostColumn)| {
-        comparison
-            .levels
-            .iter()
-            .any(|level| column(level).is_some())
+        comparison.levels.iter().any(|level| column(level).is_some())
     };
     let costs: Vec<&(&str, CostColumn)> = COSTS.iter().filter(has_values).collect();
     let cheapest = comparison.cheapest().map(|level| level.failures);
     let row = |level: &Level| {
-        let suffix = if cheapest == Some(level.failures) {
-            " (cheapest)"
-        } else {
-            ""
-        };
+        let suffix = if cheapest == Some(level.failures) { " (cheapest)" } else { "" };
         let mut cells = vec![
             Cell::from(tolerance_label(level) + suffix),
             Cell::from(if level.is_least {
@@ -189,25 +163,17 @@ fn table(plan: &Plan, comparison: &CostComparison) -> Table {
             }),
             time_cell(&level.downtime),
         ];
-        cells.extend(
-            costs
-                .iter()
-                .map(|(_, column)| column(level).unwrap_or_default()),
-        );
+        cells.extend(costs.iter().map(|(_, column)| column(level).unwrap_or_default()));
         Row::from(cells)
     };
     let caption = "Yearly comparison";
     let currency = currency(plan).filter(|_| !costs.is_empty());
     let mut table = Table::new(
-        currency.map_or(caption.to_owned(), |currency| {
-            format!("{caption}, in {currency}")
-        }),
+        currency.map_or(caption.to_owned(), |currency| format!("{caption}, in {currency}")),
         ["Failures tolerated", "Hosts", "Downtime per VM"],
         comparison.levels.iter().map(row),
     );
-    table
-        .heads
-        .extend(costs.iter().map(|(header, _)| (*header).to_owned()));
+    table.heads.extend(costs.iter().map(|(header, _)| (*header).to_owned()));
     table
 }
 
@@ -220,24 +186,12 @@ fn amount_cell(amount: f64) -> Cell {
 fn missing_price_notes(plan: &Plan, comparison: &CostComparison) -> impl Iterator<Item = String> {
     let costs = &plan.costs;
     let required = [
-        (
-            comparison
-                .levels
-                .iter()
-                .any(|level| level.like.price.is_none()),
-            "the host price",
-        ),
-        (
-            outage_hour(plan).is_none(),
-            "the cluster outage cost per hour",
-        ),
+        (comparison.levels.iter().any(|level| level.like.price.is_none()), "the host price"),
+        (outage_hour(plan).is_none(), "the cluster outage cost per hour"),
     ];
     let optional = [
         (costs.core_year.is_none(), "the hypervisor"),
-        (
-            costs.standard.or(costs.datacenter).is_none(),
-            "Windows Server",
-        ),
+        (costs.standard.or(costs.datacenter).is_none(), "Windows Server"),
         (costs.megawatt_hour.is_none(), "electricity"),
     ];
     let missing_names = |prices: &[(bool, &'static str)]| {
@@ -246,10 +200,7 @@ fn missing_price_notes(plan: &Plan, comparison: &CostComparison) -> impl Iterato
     };
     let (required, optional) = (missing_names(&required), missing_names(&optional));
     let required_note = (!required.is_empty()).then(|| {
-        format!(
-            "Enter {} to find the cheapest option.",
-            list(required.iter(), required.len())
-        )
+        format!("Enter {} to find the cheapest option.", list(required.iter(), required.len()))
     });
     let optional_note = (!optional.is_empty()).then(|| {
         format!(
@@ -262,20 +213,15 @@ fn missing_price_notes(plan: &Plan, comparison: &CostComparison) -> impl Iterato
 
 /// States on how many hosts each Windows Server edition is the cheaper one.
 fn editions(windows: &Windows) -> String {
-    let hosts_by_edition = [
-        (windows.standard, "Standard (per 2 VMs)"),
-        (windows.datacenter, "Datacenter"),
-    ];
+    let hosts_by_edition =
+        [(windows.standard, "Standard (per 2 VMs)"), (windows.datacenter, "Datacenter")];
     let used = hosts_by_edition.iter().filter(|(hosts, _)| *hosts > 0);
     let phrases: Vec<String> = used
         .map(|(hosts, edition)| {
             format!("{edition} on {}", counted((*hosts).into(), "host", "hosts"))
         })
         .collect();
-    format!(
-        "{}, based on the VMs that each host runs after a failure",
-        phrases.join(", ")
-    )
+    format!("{}, based on the VMs that each host runs after a failure", phrases.join(", "))
 }
 
 /// The number of Windows Server VMs, if it is specified and affects the licenses.
@@ -298,15 +244,11 @@ fn explain(plan: &Plan, comparison: &CostComparison) -> Explanation {
     let rule = plan.platform_facts().licensed_cores;
     let example_level = comparison.cheapest().or(comparison.levels.last());
     let hosts = example_level.map_or(1, |level| level.hosts);
-    let (cores, processors) = (
-        example_level.map_or(0, |level| level.like.cores),
-        costs.processors.value,
-    );
+    let (cores, processors) =
+        (example_level.map_or(0, |level| level.like.cores), costs.processors.value);
     let watts = host_watts(plan, cores.into());
     let edition = example_level.and_then(|level| level.amounts.windows);
-    let edition = edition.map_or("no price specified".to_owned(), |windows| {
-        editions(&windows)
-    });
+    let edition = edition.map_or("no price specified".to_owned(), |windows| editions(&windows));
     let inputs = vec![
         costs.years_of_use.input("years"),
         costs.processors.input("CPU sockets per host"),

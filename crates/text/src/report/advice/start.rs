@@ -40,13 +40,7 @@ pub fn start(ratings: &HostRatings) -> TextSection {
     });
     let table = Table::new(
         "Hosts for a new VM, best first",
-        [
-            "Host",
-            "Load balancing",
-            "Consolidation",
-            "Free memory",
-            "Result",
-        ],
+        ["Host", "Load balancing", "Consolidation", "Free memory", "Result"],
         rows,
     );
     let table = (!ratings.hosts.is_empty()).then_some(Block::Table(table));
@@ -55,21 +49,13 @@ pub fn start(ratings: &HostRatings) -> TextSection {
      The VM has the size that is used for headroom.";
     TextSection {
         headline,
-        blocks: table
-            .into_iter()
-            .chain(full_hosts_note)
-            .chain([method_note(note)])
-            .collect(),
+        blocks: table.into_iter().chain(full_hosts_note).chain([method_note(note)]).collect(),
     }
 }
 
 /// Names the best host for consolidation. Empty if `best` is just as good for that.
 fn consolidation_clause(ratings: &HostRatings, best: &HostRating) -> String {
-    let fullest = ratings
-        .hosts
-        .iter()
-        .rev()
-        .max_by_key(|rating| rating.stars_to_fill);
+    let fullest = ratings.hosts.iter().rev().max_by_key(|rating| rating.stars_to_fill);
     match fullest {
         Some(rating) if rating.stars_to_fill > best.stars_to_fill => {
             format!(", or {} if you want to consolidate", rating.host)

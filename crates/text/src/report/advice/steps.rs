@@ -72,10 +72,7 @@ fn describe_step(action: &Action, part: &Step, include_listed: bool) -> Option<S
 }
 
 fn join_sentences(instruction: Option<String>, effect: Option<String>) -> Option<String> {
-    instruction
-        .into_iter()
-        .chain(effect)
-        .reduce(|first, second| format!("{first} {second}"))
+    instruction.into_iter().chain(effect).reduce(|first, second| format!("{first} {second}"))
 }
 
 /// The instruction for a fix.
@@ -89,18 +86,12 @@ fn step(action: &Action, step: &Step) -> String {
     let location_count = quorum_after.location_count();
     match step {
         Step::Witness { .. }
-            if plan
-                .import_notes
-                .iter()
-                .any(ImportNote::is_about_failed_witness) =>
+            if plan.import_notes.iter().any(ImportNote::is_about_failed_witness) =>
         {
             "Repair the cluster's witness.".to_owned()
         }
         Step::Witness { kind, is_elsewhere } => {
-            format!(
-                "Add {}.",
-                witness(*kind, is_elsewhere.then_some(location_count))
-            )
+            format!("Add {}.", witness(*kind, is_elsewhere.then_some(location_count)))
         }
         Step::ThirdPlace => format!(
             "Move the witness to {}, or specify that it is already there.",
@@ -130,16 +121,12 @@ fn step(action: &Action, step: &Step) -> String {
         }
         Step::DataWitnessElsewhere => ADD_WITNESS.to_owned(),
         Step::KeepCopiesApart(unit) => separate_copies_advice(*unit),
-        Step::Protect(protection) => format!(
-            "Change the data protection to {}.",
-            protection.word().phrase
-        ),
+        Step::Protect(protection) => {
+            format!("Change the data protection to {}.", protection.word().phrase)
+        }
         Step::Settle { remedy, .. } => (*remedy).to_owned(),
         Step::Mend(change) => describe_setting_change(plan, change),
-        Step::BuyLater {
-            month,
-            bought: purchases,
-        } => format!(
+        Step::BuyLater { month, bought: purchases } => format!(
             "With growth, the cluster misses its target in month {month}. Buy {}{} before then.",
             list(purchases.iter().map(describe_purchase), 2),
             sites_clause(plan, purchases)
@@ -167,10 +154,7 @@ fn step(action: &Action, step: &Step) -> String {
                 if plan.pools.is_empty() {
                     format!("{drives} to each storage host")
                 } else {
-                    format!(
-                        "{drives} to each host of {}",
-                        pool_display_name(plan, *index)
-                    )
+                    format!("{drives} to each host of {}", pool_display_name(plan, *index))
                 }
             };
             let drives = list(pools.iter().map(describe_pool), 3);
@@ -199,11 +183,7 @@ fn describe_setting_change(plan: &Plan, change: &SettingChange) -> String {
             "Upgrade the storage network to {speed}, or specify that it already has that speed."
         ),
         SettingChange::SharedDisk(disk, indices) => {
-            format!(
-                "Change the shared disk of {} to {}.",
-                services(indices),
-                disk.word().phrase
-            )
+            format!("Change the shared disk of {} to {}.", services(indices), disk.word().phrase)
         }
         SettingChange::KeepApart(indices) => format!(
             "Add an anti-affinity rule for the VMs of {}{}.",
@@ -220,9 +200,7 @@ fn describe_setting_change(plan: &Plan, change: &SettingChange) -> String {
 /// A trailing clause that assigns the new hosts to sites, which matters if VMs must share a site.
 /// Empty if there is only one site, or the purchases already name their fault domains.
 fn sites_clause(plan: &Plan, purchases: &[HostPurchase]) -> String {
-    let has_domains = purchases
-        .iter()
-        .any(|purchase| !purchase.domains.is_empty());
+    let has_domains = purchases.iter().any(|purchase| !purchase.domains.is_empty());
     let sites = sites_of_last(plan, purchases.iter().map(HostPurchase::hosts).sum());
     if has_domains || sites.is_empty() {
         String::new()
@@ -233,11 +211,8 @@ fn sites_clause(plan: &Plan, purchases: &[HostPurchase]) -> String {
 
 /// Formats a purchase, such as `1 host of 256 GiB and 32 cores (1 in A)`.
 fn describe_purchase(purchase: &HostPurchase) -> String {
-    let hosts = format!(
-        "{} of {}",
-        counted(purchase.hosts(), "host", "hosts"),
-        host_size(&purchase.like)
-    );
+    let hosts =
+        format!("{} of {}", counted(purchase.hosts(), "host", "hosts"), host_size(&purchase.like));
     match list_locations(&purchase.domains).as_str() {
         "" => hosts,
         locations => format!("{hosts} ({locations})"),

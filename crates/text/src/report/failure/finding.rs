@@ -67,11 +67,7 @@ impl Finding {
             }
             0 if result.is_overcommitted && is_certain => "Overcommits a host",
             0 if result.is_overcommitted => "May overcommit a host",
-            0 if result
-                .predicted
-                .iter()
-                .any(|prediction| !prediction.succeeds()) =>
-            {
+            0 if result.predicted.iter().any(|prediction| !prediction.succeeds()) => {
                 "May need manual steps"
             }
             0 => return Finding::success(cluster, "restart"),

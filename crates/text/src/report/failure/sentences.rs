@@ -19,10 +19,7 @@ pub fn fullest_host_sentence(cluster: &Cluster, loads: &Loads) -> String {
         return "No host runs any VM.".to_owned();
     };
     let name = cluster.host_label(host);
-    format!(
-        "The fullest host is {name}, at {}%.",
-        loads.memory_percent(host)
-    )
+    format!("The fullest host is {name}, at {}%.", loads.memory_percent(host))
 }
 
 /// Explains the scheduler's predicted behavior, and how the chart relates to it.
@@ -62,11 +59,7 @@ pub fn restarts_sentence(failures: &Failures, outcome: &FailureOutcome) -> Strin
         (2, 2) => format!("Both of {pronoun} VMs {action}."),
         (0, _) => format!("None of {pronoun} {} {action}.", vms(affected)),
         _ if restarted == affected => format!("All {} of {pronoun} VMs {action}.", count(affected)),
-        _ => format!(
-            "{} of {pronoun} {} {action}.",
-            count(restarted),
-            vms(affected)
-        ),
+        _ => format!("{} of {pronoun} {} {action}.", count(restarted), vms(affected)),
     }
 }
 

@@ -38,11 +38,7 @@ pub fn effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
     };
     text +=
         " Clients may see a gap that is a second or more longer, until the network finds the VM.";
-    if scenario
-        .ranges
-        .live
-        .is_some_and(|live| live.total.high.is_none())
-    {
+    if scenario.ranges.live.is_some_and(|live| live.total.high.is_none()) {
         text += " If the VM is busier than assumed, the migration may not finish.";
     }
     [
@@ -57,27 +53,15 @@ pub fn effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
 
 /// The name of a move by saved state. Only Microsoft's platforms have a quick migration.
 pub fn saved_move_name(plan: &Plan) -> &'static str {
-    if plan.platform.is_windows() {
-        "Quick migration"
-    } else {
-        "Suspend and resume"
-    }
+    if plan.platform.is_windows() { "Quick migration" } else { "Suspend and resume" }
 }
 
 /// Names the VMs whose pause may interrupt something. Each sentence starts with a space.
 pub(super) fn risk_note(plan: &Plan) -> String {
     let (at_risk, mut text) = (vms_at_risk(plan), String::new());
     for (impact, timeout, consequence) in [
-        (
-            Impact::Connections,
-            CONNECTION_TIMEOUT,
-            "connections may drop",
-        ),
-        (
-            Impact::GuestClusters,
-            HEARTBEAT_TIMEOUT,
-            "a guest cluster may fail over",
-        ),
+        (Impact::Connections, CONNECTION_TIMEOUT, "connections may drop"),
+        (Impact::GuestClusters, HEARTBEAT_TIMEOUT, "a guest cluster may fail over"),
     ] {
         let groups = at_risk.iter().filter(|(_, other)| *other == impact);
         let names = list(
@@ -87,10 +71,8 @@ pub(super) fn risk_note(plan: &Plan) -> String {
             4,
         );
         if !names.is_empty() {
-            text += &format!(
-                " The pause can exceed {} for {names}, so {consequence}.",
-                time(timeout)
-            );
+            text +=
+                &format!(" The pause can exceed {} for {names}, so {consequence}.", time(timeout));
         }
     }
     text

@@ -39,11 +39,7 @@ pub fn downtime_chart(plan: &Plan, times: &[VmTimes]) -> Option<Drawing> {
         match rows.iter().position(|row| row.matches(vm, times)) {
             Some(index) => rows[index].vm_count += vm_count,
             None if rows.len() == MAX_ROWS => omitted += vm_count,
-            None => rows.push(ChartRow {
-                first: vm,
-                times,
-                vm_count,
-            }),
+            None => rows.push(ChartRow { first: vm, times, vm_count }),
         }
     }
     let mut sampler = RangeSampler::from_plan(plan);
@@ -77,12 +73,8 @@ fn bars(row: &ChartRow, downtime: &Downtime) -> [Option<Bar>; 3] {
         title: format!("{label} {}", with_range(&range)),
     };
     [
-        downtime
-            .live
-            .map(|live| bar(Tone::Work, "downtime in a live migration:", live.downtime)),
-        downtime
-            .quick
-            .map(|quick| bar(Tone::Move, "downtime in a quick migration:", quick)),
+        downtime.live.map(|live| bar(Tone::Work, "downtime in a live migration:", live.downtime)),
+        downtime.quick.map(|quick| bar(Tone::Move, "downtime in a quick migration:", quick)),
         (row.times.unplanned.is_ok())
             .then(|| bar(Tone::Bad, "downtime after a host failure:", downtime.outage)),
     ]
@@ -91,18 +83,9 @@ fn bars(row: &ChartRow, downtime: &Downtime) -> [Option<Bar>; 3] {
 /// States the longest downtime of each kind.
 fn caption(times: &[VmTimes]) -> String {
     let kinds = [
-        (
-            "in a live migration",
-            longest_time(times, |times| Some(times.live?.times()?.downtime)),
-        ),
-        (
-            "in a quick migration",
-            longest_time(times, |times| Some(times.quick.ok()?.downtime())),
-        ),
-        (
-            "after a host failure",
-            longest_time(times, |times| Some(times.unplanned.ok()?.total())),
-        ),
+        ("in a live migration", longest_time(times, |times| Some(times.live?.times()?.downtime))),
+        ("in a quick migration", longest_time(times, |times| Some(times.quick.ok()?.downtime()))),
+        ("after a host failure", longest_time(times, |times| Some(times.unplanned.ok()?.total()))),
     ];
     let phrases = kinds
         .into_iter()

@@ -20,10 +20,7 @@ pub fn update_warning(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.answers()?);
     let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
     let steps = analysis.rolling_update()?.schedule.steps.iter();
-    let vms: BTreeSet<_> = steps
-        .filter(|step| may_time_out(step))
-        .map(|step| step.vm)
-        .collect();
+    let vms: BTreeSet<_> = steps.filter(|step| may_time_out(step)).map(|step| step.vm).collect();
     (!vms.is_empty()).then(|| {
         format!(
             "Live migration may time out for {}. {} Before you drain a host, raise the timeout, \
@@ -37,9 +34,7 @@ pub fn update_warning(analysis: &Analysis) -> Option<String> {
 /// Warns that moving VMs can restart those that may exceed their timeout.
 pub(crate) fn moves_warning(plan: &Plan, times: &[VmTimes]) -> Option<String> {
     let overruns = timeout::overruns(plan, times);
-    let names = overruns
-        .iter()
-        .map(|overrun| named(&plan.vms[overrun.group].name));
+    let names = overruns.iter().map(|overrun| named(&plan.vms[overrun.group].name));
     (!overruns.is_empty()).then(|| {
         let (names, consequence) = (list(names, 4), timeout::consequence(plan));
         format!("Live migration may time out for {names}. {consequence}")

@@ -55,11 +55,7 @@ pub fn how_to_measure(tool: MoveTool, input: UncertainInput) -> String {
     };
     match measure::command(tool, input) {
         Some(command) => format!("{method}, with: {command}"),
-        None if matches!(
-            input,
-            UncertainInput::DirtyRate | UncertainInput::WorkingSet
-        ) =>
-        {
+        None if matches!(input, UncertainInput::DirtyRate | UncertainInput::WorkingSet) => {
             format!(
                 "{method}. The traffic that a migration sends beyond the VM's memory in use approximates it."
             )
@@ -72,10 +68,9 @@ pub fn how_to_measure(tool: MoveTool, input: UncertainInput) -> String {
 pub fn effect_and_method(tool: MoveTool, narrowing: &Narrowing) -> String {
     let method = how_to_measure(tool, narrowing.input);
     match narrowing.total.filter(|total| total.high.is_some()) {
-        Some(total) => format!(
-            "If it matches the default, the total time is {}. {method}",
-            with_range(&total)
-        ),
+        Some(total) => {
+            format!("If it matches the default, the total time is {}. {method}", with_range(&total))
+        }
         None => format!("It affects whether the migration converges. {method}"),
     }
 }

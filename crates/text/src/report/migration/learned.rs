@@ -48,12 +48,9 @@ pub fn learned(plan: &Plan, logged: &[LoggedMigration]) -> (TextSection, Option<
         .collect();
     let migrations = counted(logged.len() as u64, "migration", "migrations");
     let text = TextSection {
-        headline: [
-            vec![format!("Found {migrations} in the logs.")],
-            omissions(&checked, logged),
-        ]
-        .concat()
-        .join(" "),
+        headline: [vec![format!("Found {migrations} in the logs.")], omissions(&checked, logged)]
+            .concat()
+            .join(" "),
         blocks,
     };
     (text, Some(updated_plan))
@@ -76,11 +73,7 @@ fn comparison_table(
         ]);
     }
     if let Some(setup) = learned.setup {
-        rows.push(vec![
-            "Setup time".to_owned(),
-            duration(setup),
-            duration(network.setup.value),
-        ]);
+        rows.push(vec!["Setup time".to_owned(), duration(setup), duration(network.setup.value)]);
     }
     if let Some(pauses) = learned.pauses {
         let describe = |pauses: [_; 3]| {
@@ -90,9 +83,7 @@ fn comparison_table(
         rows.push(vec![
             "Pause".to_owned(),
             describe(pauses),
-            network
-                .logged_pauses
-                .map_or("calculated".to_owned(), describe),
+            network.logged_pauses.map_or("calculated".to_owned(), describe),
         ]);
     }
     if !learned.in_use.is_empty() {
@@ -100,11 +91,7 @@ fn comparison_table(
             "Memory in use".to_owned(),
             format!(
                 "{} for {} ({} in this plan)",
-                if has_bytes_sent {
-                    "measured"
-                } else {
-                    "as assumed"
-                },
+                if has_bytes_sent { "measured" } else { "as assumed" },
                 counted(learned.in_use.len() as u64, "VM", "VMs"),
                 count(matched_vms as u64)
             ),
@@ -129,44 +116,25 @@ fn replay_table(plans: [&Plan; 2], logged: &[LoggedMigration]) -> Table {
             entry.downtime,
             after.map(|times| times.downtime),
         ];
-        let mut row = vec![if entry.vm.is_empty() {
-            format!("Entry {number}")
-        } else {
-            excerpt(&entry.vm)
-        }];
+        let mut row =
+            vec![if entry.vm.is_empty() { format!("Entry {number}") } else { excerpt(&entry.vm) }];
         row.extend(times.map(|time| time.map_or("–".to_owned(), rounded_time)));
         row
     });
     Table::new(
         "Replay of the logs, without disk copies",
-        [
-            "VM",
-            "Logged time",
-            "Predicted",
-            "Before learning",
-            "Logged pause",
-            "Predicted pause",
-        ],
+        ["VM", "Logged time", "Predicted", "Before learning", "Logged pause", "Predicted pause"],
         rows,
     )
 }
 
 /// Explains each value that the logs contain, but that is not applied.
 fn omissions(checked: &CheckedCalibration, logged: &[LoggedMigration]) -> Vec<String> {
-    let CheckedCalibration {
-        accepted, rejected, ..
-    } = checked;
+    let CheckedCalibration { accepted, rejected, .. } = checked;
     let mut values = Vec::from_iter(rejected.rate.map(|rate| format!("a rate of {rate}")));
+    values.extend(rejected.setup.map(|setup| format!("a setup time of {}", duration(setup))));
     values.extend(
-        rejected
-            .setup
-            .map(|setup| format!("a setup time of {}", duration(setup))),
-    );
-    values.extend(
-        rejected
-            .in_use
-            .iter()
-            .map(|(vm, memory)| format!("{memory} in use for {}", excerpt(vm))),
+        rejected.in_use.iter().map(|(vm, memory)| format!("{memory} in use for {}", excerpt(vm))),
     );
     let mut sentences = Vec::new();
     if !values.is_empty() {

@@ -11,11 +11,7 @@ use crate::units::{BitRate, significant};
 
 /// Compares the selected link speed with the others, which are sorted from slow to fast.
 pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {
-    let faster = || {
-        estimates
-            .iter()
-            .filter(|estimate| estimate.speed > selected.speed)
-    };
+    let faster = || estimates.iter().filter(|estimate| estimate.speed > selected.speed);
     let converges =
         |estimate: &&SpeedEstimate| matches!(estimate.live_outcome(), Some(Outcome::Converged(_)));
     if selected.live_outcome().is_none() {
@@ -60,10 +56,7 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
             ethernet_label(speed)
         );
     }
-    match estimates
-        .iter()
-        .find(|estimate| estimate.live_times() == selected.live_times())
-    {
+    match estimates.iter().find(|estimate| estimate.live_times() == selected.live_times()) {
         Some(equal) if equal.speed < selected.speed => {
             format!(
                 "A faster link does not help. Even {} is just as fast.",
@@ -71,10 +64,7 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
             )
         }
         _ if faster().next().is_none() => {
-            format!(
-                "{} is the fastest link compared.",
-                ethernet_label(selected.speed)
-            )
+            format!("{} is the fastest link compared.", ethernet_label(selected.speed))
         }
         _ => "A faster link does not shorten this migration noticeably.".to_owned(),
     }
@@ -82,11 +72,7 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
 
 /// Explains why a migration is no faster at this link speed than at the next slower one.
 pub fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
-    if EffectiveNetwork::from_plan(&estimate.plan)
-        .bandwidth_cap
-        .value
-        .is_some()
-    {
+    if EffectiveNetwork::from_plan(&estimate.plan).bandwidth_cap.value.is_some() {
         "the platform caps the bandwidth"
     } else if estimate.has_local_disks() {
         "storage and connections set the limit"
@@ -100,11 +86,7 @@ pub fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
 pub fn remedies(estimate: &SpeedEstimate) -> Vec<String> {
     let changes: Vec<String> = estimate.scenario.helps.iter().filter_map(remedy).collect();
     let effect = effects::settings_warning(&estimate.plan).filter(|_| !changes.is_empty());
-    effect
-        .map(str::to_owned)
-        .into_iter()
-        .chain(changes)
-        .collect()
+    effect.map(str::to_owned).into_iter().chain(changes).collect()
 }
 
 /// Describes a change that makes a migration converge. The takeaway covers faster links.
@@ -114,10 +96,9 @@ fn remedy(change: &Change) -> Option<String> {
         Change::LongerDowntime(limit) => {
             format!("Raise the downtime limit to about {}.", rounded_time(limit))
         }
-        Change::Compression(ratio) => format!(
-            "Compress memory at least {}:1.",
-            significant(ratio.factor())
-        ),
+        Change::Compression(ratio) => {
+            format!("Compress memory at least {}:1.", significant(ratio.factor()))
+        }
         Change::SlowerGuest(share) => {
             format!("Migrate when the VM writes at most {share} as much.")
         }

@@ -65,20 +65,13 @@ mod tests {
     #[test]
     fn common_platforms_can_measure_the_main_inputs() {
         use UncertainInput::{DirtyRate, MemoryInUse, Orchestration, Share, WorkingSet};
-        for tool in [
-            MoveTool::PowerShell,
-            MoveTool::PowerCli,
-            MoveTool::Libvirt,
-            MoveTool::Proxmox,
-        ] {
+        for tool in [MoveTool::PowerShell, MoveTool::PowerCli, MoveTool::Libvirt, MoveTool::Proxmox]
+        {
             for input in [WorkingSet, DirtyRate, MemoryInUse, Share, Orchestration] {
                 assert!(command(tool, input).is_some(), "{tool:?}, {input:?}");
             }
         }
-        assert_eq!(
-            command(MoveTool::ClusterExe, UncertainInput::DirtyRate),
-            None
-        );
+        assert_eq!(command(MoveTool::ClusterExe, UncertainInput::DirtyRate), None);
         // Get-VM requires Windows Server 2012.
         for input in [WorkingSet, DirtyRate, MemoryInUse, Share, Orchestration] {
             let legacy_command = command(MoveTool::FirstPowerShell, input).unwrap_or_default();

@@ -28,10 +28,7 @@ pub(in crate::report) fn cell(range: &Range) -> Cell {
         Some((high, _)) if high != low => format!("range {low}–{high} {unit}"),
         Some(_) => String::new(),
     };
-    Cell {
-        between: range_text,
-        ..Cell::from(time(range.likely))
-    }
+    Cell { between: range_text, ..Cell::from(time(range.likely)) }
 }
 
 /// Picks a unit for the time, and returns the rounded number with that unit.

@@ -32,11 +32,7 @@ pub fn times_with_ranges(plan: &Plan, times: &[VmTimes], max_rows: usize) -> Tab
     let group_row = |(group, vm, times): (usize, &VmGroup, &VmTimes)| {
         let row = Row {
             explained: format!("vm {group}"),
-            ..Row::from(with_ranges(
-                cells(plan, vm, times),
-                &sampler.downtime(vm),
-                times,
-            ))
+            ..Row::from(with_ranges(cells(plan, vm, times), &sampler.downtime(vm), times))
         };
         (row, vec![vm.name.clone()], u64::from(vm.count))
     };
@@ -62,11 +58,7 @@ pub fn times_with_ranges(plan: &Plan, times: &[VmTimes], max_rows: usize) -> Tab
         row.cells.splice(..2, label_cells);
         row
     });
-    Table::new(
-        "Times for one VM migrating or restarting alone",
-        HEADERS,
-        rows,
-    )
+    Table::new("Times for one VM migrating or restarting alone", HEADERS, rows)
 }
 
 /// The longest time of any VM for one method. `None` if the method applies to no VM.
@@ -123,19 +115,12 @@ fn with_ranges(mut cells: Vec<Cell>, ranges: &Downtime, times: &VmTimes) -> Vec<
         if let (Some(cell), Some(range)) = (cell, range) {
             let rounded = time_cell(range);
             cell.text = rounded.text;
-            let separator = if rounded.between.is_empty() || breakdown.is_empty() {
-                ""
-            } else {
-                "; "
-            };
+            let separator =
+                if rounded.between.is_empty() || breakdown.is_empty() { "" } else { "; " };
             cell.between = rounded.between + separator + breakdown;
         }
     };
-    set_cell(
-        "Quick downtime",
-        ranges.quick.as_ref().filter(|_| times.quick.is_ok()),
-        "",
-    );
+    set_cell("Quick downtime", ranges.quick.as_ref().filter(|_| times.quick.is_ok()), "");
     let live = ranges.live.as_ref();
     set_cell("Live total", live.map(|live| &live.total), "");
     set_cell("Live downtime", live.map(|live| &live.downtime), "");

@@ -44,9 +44,8 @@ pub(super) fn slowest_drain_chart(
     }
     if has_shutdowns {
         let shutdowns = steps.iter().filter(|step| is_shutdown(step));
-        let shutdowns: Vec<Span> = shutdowns
-            .map(|step| step_span(cluster, step, Tone::Bad))
-            .collect();
+        let shutdowns: Vec<Span> =
+            shutdowns.map(|step| step_span(cluster, step, Tone::Bad)).collect();
         bars.lane("Shut down", &vms(shutdowns.len() as u64), shutdowns);
     }
     Some(Drawing {
@@ -71,9 +70,7 @@ fn incoming_spans(cluster: &Cluster, steps: &[Step], host: HostIndex) -> Vec<Spa
     let incoming: Vec<&Step> = steps.iter().filter(|step| moves_to(step, host)).collect();
     if steps.len() <= MAX_DRAWN_MOVES {
         let moves = incoming.iter();
-        return moves
-            .map(|step| step_span(cluster, step, Tone::Move))
-            .collect();
+        return moves.map(|step| step_span(cluster, step, Tone::Move)).collect();
     }
     let start = incoming.iter().map(|step| step.start).min();
     let end = incoming.iter().map(|step| step.end).max();

@@ -37,9 +37,7 @@ pub(super) fn drain_table(
             Cell::from(count(drain.schedule.at_once.into())),
             Cell::from(count_steps(|method| method == MoveKind::Live)),
             Cell::from(count_steps(|method| matches!(method, MoveKind::Quick(_)))),
-            Cell::from(count_steps(|method| {
-                matches!(method, MoveKind::ShutDown(_))
-            })),
+            Cell::from(count_steps(|method| matches!(method, MoveKind::ShutDown(_)))),
             // A VM that is shut down waits for its host, and the length of the maintenance is
             // unknown.
             if steps.iter().any(is_shutdown) {

@@ -61,9 +61,8 @@ pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
     blocks.extend(prediction_blocks(answers, worst));
     blocks.extend(existing_problem_note(answers).map(Block::Note));
     blocks.extend(third_location_note(answers, timelines).map(Block::Note));
-    let (host_failures, domain_failures) = timelines
-        .iter()
-        .partition(|timeline| timeline.is_host_failure());
+    let (host_failures, domain_failures) =
+        timelines.iter().partition(|timeline| timeline.is_host_failure());
     let domain_noun = FailureModel::from_cluster(cluster).noun(1);
     blocks.extend(failure_table(cluster, domain_noun, domain_failures).map(Block::Table));
     blocks.extend(failure_table(cluster, "host", host_failures).map(Block::Table));
@@ -74,26 +73,18 @@ pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
     )));
     let explanation = explain::last_recovery(plan, cluster, worst);
     blocks.extend(explanation.map(|explanation| {
-        Block::Details(derivation(
-            "Calculation of the last VM's outage",
-            &explanation,
-        ))
+        Block::Details(derivation("Calculation of the last VM's outage", &explanation))
     }));
     blocks.push(ranges::outage_inputs(plan));
     // If a host failure stops the cluster, the VMs of an isolated host do not restart either.
-    let mut host_failures = timelines
-        .iter()
-        .filter(|timeline| timeline.is_host_failure());
+    let mut host_failures = timelines.iter().filter(|timeline| timeline.is_host_failure());
     let always_restarts = host_failures
         .all(|timeline| timeline.restarts.is_ok() && timeline.result.blocker.is_none());
     let isolation_note = always_restarts.then(|| isolated_host_note(&detection));
     let notes = isolation_note.into_iter().chain(notes(cluster, worst));
     blocks.extend(notes.map(Block::Note));
     blocks.push(method_note(boot_assumptions(plan)));
-    Some(TextSection {
-        headline: headline(cluster, worst),
-        blocks,
-    })
+    Some(TextSection { headline: headline(cluster, worst), blocks })
 }
 
 /// Describes the worst site failure, unless sites are already the target.
@@ -112,11 +103,7 @@ fn worst_site_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let notes = [
         Some(headline(&answers.cluster, worst)),
         third_location_note(answers, timelines),
-        answers
-            .ground
-            .data
-            .is_none()
-            .then(|| storage_caveat.to_owned()),
+        answers.ground.data.is_none().then(|| storage_caveat.to_owned()),
     ];
     let table = (!worst.restarted().is_empty())
         .then(|| Block::Table(priority_table(plan, &answers.cluster, worst)));
@@ -156,9 +143,7 @@ fn third_location_note(answers: &Answers, timelines: &[Timeline]) -> Option<Stri
     let is_conditional = |timeline: &&Timeline| timeline.standing.overall() == Health::IfElsewhere;
     let conditional: Vec<&Timeline> = timelines.iter().filter(is_conditional).collect();
     let health = conditional.first()?.standing;
-    let names = conditional
-        .iter()
-        .map(|timeline| timeline.failed_name(&answers.cluster));
+    let names = conditional.iter().map(|timeline| timeline.failed_name(&answers.cluster));
     let condition = location_requirement(&answers.ground, health, 1);
     Some(format!(
         "If {}{} fails, VMs restart only if {condition}.",
@@ -215,11 +200,7 @@ fn headline(cluster: &Cluster, worst: &Timeline) -> String {
 
 /// The noun for the failed unit: "host", or the plan's failure unit.
 fn failure_noun(cluster: &Cluster, timeline: &Timeline) -> &'static str {
-    if timeline.is_host_failure() {
-        "host"
-    } else {
-        FailureModel::from_cluster(cluster).noun(1)
-    }
+    if timeline.is_host_failure() { "host" } else { FailureModel::from_cluster(cluster).noun(1) }
 }
 
 fn no_restart_reason(reason: NeverStarts) -> &'static str {
@@ -250,26 +231,16 @@ fn recovery_chart(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Drawin
             span(first, last, Tone::Work, "remaining restarts"),
         ];
         let spans = spans.into_iter().filter(|span| span.from < span.to);
-        bars.lane(
-            class.priority.word().phrase,
-            &rounded_time(last),
-            spans.collect(),
-        );
+        bars.lane(class.priority.word().phrase, &rounded_time(last), spans.collect());
     }
-    let (detected, recovered) = (
-        guest_failover.detection.likely,
-        guest_failover.total().likely,
-    );
+    let (detected, recovered) = (guest_failover.detection.likely, guest_failover.total().likely);
     let spans = vec![
         span(Duration::ZERO, detected, Tone::Wait, "detection"),
         span(detected, recovered, Tone::Work, "failover"),
     ];
     bars.lane("Guest cluster", &rounded_time(recovered), spans);
     Drawing {
-        title: format!(
-            "Recovery by priority if {} fails",
-            timeline.failed_name(cluster)
-        ),
+        title: format!("Recovery by priority if {} fails", timeline.failed_name(cluster)),
         caption: chart_caption(cluster, timeline),
         rows: bars.rows,
         legend: drawing::legend(legend),
@@ -277,20 +248,13 @@ fn recovery_chart(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Drawin
 }
 
 fn chart_caption(cluster: &Cluster, timeline: &Timeline) -> String {
-    let problem = problem(cluster, &timeline.result)
-        .map(|text| text + " ")
-        .unwrap_or_default();
+    let problem = problem(cluster, &timeline.result).map(|text| text + " ").unwrap_or_default();
     let detection = rounded_time(timeline.detection.total());
     format!("{problem}Restarts begin after {detection}. A guest cluster is shown for comparison.")
 }
 
 fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
-    Span::new(
-        (from, to),
-        tone,
-        label,
-        format!("{label}, {} to {}", duration(from), duration(to)),
-    )
+    Span::new((from, to), tone, label, format!("{label}, {} to {}", duration(from), duration(to)))
 }
 
 /// The first, median and last recovery time for each priority.
@@ -322,9 +286,7 @@ fn priority_table(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Table 
 
 /// A row for each failed host or fault domain. `None` if there are no rows.
 fn failure_table(cluster: &Cluster, noun: &str, timelines: Vec<&Timeline>) -> Option<Table> {
-    let has_shed_vms = timelines
-        .iter()
-        .any(|timeline| timeline.shed.all().next().is_some());
+    let has_shed_vms = timelines.iter().any(|timeline| timeline.shed.all().next().is_some());
     let row = |timeline: &Timeline| {
         // The times of the first, the median and the last VM.
         let recovery_times = timeline.recovery_milestones();
@@ -407,11 +369,7 @@ fn notes(cluster: &Cluster, worst: &Timeline) -> Vec<String> {
         notes.push(format!(
             "HA does not restart {}, so {} {} until the {} is repaired.",
             names(&worst.not_restarted),
-            if worst.not_restarted.len() == 1 {
-                "it"
-            } else {
-                "they"
-            },
+            if worst.not_restarted.len() == 1 { "it" } else { "they" },
             verb(worst.not_restarted.len() as u64, "wait"),
             failure_noun(cluster, worst)
         ));

@@ -90,11 +90,7 @@ fn row(plan: &Plan, input: UncertainInput) -> Row {
             ),
         ),
     };
-    Row::from(vec![
-        Cell::from(input.phrase()),
-        range.into(),
-        origin.into(),
-    ])
+    Row::from(vec![Cell::from(input.phrase()), range.into(), origin.into()])
 }
 
 /// The row for failure detection, whose range comes from the platform's timers.
@@ -107,9 +103,7 @@ fn detection_row(plan: &Plan) -> Row {
     } else {
         format!("{} to {high}, likely {}", duration(low), duration(likely))
     };
-    let Fact {
-        source, verified, ..
-    } = detection.spread;
+    let Fact { source, verified, .. } = detection.spread;
     let caveat = if verified { "" } else { " (not verified)" };
     // The resiliency period is the largest uncertainty.
     let origin = if detection.wait.is_default() && !detection.wait.value.is_zero() {
@@ -117,11 +111,7 @@ fn detection_row(plan: &Plan) -> Row {
     } else {
         format!("{source}{caveat}")
     };
-    Row::from(vec![
-        Cell::from(UncertainInput::Timers.phrase()),
-        range.into(),
-        origin.into(),
-    ])
+    Row::from(vec![Cell::from(UncertainInput::Timers.phrase()), range.into(), origin.into()])
 }
 
 /// Returns how many VM groups specify the input, and the total number of groups. A plan-wide

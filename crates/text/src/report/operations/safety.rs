@@ -24,11 +24,7 @@ pub(super) fn safety_summary(cluster: &Cluster, update: &RollingUpdate) -> Strin
         quorum::assumed_witness_note(&quorum, &wave.hosts, failures)
     });
     let tolerance = tolerance_sentence(cluster, update);
-    [tolerance]
-        .into_iter()
-        .chain(witness_note)
-        .collect::<Vec<_>>()
-        .join(" ")
+    [tolerance].into_iter().chain(witness_note).collect::<Vec<_>>().join(" ")
 }
 
 /// States how many additional failures the waves tolerate. Waves that stop the cluster take
@@ -36,20 +32,15 @@ pub(super) fn safety_summary(cluster: &Cluster, update: &RollingUpdate) -> Strin
 fn tolerance_sentence(cluster: &Cluster, update: &RollingUpdate) -> String {
     let failures = cluster.failures;
     let all_waves: Vec<&Wave> = update.waves.iter().collect();
-    let unproved: Vec<&Wave> = all_waves
-        .iter()
-        .copied()
-        .filter(|wave| !wave.is_proved())
-        .collect();
+    let unproved: Vec<&Wave> = all_waves.iter().copied().filter(|wave| !wave.is_proved()).collect();
     let other_units = |failures: u32| other_units_phrase(cluster, failures);
     if unproved.is_empty() {
         return match (failures, update.waves.is_empty()) {
             (0, _) => "The target requires no failure tolerance.".to_owned(),
             (_, true) => String::new(),
-            (target, _) => format!(
-                "Any {} can fail at any time during the update.",
-                other_units(target)
-            ),
+            (target, _) => {
+                format!("Any {} can fail at any time during the update.", other_units(target))
+            }
         };
     }
     if unproved.iter().any(|wave| wave.stops()) {
@@ -77,10 +68,7 @@ fn tolerance_sentence(cluster: &Cluster, update: &RollingUpdate) -> String {
     let other_waves_note = match failures {
         _ if covers_all_waves => String::new(),
         0 => " The other waves have enough capacity.".to_owned(),
-        target => format!(
-            " During the other waves, any {} can fail.",
-            other_units(target)
-        ),
+        target => format!(" During the other waves, any {} can fail.", other_units(target)),
     };
     let is_refuted = |wave: &&Wave| {
         matches!(
@@ -104,10 +92,9 @@ fn tolerance_sentence(cluster: &Cluster, update: &RollingUpdate) -> String {
             other_units(tolerated),
             count(refuted_at.into())
         ),
-        (Some(tolerated), None) => format!(
-            "any {} can fail, but more failures are unconfirmed.",
-            other_units(tolerated)
-        ),
+        (Some(tolerated), None) => {
+            format!("any {} can fail, but more failures are unconfirmed.", other_units(tolerated))
+        }
     };
     format!("{when}, {tolerance}{other_waves_note}")
 }
@@ -136,10 +123,7 @@ fn maintenance_clause(cluster: &Cluster, waves: &[&Wave], wave_count: usize) -> 
         return (format!("During the waves of {}", list(&names, 4)), false);
     }
     let are = are(names.len() as u64);
-    (
-        format!("While {} {are} in maintenance", list(&names, 4)),
-        false,
-    )
+    (format!("While {} {are} in maintenance", list(&names, 4)), false)
 }
 
 /// Counts failure units: `other host`, `2 other sites`.
@@ -168,11 +152,7 @@ pub(super) fn tolerance_cell(cluster: &Cluster, wave: &Wave) -> Cell {
     };
     let text = wave.tolerates.map_or_else(
         || {
-            if wave.stops() {
-                "the cluster stops".to_owned()
-            } else {
-                "unconfirmed".to_owned()
-            }
+            if wave.stops() { "the cluster stops".to_owned() } else { "unconfirmed".to_owned() }
         },
         |failures| match failures {
             0 => format!("no {}", failure_model.noun(1)),
@@ -196,10 +176,7 @@ pub(super) fn shortfall(
     match (cause, severity) {
         _ if leaves_no_host(cluster, wave) => "No other host is left.".to_owned(),
         (Cause::Votes, QuorumOrStorageRisk::Stops) => {
-            format!(
-                "The cluster loses quorum ({}).",
-                vote_count_clause(cluster, wave)
-            )
+            format!("The cluster loses quorum ({}).", vote_count_clause(cluster, wave))
         }
         (Cause::Votes, QuorumOrStorageRisk::NoFurtherFailure) => format!(
             "After {failures}, the cluster loses quorum ({}).",
@@ -207,16 +184,10 @@ pub(super) fn shortfall(
         ),
         (_, QuorumOrStorageRisk::PlaceNotTold) => {
             let health_of = |component| {
-                if cause == component {
-                    Health::IfElsewhere
-                } else {
-                    Health::Kept
-                }
+                if cause == component { Health::IfElsewhere } else { Health::Kept }
             };
-            let health = ClusterHealth {
-                votes: health_of(Cause::Votes),
-                data: health_of(Cause::Data),
-            };
+            let health =
+                ClusterHealth { votes: health_of(Cause::Votes), data: health_of(Cause::Data) };
             let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
             let condition = location_clause(&quorum_and_storage, health, wave.first_unproved());
             match wave.first_unproved() {
@@ -225,16 +196,11 @@ pub(super) fn shortfall(
             }
         }
         (Cause::Data, QuorumOrStorageRisk::Stops) => {
-            format!(
-                "Storage is unavailable. {}",
-                storage::describe_cluster(cluster)
-            )
+            format!("Storage is unavailable. {}", storage::describe_cluster(cluster))
         }
         (Cause::Data, QuorumOrStorageRisk::NoFurtherFailure) => {
-            let (storage_model, hosts_down) = (
-                QuorumAndStorage::from_cluster(cluster).data,
-                weakest_moment(cluster, wave),
-            );
+            let (storage_model, hosts_down) =
+                (QuorumAndStorage::from_cluster(cluster).data, weakest_moment(cluster, wave));
             let reason = storage::unavailability_reason_after(
                 storage_model.as_ref(),
                 &hosts_down,
@@ -254,11 +220,7 @@ fn vote_count_clause(cluster: &Cluster, wave: &Wave) -> String {
     let when = match hosts_down.len() {
         0 => "even with all hosts up, ".to_owned(),
         down_count if down_count == wave.hosts.len() => String::new(),
-        down_count => format!(
-            "while only {} {} down, ",
-            list(names, 4),
-            are(down_count as u64)
-        ),
+        down_count => format!("while only {} {} down, ", list(names, 4), are(down_count as u64)),
     };
     let quorum = Quorum::from_cluster(cluster);
     let failures = quorum.cap_failures(&hosts_down, wave.first_unproved());

@@ -8,12 +8,7 @@ use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason, Step};
 
 /// A chart bar whose tooltip shows its start and end.
 pub(super) fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
-    Span::new(
-        (from, to),
-        tone,
-        label,
-        format!("{label}, {} to {}", clock(from), clock(to)),
-    )
+    Span::new((from, to), tone, label, format!("{label}, {} to {}", clock(from), clock(to)))
 }
 
 pub(super) fn is_shutdown(step: &Step) -> bool {

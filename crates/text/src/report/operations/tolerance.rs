@@ -38,21 +38,14 @@ pub(super) fn wave_tolerances(
     update: &RollingUpdate,
     other_failure: Option<&(FailureUnit, Vec<bool>)>,
 ) -> (Vec<WaveTolerance>, Option<String>) {
-    let waves = update
-        .waves
-        .iter()
-        .map(|wave| tolerance_cell(cluster, wave));
-    let bars = update
-        .waves
-        .iter()
-        .zip(waves.clone())
-        .map(|(wave, cell)| match wave.tolerates {
-            Some(0) => Cell {
-                text: format!("No spare {}", FailureModel::from_cluster(cluster).noun(1)),
-                ..cell
-            },
-            _ => cell,
-        });
+    let waves = update.waves.iter().map(|wave| tolerance_cell(cluster, wave));
+    let bars = update.waves.iter().zip(waves.clone()).map(|(wave, cell)| match wave.tolerates {
+        Some(0) => Cell {
+            text: format!("No spare {}", FailureModel::from_cluster(cluster).noun(1)),
+            ..cell
+        },
+        _ => cell,
+    });
     let mut tolerances = vec![WaveTolerance {
         header: "Failures tolerated".to_owned(),
         name: "Tolerance".to_owned(),
@@ -109,9 +102,7 @@ impl WaveTolerance {
             }
         }
         let spans = spans.into_iter();
-        spans
-            .map(|(cell, from, to)| span(from, to, tone(cell), &cell.text))
-            .collect()
+        spans.map(|(cell, from, to)| span(from, to, tone(cell), &cell.text)).collect()
     }
 }
 

@@ -42,9 +42,8 @@ use crate::units::{Memory, count, duration, excerpt};
 const MAX_LISTED_MOVES: usize = 300;
 
 /// The column headers of [`rows`].
-pub const COLUMNS: [&str; 9] = [
-    "Wave", "VM", "From", "To", "How", "Starts", "Ends", "Downtime", "Sent",
-];
+pub const COLUMNS: [&str; 9] =
+    ["Wave", "VM", "From", "To", "How", "Starts", "Ends", "Downtime", "Sent"];
 
 /// Describes the drain of each host and the schedule that patches all hosts.
 pub fn maintenance_window(plan: &Plan, answers: &Answers, effort: Effort) -> TextSection {
@@ -54,18 +53,11 @@ pub fn maintenance_window(plan: &Plan, answers: &Answers, effort: Effort) -> Tex
 /// Like [`maintenance_window`], for an existing analysis. `None` if the plan has errors.
 pub fn describe_maintenance_window(analysis: &Analysis) -> Option<TextSection> {
     let text = rolling_update(analysis)?;
-    let sentences = text
-        .window
-        .into_iter()
-        .chain([text.duration])
-        .chain(text.findings)
-        .chain(text.options);
+    let sentences =
+        text.window.into_iter().chain([text.duration]).chain(text.findings).chain(text.options);
     Some(TextSection {
         headline: sentences.collect::<Vec<_>>().join(" "),
-        blocks: [Block::Picture(text.timeline)]
-            .into_iter()
-            .chain(text.details)
-            .collect(),
+        blocks: [Block::Picture(text.timeline)].into_iter().chain(text.details).collect(),
     })
 }
 
@@ -102,12 +94,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     let (tolerances, tolerance_note) = wave_tolerances(cluster, update, other_failure.as_ref());
     let mut blocks = Vec::new();
     let drain_times = time_ranges::drain_times(update, update_ranges, (drains, drain_ranges));
-    blocks.push(Block::Table(schedule_table(
-        cluster,
-        update,
-        &drain_times,
-        &tolerances,
-    )));
+    blocks.push(Block::Table(schedule_table(cluster, update, &drain_times, &tolerances)));
 
     blocks.push(Block::Table(drain_table(cluster, drains, drain_ranges)));
     blocks.extend(
@@ -135,26 +122,17 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     blocks.extend(stuck.map(|stuck| Block::Note(deferred_return_warning(cluster, stuck))));
     blocks.extend(tolerance_note.map(Block::Note));
     if !update.schedule.steps.is_empty() {
-        blocks.push(Block::details(
-            "All moves",
-            move_blocks(cluster, &update.schedule),
-        ));
+        blocks.push(Block::details("All moves", move_blocks(cluster, &update.schedule)));
     }
     blocks.push(method_note(assumptions(update, *main_uncertainty)));
     let findings = [
         shutdown_sentence(&update.schedule),
         window::single_moves(cluster, update),
         window::reboots(cluster, update),
-        maintenance
-            .preparation
-            .as_ref()
-            .map(|moves| window::preparation(cluster, moves)),
+        maintenance.preparation.as_ref().map(|moves| window::preparation(cluster, moves)),
         (!update.waves.is_empty()).then(|| safety_summary(cluster, update)),
         window::required_destinations(update),
-        update
-            .waves
-            .iter()
-            .find_map(|wave| wave_concern(cluster, wave)),
+        update.waves.iter().find_map(|wave| wave_concern(cluster, wave)),
         effects::update_warning(analysis),
         stopped_services(plan, service_outages),
     ];
@@ -215,10 +193,7 @@ fn stopped_services(plan: &Plan, outages: &[ServiceOutage]) -> Option<String> {
     match outages.len() {
         0 => None,
         1 => Some(format!("The update interrupts service {}.", list(names, 4))),
-        _ => Some(format!(
-            "The update interrupts services {}.",
-            list(names, 4)
-        )),
+        _ => Some(format!("The update interrupts services {}.", list(names, 4))),
     }
 }
 
@@ -253,9 +228,7 @@ fn mixed_cpu_note(plan: &Plan) -> Option<String> {
         }
     };
     let processors = list(processors(plan), 3);
-    Some(format!(
-        "The hosts have different CPUs ({processors}). {condition}."
-    ))
+    Some(format!("The hosts have different CPUs ({processors}). {condition}."))
 }
 
 /// Names the VMs whose migration method differs at either end of the range.
@@ -296,11 +269,8 @@ fn timeline_chart(
     }
     let draws_each_step = schedule.steps.len() <= MAX_DRAWN_MOVES;
     for lane in &schedule.lanes {
-        let spans = if draws_each_step {
-            step_spans(cluster, schedule, lane)
-        } else {
-            phase_spans(lane)
-        };
+        let spans =
+            if draws_each_step { step_spans(cluster, schedule, lane) } else { phase_spans(lane) };
         let name = cluster.host_label(lane.host);
         let total = lane.refilled.saturating_sub(lane.start);
         bars.lane(&name, &duration(total), spans);
@@ -398,12 +368,7 @@ fn schedule_table(
             Cell::from(clock(lane.refilled)),
             time_cell(drain_time),
         ];
-        Row::from(
-            cells
-                .into_iter()
-                .chain(tolerance_cells)
-                .collect::<Vec<Cell>>(),
-        )
+        Row::from(cells.into_iter().chain(tolerance_cells).collect::<Vec<Cell>>())
     });
     // The hosts of a wave share their destinations' links, so a drain can take longer than it would
     // alone.
@@ -413,15 +378,7 @@ fn schedule_table(
     };
     let mut table = Table::new(
         "Schedule (h:mm:ss from the start)",
-        [
-            "Host",
-            "Wave",
-            "Start",
-            "Drained",
-            "Patched",
-            "Refilled",
-            drain_header,
-        ],
+        ["Host", "Wave", "Start", "Drained", "Patched", "Refilled", drain_header],
         rows,
     );
     let headers = tolerances.iter().map(|tolerance| tolerance.header.clone());
@@ -458,10 +415,7 @@ fn concurrency_table(update: &RollingUpdate) -> Table {
     });
     let source = update.limits.origin;
     Table::new(
-        format!(
-            "Concurrent migrations per host (limit {}, {source})",
-            update.limits.at_once
-        ),
+        format!("Concurrent migrations per host (limit {}, {source})", update.limits.at_once),
         ["Concurrent", "Total time", "Comparison"],
         rows,
     )
@@ -506,11 +460,8 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
             is_or_are(wave)
         )
     }));
-    let lacks_capacity = |wave: &Wave| {
-        wave.down
-            .iter()
-            .any(|(_, reason)| *reason == ShutdownReason::NoRoom)
-    };
+    let lacks_capacity =
+        |wave: &Wave| wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom);
     if cluster.sheds() && update.waves.iter().any(lacks_capacity) {
         notes.push(
             "Lower-priority VMs are shut down to free capacity only after a failure, never for an update."
@@ -546,10 +497,7 @@ fn deferred_return_warning(cluster: &Cluster, stuck: &StuckDrain) -> String {
 
 /// Counts the outbound moves, without returns and shutdowns.
 fn moved_vm_count(schedule: &Schedule) -> u64 {
-    let outbound = schedule
-        .steps
-        .iter()
-        .filter(|step| !step.back && !is_shutdown(step));
+    let outbound = schedule.steps.iter().filter(|step| !step.back && !is_shutdown(step));
     outbound.count() as u64
 }
 
@@ -557,11 +505,7 @@ fn move_blocks(cluster: &Cluster, schedule: &Schedule) -> Vec<Block> {
     let step_count = schedule.steps.len();
     let rows = rows(cluster, schedule).take(MAX_LISTED_MOVES);
     let rows = rows.map(|row| row.to_vec());
-    let mut blocks = vec![Block::Table(Table::new(
-        "Moves, by start time",
-        COLUMNS,
-        rows,
-    ))];
+    let mut blocks = vec![Block::Table(Table::new("Moves, by start time", COLUMNS, rows))];
     if step_count > MAX_LISTED_MOVES {
         blocks.push(Block::Note(format!(
             "The exported report lists {} more.",
@@ -605,11 +549,7 @@ pub fn rows<'a>(
     schedule: &'a Schedule,
 ) -> impl Iterator<Item = [String; COLUMNS.len()]> + 'a {
     schedule.steps.iter().map(|step| {
-        let to = if is_shutdown(step) {
-            String::new()
-        } else {
-            cluster.host_label(step.to)
-        };
+        let to = if is_shutdown(step) { String::new() } else { cluster.host_label(step.to) };
         [
             count(u64::from(step.wave) + 1),
             cluster.vm_name(step.vm),

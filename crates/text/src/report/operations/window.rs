@@ -20,10 +20,8 @@ pub(super) fn fit_sentence(window: WindowFit) -> String {
 
 /// Suggests splitting the update over several windows, or patching more hosts per wave.
 pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
-    let split = maintenance
-        .window
-        .filter(|window| !window.fits)
-        .map(|window| match window.windows {
+    let split =
+        maintenance.window.filter(|window| !window.fits).map(|window| match window.windows {
             Some(windows) => format!("Use {}.", counted(windows.into(), "window", "windows")),
             None => "Even one wave takes longer than the window.".to_owned(),
         });
@@ -40,11 +38,7 @@ pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
 /// Lists the migrations that avoid shutdowns if they are made before the update.
 pub(super) fn preparation(cluster: &Cluster, moves: &Moves) -> String {
     let migrations = moves.steps.iter().map(|step| {
-        format!(
-            "{} to {}",
-            unit_name(cluster, step.unit),
-            cluster.host_label(step.to)
-        )
+        format!("{} to {}", unit_name(cluster, step.unit), cluster.host_label(step.to))
     });
     format!(
         "To avoid shutdowns for lack of capacity, first migrate {} (see the fewest moves).",
@@ -54,18 +48,12 @@ pub(super) fn preparation(cluster: &Cluster, moves: &Moves) -> String {
 
 /// Names the moves that must precede the maintenance command, for the first host that needs any.
 pub(super) fn single_moves(cluster: &Cluster, update: &RollingUpdate) -> Option<String> {
-    let mut waves = update
-        .waves
-        .iter()
-        .filter(|wave| !wave.drain.single_moves.is_empty());
+    let mut waves = update.waves.iter().filter(|wave| !wave.drain.single_moves.is_empty());
     let first = waves.next()?;
-    let moves = first.drain.single_moves.iter().map(|(unit, to)| {
-        format!(
-            "{} to {}",
-            unit_name(cluster, *unit),
-            cluster.host_label(*to)
-        )
-    });
+    let moves =
+        first.drain.single_moves.iter().map(|(unit, to)| {
+            format!("{} to {}", unit_name(cluster, *unit), cluster.host_label(*to))
+        });
     let mut text = format!(
         "Before {} enters maintenance, move {}.",
         cluster.host_label(first.hosts[0]),
@@ -92,15 +80,9 @@ pub(super) fn required_destinations(update: &RollingUpdate) -> Option<String> {
 
 /// Names the VMs that the cluster manager reboots during a drain.
 pub(super) fn reboots(cluster: &Cluster, update: &RollingUpdate) -> Option<String> {
-    let vms: std::collections::BTreeSet<_> = update
-        .waves
-        .iter()
-        .flat_map(|wave| &wave.drain.rebooted)
-        .collect();
+    let vms: std::collections::BTreeSet<_> =
+        update.waves.iter().flat_map(|wave| &wave.drain.rebooted).collect();
     (!vms.is_empty()).then(|| {
-        format!(
-            "Pacemaker reboots {}.",
-            list(vms.into_iter().map(|vm| vm_name(cluster, *vm)), 3)
-        )
+        format!("Pacemaker reboots {}.", list(vms.into_iter().map(|vm| vm_name(cluster, *vm)), 3))
     })
 }

@@ -46,28 +46,21 @@ pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     blocks.push(Block::Table(method_table(year)));
     blocks.extend(guest_downtime_note(plan, year).map(Block::Note));
     blocks.push(Block::Table(excess_failure_table(year)));
-    blocks.push(Block::Details(derivation(
-        "Calculation of the probability",
-        &year.formula,
-    )));
+    blocks.push(Block::Details(derivation("Calculation of the probability", &year.formula)));
     blocks.push(ranges::yearly_inputs(plan));
     blocks.push(method_note(
         "Values are for the average running VM. A VM that does not restart waits for the repair. Each host \
          patch migrates a VM twice. A year has 365 days.",
     ));
-    let resiliency_warning = timelines
-        .first()
-        .and_then(|timeline| resiliency_period_warning(&timeline.detection));
+    let resiliency_warning =
+        timelines.first().and_then(|timeline| resiliency_period_warning(&timeline.detection));
     blocks.extend(resiliency_warning.map(Block::Note));
     let (quorum_and_storage, failures) = (&answers.ground, answers.cluster.failures);
     let health = quorum_and_storage.after(failures);
     let condition = (health.overall() == Health::IfElsewhere)
         .then(|| location_caveat(quorum_and_storage, health, failures));
     let sentences = [headline(year)].into_iter().chain(problem).chain(condition);
-    Some(TextSection {
-        headline: sentences.collect::<Vec<_>>().join(" "),
-        blocks,
-    })
+    Some(TextSection { headline: sentences.collect::<Vec<_>>().join(" "), blocks })
 }
 
 fn method_name(method: Method) -> &'static str {
@@ -96,11 +89,7 @@ fn guest_downtime_note(plan: &Plan, year: &Year) -> Option<String> {
     let operations = EffectiveOperations::from_plan(plan);
     let is_assumed = operations.guest_patches_per_year.is_default()
         || operations.guest_patch_minutes.is_default();
-    let patching = if is_assumed {
-        "Assumed restarts"
-    } else {
-        "Restarts"
-    };
+    let patching = if is_assumed { "Assumed restarts" } else { "Restarts" };
     let best = best_migration_result(year)?;
     Some(format!(
         "{patching} for the guest's own patches add {}, and guest crashes add {}.",
@@ -162,10 +151,7 @@ fn availability_percent(downtime: &Range) -> String {
 fn nines_range(downtime: &Range) -> String {
     let format_nines = |end: Duration| Some(fixed(nines(end)?, 1));
     // The highest downtime gives the fewest nines.
-    let bounds = downtime
-        .high
-        .and_then(format_nines)
-        .zip(format_nines(downtime.low));
+    let bounds = downtime.high.and_then(format_nines).zip(format_nines(downtime.low));
     let bounds = bounds.filter(|(low, high)| low != high);
     bounds.map_or(String::new(), |(low, high)| format!("range {low}–{high}"))
 }
@@ -176,10 +162,7 @@ fn downtime_chart(year: &Year, problem: Option<&str>) -> Option<Drawing> {
         .into_iter()
         .filter_map(|method| method_result(year, method))
         .collect();
-    let end = methods
-        .iter()
-        .map(|method| method.downtime().likely)
-        .max()?;
+    let end = methods.iter().map(|method| method.downtime().likely).max()?;
     let mut bars = Bars::new(end);
     for method in &methods {
         let (planned, total) = (method.planned.likely, method.downtime().likely);
@@ -198,9 +181,7 @@ fn downtime_chart(year: &Year, problem: Option<&str>) -> Option<Drawing> {
             spans.collect(),
         );
     }
-    let best = methods
-        .iter()
-        .min_by_key(|method| method.downtime().likely)?;
+    let best = methods.iter().min_by_key(|method| method.downtime().likely)?;
     Some(Drawing {
         title: "Yearly downtime per VM".to_owned(),
         caption: format!(
@@ -216,12 +197,7 @@ fn downtime_chart(year: &Year, problem: Option<&str>) -> Option<Drawing> {
 }
 
 fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
-    Span::new(
-        (from, to),
-        tone,
-        label,
-        format!("{label}, {}", time(to.saturating_sub(from))),
-    )
+    Span::new((from, to), tone, label, format!("{label}, {}", time(to.saturating_sub(from))))
 }
 
 fn method_table(year: &Year) -> Table {
@@ -242,20 +218,12 @@ fn method_table(year: &Year) -> Table {
                 },
             ];
             let mut details = derivation("Formulas", &result.formulas[0]);
-            details
-                .blocks
-                .extend(derivation("", &result.formulas[1]).blocks);
-            Row {
-                cells,
-                details: Some(details),
-                ..Row::default()
-            }
+            details.blocks.extend(derivation("", &result.formulas[1]).blocks);
+            Row { cells, details: Some(details), ..Row::default() }
         }
         Err(reason) => {
-            let mut cells = vec![
-                Cell::from(method_name(*method)),
-                Cell::from(no_result_reason(*reason)),
-            ];
+            let mut cells =
+                vec![Cell::from(method_name(*method)), Cell::from(no_result_reason(*reason))];
             // Pad the row to the seven columns below.
             cells.resize(7, Cell::default());
             Row::from(cells)
@@ -289,9 +257,9 @@ fn no_result_reason(reason: NoEstimate) -> &'static str {
 
 /// Tabulates the risk that more hosts or fault domains are down than the cluster tolerates.
 fn excess_failure_table(year: &Year) -> Table {
-    let tolerated = year.tolerated.map_or("none".to_owned(), |number| {
-        counted(number.into(), "failure", "failures")
-    });
+    let tolerated = year
+        .tolerated
+        .map_or("none".to_owned(), |number| counted(number.into(), "failure", "failures"));
     // `beyond` is the probability that too many are down, and `beyond_between` is its range.
     let (probability_text, time_text) = match year.beyond {
         None => ("unknown".to_owned(), "unknown".to_owned()),
@@ -308,28 +276,17 @@ fn excess_failure_table(year: &Year) -> Table {
             } else {
                 format!(" (range {} to {})", chance(low), chance(high))
             };
-            (
-                format!("{}{range_text}", chance(probability)),
-                with_range(&range),
-            )
+            (format!("{}{range_text}", chance(probability)), with_range(&range))
         }
     };
-    let restart = year
-        .mean_restart
-        .map_or("no VM restarts".to_owned(), |mean| with_range(&mean));
+    let restart = year.mean_restart.map_or("no VM restarts".to_owned(), |mean| with_range(&mean));
     Table::new(
         "Risk of more simultaneous failures than the cluster tolerates",
         ["Measure", "Value"],
         [
-            vec![
-                "Hosts or fault domains".to_owned(),
-                crate::units::count(year.units.into()),
-            ],
+            vec!["Hosts or fault domains".to_owned(), crate::units::count(year.units.into())],
             vec!["Tolerated simultaneously".to_owned(), tolerated],
-            vec![
-                "Probability that more are down".to_owned(),
-                probability_text,
-            ],
+            vec!["Probability that more are down".to_owned(), probability_text],
             vec!["Expected time per year".to_owned(), time_text],
             vec!["Mean downtime per restart".to_owned(), restart],
         ],

@@ -25,9 +25,7 @@ pub(super) fn chart(answers: &Answers, compared: &[RuleComparison]) -> Option<Dr
         failures => format!("{failures} failed"),
     });
     let mut rows = vec![headers(&labels.collect::<Vec<_>>())];
-    let proved = failure_counts
-        .iter()
-        .map(|failures| proved_cell(proof, *failures));
+    let proved = failure_counts.iter().map(|failures| proved_cell(proof, *failures));
     rows.push(cells("Proved", "", &proved.collect::<Vec<_>>()));
     rows.extend(compared.iter().filter(has_answer).map(|result| {
         let cell = |failures: &u32| rule_cell(result, target, *failures);
@@ -149,8 +147,6 @@ pub fn by_failures(answers: &Answers, compared: &[RuleComparison]) -> Option<Tab
         })
     }));
     let mut table = Table::new("Rules by number of failed hosts", ["Rule"], rows);
-    table
-        .heads
-        .extend(failure_counts.iter().copied().map(failed_hosts_phrase));
+    table.heads.extend(failure_counts.iter().copied().map(failed_hosts_phrase));
     Some(table)
 }

@@ -8,27 +8,15 @@ use crate::survival::Verdict;
 /// Names the platform's rules that agree least with the proved result, and states how they compare.
 pub fn rules_title(platform_rules: &[RuleComparison]) -> String {
     let count_with = |agreement| {
-        platform_rules
-            .iter()
-            .filter(|compared| compared.agreement == agreement)
-            .count() as u64
+        platform_rules.iter().filter(|compared| compared.agreement == agreement).count() as u64
     };
-    let worst_first = [
-        Agreement::YesThoughNo,
-        Agreement::NoThoughYes,
-        Agreement::Undecided,
-        Agreement::Right,
-    ];
-    let Some(worst) = worst_first
-        .into_iter()
-        .find(|agreement| count_with(*agreement) > 0)
-    else {
+    let worst_first =
+        [Agreement::YesThoughNo, Agreement::NoThoughYes, Agreement::Undecided, Agreement::Right];
+    let Some(worst) = worst_first.into_iter().find(|agreement| count_with(*agreement) > 0) else {
         return "No rule of this platform gives an answer".to_owned();
     };
-    let worst_rules: Vec<&RuleComparison> = platform_rules
-        .iter()
-        .filter(|compared| compared.agreement == worst)
-        .collect();
+    let worst_rules: Vec<&RuleComparison> =
+        platform_rules.iter().filter(|compared| compared.agreement == worst).collect();
     let names = list(worst_rules.iter().map(|compared| compared.rule.name), 2);
     if worst == Agreement::Right {
         let result = match worst_rules

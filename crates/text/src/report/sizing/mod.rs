@@ -18,25 +18,15 @@ use tables::{NONE, without_empty_columns};
 
 /// The VMs and their total demand, as a noun phrase.
 pub fn demand(sizing: &Sizing) -> String {
-    let amounts = [
-        memory_rounded_up(sizing.memory.kib() as i64),
-        counted(sizing.vcpus, "vCPU", "vCPUs"),
-    ];
+    let amounts =
+        [memory_rounded_up(sizing.memory.kib() as i64), counted(sizing.vcpus, "vCPU", "vCPUs")];
     let disks = sizing.storage.map(|space| format!("{space} of disk space"));
-    format!(
-        "{} with {}",
-        vms(sizing.vms),
-        list(amounts.into_iter().chain(disks), usize::MAX)
-    )
+    format!("{} with {}", vms(sizing.vms), list(amounts.into_iter().chain(disks), usize::MAX))
 }
 
 /// The result, and the bare minimum if there is a single option.
 pub fn headline(sizing: &Sizing) -> String {
-    let designs: Vec<&Design> = sizing
-        .options
-        .iter()
-        .flat_map(|option| &option.design)
-        .collect();
+    let designs: Vec<&Design> = sizing.options.iter().flat_map(|option| &option.design).collect();
     let totals = || designs.iter().map(|design| design.hosts());
     let hosts = match (totals().min(), totals().max()) {
         (Some(min), Some(max)) if min != max => {
@@ -46,10 +36,9 @@ pub fn headline(sizing: &Sizing) -> String {
     };
     let target = match sizing.tolerate {
         0 => "with no spare host".to_owned(),
-        failures => format!(
-            "to survive {}",
-            counted(failures.into(), "host failure", "host failures")
-        ),
+        failures => {
+            format!("to survive {}", counted(failures.into(), "host failure", "host failures"))
+        }
     };
     let note = match designs[..] {
         [only] if only.is_undecided => " This count is unconfirmed.".to_owned(),
@@ -69,22 +58,11 @@ pub fn headline(sizing: &Sizing) -> String {
 
 /// A row for each platform and host model.
 pub fn table(sizing: &Sizing) -> Table {
-    let headers = [
-        "Platform",
-        "Host",
-        "Hosts",
-        "Bare minimum",
-        "Set by",
-        "Status",
-        "Licensed cores",
-        "Cost",
-    ];
+    let headers =
+        ["Platform", "Host", "Hosts", "Bare minimum", "Set by", "Status", "Licensed cores", "Cost"];
     let optional = |number: Option<u64>| number.map_or(NONE.to_owned(), count);
     let row = |option: &SizingOption| {
-        let mut cells = vec![
-            option.platform_facts().name.to_owned(),
-            host_description(option),
-        ];
+        let mut cells = vec![option.platform_facts().name.to_owned(), host_description(option)];
         cells.extend(match &option.design {
             Ok(design) => [
                 match design.clusters.len() {
@@ -112,31 +90,18 @@ pub fn table(sizing: &Sizing) -> Table {
         .iter()
         .flat_map(|option| &option.design)
         .filter(|design| design.cost.is_some());
-    let caption = if priced.count() > 1 {
-        "Recommended hosts, cheapest first"
-    } else {
-        "Recommended hosts"
-    };
+    let caption =
+        if priced.count() > 1 { "Recommended hosts, cheapest first" } else { "Recommended hosts" };
     without_empty_columns(Table::new(caption, headers, sizing.options.iter().map(row)))
 }
 
 /// The host's memory, cores and clock, and its drives unless the storage is external.
 fn host_description(option: &SizingOption) -> String {
     let details = option.details;
-    let clock = details
-        .clock
-        .map_or(String::new(), |clock| format!(" at {clock}"));
-    let is_external = option
-        .design
-        .as_ref()
-        .is_ok_and(|design| !design.storage.kind.is_on_hosts());
-    let drives = details
-        .drives
-        .zip(details.drive_size)
-        .filter(|_| !is_external);
-    let drives = drives.map_or(String::new(), |(drives, size)| {
-        format!(", {drives} × {size}")
-    });
+    let clock = details.clock.map_or(String::new(), |clock| format!(" at {clock}"));
+    let is_external = option.design.as_ref().is_ok_and(|design| !design.storage.kind.is_on_hosts());
+    let drives = details.drives.zip(details.drive_size).filter(|_| !is_external);
+    let drives = drives.map_or(String::new(), |(drives, size)| format!(", {drives} × {size}"));
     format!(
         "{}, {}{clock}{drives}",
         option.host.memory,
@@ -146,11 +111,7 @@ fn host_description(option: &SizingOption) -> String {
 
 /// The name of an option.
 pub fn title(option: &SizingOption) -> String {
-    format!(
-        "{} on {}",
-        option.platform_facts().name,
-        host_description(option)
-    )
+    format!("{} on {}", option.platform_facts().name, host_description(option))
 }
 
 /// Explains an option's verdict, host count and requirements, or why it has no result.
@@ -160,10 +121,8 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
         Err(problem) => return vec![format!("{} {}", problem.cause, problem.action)],
     };
     let summary = &design.summary;
-    let mut sentences = vec![format!(
-        "{} with the VMs spread evenly. {}",
-        summary.label, summary.headline
-    )];
+    let mut sentences =
+        vec![format!("{} with the VMs spread evenly. {}", summary.label, summary.headline)];
     if design.is_undecided {
         sentences.extend(summary.concerns().map(|check| check.reason()));
     }
@@ -171,26 +130,16 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
     sentences.extend(large_vm_advice(design));
     sentences.push(utilization(design));
     if design.clusters.len() > 1 {
-        let sizes = design
-            .clusters
-            .iter()
-            .map(|cluster| count(cluster.host_count()));
+        let sizes = design.clusters.iter().map(|cluster| count(cluster.host_count()));
         sentences.push(format!(
             "One cluster would exceed the platform's limits. The clusters have {} hosts.",
             list(sizes, 12)
         ));
     }
     sentences.extend(storage(design));
-    sentences.extend(
-        design
-            .scheduler
-            .map(|mode| format!("This needs {}.", mode.word().phrase)),
-    );
-    sentences.extend(
-        design
-            .needs_witness
-            .then(|| "This needs a witness outside the hosts.".to_owned()),
-    );
+    sentences.extend(design.scheduler.map(|mode| format!("This needs {}.", mode.word().phrase)));
+    sentences
+        .extend(design.needs_witness.then(|| "This needs a witness outside the hosts.".to_owned()));
     sentences.extend(design.notes.iter().cloned());
     sentences
 }
@@ -198,10 +147,8 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
 /// Advice for a design in which the largest VMs need at least two more hosts than any other
 /// constraint does.
 fn large_vm_advice(design: &Design) -> Option<String> {
-    let (largest, others): (Vec<_>, Vec<_>) = design
-        .needs
-        .iter()
-        .partition(|need| need.constraint == Constraint::LargestVm);
+    let (largest, others): (Vec<_>, Vec<_>) =
+        design.needs.iter().partition(|need| need.constraint == Constraint::LargestVm);
     let hosts_by_totals = others.iter().map(|need| need.hosts).max()?;
     (largest.first()?.hosts > hosts_by_totals + 1).then(|| format!(
         "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs and size them separately.", count(hosts_by_totals)))
@@ -211,30 +158,14 @@ fn large_vm_advice(design: &Design) -> Option<String> {
 fn utilization(design: &Design) -> String {
     let percent = |share: Percent| share.hundredths().div_ceil(100);
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let has_spares = design
-        .breakdown
-        .iter()
-        .any(|line| line.item == Item::SpareHosts);
-    let condition = if has_spares {
-        "After the failures"
-    } else {
-        "With all hosts running"
-    };
+    let has_spares = design.breakdown.iter().any(|line| line.item == Item::SpareHosts);
+    let condition = if has_spares { "After the failures" } else { "With all hosts running" };
     let parts = [
         Some(format!("memory is {}% full", design.memory_percent)),
-        design
-            .cpu_load
-            .map(|load| format!("the CPU load is {}%", percent(load))),
-        Some(format!(
-            "there are {}.{} vCPUs per core",
-            tenths / 10,
-            tenths % 10
-        )),
+        design.cpu_load.map(|load| format!("the CPU load is {}%", percent(load))),
+        Some(format!("there are {}.{} vCPUs per core", tenths / 10, tenths % 10)),
     ];
-    format!(
-        "{condition}, {}.",
-        list(parts.into_iter().flatten(), usize::MAX)
-    )
+    format!("{condition}, {}.", list(parts.into_iter().flatten(), usize::MAX))
 }
 
 /// The storage to buy.
@@ -273,53 +204,42 @@ pub fn one_fewer(design: &Design) -> String {
         _ if lacks_only_margin => "has too little margin",
         _ => "is not enough",
     };
-    let sentences = [
-        format!("A cluster of {hosts} {result}."),
-        limit.reason.clone(),
-    ];
+    let sentences = [format!("A cluster of {hosts} {result}."), limit.reason.clone()];
     Vec::from_iter(sentences.into_iter().chain(margin_sentence(design))).join(" ")
 }
 
 /// Names the margins that raise the host count above the bare minimum.
 fn margin_sentence(design: &Design) -> Option<String> {
-    let minimum = design
-        .bare_minimum
-        .filter(|minimum| *minimum < design.hosts())?;
+    let minimum = design.bare_minimum.filter(|minimum| *minimum < design.hosts())?;
     let policy = &design.clusters.first()?.policy;
     let reserved = match policy.reserved_cores {
-        Some(cores @ 1..) => format!(
-            " with {}",
-            counted(cores.into(), "reserved core", "reserved cores")
-        ),
+        Some(cores @ 1..) => {
+            format!(" with {}", counted(cores.into(), "reserved core", "reserved cores"))
+        }
         _ => String::new(),
     };
-    let margins = design
-        .needs
-        .iter()
-        .filter(|need| need.hosts > minimum)
-        .filter_map(|need| {
-            Some(match need.constraint {
-                Constraint::Memory => format!("the memory target of {}", policy.target?),
-                Constraint::CpuRatio => format!(
-                    "the vCPU-to-core target of {}{reserved}",
-                    policy.vcpu_target?
-                ),
-                Constraint::CpuLoad => {
-                    format!("the CPU target of {}{reserved}", policy.cpu_target?)
-                }
-                Constraint::CpuReservations => "the reserved cores".to_owned(),
-                Constraint::LargestVm => {
-                    "the capacity to restart the largest VM in any placement".to_owned()
-                }
-                Constraint::Rules => "keeping soft rules after a failure".to_owned(),
-                Constraint::DiskSpace => "the space to rebuild lost copies".to_owned(),
-                Constraint::MinHosts => "the minimum cluster size".to_owned(),
-                Constraint::Placement => {
-                    "passing with an even spread and capacity for one more VM".to_owned()
-                }
-                _ => return None,
-            })
-        });
+    let margins = design.needs.iter().filter(|need| need.hosts > minimum).filter_map(|need| {
+        Some(match need.constraint {
+            Constraint::Memory => format!("the memory target of {}", policy.target?),
+            Constraint::CpuRatio => {
+                format!("the vCPU-to-core target of {}{reserved}", policy.vcpu_target?)
+            }
+            Constraint::CpuLoad => {
+                format!("the CPU target of {}{reserved}", policy.cpu_target?)
+            }
+            Constraint::CpuReservations => "the reserved cores".to_owned(),
+            Constraint::LargestVm => {
+                "the capacity to restart the largest VM in any placement".to_owned()
+            }
+            Constraint::Rules => "keeping soft rules after a failure".to_owned(),
+            Constraint::DiskSpace => "the space to rebuild lost copies".to_owned(),
+            Constraint::MinHosts => "the minimum cluster size".to_owned(),
+            Constraint::Placement => {
+                "passing with an even spread and capacity for one more VM".to_owned()
+            }
+            _ => return None,
+        })
+    });
     let margins = list(margins, usize::MAX);
     (!margins.is_empty()).then(|| {
         format!(

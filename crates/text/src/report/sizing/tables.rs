@@ -10,17 +10,9 @@ pub(super) const NONE: &str = "–";
 /// The hosts that each constraint needs, and why.
 pub fn needs_table(design: &Design) -> Table {
     let row = |need: &Need| {
-        vec![
-            need.constraint.label().to_owned(),
-            count(need.hosts),
-            need.reason.clone(),
-        ]
+        vec![need.constraint.label().to_owned(), count(need.hosts), need.reason.clone()]
     };
-    let basis = if design.clusters.len() > 1 {
-        "Basis, in the largest cluster"
-    } else {
-        "Basis"
-    };
+    let basis = if design.clusters.len() > 1 { "Basis, in the largest cluster" } else { "Basis" };
     Table::new(
         "Hosts that each resource needs, including spares",
         ["Resource", "Hosts", basis],
@@ -59,17 +51,9 @@ fn gibibytes(memory: Memory) -> String {
 /// The given settings, with their values and sources.
 pub fn parameters_table<'a>(parameters: impl IntoIterator<Item = &'a Parameter>) -> Table {
     let row = |parameter: &Parameter| {
-        vec![
-            parameter.label.to_owned(),
-            parameter.value.clone(),
-            parameter.source.clone(),
-        ]
+        vec![parameter.label.to_owned(), parameter.value.clone(), parameter.source.clone()]
     };
-    Table::new(
-        "Settings",
-        ["Setting", "Value", "Source"],
-        parameters.into_iter().map(row),
-    )
+    Table::new("Settings", ["Setting", "Value", "Source"], parameters.into_iter().map(row))
 }
 
 /// Removes the columns in which every cell is [`NONE`].

@@ -50,12 +50,7 @@ impl Headline {
     }
 
     fn new(tone: Status, lead: &str, rest: &str, reason: &str) -> Headline {
-        Headline {
-            tone,
-            lead: lead.to_owned(),
-            rest: rest.to_owned(),
-            reason: reason.to_owned(),
-        }
+        Headline { tone, lead: lead.to_owned(), rest: rest.to_owned(), reason: reason.to_owned() }
     }
 }
 
@@ -82,12 +77,7 @@ pub fn answer(result: &WhatIf) -> Headline {
         ),
         (None, Some(fix)) => {
             let reason = [required_work(result), Some(action_with_status(fix))];
-            Headline::new(
-                Status::Tight,
-                "Only with another change.",
-                "",
-                &join(reason),
-            )
+            Headline::new(Status::Tight, "Only with another change.", "", &join(reason))
         }
         _ if after.concerns().next().is_none() => {
             approval(result, &task, &status_sentences(result))
@@ -103,10 +93,7 @@ pub fn answer(result: &WhatIf) -> Headline {
             approval(
                 result,
                 &task,
-                &format!(
-                    "The cluster needs another fix in any case. {}",
-                    after.headline
-                ),
+                &format!("The cluster needs another fix in any case. {}", after.headline),
             )
         }
         _ => warning(result, &task),
@@ -175,11 +162,7 @@ fn warning(result: &WhatIf, task: &str) -> Headline {
 /// The status of a cluster that recovers after the change.
 fn status_sentences(result: &WhatIf) -> String {
     let (before, after) = (result.checked().before(), result.checked().after());
-    let verb = if before.status == after.status {
-        "stays"
-    } else {
-        "is then"
-    };
+    let verb = if before.status == after.status { "stays" } else { "is then" };
     join([
         Some(format!("The status {verb} {}.", after.label)),
         memory_use_sentence(&result.before, &result.after),
@@ -213,15 +196,9 @@ fn recovery_headline(result: &WhatIf) -> Headline {
     let (tone, rest) = match (result.down().len(), move_count) {
         (0, 0) if result.steps.is_none() => (Status::Ok, "No step is needed.".to_owned()),
         (0, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
-        (0, _) => (
-            Status::Tight,
-            format!("{make_moves} to meet all limits and rules."),
-        ),
+        (0, _) => (Status::Tight, format!("{make_moves} to meet all limits and rules.")),
         (1, 0) => (Status::Broken, "Start it.".to_owned()),
-        (_, 0) => (
-            Status::Broken,
-            "Follow these steps to start them.".to_owned(),
-        ),
+        (_, 0) => (Status::Broken, "Follow these steps to start them.".to_owned()),
         (count, _) if starts_after_moves(result) => (
             Status::Broken,
             format!(
@@ -252,14 +229,10 @@ fn recovery_headline(result: &WhatIf) -> Headline {
 
 /// What happens to the VMs of the failed hosts without any step.
 fn vm_outcome(result: &WhatIf) -> String {
-    let is_uncertain = result
-        .failure()
-        .is_some_and(|failure| failure.verdict == Verdict::Undecided);
+    let is_uncertain =
+        result.failure().is_some_and(|failure| failure.verdict == Verdict::Undecided);
     match result.down() {
-        [] if result
-            .failure()
-            .is_some_and(|failure| failure.is_overcommitted) =>
-        {
+        [] if result.failure().is_some_and(|failure| failure.is_overcommitted) => {
             "HA restarts every VM, but overcommits memory.".to_owned()
         }
         [] if result.restarted.is_empty() => "No VM is down.".to_owned(),
@@ -292,10 +265,7 @@ fn incomplete_recovery(result: &WhatIf, obstacle: &Obstacle) -> Headline {
         Status::Broken,
         lead,
         rest,
-        &join([
-            Some(obstacle_reason(result, obstacle)),
-            reboot_sentence(result),
-        ]),
+        &join([Some(obstacle_reason(result, obstacle)), reboot_sentence(result)]),
     )
 }
 
@@ -356,10 +326,6 @@ fn requirements_clause(result: &WhatIf) -> Option<String> {
 
 fn reboot_sentence(result: &WhatIf) -> Option<String> {
     let vms = rebooted_vms(result);
-    let hosts = if vms.len() == 1 {
-        "a healthy host"
-    } else {
-        "healthy hosts"
-    };
+    let hosts = if vms.len() == 1 { "a healthy host" } else { "healthy hosts" };
     (!vms.is_empty()).then(|| format!("Pacemaker also reboots {} on {hosts}.", name_list(&vms)))
 }

@@ -31,11 +31,7 @@ pub struct Instruction {
 impl Instruction {
     /// A step without lines or a duration.
     pub fn new(title: String, note: &str) -> Instruction {
-        Instruction {
-            title,
-            note: note.to_owned(),
-            ..Instruction::default()
-        }
+        Instruction { title, note: note.to_owned(), ..Instruction::default() }
     }
 
     /// The step that moves or starts a VM.
@@ -53,23 +49,15 @@ impl Instruction {
                     "First make sure that {from} is powered off or fenced, and that HA has not started the VM."
                 ),
             ),
-            MoveMethod::Live => (
-                format!("Live migrate the VM “{vm}” from {from} to {to}"),
-                downtime,
-            ),
-            MoveMethod::Quick => (
-                format!("Suspend {vm} on {from} and resume on {to}"),
-                downtime,
-            ),
-            MoveMethod::Restart | MoveMethod::Unknown => (
-                format!("Shut down {vm} on {from} and start on {to}"),
-                downtime,
-            ),
+            MoveMethod::Live => {
+                (format!("Live migrate the VM “{vm}” from {from} to {to}"), downtime)
+            }
+            MoveMethod::Quick => (format!("Suspend {vm} on {from} and resume on {to}"), downtime),
+            MoveMethod::Restart | MoveMethod::Unknown => {
+                (format!("Shut down {vm} on {from} and start on {to}"), downtime)
+            }
         };
-        Instruction {
-            time: step.time.total.map(rounded_time),
-            ..Instruction::new(title, &note)
-        }
+        Instruction { time: step.time.total.map(rounded_time), ..Instruction::new(title, &note) }
     }
 }
 
@@ -103,10 +91,7 @@ pub fn departure_instructions(result: &WhatIf) -> Vec<Instruction> {
     if result.is_possible() {
         let shutdowns = result.shut_down.iter();
         instructions.extend(shutdowns.map(|vm| {
-            Instruction::new(
-                format!("Shut down {vm}"),
-                "It cannot migrate to another host.",
-            )
+            Instruction::new(format!("Shut down {vm}"), "It cannot migrate to another host.")
         }));
         let stopped = result.left_behind.iter();
         instructions.extend(stopped.map(|vm| {
@@ -125,10 +110,7 @@ pub fn create_vms_instruction(
     let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
     let mut by_host: BTreeMap<HostIndex, Vec<String>> = BTreeMap::new();
     for vm in new_vms {
-        if let Some(host) = cluster.vms[vm]
-            .unit
-            .and_then(|unit| placement.host_of(unit))
-        {
+        if let Some(host) = cluster.vms[vm].unit.and_then(|unit| placement.host_of(unit)) {
             by_host.entry(host).or_default().push(cluster.vm_name(vm));
         }
     }

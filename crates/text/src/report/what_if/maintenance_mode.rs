@@ -19,18 +19,15 @@ fn commands(plan: &Plan, host: &str, saves_vms: bool) -> Option<[String; 2]> {
             "Suspend-ClusterNode HOST -Drain -Wait",
             "Resume-ClusterNode HOST -Failback NoFailback",
         ],
-        MoveTool::PowerShell => [
-            "Suspend-ClusterNode HOST -Drain -Wait",
-            "Resume-ClusterNode HOST -Failback Immediate",
-        ],
-        MoveTool::PowerCli => [
-            "Set-VMHost HOST -State Maintenance",
-            "Set-VMHost HOST -State Connected",
-        ],
-        MoveTool::Xe => [
-            "xe host-disable host=HOST && xe host-evacuate host=HOST",
-            "xe host-enable host=HOST",
-        ],
+        MoveTool::PowerShell => {
+            ["Suspend-ClusterNode HOST -Drain -Wait", "Resume-ClusterNode HOST -Failback Immediate"]
+        }
+        MoveTool::PowerCli => {
+            ["Set-VMHost HOST -State Maintenance", "Set-VMHost HOST -State Connected"]
+        }
+        MoveTool::Xe => {
+            ["xe host-disable host=HOST && xe host-evacuate host=HOST", "xe host-enable host=HOST"]
+        }
         MoveTool::Proxmox => [
             "ha-manager crm-command node-maintenance enable HOST",
             "ha-manager crm-command node-maintenance disable HOST",
@@ -40,35 +37,25 @@ fn commands(plan: &Plan, host: &str, saves_vms: bool) -> Option<[String; 2]> {
             "acli host.enter_maintenance_mode HOST wait=true",
             "acli host.exit_maintenance_mode HOST",
         ],
-        MoveTool::Ganeti => [
-            "gnt-node modify --drained=yes HOST",
-            "gnt-node modify --drained=no HOST",
-        ],
+        MoveTool::Ganeti => {
+            ["gnt-node modify --drained=yes HOST", "gnt-node modify --drained=no HOST"]
+        }
     };
     // The reader may paste the command, so a name that a shell would interpret stays a placeholder.
     let is_plain = !host.starts_with('-')
-        && host
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
+        && host.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c));
     Some(templates.map(|template| template.replace("HOST", if is_plain { host } else { "HOST" })))
 }
 
 /// The step that puts each drained or retired host into maintenance, with the moves that it causes.
 pub fn instructions(result: &WhatIf) -> Vec<Instruction> {
-    let hosts = result
-        .request()
-        .emptied
-        .iter()
-        .filter(|_| result.is_possible());
+    let hosts = result.request().emptied.iter().filter(|_| result.is_possible());
     hosts.map(|host| instruction(result, host)).collect()
 }
 
 fn instruction(result: &WhatIf, host: &str) -> Instruction {
     let lines = automatic_moves(result);
-    let mut automatic = result
-        .steps
-        .iter()
-        .flat_map(|steps| steps.single_and_automatic().1);
+    let mut automatic = result.steps.iter().flat_map(|steps| steps.single_and_automatic().1);
     let saves_vms = automatic.any(|step| step.time.way == MoveMethod::Quick);
     let is_retired = result.plan.host_index(host).is_none();
     let mut note = match commands(&result.plan, host, saves_vms) {
@@ -83,10 +70,7 @@ fn instruction(result: &WhatIf, host: &str) -> Instruction {
     }
     Instruction {
         lines,
-        ..Instruction::new(
-            format!("Put {} into maintenance", result.plan.host_label(host)),
-            &note,
-        )
+        ..Instruction::new(format!("Put {} into maintenance", result.plan.host_label(host)), &note)
     }
 }
 
@@ -96,11 +80,8 @@ fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
     };
     let cluster = &steps.answers.cluster;
     let lines = steps.single_and_automatic().1.iter().map(|step| {
-        let method = if step.time.way == MoveMethod::Live {
-            "migrates live"
-        } else {
-            "moves with downtime"
-        };
+        let method =
+            if step.time.way == MoveMethod::Live { "migrates live" } else { "moves with downtime" };
         ChangeLine::new(
             unit_name(cluster, step.unit),
             format!("{method}, probably to {}", cluster.host_label(step.to)),

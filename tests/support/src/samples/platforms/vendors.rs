@@ -78,12 +78,5 @@ pub const RVTOOLS: [&str; 4] = [
 ];
 
 /// Every sample, as files that are imported together.
-pub const ALL: &[&[&str]] = &[
-    &[KUBEVIRT],
-    &OVIRT,
-    &CLOUDSTACK,
-    &OPENSTACK,
-    &NUTANIX,
-    &COLLECTOR,
-    &RVTOOLS,
-];
+pub const ALL: &[&[&str]] =
+    &[&[KUBEVIRT], &OVIRT, &CLOUDSTACK, &OPENSTACK, &NUTANIX, &COLLECTOR, &RVTOOLS];

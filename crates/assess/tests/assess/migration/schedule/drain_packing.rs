@@ -37,10 +37,7 @@ fn a_vm_that_fits_nowhere_else_is_shut_down() {
     assert_stuck(&simple_plan(&[64], &[(8, 0), (8, 0)]), &[0, 1]);
     assert_stuck(&simple_plan(&[64; 2], &[(40, 0), (40, 1)]), &[0, 1]);
     // The larger VM of h0 moves first and fills h1. The VM of h1 does not fit on h0.
-    assert_stuck(
-        &simple_plan(&[64; 2], &[(30, 0), (29, 0), (32, 1)]),
-        &[1, 2],
-    );
+    assert_stuck(&simple_plan(&[64; 2], &[(30, 0), (29, 0), (32, 1)]), &[1, 2]);
     let mut bound = simple_plan(&[64; 2], &[(8, 0), (8, 1)]);
     bound.vms[1].host_bound = true;
     assert_stuck(&bound, &[1]);

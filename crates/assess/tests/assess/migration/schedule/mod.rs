@@ -37,12 +37,7 @@ pub(crate) fn schedule_update(plan: &Plan, answers: &Answers) -> RollingUpdate {
         &|_, _, _| None,
         Effort::INTERACTIVE,
     );
-    explain_waves(
-        &answers.cluster,
-        &answers.placement,
-        update,
-        Effort::INTERACTIVE,
-    )
+    explain_waves(&answers.cluster, &answers.placement, update, Effort::INTERACTIVE)
 }
 
 /// Schedules the drain of one host, with as many concurrent migrations as the rolling update uses.
@@ -65,10 +60,7 @@ fn find_flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: b
     let rules = Rules {
         at_once: environment.network.concurrent.value,
         each_way: failover.limits_each_way.value,
-        links: goodput::together(
-            &environment.network,
-            environment.network.concurrent.value.into(),
-        ),
+        links: goodput::together(&environment.network, environment.network.concurrent.value.into()),
         write: environment.storage.write.value,
         read: environment.storage.read.value,
         all_return,
@@ -79,10 +71,7 @@ fn find_flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: b
 /// With one host per wave, each drain has the same concurrency and duration as a standalone drain.
 #[test]
 fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
-    let mut plan = simple_plan(
-        &[64, 64, 64],
-        &[(2, 0), (4, 0), (24, 0), (8, 1), (3, 2), (1, 2)],
-    );
+    let mut plan = simple_plan(&[64, 64, 64], &[(2, 0), (4, 0), (24, 0), (8, 1), (3, 2), (1, 2)]);
     plan.platform = PlatformId::Proxmox;
     plan.operations.hosts_at_once = Some(1);
     let answers = answers(&plan);
@@ -90,11 +79,7 @@ fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
     for lane in &update.schedule.lanes {
         let single_drain = drain(&plan, &answers, lane.host.0);
         assert_eq!(single_drain.schedule.at_once, update.schedule.at_once);
-        assert_eq!(
-            single_drain.schedule.total,
-            lane.empty - lane.start,
-            "{lane:?}"
-        );
+        assert_eq!(single_drain.schedule.total, lane.empty - lane.start, "{lane:?}");
     }
 }
 

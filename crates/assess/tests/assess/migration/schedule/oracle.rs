@@ -46,9 +46,7 @@ fn find_flaw(
     }
     let failures = claim.tolerated_failures?;
     let mut units = quorum_oracle::failure_units(plan);
-    units
-        .iter_mut()
-        .for_each(|unit| unit.retain(|host| !offline.contains(host)));
+    units.iter_mut().for_each(|unit| unit.retain(|host| !offline.contains(host)));
     units.retain(|unit| !unit.is_empty());
     // A claim does not cover the failure of all remaining hosts.
     if failures as usize >= units.len() {
@@ -106,8 +104,5 @@ fn an_update_is_as_safe_as_claimed_at_every_moment() {
     println!(
         "{updates} updates, {tested} moments, {with_failure_claim} with a claim about failures"
     );
-    assert!(
-        with_failure_claim * 20 > tested,
-        "{with_failure_claim} of {tested}"
-    );
+    assert!(with_failure_claim * 20 > tested, "{with_failure_claim} of {tested}");
 }

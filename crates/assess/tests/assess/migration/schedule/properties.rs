@@ -17,10 +17,7 @@ use test_support::arbitrary;
 use test_support::strategies::{clusters, mostly_valid};
 
 fn config() -> ProptestConfig {
-    ProptestConfig {
-        failure_persistence: None,
-        ..ProptestConfig::default()
-    }
+    ProptestConfig { failure_persistence: None, ..ProptestConfig::default() }
 }
 
 /// The cluster with the wave's hosts out of service, and the placement during that wave.
@@ -33,9 +30,7 @@ fn cluster_during(cluster: &Cluster, wave: &Wave) -> (Cluster, Placement) {
     for unit in &mut remaining.failure_units {
         unit.hosts.retain(|host| !wave.hosts.contains(host));
     }
-    remaining
-        .failure_units
-        .retain(|unit| !unit.hosts.is_empty());
+    remaining.failure_units.retain(|unit| !unit.hosts.is_empty());
     (remaining, wave.placement.clone())
 }
 

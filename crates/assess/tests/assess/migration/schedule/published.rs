@@ -20,10 +20,7 @@ fn two_host_plan(platform: PlatformId, vm_count: u32, vm_memory: Memory) -> Plan
     plan.vms.push(VmGroup {
         count: vm_count,
         current_hosts: vec!["host1".to_owned()],
-        workload: Workload {
-            profile: WorkloadProfile::Idle,
-            ..Workload::default()
-        },
+        workload: Workload { profile: WorkloadProfile::Idle, ..Workload::default() },
         memory_in_use: Some(vm_memory),
         ..VmGroup::new("vm001", vm_memory, 1)
     });
@@ -43,14 +40,8 @@ fn drain_seconds(vm_count: u32, vm_memory: Memory, gigabits: u64, concurrency: u
 #[track_caller]
 fn assert_close(predicted: f64, measured: f64, tolerance: f64) {
     let error = (predicted - measured) / measured;
-    println!(
-        "{predicted:.1} s, measured {measured} s: {:+.1} %",
-        100.0 * error
-    );
-    assert!(
-        error.abs() <= tolerance,
-        "{predicted} s, measured {measured} s"
-    );
+    println!("{predicted:.1} s, measured {measured} s: {:+.1} %", 100.0 * error);
+    assert!(error.abs() <= tolerance, "{predicted} s, measured {measured} s");
 }
 
 /// Kevin Holman (TechNet 2013) moved 18 VMs of about 80 GB in total, in 13 min 15 s over 1 GbE and
@@ -106,33 +97,20 @@ fn assert_in_range(plan: &Plan, measured: f64) {
     let total = time_ranges::drains(plan, cluster, placement, &[drained])[0].total;
     let [low, high] = [total.low, total.high.unwrap()].map(|time| time.as_secs_f64());
     println!("{measured} s, {total:?}");
-    assert!(
-        low <= measured && measured <= high,
-        "{measured} s, {total:?}"
-    );
+    assert!(low <= measured && measured <= high, "{measured} s, {total:?}");
 }
 
 /// The xapi project drained ten Windows guests of 64 GB over 25 GbE (`doc/content/design/migration-tls.md`). Xen's
 /// default shares of memory are fitted to these two times.
 #[test]
 fn ten_xen_guests_send_their_free_memory() {
-    for (profile, measured) in [
-        (WorkloadProfile::Idle, 185.0),
-        (WorkloadProfile::General, 249.0),
-    ] {
+    for (profile, measured) in [(WorkloadProfile::Idle, 185.0), (WorkloadProfile::General, 249.0)] {
         let mut plan = two_host_plan(PlatformId::XenServer8, 10, Memory::from_gib(64));
         plan.hosts[0].memory = Memory::from_gib(1024);
         plan.vms[0].memory_in_use = None;
         plan.vms[0].workload.profile = profile;
         plan.network.link_speed = Some(BitRate::from_gigabits(25));
-        assert_close(
-            drain(&plan, &answers(&plan), 0)
-                .schedule
-                .total
-                .as_secs_f64(),
-            measured,
-            0.1,
-        );
+        assert_close(drain(&plan, &answers(&plan), 0).schedule.total.as_secs_f64(), measured, 0.1);
         assert_in_range(&plan, measured);
     }
 }

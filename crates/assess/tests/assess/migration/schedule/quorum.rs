@@ -24,19 +24,12 @@ fn lightly_loaded(platform: PlatformId, hosts: usize) -> Plan {
 
 /// The update's claims about quorum and failure tolerance in each wave, as input for the checker.
 pub(crate) fn wave_claims(update: &RollingUpdate) -> Vec<WaveClaim> {
-    let per_wave = update
-        .waves
-        .iter()
-        .enumerate()
-        .map(|(index, wave)| WaveClaim {
-            wave: index as u32,
-            keeps_quorum: wave.doubt
-                != Some(WaveObstacle::Ground(
-                    Cause::Votes,
-                    QuorumOrStorageRisk::Stops,
-                )),
-            tolerated_failures: wave.tolerates.filter(|_| wave.down.is_empty()),
-        });
+    let per_wave = update.waves.iter().enumerate().map(|(index, wave)| WaveClaim {
+        wave: index as u32,
+        keeps_quorum: wave.doubt
+            != Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::Stops)),
+        tolerated_failures: wave.tolerates.filter(|_| wave.down.is_empty()),
+    });
     per_wave.collect()
 }
 
@@ -56,10 +49,7 @@ fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
 #[track_caller]
 fn assert_waves(plan: &Plan, wave_size: u32, tolerates: Option<u32>) -> RollingUpdate {
     let (_, update) = checked_update(plan);
-    assert_eq!(
-        (update.hosts_at_once, update.tolerates()),
-        (wave_size, tolerates)
-    );
+    assert_eq!((update.hosts_at_once, update.tolerates()), (wave_size, tolerates));
     update
 }
 
@@ -68,11 +58,7 @@ fn waves_leave_enough_votes_for_one_failure() {
     // Five votes need three, which allows one patched and one failed host. Six need four, and eight
     // need five.
     for (hosts, wave_size) in [(5, 1), (6, 1), (7, 2), (8, 2), (9, 3)] {
-        let update = assert_waves(
-            &lightly_loaded(PlatformId::Proxmox, hosts),
-            wave_size,
-            Some(1),
-        );
+        let update = assert_waves(&lightly_loaded(PlatformId::Proxmox, hosts), wave_size, Some(1));
         assert!(update.is_proved());
         let waves = (hosts as u32).div_ceil(wave_size) as usize;
         assert_eq!(update.waves.len(), waves, "{hosts} hosts");
@@ -84,10 +70,8 @@ fn claims_no_failure_tolerance_if_quorum_would_be_lost() {
     // Three votes need two, and four need three, so no host may fail while one is patched.
     for hosts in [3, 4] {
         let update = assert_waves(&lightly_loaded(PlatformId::Proxmox, hosts), 1, Some(0));
-        let expected = Some(WaveObstacle::Ground(
-            Cause::Votes,
-            QuorumOrStorageRisk::NoFurtherFailure,
-        ));
+        let expected =
+            Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::NoFurtherFailure));
         assert!(update.waves.iter().all(|wave| wave.doubt == expected));
     }
     // The pool of three hosts and a witness has four votes, of which three must be left.
@@ -135,11 +119,7 @@ fn keeps_failover_capacity_even_if_quorum_would_be_lost() {
     // of seven votes are needed, and five are outside any one site.
     let mut three_sites = plan.clone();
     three_sites.policy.quorum = Some(QuorumRule::Majority);
-    for (host, site) in three_sites
-        .hosts
-        .iter_mut()
-        .zip(["a", "a", "b", "b", "c", "c"])
-    {
+    for (host, site) in three_sites.hosts.iter_mut().zip(["a", "a", "b", "b", "c", "c"]) {
         host.fault_domain = Some(site.to_owned());
     }
     assert!(assert_waves(&three_sites, 1, Some(1)).is_proved());
@@ -149,10 +129,7 @@ fn keeps_failover_capacity_even_if_quorum_would_be_lost() {
 fn reports_a_cluster_that_stops_while_one_host_is_patched() {
     let plan = lightly_loaded(PlatformId::Proxmox, 2);
     let update = assert_waves(&plan, 1, None);
-    let stops = Some(WaveObstacle::Ground(
-        Cause::Votes,
-        QuorumOrStorageRisk::Stops,
-    ));
+    let stops = Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::Stops));
     assert!(update.waves.iter().all(|wave| wave.doubt == stops));
     let answers = answers(&plan);
     assert_eq!(drain(&plan, &answers, 0).wave.doubt, stops);
@@ -215,9 +192,7 @@ fn paired_hosts(pair_count: usize) -> Plan {
 
 fn shutdown_count(update: &RollingUpdate) -> usize {
     let steps = update.schedule.steps.iter();
-    steps
-        .filter(|step| matches!(step.way, MoveKind::ShutDown(_)))
-        .count()
+    steps.filter(|step| matches!(step.way, MoveKind::ShutDown(_))).count()
 }
 
 #[test]
@@ -228,17 +203,10 @@ fn waves_avoid_unnecessary_shutdowns() {
         let mut plan = paired_hosts(pair_count);
         plan.policy.tolerate = Some(tolerate);
         let (_, update) = checked_update(&plan);
-        assert_eq!(
-            (update.waves.len(), shutdown_count(&update)),
-            (2, 0),
-            "{pair_count}"
-        );
+        assert_eq!((update.waves.len(), shutdown_count(&update)), (2, 0), "{pair_count}");
         plan.operations.hosts_at_once = Some(2);
         let (_, update) = checked_update(&plan);
-        assert_eq!(
-            (update.waves.len(), shutdown_count(&update)),
-            (pair_count, 0)
-        );
+        assert_eq!((update.waves.len(), shutdown_count(&update)), (pair_count, 0));
     }
 }
 

@@ -67,14 +67,7 @@ fn cases() -> impl Strategy<Value = Case> {
                     let host = if in_service(host) { host } else { 0 };
                     (gib, host, owners | 1 << host)
                 });
-                Case {
-                    vms: vms.collect(),
-                    host_gib,
-                    states,
-                    rule,
-                    witness,
-                    tolerate,
-                }
+                Case { vms: vms.collect(), host_gib, states, rule, witness, tolerate }
             })
     })
 }
@@ -210,9 +203,8 @@ fn replay(case: &Case, update: &RollingUpdate) -> Vec<(u32, Vec<usize>, Vec<Opti
     for instant in instants {
         let lanes = schedule.lanes.iter();
         let patching = lanes.filter(|lane| lane.empty <= instant && instant < lane.patched);
-        let patching: Vec<(u32, usize)> = patching
-            .map(|lane| (lane.wave, lane.host.position()))
-            .collect();
+        let patching: Vec<(u32, usize)> =
+            patching.map(|lane| (lane.wave, lane.host.position())).collect();
         let mut vm_hosts: Vec<Option<usize>> = case.vms.iter().map(|vm| Some(vm.1)).collect();
         let mut steps = schedule.steps.clone();
         steps.sort_by_key(|step| (step.end, step.back));
@@ -228,11 +220,7 @@ fn replay(case: &Case, update: &RollingUpdate) -> Vec<(u32, Vec<usize>, Vec<Opti
             }
         }
         if let Some((wave, _)) = patching.first() {
-            moments.push((
-                *wave,
-                patching.iter().map(|(_, host)| *host).collect(),
-                vm_hosts,
-            ));
+            moments.push((*wave, patching.iter().map(|(_, host)| *host).collect(), vm_hosts));
         }
     }
     moments
@@ -240,9 +228,7 @@ fn replay(case: &Case, update: &RollingUpdate) -> Vec<(u32, Vec<usize>, Vec<Opti
 
 fn shutdown_count(update: &RollingUpdate) -> usize {
     let steps = update.schedule.steps.iter();
-    steps
-        .filter(|step| matches!(step.way, MoveKind::ShutDown(_)))
-        .count()
+    steps.filter(|step| matches!(step.way, MoveKind::ShutDown(_))).count()
 }
 
 proptest! {

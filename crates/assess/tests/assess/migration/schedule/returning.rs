@@ -19,11 +19,7 @@ fn a_nearly_full_pool_gets_stuck_unless_vms_return() {
     let answers = answers(&plan);
     let update = schedule_update(&plan, &answers);
     let down = update.waves.iter().flat_map(|wave| &wave.down);
-    assert_eq!(
-        down.filter(|(_, reason)| *reason == ShutdownReason::NoRoom)
-            .count(),
-        0
-    );
+    assert_eq!(down.filter(|(_, reason)| *reason == ShutdownReason::NoRoom).count(), 0);
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let stuck = stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE).unwrap();
     assert_eq!((stuck.host, stuck.patched), (HostIndex(1), 1));
@@ -37,8 +33,5 @@ fn a_pool_with_spare_capacity_never_gets_stuck() {
     let answers = answers(&plan);
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let update = schedule_update(&plan, &answers);
-    assert_eq!(
-        stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE),
-        None
-    );
+    assert_eq!(stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE), None);
 }

@@ -21,9 +21,6 @@ fn a_drained_pair_with_soft_affinity_stays_together() {
     let (cluster, update) = (&answers.cluster, schedule_update(&plan, &answers));
     assert!(update.waves.len() > 1);
     for wave in &update.waves {
-        assert!(
-            cluster.soft_affinity[0].is_satisfied(cluster, &wave.placement),
-            "{wave:?}"
-        );
+        assert!(cluster.soft_affinity[0].is_satisfied(cluster, &wave.placement), "{wave:?}");
     }
 }

@@ -101,20 +101,13 @@ fn a_service_stops_only_if_one_host_alone_stops_it() {
         plan.services[0].needed = Some(needed as u32);
         plan.operations.hosts_at_once = random.chance(50).then_some(4);
         let spare_nodes = (nodes - needed) as usize;
-        let nodes_on = |host: &HostIndex| {
-            homes
-                .iter()
-                .filter(|home| **home == host.position())
-                .count()
-        };
+        let nodes_on =
+            |host: &HostIndex| homes.iter().filter(|home| **home == host.position()).count();
         let all_hosts = (0..hosts as u32).map(HostIndex);
-        let crowded: Vec<HostIndex> = all_hosts
-            .filter(|host| nodes_on(host) > spare_nodes)
-            .collect();
+        let crowded: Vec<HostIndex> =
+            all_hosts.filter(|host| nodes_on(host) > spare_nodes).collect();
         let (interrupted, reported) = interruptions(&plan);
-        let stopping = interrupted
-            .iter()
-            .filter(|interrupted| **interrupted > spare_nodes);
+        let stopping = interrupted.iter().filter(|interrupted| **interrupted > spare_nodes);
         assert_eq!(stopping.count(), crowded.len(), "seed {seed}");
         assert_eq!(reported, crowded, "seed {seed}");
     }

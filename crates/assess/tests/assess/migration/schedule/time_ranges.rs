@@ -68,10 +68,7 @@ fn assert_range(actual: Range, expected: [f64; 3]) {
     let high = actual.high.unwrap();
     for (actual, expected) in [actual.low, actual.likely, high].into_iter().zip(expected) {
         let actual = actual.as_secs_f64();
-        assert!(
-            (actual - expected).abs() < 1e-3,
-            "{actual} s, not {expected}"
-        );
+        assert!((actual - expected).abs() < 1e-3, "{actual} s, not {expected}");
     }
 }
 
@@ -91,11 +88,8 @@ fn ranges_match_a_worked_example() {
         let link = (quintile_factor(link) * 1e4).floor() / 1e4;
         2.4 * quintile_factor(fixed) + 4.0 * quintile_factor(memory) * GIB / (GOODPUT * link)
     };
-    let moves = [
-        move_seconds(0.8, 0.8, 1.0),
-        move_seconds(1.0, 1.0, 1.0),
-        move_seconds(1.25, 1.1, 0.9),
-    ];
+    let moves =
+        [move_seconds(0.8, 0.8, 1.0), move_seconds(1.0, 1.0, 1.0), move_seconds(1.25, 1.1, 0.9)];
     let patches = [0.8, 1.0, 1.25].map(|end| 600.0 * quintile_factor(end));
     let host_seconds = [0, 1, 2].map(|index: usize| patches[index] + 2.0 * moves[index]);
     let (estimates, dominant_input) = update_ranges(&specified_plan());
@@ -108,29 +102,17 @@ fn ranges_match_a_worked_example() {
     }
     // Hyper-V needs one second to resume a VM, and each VM migrates twice.
     for downtime in &estimates.downtime {
-        assert_range(
-            *downtime,
-            [0.8, 1.0, 1.25].map(|end| 2.0 * quintile_factor(end)),
-        );
+        assert_range(*downtime, [0.8, 1.0, 1.25].map(|end| 2.0 * quintile_factor(end)));
     }
-    assert_eq!(
-        (estimates.fall_back.len(), estimates.live_at_best.len()),
-        (0, 0)
-    );
+    assert_eq!((estimates.fall_back.len(), estimates.live_at_best.len()), (0, 0));
     assert_eq!(dominant_input, Some(UncertainInput::PatchTime));
     // Draining a host with one VM takes as long as migrating that VM.
     let plan = specified_plan();
-    let live = RangeSampler::from_plan(&plan)
-        .downtime(&plan.vms[0])
-        .live
-        .unwrap();
+    let live = RangeSampler::from_plan(&plan).downtime(&plan.vms[0]).live.unwrap();
     for drain in drain_ranges(&plan) {
         let ends = |range: Range| [range.low, range.likely, range.high.unwrap()];
         assert_range(drain.total, ends(live.total).map(|time| time.as_secs_f64()));
-        assert_range(
-            drain.longest(),
-            ends(live.downtime).map(|time| time.as_secs_f64()),
-        );
+        assert_range(drain.longest(), ends(live.downtime).map(|time| time.as_secs_f64()));
     }
 }
 
@@ -163,11 +145,7 @@ fn a_drain_does_not_depend_on_the_vms_of_other_hosts() {
     vms.extend([(1, 2); 70]);
     let mut plan = simple_plan(&[128; 6], &vms);
     plan.operations.hosts_at_once = Some(2);
-    let live = RangeSampler::from_plan(&plan)
-        .downtime(&plan.vms[0])
-        .live
-        .unwrap()
-        .total;
+    let live = RangeSampler::from_plan(&plan).downtime(&plan.vms[0]).live.unwrap().total;
     let answers = answers(&plan);
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let update = schedule_update(&plan, &answers);
@@ -218,14 +196,7 @@ fn a_migration_that_stalls_in_the_bad_case_uses_a_fallback() {
     busy.dirty_rate = Some(ByteRate::from_megabytes(100));
     busy.working_set = Some(Memory::from_gib(4));
     let (estimates, _) = update_ranges(&plan);
-    assert_eq!(
-        estimates
-            .fall_back
-            .iter()
-            .map(|vm| vm.0)
-            .collect::<Vec<u32>>(),
-        [0]
-    );
+    assert_eq!(estimates.fall_back.iter().map(|vm| vm.0).collect::<Vec<u32>>(), [0]);
     let downtime = estimates.downtime[0];
     // Two migrations of at most 300 ms each, plus the data in flight.
     assert!(downtime.likely < Duration::from_millis(700), "{downtime:?}");
@@ -234,10 +205,7 @@ fn a_migration_that_stalls_in_the_bad_case_uses_a_fallback() {
     let save_seconds =
         2.0 * (2.0 * quintile_factor(1.1) * 4.0 * GIB / (1e9 * quintile_factor(0.5)) + 0.06);
     let high = downtime.high.unwrap().as_secs_f64();
-    assert!(
-        (high - save_seconds).abs() < 0.05,
-        "{high} s, not {save_seconds} s"
-    );
+    assert!((high - save_seconds).abs() < 0.05, "{high} s, not {save_seconds} s");
 
     // If the VM cannot be saved either, a rolling update shuts it down, and a standalone drain
     // never ends.
@@ -245,11 +213,7 @@ fn a_migration_that_stalls_in_the_bad_case_uses_a_fallback() {
     let (estimates, _) = update_ranges(&plan);
     // Only the high end is tested: 600 s of patching and 60 s to boot, in the bad case.
     assert_range(
-        Range {
-            low: Duration::ZERO,
-            likely: Duration::ZERO,
-            ..estimates.downtime[0]
-        },
+        Range { low: Duration::ZERO, likely: Duration::ZERO, ..estimates.downtime[0] },
         [0.0, 0.0, 660.0 * quintile_factor(1.25)],
     );
     let drain = &drain_ranges(&plan)[0];
@@ -269,10 +233,7 @@ fn a_saved_vm_may_migrate_live_in_the_good_case() {
     let first_step = schedule_update(&plan, &answers).schedule.steps[0];
     assert_eq!(first_step.way, MoveKind::Quick(QuickReason::NeverEnds));
     let (estimates, _) = update_ranges(&plan);
-    assert_eq!(
-        (estimates.fall_back.len(), estimates.live_at_best.len()),
-        (0, 1)
-    );
+    assert_eq!((estimates.fall_back.len(), estimates.live_at_best.len()), (0, 1));
     assert!(estimates.downtime[0].low < Duration::from_secs(1));
 }
 

@@ -47,10 +47,7 @@ fn idle_plan(platform: PlatformId, hosts: &[u64], vms: &[(u64, usize)]) -> Plan 
 #[track_caller]
 fn assert_seconds(actual: Duration, expected: f64) {
     let actual = actual.as_secs_f64();
-    assert!(
-        (actual - expected).abs() < 1e-3,
-        "found {actual} s, expected {expected} s"
-    );
+    assert!((actual - expected).abs() < 1e-3, "found {actual} s, expected {expected} s");
 }
 
 /// Assesses the plan, schedules its rolling update, and asserts that the independent checker
@@ -67,11 +64,7 @@ fn checked_update(plan: &Plan) -> (Answers, RollingUpdate) {
 /// 2.4 s plus the transfer of 4 GiB over 1 GbE.
 #[test]
 fn the_total_is_the_sum_of_drain_patch_and_refill() {
-    let plan = idle_plan(
-        PlatformId::HyperV2019,
-        &[16, 16, 16],
-        &[(4, 0), (4, 1), (4, 2)],
-    );
+    let plan = idle_plan(PlatformId::HyperV2019, &[16, 16, 16], &[(4, 0), (4, 1), (4, 2)]);
     let (_, update) = checked_update(&plan);
     assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
     assert!(update.is_proved());
@@ -109,20 +102,13 @@ fn concurrent_migrations_share_the_links() {
     let drain_seconds = |plan: &Plan| drain_result(plan).1.as_secs_f64();
     let concurrent_seconds = drain_seconds(&plan);
     plan.network.concurrent = Some(1);
-    assert!(
-        (drain_seconds(&plan) - concurrent_seconds - 10.0).abs() < 0.5,
-        "{concurrent_seconds}"
-    );
+    assert!((drain_seconds(&plan) - concurrent_seconds - 10.0).abs() < 0.5, "{concurrent_seconds}");
 }
 
 /// Without fixed overhead, concurrency saves no time, so the schedule uses the lowest.
 #[test]
 fn more_concurrency_is_not_faster_on_a_saturated_link() {
-    let mut plan = idle_plan(
-        PlatformId::Vsphere8,
-        &[64, 64],
-        &[(4, 0), (4, 0), (4, 0), (4, 0)],
-    );
+    let mut plan = idle_plan(PlatformId::Vsphere8, &[64, 64], &[(4, 0), (4, 0), (4, 0), (4, 0)]);
     plan.network.concurrent = Some(4);
     plan.network.setup = Some(Duration::ZERO);
     plan.network.resume = Some(Duration::ZERO);
@@ -130,17 +116,9 @@ fn more_concurrency_is_not_faster_on_a_saturated_link() {
         vm.workload.dirty_rate = Some(ByteRate::from_megabytes(20));
     }
     let (_, update) = checked_update(&plan);
-    let times: Vec<Duration> = update
-        .by_concurrency
-        .iter()
-        .map(|trial| trial.total)
-        .collect();
+    let times: Vec<Duration> = update.by_concurrency.iter().map(|trial| trial.total).collect();
     assert_eq!(times.len(), 4);
-    assert!(
-        times
-            .windows(2)
-            .all(|pair| pair[0] <= pair[1] + Duration::from_millis(300))
-    );
+    assert!(times.windows(2).all(|pair| pair[0] <= pair[1] + Duration::from_millis(300)));
     assert_eq!(update.schedule.at_once, 1, "{times:?}");
 }
 
@@ -180,10 +158,7 @@ fn the_platform_decides_whether_low_priority_vms_are_saved() {
     plan.platform = PlatformId::Vsphere8;
     assert_eq!(first_step(&plan).way, MoveKind::Live);
     plan.platform = PlatformId::HyperV2008;
-    assert_eq!(
-        first_step(&plan).way,
-        MoveKind::Quick(QuickReason::Platform)
-    );
+    assert_eq!(first_step(&plan).way, MoveKind::Quick(QuickReason::Platform));
 }
 
 /// On a platform without a round limit, a guest that dirties memory faster than the link sends it
@@ -244,10 +219,7 @@ fn waves_have_the_largest_size_that_is_proved_safe() {
     pinned.operations.hosts_at_once = Some(2);
     let (_, update) = checked_update(&pinned);
     assert_eq!((update.hosts_at_once, update.tolerates()), (2, Some(0)));
-    assert!(matches!(
-        update.waves[0].doubt,
-        Some(WaveObstacle::Impossible(_))
-    ));
+    assert!(matches!(update.waves[0].doubt, Some(WaveObstacle::Impossible(_))));
     let mut no_failures = plan;
     no_failures.policy.tolerate = Some(0);
     assert_eq!(checked_update(&no_failures).1.hosts_at_once, 2);
@@ -268,10 +240,7 @@ fn each_wave_is_as_safe_as_its_hosts_one_by_one() {
     for wave in &update.waves {
         let has_large = wave.hosts.iter().any(|host| host.0 < 2);
         let (host_count, tolerated) = if has_large { (2, 0) } else { (1, 1) };
-        assert_eq!(
-            (wave.hosts.len(), wave.tolerates),
-            (host_count, Some(tolerated))
-        );
+        assert_eq!((wave.hosts.len(), wave.tolerates), (host_count, Some(tolerated)));
     }
 }
 
@@ -305,10 +274,7 @@ fn explains_an_infeasible_wave_that_also_shuts_down_a_vm() {
     plan.vms[0].host_bound = true;
     plan.policy.tolerate = Some(0);
     let (_, update) = checked_update(&plan);
-    assert!(matches!(
-        update.waves[0].doubt,
-        Some(WaveObstacle::Impossible(_))
-    ));
+    assert!(matches!(update.waves[0].doubt, Some(WaveObstacle::Impossible(_))));
     // `night` is the released key of the advice on rolling updates.
     let text = headroom::report::advice::advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     assert!(format!("{:?}", text.blocks).contains("VMs"), "{text:?}");
@@ -336,22 +302,18 @@ fn the_checker_detects_corrupted_schedules() {
     let edit_first = |schedule: &mut Schedule, change: &dyn Fn(&mut Step)| {
         change(&mut schedule.steps[0]);
     };
-    assert_detected(
-        &|schedule| edit_first(schedule, &|step| step.bytes *= 3),
-        &|flaw| matches!(flaw, Flaw::TooFast(_)),
-    );
-    assert_detected(
-        &|schedule| edit_first(schedule, &|step| step.from = HostIndex(2)),
-        &|flaw| matches!(flaw, Flaw::NotThere(..)),
-    );
-    assert_detected(
-        &|schedule| edit_first(schedule, &|step| step.downtime *= 1000),
-        &|flaw| matches!(flaw, Flaw::Times(_)),
-    );
-    assert_detected(
-        &|schedule| schedule.steps.retain(|step| !step.back),
-        &|flaw| matches!(flaw, Flaw::NotBack(_)),
-    );
+    assert_detected(&|schedule| edit_first(schedule, &|step| step.bytes *= 3), &|flaw| {
+        matches!(flaw, Flaw::TooFast(_))
+    });
+    assert_detected(&|schedule| edit_first(schedule, &|step| step.from = HostIndex(2)), &|flaw| {
+        matches!(flaw, Flaw::NotThere(..))
+    });
+    assert_detected(&|schedule| edit_first(schedule, &|step| step.downtime *= 1000), &|flaw| {
+        matches!(flaw, Flaw::Times(_))
+    });
+    assert_detected(&|schedule| schedule.steps.retain(|step| !step.back), &|flaw| {
+        matches!(flaw, Flaw::NotBack(_))
+    });
     assert_detected(
         &|schedule| {
             let (start, held) = (schedule.steps[0].start, schedule.steps[0].held);
@@ -366,9 +328,7 @@ fn the_checker_detects_corrupted_schedules() {
             }
         }
     };
-    assert_detected(&break_anti_affinity, &|flaw| {
-        matches!(flaw, Flaw::Together(..))
-    });
+    assert_detected(&break_anti_affinity, &|flaw| matches!(flaw, Flaw::Together(..)));
 
     // With both VMs of h0 and its own, h1 would need 12 GiB but has only 8.
     let mut small = plan.clone();
@@ -415,20 +375,13 @@ fn a_container_restarts_on_every_move() {
     let downtime = update.schedule.downtime_by_vm(&answers.cluster);
     assert_seconds(downtime[0], 120.0);
     // The VM takes one second to resume on each move, and has little left to send.
-    assert!(
-        (2.0..2.5).contains(&downtime[1].as_secs_f64()),
-        "{downtime:?}"
-    );
+    assert!((2.0..2.5).contains(&downtime[1].as_secs_f64()), "{downtime:?}");
 }
 
 /// Four VMs leave one host and return. Their disks share one link, however many move together.
 #[test]
 fn a_maintenance_window_copies_local_disks_both_ways() {
-    for platform in [
-        PlatformId::Proxmox,
-        PlatformId::HyperV2022,
-        PlatformId::Ganeti,
-    ] {
+    for platform in [PlatformId::Proxmox, PlatformId::HyperV2022, PlatformId::Ganeti] {
         let mut plan = simple_plan(&[64, 64, 64], &[(4, 0); 4]);
         plan.platform = platform;
         plan.network.link_speed = Some(BitRate::from_gigabits(1));

@@ -27,24 +27,12 @@ impl<'a> CollectedIndex<'a> {
         };
         for (cluster, merged) in clusters.iter().enumerate() {
             for (member, host) in merged.cluster.plan.hosts.iter().enumerate() {
-                index
-                    .hosts
-                    .entry(short_name(&host.name))
-                    .or_default()
-                    .push((cluster, member));
+                index.hosts.entry(short_name(&host.name)).or_default().push((cluster, member));
             }
             for (member, vm) in merged.cluster.plan.vms.iter().enumerate() {
-                index
-                    .vm_names
-                    .entry(vm.name.to_lowercase())
-                    .or_default()
-                    .push((cluster, member));
+                index.vm_names.entry(vm.name.to_lowercase()).or_default().push((cluster, member));
                 if let Some(id) = vm.id(0) {
-                    index
-                        .vm_ids
-                        .entry(id.to_lowercase())
-                        .or_default()
-                        .push((cluster, member));
+                    index.vm_ids.entry(id.to_lowercase()).or_default().push((cluster, member));
                 }
             }
         }
@@ -55,20 +43,14 @@ impl<'a> CollectedIndex<'a> {
     pub(super) fn hosts(&self, name: &str, cluster: &ClusterName) -> Vec<Position> {
         let mut matches = self.filter_by_cluster(self.hosts.get(&short_name(name)), cluster);
         matches.retain(|&(cluster, member)| {
-            is_same_host(
-                &self.clusters[cluster].cluster.plan.hosts[member].name,
-                name,
-            )
+            is_same_host(&self.clusters[cluster].cluster.plan.hosts[member].name, name)
         });
         matches
     }
 
     /// The VMs with the row's name, or else with its id. Each cluster has at most one match.
     pub(super) fn vms(&self, row: &VmRecord) -> Vec<Position> {
-        let with_id = row
-            .vm
-            .id(0)
-            .and_then(|id| self.vm_ids.get(&id.to_lowercase()));
+        let with_id = row.vm.id(0).and_then(|id| self.vm_ids.get(&id.to_lowercase()));
         let with_id = self.filter_by_cluster(with_id, &row.cluster);
         let mut matches =
             self.filter_by_cluster(self.vm_names.get(&row.vm.name.to_lowercase()), &row.cluster);
@@ -87,9 +69,7 @@ impl<'a> CollectedIndex<'a> {
                 position.0,
                 !with_id.contains(position),
                 vm.name != row.vm.name,
-                !vm.current_hosts
-                    .iter()
-                    .any(|current| is_same_host(current, host)),
+                !vm.current_hosts.iter().any(|current| is_same_host(current, host)),
                 vm.memory != row.vm.memory,
             )
         });

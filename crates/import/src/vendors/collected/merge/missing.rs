@@ -56,12 +56,7 @@ fn has_memory(vm: &VmGroup) -> bool {
 
 /// CPU capacity is optional in a CIB. A node without it counts as large enough for all VMs.
 fn add_placeholder_cores(cluster: &mut CollectedCluster) {
-    let vcpus = cluster
-        .plan
-        .vms
-        .iter()
-        .map(|vm| vm.vcpus)
-        .fold(0, u32::saturating_add);
+    let vcpus = cluster.plan.vms.iter().map(|vm| vm.vcpus).fold(0, u32::saturating_add);
     let mut names = Vec::new();
     for host in cluster.plan.hosts.iter_mut().filter(|host| host.cores == 0) {
         host.cores = vcpus.clamp(1, MAX_PLACEHOLDER_CORES);

@@ -32,9 +32,7 @@ impl MergedCluster {
         MergedCluster {
             file: file.to_owned(),
             cluster: cluster.clone(),
-            cores_assumed: hosts
-                .map(|host| cluster.has_only_threads && host.cores > 0)
-                .collect(),
+            cores_assumed: hosts.map(|host| cluster.has_only_threads && host.cores > 0).collect(),
             additional_vms: Vec::new(),
             warnings: Vec::new(),
         }

@@ -72,10 +72,7 @@ impl RowMatcher<'_> {
                 row
             };
             if count as usize > limits::HOSTS
-                || self
-                    .index
-                    .hosts(&member(0).host.name, &group.cluster)
-                    .is_empty()
+                || self.index.hosts(&member(0).host.name, &group.cluster).is_empty()
             {
                 inventory.hosts.push(group);
                 continue;
@@ -88,11 +85,7 @@ impl RowMatcher<'_> {
                     self.check_ambiguity(&matches, row.table_number, &row.host.name);
                     for (cluster, index) in matches {
                         self.rows[cluster].aliases.insert(row.cluster.normalized());
-                        self.rows[cluster]
-                            .hosts
-                            .entry(index)
-                            .or_default()
-                            .push(row.clone());
+                        self.rows[cluster].hosts.entry(index).or_default().push(row.clone());
                     }
                 }
             }
@@ -111,12 +104,8 @@ impl RowMatcher<'_> {
             let member = |number| {
                 let mut row = group.clone();
                 (row.vm.name, row.vm.count) = (member_name(&group.vm.name, count, number), 1);
-                row.vm.current_hosts = group
-                    .vm
-                    .current_host(number)
-                    .map(str::to_owned)
-                    .into_iter()
-                    .collect();
+                row.vm.current_hosts =
+                    group.vm.current_host(number).map(str::to_owned).into_iter().collect();
                 row
             };
             let is_elsewhere = runs_on(&group, &other_hosts) && self.hosts_of(&group).is_empty();
@@ -126,20 +115,13 @@ impl RowMatcher<'_> {
                 continue;
             }
             budget -= added;
-            inventory
-                .vms
-                .extend((0..count).map(member).filter(|row| !self.take_vm(row)));
+            inventory.vms.extend((0..count).map(member).filter(|row| !self.take_vm(row)));
         }
         // A table needs no memory column if all of its VMs match collected ones.
         let rows_without_memory = std::mem::take(&mut inventory.vcpu_rows);
-        let matched = rows_without_memory
-            .iter()
-            .filter(|row| self.take_vm(row))
-            .count();
+        let matched = rows_without_memory.iter().filter(|row| self.take_vm(row)).count();
         if matched == inventory.vms_without_memory.len() {
-            inventory
-                .problems
-                .withdraw_for_part(PlanPart::Vms, code::MISSING_COLUMN);
+            inventory.problems.withdraw_for_part(PlanPart::Vms, code::MISSING_COLUMN);
         }
     }
 
@@ -150,11 +132,7 @@ impl RowMatcher<'_> {
         if row.role == VmRole::Vm {
             self.check_ambiguity(&matches, row.table_number, &row.vm.name);
             for &(cluster, index) in &matches {
-                self.rows[cluster]
-                    .vms
-                    .entry(index)
-                    .or_default()
-                    .push(row.clone());
+                self.rows[cluster].vms.entry(index).or_default().push(row.clone());
             }
         }
         !matches.is_empty()
@@ -171,38 +149,26 @@ impl RowMatcher<'_> {
                 return has_vms;
             }
             let name = row.cluster.normalized();
-            let Some(rows) = self
-                .rows
-                .iter_mut()
-                .find(|rows| rows.aliases.contains(&name))
-            else {
+            let Some(rows) = self.rows.iter_mut().find(|rows| rows.aliases.contains(&name)) else {
                 return true;
             };
             rows.unmatched_hosts.push(row.clone());
             false
         });
         if inventory.hosts.is_empty() {
-            inventory
-                .problems
-                .withdraw_for_part(PlanPart::Hosts, code::MISSING_COLUMN);
+            inventory.problems.withdraw_for_part(PlanPart::Hosts, code::MISSING_COLUMN);
         }
     }
 
     /// Takes the VMs that a table places in a collected cluster, but that the collected file lacks.
     fn take_unmatched_vms(&mut self, inventory: &mut Inventory) {
-        let other_clusters: BTreeSet<String> = inventory
-            .hosts
-            .iter()
-            .map(|row| row.cluster.normalized().name)
-            .collect();
+        let other_clusters: BTreeSet<String> =
+            inventory.hosts.iter().map(|row| row.cluster.normalized().name).collect();
         let other_hosts = names_and_ids(inventory.hosts.iter());
         inventory.vms.retain(|row| {
             let name = row.cluster.normalized();
-            let mut matches: BTreeSet<usize> = self
-                .hosts_of(row)
-                .iter()
-                .map(|&(cluster, _)| cluster)
-                .collect();
+            let mut matches: BTreeSet<usize> =
+                self.hosts_of(row).iter().map(|&(cluster, _)| cluster).collect();
             if matches.is_empty()
                 && !runs_on(row, &other_hosts)
                 && !other_clusters.contains(&name.name)
@@ -228,46 +194,33 @@ impl RowMatcher<'_> {
 
     /// The (cluster index, host index) of each collected host that matches the VM's current host.
     fn hosts_of(&self, row: &VmRecord) -> Vec<Position> {
-        self.index
-            .hosts(row.vm.current_host(0).unwrap_or_default(), &row.cluster)
+        self.index.hosts(row.vm.current_host(0).unwrap_or_default(), &row.cluster)
     }
 
     /// Records a row that matches different clusters. Snapshots of one cluster do not count.
     fn check_ambiguity(&mut self, matches: &[Position], table_number: usize, name: &str) {
         let cluster = |position: Position| &self.clusters[position.0].cluster;
-        if !matches
-            .windows(2)
-            .all(|pair| is_same_cluster(cluster(pair[0]), cluster(pair[1])))
-        {
+        if !matches.windows(2).all(|pair| is_same_cluster(cluster(pair[0]), cluster(pair[1]))) {
             for position in matches {
-                self.rows[position.0]
-                    .ambiguous
-                    .push((table_number, name.to_owned()));
+                self.rows[position.0].ambiguous.push((table_number, name.to_owned()));
             }
         }
     }
 }
 
 fn names_and_ids<'a>(hosts: impl Iterator<Item = &'a HostRecord>) -> BTreeSet<String> {
-    hosts
-        .flat_map(|row| [short_name(&row.host.name), short_name(&row.id)])
-        .collect()
+    hosts.flat_map(|row| [short_name(&row.host.name), short_name(&row.id)]).collect()
 }
 
 fn runs_on(row: &VmRecord, hosts: &BTreeSet<String>) -> bool {
-    row.vm
-        .current_host(0)
-        .is_some_and(|host| hosts.contains(&short_name(host)))
+    row.vm.current_host(0).is_some_and(|host| hosts.contains(&short_name(host)))
 }
 
 impl ClusterRows {
     /// Reports the rows without a unique match. Their VMs count, but their hosts add no capacity.
     pub(super) fn add_unmatched(&self, merged: &mut MergedCluster, inventory: &Inventory) {
         let file = merged.source();
-        let hosts = self
-            .unmatched_hosts
-            .iter()
-            .map(|row| (row.table_number, &row.host.name));
+        let hosts = self.unmatched_hosts.iter().map(|row| (row.table_number, &row.host.name));
         for (table, names) in by_table(hosts, inventory) {
             merged.warn(
                 code::LEFT_OUT_ROWS,
@@ -280,10 +233,9 @@ impl ClusterRows {
             .unmatched_vms
             .iter()
             .filter(|row| row.role == VmRole::Vm && row.vm.power == Power::Running);
-        for (table, names) in by_table(
-            running.map(|row| (row.table_number, &row.vm.name)),
-            inventory,
-        ) {
+        for (table, names) in
+            by_table(running.map(|row| (row.table_number, &row.vm.name)), inventory)
+        {
             merged.warn(
                 code::INCOMPLETE,
                 format!(
@@ -295,9 +247,7 @@ impl ClusterRows {
         }
         merged.additional_vms.clone_from(&self.unmatched_vms);
         for (table, names) in by_table(
-            self.ambiguous
-                .iter()
-                .map(|(table_number, name)| (*table_number, name)),
+            self.ambiguous.iter().map(|(table_number, name)| (*table_number, name)),
             inventory,
         ) {
             merged.warn(
@@ -317,13 +267,7 @@ fn by_table<'a>(
 ) -> Vec<(String, String)> {
     let mut tables: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     for (table_number, name) in rows {
-        tables
-            .entry(inventory.table_location(table_number))
-            .or_default()
-            .push(name);
+        tables.entry(inventory.table_location(table_number)).or_default().push(name);
     }
-    tables
-        .into_iter()
-        .map(|(table, names)| (table, list_names(&names)))
-        .collect()
+    tables.into_iter().map(|(table, names)| (table, list_names(&names))).collect()
 }

@@ -12,38 +12,24 @@ pub(super) fn distinct(files: &[(String, CollectedCluster)]) -> Vec<MergedCluste
     let mut clusters: Vec<MergedCluster> = Vec::new();
     for (file, cluster) in files {
         let mut candidate = MergedCluster::new(file, cluster);
-        if let Some(existing) = clusters
-            .iter_mut()
-            .find(|existing| existing.cluster == *cluster)
-        {
+        if let Some(existing) = clusters.iter_mut().find(|existing| existing.cluster == *cluster) {
             let cause = format!(
                 "The cluster in {} repeats {} and counts once.",
                 candidate.source(),
                 existing.source()
             );
-            existing.warn(
-                code::LEFT_OUT_ROWS,
-                cause,
-                "Import each file only once.",
-                None,
-            );
+            existing.warn(code::LEFT_OUT_ROWS, cause, "Import each file only once.", None);
             continue;
         }
-        if let Some(existing) = clusters
-            .iter()
-            .find(|existing| is_same_cluster(&existing.cluster, cluster))
+        if let Some(existing) =
+            clusters.iter().find(|existing| is_same_cluster(&existing.cluster, cluster))
         {
             let cause = format!(
                 "The same cluster is described differently in {} and {}, so each file is assessed separately.",
                 existing.source(),
                 candidate.source()
             );
-            candidate.warn(
-                code::SEVERAL_CLUSTERS,
-                cause,
-                "Import only the newest file.",
-                None,
-            );
+            candidate.warn(code::SEVERAL_CLUSTERS, cause, "Import only the newest file.", None);
         }
         clusters.push(candidate);
     }
@@ -60,10 +46,7 @@ pub(super) fn is_same_cluster(left: &CollectedCluster, right: &CollectedCluster)
 pub(super) fn disambiguate(clusters: &mut [MergedCluster], inventory: &mut Inventory) {
     let files: BTreeSet<&String> = clusters.iter().map(|merged| &merged.file).collect();
     let has_several_files = files.len() > 1;
-    let names: Vec<_> = clusters
-        .iter()
-        .map(|merged| merged.cluster.name.normalized())
-        .collect();
+    let names: Vec<_> = clusters.iter().map(|merged| merged.cluster.name.normalized()).collect();
 
     // Pasted texts have no file name, so they are numbered.
     let mut pasted_sources = UniqueNames::default();
@@ -89,10 +72,7 @@ pub(super) fn disambiguate(clusters: &mut [MergedCluster], inventory: &mut Inven
 /// If a host table has a cluster of this normalized name, qualifies that cluster's rows with the
 /// table's location. Rows that name another source keep it. Returns whether there is such a table.
 fn qualify_table_rows(inventory: &mut Inventory, name: &str, source: &str) -> bool {
-    let Some(namesake) = inventory
-        .hosts
-        .iter()
-        .find(|row| row.cluster.normalized().name == name)
+    let Some(namesake) = inventory.hosts.iter().find(|row| row.cluster.normalized().name == name)
     else {
         return false;
     };

@@ -45,15 +45,12 @@ pub(super) fn apply(merged: &mut MergedCluster, rows: &ClusterRows, inventory: &
         // A row's reserve is part of the row's memory, which may exceed the collected capacity.
         let reserve = |row: &HostRecord| {
             let excess = row.host.memory.kib().saturating_sub(host.memory.kib());
-            Some(Memory::from_kib(
-                row.host.reserve?.kib().saturating_sub(excess),
-            ))
+            Some(Memory::from_kib(row.host.reserve?.kib().saturating_sub(excess)))
         };
         let largest = rows.iter().filter_map(reserve).max();
         // If the host's memory was collected, a row can only raise the reserve.
-        host.reserve = largest
-            .filter(|&reserve| !was_sized || reserve > current_reserve)
-            .or(host.reserve);
+        host.reserve =
+            largest.filter(|&reserve| !was_sized || reserve > current_reserve).or(host.reserve);
     }
     for (&index, rows) in &rows.vms {
         let vm = &mut cluster.plan.vms[index];
@@ -95,21 +92,16 @@ impl Conflicts<'_> {
         rows: &[HostRecord],
         has_only_threads: bool,
     ) -> bool {
-        let memory = rows
-            .iter()
-            .map(|row| (unrounded(row.host.memory, host.memory), row.table_number));
+        let memory =
+            rows.iter().map(|row| (unrounded(row.host.memory, host.memory), row.table_number));
         host.memory = self.resolve_size(&host.name, "", host.memory, memory, Ordering::Less);
 
-        let rows_with_physical_cores = || {
-            rows.iter()
-                .filter(|row| row.host.cores > 0 && !row.cores_assumed)
-        };
+        let rows_with_physical_cores =
+            || rows.iter().filter(|row| row.host.cores > 0 && !row.cores_assumed);
         let has_physical_cores =
             host.cores > 0 && !has_only_threads || rows_with_physical_cores().next().is_some();
         // `cores_assumed` marks a thread count, which is ignored if physical cores are known.
-        let comparable = rows
-            .iter()
-            .filter(|row| !(has_physical_cores && row.cores_assumed));
+        let comparable = rows.iter().filter(|row| !(has_physical_cores && row.cores_assumed));
         let cores = comparable.map(|row| (row.host.cores, row.table_number));
         // A core count below the number of logical processors is not a conflict.
         let replaces_thread_count =
@@ -118,27 +110,15 @@ impl Conflicts<'_> {
             host.threads = host.threads.or(Some(host.cores));
         } else if host.cores == 0 {
             host.threads = rows.iter().filter_map(|row| row.host.threads).min();
-            host.clock = rows
-                .iter()
-                .map(|row| row.host.clock)
-                .min()
-                .unwrap_or(host.clock);
+            host.clock = rows.iter().map(|row| row.host.clock).min().unwrap_or(host.clock);
         }
         // Zero means unknown, so that the rows alone decide.
         let collected = if replaces_thread_count { 0 } else { host.cores };
         host.cores = self.resolve_size(&host.name, " cores", collected, cores, Ordering::Less);
 
-        fill(
-            &mut host.fault_domain,
-            rows.iter().map(|row| &row.host.fault_domain),
-        );
-        fill(
-            &mut host.processor,
-            rows.iter().map(|row| &row.host.processor),
-        );
-        let out_of_service = rows
-            .iter()
-            .find(|row| row.host.state != HostState::InService);
+        fill(&mut host.fault_domain, rows.iter().map(|row| &row.host.fault_domain));
+        fill(&mut host.processor, rows.iter().map(|row| &row.host.processor));
+        let out_of_service = rows.iter().find(|row| row.host.state != HostState::InService);
         if let Some(row) = out_of_service.filter(|_| host.state == HostState::InService) {
             let table = self.inventory.table_location(row.table_number);
             self.unresolved.push(format!(
@@ -159,39 +139,30 @@ impl Conflicts<'_> {
             .collect();
         sources.sort_unstable();
         if !sources.is_empty() {
-            self.between_tables
-                .push(format!("{} ({})", excerpt(&vm.name), sources.join(", ")));
+            self.between_tables.push(format!("{} ({})", excerpt(&vm.name), sources.join(", ")));
         }
         let collected = vm.memory.assigned();
-        let memory = rows.iter().map(|row| {
-            (
-                unrounded(row.vm.memory.assigned(), collected),
-                row.table_number,
-            )
-        });
+        let memory = rows
+            .iter()
+            .map(|row| (unrounded(row.vm.memory.assigned(), collected), row.table_number));
         let size = self.resolve_size(&vm.name, "", collected, memory, Ordering::Greater);
         if size != collected {
             match &mut vm.memory {
                 VmMemory::Static(memory) => *memory = size,
-                VmMemory::Dynamic {
-                    maximum, assigned, ..
-                } => (*maximum, *assigned) = (size.max(*maximum), Some(size)),
+                VmMemory::Dynamic { maximum, assigned, .. } => {
+                    (*maximum, *assigned) = (size.max(*maximum), Some(size))
+                }
             }
         }
-        let vcpus = rows
-            .iter()
-            .filter(|row| row.has_vcpus)
-            .map(|row| (row.vm.vcpus, row.table_number));
+        let vcpus =
+            rows.iter().filter(|row| row.has_vcpus).map(|row| (row.vm.vcpus, row.table_number));
         vm.vcpus = self.resolve_size(&vm.name, " vCPUs", vm.vcpus, vcpus, Ordering::Greater);
         if vm.disk.is_none() && vm.disks.is_empty() {
             fill(&mut vm.disk, rows.iter().map(|row| &row.vm.disk));
             fill(&mut vm.disk_used, rows.iter().map(|row| &row.vm.disk_used));
         }
         fill(&mut vm.contact, rows.iter().map(|row| &row.vm.contact));
-        fill(
-            &mut vm.workload.dirty_rate,
-            rows.iter().map(|row| &row.vm.workload.dirty_rate),
-        );
+        fill(&mut vm.workload.dirty_rate, rows.iter().map(|row| &row.vm.workload.dirty_rate));
     }
 
     /// Records rows that have a different host or stricter rules. Adopts the rows' host if a
@@ -201,18 +172,12 @@ impl Conflicts<'_> {
             vm.affinity.is_some() || vm.anti_affinity.is_some() || !vm.rules.is_empty()
         };
         let allows = |vm: &VmGroup, host: &HostGroup| {
-            let owners = if vm.host_bound {
-                &vm.current_hosts
-            } else {
-                &vm.possible_owners
-            };
+            let owners = if vm.host_bound { &vm.current_hosts } else { &vm.possible_owners };
             owners.is_empty() || owners.iter().any(|owner| is_same_host(owner, &host.name))
         };
         for row in rows {
-            let (name, table) = (
-                excerpt(&vm.name),
-                self.inventory.table_location(row.table_number),
-            );
+            let (name, table) =
+                (excerpt(&vm.name), self.inventory.table_location(row.table_number));
             if let Some((collected, other)) = vm.current_host(0).zip(row.vm.current_host(0))
                 && !is_same_host(collected, other)
             {
@@ -223,18 +188,15 @@ impl Conflicts<'_> {
                     excerpt(other)
                 ));
             }
-            let is_stricter = hosts
-                .iter()
-                .any(|host| allows(vm, host) && !allows(&row.vm, host));
+            let is_stricter = hosts.iter().any(|host| allows(vm, host) && !allows(&row.vm, host));
             if is_stricter || !has_rule(vm) && (has_rule(&row.vm) || !row.rules.is_empty()) {
                 self.rules.push(format!("{name} ({table})"));
             }
         }
         if vm.current_hosts.is_empty() && vm.power == Power::Running {
             let mut row_hosts = rows.iter().filter_map(|row| row.vm.current_host(0));
-            let agreed = row_hosts
-                .next()
-                .filter(|first| row_hosts.all(|other| is_same_host(first, other)));
+            let agreed =
+                row_hosts.next().filter(|first| row_hosts.all(|other| is_same_host(first, other)));
             vm.current_hosts.extend(agreed.map(str::to_owned));
         }
     }
@@ -256,22 +218,18 @@ impl Conflicts<'_> {
         sizes.sort();
         sizes.insert(0, (collected, self.file.clone()));
         sizes.retain(|(size, _)| *size != T::default());
-        let worst = sizes.iter().reduce(|worst, candidate| {
-            if candidate.0.cmp(&worst.0) == worse {
-                candidate
-            } else {
-                worst
-            }
-        });
+        let worst =
+            sizes.iter().reduce(
+                |worst, candidate| {
+                    if candidate.0.cmp(&worst.0) == worse { candidate } else { worst }
+                },
+            );
         let Some((used, source)) = worst else {
             return collected;
         };
         if let Some((other, other_source)) = sizes.iter().find(|(size, _)| size != used) {
-            let conflicts = if *used == collected {
-                &mut self.overruled
-            } else {
-                &mut self.unresolved
-            };
+            let conflicts =
+                if *used == collected { &mut self.overruled } else { &mut self.unresolved };
             conflicts.push(format!(
                 "{} ({used}{unit} in {source}, {other}{unit} in {other_source})",
                 excerpt(name)
@@ -281,10 +239,9 @@ impl Conflicts<'_> {
     }
 
     fn report(self, merged: &mut MergedCluster) {
-        for (conflicts, check) in [
-            (&self.overruled, None),
-            (&self.unresolved, Some(CheckKind::Inventory)),
-        ] {
+        for (conflicts, check) in
+            [(&self.overruled, None), (&self.unresolved, Some(CheckKind::Inventory))]
+        {
             if !conflicts.is_empty() {
                 merged.warn(
                     code::DUPLICATE_NAME,
@@ -323,11 +280,7 @@ impl Conflicts<'_> {
 
 /// The exact size, if the listed one is a rounding of it.
 fn unrounded(listed: Memory, exact: Memory) -> Memory {
-    if listed.kib().abs_diff(exact.kib()) < exact.kib() / ROUNDING {
-        exact
-    } else {
-        listed
-    }
+    if listed.kib().abs_diff(exact.kib()) < exact.kib() / ROUNDING { exact } else { listed }
 }
 
 /// Sets a missing value, independently of the order of the rows.

@@ -26,20 +26,12 @@ impl ResourceSet<'_> {
     /// The members that link the start of this set to a neighboring set. This is the first member
     /// of a sequential set, or all members otherwise.
     fn head(&self) -> &[usize] {
-        if self.is_sequential {
-            &self.members[..1]
-        } else {
-            &self.members
-        }
+        if self.is_sequential { &self.members[..1] } else { &self.members }
     }
 
     /// Like `head`, for the end of this set.
     fn tail(&self) -> &[usize] {
-        if self.is_sequential {
-            &self.members[self.members.len() - 1..]
-        } else {
-            &self.members
-        }
+        if self.is_sequential { &self.members[self.members.len() - 1..] } else { &self.members }
     }
 }
 
@@ -58,15 +50,9 @@ pub(super) fn read(
     cib: &Element,
     configuration: &mut Configuration,
 ) {
-    let mut reader = ConstraintReader {
-        cluster,
-        graph,
-        configuration,
-    };
-    for constraint in cib
-        .select("configuration/constraints")
-        .into_iter()
-        .flat_map(|list| &list.children)
+    let mut reader = ConstraintReader { cluster, graph, configuration };
+    for constraint in
+        cib.select("configuration/constraints").into_iter().flat_map(|list| &list.children)
     {
         let result = match constraint.name.as_str() {
             "rsc_location" => continue,
@@ -89,17 +75,10 @@ pub(super) fn add_rule(
     score: i32,
     resources: &[usize],
 ) -> Option<String> {
-    resources
-        .iter()
-        .filter(|resource| graph.vms_in(**resource).next().is_some())
-        .nth(1)?;
+    resources.iter().filter(|resource| graph.vms_in(**resource).next().is_some()).nth(1)?;
     let rule = PlacementRule {
         name: name.to_owned(),
-        kind: if score > 0 {
-            RuleKind::Affinity
-        } else {
-            RuleKind::AntiAffinity
-        },
+        kind: if score > 0 { RuleKind::Affinity } else { RuleKind::AntiAffinity },
         hard: Some(score.abs() == INFINITY),
         ..PlacementRule::default()
     };
@@ -107,17 +86,9 @@ pub(super) fn add_rule(
     // rule.
     let count = if score > 0 { usize::MAX } else { 1 };
     let position = cluster.plan.rules.len();
-    cluster.add_rule(
-        rule,
-        resources
-            .iter()
-            .flat_map(|resource| graph.vms_in(*resource).take(count)),
-    );
     cluster
-        .plan
-        .rules
-        .get(position)
-        .map(|rule| rule.name.clone())
+        .add_rule(rule, resources.iter().flat_map(|resource| graph.vms_in(*resource).take(count)));
+    cluster.plan.rules.get(position).map(|rule| rule.name.clone())
 }
 
 impl ConstraintReader<'_> {
@@ -155,9 +126,7 @@ impl ConstraintReader<'_> {
                 score: None,
             }));
         }
-        sets.iter()
-            .all(|set| !set.members.is_empty())
-            .then_some(sets)
+        sets.iter().all(|set| !set.members.is_empty()).then_some(sets)
     }
 
     fn check_limit(&self) -> Option<()> {
@@ -167,16 +136,11 @@ impl ConstraintReader<'_> {
 
     fn read_colocation(&mut self, constraint: &Element) -> Option<()> {
         matches!(constraint.get("node-attribute"), "" | "#uname").then_some(())?;
-        let sides = [
-            ("rsc", constraint.get("rsc-role")),
-            ("with-rsc", constraint.get("with-rsc-role")),
-        ];
+        let sides =
+            [("rsc", constraint.get("rsc-role")), ("with-rsc", constraint.get("with-rsc-role"))];
         let sets = self.sets(constraint, "role", sides)?;
         let constraint_score = score(constraint.get("score")).unwrap_or(0);
-        for set in sets
-            .iter()
-            .filter(|set| set.is_sequential && set.members.len() > 1)
-        {
+        for set in sets.iter().filter(|set| set.is_sequential && set.members.len() > 1) {
             self.colocate(
                 constraint,
                 set.score.unwrap_or(constraint_score),
@@ -224,12 +188,8 @@ impl ConstraintReader<'_> {
                 // instance off its node.
                 (score > 0 || !graph.is_clone(*primary)).then_some(())?;
                 let mut colocation = Colocation::default();
-                colocation
-                    .dependent
-                    .clone_from(&graph.resources[*dependent].name);
-                colocation
-                    .primary
-                    .clone_from(&graph.resources[*primary].name);
+                colocation.dependent.clone_from(&graph.resources[*dependent].name);
+                colocation.primary.clone_from(&graph.resources[*primary].name);
                 (colocation.score, colocation.promoted) = (score, is_promoted);
                 colocation.noncritical = match constraint.get("influence") {
                     "" => graph.resources[*dependent].noncritical,
@@ -245,10 +205,7 @@ impl ConstraintReader<'_> {
     fn read_order(&mut self, constraint: &Element) -> Option<()> {
         let first_action = constraint.get("first-action");
         let then_action = Some(constraint.get("then-action")).filter(|action| !action.is_empty());
-        let sides = [
-            ("first", first_action),
-            ("then", then_action.unwrap_or(first_action)),
-        ];
+        let sides = [("first", first_action), ("then", then_action.unwrap_or(first_action))];
         let sets = self.sets(constraint, "action", sides)?;
         for set in sets.iter().filter(|set| set.is_sequential) {
             for pair in set.members.windows(2) {

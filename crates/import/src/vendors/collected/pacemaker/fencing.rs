@@ -89,10 +89,8 @@ impl<'a> Fencing<'a> {
         primitives: &'a [Primitive<'a>],
         graph: &ResourceGraph<'_>,
     ) -> Self {
-        let fence_devices: Vec<&Primitive<'_>> = primitives
-            .iter()
-            .filter(|primitive| primitive.is_fence_device)
-            .collect();
+        let fence_devices: Vec<&Primitive<'_>> =
+            primitives.iter().filter(|primitive| primitive.is_fence_device).collect();
         let mut levels = cib.select("configuration/fencing-topology/fencing-level");
         levels.sort_by_key(|level| level.get("index").parse::<u32>().ok());
         let timeout =
@@ -108,10 +106,7 @@ impl<'a> Fencing<'a> {
             devices: fence_devices
                 .iter()
                 .map(|primitive| {
-                    (
-                        primitive.id,
-                        Device::new(primitive, nodes, graph, fence_devices.len() > 1),
-                    )
+                    (primitive.id, Device::new(primitive, nodes, graph, fence_devices.len() > 1))
                 })
                 .collect(),
             levels,
@@ -123,10 +118,7 @@ impl<'a> Fencing<'a> {
 
     /// Reports the nodes that cannot be fenced, and stores the delays and executors of the others.
     pub(super) fn apply(&self, cluster: &mut CollectedCluster, stored: &mut [stored::Node]) {
-        if self
-            .options
-            .flag("fencing-enabled")
-            .or(self.options.flag("stonith-enabled"))
+        if self.options.flag("fencing-enabled").or(self.options.flag("stonith-enabled"))
             == Some(false)
         {
             return cluster.note(
@@ -143,11 +135,8 @@ impl<'a> Fencing<'a> {
             );
         }
         let online_count = self.nodes.iter().filter(|node| node.is_online).count();
-        for (node, stored) in self
-            .nodes
-            .iter()
-            .zip(stored)
-            .filter(|(node, _)| node.is_online && online_count > 1)
+        for (node, stored) in
+            self.nodes.iter().zip(stored).filter(|(node, _)| node.is_online && online_count > 1)
         {
             let method = self.combined_method(node);
             match method.coverage {
@@ -179,22 +168,15 @@ impl<'a> Fencing<'a> {
         };
         let levels: Vec<&&Element> = self.levels.iter().filter(applies).collect();
         let mut methods: Vec<FenceMethod<'_>> = if levels.is_empty() {
-            self.devices
-                .keys()
-                .map(|id| self.level_method(id, node))
-                .collect()
+            self.devices.keys().map(|id| self.level_method(id, node)).collect()
         } else {
-            levels
-                .iter()
-                .map(|level| self.level_method(level.get("devices"), node))
-                .collect()
+            levels.iter().map(|level| self.level_method(level.get("devices"), node)).collect()
         };
         let works = |method: &FenceMethod<'_>| method.coverage >= Coverage::Assumed;
         // Levels are tried in order until one works, so their delays add up. Without levels, assume
         // the slowest working device.
-        let attempted = methods
-            .iter()
-            .take(methods.iter().position(works).map_or(0, |index| index + 1));
+        let attempted =
+            methods.iter().take(methods.iter().position(works).map_or(0, |index| index + 1));
         let delay = if levels.is_empty() {
             methods
                 .iter()
@@ -203,50 +185,28 @@ impl<'a> Fencing<'a> {
                 .max()
                 .unwrap_or(0)
         } else {
-            attempted
-                .map(|method| method.delay)
-                .fold(0, u32::saturating_add)
+            attempted.map(|method| method.delay).fold(0, u32::saturating_add)
         };
-        let mut coverage = methods
-            .iter()
-            .map(|method| method.coverage)
-            .max()
-            .unwrap_or(Coverage::No);
-        if self
-            .levels
-            .iter()
-            .any(|level| !matches!(level.get("target-pattern"), "" | ".*"))
-        {
+        let mut coverage =
+            methods.iter().map(|method| method.coverage).max().unwrap_or(Coverage::No);
+        if self.levels.iter().any(|level| !matches!(level.get("target-pattern"), "" | ".*")) {
             // Patterns other than `.*` are not evaluated, so such a level may apply to this node.
             coverage = coverage.min(Coverage::Unknown);
         }
         // A `fence_watchdog` device limits watchdog fencing to its own targets.
-        let is_limited = self
-            .devices
-            .values()
-            .any(|device| device.primitive.agent == "fence_watchdog");
+        let is_limited =
+            self.devices.values().any(|device| device.primitive.agent == "fence_watchdog");
         if let Some(timeout) = self.watchdog.filter(|_| !is_limited) {
             return FenceMethod {
-                delay: if coverage >= Coverage::Assumed {
-                    delay
-                } else {
-                    timeout
-                },
+                delay: if coverage >= Coverage::Assumed { delay } else { timeout },
                 coverage: Coverage::Listed,
                 // The node resets itself, so it needs no particular executor.
                 executors: BTreeSet::new(),
             };
         }
         methods.retain(works);
-        let executors = methods
-            .into_iter()
-            .flat_map(|method| method.executors)
-            .collect();
-        FenceMethod {
-            coverage,
-            executors,
-            delay,
-        }
+        let executors = methods.into_iter().flat_map(|method| method.executors).collect();
+        FenceMethod { coverage, executors, delay }
     }
 
     /// The method in which all devices of a comma-separated list must succeed.
@@ -271,9 +231,7 @@ impl<'a> Fencing<'a> {
             };
             powers_off |= !AUXILIARY_AGENTS.contains(&device.primitive.agent);
             method.coverage = method.coverage.min(coverage);
-            method
-                .executors
-                .retain(|host| device.executors.contains(host));
+            method.executors.retain(|host| device.executors.contains(host));
             method.delay = method.delay.saturating_add(wait);
         }
         if method.executors.is_empty() || !powers_off {
@@ -293,19 +251,12 @@ impl<'a> Device<'a> {
         // A ban on the first member of the device's group also applies to the device.
         let mut ids = vec![primitive.id];
         ids.extend(
-            primitive
-                .top_level
-                .children_named("primitive")
-                .next()
-                .map(|first| first.get("id")),
+            primitive.top_level.children_named("primitive").next().map(|first| first.get("id")),
         );
         let is_banned = |node: &Node<'_>| {
             let mut resources = ids.iter().flat_map(|id| graph.find(id));
             resources.any(|resource| {
-                graph.resources[*resource]
-                    .scores
-                    .get(&node.host)
-                    .is_some_and(|score| *score < 0)
+                graph.resources[*resource].scores.get(&node.host).is_some_and(|score| *score < 0)
             })
         };
         let unique_node = |test: &dyn Fn(&Node<'_>) -> bool| match nodes
@@ -365,19 +316,14 @@ impl<'a> Device<'a> {
         let base = text("pcmk_delay_base");
         let node_entry = entries(base).find(|(name, _)| name.eq_ignore_ascii_case(node));
         let base = milliseconds(node_entry.map_or(base, |(_, time)| time));
-        let longest = milliseconds(text("pcmk_delay_max"))
-            .filter(|time| *time > 0)
-            .or(base);
-        longest
-            .unwrap_or(0)
-            .saturating_add(milliseconds(text("delay")).unwrap_or(0))
+        let longest = milliseconds(text("pcmk_delay_max")).filter(|time| *time > 0).or(base);
+        longest.unwrap_or(0).saturating_add(milliseconds(text("delay")).unwrap_or(0))
     }
 }
 
 /// The entries of a map such as `node1:1;node2:2,3`.
 fn entries(map: &str) -> impl Iterator<Item = (&str, &str)> {
-    map.split([' ', '\t', ';'])
-        .filter_map(|entry| entry.split_once([':', '=']))
+    map.split([' ', '\t', ';']).filter_map(|entry| entry.split_once([':', '=']))
 }
 
 /// Whether an id contains a node's short name as a whole word.

@@ -50,22 +50,12 @@ impl<'a> ResourceGraph<'a> {
             };
             if !is_modeled {
                 const OPTIONS: &str = "These bundles, or the options of these clones or groups, are not simulated: {}. Confirm the failover with crm_simulate.";
-                cluster.flag(
-                    Finding::blocking(CheckKind::Restart, OPTIONS),
-                    top.get("id"),
-                );
+                cluster.flag(Finding::blocking(CheckKind::Restart, OPTIONS), top.get("id"));
             }
         }
-        for primitive in primitives
-            .iter()
-            .filter(|primitive| !primitive.template.is_empty())
-        {
+        for primitive in primitives.iter().filter(|primitive| !primitive.template.is_empty()) {
             let resource = graph.find(primitive.id).first().copied();
-            graph
-                .ids
-                .entry(primitive.template)
-                .or_default()
-                .extend(resource);
+            graph.ids.entry(primitive.template).or_default().extend(resource);
         }
         for tag in cib.select("configuration/tags/tag") {
             let tagged = tag
@@ -75,11 +65,8 @@ impl<'a> ResourceGraph<'a> {
         }
         // Rank the resources by ID, which determines the order of colocations.
         let resources = graph.resources.iter().map(|resource| resource.name.clone());
-        for ((_, position), rank) in resources
-            .zip(0..)
-            .collect::<BTreeSet<(String, usize)>>()
-            .into_iter()
-            .zip(0..)
+        for ((_, position), rank) in
+            resources.zip(0..).collect::<BTreeSet<(String, usize)>>().into_iter().zip(0..)
         {
             graph.resources[position].rank = rank;
         }
@@ -92,17 +79,12 @@ impl<'a> ResourceGraph<'a> {
 
     /// The members of a group, or any other resource itself.
     pub(super) fn members_or_self(&self, resource: usize) -> Vec<usize> {
-        self.members
-            .get(&resource)
-            .cloned()
-            .unwrap_or_else(|| vec![resource])
+        self.members.get(&resource).cloned().unwrap_or_else(|| vec![resource])
     }
 
     /// The VMs that a resource is or contains, by their index in the plan.
     pub(super) fn vms_in(&self, resource: usize) -> impl Iterator<Item = usize> {
-        self.members_or_self(resource)
-            .into_iter()
-            .filter_map(|part| self.vms.get(&part).copied())
+        self.members_or_self(resource).into_iter().filter_map(|part| self.vms.get(&part).copied())
     }
 
     pub(super) fn is_clone(&self, resource: usize) -> bool {
@@ -160,8 +142,7 @@ impl<'a> ResourceGraph<'a> {
         let position = self.add(top.get("id"), ResourceKind::Clone, meta);
         let ids = top.children_named("group").map(|group| group.get("id"));
         self.ids.extend(
-            ids.chain(children.iter().map(|primitive| primitive.id))
-                .map(|id| (id, vec![position])),
+            ids.chain(children.iter().map(|primitive| primitive.id)).map(|id| (id, vec![position])),
         );
         let clone = &mut self.resources[position];
         clone.stickiness = children[0].meta.score("resource-stickiness").unwrap_or(1);
@@ -170,9 +151,7 @@ impl<'a> ResourceGraph<'a> {
         clone.hosts = cluster.host_names(status.active(children[0].id));
         clone.primitives = Some(children.len() as u32).filter(|count| *count > 1);
         clone.clone_max = meta.text("clone-max").parse().ok();
-        for (name, amount) in children
-            .iter()
-            .flat_map(|primitive| primitive.utilization.amounts())
+        for (name, amount) in children.iter().flat_map(|primitive| primitive.utilization.amounts())
         {
             let sum = clone.utilization.entry(name).or_default();
             *sum = sum.saturating_add(amount);

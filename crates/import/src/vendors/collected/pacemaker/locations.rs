@@ -47,9 +47,7 @@ pub(super) fn apply_constraints(
     let mut applications = 0;
     for constraint in cib.select("configuration/constraints/rsc_location") {
         let in_sets = constraint.select("resource_set/resource_ref").into_iter();
-        let ids = in_sets
-            .map(|reference| reference.get("id"))
-            .chain([constraint.get("rsc")]);
+        let ids = in_sets.map(|reference| reference.get("id")).chain([constraint.get("rsc")]);
         let resources = ids
             .flat_map(|id| graph.find(id))
             .flat_map(|resource| graph.members_or_self(*resource).into_iter().enumerate());
@@ -67,11 +65,7 @@ pub(super) fn apply_constraints(
             let resource = &mut graph.resources[resource_index];
             for location in &locations {
                 if location.is_for_promotion {
-                    add_score(
-                        &mut resource.promotion_scores,
-                        location.host,
-                        location.score,
-                    );
+                    add_score(&mut resource.promotion_scores, location.host, location.score);
                     continue;
                 }
                 // A group's score goes to its first member, which the others follow.
@@ -81,10 +75,7 @@ pub(super) fn apply_constraints(
                     if position == 0 { location.score } else { 0 },
                 );
                 if constraint.get("resource-discovery") == "exclusive" {
-                    exclusive
-                        .entry(resource_index)
-                        .or_default()
-                        .insert(location.host);
+                    exclusive.entry(resource_index).or_default().insert(location.host);
                 }
             }
         }
@@ -144,10 +135,7 @@ pub(super) fn apply_status(
 
 /// Whether a resource has failed too often on a node. A threshold of 0 disables the limit.
 fn has_reached_threshold(primitive: &Primitive<'_>, node: &Node<'_>) -> bool {
-    let threshold = primitive
-        .meta
-        .score("migration-threshold")
-        .unwrap_or(INFINITY);
+    let threshold = primitive.meta.score("migration-threshold").unwrap_or(INFINITY);
     threshold > 0 && fail_count(primitive, node) >= threshold
 }
 
@@ -185,9 +173,7 @@ fn evaluate_constraint<'a>(
                 host: &node.host,
                 score,
                 is_for_promotion: has_promoted_role(source)
-                    || constraint
-                        .children_named("resource_set")
-                        .any(has_promoted_role),
+                    || constraint.children_named("resource_set").any(has_promoted_role),
             });
         };
         if constraint.get("node").eq_ignore_ascii_case(node.name) {
@@ -208,10 +194,7 @@ fn evaluate_constraint<'a>(
 /// is unsupported.
 fn is_satisfied(condition: &Element, node: &Node<'_>) -> Option<bool> {
     if condition.name == "rule" && condition.get("id-ref").is_empty() {
-        let results = condition
-            .children
-            .iter()
-            .map(|child| is_satisfied(child, node));
+        let results = condition.children.iter().map(|child| is_satisfied(child, node));
         let results: Vec<bool> = results.collect::<Option<_>>()?;
         return Some(if condition.get("boolean-op") == "or" {
             results.contains(&true)
@@ -237,9 +220,9 @@ fn is_satisfied(condition: &Element, node: &Node<'_>) -> Option<bool> {
         (_, Some(actual)) => actual,
     };
     let order = match (condition.get("type"), operation) {
-        ("string", _) | ("", "eq" | "ne") => actual
-            .to_ascii_lowercase()
-            .cmp(&expected.to_ascii_lowercase()),
+        ("string", _) | ("", "eq" | "ne") => {
+            actual.to_ascii_lowercase().cmp(&expected.to_ascii_lowercase())
+        }
         ("" | "integer" | "number", _) => actual.parse::<i64>().ok()?.cmp(&expected.parse().ok()?),
         _ => return None,
     };

@@ -51,9 +51,7 @@ const DEFAULT_TIMEOUT_MILLISECONDS: u32 = 20_000;
 pub(super) fn detect(text: &str) -> bool {
     let mut rest = text.trim_start();
     for (start, end) in [("<?xml", "?>"), ("<!--", "-->")] {
-        if let Some((_, after)) = rest
-            .strip_prefix(start)
-            .and_then(|inside| inside.split_once(end))
+        if let Some((_, after)) = rest.strip_prefix(start).and_then(|inside| inside.split_once(end))
         {
             rest = after.trim_start();
         }
@@ -76,9 +74,7 @@ struct Node<'a> {
 impl Node<'_> {
     /// Whether it is in standby or maintenance, or about to leave the cluster.
     fn takes_no_resources(&self, primitives: &[Primitive<'_>]) -> bool {
-        ["standby", "maintenance", "terminate"]
-            .iter()
-            .any(|name| self.attributes.is_enabled(name))
+        ["standby", "maintenance", "terminate"].iter().any(|name| self.attributes.is_enabled(name))
             || !matches!(self.attributes.text("shutdown"), "" | "0")
             || primitives.iter().any(|primitive| {
                 primitive.causes_standby && locations::fail_count(primitive, self) > 0
@@ -98,10 +94,8 @@ pub(super) fn read(
     let status = status::read(&cib);
     let mut nodes = read_nodes(&cib, status.as_ref());
     let primitives = resources::primitives(&cib);
-    let vms: Vec<&Primitive<'_>> = primitives
-        .iter()
-        .filter(|primitive| primitive.is_vm && primitive.is_single())
-        .collect();
+    let vms: Vec<&Primitive<'_>> =
+        primitives.iter().filter(|primitive| primitive.is_vm && primitive.is_single()).collect();
     let memory_key = memory_attribute(&nodes, &vms);
     if status.is_none() {
         cluster.note(
@@ -116,24 +110,14 @@ pub(super) fn read(
     clear_vm_overhead(&mut cluster);
     let scheduler = read_scheduler(&options);
     set_policy(&mut cluster, scheduler, &options, &vms);
-    add_vms(
-        &mut cluster,
-        &cib,
-        &nodes,
-        &vms,
-        memory_key,
-        status.as_ref(),
-        scheduler,
-    );
+    add_vms(&mut cluster, &cib, &nodes, &vms, memory_key, status.as_ref(), scheduler);
     let status = status.unwrap_or_default();
     let mut configuration =
         read_configuration(&mut cluster, &cib, &options, &nodes, &primitives, &status);
     memory_key.clone_into(&mut configuration.memory_attribute);
     if let Some(text) = envelope.and_then(|envelope| envelope.optional("corosync")) {
-        [
-            configuration.token_milliseconds,
-            configuration.consensus_milliseconds,
-        ] = Corosync::parse(text).timeouts();
+        [configuration.token_milliseconds, configuration.consensus_milliseconds] =
+            Corosync::parse(text).timeouts();
     }
     if configuration.is_within_limits() {
         cluster.plan.pacemaker = Some(Box::new(configuration));
@@ -156,9 +140,7 @@ fn flag_unsupported_resources(
     vms: &[&Primitive<'_>],
     status: &Status<'_>,
 ) {
-    for primitive in primitives
-        .iter()
-        .filter(|primitive| primitive.is_vm && !primitive.is_single())
+    for primitive in primitives.iter().filter(|primitive| primitive.is_vm && !primitive.is_single())
     {
         cluster.flag(
             Finding::blocking(
@@ -190,9 +172,8 @@ fn flag_conditional_attributes(
         .iter()
         .filter(|primitive| primitive.meta.is_partial || primitive.utilization.is_partial)
         .map(|primitive| primitive.id);
-    let conditional_nodes = nodes
-        .iter()
-        .filter(|node| node.attributes.is_partial || node.utilization.is_partial);
+    let conditional_nodes =
+        nodes.iter().filter(|node| node.attributes.is_partial || node.utilization.is_partial);
     let conditional = conditional.chain(conditional_nodes.map(|node| node.name));
     for name in conditional.chain(options.is_partial.then_some("crm_config")) {
         cluster.flag(
@@ -221,10 +202,7 @@ fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>
             utilization: Attributes::new(node.select("utilization")),
         }
     };
-    cib.select("configuration/nodes/node")
-        .into_iter()
-        .map(read)
-        .collect()
+    cib.select("configuration/nodes/node").into_iter().map(read).collect()
 }
 
 /// Reads the resources, constraints and fencing, and derives the VMs' owners, rules and priorities from them.
@@ -268,19 +246,11 @@ fn read_configuration(
 /// Chooses the utilization attribute for memory among those that VMs have, preferring one that
 /// nodes have too.
 fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str {
-    let on_nodes = |name: &&str| {
-        nodes
-            .iter()
-            .any(|node| node.utilization.amount(name).is_some())
-    };
+    let on_nodes = |name: &&str| nodes.iter().any(|node| node.utilization.amount(name).is_some());
     let on_vms =
         |name: &&str| vms.is_empty() || vms.iter().any(|vm| vm.utilization.amount(name).is_some());
     let mut names = MEMORY_ATTRIBUTES.into_iter().filter(on_vms);
-    names
-        .clone()
-        .find(on_nodes)
-        .or(names.next())
-        .unwrap_or(MEMORY_ATTRIBUTES[0])
+    names.clone().find(on_nodes).or(names.next()).unwrap_or(MEMORY_ATTRIBUTES[0])
 }
 
 /// Adds a node as a host, and returns its unique name in the plan.
@@ -309,12 +279,7 @@ fn add_host(
 /// Otherwise, the sizes must come from a host table that is imported with the CIB. That memory is
 /// physical, so the platform's default overhead still applies.
 fn clear_vm_overhead(cluster: &mut CollectedCluster) {
-    if cluster
-        .plan
-        .hosts
-        .iter()
-        .any(|host| host.memory > Memory::ZERO)
-    {
+    if cluster.plan.hosts.iter().any(|host| host.memory > Memory::ZERO) {
         cluster.plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     }
 }
@@ -351,10 +316,7 @@ fn add_vms(
         let active = status.map_or(&[][..], |status| status.active(primitive.id));
         if active.len() > 1 {
             const MULTIPLY_ACTIVE: &str = "These VMs are recorded as active on several nodes: {}. Collect the inventory again.";
-            cluster.flag(
-                Finding::blocking(Ha, MULTIPLY_ACTIVE).about_vms(),
-                primitive.id,
-            );
+            cluster.flag(Finding::blocking(Ha, MULTIPLY_ACTIVE).about_vms(), primitive.id);
         }
         let mut host = active.last().copied();
         let (is_managed, should_run) = (!primitive.is_unmanaged(), !primitive.is_disabled());
@@ -406,25 +368,15 @@ fn add_vms(
 /// The utilization attributes for which a VM's demand exceeds every node's capacity. Each is
 /// formatted with the largest capacity, as in `hv_memory=0`.
 fn exceeded_attributes(vm: &Primitive<'_>, nodes: &[Node<'_>]) -> impl Iterator<Item = String> {
-    vm.utilization
-        .amounts()
-        .into_iter()
-        .filter_map(|(name, needed)| {
-            let largest = nodes
-                .iter()
-                .filter_map(|node| node.utilization.amount(&name))
-                .max()
-                .unwrap_or(0);
-            (needed > largest).then(|| format!("{name}={largest}"))
-        })
+    vm.utilization.amounts().into_iter().filter_map(|(name, needed)| {
+        let largest =
+            nodes.iter().filter_map(|node| node.utilization.amount(&name)).max().unwrap_or(0);
+        (needed > largest).then(|| format!("{name}={largest}"))
+    })
 }
 
 fn read_scheduler(options: &Attributes<'_>) -> Scheduler {
-    match options
-        .text("placement-strategy")
-        .to_ascii_lowercase()
-        .as_str()
-    {
+    match options.text("placement-strategy").to_ascii_lowercase().as_str() {
         "balanced" => Scheduler::PacemakerBalanced,
         "utilization" => Scheduler::PacemakerUtilization,
         "minimal" => Scheduler::PacemakerMinimal,
@@ -444,9 +396,7 @@ fn set_policy(
         Some(!options.is_enabled("maintenance-mode") && !options.is_enabled("stop-all-resources"));
     // These strategies do not overcommit any attribute.
     if scheduler != Scheduler::PacemakerDefault
-        && vms
-            .iter()
-            .any(|vm| vm.utilization.amount(CPU_ATTRIBUTE).is_some())
+        && vms.iter().any(|vm| vm.utilization.amount(CPU_ATTRIBUTE).is_some())
     {
         policy.vcpus_per_core = Some(CpuRatio::new(1));
     }
@@ -464,17 +414,11 @@ fn set_quorum(
         return Ok(());
     }
     if cib.get("have-quorum") == "0" {
-        cluster.note(
-            Quorum,
-            Failed,
-            "The cluster had no quorum when it was collected.",
-        );
+        cluster.note(Quorum, Failed, "The cluster had no quorum when it was collected.");
     }
     if let Some(envelope) = envelope {
         let names: BTreeMap<&str, &str> = nodes.iter().map(|node| (node.id, node.name)).collect();
-        let state = envelope
-            .optional("qdevice")
-            .and_then(|text| text.split_once(':'));
+        let state = envelope.optional("qdevice").and_then(|text| text.split_once(':'));
         let is_connected = state.is_some_and(|(_, state)| state.trim() == "Connected");
         let name_of = |id: &str| names.get(id).map(|name| (*name).to_owned());
         Corosync::parse(envelope.required("corosync")?).apply(cluster, is_connected, name_of);

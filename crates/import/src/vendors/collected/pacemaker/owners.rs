@@ -46,10 +46,8 @@ pub(super) fn apply(
     let dependencies = dependencies(graph, configuration);
     // All hosts, and the resources that are banned from each.
     let hosts = cluster.other_hosts(&[]);
-    let banned: Vec<BTreeSet<usize>> = hosts
-        .iter()
-        .map(|host| banned_on(graph, &dependencies, host))
-        .collect();
+    let banned: Vec<BTreeSet<usize>> =
+        hosts.iter().map(|host| banned_on(graph, &dependencies, host)).collect();
     for (position, vm) in &graph.vms {
         let resource = &mut graph.resources[*position];
         let mut allowed = Vec::new();
@@ -69,10 +67,7 @@ pub(super) fn apply(
             allowed.retain(|host| total_score(resource, host) > 0);
             // The highest score comes first, and the current host wins ties.
             allowed.sort_by_key(|host| {
-                (
-                    Reverse(total_score(resource, host)),
-                    !resource.hosts.contains(host),
-                )
+                (Reverse(total_score(resource, host)), !resource.hosts.contains(host))
             });
             cluster.plan.vms[*vm].preferred_owners = allowed;
         }
@@ -82,12 +77,9 @@ pub(super) fn apply(
             cluster.plan.vms[*vm].restarts_to_move = true;
         }
     }
-    for colocated in colocated_sets(
-        graph,
-        dependencies
-            .iter()
-            .filter(|dependency| !dependency.has_rule),
-    ) {
+    for colocated in
+        colocated_sets(graph, dependencies.iter().filter(|dependency| !dependency.has_rule))
+    {
         let first = &graph.resources[colocated[0]];
         let rule = add_rule(
             cluster,
@@ -96,9 +88,8 @@ pub(super) fn apply(
             INFINITY,
             &colocated,
         );
-        for member in colocated
-            .iter()
-            .filter(|resource| rule.is_some() && graph.vms.contains_key(resource))
+        for member in
+            colocated.iter().filter(|resource| rule.is_some() && graph.vms.contains_key(resource))
         {
             // A colocation of the VM with itself marks the rule as derived from the CIB.
             let mut marker = Colocation::default();
@@ -112,36 +103,23 @@ pub(super) fn apply(
 
 /// The score on a host, with stickiness.
 fn total_score(resource: &Resource, host: &String) -> i32 {
-    let stickiness = if resource.hosts.contains(host) {
-        resource.stickiness.max(0)
-    } else {
-        0
-    };
+    let stickiness = if resource.hosts.contains(host) { resource.stickiness.max(0) } else { 0 };
     add_scores(resource.scores.get(host).copied().unwrap_or(0), stickiness)
 }
 
 /// The mandatory colocations, including those inside groups.
 fn dependencies(graph: &ResourceGraph<'_>, configuration: &Configuration) -> Vec<Dependency> {
-    let pairs = graph
-        .members
-        .values()
-        .flat_map(|members| members.windows(2));
+    let pairs = graph.members.values().flat_map(|members| members.windows(2));
     let in_groups = pairs.map(|pair| Dependency {
         dependent: pair[1],
         primary: pair[0],
         needs_promotion: false,
         has_rule: false,
     });
-    let members_of = |name: &str| {
-        graph
-            .find(name)
-            .first()
-            .map(|resource| graph.members_or_self(*resource))
-    };
-    let mandatory = configuration
-        .colocations
-        .iter()
-        .filter(|colocation| colocation.score == INFINITY);
+    let members_of =
+        |name: &str| graph.find(name).first().map(|resource| graph.members_or_self(*resource));
+    let mandatory =
+        configuration.colocations.iter().filter(|colocation| colocation.score == INFINITY);
     // Each group member depends on the previous one. Linking the dependent's first member to the
     // primary's last therefore covers both groups in full.
     let explicit = mandatory.filter_map(|colocation| {
@@ -162,21 +140,15 @@ fn banned_on(
     host: &String,
 ) -> BTreeSet<usize> {
     let resources = 0..graph.resources.len();
-    let mut directly_banned: Vec<usize> = resources
-        .filter(|resource| total_score(&graph.resources[*resource], host) < 0)
-        .collect();
+    let mut directly_banned: Vec<usize> =
+        resources.filter(|resource| total_score(&graph.resources[*resource], host) < 0).collect();
     let mut dependents: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for dependency in dependencies {
-        let promotion = graph.resources[dependency.primary]
-            .promotion_scores
-            .get(host);
+        let promotion = graph.resources[dependency.primary].promotion_scores.get(host);
         if dependency.needs_promotion && promotion.is_none_or(|score| *score < 0) {
             directly_banned.push(dependency.dependent);
         }
-        dependents
-            .entry(dependency.primary)
-            .or_default()
-            .push(dependency.dependent);
+        dependents.entry(dependency.primary).or_default().push(dependency.dependent);
     }
     take_reachable(&mut dependents, directly_banned)
 }
@@ -188,28 +160,18 @@ fn restarted_by_moves(
     configuration: &Configuration,
     dependencies: &[Dependency],
 ) -> BTreeSet<usize> {
-    let members_of = |name: &str| {
-        graph
-            .find(name)
-            .first()
-            .map(|resource| graph.members_or_self(*resource))
-    };
+    let members_of =
+        |name: &str| graph.find(name).first().map(|resource| graph.members_or_self(*resource));
     let mandatory = configuration.orders.iter().filter(|order| !order.optional);
     let explicit = mandatory.filter_map(|order| {
-        Some((
-            *members_of(&order.first)?.last()?,
-            *members_of(&order.then)?.first()?,
-        ))
+        Some((*members_of(&order.first)?.last()?, *members_of(&order.then)?.first()?))
     });
     let in_groups = graph
         .members
         .values()
         .flat_map(|members| members.windows(2).map(|pair| (pair[0], pair[1])));
     let mut set_of_resource = BTreeMap::new();
-    for (set_index, set) in colocated_sets(graph, dependencies.iter())
-        .into_iter()
-        .enumerate()
-    {
+    for (set_index, set) in colocated_sets(graph, dependencies.iter()).into_iter().enumerate() {
         set_of_resource.extend(set.into_iter().map(|member| (member, set_index)));
     }
     let mut followers: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
@@ -222,10 +184,7 @@ fn restarted_by_moves(
     }
     // A resource that is not a VM counts as unable to migrate live.
     let restarts = |resource: &usize| {
-        graph
-            .vms
-            .get(resource)
-            .is_none_or(|vm| cluster.plan.vms[*vm].restarts_to_move)
+        graph.vms.get(resource).is_none_or(|vm| cluster.plan.vms[*vm].restarts_to_move)
     };
     let sources = followers.keys().copied().filter(restarts).collect();
     take_reachable(&mut followers, sources)
@@ -243,14 +202,8 @@ fn colocated_sets<'a>(
         let is_promoted_once =
             dependency.needs_promotion && graph.resources[dependency.primary].promoted_max == 1;
         if is_promoted_once || !graph.is_clone(dependency.primary) {
-            neighbors
-                .entry(dependency.primary)
-                .or_default()
-                .push(dependency.dependent);
-            neighbors
-                .entry(dependency.dependent)
-                .or_default()
-                .push(dependency.primary);
+            neighbors.entry(dependency.primary).or_default().push(dependency.dependent);
+            neighbors.entry(dependency.dependent).or_default().push(dependency.primary);
         }
     }
     let mut sets = Vec::new();

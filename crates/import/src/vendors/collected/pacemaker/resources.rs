@@ -28,9 +28,7 @@ pub(super) struct Primitive<'a> {
 
 impl Primitive<'_> {
     pub(super) fn is_disabled(&self) -> bool {
-        self.meta
-            .text("target-role")
-            .eq_ignore_ascii_case("stopped")
+        self.meta.text("target-role").eq_ignore_ascii_case("stopped")
     }
 
     pub(super) fn is_unmanaged(&self) -> bool {
@@ -46,10 +44,8 @@ impl Primitive<'_> {
 pub(super) fn primitives(cib: &Element) -> Vec<Primitive<'_>> {
     let templates = cib.select("configuration/resources/template").into_iter();
     let templates = templates.map(|element| {
-        let (meta, utilization) = (
-            attributes(element, "meta_attributes"),
-            attributes(element, "utilization"),
-        );
+        let (meta, utilization) =
+            (attributes(element, "meta_attributes"), attributes(element, "utilization"));
         (
             element.get("id"),
             Template {
@@ -61,10 +57,8 @@ pub(super) fn primitives(cib: &Element) -> Vec<Primitive<'_>> {
             },
         )
     });
-    let mut collector = PrimitiveCollector {
-        templates: templates.collect(),
-        primitives: Vec::new(),
-    };
+    let mut collector =
+        PrimitiveCollector { templates: templates.collect(), primitives: Vec::new() };
     let defaults = discard_if_oversized(Attributes::new(
         cib.select("configuration/rsc_defaults/meta_attributes"),
     ));
@@ -85,17 +79,13 @@ fn migration_timeout(element: &Element) -> Option<u32> {
         .select("operations/op")
         .into_iter()
         .find(|operation| operation.get("name") == "migrate_to")?;
-    milliseconds(operation.get("timeout")).or(milliseconds(
-        attributes(operation, "meta_attributes").text("timeout"),
-    ))
+    milliseconds(operation.get("timeout"))
+        .or(milliseconds(attributes(operation, "meta_attributes").text("timeout")))
 }
 
 fn discard_if_oversized(values: Attributes<'_>) -> Attributes<'_> {
     if values.pairs.len() > MAX_INHERITED_VALUES {
-        Attributes {
-            is_partial: true,
-            ..Attributes::default()
-        }
+        Attributes { is_partial: true, ..Attributes::default() }
     } else {
         values
     }

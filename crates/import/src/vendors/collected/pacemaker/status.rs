@@ -68,17 +68,11 @@ pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
             status.resources.entry(id).or_default().add(name, resource);
         }
     }
-    for history in status
-        .resources
-        .values_mut()
-        .filter(|history| history.active.is_empty())
-    {
+    for history in status.resources.values_mut().filter(|history| history.active.is_empty()) {
         let has_arrived = |node: &&&str| {
             status.online.contains_key(**node) && !history.failed_arrivals.contains(node)
         };
-        history
-            .active
-            .extend(history.in_transit.iter().find(has_arrived));
+        history.active.extend(history.in_transit.iter().find(has_arrived));
     }
     (!states.is_empty()).then_some(status)
 }
@@ -86,15 +80,11 @@ pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
 impl<'a> Status<'a> {
     /// The nodes that a primitive runs on.
     pub(super) fn active(&self, id: &str) -> &[&'a str] {
-        self.resources
-            .get(id)
-            .map_or(&[], |history| &history.active)
+        self.resources.get(id).map_or(&[], |history| &history.active)
     }
 
     pub(super) fn promoted(&self, id: &str) -> &[&'a str] {
-        self.resources
-            .get(id)
-            .map_or(&[], |history| &history.promoted)
+        self.resources.get(id).map_or(&[], |history| &history.promoted)
     }
 
     /// Whether an operation, such as a probe, returned an error that bans a primitive from a node.
@@ -134,17 +124,13 @@ impl<'a> History<'a> {
             return;
         };
         let is_promoted = PROMOTED.contains(&last.get("rc-code"));
-        match (
-            last.get("operation"),
-            is_promoted || RUNNING.contains(&last.get("rc-code")),
-        ) {
+        match (last.get("operation"), is_promoted || RUNNING.contains(&last.get("rc-code"))) {
             ("migrate_to", true) => self.in_transit.push(last.get("migrate_target")),
             ("migrate_from", false) => self.failed_arrivals.push(node),
             ("stop", _) | (_, false) => {}
             (operation, true) => {
                 self.active.push(node);
-                self.promoted
-                    .extend((is_promoted || operation == "promote").then_some(node));
+                self.promoted.extend((is_promoted || operation == "promote").then_some(node));
             }
         }
     }

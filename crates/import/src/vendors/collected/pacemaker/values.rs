@@ -17,9 +17,7 @@ pub(super) fn score(text: &str) -> Option<i32> {
 }
 
 pub(super) fn is_true(text: &str) -> bool {
-    ["true", "on", "yes", "y", "1"]
-        .iter()
-        .any(|word| text.eq_ignore_ascii_case(word))
+    ["true", "on", "yes", "y", "1"].iter().any(|word| text.eq_ignore_ascii_case(word))
 }
 
 /// Whether a boolean is specified and false.
@@ -34,10 +32,8 @@ pub(super) fn is_promoted_role(role: &str) -> bool {
 /// Reads a duration such as `90`, `90s` or `2min`.
 pub(super) fn milliseconds(text: &str) -> Option<u32> {
     let text = text.trim();
-    let (number, unit) = text.split_at(
-        text.find(|next: char| !next.is_ascii_digit())
-            .unwrap_or(text.len()),
-    );
+    let (number, unit) =
+        text.split_at(text.find(|next: char| !next.is_ascii_digit()).unwrap_or(text.len()));
     let factor = match unit.trim().to_ascii_lowercase().as_str() {
         "ms" | "msec" => 1,
         "" | "s" | "sec" => 1_000,
@@ -60,10 +56,7 @@ impl<'a> Attributes<'a> {
     /// Reads sets in Pacemaker's order, in which the first value of the set with the highest score wins.
     pub(super) fn new(mut sets: Vec<&'a Element>) -> Attributes<'a> {
         sets.sort_by_key(|set| {
-            (
-                set.get("id") != "cib-bootstrap-options",
-                -score(set.get("score")).unwrap_or(0),
-            )
+            (set.get("id") != "cib-bootstrap-options", -score(set.get("score")).unwrap_or(0))
         });
         let mut values = Attributes::default();
         for set in sets {
@@ -76,10 +69,7 @@ impl<'a> Attributes<'a> {
                 continue;
             }
             for pair in set.children_named("nvpair") {
-                values
-                    .pairs
-                    .entry(pair.get("name"))
-                    .or_insert(pair.get("value"));
+                values.pairs.entry(pair.get("name")).or_insert(pair.get("value"));
             }
         }
         values
@@ -113,17 +103,11 @@ impl<'a> Attributes<'a> {
     /// All amounts that are greater than zero.
     pub(super) fn amounts(&self) -> BTreeMap<String, u32> {
         let names = self.pairs.keys();
-        names
-            .filter_map(|name| Some(((*name).to_owned(), self.amount(name)?)))
-            .collect()
+        names.filter_map(|name| Some(((*name).to_owned(), self.amount(name)?))).collect()
     }
 
     /// A utilization that is greater than zero.
     pub(super) fn amount(&self, name: &str) -> Option<u32> {
-        self.text(name)
-            .trim()
-            .parse()
-            .ok()
-            .filter(|&amount| amount > 0)
+        self.text(name).trim().parse().ok().filter(|&amount| amount > 0)
     }
 }

@@ -40,10 +40,7 @@ impl Element {
     /// The elements at a path of names, such as `configuration/nodes/node`.
     pub(super) fn select<'a>(&'a self, path: &'a str) -> Vec<&'a Element> {
         let step = |parents: Vec<&'a Element>, name: &'a str| {
-            parents
-                .into_iter()
-                .flat_map(|parent| parent.children_named(name))
-                .collect()
+            parents.into_iter().flat_map(|parent| parent.children_named(name)).collect()
         };
         path.split('/').fold(vec![self], step)
     }
@@ -58,11 +55,7 @@ pub(super) fn parse(text: &str) -> Result<Element, Problem> {
         let event = reader.read_event();
         let position = reader.buffer_position() as usize;
         let fail = |reason: &str| {
-            let line = 1 + text
-                .bytes()
-                .take(position)
-                .filter(|&byte| byte == b'\n')
-                .count();
+            let line = 1 + text.bytes().take(position).filter(|&byte| byte == b'\n').count();
             refusal(
                 code::UNKNOWN_KIND,
                 format!("The CIB cannot be read at line {line}, because {reason}."),
@@ -105,15 +98,10 @@ pub(super) fn parse(text: &str) -> Result<Element, Problem> {
 }
 
 fn parse_start_tag(start: &BytesStart<'_>) -> Option<Element> {
-    let mut element = Element {
-        name: start.name().into_inner().to_owned(),
-        ..Element::default()
-    };
+    let mut element = Element { name: start.name().into_inner().to_owned(), ..Element::default() };
     for (index, attribute) in start.attributes().enumerate() {
         let attribute = attribute.ok().filter(|_| index < MAX_ATTRIBUTES)?;
-        if let Some(key) = USED_ATTRIBUTES
-            .split(' ')
-            .find(|key| *key == attribute.key.into_inner())
+        if let Some(key) = USED_ATTRIBUTES.split(' ').find(|key| *key == attribute.key.into_inner())
         {
             let value = attribute.normalized_value(XmlVersion::Implicit1_0).ok()?;
             element.attributes.push((key, value.into_owned()));

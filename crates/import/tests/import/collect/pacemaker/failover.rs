@@ -17,9 +17,8 @@ const STARTED: &str =
 /// An XML element with an `<nvpair>` for each space-separated `name=value` in `pairs`.
 fn nvpair_set(tag: &str, pairs: &str) -> String {
     let pairs = pairs.split(' ').filter_map(|pair| pair.split_once('='));
-    let pairs: String = pairs
-        .map(|(name, value)| format!(r#"<nvpair name="{name}" value="{value}"/>"#))
-        .collect();
+    let pairs: String =
+        pairs.map(|(name, value)| format!(r#"<nvpair name="{name}" value="{value}"/>"#)).collect();
     format!("<{tag}>{pairs}</{tag}>")
 }
 
@@ -39,10 +38,8 @@ fn cib(sizes: [u32; 3], options: &str, devices: &str, sections: &str) -> String 
             r#"<node id="{id}" uname="n{id}">{}</node>"#,
             nvpair_set("utilization", "cpu=8 host_memory=10240 hv_memory=10240")
         );
-        let size = nvpair_set(
-            "utilization",
-            &format!("cpu=1 host_memory={0} hv_memory={0}", gib * 1024),
-        );
+        let size =
+            nvpair_set("utilization", &format!("cpu=1 host_memory={0} hv_memory={0}", gib * 1024));
         vms += &format!(r#"<primitive id="{name}" type="VirtualDomain">{size}</primitive>"#);
         status += &format!(
             r#"<node_state uname="n{id}" in_ccm="true" crmd="online"><lrm><lrm_resources>
@@ -61,16 +58,8 @@ fn cib(sizes: [u32; 3], options: &str, devices: &str, sections: &str) -> String 
 /// Like `cib`, with one fence device for all nodes. Fencing is delayed by 15 s for n1 and 1 s for
 /// n2.
 fn cib_with_fencing(sizes: [u32; 3], options: &str, constraints: &str) -> String {
-    let fence = fence_device(
-        "pdu",
-        "pcmk_host_list=n1,n2,n3 pcmk_delay_base=n1:15s;n2:1s",
-    );
-    cib(
-        sizes,
-        options,
-        &fence,
-        &format!("<constraints>{constraints}</constraints>"),
-    )
+    let fence = fence_device("pdu", "pcmk_host_list=n1,n2,n3 pcmk_delay_base=n1:15s;n2:1s");
+    cib(sizes, options, &fence, &format!("<constraints>{constraints}</constraints>"))
 }
 
 fn answers(plan: &Plan) -> Answers {
@@ -105,29 +94,11 @@ fn every_node_needs_a_usable_fence_device() {
         ("", &kdump, "", Fail, "covers n3."),
         ("", &all_devices, &bans(["bmc", "bmc"]), Fail, "covers n3."),
         ("", &all_devices, &fencing_level("bmc"), Pass, "enabled"),
-        (
-            "",
-            &all_devices,
-            &fencing_level("bmc,pdu"),
-            Fail,
-            "covers n3.",
-        ),
+        ("", &all_devices, &fencing_level("bmc,pdu"), Fail, "covers n3."),
         ("have-watchdog=true", &n1_n2_device, "", Fail, "covers n3."),
-        (
-            "have-watchdog=true stonith-watchdog-timeout=10s",
-            &n1_n2_device,
-            "",
-            Pass,
-            "enabled",
-        ),
+        ("have-watchdog=true stonith-watchdog-timeout=10s", &n1_n2_device, "", Pass, "enabled"),
         ("", &fence_device("pdu", ""), "", Pass, "is assumed"),
-        (
-            "",
-            &(fence_device("ipmi-n1", "") + &fence_device("ipmi-n2", "")),
-            "",
-            Fail,
-            "covers n3.",
-        ),
+        ("", &(fence_device("ipmi-n1", "") + &fence_device("ipmi-n2", "")), "", Fail, "covers n3."),
         (
             "",
             &(fence_device("x", "") + &fence_device("y", "")),
@@ -137,11 +108,7 @@ fn every_node_needs_a_usable_fence_device() {
         ),
     ] {
         let summary = summary(&open(&cib([1; 3], options, devices, sections)));
-        let check = summary
-            .checks
-            .iter()
-            .find(|check| check.kind == Ha)
-            .unwrap();
+        let check = summary.checks.iter().find(|check| check.kind == Ha).unwrap();
         assert_eq!(check.state, state, "{options} {devices} {sections}");
         assert!(check.reason().contains(expected_text), "{}", check.reason());
     }
@@ -156,11 +123,7 @@ fn a_migrating_vm_has_one_host() {
     ] {
         let operation =
             format!(r#"<lrm_rsc_op operation="migrate_to" migrate_target="n2" {result}/>"#);
-        let plan = open(&replace_text(
-            &cib_with_fencing([1; 3], "", ""),
-            STARTED,
-            &operation,
-        ));
+        let plan = open(&replace_text(&cib_with_fencing([1; 3], "", ""), STARTED, &operation));
         assert_eq!(vm(&plan, "a").current_host(0), host);
         assert_eq!(summary(&plan).status.recovers(), host.is_some());
     }
@@ -169,27 +132,20 @@ fn a_migrating_vm_has_one_host() {
 #[test]
 fn the_outage_includes_timers_and_ordered_vms() {
     let xml = cib_with_fencing([1; 3], "", r#"<rsc_order first="a" then="b"/>"#);
-    let nodes = ["1", "2", "3"]
-        .map(|id| format!("node {{\nnodeid: {id}\n}}\n"))
-        .concat();
+    let nodes = ["1", "2", "3"].map(|id| format!("node {{\nnodeid: {id}\n}}\n")).concat();
     let plan = open(&format!(
         "#headroom-inventory 1 pacemaker\n#section cib\n{xml}\n#section corosync\ntoken: 10000\n{nodes}#end\n"
     ));
     let answers = answers(&plan);
     let outages = timelines(&plan, &answers, Effort::THOROUGH);
     // The token takes 10.65 s, consensus 12.78 s, and powering off is assumed to take 10 s.
-    let detection_ms: Vec<u128> = outages
-        .iter()
-        .map(|outage| outage.detection.total().as_millis())
-        .collect();
+    let detection_ms: Vec<u128> =
+        outages.iter().map(|outage| outage.detection.total().as_millis()).collect();
     assert_eq!(detection_ms, [33_430, 34_430, 48_430]);
     let [first, second] = outages[2].restarted() else {
         panic!("two VMs must restart");
     };
-    assert_eq!(
-        [first.vm, second.vm].map(|vm| answers.cluster.vm_name(vm)),
-        ["a", "b"]
-    );
+    assert_eq!([first.vm, second.vm].map(|vm| answers.cluster.vm_name(vm)), ["a", "b"]);
     assert!(second.begins > first.begins);
     assert_eq!(outages[1].restarted().len(), 1);
 }
@@ -202,10 +158,7 @@ fn migration_timeouts_are_inherited() {
         [1; 3],
         "",
         "",
-        &format!(
-            "<op_defaults>{}</op_defaults>",
-            nvpair_set("meta_attributes", "timeout=45")
-        ),
+        &format!("<op_defaults>{}</op_defaults>", nvpair_set("meta_attributes", "timeout=45")),
     );
     assert_eq!(timeout(&xml), Some(45));
     let vm_timeout = r#"Domain"><operations><op name="migrate_to" timeout="3min"/></operations>"#;
@@ -215,23 +168,16 @@ fn migration_timeouts_are_inherited() {
 #[test]
 fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
     let advice = |plan: &Plan| {
-        let actions = headroom::advice::recommend_actions(plan, Effort::THOROUGH)
-            .unwrap()
-            .actions;
+        let actions = headroom::advice::recommend_actions(plan, Effort::THOROUGH).unwrap().actions;
         assert!(!actions.is_empty());
-        let mut texts = actions
-            .iter()
-            .map(|action| action_sentences(action).join(" "));
+        let mut texts = actions.iter().map(|action| action_sentences(action).join(" "));
         texts.find(|text| text.contains("placement-strategy"))
     };
     let xml = cib_with_fencing([6, 6, 1], "", "");
     let mut plan = open(&xml);
     assert!(advice(&plan).unwrap().contains("stops and moves no VM"));
     assert_eq!(
-        advice(&open(&xml.replace(
-            r#"hv_memory" value="10240""#,
-            r#"hv_memory" value="0""#
-        ))),
+        advice(&open(&xml.replace(r#"hv_memory" value="10240""#, r#"hv_memory" value="0""#))),
         None
     );
     plan.pacemaker = None;
@@ -241,43 +187,28 @@ fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
 #[test]
 fn headline_names_the_stopped_vm() {
     let xml = cib_with_fencing([9, 3, 8], "placement-strategy=balanced", "");
-    let high_priority = format!(
-        r#""a" type="VirtualDomain">{}"#,
-        nvpair_set("meta_attributes", "priority=5")
-    );
-    let headline = summary(&open(&replace_text(
-        &xml,
-        r#""a" type="VirtualDomain">"#,
-        &high_priority,
-    )))
-    .headline;
+    let high_priority =
+        format!(r#""a" type="VirtualDomain">{}"#, nvpair_set("meta_attributes", "priority=5"));
+    let headline =
+        summary(&open(&replace_text(&xml, r#""a" type="VirtualDomain">"#, &high_priority)))
+            .headline;
     assert_eq!(headline, "If n1 fails, Pacemaker stops the running VM c.");
 }
 
 #[test]
 fn simulation_reflects_plan_edits() {
     let anti_affinity = r#"<rsc_colocation id="apart" rsc="a" with-rsc="c" score="-INFINITY"/>"#;
-    let plan = open(&cib_with_fencing(
-        [6, 6, 1],
-        "placement-strategy=balanced",
-        anti_affinity,
-    ));
+    let plan = open(&cib_with_fencing([6, 6, 1], "placement-strategy=balanced", anti_affinity));
     let restart_state = |edit: &dyn Fn(&mut Plan)| {
         let mut plan = plan.clone();
         edit(&mut plan);
         summary(&plan).state(Restart)
     };
-    let enlarge = |plan: &mut Plan| {
-        plan.hosts
-            .iter_mut()
-            .for_each(|host| host.memory = Memory::from_gib(16))
-    };
+    let enlarge =
+        |plan: &mut Plan| plan.hosts.iter_mut().for_each(|host| host.memory = Memory::from_gib(16));
     assert_eq!(restart_state(&|_| {}), Fail);
     assert_eq!(restart_state(&enlarge), Pass);
-    assert_eq!(
-        restart_state(&|plan| plan.vms.retain(|vm| vm.name != "b")),
-        Pass
-    );
+    assert_eq!(restart_state(&|plan| plan.vms.retain(|vm| vm.name != "b")), Pass);
     assert_eq!(
         restart_state(&|plan| plan
             .vms

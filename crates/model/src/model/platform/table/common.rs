@@ -13,20 +13,14 @@ use crate::units::{BitRate, ByteRate, Memory, Percent};
 pub(super) const NO_SOURCE: &str = "no published value found";
 
 /// Votes are static, so a drained or powered-off host keeps its vote.
-pub(super) const EVERY_HOST_VOTES: Fact<bool> = Fact::verified(
-    false,
-    "a drained or powered-off host remains a voting cluster member",
-);
+pub(super) const EVERY_HOST_VOTES: Fact<bool> =
+    Fact::verified(false, "a drained or powered-off host remains a voting cluster member");
 
-pub(super) const FULL_BANDWIDTH: Fact<Percent> = Fact::unverified(
-    Percent::HUNDRED,
-    "assumption: migrations may use the full bandwidth",
-);
+pub(super) const FULL_BANDWIDTH: Fact<Percent> =
+    Fact::unverified(Percent::HUNDRED, "assumption: migrations may use the full bandwidth");
 
-const TYPICAL_LIVE_OVERHEAD: LiveOverhead = LiveOverhead {
-    setup: Duration::from_secs(2),
-    resume: Duration::from_millis(51),
-};
+const TYPICAL_LIVE_OVERHEAD: LiveOverhead =
+    LiveOverhead { setup: Duration::from_secs(2), resume: Duration::from_millis(51) };
 
 pub(super) const ROUNDS: Fact<MigrationLoop> = Fact::unverified(
     MigrationLoop::Rounds,
@@ -69,10 +63,7 @@ pub(super) const DEFAULT_STORAGE_RATE: Fact<ByteRate> = Fact::unverified(
 );
 
 pub(super) const MAX_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::unverified(
-    LiveOverhead {
-        setup: Duration::from_secs(8),
-        resume: Duration::from_millis(800),
-    },
+    LiveOverhead { setup: Duration::from_secs(8), resume: Duration::from_millis(800) },
     "assumption: OpenStack has 7 to 8 s of overhead per VM, and idle QEMU guests are paused for 9 to 900 ms",
 );
 
@@ -92,10 +83,8 @@ pub(super) const DEFAULT_SAVED_STATE: Fact<SavedState> = Fact::unverified(
 /// Measured with QEMU: 31 to 61 ms more than writing and reading the state file.
 pub(super) const QUICK_MIGRATION_OVERHEAD: Duration = Duration::from_millis(60);
 
-pub(super) const DEFAULT_QUICK_OVERHEAD: Fact<Duration> = Fact::unverified(
-    QUICK_MIGRATION_OVERHEAD,
-    "assumption: as measured for QEMU 7.2",
-);
+pub(super) const DEFAULT_QUICK_OVERHEAD: Fact<Duration> =
+    Fact::unverified(QUICK_MIGRATION_OVERHEAD, "assumption: as measured for QEMU 7.2");
 
 pub(super) const fn no_limit<T>() -> Fact<Option<T>>
 where
@@ -110,10 +99,7 @@ pub(super) const fn limit(value: u32, source: &'static str) -> Fact<Option<u32>>
 
 /// Licensing per core, with no minimum.
 pub(super) const fn per_core_licensing(source: &'static str) -> Fact<LicensedCores> {
-    let no_minimum = LicensedCores {
-        each_processor: 0,
-        in_all: 0,
-    };
+    let no_minimum = LicensedCores { each_processor: 0, in_all: 0 };
     Fact::verified(no_minimum, source)
 }
 
@@ -151,13 +137,7 @@ pub(super) const UNKNOWN: Platform = Platform {
     other_kinds: None,
     vms_per_host: no_limit(),
     vms_per_cluster: no_limit(),
-    licensed_cores: Fact::unverified(
-        LicensedCores {
-            each_processor: 0,
-            in_all: 0,
-        },
-        NO_SOURCE,
-    ),
+    licensed_cores: Fact::unverified(LicensedCores { each_processor: 0, in_all: 0 }, NO_SOURCE),
     drive_letters: no_limit(),
     live_migration: Fact::unverified(true, NO_SOURCE),
     stop_rule: Fact::unverified(

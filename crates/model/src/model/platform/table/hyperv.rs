@@ -11,10 +11,7 @@ use crate::model::{QuorumRule, SharedDisk, StorageKind, Witness};
 use crate::units::{ByteRate, Memory, Percent};
 
 const HYPERV_RESERVE: Fact<HostReserve> = Fact::unverified(
-    HostReserve::BasePlusEachGib {
-        base: Memory::from_mib(384),
-        each_gib: Memory::from_mib(64),
-    },
+    HostReserve::BasePlusEachGib { base: Memory::from_mib(384), each_gib: Memory::from_mib(64) },
     "hyper-v.nu on MemoryReserve in 2008 R2: 384 MB and 64 MB per GB of host memory",
 );
 
@@ -74,20 +71,16 @@ const SOFT_ANTI_AFFINITY: Fact<bool> = Fact::verified(
     "Microsoft, AntiAffinityClassNames: ignored when no other node is left, unless ClusterEnforcedAntiAffinity = 1",
 );
 
-const DYNAMIC_QUORUM: Fact<QuorumRule> = Fact::verified(
-    QuorumRule::Dynamic,
-    "Microsoft, understand cluster and pool quorum",
-);
+const DYNAMIC_QUORUM: Fact<QuorumRule> =
+    Fact::verified(QuorumRule::Dynamic, "Microsoft, understand cluster and pool quorum");
 
 const STATIC_QUORUM: Fact<QuorumRule> = Fact::verified(
     QuorumRule::Majority,
     "Microsoft, Windows Server 2008: node majority, or node and disk majority with a disk",
 );
 
-const DISK_WITNESS: Fact<Witness> = Fact::unverified(
-    Witness::Disk,
-    "assumption: a disk witness, as Microsoft recommends",
-);
+const DISK_WITNESS: Fact<Witness> =
+    Fact::unverified(Witness::Disk, "assumption: a disk witness, as Microsoft recommends");
 
 const WITNESSES_UNTIL_2012_R2: &[Witness] = &[Witness::Disk, Witness::FileShare];
 
@@ -124,10 +117,7 @@ const STORAGE_2008: Fact<ByteRate> = Fact::verified(
 );
 
 const HYPERV_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::unverified(
-    LiveOverhead {
-        setup: Duration::from_millis(2_000),
-        resume: Duration::from_millis(400),
-    },
+    LiveOverhead { setup: Duration::from_millis(2_000), resume: Duration::from_millis(400) },
     "aidanfinn.com: 7 s for 512 MB on 1 GbE, including 2.4 s of overhead (0.4 s of it is assumed to be resume time, range 0.2–0.6 s)",
 );
 
@@ -179,10 +169,7 @@ pub(super) const HYPERV: Platform = Platform {
     )),
     live_fixed: HYPERV_LIVE_OVERHEAD,
     longest_fixed: Fact::unverified(
-        LiveOverhead {
-            resume: Duration::from_secs(1),
-            ..MAX_LIVE_OVERHEAD.value
-        },
+        LiveOverhead { resume: Duration::from_secs(1), ..MAX_LIVE_OVERHEAD.value },
         "assumption: about 7 s of overhead per VM, as in OpenStack, and 1 s to resume",
     ),
     saved_state: HYPERV_SAVED_STATE,
@@ -202,14 +189,8 @@ pub(super) const WINDOWS_2008: Platform = Platform {
     witnesses: WITNESSES_UNTIL_2012_R2,
     shared_disks: first_disk_types(1),
     hosts_per_cluster: limit(16, HYPERV_LIMITS),
-    vms_per_host: limit(
-        64,
-        "TechNet, Windows Server 2008: 64 clustered VMs per node",
-    ),
-    vms_per_cluster: limit(
-        960,
-        "TechNet, Windows Server 2008: 15 active nodes of 64 VMs",
-    ),
+    vms_per_host: limit(64, "TechNet, Windows Server 2008: 64 clustered VMs per node"),
+    vms_per_cluster: limit(960, "TechNet, Windows Server 2008: 15 active nodes of 64 VMs"),
     live_migration: Fact::verified(false, "Windows Server 2008 has quick migration only"),
     concurrent_migrations: Fact::verified(1, "Windows Server 2008: one at a time"),
     failover: &failover::WSFC_2008,
@@ -271,10 +252,7 @@ pub(super) const WINDOWS_2022: Platform = Platform {
     ..HYPERV
 };
 
-pub(super) const WINDOWS_2025: Platform = Platform {
-    sizes: &sizes::WINDOWS_2025,
-    ..WINDOWS_2022
-};
+pub(super) const WINDOWS_2025: Platform = Platform { sizes: &sizes::WINDOWS_2025, ..WINDOWS_2022 };
 
 pub(super) const AZURE_LOCAL: Platform = Platform {
     storages: &[StorageKind::StorageSpacesDirect],
@@ -283,10 +261,7 @@ pub(super) const AZURE_LOCAL: Platform = Platform {
         "Microsoft, Azure Local deployment types: hyperconverged clusters use Storage Spaces Direct",
     )),
     host_reserve: Fact::verified(
-        HostReserve::ShareAtLeast {
-            percent: 8,
-            least: Memory::from_gib(32),
-        },
+        HostReserve::ShareAtLeast { percent: 8, least: Memory::from_gib(32) },
         "ODIN for Azure Local: max(32 GB + 4 GB for each TB of cache, 8% of memory)",
     ),
     quorum: Fact::verified(QuorumRule::DynamicWithPool, DYNAMIC_QUORUM.source),
@@ -299,10 +274,7 @@ pub(super) const AZURE_LOCAL: Platform = Platform {
         16,
         "Microsoft, Azure Local deployment types: hyperconverged 16, rack-aware 8, on a SAN 64",
     ),
-    other_kinds: Some(DeploymentHostLimits {
-        two_zones: 8,
-        on_san: 64,
-    }),
+    other_kinds: Some(DeploymentHostLimits { two_zones: 8, on_san: 64 }),
     licensed_cores: per_core_licensing(
         "Microsoft, Azure Local billing: per physical core, with no minimum",
     ),

@@ -38,28 +38,19 @@ const PROXMOX_STOP: Fact<StopRule> = Fact::verified(
 );
 
 const QEMU_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::verified(
-    LiveOverhead {
-        setup: Duration::from_millis(1),
-        resume: Duration::from_millis(3),
-    },
+    LiveOverhead { setup: Duration::from_millis(1), resume: Duration::from_millis(3) },
     "measured, QEMU 7.2: setup 1 ms, 1.5 to 3.2 ms from the last byte to resume",
 );
 
 /// Tasks take longer than their copy: 18 s for a 9 s copy, 40 s for 34 s, and 7 s for 1 s. One lab (2026) saw 10 to
 /// 14 s for a copy of under 1 s.
 const PROXMOX_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::verified(
-    LiveOverhead {
-        setup: Duration::from_secs(7),
-        ..QEMU_LIVE_OVERHEAD.value
-    },
+    LiveOverhead { setup: Duration::from_secs(7), ..QEMU_LIVE_OVERHEAD.value },
     "Proxmox migration task logs: a task takes 4 to 13 s longer than its copy",
 );
 
 const PROXMOX_RISING_LIMIT: Fact<Option<RisingLimit>> = Fact::verified(
-    Some(RisingLimit {
-        steps: LimitSteps::Doubled,
-        each: RaiseCondition::Passes(6),
-    }),
+    Some(RisingLimit { steps: LimitSteps::Doubled, each: RaiseCondition::Passes(6) }),
     "Proxmox qemu-server, PVE/QemuMigrate.pm: the limit doubles after the remaining memory has grown six times",
 );
 
@@ -104,10 +95,7 @@ const KVM: Platform = Platform {
     ),
     live_fixed: QEMU_LIVE_OVERHEAD,
     longest_fixed: Fact::unverified(
-        LiveOverhead {
-            resume: Duration::from_millis(400),
-            ..UNKNOWN.longest_fixed.value
-        },
+        LiveOverhead { resume: Duration::from_millis(400), ..UNKNOWN.longest_fixed.value },
         "assumption: OpenStack has 7 to 8 s of overhead per VM, and benchmarks exceeded QEMU's downtime limit by up to 400 ms",
     ),
     downtime_per_tib: Fact::verified(
@@ -152,10 +140,7 @@ pub(super) const PROXMOX: Platform = Platform {
     ),
     live_fixed: PROXMOX_LIVE_OVERHEAD,
     longest_fixed: Fact::verified(
-        LiveOverhead {
-            setup: Duration::from_secs(13),
-            resume: Duration::from_millis(160),
-        },
+        LiveOverhead { setup: Duration::from_secs(13), resume: Duration::from_millis(160) },
         "Proxmox migration task logs: a task takes 4 to 13 s longer than its copy, and downtime exceeds its limit by up to 160 ms",
     ),
     limit_rises: PROXMOX_RISING_LIMIT,
@@ -221,16 +206,10 @@ pub(super) const GANETI: Platform = Platform {
         false,
         "Ganeti: exclusion tags are soft errors during an evacuation",
     ),
-    quorum: Fact::unverified(
-        QuorumRule::NotNeeded,
-        "Ganeti votes only to elect a new master",
-    ),
+    quorum: Fact::unverified(QuorumRule::NotNeeded, "Ganeti votes only to elect a new master"),
     witnesses: &[],
     stop_rule: Fact::verified(
-        StopRule {
-            remaining_fits: Some(Duration::from_millis(30)),
-            ..QEMU_STOP.value
-        },
+        StopRule { remaining_fits: Some(Duration::from_millis(30)), ..QEMU_STOP.value },
         "Ganeti, src/Ganeti/Constants.hs: migration_downtime is 30 ms for KVM",
     ),
     bandwidth_cap: Some(Fact::verified(

@@ -15,10 +15,7 @@ pub(in crate::model::platform) struct Version {
 }
 
 const fn named_row(id: PlatformId, name: &'static str, facts: Platform) -> Platform {
-    Platform {
-        name,
-        ..row(id, facts)
-    }
+    Platform { name, ..row(id, facts) }
 }
 
 const LIKE_XENSERVER_8: &str = "assumption: same as XenServer 8";
@@ -51,22 +48,14 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     Version {
         key: "proxmox-ve-9.0",
         first_release: &[5],
-        facts: named_row(
-            PlatformId::Proxmox,
-            "Proxmox VE 9 (HA before 5.1.2)",
-            kvm::PROXMOX,
-        ),
+        facts: named_row(PlatformId::Proxmox, "Proxmox VE 9 (HA before 5.1.2)", kvm::PROXMOX),
         counts_unmanaged_guests: Some(false),
     },
     // Source: pve-ha-manager, debian/changelog. Proxmox VE 9.1 got this release as an update.
     Version {
         key: "proxmox-ve-9.2",
         first_release: &[5, 1, 2],
-        facts: named_row(
-            PlatformId::Proxmox,
-            "Proxmox VE 9 (HA 5.1.2 or later)",
-            kvm::PROXMOX,
-        ),
+        facts: named_row(PlatformId::Proxmox, "Proxmox VE 9 (HA 5.1.2 or later)", kvm::PROXMOX),
         counts_unmanaged_guests: Some(true),
     },
 ];

@@ -30,21 +30,14 @@ pub(super) const VSPHERE: Platform = Platform {
     family: "VMware vSphere",
     move_tool: MoveTool::PowerCli,
     host_reserve: Fact::unverified(
-        HostReserve::BasePlusEachGib {
-            base: Memory::from_gib(2),
-            each_gib: Memory::from_mib(10),
-        },
+        HostReserve::BasePlusEachGib { base: Memory::from_gib(2), each_gib: Memory::from_mib(10) },
         "assumption: 2 GiB for the VMkernel and its agents, plus about 1% that ESXi keeps free",
     ),
     vm_overhead: Fact::verified(
         OverheadFormula::Vsphere65Table,
         "VMware vSphere 6.5 Resource Management, overhead memory on virtual machines",
     ),
-    storages: &[
-        StorageKind::VsanOriginal,
-        StorageKind::VsanExpress,
-        StorageKind::Nutanix,
-    ],
+    storages: &[StorageKind::VsanOriginal, StorageKind::VsanExpress, StorageKind::Nutanix],
     vcpus_need_processors: Fact::verified(
         true,
         "VMware vSphere 6.7, virtual CPU limitations: no more than the logical cores of the host",
@@ -67,10 +60,7 @@ pub(super) const VSPHERE: Platform = Platform {
         "VMware, vSphere 7 Update 1 scalability: 10,000 VMs (7.0: 6,400)",
     ),
     licensed_cores: Fact::verified(
-        LicensedCores {
-            each_processor: 16,
-            in_all: 72,
-        },
+        LicensedCores { each_processor: 16, in_all: 72 },
         "redresscompliance.com (2026-06): at least 16 cores per CPU and, since April 2025, 72 per order; the 72 are not verified",
     ),
     live_migration: Fact::verified(true, "vMotion"),
@@ -104,18 +94,12 @@ pub(super) const VSPHERE_6: Platform = Platform {
     adds_streams: false,
     storages: &[StorageKind::VsanOriginal, StorageKind::Nutanix],
     hosts_per_cluster: limit(64, "VMware Validated Design: 64 hosts per cluster"),
-    vms_per_cluster: limit(
-        8000,
-        "VMware, vCenter Server 6.0 clusters: 64 hosts, 8,000 VMs",
-    ),
+    vms_per_cluster: limit(8000, "VMware, vCenter Server 6.0 clusters: 64 hosts, 8,000 VMs"),
     sizes: &sizes::UNKNOWN,
     ..VSPHERE
 };
 
-pub(super) const VSPHERE_8: Platform = Platform {
-    sizes: &sizes::VSPHERE_8,
-    ..VSPHERE
-};
+pub(super) const VSPHERE_8: Platform = Platform { sizes: &sizes::VSPHERE_8, ..VSPHERE };
 
 pub(super) const VSPHERE_9: Platform = Platform {
     since: 2,

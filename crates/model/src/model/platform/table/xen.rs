@@ -21,10 +21,8 @@ const XEN_STOP: Fact<StopRule> = Fact::verified(
     "Xen tools/libs/saverestore/save.c: fewer than 50 pages dirty, or 5 iterations",
 );
 
-const XEN_LOOP: Fact<MigrationLoop> = Fact::verified(
-    MigrationLoop::Rounds,
-    "Xen tools/libs/saverestore/save.c: iterative pre-copy",
-);
+const XEN_LOOP: Fact<MigrationLoop> =
+    Fact::verified(MigrationLoop::Rounds, "Xen tools/libs/saverestore/save.c: iterative pre-copy");
 
 const CITRIX_LIMITS: &str = "Citrix XenServer configuration limits: 1,000 running VMs";
 
@@ -41,10 +39,7 @@ pub(super) const XEN: Platform = Platform {
     family: "Xen",
     move_tool: MoveTool::Xe,
     host_reserve: Fact::verified(
-        HostReserve::BasePlusEachGib {
-            base: Memory::from_gib(1),
-            each_gib: Memory::from_mib(51),
-        },
+        HostReserve::BasePlusEachGib { base: Memory::from_gib(1), each_gib: Memory::from_mib(51) },
         "XenServer, memory usage: the control domain gets 1 GiB plus 5% of host memory, up to 8 GiB",
     ),
     max_host_reserve: Some(Memory::from_gib(8)),
@@ -86,17 +81,11 @@ pub(super) const XEN: Platform = Platform {
     idle_memory_sent: Some(IDLE_MEMORY_SENT),
     min_memory_sent: Some(IDLE_MEMORY_SENT),
     live_fixed: Fact::unverified(
-        LiveOverhead {
-            resume: Duration::from_millis(400),
-            ..UNKNOWN.live_fixed.value
-        },
+        LiveOverhead { resume: Duration::from_millis(400), ..UNKNOWN.live_fixed.value },
         "assumption: 2 s of setup, and a resume time between published Xen downtimes of 60 and 750 ms",
     ),
     longest_fixed: Fact::unverified(
-        LiveOverhead {
-            resume: Duration::from_secs(1),
-            ..UNKNOWN.longest_fixed.value
-        },
+        LiveOverhead { resume: Duration::from_secs(1), ..UNKNOWN.longest_fixed.value },
         "assumption: up to 8 s of setup, and 1 s to resume",
     ),
     concurrent_migrations: Fact::verified(
@@ -110,10 +99,7 @@ pub(super) const XEN: Platform = Platform {
 };
 
 pub(super) const XCP_NG: Platform = Platform {
-    hosts_per_cluster: limit(
-        64,
-        "XCP-ng documentation, pool requirements: at most 64 hosts",
-    ),
+    hosts_per_cluster: limit(64, "XCP-ng documentation, pool requirements: at most 64 hosts"),
     vms_per_host: Fact::unverified(Some(1000), "assumption: same as XenServer"),
     sizes: &sizes::XCP_NG,
     ..XEN

@@ -15,13 +15,8 @@ use test_support::sites::{in_site, sites};
 /// Two sites whose hosts have 10 TB each.
 fn stretched(sizes: [usize; 2]) -> Plan {
     let mut plan = sites(PlatformId::Vsphere8, &sizes);
-    plan.storage = storage_plan(
-        StorageKind::VsanOriginal,
-        Protection::FourCopies,
-        2,
-        (5, 2 * TB),
-    )
-    .storage;
+    plan.storage =
+        storage_plan(StorageKind::VsanOriginal, Protection::FourCopies, 2, (5, 2 * TB)).storage;
     plan.storage.apart = Some(FailureUnit::FaultDomain);
     plan.storage.fill = Some(Percent::HUNDRED);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
@@ -29,20 +24,14 @@ fn stretched(sizes: [usize; 2]) -> Plan {
 }
 
 fn warns(plan: &Plan, code: u16) -> bool {
-    check(plan)
-        .problems
-        .iter()
-        .any(|problem| problem.code.0 == code)
+    check(plan).problems.iter().any(|problem| problem.code.0 == code)
 }
 
 #[test]
 fn a_mirror_in_each_site_takes_four_times_the_space() {
     let mut plan = stretched([3, 3]);
     assert!(!warns(&plan, 1044) && !warns(&plan, 1045));
-    assert_eq!(
-        first_pool(&plan).usable(0),
-        Some(DiskSpace::from_gigabytes(15 * TB))
-    );
+    assert_eq!(first_pool(&plan).usable(0), Some(DiskSpace::from_gigabytes(15 * TB)));
     assert_eq!(answers(&plan).tolerated(), Some(1));
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(16 * TB));
     assert!(warns(&plan, 1047));
@@ -80,10 +69,8 @@ fn a_stretched_mirror_agrees_with_a_count_of_its_votes() {
         let mut available_by_count = [true; 7];
         // Each bit is a failed host. The low four bits are the first site.
         for set in 0u32..(1 << 7) - 1 {
-            let failed: Vec<HostIndex> = (0..7)
-                .filter(|index| set >> index & 1 == 1)
-                .map(HostIndex)
-                .collect();
+            let failed: Vec<HostIndex> =
+                (0..7).filter(|index| set >> index & 1 == 1).map(HostIndex).collect();
             let failed_per_site = [set & 0b1111, set >> 4].map(u32::count_ones);
             let has_witness = witness_host.is_none_or(|host| !failed.contains(&HostIndex(host)));
             let votes = 6 - failed_per_site[0].min(3) - failed_per_site[1].min(3)
@@ -97,11 +84,7 @@ fn a_stretched_mirror_agrees_with_a_count_of_its_votes() {
             available_by_count[failed.len()] &= is_available;
         }
         for (failures, is_available) in (0..).zip(available_by_count) {
-            assert_eq!(
-                pool.survives(&[], failures) == Health::Kept,
-                is_available,
-                "{failures}"
-            );
+            assert_eq!(pool.survives(&[], failures) == Health::Kept, is_available, "{failures}");
         }
     }
 }
@@ -114,22 +97,13 @@ fn a_site_needs_a_fourth_host_to_rebuild_its_mirror() {
         first_pool(&plan).usable(1)
     };
     assert_eq!(after_a_failure([3, 3]), None);
-    assert_eq!(
-        after_a_failure([4, 4]),
-        Some(DiskSpace::from_gigabytes(15 * TB))
-    );
+    assert_eq!(after_a_failure([4, 4]), Some(DiskSpace::from_gigabytes(15 * TB)));
 }
 
 #[test]
 fn four_copies_on_seven_hosts_survive_three_failures() {
-    let plan = |hosts| {
-        storage_plan(
-            StorageKind::VsanOriginal,
-            Protection::FourCopies,
-            hosts,
-            (4, TB),
-        )
-    };
+    let plan =
+        |hosts| storage_plan(StorageKind::VsanOriginal, Protection::FourCopies, hosts, (4, TB));
     assert_eq!(first_pool(&plan(7)).tolerated_failures(), Some(3));
     assert!(!warns(&plan(7), 1044) && warns(&plan(6), 1044));
 }
@@ -151,15 +125,8 @@ fn an_unsupported_protection_takes_no_less_space_than_specified() {
         let pool = first_pool(&plan);
         let expected = DiskSpace::from_gigabytes(gigabytes);
         assert_eq!(pool.usable(0), Some(expected), "{kind:?} {protection:?}");
-        assert_eq!(
-            pool.tolerated_failures(),
-            Some(1),
-            "{kind:?} {protection:?}"
-        );
+        assert_eq!(pool.tolerated_failures(), Some(1), "{kind:?} {protection:?}");
         let two_copies = pool.with_protection(Protection::TwoCopies).unwrap();
-        assert_eq!(
-            two_copies.usable(0),
-            Some(DiskSpace::from_gigabytes(42 * TB))
-        );
+        assert_eq!(two_copies.usable(0), Some(DiskSpace::from_gigabytes(42 * TB)));
     }
 }

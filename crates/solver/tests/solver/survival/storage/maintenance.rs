@@ -26,26 +26,14 @@ fn maintenance_stops_the_storage_of_a_host_unless_it_runs_independently() {
         (StorageKind::VsanExpress, Protection::SingleParity, [0, 1]),
         (StorageKind::Nutanix, Protection::TwoCopies, [0, 1]),
         // The copies of a paused server are not rebuilt.
-        (
-            StorageKind::StorageSpacesDirect,
-            Protection::TwoCopies,
-            [0, 0],
-        ),
-        (
-            StorageKind::StorageSpacesDirect,
-            Protection::ThreeCopies,
-            [0, 1],
-        ),
+        (StorageKind::StorageSpacesDirect, Protection::TwoCopies, [0, 0]),
+        (StorageKind::StorageSpacesDirect, Protection::ThreeCopies, [0, 1]),
         (StorageKind::Ceph, Protection::ThreeCopies, [1, 1]),
         (StorageKind::Replicated, Protection::TwoCopies, [1, 1]),
     ] {
         let tolerated =
             |hosts| first_pool(&with_maintenance(kind, protection, hosts)).tolerated_failures();
-        assert_eq!(
-            [3, 5].map(tolerated),
-            expected.map(Some),
-            "{kind:?} {protection:?}"
-        );
+        assert_eq!([3, 5].map(tolerated), expected.map(Some), "{kind:?} {protection:?}");
     }
 }
 
@@ -55,10 +43,7 @@ fn no_other_host_may_fail_or_be_patched_without_a_host_to_rebuild_on() {
     let answers = answers(&plan);
     assert_eq!(answers.tolerated(), Some(0));
     assert!(!answers.ground.is_available_without(&[HostIndex(0)]));
-    assert_eq!(
-        answers.ground.after_host_failure(HostIndex(2)).data,
-        Health::Kept
-    );
+    assert_eq!(answers.ground.after_host_failure(HostIndex(2)).data, Health::Kept);
     let advice = verdict(&answers, &answers.levels).next.unwrap();
     assert!(advice.contains("h2"), "{advice}");
 }
@@ -76,10 +61,7 @@ fn a_rebuild_needs_space_and_is_named_in_the_verdict() {
     plan.hosts[4].drives = Some(8);
     let terabytes = |number: u64| Some(DiskSpace::from_gigabytes(number * TB));
     let pool = first_pool(&plan);
-    assert_eq!(
-        [0, 1].map(|failures| pool.usable(failures)),
-        [8, 6].map(terabytes)
-    );
+    assert_eq!([0, 1].map(|failures| pool.usable(failures)), [8, 6].map(terabytes));
     plan.vms[0].disk = terabytes(9);
     assert_eq!(first_pool(&plan).tolerated_failures(), Some(0));
 }
@@ -95,10 +77,5 @@ fn a_paused_server_keeps_its_data_and_prevents_rebuilds() {
     let mut two_hosts = with_maintenance(kind, Protection::NestedMirror, 2);
     two_hosts.policy.witness = Some(Witness::None);
     assert_eq!(first_pool(&two_hosts).tolerated_failures(), Some(0));
-    assert!(
-        check(&two_hosts)
-            .problems
-            .iter()
-            .all(|problem| problem.code.0 != 1044)
-    );
+    assert!(check(&two_hosts).problems.iter().all(|problem| problem.code.0 != 1044));
 }

@@ -22,44 +22,22 @@ use test_support::wording;
 #[test]
 fn too_few_hosts_reduce_tolerance() {
     for (kind, protection, expected) in [
-        (
-            StorageKind::VsanOriginal,
-            Protection::ThreeCopies,
-            [1, 1, 2],
-        ),
+        (StorageKind::VsanOriginal, Protection::ThreeCopies, [1, 1, 2]),
         (StorageKind::VsanExpress, Protection::ThreeCopies, [1, 1, 2]),
         (StorageKind::Nutanix, Protection::ThreeCopies, [1, 1, 2]),
         // Six pieces on three to five hosts: one of them has two.
         (StorageKind::VsanOriginal, Protection::DualParity, [1, 1, 1]),
-        (
-            StorageKind::StorageSpacesDirect,
-            Protection::FourCopies,
-            [1, 2, 2],
-        ),
+        (StorageKind::StorageSpacesDirect, Protection::FourCopies, [1, 2, 2]),
     ] {
         let tolerated = |hosts| {
             first_pool(&storage_plan(kind, protection, hosts, (4, TB))).tolerated_failures()
         };
-        assert_eq!(
-            [3, 4, 5].map(tolerated),
-            expected.map(Some),
-            "{kind:?} {protection:?}"
-        );
+        assert_eq!([3, 4, 5].map(tolerated), expected.map(Some), "{kind:?} {protection:?}");
     }
-    let mut plan = storage_plan(
-        StorageKind::VsanOriginal,
-        Protection::ThreeCopies,
-        4,
-        (4, TB),
-    );
+    let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::ThreeCopies, 4, (4, TB));
     plan.platform = PlatformId::Vsphere8;
-    let codes = |plan: &Plan| {
-        check(plan)
-            .problems
-            .iter()
-            .map(|problem| problem.code.0)
-            .collect::<Vec<_>>()
-    };
+    let codes =
+        |plan: &Plan| check(plan).problems.iter().map(|problem| problem.code.0).collect::<Vec<_>>();
     assert!(codes(&plan).contains(&1045));
     plan.storage.protection = Some(Protection::TwoCopies);
     assert!(!codes(&plan).contains(&1045));
@@ -90,14 +68,8 @@ fn witness_breaks_tie_between_two_locations() {
     let mut single_host_sites = sites(PlatformId::Vsphere8, &[1, 1]);
     single_host_sites.storage.kind = Some(StorageKind::VsanOriginal);
     single_host_sites.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    assert_eq!(
-        first_pool(&single_host_sites).after_host_failure(HostIndex(0)),
-        Health::Kept
-    );
-    assert_eq!(
-        first_pool(&single_host_sites).survives(&[], 1),
-        Health::Lost
-    );
+    assert_eq!(first_pool(&single_host_sites).after_host_failure(HostIndex(0)), Health::Kept);
+    assert_eq!(first_pool(&single_host_sites).survives(&[], 1), Health::Lost);
     let mut two_hosts = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 2, (4, TB));
     two_hosts.platform = PlatformId::Vsphere8;
     assert_eq!(first_pool(&two_hosts).tolerated_failures(), Some(1));
@@ -139,12 +111,8 @@ fn quorum_device_does_not_count_as_ceph_monitor() {
 /// Storage Spaces Direct has no shared disk that could be the witness.
 #[test]
 fn s2d_ignores_disk_witness() {
-    let mut plan = storage_plan(
-        StorageKind::StorageSpacesDirect,
-        Protection::TwoCopies,
-        2,
-        (4, TB),
-    );
+    let mut plan =
+        storage_plan(StorageKind::StorageSpacesDirect, Protection::TwoCopies, 2, (4, TB));
     for (witness, tolerated) in [
         (None, 0),
         (Some(Witness::Disk), 0),
@@ -160,17 +128,10 @@ fn s2d_ignores_disk_witness() {
 /// servers then have 4 TB each to mirror with the large one.
 #[test]
 fn s2d_reserves_one_drive_per_server() {
-    let mut plan = storage_plan(
-        StorageKind::StorageSpacesDirect,
-        Protection::TwoCopies,
-        4,
-        (2, 4 * TB),
-    );
+    let mut plan =
+        storage_plan(StorageKind::StorageSpacesDirect, Protection::TwoCopies, 4, (2, 4 * TB));
     plan.hosts[0].drives = Some(10);
-    assert_eq!(
-        first_pool(&plan).usable(0),
-        Some(DiskSpace::from_gigabytes(12 * TB))
-    );
+    assert_eq!(first_pool(&plan).usable(0), Some(DiskSpace::from_gigabytes(12 * TB)));
 }
 
 /// A protection that the hosts do not support, or lack the space for, is not offered.
@@ -189,15 +150,9 @@ fn only_feasible_protections_are_offered() {
             };
             let mut plan = storage_plan(kind, protection, hosts, (4, TB));
             plan.policy.tolerate = Some(1);
-            let codes: Vec<u16> = check(&plan)
-                .problems
-                .iter()
-                .map(|problem| problem.code.0)
-                .collect();
-            assert!(
-                !codes.contains(&1044) && !codes.contains(&1045),
-                "{kind:?} {protection:?}"
-            );
+            let codes: Vec<u16> =
+                check(&plan).problems.iter().map(|problem| problem.code.0).collect();
+            assert!(!codes.contains(&1044) && !codes.contains(&1045), "{kind:?} {protection:?}");
             assert_eq!(
                 first_pool(&plan).tolerated_failures(),
                 alternative.tolerated_failures(),
@@ -256,10 +211,6 @@ fn a_disk_witness_does_not_break_a_tie_between_drives() {
     plan.hosts[0].drives = Some(8);
     for (witness, expected) in [(Witness::Disk, 0), (Witness::Cloud, 1)] {
         plan.policy.witness = Some(witness);
-        assert_eq!(
-            first_pool(&plan).tolerated_failures(),
-            Some(expected),
-            "{witness:?}"
-        );
+        assert_eq!(first_pool(&plan).tolerated_failures(), Some(expected), "{witness:?}");
     }
 }

@@ -24,18 +24,11 @@ use test_support::sites::sites;
 use test_support::wording;
 
 pub(super) fn pool(name: &str) -> Pool {
-    Pool {
-        name: name.to_owned(),
-        ..Pool::default()
-    }
+    Pool { name: name.to_owned(), ..Pool::default() }
 }
 
 pub(super) fn disk(pool: &str, gigabytes: u64) -> Disk {
-    Disk {
-        pool: pool.to_owned(),
-        size: DiskSpace::from_gigabytes(gigabytes),
-        used: None,
-    }
+    Disk { pool: pool.to_owned(), size: DiskSpace::from_gigabytes(gigabytes), used: None }
 }
 
 fn codes(plan: &Plan) -> Vec<u16> {
@@ -50,10 +43,7 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
     let _wording = wording::snapshot!();
     let (kind, protection) = (StorageKind::StorageSpacesDirect, Protection::ThreeCopies);
     let mut plan = storage_plan(kind, protection, 4, (16, 2 * TB));
-    plan.pools.push(Pool {
-        protection: Some(Protection::DualParity),
-        ..pool("Archive")
-    });
+    plan.pools.push(Pool { protection: Some(Protection::DualParity), ..pool("Archive") });
     plan.vms[0].disks = vec![disk("", 12 * TB), disk("Archive", 20 * TB)];
     plan.vms[1].disks = vec![disk("", 12 * TB), disk("Archive", 4 * TB)];
     let storage = storage_model(&plan);
@@ -64,10 +54,7 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
     // Three servers have 96 TB, of which 6 TB are reserved. Each keeps its 12 TB piece of the
     // parity volume.
     let after_failure = storage.pools[0].usable(1);
-    assert_eq!(
-        after_failure,
-        Some(DiskSpace::from_gigabytes((90 - 3 * 12) / 3 * TB))
-    );
+    assert_eq!(after_failure, Some(DiskSpace::from_gigabytes((90 - 3 * 12) / 3 * TB)));
     assert_eq!(storage.more_vms(0), Some(0));
     plan.vms[1].disks[1] = disk("Archive", 4 * TB + 1);
     assert!(!storage_model(&plan).data_fits(0));
@@ -87,18 +74,10 @@ fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
 #[test]
 fn weakest_pool_in_use_limits_tolerance() {
     let _wording = wording::snapshot!();
-    let mut plan = storage_plan(
-        StorageKind::VsanOriginal,
-        Protection::ThreeCopies,
-        5,
-        (4, TB),
-    );
+    let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::ThreeCopies, 5, (4, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.policy.tolerate = Some(2);
-    plan.pools.push(Pool {
-        protection: Some(Protection::TwoCopies),
-        ..pool("Archive")
-    });
+    plan.pools.push(Pool { protection: Some(Protection::TwoCopies), ..pool("Archive") });
     assert_eq!(answers(&plan).tolerated(), Some(2));
     plan.vms[1].disks = vec![disk("", 40), disk("Archive", 100)];
     let result = answers(&plan);
@@ -130,10 +109,7 @@ fn additional_san_pool_fails_with_its_site() {
     plan.storage.protection = Some(Protection::TwoCopies);
     plan.storage.name = Some("vSAN".to_owned());
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    plan.pools.push(Pool {
-        kind: Some(StorageKind::External),
-        ..pool("SAN")
-    });
+    plan.pools.push(Pool { kind: Some(StorageKind::External), ..pool("SAN") });
     assert_eq!(answers(&plan).tolerated(), Some(1));
     plan.vms[0].disks = vec![disk("vSAN", 40), disk("SAN", 100)];
     let headline = |plan: &Plan| {
@@ -163,20 +139,13 @@ fn the_drives_of_all_pools_take_memory() {
         hosts: ["h0", "h1", "h2"].map(str::to_owned).to_vec(),
         ..pool("HDD")
     });
-    assert_eq!(
-        reserve(&plan, 0),
-        single_pool_reserve.plus(Memory::from_gib(32))
-    );
+    assert_eq!(reserve(&plan, 0), single_pool_reserve.plus(Memory::from_gib(32)));
     assert_eq!(reserve(&plan, 3), single_pool_reserve);
     // The three-host pool cannot rebuild a lost copy. The five-host pool can, but loses monitor
     // quorum when only two hosts remain.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     let tolerated_per_pool = |storage: StorageModel| {
-        storage
-            .pools
-            .iter()
-            .map(|pool| pool.tolerated_failures())
-            .collect::<Vec<_>>()
+        storage.pools.iter().map(|pool| pool.tolerated_failures()).collect::<Vec<_>>()
     };
     assert_eq!(tolerated_per_pool(storage_model(&plan)), [Some(2), Some(1)]);
 }
@@ -192,45 +161,18 @@ fn reports_invalid_pools_and_disks() {
         let mut plan = plan.clone();
         change(&mut plan);
         let codes = codes(&plan);
-        codes
-            .into_iter()
-            .filter(|code| (1043..1060).contains(code))
-            .collect::<Vec<u16>>()
+        codes.into_iter().filter(|code| (1043..1060).contains(code)).collect::<Vec<u16>>()
     };
     assert_eq!(codes_after(&|_| {}), [0; 0]);
-    assert_eq!(
-        codes_after(&|plan| plan.pools[1].name = "HDD".to_owned()),
-        [1051]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.storage.name = Some("SSD".to_owned())),
-        [1051]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.pools[0].name = " ".to_owned()),
-        [1051, 1052]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.vms[0].disks[0].pool = "NVMe".to_owned()),
-        [1052]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.vms[0].disk = Some(DiskSpace::from_gib(1))),
-        [1053]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.vms[0].disks[1] = disk("", 0)),
-        [1043]
-    );
+    assert_eq!(codes_after(&|plan| plan.pools[1].name = "HDD".to_owned()), [1051]);
+    assert_eq!(codes_after(&|plan| plan.storage.name = Some("SSD".to_owned())), [1051]);
+    assert_eq!(codes_after(&|plan| plan.pools[0].name = " ".to_owned()), [1051, 1052]);
+    assert_eq!(codes_after(&|plan| plan.vms[0].disks[0].pool = "NVMe".to_owned()), [1052]);
+    assert_eq!(codes_after(&|plan| plan.vms[0].disk = Some(DiskSpace::from_gib(1))), [1053]);
+    assert_eq!(codes_after(&|plan| plan.vms[0].disks[1] = disk("", 0)), [1043]);
     assert_eq!(codes_after(&|plan| plan.pools[0].drives = Some(0)), [1043]);
-    assert_eq!(
-        codes_after(&|plan| plan.pools[0].fill = Some(Percent::new(101))),
-        [1043]
-    );
-    assert_eq!(
-        codes_after(&|plan| plan.pools[0].hosts = vec!["h7".to_owned()]),
-        [1054, 1045]
-    );
+    assert_eq!(codes_after(&|plan| plan.pools[0].fill = Some(Percent::new(101))), [1043]);
+    assert_eq!(codes_after(&|plan| plan.pools[0].hosts = vec!["h7".to_owned()]), [1054, 1045]);
     assert_eq!(
         codes_after(&|plan| plan.pools[1].protection = Some(Protection::DualParity)),
         [1045]
@@ -260,12 +202,8 @@ impl OraclePool {
     /// Whether the pool is available without the `failed` hosts. `missing` lists those whose copies
     /// have not been rebuilt.
     fn is_available(&self, failed: &[usize], missing: &[usize]) -> bool {
-        let holders_among = |hosts: &[usize]| {
-            self.hosts
-                .iter()
-                .filter(|host| hosts.contains(host))
-                .count()
-        };
+        let holders_among =
+            |hosts: &[usize]| self.hosts.iter().filter(|host| hosts.contains(host)).count();
         match self.copies {
             None => holders_among(failed) == 0,
             Some(copies) => {
@@ -293,12 +231,7 @@ impl OraclePool {
         }
         let is_rebuilt = self.copies.is_some_and(|copies| {
             self.is_self_healing
-                && self
-                    .hosts
-                    .iter()
-                    .filter(|host| !failed.contains(host))
-                    .count()
-                    >= copies
+                && self.hosts.iter().filter(|host| !failed.contains(host)).count() >= copies
         });
         let missing: &[usize] = if is_rebuilt { &[] } else { missing };
         let surviving_units = units.iter().filter(|unit| !failed.contains(&unit[0]));
@@ -307,21 +240,15 @@ impl OraclePool {
             || surviving_units.clone().count() == 1
             || surviving_units.into_iter().all(|unit| {
                 let failed = [failed, unit].concat();
-                self.survives(
-                    units,
-                    &failed,
-                    &[missing, unit].concat(),
-                    remaining_failures - 1,
-                )
+                self.survives(units, &failed, &[missing, unit].concat(), remaining_failures - 1)
             })
     }
 }
 
 /// A small random cluster with up to three pools, and an oracle for each pool.
 fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
-    let sizes: Vec<usize> = (0..2 + random.below(2))
-        .map(|_| 1 + random.below(2) as usize)
-        .collect();
+    let sizes: Vec<usize> =
+        (0..2 + random.below(2)).map(|_| 1 + random.below(2) as usize).collect();
     let mut plan = sites(PlatformId::HyperV2022, &sizes);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.witness = Some(Witness::None);
@@ -371,9 +298,7 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
             // The pool either shares the first pool's drives or has its own.
             let can_share_drives = new_pool.kind == plan.storage.kind && new_pool.hosts.is_empty();
             if can_share_drives && copies.is_some() && random.chance(50) {
-                holders = (0..hosts)
-                    .filter(|host| plan.hosts[*host].drives != Some(0))
-                    .collect();
+                holders = (0..hosts).filter(|host| plan.hosts[*host].drives != Some(0)).collect();
             } else {
                 new_pool.drives = Some(1 + random.below(4) as u32);
             }
@@ -392,10 +317,7 @@ fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
         vm.power = if runs { Power::Running } else { Power::Stopped };
         let disk_pools = (0..random.below(3)).map(|_| random.below(oracles.len() as u64) as usize);
         let disk_pools: Vec<usize> = disk_pools.collect();
-        vm.disks = disk_pools
-            .iter()
-            .map(|index| disk(&format!("pool{index}"), 10))
-            .collect();
+        vm.disks = disk_pools.iter().map(|index| disk(&format!("pool{index}"), 10)).collect();
         let default_pool = disk_pools.is_empty().then_some(0);
         for index in disk_pools.into_iter().chain(default_pool) {
             oracles[index].is_needed |= runs;
@@ -418,25 +340,17 @@ fn multiple_pools_match_brute_force() {
             continue;
         };
         let units = storage.pools[0].storage.units.iter();
-        let units: Vec<Vec<usize>> = units
-            .map(|unit| unit.iter().map(|host| host.position()).collect())
-            .collect();
+        let units: Vec<Vec<usize>> =
+            units.map(|unit| unit.iter().map(|host| host.position()).collect()).collect();
         // Entry `n` is whether the pools survive every set of `n` failed units. Each `set` is a bit
         // set of units, and the set of all units is skipped.
         let mut available_by_count = vec![true; units.len()];
         for set in 0u32..(1 << units.len()) - 1 {
-            let failing = units
-                .iter()
-                .enumerate()
-                .filter(|(index, _)| set >> index & 1 == 1);
+            let failing = units.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1);
             let failed: Vec<usize> = failing.flat_map(|(_, unit)| unit.clone()).collect();
-            let is_available = needed
-                .iter()
-                .all(|oracle| oracle.is_available(&failed, &failed));
-            let hosts: Vec<HostIndex> = failed
-                .iter()
-                .map(|index| HostIndex(*index as u32))
-                .collect();
+            let is_available = needed.iter().all(|oracle| oracle.is_available(&failed, &failed));
+            let hosts: Vec<HostIndex> =
+                failed.iter().map(|index| HostIndex(*index as u32)).collect();
             let actual = storage.after_failure_of(&[], &hosts) == Health::Kept;
             assert_eq!(actual, is_available, "seed {seed}: {failed:?}, {oracles:?}");
             available_by_count[set.count_ones() as usize] &= is_available;
@@ -451,21 +365,12 @@ fn multiple_pools_match_brute_force() {
         for (failures, is_available) in (0..).zip(available_by_count) {
             let is_available = is_available && is_allowed(failures);
             let actual = storage.survives(&[], failures) == Health::Kept;
-            assert_eq!(
-                actual, is_available,
-                "seed {seed}: {failures} simultaneous, {oracles:?}"
-            );
-            let all_survive = || {
-                needed
-                    .iter()
-                    .all(|oracle| oracle.survives(&units, &[], &[], failures))
-            };
+            assert_eq!(actual, is_available, "seed {seed}: {failures} simultaneous, {oracles:?}");
+            let all_survive =
+                || needed.iter().all(|oracle| oracle.survives(&units, &[], &[], failures));
             let is_available = is_allowed(failures) && all_survive();
             let actual = sequential.survives(&[], failures) == Health::Kept;
-            assert_eq!(
-                actual, is_available,
-                "seed {seed}: {failures} sequential, {oracles:?}"
-            );
+            assert_eq!(actual, is_available, "seed {seed}: {failures} sequential, {oracles:?}");
         }
     }
     // Guards against a generator whose clusters always survive.

@@ -19,14 +19,9 @@ type PoolContents = Vec<(u64, u64)>;
 fn fits(spaces: &[u64], pools: &[(u64, u64)]) -> bool {
     (0u32..1 << spaces.len()).all(|set| {
         let is_in_set = |index: &usize| set >> index & 1 == 1;
-        let capacity: u64 = (0..spaces.len())
-            .filter(is_in_set)
-            .map(|index| spaces[index])
-            .sum();
+        let capacity: u64 = (0..spaces.len()).filter(is_in_set).map(|index| spaces[index]).sum();
         let hosts_outside = spaces.len() as u64 - u64::from(set.count_ones());
-        let needed = pools
-            .iter()
-            .map(|(pieces, size)| pieces.saturating_sub(hosts_outside) * size);
+        let needed = pools.iter().map(|(pieces, size)| pieces.saturating_sub(hosts_outside) * size);
         needed.sum::<u64>() <= capacity
     })
 }
@@ -80,10 +75,8 @@ fn shared_drive_capacity_is_sound() {
         let expected = fits(&spaces, &contents);
         // The solver's share-based test must be sound. With equal hosts it must also be complete,
         // except for rounding.
-        let slightly_larger: PoolContents = contents
-            .iter()
-            .map(|(pieces, size)| (*pieces, size + 1))
-            .collect();
+        let slightly_larger: PoolContents =
+            contents.iter().map(|(pieces, size)| (*pieces, size + 1)).collect();
         assert!(expected || !actual, "seed {seed}: {spaces:?}, {contents:?}");
         assert!(
             actual || !has_equal_hosts || !fits(&spaces, &slightly_larger),
@@ -93,10 +86,7 @@ fn shared_drive_capacity_is_sound() {
         exact_cases += u32::from(actual == expected);
     }
     println!("{overfull_cases} clusters are full, {exact_cases} answers are exact");
-    assert!(
-        overfull_cases > 100 && exact_cases > 1_000,
-        "{overfull_cases}, {exact_cases}"
-    );
+    assert!(overfull_cases > 100 && exact_cases > 1_000, "{overfull_cases}, {exact_cases}");
 }
 
 /// Whether every nonempty pool survives every sequence of `remaining_failures` more failures.
@@ -116,10 +106,8 @@ fn survives(
     if 2 * spaces.len() <= cluster_size || contents.iter().zip(missing).any(is_lost) {
         return false;
     }
-    let after_rebuild: PoolContents = contents
-        .iter()
-        .map(|(copies, written)| (*copies.min(&hosts), *written))
-        .collect();
+    let after_rebuild: PoolContents =
+        contents.iter().map(|(copies, written)| (*copies.min(&hosts), *written)).collect();
     let can_rebuild = fits(spaces, &after_rebuild);
     let missing = contents.iter().zip(missing).map(|((copies, _), missing)| {
         let is_rebuilt = can_rebuild && *copies <= hosts;
@@ -131,13 +119,7 @@ fn survives(
         || (0..spaces.len()).all(|failed| {
             let mut survivors = spaces.to_vec();
             survivors.remove(failed);
-            survives(
-                cluster_size,
-                &survivors,
-                &next_missing,
-                contents,
-                remaining_failures - 1,
-            )
+            survives(cluster_size, &survivors, &next_missing, contents, remaining_failures - 1)
         })
 }
 
@@ -155,18 +137,10 @@ fn rebuilds_between_failures_are_sound() {
         }
         let storage = storage_model(&plan);
         for failures in 1..spaces.len() as u32 {
-            let expected = survives(
-                spaces.len(),
-                &spaces,
-                &vec![0; contents.len()],
-                &contents,
-                failures,
-            );
+            let expected =
+                survives(spaces.len(), &spaces, &vec![0; contents.len()], &contents, failures);
             let actual = storage.survives(&[], failures) == Health::Kept;
-            assert!(
-                expected || !actual,
-                "seed {seed}: {failures} of {spaces:?}, {contents:?}"
-            );
+            assert!(expected || !actual, "seed {seed}: {failures} of {spaces:?}, {contents:?}");
             oracle_survivals += u32::from(expected);
             solver_survivals += u32::from(actual);
         }
@@ -215,17 +189,11 @@ fn raw_space_is_equivalent_to_drive_sizes() {
     let mut raw = with_drive_size.clone();
     raw.storage.drive_size = None;
     raw.storage.raw = Some(DiskSpace::from_gigabytes(32_000));
-    assert_eq!(
-        first_pool(&raw).usable(0),
-        first_pool(&with_drive_size).usable(0)
-    );
+    assert_eq!(first_pool(&raw).usable(0), first_pool(&with_drive_size).usable(0));
     // Without a drive count, the minimum of four is assumed, so each host reserves 8 of its 32 TB.
     raw.storage.drives = None;
     let expected = Some(DiskSpace::from_gigabytes(32_000));
     assert_eq!(first_pool(&raw).usable(0), expected);
     let single_drive = storage_plan(kind, Protection::ThreeCopies, 4, (1, 32_000));
-    assert_eq!(
-        first_pool(&single_drive).usable(0),
-        Some(DiskSpace::default())
-    );
+    assert_eq!(first_pool(&single_drive).usable(0), Some(DiskSpace::default()));
 }

@@ -46,16 +46,10 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
     let environment = Environment::from_plan(&plan);
     let (platform, storage) = (environment.platform, &environment.storage);
     let name = platform.name;
-    let mut inputs = vec![entered_or_assumed(
-        "Platform",
-        name,
-        request.platform.is_some(),
-    )];
+    let mut inputs = vec![entered_or_assumed("Platform", name, request.platform.is_some())];
     if estimate.main.times.live.is_some() || request.disk.is_some() {
         inputs.extend(network_assumptions(&environment));
-        let scan = platform
-            .downtime_per_tib
-            .with(estimate.main.inputs.dirty_scan);
+        let scan = platform.downtime_per_tib.with(estimate.main.inputs.dirty_scan);
         inputs.push(assumption("Dirty page scan", Setting::from(scan).map(time)));
     }
     let disks = match (request.disk, request.replicated) {
@@ -83,16 +77,8 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
         assumption("Storage write rate", storage.write),
         assumption("Storage read rate", storage.read),
         assumption("Quick migration saves", state),
-        entered_or_assumed(
-            "Hosts in the cluster",
-            &plan.host_count().to_string(),
-            false,
-        ),
-        Assumption {
-            name: "Failure detection",
-            value: detection,
-            origin: "calculated",
-        },
+        entered_or_assumed("Hosts in the cluster", &plan.host_count().to_string(), false),
+        Assumption { name: "Failure detection", value: detection, origin: "calculated" },
         assumption("Restart delay", Setting::from(START_UP).map(time)),
         entered_or_assumed("Other migrations and restarts", "none", false),
     ]);
@@ -125,10 +111,7 @@ fn network_assumptions(environment: &Environment) -> Vec<Assumption> {
         assumption("Links", network.links),
         assumption("Share for migration", network.share),
         assumption("MTU", network.mtu.map(|mtu| format!("{mtu} bytes"))),
-        assumption(
-            "Transport",
-            network.transport.map(|transport| transport.word().label),
-        ),
+        assumption("Transport", network.transport.map(|transport| transport.word().label)),
         assumption("Connections", streams),
         assumption("Limit of one connection", stream_limit),
         assumption("Bandwidth cap", cap),
@@ -152,9 +135,7 @@ pub(super) fn workload_table(estimate: &Estimate) -> Table {
     let platform = request.plan().platform;
     let input = |name, is_entered: bool, value: &dyn Fn(&Scenario) -> String| {
         let suffix = if is_entered { " (entered)" } else { "" };
-        row(estimate, name, |scenario| {
-            Cell::from(value(scenario) + suffix)
-        })
+        row(estimate, name, |scenario| Cell::from(value(scenario) + suffix))
     };
     let mut rows = vec![
         input(

@@ -27,30 +27,17 @@ pub fn summary(estimate: &Estimate) -> TextSection {
     let mut blocks = vec![Block::Table(method_table(estimate))];
     if main.times.live.is_some() {
         blocks.push(Block::Table(link_speed_table(main)));
-        let notes: Vec<String> = memory_note(estimate)
-            .into_iter()
-            .chain(plateau_note(estimate))
-            .collect();
+        let notes: Vec<String> =
+            memory_note(estimate).into_iter().chain(plateau_note(estimate)).collect();
         blocks.extend((!notes.is_empty()).then(|| Block::Note(notes.join(" "))));
     }
-    TextSection {
-        headline: sentences.join(" "),
-        blocks,
-    }
+    TextSection { headline: sentences.join(" "), blocks }
 }
 
 /// The answer, followed by other workloads, remedies and all assumptions.
 pub fn describe(estimate: &Estimate) -> TextSection {
-    let TextSection {
-        headline,
-        mut blocks,
-    } = summary(estimate);
-    blocks.extend(
-        remedies::required_links(estimate)
-            .into_iter()
-            .skip(1)
-            .map(Block::Note),
-    );
+    let TextSection { headline, mut blocks } = summary(estimate);
+    blocks.extend(remedies::required_links(estimate).into_iter().skip(1).map(Block::Note));
     if estimate.idle_and_busy.is_some() {
         blocks.push(Block::Table(times_table(estimate)));
     }
@@ -64,11 +51,7 @@ pub fn describe(estimate: &Estimate) -> TextSection {
     blocks.push(Block::Table(assumptions::workload_table(estimate)));
     let rows = assumptions(estimate).into_iter();
     let rows = rows.map(|assumption| {
-        vec![
-            assumption.name.to_owned(),
-            assumption.value,
-            assumption.origin.to_owned(),
-        ]
+        vec![assumption.name.to_owned(), assumption.value, assumption.origin.to_owned()]
     });
     let headers = ["Input", "Value", "Origin"];
     blocks.push(Block::Table(Table::new("Other assumptions", headers, rows)));
@@ -120,27 +103,13 @@ fn method_table(estimate: &Estimate) -> Table {
         live_cell(main, main.finishing, |live| live.downtime),
         live_cell(main, main.finishing, |live| live.total),
     ]];
-    if let Some(quick) = main
-        .ranges
-        .quick
-        .filter(|_| plan.platform.is_windows() || main.finishing.is_none())
+    if let Some(quick) =
+        main.ranges.quick.filter(|_| plan.platform.is_windows() || main.finishing.is_none())
     {
-        rows.push(vec![
-            Cell::from(saved_move_name(&plan)),
-            cell(&quick),
-            Cell::from(""),
-        ]);
+        rows.push(vec![Cell::from(saved_move_name(&plan)), cell(&quick), Cell::from("")]);
     }
-    rows.push(vec![
-        Cell::from("Host failure"),
-        failure_cell(main),
-        Cell::from(""),
-    ]);
-    Table::new(
-        main_inputs(estimate),
-        ["Event", "Downtime", "Total time"],
-        rows,
-    )
+    rows.push(vec![Cell::from("Host failure"), failure_cell(main), Cell::from("")]);
+    Table::new(main_inputs(estimate), ["Event", "Downtime", "Total time"], rows)
 }
 
 fn failure_cell(scenario: &Scenario) -> Cell {
@@ -158,14 +127,10 @@ fn memory_note(estimate: &Estimate) -> Option<String> {
         main.inputs.in_use
     );
     if let Some([idle, _]) = &estimate.idle_and_busy
-        && let Some(live) = idle
-            .finishing
-            .filter(|_| idle.inputs.in_use.times(2) < main.inputs.in_use)
+        && let Some(live) =
+            idle.finishing.filter(|_| idle.inputs.in_use.times(2) < main.inputs.in_use)
     {
-        text += &format!(
-            " A freshly booted guest takes about {}.",
-            time(live.total.likely)
-        );
+        text += &format!(" A freshly booted guest takes about {}.", time(live.total.likely));
     }
     Some(text)
 }
@@ -176,11 +141,7 @@ fn scenario_table(estimate: &Estimate, caption: &str, first_header: &str, rows: 
     let labels = labels.map(|scenario| label(estimate, scenario));
     Table {
         caption: caption.to_owned(),
-        heads: [first_header]
-            .into_iter()
-            .chain(labels)
-            .map(Into::into)
-            .collect(),
+        heads: [first_header].into_iter().chain(labels).map(Into::into).collect(),
         rows,
     }
 }
@@ -206,9 +167,7 @@ fn live_cell(
 
 fn times_table(estimate: &Estimate) -> Table {
     let live = |name, range: fn(MigrationRanges) -> Range| {
-        row(estimate, name, |scenario| {
-            live_cell(scenario, scenario.finishing, range)
-        })
+        row(estimate, name, |scenario| live_cell(scenario, scenario.finishing, range))
     };
     let rows = vec![
         live("Live migration pause", |live| live.downtime),
@@ -230,11 +189,7 @@ fn link_speed_table(scenario: &Scenario) -> Table {
         };
         vec![link.speed.to_string(), pause, total]
     });
-    Table::new(
-        "Live migration by link speed",
-        ["Link", "Pause", "Total time"],
-        rows,
-    )
+    Table::new("Live migration by link speed", ["Link", "Pause", "Total time"], rows)
 }
 
 /// Explains why the fastest links give the same likely time.

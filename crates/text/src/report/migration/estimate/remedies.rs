@@ -15,19 +15,14 @@ use crate::units::{duration, significant};
 /// first. Empty if no limit was requested.
 pub(super) fn required_links(estimate: &Estimate) -> Vec<String> {
     let request = &estimate.request;
-    let limits = [
-        (request.max_downtime, "of downtime"),
-        (request.max_duration, "in total"),
-    ];
+    let limits = [(request.max_downtime, "of downtime"), (request.max_duration, "in total")];
     let limits = limits.map(|(max, label)| Some(format!("{} {label}", duration(max?))));
     let limits = limits.into_iter().flatten().collect::<Vec<_>>();
     let goal = format!("at most {}", limits.join(" and "));
     let others = estimate.idle_and_busy.iter().flatten();
     let scenarios = [&estimate.main].into_iter().chain(others);
     let describe = |scenario: &Scenario| {
-        let required = scenario
-            .required_link
-            .filter(|_| scenario.times.live.is_some())?;
+        let required = scenario.required_link.filter(|_| scenario.times.live.is_some())?;
         Some(required_link(subject(estimate, scenario), &goal, &required))
     };
     scenarios.filter_map(describe).collect()
@@ -105,14 +100,12 @@ pub(super) fn convergence(estimate: &Estimate, scenario: &Scenario) -> Vec<Block
 fn change(change: &Change) -> Vec<String> {
     let (name, value) = match *change {
         Change::FasterLinks(speed) => ("Use faster links", format!("at least {speed}")),
-        Change::LongerDowntime(limit) => (
-            "Raise the downtime limit",
-            format!("to {}", duration(limit)),
-        ),
-        Change::Compression(ratio) => (
-            "Compress memory",
-            format!("at least {}:1", significant(ratio.factor())),
-        ),
+        Change::LongerDowntime(limit) => {
+            ("Raise the downtime limit", format!("to {}", duration(limit)))
+        }
+        Change::Compression(ratio) => {
+            ("Compress memory", format!("at least {}:1", significant(ratio.factor())))
+        }
         Change::SlowerGuest(share) => ("Reduce the dirty rate", format!("to {share} of its value")),
         Change::PostCopy { downtime, at_risk } => (
             "Use post-copy",
