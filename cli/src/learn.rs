@@ -43,7 +43,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         clusters::find(std::slice::from_ref(&arguments.plan), None, &arguments.overrides)?
     else {
         return Err(Message::error(
-            "The inventory has several clusters. Save one with “headroom export plan --cluster NAME” first.",
+            "The inventory has several clusters. Save one with “headroom export plan --cluster \
+             NAME” first.",
         )
         .into());
     };

@@ -19,8 +19,9 @@ pub fn require_target(target: &str) -> TaskResult {
     }
     process::run(program("rustup").args(["target", "add", target])).map_err(|failure| {
         Failure::new(format!(
-            "the Rust target {target} is missing and could not be added: {failure} \
-             Install it with rustup, or with your distribution's package of the Rust standard library for it."
+            "the Rust target {target} is missing and could not be added: {failure} Install it \
+             with rustup, or with your distribution's package of the Rust standard library for \
+             it."
         ))
     })
 }

@@ -136,8 +136,8 @@ fn summary_messages(
     if !unassessed.is_empty() {
         let (count, names) = (unassessed.len(), unassessed.join(", "));
         messages.push(Message::error(format!(
-            "{count} of {cluster_count} clusters could not be assessed ({names}). Fix their errors, or \
-             select another cluster with --cluster."
+            "{count} of {cluster_count} clusters could not be assessed ({names}). Fix their \
+             errors, or select another cluster with --cluster."
         )));
     }
     messages

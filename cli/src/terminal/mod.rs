@@ -24,8 +24,8 @@ pub fn print(mut answer: Answer) -> ExitCode {
             None => file,
             Some(replaced) => {
                 answer.messages.push(Message::warning(
-                    "Control characters or direction marks in the output were replaced with “\u{fffd}”. \
-                     Check the affected names before you use it.",
+                    "Control characters or direction marks in the output were replaced with \
+                     “\u{fffd}”. Check the affected names before you use it.",
                 ));
                 replaced
             }

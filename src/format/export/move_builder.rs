@@ -131,8 +131,8 @@ impl<'a> MoveBuilder<'a> {
             (_, MigrationMethod::StopAndCopy) => match Method::new(Mode::Quick, tool) {
                 Method::Paused => Method::Paused,
                 _ => Method::Refused(
-                    "The plan specifies stop-and-copy, for which this platform has no command. Clear \
-                     the migration method, then export the script again."
+                    "The plan specifies stop-and-copy, for which this platform has no command. \
+                     Clear the migration method, then export the script again."
                         .to_owned(),
                 ),
             },

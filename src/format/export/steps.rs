@@ -79,8 +79,8 @@ fn empty_runbook(plan: &Plan, sentences: impl Iterator<Item = String>) -> Runboo
     let assumption = (timeout::restarts_vm(plan) && speed.is_default()).then(|| {
         format!(
             "The times assume a migration network of {}. If yours is slower, set \
-             network.linkGigabitsPerSecond and export again. Pacemaker restarts a VM whose migration \
-             times out.",
+             network.linkGigabitsPerSecond and export again. Pacemaker restarts a VM whose \
+             migration times out.",
             speed.value
         )
     });

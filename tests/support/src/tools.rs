@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::panic::Location;
 use std::path::PathBuf;
 
-/// The path of a program on the `NETWORK_SECTION` or in `/usr/sbin`, where Debian installs Pacemaker's tools.
+/// The path of a program on the `PATH` or in `/usr/sbin`, where Debian installs Pacemaker's tools.
 pub fn find_tool(name: &str) -> Option<PathBuf> {
     let path = env::var_os("PATH").unwrap_or_default();
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);

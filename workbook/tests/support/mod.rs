@@ -23,7 +23,11 @@ pub fn workbook_parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
     )];
     parts.push(part(
         "_rels/.rels",
-        "<Relationships xmlns=\"http://schemas.openxmlformats.org/package/2006/relationships\"><Relationship Id=\"rId1\" Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument\" Target=\"xl/workbook.xml\"/></Relationships>",
+        "<Relationships \
+         xmlns=\"http://schemas.openxmlformats.org/package/2006/relationships\"><Relationship \
+         Id=\"rId1\" \
+         Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument\" \
+         Target=\"xl/workbook.xml\"/></Relationships>",
     ));
     let (mut sheet_elements, mut relations) = (String::new(), String::new());
     for (number, (name, rows)) in (1..).zip(sheets) {

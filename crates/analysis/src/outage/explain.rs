@@ -25,9 +25,11 @@ pub fn unplanned(plan: &Plan, group: usize) -> Option<Explanation> {
     Some(Explanation {
         title: "Outage after a host failure".to_owned(),
         result: duration(outage.total()),
-        formula: "heartbeat timeout + resiliency period + decision + fencing + start-up + boot".to_owned(),
+        formula: "heartbeat timeout + resiliency period + decision + fencing + start-up + boot"
+            .to_owned(),
         inputs,
-        source: "sum of the steps of a restart; the restart queue and simultaneous boots are not counted"
+        source: "sum of the steps of a restart; the restart queue and simultaneous boots are not \
+                 counted"
             .to_owned(),
     })
 }

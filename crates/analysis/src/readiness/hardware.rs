@@ -27,7 +27,8 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Hosts have ECC memory and report its errors",
         "A memory error can crash a host or silently corrupt a VM's data.",
-        "Drain a host before you replace its memory. Use ECC memory, monitor hardware errors (WHEA, mcelog), and enable page retirement.",
+        "Drain a host before you replace its memory. Use ECC memory, monitor hardware errors \
+         (WHEA, mcelog), and enable page retirement.",
         "Microsoft, Hyper-V best practices: use RAM that provides error correction",
     ),
     check(
@@ -43,17 +44,22 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "All CPUs have the same vendor, and the same generation or compatibility mode",
         "Live migration needs compatible CPUs. Restarts do not.",
-        "Each VM must be shut down for this change. Enable processor compatibility mode before adding hosts of another generation. Use a separate cluster for each CPU vendor.",
+        "Each VM must be shut down for this change. Enable processor compatibility mode before \
+         adding hosts of another generation. Use a separate cluster for each CPU vendor.",
         "Microsoft, dynamic processor compatibility mode",
     )
-    .non_windows_remedy("Running VMs may have to be shut down for this change. Use EVC or a common CPU type before adding hosts of another generation. Use a separate cluster for each CPU vendor.")
+    .non_windows_remedy(
+        "Running VMs may have to be shut down for this change. Use EVC or a common CPU type \
+         before adding hosts of another generation. Use a separate cluster for each CPU vendor.",
+    )
     .evaluated_by(check_cpu_compatibility),
     check(
         "H4",
         Advice,
         "Every VM fits into one NUMA node of the smallest host",
         "A VM that spans NUMA nodes has slower memory access.",
-        "Shrinking a VM usually needs a restart. Make the VM smaller, or keep it on larger hosts.",
+        "Shrinking a VM usually needs a restart. Make the VM smaller, or keep it on larger \
+         hosts.",
         "xen-api pull request 6763: about 20% lower memory latency within a node",
     )
     .evaluated_by(check_numa_fit),
@@ -61,8 +67,10 @@ pub(super) const CHECKS: &[Check] = &[
         "H5",
         Error,
         "CPUs support SLAT (Intel EPT or AMD RVI)",
-        "Hyper-V requires SLAT since Windows Server 2016. Without it, the hypervisor translates guest addresses in software.",
-        "A firmware change needs a reboot, so drain the host first. Check the CPU's data sheet, and enable the feature in the firmware.",
+        "Hyper-V requires SLAT since Windows Server 2016. Without it, the hypervisor translates \
+         guest addresses in software.",
+        "A firmware change needs a reboot, so drain the host first. Check the CPU's data sheet, \
+         and enable the feature in the firmware.",
         "Microsoft, system requirements for Hyper-V on Windows Server",
     ),
     check(
@@ -70,7 +78,8 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "All hosts have the same number of GPU partitions, with enough spare",
         "A VM with a GPU partition restarts only on a host that has one free.",
-        "Repartitioning a GPU needs a shutdown of its VMs. Give all hosts the same GPU and partitioning. Keep as many partitions free as the busiest host uses.",
+        "Repartitioning a GPU needs a shutdown of its VMs. Give all hosts the same GPU and \
+         partitioning. Keep as many partitions free as the busiest host uses.",
         "Microsoft, GPU partitioning: the same GPU and partition count in all hosts",
     )
     .evaluated_by(check_gpu_partitions),

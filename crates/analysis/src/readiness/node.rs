@@ -53,7 +53,8 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "A cluster with an even number of votes has a witness",
         "If the cluster splits into equal halves, neither has quorum and all VMs stop.",
-        "Add a file share, shared disk or cloud witness. A cloud witness needs Windows Server 2016 or later.",
+        "Add a file share, shared disk or cloud witness. A cloud witness needs Windows Server \
+         2016 or later.",
         "Microsoft, manage cluster quorum",
     )
     .non_windows_remedy("Add a quorum device on a separate machine.")
@@ -63,10 +64,15 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "Every VM can be live migrated",
         "VMs that cannot be live migrated are interrupted whenever their host is patched.",
-        "Removing a device usually needs a shutdown of its VM. Raise low priorities, remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth. Live migration needs Windows Server 2008 R2 or later.",
+        "Removing a device usually needs a shutdown of its VM. Raise low priorities, remove \
+         host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more \
+         bandwidth. Live migration needs Windows Server 2008 R2 or later.",
         "Headroom's migration model",
     )
-    .non_windows_remedy("Removing a device usually needs a shutdown of its VM. Remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.")
+    .non_windows_remedy(
+        "Removing a device usually needs a shutdown of its VM. Remove host-bound devices, or \
+         free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.",
+    )
     .evaluated_by(check_live_migration),
     check(
         "N5",
@@ -82,7 +88,8 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "All hosts have the same patches and drivers",
         "A VM may fail to start on another host, and cluster validation fails.",
-        "Updates can reboot a host, so drain each host first. Update all hosts in the same maintenance window.",
+        "Updates can reboot a host, so drain each host first. Update all hosts in the same \
+         maintenance window.",
         "Microsoft, Test-Cluster: validate software update levels",
     ),
     check(
@@ -90,7 +97,8 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "Hosts run only the hypervisor",
         "Additional software needs patching and can take memory from VMs.",
-        "Drain a host before you reinstall it. Install Server Core, and manage the hosts remotely.",
+        "Drain a host before you reinstall it. Install Server Core, and manage the hosts \
+         remotely.",
         "Microsoft, Hyper-V best practices: Hyper-V should be the only enabled role",
     )
     .non_windows_remedy("Run other software in VMs, and manage the hosts remotely."),
@@ -107,8 +115,10 @@ pub(super) const CHECKS: &[Check] = &[
         "N9",
         Warning,
         "There are enough drive letters for all VMs",
-        "If each VM's volume needs its own drive letter, no VM can be added once the letters run out.",
-        "Changing a volume's path needs a shutdown of its VMs. Use mount points, or Cluster Shared Volumes on Windows Server 2008 R2 and later.",
+        "If each VM's volume needs its own drive letter, no VM can be added once the letters run \
+         out.",
+        "Changing a volume's path needs a shutdown of its VMs. Use mount points, or Cluster \
+         Shared Volumes on Windows Server 2008 R2 and later.",
         "Windows: 26 letters without A, B, C, an optical drive and the witness disk",
     )
     .evaluated_by(check_drive_letters),

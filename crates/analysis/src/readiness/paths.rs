@@ -30,17 +30,23 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Every host network has two ports on two switches",
         "One failed cable, port or switch can isolate a healthy host.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Team ports from two adapters, one to each switch. Use Switch Embedded Teaming (2016 and later), LBFO (2012 and later) or the adapter vendor's teaming.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Team \
+         ports from two adapters, one to each switch. Use Switch Embedded Teaming (2016 and \
+         later), LBFO (2012 and later) or the adapter vendor's teaming.",
         "Microsoft, Hyper-V best practices: more than one network adapter",
     )
-    .non_windows_remedy("This change can disconnect a host and restart its VMs, so drain the host first. Bond ports from two adapters, one to each switch.")
+    .non_windows_remedy(
+        "This change can disconnect a host and restart its VMs, so drain the host first. Bond \
+         ports from two adapters, one to each switch.",
+    )
     .evaluated_by(check_port_redundancy),
     check(
         "P2",
         Warning,
         "Management, heartbeat, migration, storage and VM traffic are separated",
         "A migration that saturates a shared link can delay heartbeats and get a host evicted.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Give each role dedicated ports, or a bandwidth reservation on the team.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Give \
+         each role dedicated ports, or a bandwidth reservation on the team.",
         "Microsoft, host networks of Azure Local",
     )
     .evaluated_by(check_traffic_separation),
@@ -49,7 +55,9 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Storage has two paths (MPIO, two fabrics)",
         "A single adapter or fabric is a single point of failure, even with redundant storage.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Use MPIO instead of teaming for iSCSI and Fibre Channel, including in guests that connect directly.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use \
+         MPIO instead of teaming for iSCSI and Fibre Channel, including in guests that connect \
+         directly.",
         "Microsoft, iSCSI and MPIO for failover clusters",
     )
     .evaluated_by(check_multipath),
@@ -67,10 +75,16 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "The hyperconverged storage network is fast enough and redundant",
         "Every write waits for other hosts.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Use two ports of at least 10 Gbit/s. Storage Spaces Direct on four or more hosts needs 25 Gbit/s with RDMA.",
-        "Microsoft, Storage Spaces Direct hardware requirements; Ceph and vSAN, hardware recommendations",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use two \
+         ports of at least 10 Gbit/s. Storage Spaces Direct on four or more hosts needs 25 Gbit/s \
+         with RDMA.",
+        "Microsoft, Storage Spaces Direct hardware requirements; Ceph and vSAN, hardware \
+         recommendations",
     )
-    .non_windows_remedy("This change can disconnect a host and restart its VMs, so drain the host first. Use two ports of at least 10 Gbit/s, or 25 Gbit/s with flash drives.")
+    .non_windows_remedy(
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use two \
+         ports of at least 10 Gbit/s, or 25 Gbit/s with flash drives.",
+    )
     .evaluated_by(check_storage_network),
     check(
         "P6",
@@ -86,7 +100,8 @@ pub(super) const CHECKS: &[Check] = &[
         Advice,
         "Jumbo frames, if used, work on every switch and adapter",
         "A switch without jumbo frames drops only large packets, so the fault is easy to miss.",
-        "Ping between each pair of hosts with an 8,972-byte payload and the don't-fragment flag set.",
+        "Ping between each pair of hosts with an 8,972-byte payload and the don't-fragment flag \
+         set.",
         "general practice, not a vendor requirement",
     ),
     check(
@@ -94,16 +109,21 @@ pub(super) const CHECKS: &[Check] = &[
         Advice,
         "Storage and migration traffic uses several ports (such as SMB Multichannel)",
         "A single port limits throughput, and its failure restarts the transfer.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Give SMB identical ports in separate subnets, and check that all of them have traffic.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Give \
+         SMB identical ports in separate subnets, and check that all of them have traffic.",
         "Microsoft, SMB Multichannel",
     )
-    .non_windows_remedy("This change can disconnect a host and restart its VMs, so drain the host first. Give storage and migrations several ports, and check that all of them have traffic."),
+    .non_windows_remedy(
+        "This change can disconnect a host and restart its VMs, so drain the host first. Give \
+         storage and migrations several ports, and check that all of them have traffic.",
+    ),
     check(
         "P9",
         Advice,
         "SR-IOV VMs team two virtual NICs on different adapters",
         "SR-IOV bypasses the host's virtual switch and its team.",
-        "This change interrupts the VM's network and may need a restart. Add a second virtual NIC on another adapter, and team both in the guest.",
+        "This change interrupts the VM's network and may need a restart. Add a second virtual \
+         NIC on another adapter, and team both in the guest.",
         "Microsoft, NIC teaming in virtual machines",
     )
     .evaluated_by(check_sr_iov_teaming),
@@ -111,8 +131,10 @@ pub(super) const CHECKS: &[Check] = &[
         "P10",
         Error,
         "The NIC teaming mode supports its traffic",
-        "Windows Server 2022 and later do not support a virtual switch on an LBFO team. RDMA and SR-IOV bypass such a team and fail with their port.",
-        "This change can disconnect a host and restart its VMs, so drain the host first. Use Switch Embedded Teaming for VM traffic, with up to eight identical ports.",
+        "Windows Server 2022 and later do not support a virtual switch on an LBFO team. RDMA and \
+         SR-IOV bypass such a team and fail with their port.",
+        "This change can disconnect a host and restart its VMs, so drain the host first. Use \
+         Switch Embedded Teaming for VM traffic, with up to eight identical ports.",
         "Microsoft, Convert-LBFO2SET and NIC teaming compatibility",
     )
     .evaluated_by(check_teaming),

@@ -28,7 +28,8 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "Redundant VMs have an anti-affinity rule",
         "Two nodes of a service on the same host fail together.",
-        "A new rule can migrate VMs that share a host, or stop one that has no other host. Move the VMs to separate hosts first, then put them in an anti-affinity group.",
+        "A new rule can migrate VMs that share a host, or stop one that has no other host. Move \
+         the VMs to separate hosts first, then put them in an anti-affinity group.",
         "Microsoft, guest clustering: anti-affinity of the nodes",
     )
     .evaluated_by(check_anti_affinity),
@@ -36,18 +37,25 @@ pub(super) const CHECKS: &[Check] = &[
         "S2",
         Error,
         "Guest clusters use a supported type of shared disk",
-        "A pass-through disk binds a node to its host, and some disk types prevent backups and migration.",
-        "Changing the disk type interrupts the guest cluster. Use a VHD set (2016), a shared VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only the last three work.",
+        "A pass-through disk binds a node to its host, and some disk types prevent backups and \
+         migration.",
+        "Changing the disk type interrupts the guest cluster. Use a VHD set (2016), a shared \
+         VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only \
+         the last three work.",
         "Microsoft, guest clusters and their storage",
     )
-    .non_windows_remedy("Changing the disk type interrupts the guest cluster. Use a multi-writer virtual disk, iSCSI or a file share.")
+    .non_windows_remedy(
+        "Changing the disk type interrupts the guest cluster. Use a multi-writer virtual disk, \
+         iSCSI or a file share.",
+    )
     .evaluated_by(check_shared_disks),
     check(
         "S3",
         Warning,
         "Monitoring detects hung applications",
         "HA restarts failed VMs, but not an application that stops responding.",
-        "Adding a watchdog device needs a restart of the VM. Enable application monitoring or a watchdog for important services.",
+        "Adding a watchdog device needs a restart of the VM. Enable application monitoring or a \
+         watchdog for important services.",
         "Microsoft, VM monitoring in failover clusters",
     )
     .evaluated_by(check_monitoring),
@@ -55,7 +63,8 @@ pub(super) const CHECKS: &[Check] = &[
         "S4",
         Error,
         "A domain controller and DNS are available while the cluster is down",
-        "If the hosts need these services to start, the cluster cannot recover from a full outage.",
+        "If the hosts need these services to start, the cluster cannot recover from a full \
+         outage.",
         "Run one of each outside the cluster, or where it can start without the cluster.",
         "assumption: a common problem after power outages",
     ),
@@ -67,14 +76,18 @@ pub(super) const CHECKS: &[Check] = &[
         "Use Network Load Balancing, but not on the nodes of a failover cluster.",
         "Microsoft, network load balancing",
     )
-    .non_windows_remedy("Use a dedicated or in-guest load balancer, but not on the nodes of a failover cluster.")
+    .non_windows_remedy(
+        "Use a dedicated or in-guest load balancer, but not on the nodes of a failover cluster.",
+    )
     .evaluated_by(check_load_balancing),
     check(
         "S6",
         Warning,
         "No guest cluster depends on a physical server",
-        "A cluster that mixes VMs and physical servers has different drivers and adapters, and suits only testing.",
-        "The server is down during its conversion. Convert the physical server to a VM in another cluster.",
+        "A cluster that mixes VMs and physical servers has different drivers and adapters, and \
+         suits only testing.",
+        "The server is down during its conversion. Convert the physical server to a VM in \
+         another cluster.",
         "assumption: common advice about mixed clusters",
     )
     .evaluated_by(check_physical_nodes),
@@ -83,7 +96,8 @@ pub(super) const CHECKS: &[Check] = &[
         Error,
         "A guest cluster with an even number of nodes has a witness",
         "If half of its nodes fail, the others may lose quorum and stop.",
-        "Add a witness that is independent of the nodes, such as a file share or a cloud witness (Windows Server 2016 and later).",
+        "Add a witness that is independent of the nodes, such as a file share or a cloud witness \
+         (Windows Server 2016 and later).",
         "Microsoft, manage cluster quorum",
     )
     .evaluated_by(check_guest_witness),

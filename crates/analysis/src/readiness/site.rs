@@ -43,7 +43,8 @@ pub(super) const CHECKS: &[Check] = &[
         "L3",
         Error,
         "The witness is at a third site",
-        "Without a witness, a split between two sites can stop all VMs. If the witness fails with one site, the other loses quorum too.",
+        "Without a witness, a split between two sites can stop all VMs. If the witness fails \
+         with one site, the other loses quorum too.",
         "Use a file share at a third site, or a cloud witness on Windows Server 2016 and later.",
         "Microsoft, manage cluster quorum: sites with automatic failover",
     )
@@ -54,28 +55,38 @@ pub(super) const CHECKS: &[Check] = &[
         Warning,
         "The recovery point objective (RPO) is defined, and replication meets it",
         "With replication every 15 minutes, up to 30 minutes of data can be lost.",
-        "Choose an interval that meets the RPO (30 s, 5 min or 15 min), and a link that keeps up with the changes.",
+        "Choose an interval that meets the RPO (30 s, 5 min or 15 min), and a link that keeps up \
+         with the changes.",
         "Microsoft, Hyper-V Replica: intervals",
     )
-    .non_windows_remedy("Choose an interval that meets the RPO, and a link that keeps up with the changes.")
+    .non_windows_remedy(
+        "Choose an interval that meets the RPO, and a link that keeps up with the changes.",
+    )
     .evaluated_by(check_replication),
     check(
         "L5",
         Advice,
         "On-call staff have practiced a site failover",
         "A site failover is manual, and may fall to someone who has never done it.",
-        "A planned failover shuts the VMs down. Run one every six months, in a maintenance window.",
+        "A planned failover shuts the VMs down. Run one every six months, in a maintenance \
+         window.",
         "Microsoft, Hyper-V Replica: planned failover every six months",
     ),
     check(
         "L6",
         Error,
         "Stretched storage is mirrored over a link with enough bandwidth and low latency",
-        "An unmirrored volume fails with its site. A mirrored one waits for the link on every write.",
-        "Use array mirroring or Storage Replica over two links with a round trip of at most 5 ms (1 ms for Storage Spaces Direct).",
-        "Microsoft, Storage Replica, and campus clusters with Storage Spaces Direct; VMware, stretched vSAN clusters",
+        "An unmirrored volume fails with its site. A mirrored one waits for the link on every \
+         write.",
+        "Use array mirroring or Storage Replica over two links with a round trip of at most 5 ms \
+         (1 ms for Storage Spaces Direct).",
+        "Microsoft, Storage Replica, and campus clusters with Storage Spaces Direct; VMware, \
+         stretched vSAN clusters",
     )
-    .non_windows_remedy("Use array mirroring or stretched storage over two links with a round trip of at most 5 ms. vSAN needs 10 Gbit/s.")
+    .non_windows_remedy(
+        "Use array mirroring or stretched storage over two links with a round trip of at most 5 \
+         ms. vSAN needs 10 Gbit/s.",
+    )
     .evaluated_by(check_mirroring),
 ];
 

@@ -38,8 +38,9 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
     let domains = unit.filter(|unit| *unit != FailureUnit::Host).map(|unit| {
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
         format!(
-            "The target of surviving a {noun} failure is dropped, because this sizing covers only host failures. \
-             With two {noun}s, each needs at least the hosts of a sizing that tolerates no failure."
+            "The target of surviving a {noun} failure is dropped, because this sizing covers \
+             only host failures. With two {noun}s, each needs at least the hosts of a sizing that \
+             tolerates no failure."
         )
     });
     let gpus = running_vms(sources, |vm| vm.gpu_parts > 0)

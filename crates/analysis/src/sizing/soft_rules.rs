@@ -55,9 +55,19 @@ pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
         (!names.is_empty()).then(|| list(names, MAX_NAMED_RULES))
     };
     let notes = [
-        Some("Pacemaker's restarts cannot be confirmed with soft rules. If you keep them, test the cluster with crm_simulate.".to_owned()),
-        rule_names(RuleKind::AntiAffinity).map(|names| format!("This option makes anti-affinity mandatory for up to {MAX_SOFT_RULE_HOSTS} VMs per rule, and omits it for any others, in {names}.")),
-        rule_names(RuleKind::Affinity).map(|names| format!("This option omits the soft affinity of {names}.")),
+        Some(
+            "Pacemaker's restarts cannot be confirmed with soft rules. If you keep them, test \
+             the cluster with crm_simulate."
+                .to_owned(),
+        ),
+        rule_names(RuleKind::AntiAffinity).map(|names| {
+            format!(
+                "This option makes anti-affinity mandatory for up to {MAX_SOFT_RULE_HOSTS} VMs \
+                 per rule, and omits it for any others, in {names}."
+            )
+        }),
+        rule_names(RuleKind::Affinity)
+            .map(|names| format!("This option omits the soft affinity of {names}.")),
     ];
     notes.into_iter().flatten().collect()
 }

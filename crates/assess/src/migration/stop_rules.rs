@@ -105,7 +105,8 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
             "Hyper-V 2012 R2 and later",
             Rounds,
             with_max_rounds(5, downtime_limit(500)),
-            "Savill, Mastering Windows Server 2016 Hyper-V: 5 passes; the 0.5 s downtime limit is an assumption",
+            "Savill, Mastering Windows Server 2016 Hyper-V: 5 passes; the 0.5 s downtime limit \
+             is an assumption",
         )
     },
     KnownRule {
@@ -126,10 +127,7 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
     known_rule(
         "Xen, old toolstack",
         Rounds,
-        StopRule {
-            sent_times_memory: Some(3),
-            ..with_max_rounds(29, FEW_PAGES)
-        },
+        StopRule { sent_times_memory: Some(3), ..with_max_rounds(29, FEW_PAGES) },
         "xc_domain_save.c: 29 iterations, or 3 times the memory sent",
     ),
     known_rule(
@@ -145,17 +143,13 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
         throttled_downtime_limit(300),
         "QEMU 10.2.2, options.c: throttles by 20%, then 10% more each time, up to 99%",
     ),
-    known_rule(
-        "RHEL 7",
-        Windows,
-        downtime_limit(30),
-        "RHEL 7 virtualization guide, A.8: 30 ms",
-    ),
+    known_rule("RHEL 7", Windows, downtime_limit(30), "RHEL 7 virtualization guide, A.8: 30 ms"),
     known_rule(
         "Proxmox VE",
         Windows,
         throttled_downtime_limit(100),
-        "Proxmox qemu-server, QemuMigrate.pm: 100 ms, doubled every six passes; QemuMigrate/Helpers.pm: auto-converge",
+        "Proxmox qemu-server, QemuMigrate.pm: 100 ms, doubled every six passes; \
+         QemuMigrate/Helpers.pm: auto-converge",
     )
     .with_rising_limit(LimitSteps::Doubled, RaiseCondition::Passes(6)),
     known_rule(
@@ -169,9 +163,13 @@ pub static KNOWN_RULES: [KnownRule; 13] = [
         "KubeVirt",
         Windows,
         downtime_limit(300),
-        "KubeVirt VEP 248: 300 ms, completion within 150 s per GiB; VEP 291: 150 ms more every 10 s, up to 1,050 ms",
+        "KubeVirt VEP 248: 300 ms, completion within 150 s per GiB; VEP 291: 150 ms more every \
+         10 s, up to 1,050 ms",
     )
-    .with_rising_limit(LimitSteps::Listed(&[450, 600, 750, 900, 1_050]), RaiseCondition::Time(seconds(10)))
+    .with_rising_limit(
+        LimitSteps::Listed(&[450, 600, 750, 900, 1_050]),
+        RaiseCondition::Time(seconds(10)),
+    )
     .with_timeout(KUBEVIRT_TIMEOUT),
     known_rule(
         "Nova (OpenStack)",

@@ -365,8 +365,8 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
         problems.warn_input(
             code::EMPTY_CELL,
             format!(
-                "Used memory is missing for {without_usage} of the VMs, so their provisioned memory is \
-             counted."
+                "Used memory is missing for {without_usage} of the VMs, so their provisioned \
+                 memory is counted."
             ),
             "Choose provisioned memory for all VMs, or export again while the VMs are running.",
         );

@@ -108,7 +108,10 @@ impl Inventory {
         }
         self.problems.warn_input(
             code::SEVERAL_CLUSTERS,
-            format!("There is no cluster column, so the hosts of each {label} are counted as one cluster."),
+            format!(
+                "There is no cluster column, so the hosts of each {label} are counted as one \
+                 cluster."
+            ),
             "Add a “Cluster” column. For a stretched cluster, name the location column “Site”.",
         );
     }

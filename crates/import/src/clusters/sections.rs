@@ -213,7 +213,8 @@ impl Inventory {
             self.problems.warn_input(
                 code::DOUBTFUL_HOST,
                 format!(
-                    "The hosts under {table_names} run no VMs and may not be in service, but are counted."
+                    "The hosts under {table_names} run no VMs and may not be in service, but are \
+                     counted."
                 ),
                 "Remove them if they are not installed yet, or add a State column for the hosts.",
             );

@@ -359,8 +359,9 @@ fn truncation_note(inventory: &Inventory) -> Option<String> {
     let omitted_mappings = mapping_count.saturating_sub(MAX_MAPPINGS);
     (omitted_tables + omitted_mappings > 0).then(|| {
         format!(
-            "The preview omits {omitted_tables} more tables and the column mapping of {omitted_mappings} \
-             unrecognized tables. Import fewer tables at a time to see them all."
+            "The preview omits {omitted_tables} more tables and the column mapping of \
+             {omitted_mappings} unrecognized tables. Import fewer tables at a time to see them \
+             all."
         )
     })
 }

@@ -83,7 +83,8 @@ fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&Mapp
         cluster.note(
             CheckKind::Quorum,
             NoteResult::NotExported,
-            "The export does not show whether there is a quorum device. Collect the cluster with proxmox-ve.sh.",
+            "The export does not show whether there is a quorum device. Collect the cluster with \
+             proxmox-ve.sh.",
         );
     }
     cluster.report();

@@ -174,7 +174,8 @@ fn distinguishes_small_percentages_from_fractions() {
 fn joins_performance_log_of_idle_servers_with_size_table() {
     let counters = ["A", "B"].map(|server| {
         format!(
-            "\"\\\\{server}\\Processor(_Total)\\% Processor Time\",\"\\\\{server}\\Memory\\Available MBytes\""
+            "\"\\\\{server}\\Processor(_Total)\\% Processor \
+             Time\",\"\\\\{server}\\Memory\\Available MBytes\""
         )
     });
     let row = "\"12/01/2026\",\"0.4\",\"8192\",\"0.7\",\"8192\"\n";

@@ -32,7 +32,8 @@ pair,True,900000,2,\"e1, e3\"
 foreign,True,900000,2,\"e1, f1\"
 own,True,900000,1,e1",
     "VM,Raw,Disk Mode,Path,VM ID\ndb,False,persistent,[san] data.vmdk,vm-1",
-    "VM,Device Node,Connected,Starts Connected,Device Type,VM ID\ndb,CD 1,False,False,ISO [own] a.iso,vm-1",
+    "VM,Device Node,Connected,Starts Connected,Device Type,VM ID\ndb,CD 1,False,False,ISO [own] \
+     a.iso,vm-1",
     "VM,Network,Switch,Connected,VM ID\ndb,Edge,dvs,True,vm-1\ndb,Edge,vSwitch0,False,vm-1",
     "Host,Port Group,Switch,VLAN\ne1,Edge,vSwitch0,7\ne1,Pair,vSwitch0,8\ne3,Pair,vSwitch1,8",
     "Switch,Max Ports,Host members\ndvs,512,\"e3, e2, e1\"",

@@ -39,7 +39,10 @@ pub fn ambiguous_memory_warning(text: &str, owner: MemoryOwner) -> Option<String
             "" => "GiB",
             unit => unit,
         };
-        format!("The period in “{entered}” is read as a decimal point. If it separates thousands, enter {integer}{fraction} {unit}.")
+        format!(
+            "The period in “{entered}” is read as a decimal point. If it separates thousands, \
+             enter {integer}{fraction} {unit}."
+        )
     })
 }
 

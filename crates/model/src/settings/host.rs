@@ -28,9 +28,7 @@ pub static HOST: &[Field<HostGroup>] = &[
     optional!(HostGroup, reserve: "hosts[].reserveMib", "Host reserve")
         .default(|host, plan| host_reserve(plan, host).into_value()),
     optional!(HostGroup, fault_domain: "hosts[].faultDomain", "Fault domain").placeholder("none"),
-    optional!(HostGroup, site: "hosts[].site", "Site")
-        .placeholder("none")
-        .since(2),
+    optional!(HostGroup, site: "hosts[].site", "Site").placeholder("none").since(2),
     always!(HostGroup, state: "hosts[].state", "State"),
     optional!(HostGroup, drives: "hosts[].drives", "Data drives")
         .placeholder("storage default")
@@ -40,9 +38,7 @@ pub static HOST: &[Field<HostGroup>] = &[
         .placeholder("storage default")
         .min(1, code::INVALID_STORAGE_VALUE)
         .since(2),
-    optional!(HostGroup, price: "hosts[].price", "Price")
-        .placeholder("not specified")
-        .since(2),
+    optional!(HostGroup, price: "hosts[].price", "Price").placeholder("not specified").since(2),
     optional!(HostGroup, gpu_parts: "hosts[].gpuParts", "GPU partitions")
         .placeholder("none")
         .help("The partitions, vGPUs or whole GPUs available to VMs.")
@@ -57,9 +53,14 @@ pub static HOST: &[Field<HostGroup>] = &[
         .since(3),
     optional!(HostGroup, ceph_monitor: "hosts[].cephMonitor", "Ceph monitor")
         .placeholder("not specified")
-        .help("Whether each of these hosts runs a monitor. If no host specifies this, three are assumed.")
+        .help(
+            "Whether each of these hosts runs a monitor. If no host specifies this, three are \
+             assumed.",
+        )
         .since(5),
-    always!(HostGroup, failover_only: "hosts[].failoverOnly", "Dedicated failover host").help("It takes VMs only when HA restarts them.").since(5),
+    always!(HostGroup, failover_only: "hosts[].failoverOnly", "Dedicated failover host")
+        .help("It takes VMs only when HA restarts them.")
+        .since(5),
 ];
 
 /// The host reserve: the plan's, or else the memory of the hypervisor and its storage services.

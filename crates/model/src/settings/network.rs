@@ -344,7 +344,10 @@ pub static NETWORK: &[Field<Plan>] = &[
     setting!(network.method: "network.method", "Migration method")
         .report_label("Migration method")
         .section(CONVERGENCE_SECTION)
-        .help("Post-copy always converges, but the VM crashes if either host fails during the migration."),
+        .help(
+            "Post-copy always converges, but the VM crashes if either host fails during the \
+             migration.",
+        ),
     setting!(network.downtime_limit: "network.downtimeLimitMilliseconds",
         "Downtime limit in ms")
     .report_label("Downtime limit")
@@ -360,7 +363,10 @@ pub static NETWORK: &[Field<Plan>] = &[
     setting!(network.setup: "network.setupMilliseconds", "Setup time in ms")
         .report_label("Migration setup time")
         .section(SWITCHOVER_SECTION)
-        .help("The time before the memory copy starts. OpenStack takes 7 s, and Proxmox VE 4 to 9 s.")
+        .help(
+            "The time before the memory copy starts. OpenStack takes 7 s, and Proxmox VE 4 to 9 \
+             s.",
+        )
         .since(2),
     setting!(network.resume: "network.resumeMilliseconds", "Resume time in ms")
         .report_label("Resume time after migration")
@@ -374,12 +380,21 @@ pub static NETWORK: &[Field<Plan>] = &[
     .help("The time until switches forward to the new host. Measure it by counting lost pings.")
     .since(2),
     optional!(Plan, network.shortest_pause: "network.shortestPauseMilliseconds",
-        "Shortest logged pause in ms").section(SWITCHOVER_SECTION).placeholder("calculated").since(5),
-optional!(Plan, network.typical_pause: "network.typicalPauseMilliseconds",
-        "Typical logged pause in ms").section(SWITCHOVER_SECTION).placeholder("calculated").since(5),
-optional!(Plan, network.longest_pause: "network.longestPauseMilliseconds",
-        "Longest logged pause in ms").section(SWITCHOVER_SECTION).placeholder("calculated").since(5),
-setting!(network.guest_tick: "network.guestTickMilliseconds", "Guest timer tick in ms")
+        "Shortest logged pause in ms")
+    .section(SWITCHOVER_SECTION)
+    .placeholder("calculated")
+    .since(5),
+    optional!(Plan, network.typical_pause: "network.typicalPauseMilliseconds",
+        "Typical logged pause in ms")
+    .section(SWITCHOVER_SECTION)
+    .placeholder("calculated")
+    .since(5),
+    optional!(Plan, network.longest_pause: "network.longestPauseMilliseconds",
+        "Longest logged pause in ms")
+    .section(SWITCHOVER_SECTION)
+    .placeholder("calculated")
+    .since(5),
+    setting!(network.guest_tick: "network.guestTickMilliseconds", "Guest timer tick in ms")
         .report_label("Guest timer tick")
         .section(CONVERGENCE_SECTION)
         .help("Affects only throttled guests. Enter 0 for guests that are always busy.")
@@ -388,14 +403,19 @@ setting!(network.guest_tick: "network.guestTickMilliseconds", "Guest timer tick 
         .report_label("Zero page scan time")
         .unit("ns")
         .section(COMPRESSION_SECTION)
-        .help("200 with AVX2, and up to 1,000 without. Affects large VMs that use little memory. QEMU only.")
+        .help(
+            "200 with AVX2, and up to 1,000 without. Affects large VMs that use little memory. \
+             QEMU only.",
+        )
         .since(2),
     setting!(network.site_round_trip: "network.siteMilliseconds", "Round trip between sites in ms")
         .report_label("Round trip between sites")
         .none_labels("not specified", "not specified")
         .section(SITES_SECTION)
         .in_main_form()
-        .help("Each write to stretched storage waits for one round trip. It should be at most 5 ms.")
+        .help(
+            "Each write to stretched storage waits for one round trip. It should be at most 5 ms.",
+        )
         .since(2),
     setting!(network.site_speed: "network.siteGigabitsPerSecond", "Bandwidth between sites")
         .report_label("Bandwidth between sites")
@@ -407,8 +427,8 @@ setting!(network.guest_tick: "network.guestTickMilliseconds", "Guest timer tick 
     always!(Plan, network.ports: "network.ports", "Host network ports by role")
         .placeholder("not specified")
         .help(
-            "For example, “management, heartbeat: 2 x 1 Gbit/s; migration, storage, guests: 2 x 25 Gbit/s \
-             switch-embedded rdma”.",
+            "For example, “management, heartbeat: 2 x 1 Gbit/s; migration, storage, guests: 2 x \
+             25 Gbit/s switch-embedded rdma”.",
         )
         .since(2),
 ];

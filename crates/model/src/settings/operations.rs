@@ -173,7 +173,8 @@ pub static OPERATIONS: &[Field<Plan>] = &[
     setting!(operations.resiliency: "operations.resiliencyLevel", "When a host stops responding")
         .section(DETECTION_SECTION)
         .help(
-            "The cluster's ResiliencyLevel, in Windows Server 2016 and later. Sources disagree on its default.",
+            "The cluster's ResiliencyLevel, in Windows Server 2016 and later. Sources disagree \
+             on its default.",
         )
         .since(2),
     setting!(operations.resiliency_seconds: "operations.resiliencySeconds",
@@ -181,7 +182,10 @@ pub static OPERATIONS: &[Field<Plan>] = &[
     .report_label("Resiliency period")
     .section(DETECTION_SECTION)
     .unit("s")
-    .help("How long the cluster waits for an unresponsive host (ResiliencyDefaultPeriod). With 0, its VMs restart immediately.")
+    .help(
+        "How long the cluster waits for an unresponsive host (ResiliencyDefaultPeriod). With \
+           0, its VMs restart immediately.",
+    )
     .since(2),
     setting!(operations.guest_patches_per_year: "operations.guestPatchesPerYear",
         "Guest patches per year")
@@ -202,9 +206,7 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         "Load balancer detection in seconds")
     .report_label("Load balancer detection time")
     .unit("s")
-    .help(
-        "The health check interval times the failure threshold, typically 5 to 30 s.",
-    )
+    .help("The health check interval times the failure threshold, typically 5 to 30 s.")
     .since(2),
     setting!(operations.detection_seconds: "operations.detectionSeconds",
         "Measured detection time in seconds")
@@ -212,7 +214,10 @@ pub static OPERATIONS: &[Field<Plan>] = &[
     .none_labels("platform timers", "from the platform's timers")
     .null_meaning("from the platform's timers")
     .section(DETECTION_SECTION)
-    .help("The time from a host failure until its VMs begin to restart. It replaces all platform timers.")
+    .help(
+        "The time from a host failure until its VMs begin to restart. It replaces all platform \
+           timers.",
+    )
     .since(2),
     optional!(Plan, operations.window_minutes: "operations.windowMinutes", "My window in minutes")
         .placeholder("not limited")
@@ -220,5 +225,15 @@ pub static OPERATIONS: &[Field<Plan>] = &[
         .unit("min")
         .min(1, code::ZERO_OPERATIONS_VALUE)
         .since(4),
-    optional!(Plan, operations.heartbeat_seconds: "operations.heartbeatSeconds", "Heartbeat timeout in seconds").placeholder("platform default").help("Within one subnet. On Hyper-V, this is SameSubnetDelay times SameSubnetThreshold.").unit("s").since(5),
+    optional!(
+        Plan, operations.heartbeat_seconds: "operations.heartbeatSeconds",
+        "Heartbeat timeout in seconds"
+    )
+    .placeholder("platform default")
+    .help(
+        "Within one subnet. On Hyper-V, this is SameSubnetDelay times \
+                     SameSubnetThreshold.",
+    )
+    .unit("s")
+    .since(5),
 ];

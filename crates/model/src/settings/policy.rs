@@ -178,7 +178,10 @@ pub static POLICY: &[Field<Plan>] = &[
     setting!(policy.anti_affinity_is_hard: "policy.antiAffinityIsHard",
         "Anti-affinity rules are hard")
     .report_label("Anti-affinity rules")
-    .help("A hard rule applies even if a VM must stay down. A soft rule is broken if no other host is left.")
+    .help(
+        "A hard rule applies even if a VM must stay down. A soft rule is broken if no other \
+           host is left.",
+    )
     .bool_phrases("soft", "hard"),
     setting!(policy.vms_per_host: "policy.vmsPerHost", "Maximum VMs per host")
         .report_label("Maximum VMs per host")
@@ -187,28 +190,38 @@ pub static POLICY: &[Field<Plan>] = &[
     setting!(policy.failure_order: "policy.failureOrder", "Failure order")
         .report_label("Failure order")
         .help(
-            "With “One after another”, VMs restart after each failure and stay where they restarted.",
+            "With “One after another”, VMs restart after each failure and stay where they \
+             restarted.",
         ),
     setting!(policy.after_failure: "policy.afterFailure", "After a failure")
         .help("Moving running, highly available VMs can free capacity for restarts."),
     setting!(policy.failure_unit: "policy.failureUnit", "Failure unit")
         .report_label("Failure unit")
-        .help("A fault domain is a group of hosts that fail together, such as a rack or a chassis."),
+        .help(
+            "A fault domain is a group of hosts that fail together, such as a rack or a \
+               chassis.",
+        ),
     setting!(policy.shed: "policy.shed", "May stay down")
         .report_label("VMs that may stay down")
         .help("VMs of this priority may stay down, or be shut down, to free capacity for others."),
-    setting!(policy.search_budget: "policy.searchBudget", "Search budget")
-        .help("A longer search decides more cases. Short has a quarter of the normal steps, and Long has 16 times as many."),
-    setting!(policy.quorum: "policy.quorum", "Quorum")
-        .help("Dynamic quorum reassigns votes after each failure. With Majority, the votes are fixed."),
-    setting!(policy.witness: "policy.witness", "Witness").help("A witness adds a quorum vote to those of the hosts."),
+    setting!(policy.search_budget: "policy.searchBudget", "Search budget").help(
+        "A longer search decides more cases. Short has a quarter of the normal steps, and \
+               Long has 16 times as many.",
+    ),
+    setting!(policy.quorum: "policy.quorum", "Quorum").help(
+        "Dynamic quorum reassigns votes after each failure. With Majority, the votes are \
+               fixed.",
+    ),
+    setting!(policy.witness: "policy.witness", "Witness")
+        .help("A witness adds a quorum vote to those of the hosts."),
     optional!(Plan, policy.witness_place: "policy.witnessPlace", "Witness location")
         .default(|plan, _| specified(plan.policy.witness_place.as_ref()))
         .section("Quorum")
         .in_main_form()
         .report_label("Witness location")
         .help(
-            "The site, fault domain or host that it fails with. Enter “elsewhere” for an independent location.",
+            "The site, fault domain or host that it fails with. Enter “elsewhere” for an \
+             independent location.",
         )
         .none_labels("elsewhere", "elsewhere")
         .null_meaning("not specified")
@@ -217,7 +230,10 @@ pub static POLICY: &[Field<Plan>] = &[
     optional!(Plan, policy.target: "policy.targetPercent", "Memory utilization target")
         .default(|plan, _| or_none(plan.policy.target).into_value())
         .report_label("Memory utilization target")
-        .help("Headroom also reports how many failures the cluster survives with every host within this target.")
+        .help(
+            "Headroom also reports how many failures the cluster survives with every host \
+               within this target.",
+        )
         .none_labels("none", "none")
         .null_meaning("no target")
         .min(1, code::INVALID_POLICY_VALUE)
@@ -226,7 +242,10 @@ pub static POLICY: &[Field<Plan>] = &[
     optional!(Plan, policy.processor_compatibility: "policy.processorCompatibility",
         "CPU compatibility mode (EVC)")
     .default(|plan, _| specified(plan.policy.processor_compatibility.as_ref()))
-    .help("VMs see only the CPU features that all hosts share, so they can migrate between CPU generations.")
+    .help(
+        "VMs see only the CPU features that all hosts share, so they can migrate between CPU \
+           generations.",
+    )
     .since(2),
     unlisted!(EffectivePolicy, policy.ha_enabled: "policy.haEnabled", "HA is enabled")
         .help("Without HA, no VM restarts after a host failure.")
@@ -243,10 +262,13 @@ pub static POLICY: &[Field<Plan>] = &[
         .default(|plan, _| specified(plan.policy.cpu_load_is_peak.as_ref()))
         .help("Otherwise it is a snapshot, which does not show whether peaks fit.")
         .since(4),
-    optional!(Plan, policy.cpu_load_vm_sum: "policy.cpuLoadVmSumMhz", "Sum of VM loads during the measurement")
-        .placeholder("those running now")
-        .help("A VM's share of this sum is its share of the measured CPU load.")
-        .since(4),
+    optional!(
+        Plan, policy.cpu_load_vm_sum: "policy.cpuLoadVmSumMhz",
+        "Sum of VM loads during the measurement"
+    )
+    .placeholder("those running now")
+    .help("A VM's share of this sum is its share of the measured CPU load.")
+    .since(4),
     optional!(Plan, policy.cpu_target: "policy.cpuTargetPercent", "CPU load target")
         .placeholder("100%")
         .help("The share of the CPU capacity that the measured load may use after the failures.")
@@ -259,20 +281,29 @@ pub static POLICY: &[Field<Plan>] = &[
         .since(4),
     optional!(Plan, policy.vcpu_target: "policy.vcpusPerCoreTarget", "Target vCPUs per core")
         .placeholder("none")
-        .help("The highest average of the cluster after the failures. Unlike the maximum, it keeps no VM from restarting.")
+        .help(
+            "The highest average of the cluster after the failures. Unlike the maximum, it \
+               keeps no VM from restarting.",
+        )
         .min(1, code::INVALID_POLICY_VALUE)
         .max(1_000_000, code::INVALID_POLICY_VALUE)
         .since(4),
     optional!(Plan, policy.manager: "policy.manager", "KVM cluster manager")
         .placeholder("Pacemaker")
-        .help("The software that moves and restarts VMs. It applies only to the platform KVM with Pacemaker.")
+        .help(
+            "The software that moves and restarts VMs. It applies only to the platform KVM \
+               with Pacemaker.",
+        )
         .since(3),
     optional!(Plan, policy.scheduler: "policy.scheduler", "Scheduler")
         .placeholder("platform default")
         .help("How the platform chooses a host for each VM that restarts.")
         .since(3),
     unlisted!(EffectivePolicy, policy.memory_basis: "policy.memoryBasis", "VM memory counts as")
-        .help("Consumed memory is each VM's memory in use. It applies only on platforms that overcommit memory.")
+        .help(
+            "Consumed memory is each VM's memory in use. It applies only on platforms that \
+               overcommit memory.",
+        )
         .since(3),
     optional!(Plan, policy.two_node: "policy.twoNode", "Corosync two_node")
         .placeholder("no")
@@ -292,7 +323,8 @@ pub(super) fn specified<T: AsValue>(specified: Option<&T>) -> Setting<Value<'_>>
 pub(super) fn unknown_location_error(plan: &Plan, name: &str) -> Option<String> {
     (!plan.has_place(name)).then(|| {
         format!(
-            "“{}” is not a site, fault domain or host of this plan. Enter the name of one, or “elsewhere”.",
+            "“{}” is not a site, fault domain or host of this plan. Enter the name of one, or \
+             “elsewhere”.",
             excerpt(name)
         )
     })

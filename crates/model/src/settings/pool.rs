@@ -140,23 +140,22 @@ macro_rules! pool {
 
 /// The settings of a pool other than the first.
 pub static POOL: &[Field<Pool>] = &[
-    always!(Pool, name: "pools[].name", "Pool name")
-        .required()
-        .since(2),
+    always!(Pool, name: "pools[].name", "Pool name").required().since(2),
     pool!(kind: "pools[].kind", "Storage type"),
     pool!(protection: "pools[].protection", "Data protection"),
     pool!(drives: "pools[].drivesPerHost", "Data drives per host")
         .none_labels("not specified", "not specified")
-        .help("If empty, the pool shares the drives of the first pool, provided that both have the same type.")
+        .help(
+            "If empty, the pool shares the drives of the first pool, provided that both have the \
+             same type.",
+        )
         .min(1, code::INVALID_STORAGE_VALUE)
         .max(10_000, code::INVALID_STORAGE_VALUE),
     pool!(drive_size: "pools[].driveGigabytes", "Drive size")
         .kind(Kind::Drive)
         .none_labels("not specified", "not specified")
         .min(1, code::INVALID_STORAGE_VALUE),
-    always!(Pool, hosts: "pools[].hosts", "Member hosts")
-        .placeholder("all")
-        .since(2),
+    always!(Pool, hosts: "pools[].hosts", "Member hosts").placeholder("all").since(2),
     pool!(usable: "pools[].usableGigabytes", "External storage capacity")
         .kind(Kind::Drive)
         .none_labels("not specified", "not specified")

@@ -183,9 +183,7 @@ macro_rules! service {
 
 /// The settings of a service.
 pub static SERVICE: &[Field<Service>] = &[
-    always!(Service, name: "services[].name", "Service name")
-        .required()
-        .since(2),
+    always!(Service, name: "services[].name", "Service name").required().since(2),
     always!(Service, vms: "services[].vms", "Member VMs")
         .help("The names of VMs or VM groups.")
         .since(2),
@@ -207,11 +205,14 @@ pub static SERVICE: &[Field<Service>] = &[
         .placeholder("not specified")
         .help("In the plan's currency.")
         .since(2),
-    optional!(Service, changed_gigabytes: "services[].changedGigabytesPerHour", "Changed data in GB per hour")
-        .report_label("Changed data per hour")
-        .placeholder("not specified")
-        .help("The data that replication sends between sites.")
-        .since(2),
+    optional!(
+        Service, changed_gigabytes: "services[].changedGigabytesPerHour",
+        "Changed data in GB per hour"
+    )
+    .report_label("Changed data per hour")
+    .placeholder("not specified")
+    .help("The data that replication sends between sites.")
+    .since(2),
     optional!(Service, physical: "services[].physicalNodes", "Physical servers among those nodes")
         .placeholder("not specified")
         .since(2),

@@ -67,10 +67,12 @@ pub static STORAGE: &[Field<Plan>] = &[
         .help("If there are several pools, VM disks refer to the first one by this name.")
         .since(2),
     first_pool!(kind: "storage.kind", "Storage type")
-        .help("Headroom needs it to check that data survives a failure and that there is enough space.")
+        .help(
+            "Headroom needs it to check that data survives a failure and that there is enough \
+               space.",
+        )
         .since(2),
-    first_pool!(protection: "storage.protection", "Data protection")
-        .since(2),
+    first_pool!(protection: "storage.protection", "Data protection").since(2),
     first_pool!(drives: "storage.drivesPerHost", "Data drives per host")
         .none_labels("not specified", "not specified")
         .help("Do not count cache drives.")
@@ -102,32 +104,62 @@ pub static STORAGE: &[Field<Plan>] = &[
         .min(1, code::INVALID_STORAGE_VALUE)
         .max(10_000, code::INVALID_STORAGE_VALUE)
         .since(2),
-    first_pool!(apart: "storage.copiesApartBy", "Separate copies by")
-        .since(2),
+    first_pool!(apart: "storage.copiesApartBy", "Separate copies by").since(2),
     optional!(Plan, storage.place: "storage.place", "External storage location")
         .default(|plan, _| specified(plan.storage.place.as_ref()))
-        .help("The site, fault domain or host that it fails with. Enter “elsewhere” for an independent location.")
+        .help(
+            "The site, fault domain or host that it fails with. Enter “elsewhere” for an \
+               independent location.",
+        )
         .none_labels("elsewhere", "elsewhere")
         .validator(unknown_location_error)
         .since(2),
-    unlisted!(EffectiveStorage, storage.written: "storage.writtenMegabytesPerSecond", "Total VM write rate")
-        .help("Determines how long a returning host takes to resync. Redundancy is reduced until then.")
-        .since(2),
-    optional!(Plan, storage.replication_seconds: "storage.replicationSeconds", "Replication interval in seconds")
-        .default(|plan, _| replication_seconds(plan).into_value())
-        .help("For replicated local disks. A migration copies the changes since the last update. 0 means synchronous.")
-        .since(3),
+    unlisted!(
+        EffectiveStorage, storage.written: "storage.writtenMegabytesPerSecond",
+        "Total VM write rate"
+    )
+    .help(
+        "Determines how long a returning host takes to resync. Redundancy is reduced until \
+               then.",
+    )
+    .since(2),
+    optional!(
+        Plan, storage.replication_seconds: "storage.replicationSeconds",
+        "Replication interval in seconds"
+    )
+    .default(|plan, _| replication_seconds(plan).into_value())
+    .help(
+        "For replicated local disks. A migration copies the changes since the last update. \
+               0 means synchronous.",
+    )
+    .since(3),
     optional!(Plan, storage.data_reduction: "storage.dataReductionPercent", "Data reduction")
         .placeholder("none")
         .help("The effect of deduplication and compression in all pools. Enter 200% for 2:1.")
         .min(10_000, code::INVALID_STORAGE_VALUE)
         .max(1_000_000, code::INVALID_STORAGE_VALUE)
         .since(4),
-    optional!(Plan, storage.count_provisioned: "storage.countProvisioned", "Count provisioned space")
-        .default(|plan, _| specified(plan.storage.count_provisioned.as_ref()))
-        .help("Disks count with their full size. Otherwise they count with their used space, where it is known.")
-        .since(4),
-    optional!(Plan, storage.space: "storage.spaceGigabytes", "Space for VM disks").kind(super::value::Kind::Drive).placeholder("not checked").help("What the disks use now, plus the free space of the shared datastores.").since(5),
-optional!(Plan, storage.space_hosts: "storage.spaceHosts", "Hosts that provide this space").placeholder("none").help("For storage on the hosts. The space then follows the number of hosts.").min(1, code::INVALID_STORAGE_VALUE).since(5),
-always!(Plan, storage.degraded_volumes: "storage.degradedVolumes", "Degraded volumes").placeholder("none").since(5),
+    optional!(
+        Plan, storage.count_provisioned: "storage.countProvisioned",
+        "Count provisioned space"
+    )
+    .default(|plan, _| specified(plan.storage.count_provisioned.as_ref()))
+    .help(
+        "Disks count with their full size. Otherwise they count with their used space, \
+               where it is known.",
+    )
+    .since(4),
+    optional!(Plan, storage.space: "storage.spaceGigabytes", "Space for VM disks")
+        .kind(super::value::Kind::Drive)
+        .placeholder("not checked")
+        .help("What the disks use now, plus the free space of the shared datastores.")
+        .since(5),
+    optional!(Plan, storage.space_hosts: "storage.spaceHosts", "Hosts that provide this space")
+        .placeholder("none")
+        .help("For storage on the hosts. The space then follows the number of hosts.")
+        .min(1, code::INVALID_STORAGE_VALUE)
+        .since(5),
+    always!(Plan, storage.degraded_volumes: "storage.degradedVolumes", "Degraded volumes")
+        .placeholder("none")
+        .since(5),
 ];

@@ -69,23 +69,9 @@ pub static VM: &[Field<VmGroup>] = &[
     always!(VmGroup, name: "vms[].name", "Name").required(),
     always!(VmGroup, count: "vms[].count", "Count"),
     Field::new("vms[].memoryMib", "Memory", STATIC_MEMORY).required(),
-    Field::new(
-        "vms[].dynamicMemory.startupMib",
-        "Startup memory",
-        dynamic!(startup),
-    ),
-    Field::new(
-        "vms[].dynamicMemory.minimumMib",
-        "Minimum",
-        dynamic!(minimum),
-    )
-    .empty_value(0),
-    Field::new(
-        "vms[].dynamicMemory.maximumMib",
-        "Maximum",
-        dynamic!(maximum),
-    )
-    .empty_value(0),
+    Field::new("vms[].dynamicMemory.startupMib", "Startup memory", dynamic!(startup)),
+    Field::new("vms[].dynamicMemory.minimumMib", "Minimum", dynamic!(minimum)).empty_value(0),
+    Field::new("vms[].dynamicMemory.maximumMib", "Maximum", dynamic!(maximum)).empty_value(0),
     Field::new("vms[].dynamicMemory.assignedMib", "Assigned now", ASSIGNED_MEMORY),
     optional!(VmGroup, memory_in_use: "vms[].memoryInUseMib", "Memory in use")
         .default(|vm, plan| memory_in_use(vm, plan.platform).into_value())
@@ -94,7 +80,8 @@ pub static VM: &[Field<VmGroup>] = &[
         .help("The memory that a live migration must copy."),
     always!(VmGroup, vcpus: "vms[].vcpus", "vCPUs").required(),
     always!(VmGroup, cpu_reservation: "vms[].cpuReservationMhz", "Reserved CPU").empty_value(0),
-    always!(VmGroup, memory_reservation: "vms[].memoryReservationMib", "Reserved memory").empty_value(0),
+    always!(VmGroup, memory_reservation: "vms[].memoryReservationMib", "Reserved memory")
+        .empty_value(0),
     optional!(VmGroup, cpu_load: "vms[].cpuLoadMhz", "Measured CPU load")
         .placeholder("cluster average")
         .since(4),
@@ -104,24 +91,43 @@ pub static VM: &[Field<VmGroup>] = &[
     always!(VmGroup, current_hosts: "vms[].currentHosts", "Runs on")
         .placeholder("unknown")
         .kind(Kind::Places),
-    always!(VmGroup, possible_owners: "vms[].possibleOwners", "Possible owners").placeholder("every host"),
+    always!(VmGroup, possible_owners: "vms[].possibleOwners", "Possible owners")
+        .placeholder("every host"),
     always!(VmGroup, preferred_owners: "vms[].preferredOwners", "Preferred owners")
         .placeholder("none"),
-    always!(VmGroup, owner_priorities: "vms[].ownerPriorities", "Node priorities").placeholder("unknown").help("One number for each preferred owner, such as 2, 1, 1. The highest is tried first.").since(5),
-optional!(VmGroup, failback: "vms[].failback", "Failback").placeholder("unknown").help("The cluster manager moves the VM back to its preferred owners.").since(5),
-optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group").placeholder("none"),
+    always!(VmGroup, owner_priorities: "vms[].ownerPriorities", "Node priorities")
+        .placeholder("unknown")
+        .help("One number for each preferred owner, such as 2, 1, 1. The highest is tried first.")
+        .since(5),
+    optional!(VmGroup, failback: "vms[].failback", "Failback")
+        .placeholder("unknown")
+        .help("The cluster manager moves the VM back to its preferred owners.")
+        .since(5),
+    optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group")
+        .placeholder("none"),
     always!(VmGroup, anti_affinity_by: "vms[].antiAffinityBy", "Anti-affinity scope")
         .help("No two VMs of the group may share this. Use the same scope for the whole group.")
         .since(2),
     optional!(VmGroup, affinity: "vms[].affinity", "Affinity group").placeholder("none"),
     always!(VmGroup, affinity_by: "vms[].affinityBy", "Affinity scope")
-        .help("All VMs of the group share this. If their whole site or fault domain fails, they restart together in another.")
+        .help(
+            "All VMs of the group share this. If their whole site or fault domain fails, they \
+             restart together in another.",
+        )
         .since(2),
-    always!(VmGroup, host_bound: "vms[].hostBound", "Host-bound")
-        .help("The VM cannot migrate or restart elsewhere, for example because of a passthrough device."),
-    optional!(VmGroup, migration_timeout_seconds: "vms[].migrationTimeoutSeconds", "Migration timeout in seconds")
-        .help("The cluster manager aborts a live migration that takes longer. Pacemaker then restarts the VM.")
-        .since(4),
+    always!(VmGroup, host_bound: "vms[].hostBound", "Host-bound").help(
+        "The VM cannot migrate or restart elsewhere, for example because of a passthrough \
+         device.",
+    ),
+    optional!(
+        VmGroup, migration_timeout_seconds: "vms[].migrationTimeoutSeconds",
+        "Migration timeout in seconds"
+    )
+    .help(
+        "The cluster manager aborts a live migration that takes longer. Pacemaker then \
+         restarts the VM.",
+    )
+    .since(4),
     always!(VmGroup, restarts_to_move: "vms[].restartsToMove", "Restart migration")
         .help("To move, the guest is shut down and started on the other host, as containers are.")
         .since(2),
@@ -136,7 +142,9 @@ optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group").p
     .in_main_form()
     .help("The memory that changes per second. Repeated writes to a page count once."),
     optional!(VmGroup, workload.working_set: "vms[].workload.workingSetMib", "Working set")
-        .default(|vm, plan| EffectiveWorkload::from_group(vm, plan.platform).working_set.into_value())
+        .default(|vm, plan| {
+            EffectiveWorkload::from_group(vm, plan.platform).working_set.into_value()
+        })
         .section(VMS_SECTION)
         .in_main_form()
         .help("The memory that the guest rewrites continually."),
@@ -153,29 +161,53 @@ optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group").p
         .section(VMS_SECTION)
         .in_main_form()
         .help("The time from power-on until the application responds."),
-    optional!(VmGroup, disk: "vms[].diskMib", "Disks")
-        .placeholder("unknown")
-        .since(2),
+    optional!(VmGroup, disk: "vms[].diskMib", "Disks").placeholder("unknown").since(2),
     optional!(VmGroup, disk_used: "vms[].diskUsedMib", "Used disk space")
         .placeholder("full size")
         .since(2),
     always!(VmGroup, disks: "vms[].disks", "Disks by pool")
         .placeholder("all in the first pool")
-        .help("For example, “SSD: 100 GB; HDD: 200 GB of 2 TB”, where 200 GB is the used space. Replaces the two fields above.")
+        .help(
+            "For example, “SSD: 100 GB; HDD: 200 GB of 2 TB”, where 200 GB is the used space. \
+             Replaces the two fields above.",
+        )
         .since(2),
     always!(VmGroup, copies_on: "vms[].copiesOn", "Replica hosts")
         .placeholder("all hosts reach the disks")
         .since(2),
     always!(VmGroup, storage_hosts: "vms[].storageHosts", "Hosts with its storage")
         .placeholder("every host")
-        .help("The VM runs only on these hosts. Without possible owners, Proxmox VE may still send it elsewhere.")
+        .help(
+            "The VM runs only on these hosts. Without possible owners, Proxmox VE may still \
+             send it elsewhere.",
+        )
         .since(4),
-    always!(VmGroup, limited_by.networks: "vms[].limitedBy.networks", "Networks that some hosts lack").placeholder("none").since(5),
-always!(VmGroup, limited_by.datastores: "vms[].limitedBy.datastores", "Datastores that some hosts lack").placeholder("none").since(5),
-always!(VmGroup, limited_by.images: "vms[].limitedBy.images", "ISO datastores that some hosts lack").placeholder("none").since(5),
-always!(VmGroup, limited_by.devices: "vms[].limitedBy.devices", "Devices that some hosts lack").placeholder("none").since(5),
-always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
-        .help("A migration copies them. Without a replica, the VM cannot restart on another host.")
+    always!(
+        VmGroup, limited_by.networks: "vms[].limitedBy.networks",
+        "Networks that some hosts lack"
+    )
+    .placeholder("none")
+    .since(5),
+    always!(
+        VmGroup, limited_by.datastores: "vms[].limitedBy.datastores",
+        "Datastores that some hosts lack"
+    )
+    .placeholder("none")
+    .since(5),
+    always!(
+        VmGroup, limited_by.images: "vms[].limitedBy.images",
+        "ISO datastores that some hosts lack"
+    )
+    .placeholder("none")
+    .since(5),
+    always!(VmGroup, limited_by.devices: "vms[].limitedBy.devices", "Devices that some hosts lack")
+        .placeholder("none")
+        .since(5),
+    always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
+        .help(
+            "A migration copies them. Without a replica, the VM cannot restart on another \
+             host.",
+        )
         .since(3),
     optional!(VmGroup, disk_write_rate: "vms[].diskWriteMegabytesPerSecond", "Disk write rate")
         .default(|vm, _| disk_write_rate(vm).into_value())
@@ -185,9 +217,7 @@ always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .empty_value(0)
         .help("The VM restarts only on a host with this many free partitions.")
         .since(2),
-    optional!(VmGroup, contact: "vms[].contact", "Contact")
-        .placeholder("unknown")
-        .since(2),
+    optional!(VmGroup, contact: "vms[].contact", "Contact").placeholder("unknown").since(2),
     always!(VmGroup, rules: "vms[].rules", "Placement rules")
         .placeholder("none")
         .help("The names of the affinity and anti-affinity rules that apply to these VMs.")

@@ -189,9 +189,9 @@ pub fn explain_host_memory(plan: &Plan, policy: &EffectivePolicy, host: &HostGro
     Explanation {
         title: format!("Memory available to VMs on {}", host.name),
         result: breakdown.usable.to_string(),
-        formula:
-            "(installed − host reserve) × overcommit − installed × share kept free − minimum free memory"
-                .to_owned(),
+        formula: "(installed − host reserve) × overcommit − installed × share kept free − \
+                  minimum free memory"
+            .to_owned(),
         inputs: vec![
             Input::new("installed", host.memory, "specified in the plan"),
             Input::new("host reserve", reserve.value, reserve.origin),

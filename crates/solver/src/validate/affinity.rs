@@ -102,7 +102,8 @@ pub(super) fn check_e1073_two_scopes(plan: &Plan, rules: &PlanRules, problems: &
                 code::TWO_AFFINITY_SCOPES,
                 Place::Vm(index, "vms[].rules"),
                 format!(
-                    "Hard affinity ties “{}” to both a fault domain (“{}”) and a site (“{}”), which Headroom does not support.",
+                    "Hard affinity ties “{}” to both a fault domain (“{}”) and a site (“{}”), \
+                     which Headroom does not support.",
                     excerpt(&plan.vms[index].name),
                     excerpt(rules.all[domain].name),
                     excerpt(rules.all[site].name)
@@ -142,7 +143,10 @@ pub(super) fn check_e1018_affinity_spread(
         Problem::warning(
             code::AFFINITY_BROKEN,
             place,
-            format!("The current placement breaks affinity rule {rules}, so these VMs are assessed individually."),
+            format!(
+                "The current placement breaks affinity rule {rules}, so these VMs are assessed \
+                 individually."
+            ),
             "Move the VMs to one host, as the proposed placement does, or remove the rule.",
         )
     });
@@ -209,7 +213,8 @@ pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &m
                 code::HARD_RULE_CONFLICT,
                 place,
                 format!(
-                    "Affinity rule “{affinity_name}” keeps {} VMs together that anti-affinity rule “{anti_affinity_name}” separates.",
+                    "Affinity rule “{affinity_name}” keeps {} VMs together that anti-affinity \
+                     rule “{anti_affinity_name}” separates.",
                     count(conflict.vms),
                 ),
                 "Remove one of the two rules.",
@@ -222,7 +227,10 @@ pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &m
         Problem::warning(
             code::SOFT_RULE_CONFLICT,
             place,
-            format!("A soft rule is always broken, because affinity and anti-affinity rules apply to the same VMs ({pairs})."),
+            format!(
+                "A soft rule is always broken, because affinity and anti-affinity rules apply to \
+                 the same VMs ({pairs})."
+            ),
             "Remove one of the conflicting rules.",
         )
     });

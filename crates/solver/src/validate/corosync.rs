@@ -56,8 +56,8 @@ pub(super) fn check_e1080_votes(
             code::ASSUMED_DEVICE_VOTES,
             place,
             format!(
-                "The quorum device is assumed to have one vote. Corosync has no default for it, because \
-                 “{name}” has {votes}."
+                "The quorum device is assumed to have one vote. Corosync has no default for it, \
+                 because “{name}” has {votes}."
             ),
             "Check quorum.device.votes in corosync.conf.",
         ));
@@ -92,17 +92,18 @@ pub(super) fn check_e1084_two_node(
             code::TWO_NODE_IGNORED,
             place,
             format!("The two_node option is ignored. {reason}"),
-            "Changing quorum options can require stopping the cluster and all its VMs. Remove two_node \
-             from the plan, and from corosync.conf in a maintenance window.",
+            "Changing quorum options can require stopping the cluster and all its VMs. Remove \
+             two_node from the plan, and from corosync.conf in a maintenance window.",
         ));
     } else if plan.platform == PlatformId::Proxmox {
         problems.push(Problem::warning(
             code::TWO_NODE_WITHOUT_FENCING,
             place,
-            "With two_node, a network split can start a VM on both hosts. Proxmox VE fences only a host \
-             that has lost quorum, and both hosts keep it.".to_owned(),
-            "A host that loses quorum during the change reboots with its VMs. Replace two_node with a \
-             quorum device while both hosts are up.",
+            "With two_node, a network split can start a VM on both hosts. Proxmox VE fences only \
+             a host that has lost quorum, and both hosts keep it."
+                .to_owned(),
+            "A host that loses quorum during the change reboots with its VMs. Replace two_node \
+             with a quorum device while both hosts are up.",
         ));
     }
 }

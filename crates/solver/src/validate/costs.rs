@@ -67,8 +67,8 @@ pub(super) fn check_e1059_license_counts(plan: &Plan, problems: &mut Vec<Problem
             code::IMPLAUSIBLE_LICENSE_COUNT,
             Place::Field("costs.windowsVms"),
             format!(
-                "The cost settings specify {} with Windows Server, but the plan has only {}. All VMs count as \
-                 Windows VMs.",
+                "The cost settings specify {} with Windows Server, but the plan has only {}. All \
+                 VMs count as Windows VMs.",
                 counted(windows_vms.into(), "VM", "VMs"),
                 count(vms)
             ),

@@ -246,7 +246,8 @@ pub(super) fn check_e1028_witness_location(plan: &Plan, problems: &mut Vec<Probl
             code::UNKNOWN_WITNESS_LOCATION,
             Place::Field("policy.witnessPlace"),
             format!(
-                "The witness location “{}” is ignored, because it is not a site, fault domain or host in the plan.",
+                "The witness location “{}” is ignored, because it is not a site, fault domain or \
+                 host in the plan.",
                 excerpt(name)
             ),
             "Enter a site, fault domain or host, or “elsewhere” for an independent location.",

@@ -179,22 +179,21 @@ fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
     }
     let (place, has_host_model) = (Place::Field("hosts"), in_service.next().is_some());
     problems.push(if has_host_model && plan.vm_count() > 0 {
-Problem::warning(
+        Problem::warning(
             code::NO_HOST,
             place,
-            "No host is in service, so Headroom calculates how many hosts the VMs need."
-                .to_owned(),
+            "No host is in service, so Headroom calculates how many hosts the VMs need.".to_owned(),
             "Enter a host count to check which failures the cluster survives.",
         )
-} else {
-Problem::error(
+    } else {
+        Problem::error(
             code::NO_HOST,
             place,
             "No host is in service.".to_owned(),
-            "Add a host, or take one out of maintenance. To calculate how many hosts the VMs need, add a host \
-             with a count of 0.",
+            "Add a host, or take one out of maintenance. To calculate how many hosts the VMs \
+             need, add a host with a count of 0.",
         )
-});
+    });
 }
 
 fn check_e1002_no_vm(plan: &Plan, problems: &mut Vec<Problem>) {
@@ -240,7 +239,8 @@ fn check_e1061_risk_without_reason(plan: &Plan, problems: &mut Vec<Problem>) {
             code::RISK_WITHOUT_REASON,
             place,
             format!("An accepted risk needs a reason, so Headroom ignores {risks}."),
-            "Write the code of the check, a colon and the reason, such as “H2: one circuit until May”.",
+            "Write the code of the check, a colon and the reason, such as “H2: one circuit until \
+             May”.",
         )
     });
 }

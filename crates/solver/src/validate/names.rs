@@ -210,7 +210,10 @@ pub(super) fn check_e1022_maintenance(plan: &Plan, cluster: &Cluster, problems: 
         Problem::warning(
             code::HOST_OUT_OF_SERVICE,
             place,
-            format!("A VM on a host that is out of service must move or restart, and counts on another host. This affects {vms}."),
+            format!(
+                "A VM on a host that is out of service must move or restart, and counts on \
+                 another host. This affects {vms}."
+            ),
             "Move the VM, or return the host to service.",
         )
     });
@@ -303,7 +306,10 @@ pub(super) fn check_e1041_stays_down(
         Problem::warning(
             code::NO_ALLOWED_HOST,
             place,
-            format!("A VM stays down if all of its allowed hosts are out of service. This affects {vms}."),
+            format!(
+                "A VM stays down if all of its allowed hosts are out of service. This affects \
+                 {vms}."
+            ),
             "Return a host to service, or allow the VM on another host.",
         )
     });

@@ -143,7 +143,8 @@ pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem
                 code::INVALID_DYNAMIC_MEMORY,
                 Place::Vm(index, "vms[].memoryMib"),
                 format!(
-                    "“{}” has {startup} of startup memory, with a minimum of {minimum} and a maximum of {maximum}.",
+                    "“{}” has {startup} of startup memory, with a minimum of {minimum} and a \
+                     maximum of {maximum}.",
                     excerpt(&group.name)
                 ),
                 "Enter a startup memory between the minimum and the maximum.",

@@ -116,7 +116,10 @@ pub(super) fn check_e1025_bound_without_host(
         Problem::warning(
             code::BOUND_VM_WITHOUT_HOST,
             place,
-            format!("A host-bound VM without a known host may be placed on any host. This affects {vms}."),
+            format!(
+                "A host-bound VM without a known host may be placed on any host. This affects \
+                 {vms}."
+            ),
             "Enter the current host.",
         )
     });

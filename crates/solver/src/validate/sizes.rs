@@ -127,7 +127,8 @@ pub(super) fn check_e2013_processors(
             code::VCPUS_EXCEED_CORES,
             place,
             format!("A VM with more vCPUs than a host has cores {effect}. This affects {vms}."),
-            "Shrinking a VM usually needs a restart. Give the VM fewer vCPUs, or check that the host has enough logical processors.",
+            "Shrinking a VM usually needs a restart. Give the VM fewer vCPUs, or check that the \
+             host has enough logical processors.",
         )
     });
 }
@@ -188,7 +189,8 @@ pub(super) fn check_e2011_running_vcpus(
         problems.push(warning(
             Place::Field("vms"),
             format!(
-                "The tolerated failures leave {} for {} vCPUs, but {name} supports at most {} on the largest host.",
+                "The tolerated failures leave {} for {} vCPUs, but {name} supports at most {} on \
+                 the largest host.",
                 counted(remaining_hosts, "host", "hosts"),
                 count(total_vcpus),
                 count_text(max_vcpus)

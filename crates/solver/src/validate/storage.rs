@@ -51,8 +51,8 @@ pub(super) fn check_e1048_ceph_memory(plan: &Plan, problems: &mut Vec<Problem>) 
             code::ASSUMED_CEPH_MEMORY,
             Place::Field("storage.drivesPerHost"),
             format!(
-                "Ceph is assumed to use {memory} of memory on “{}”, because the plan does not specify \
-                 the number of drives. Each OSD needs 8 GiB.",
+                "Ceph is assumed to use {memory} of memory on “{}”, because the plan does not \
+                 specify the number of drives. Each OSD needs 8 GiB.",
                 excerpt(&host.name)
             ),
             "Enter the number of drives in each host, or the host reserve.",
@@ -135,7 +135,10 @@ pub(super) fn check_e1060_replica_hosts(plan: &Plan, problems: &mut Vec<Problem>
         Problem::warning(
             code::NO_REPLICA_HOSTS,
             place,
-            format!("No replica hosts are specified for {vms}. Every host is assumed to have a copy of the disks."),
+            format!(
+                "No replica hosts are specified for {vms}. Every host is assumed to have a copy \
+                 of the disks."
+            ),
             "Enter the hosts that have copies, because a VM restarts only there.",
         )
     });
@@ -176,7 +179,8 @@ pub(super) fn check_e1046_location(plan: &Plan, problems: &mut Vec<Problem>) {
                 code::UNKNOWN_STORAGE_LOCATION,
                 pool_field(index, "storage.place", "pools[].place"),
                 format!(
-                    "The storage location “{}” is ignored, because it is not a site, fault domain or host in the plan.",
+                    "The storage location “{}” is ignored, because it is not a site, fault \
+                     domain or host in the plan.",
                     excerpt(name)
                 ),
                 "Enter a site, fault domain or host, or “elsewhere” for an independent location.",

@@ -121,13 +121,17 @@ pub fn failover_capacity(
     Explanation {
         title: "Failover by capacity, quorum and storage".to_owned(),
         result: match answers.tolerated_in(levels) {
-            Some(tolerated) => FailureModel::from_cluster(&answers.cluster).counted(tolerated.into()),
+            Some(tolerated) => {
+                FailureModel::from_cluster(&answers.cluster).counted(tolerated.into())
+            }
             None => "none, because a VM has no host".to_owned(),
         },
-        formula: "the largest k such that every protected VM fits on the remaining hosts after any k failures"
+        formula: "the largest k such that every protected VM fits on the remaining hosts after \
+                  any k failures"
             .to_owned(),
         inputs,
-        source: "A restart plan for each failure proves success. A certificate or an exhaustive search proves failure."
+        source: "A restart plan for each failure proves success. A certificate or an exhaustive \
+                 search proves failure."
             .to_owned(),
     }
 }
@@ -163,10 +167,12 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &EffectivePolicy) -> Exp
     Explanation {
         title: "Best-case headroom".to_owned(),
         result: text.sentence,
-        formula: "the largest n such that some placement of all VMs plus n more survives the failures to tolerate"
+        formula: "the largest n such that some placement of all VMs plus n more survives the \
+                  failures to tolerate"
             .to_owned(),
         inputs,
-        source: "A placement proves the lower bound. A certificate that no placement exists proves the upper bound."
+        source: "A placement proves the lower bound. A certificate that no placement exists \
+                 proves the upper bound."
             .to_owned(),
     }
 }
@@ -212,7 +218,10 @@ pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
             .to_owned(),
         inputs,
         source: match worst.reason {
-            Some(_) => "It is proved that a VM stays down. The VM shown is the one in the best restart plan found.",
+            Some(_) => {
+                "It is proved that a VM stays down. The VM shown is the one in the best restart \
+                 plan found."
+            }
             None => "This is the best restart plan found, and is not proved optimal.",
         }
         .to_owned(),

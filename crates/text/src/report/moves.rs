@@ -212,8 +212,8 @@ fn lower_bound_reason(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<
     match proof {
         Proof::Nothing => None,
         Proof::NotSafe => Some(
-            "At least 1 move is needed, because the current placement violates a rule or leaves a VM down \
-             after a failure."
+            "At least 1 move is needed, because the current placement violates a rule or leaves \
+             a VM down after a failure."
                 .to_owned(),
         ),
         Proof::Mending => Some(format!(
@@ -231,7 +231,8 @@ fn lower_bound_reason(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<
             vms(min_moves),
         )),
         Proof::Tried { placements } => Some(format!(
-            "Every sequence of fewer than {} was tried ({}), and none is both feasible and sufficient.",
+            "Every sequence of fewer than {} was tried ({}), and none is both feasible and \
+             sufficient.",
             counted(min_moves, "move", "moves"),
             counted(placements, "placement", "placements"),
         )),
@@ -284,7 +285,8 @@ fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
     }
     if quick > 0 {
         notes.push(format!(
-            "{} {} a save and restore or a shutdown, because live migration is unavailable or does not converge.",
+            "{} {} a save and restore or a shutdown, because live migration is unavailable or \
+             does not converge.",
             counted(quick, "move", "moves"),
             verb(quick, "require"),
         ));
@@ -298,8 +300,8 @@ fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
     }
     if solution.steps.iter().any(|step| has_disk_replicas(cluster, step.unit)) {
         notes.push(
-            "Disk replicas must also change. A moved VM runs from the copy on its new host, and its \
-             previous host must then keep a replica."
+            "Disk replicas must also change. A moved VM runs from the copy on its new host, and \
+             its previous host must then keep a replica."
                 .to_owned(),
         );
     }

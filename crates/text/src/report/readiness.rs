@@ -117,7 +117,8 @@ fn unknown_codes_note(plan: &Plan) -> Option<String> {
     let codes = unknown_codes(plan);
     (!codes.is_empty()).then(|| {
         format!(
-            "The plan has answers for unknown checks ({}), which are ignored. Compare them with the codes below.",
+            "The plan has answers for unknown checks ({}), which are ignored. Compare them with \
+             the codes below.",
             list(codes, 6)
         )
     })

@@ -60,7 +60,9 @@ pub fn domains(cluster: &Cluster) -> Option<String> {
     let hosts = target_host_failures(cluster);
     (hosts != cluster.failures).then(|| {
         format!(
-            "The rules ignore fault domains, so each is evaluated for the failure of any {}, the most that {} can contain. A “no” may be too strict, because not all such hosts fail together.",
+            "The rules ignore fault domains, so each is evaluated for the failure of any {}, the \
+             most that {} can contain. A “no” may be too strict, because not all such hosts fail \
+             together.",
             counted(hosts.into(), "host", "hosts"),
             counted(cluster.failures.into(), "fault domain", "fault domains"),
         )

@@ -128,16 +128,16 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
     let mut notes = vec![recommendation(plan, service, result)];
     if result.has_wrong_disk {
         notes.push(format!(
-            "{} does not support this type of shared disk for guest clusters. The VMs restart instead of \
-             failing over.",
+            "{} does not support this type of shared disk for guest clusters. The VMs restart \
+             instead of failing over.",
             plan.platform_facts().name
         ));
     }
     notes.extend(stays_down_note(plan, service, result, answers));
     if let Some(location) = &result.stops_with {
         notes.push(format!(
-            "If {location} fails, the service stops until its VMs restart, because too many of them run \
-             there. Move one of them, and add an anti-affinity rule."
+            "If {location} fails, the service stops until its VMs restart, because too many of \
+             them run there. Move one of them, and add an anti-affinity rule."
         ));
     } else if result.goes_on_after > 0 {
         let placement_caveat = if result.is_placed {
@@ -163,12 +163,14 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
     }
     match result.site {
         SiteFailureOutcome::Elsewhere(_) => notes.push(
-            "If a site fails, the nodes outside the cluster keep running, provided that they are at \
-             another site.".to_owned(),
+            "If a site fails, the nodes outside the cluster keep running, provided that they are \
+             at another site."
+                .to_owned(),
         ),
         SiteFailureOutcome::Replica { lost, back } => notes.push(format!(
-            "If a site fails, the replica is started manually and is up after {}. This assumes {} for an \
-             operator to respond, and that the VMs start one at a time. Up to {} of changes may be lost.",
+            "If a site fails, the replica is started manually and is up after {}. This assumes \
+             {} for an operator to respond, and that the VMs start one at a time. Up to {} of \
+             changes may be lost.",
             with_range(&back),
             rounded::time(OPERATOR_RESPONSE[0]),
             rounded::time(lost)
@@ -177,15 +179,15 @@ fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answe
     }
     if takeover == Takeover::HostCluster && restarts_from_copy(plan, service) {
         notes.push(
-            "A VM that restarts on another host uses a replica of its disks, and loses any changes that \
-             were not yet replicated."
+            "A VM that restarts on another host uses a replica of its disks, and loses any \
+             changes that were not yet replicated."
                 .to_owned(),
         );
     }
     if takeover != Takeover::HostCluster && groups(plan, service).any(VmGroup::could_restart) {
         notes.push(
-            "No failover capacity is reserved for the service's VMs, because HA does not restart them. \
-             Times that involve a restart assume that capacity is available."
+            "No failover capacity is reserved for the service's VMs, because HA does not restart \
+             them. Times that involve a restart assume that capacity is available."
                 .to_owned(),
         );
     }

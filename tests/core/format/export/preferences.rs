@@ -219,7 +219,8 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     lab.write("rules", &(admin_rule.clone() + &rule("headroom-restart-vm-101", "vm:101")));
     lab.run(&text, "").assert_done(&[
         "ha-manager rules remove headroom-restart-vm-101",
-        "ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes h2:2,h3:1",
+        "ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes \
+         h2:2,h3:1",
     ]);
     lab.run(&text, "").assert_done(&[]);
     lab.run(&text, "--undo").assert_done(&["ha-manager rules remove headroom-restart-vm-102"]);

@@ -115,7 +115,8 @@ fn virsh_uses_the_method_that_the_label_names() {
         let text = export_text(plan, "moves");
         assert!(text.contains(&format!("# 1 of 1: {label}, about ")), "{text}");
         Lab::new().run(&text, "").assert_done(&[&format!(
-            "virsh migrate {options}--persistent --undefinesource --domain 101 --desturi qemu+ssh://h2/system"
+            "virsh migrate {options}--persistent --undefinesource --domain 101 --desturi \
+             qemu+ssh://h2/system"
         )]);
     };
     let mut plan = slow_plan(KvmPacemaker, "101");

@@ -171,8 +171,14 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
         sentences.map(|text| (&entry.name, text))
     });
     let method = [
-        format!("The inventory comes from {}, and is assumed to be complete unless noted. VMs restart only within their own cluster.", clusters.source_name),
-        "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can still be unsafe, because each VM must fit on one host.".to_owned(),
+        format!(
+            "The inventory comes from {}, and is assumed to be complete unless noted. VMs \
+             restart only within their own cluster.",
+            clusters.source_name
+        ),
+        "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can \
+         still be unsafe, because each VM must fit on one host."
+            .to_owned(),
     ];
     method.into_iter().chain(grouped(sentences_by_cluster, entries.len())).collect()
 }

@@ -204,17 +204,22 @@ impl SizingInputs {
             Some("totals") => inputs.source = VmSource::Totals,
             Some("fleet") if inventory.fleet.is_empty() => inputs.url_errors.add(
                 id::SOURCE,
-                "This address needs an export with several clusters, but none is open. Import it, or enter the VMs here.",
+                "This address needs an export with several clusters, but none is open. Import \
+                 it, or enter the VMs here.",
             ),
             Some("fleet") => inputs.read_clusters(param("clusters")),
             Some("cluster") if inventory.cluster.is_some() => {}
             Some("cluster") => inputs.url_errors.add(
                 id::SOURCE,
-                "This address needs the VMs of a cluster, but none is open. Open the cluster, or enter the VMs here.",
+                "This address needs the VMs of a cluster, but none is open. Open the cluster, or \
+                 enter the VMs here.",
             ),
             Some(other) => inputs.url_errors.add(
                 id::SOURCE,
-                format!("The address has the unknown VM source “{}”. Select or enter the VMs.", excerpt(&unescape(other))),
+                format!(
+                    "The address has the unknown VM source “{}”. Select or enter the VMs.",
+                    excerpt(&unescape(other))
+                ),
             ),
         }
         inputs

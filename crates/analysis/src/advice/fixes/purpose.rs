@@ -145,27 +145,29 @@ impl Fix {
             Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
             Fix::ProtectVms => "Enable HA for the VMs.".to_owned(),
             Fix::RestoreHosts { hosts, vms } => {
-                format!(
-                    "Return {} to service and start {}.",
-                    names(hosts),
-                    names(vms)
-                )
+                format!("Return {} to service and start {}.", names(hosts), names(vms))
             }
             Fix::AwaitRebuild(hosts) => format!(
-                "Wait until the copies on {} have been rebuilt, then set the drives of each absent host to 0 in the plan.",
+                "Wait until the copies on {} have been rebuilt, then set the drives of each \
+                 absent host to 0 in the plan.",
                 names(hosts)
             ),
             Fix::ShareAccess(vms) => format!(
-                "Make the storage, networks and devices of {} available on the other hosts. For a datastore, mount it there or move the files to shared storage.",
+                "Make the storage, networks and devices of {} available on the other hosts. For \
+                 a datastore, mount it there or move the files to shared storage.",
                 names(vms)
             ),
             Fix::ProvideAccess(gap) => gap.instruction(),
             Fix::LeaveDown { rule, vms } => format!(
-                "Turn off the HA restart of {}, which the rule “{}” keeps on one host each. Each then stays down with its host, so only the others provide redundancy.",
+                "Turn off the HA restart of {}, which the rule “{}” keeps on one host each. Each \
+                 then stays down with its host, so only the others provide redundancy.",
                 names(vms),
                 excerpt(rule)
             ),
-            Fix::AddMonitors(hosts) => format!("Run a Ceph monitor on {}.", list(hosts.iter().map(|name| excerpt(name)), 7)),
+            Fix::AddMonitors(hosts) => format!(
+                "Run a Ceph monitor on {}.",
+                list(hosts.iter().map(|name| excerpt(name)), 7)
+            ),
             Fix::AddDiskSpace(space) => format!("Free or add {space} on the shared datastores."),
             Fix::RepairVolumes(volumes) => format!("Let the repair of {} finish.", names(volumes)),
             Fix::ConfirmProtection(protection) => format!(
@@ -173,10 +175,14 @@ impl Fix {
                 protection.word().phrase
             ),
             Fix::Inspect { check, finding } if finding.is_empty() => format!(
-                "Check the import note about the {} check on the cluster, and remove it if it blocks no restart.",
+                "Check the import note about the {} check on the cluster, and remove it if it \
+                 blocks no restart.",
                 check.word().phrase
             ),
-            Fix::Inspect { finding, .. } => format!("Check this on the cluster, and remove its import note if it blocks no restart: {finding}"),
+            Fix::Inspect { finding, .. } => format!(
+                "Check this on the cluster, and remove its import note if it blocks no restart: \
+                 {finding}"
+            ),
             Fix::CorrectFinding(kind) => format!(
                 "Correct what the import found for the {} check, and import the cluster again.",
                 kind.word().phrase
@@ -193,27 +199,45 @@ impl Fix {
             ),
             Fix::LimitCpu(limit) => format!("Limit the vCPU-to-core ratio to {}:1.", ratio(limit)),
             Fix::AcceptCpuRatio(limit) => format!(
-                "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a limit of {}:1.",
+                "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a \
+                 limit of {}:1.",
                 ratio(limit)
             ),
             Fix::SetScheduler(mode) => scheduler_instruction(*mode),
             Fix::RestrictToDisks(count) => format!(
-                "Restrict {} to the nodes that have the disks, with strict HA rules (headroom export restart-preferences).",
+                "Restrict {} to the nodes that have the disks, with strict HA rules (headroom \
+                 export restart-preferences).",
                 vms(*count as u64)
             ),
             Fix::LimitCpuByLoad(limit) => {
-                format!("Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load fits.")
+                format!(
+                    "Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load \
+                     fits."
+                )
             }
             Fix::InstallPreferences(count) => format!(
                 "Install restart preferences for {} (headroom export restart-preferences).",
                 vms(*count as u64)
             ),
-            Fix::RaisePriority(vms) => format!("Give {} a high restart priority.", list(vms.iter().map(|name| excerpt(name)), 8)),
+            Fix::RaisePriority(vms) => format!(
+                "Give {} a high restart priority.",
+                list(vms.iter().map(|name| excerpt(name)), 8)
+            ),
             Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
-            Fix::ShareDisks(vms) => format!("Give {} shared storage and no host devices.", names(vms)),
+            Fix::ShareDisks(vms) => {
+                format!("Give {} shared storage and no host devices.", names(vms))
+            }
             Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
-            Fix::HardenRules(rules) => format!("Make these rules mandatory: {}. To keep them soft, import the CIB, which has their scores.", names(rules)),
-            Fix::ConfirmSiteStorage => "Enter the storage type and its location. This result is for external storage that survives the loss of any site.".to_owned(),
+            Fix::HardenRules(rules) => format!(
+                "Make these rules mandatory: {}. To keep them soft, import the CIB, which has \
+                 their scores.",
+                names(rules)
+            ),
+            Fix::ConfirmSiteStorage => {
+                "Enter the storage type and its location. This result is for external storage \
+                 that survives the loss of any site."
+                    .to_owned()
+            }
             Fix::ReplaceTwoNode => "Replace the two_node option with a quorum device.".to_owned(),
         }
     }

@@ -160,7 +160,8 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     let Some(limit) = limit else {
         return if vcpus > cores * MAX_VCPUS_PER_CORE && uses_default_ratio(plan) {
             result(CheckState::Unconfirmed).and(format!(
-                "That is above {MAX_VCPUS_PER_CORE}:1, and the plan sets no limit. Set one to confirm it."
+                "That is above {MAX_VCPUS_PER_CORE}:1, and the plan sets no limit. Set one to \
+                 confirm it."
             ))
         } else {
             result(CheckState::Pass)

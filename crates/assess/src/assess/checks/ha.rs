@@ -86,9 +86,18 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
         let host = cluster.vms[*first]
             .home
             .map_or_else(|| "its host".to_owned(), |host| cluster.host_label(host));
-        return result(CheckState::Fail, &format!("If {host} fails, {} cannot restart.", vm_names(cluster, &[*first])))
-            .and(format!("These VMs are marked as highly available, but need their host or its disks: {}.", vm_names(cluster, &stuck)))
-            .and("Move them to shared storage and devices, or set highlyAvailable to false to accept the outage.");
+        return result(
+            CheckState::Fail,
+            &format!("If {host} fails, {} cannot restart.", vm_names(cluster, &[*first])),
+        )
+        .and(format!(
+            "These VMs are marked as highly available, but need their host or its disks: {}.",
+            vm_names(cluster, &stuck)
+        ))
+        .and(
+            "Move them to shared storage and devices, or set highlyAvailable to false to accept \
+             the outage.",
+        );
     }
     let (state, enabled) = match plan.policy.ha_enabled {
         Some(_) => (CheckState::Pass, "HA is enabled"),

@@ -40,29 +40,53 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         // The finding must stay true even if the capacity check, which counts configured memory,
         // fails.
         (_, Evidence::Guarantee) if simulator.admits_by_reservation => {
-            return new_check("vSphere HA admits every VM, counting only reservations and overhead.")
-                .and("The capacity check shows whether the VMs get their memory.");
+            return new_check(
+                "vSphere HA admits every VM, counting only reservations and overhead.",
+            )
+            .and("The capacity check shows whether the VMs get their memory.");
         }
-        (_, Evidence::Guarantee) if simulator.admits_by_startup => new_check("Every VM restarts in any order, counting dynamic memory at its startup size."),
-(_, Evidence::Guarantee) if scheduler == Scheduler::Any => {
+        (_, Evidence::Guarantee) if simulator.admits_by_startup => new_check(
+            "Every VM restarts in any order, counting dynamic memory at its startup size.",
+        ),
+        (_, Evidence::Guarantee) if scheduler == Scheduler::Any => {
             new_check("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
         (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
-        (_, Evidence::Simulation) => new_check(&format!("Every VM restarts in a simulation of {name}."))
-            .and(order_note).and(missing_rules_warning(plan, answers)),
-        (_, Evidence::NotModeled) if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any => {
-            new_check("A failure splits an affinity group, so HA may migrate running guests afterward.")
-                .and("Check the anti-affinity rules of its members, including stopped ones.")
+        (_, Evidence::Simulation) => {
+            new_check(&format!("Every VM restarts in a simulation of {name}."))
+                .and(order_note)
+                .and(missing_rules_warning(plan, answers))
         }
-        (_, Evidence::NotModeled) if !simulator.is_pacemaker => new_check("Whether every VM restarts depends on the preferred owners.")
-            .and("Some restart orders leave a VM down, and the preferences were not shown to prevent all of them.")
-            .and("Replace them with the exported restart preferences, or add capacity."),
-        (_, Evidence::NotModeled) => new_check("Pacemaker's choice of hosts cannot be predicted exactly.")
-            .and("Every VM restarts in the simulation, but the result depends on constraint scores or ties that the plan does not contain.")
-            .and("Confirm it with crm_simulate."),
+        (_, Evidence::NotModeled)
+            if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any =>
+        {
+            new_check(
+                "A failure splits an affinity group, so HA may migrate running guests afterward.",
+            )
+            .and("Check the anti-affinity rules of its members, including stopped ones.")
+        }
+        (_, Evidence::NotModeled) if !simulator.is_pacemaker => {
+            new_check("Whether every VM restarts depends on the preferred owners.")
+                .and(
+                    "Some restart orders leave a VM down, and the preferences were not shown to \
+                     prevent all of them.",
+                )
+                .and("Replace them with the exported restart preferences, or add capacity.")
+        }
+        (_, Evidence::NotModeled) => {
+            new_check("Pacemaker's choice of hosts cannot be predicted exactly.")
+                .and(
+                    "Every VM restarts in the simulation, but the result depends on constraint \
+                     scores or ties that the plan does not contain.",
+                )
+                .and("Confirm it with crm_simulate.")
+        }
         _ => new_check("The restart check reached its step limit before it covered every failure.")
             .and("It found no failure that leaves a VM down.")
-            .and("Set the search budget to long. If that is not enough, add capacity or check fewer failures."),
+            .and(
+                "Set the search budget to long. If that is not enough, add capacity or check \
+                 fewer failures.",
+            ),
     };
     if simulator.admits_by_reservation {
         check.and(RESERVATION_NOTE)
@@ -134,9 +158,11 @@ pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
     let share = plan.policy.memory_overcommit.filter(|share| *share > Percent::HUNDRED)?;
     (allocates_all && plan.vms.iter().all(is_static)).then(|| {
         let finding = format!(
-            "The plan overcommits memory to {share}, but this platform starts a VM only if all its memory is free."
+            "The plan overcommits memory to {share}, but this platform starts a VM only if all \
+             its memory is free."
         );
-        Check::new(CheckKind::Restart, CheckState::Unconfirmed, finding).and("Set the overcommit to 100%.")
+        Check::new(CheckKind::Restart, CheckState::Unconfirmed, finding)
+            .and("Set the overcommit to 100%.")
     })
 }
 

@@ -46,8 +46,15 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Option<FailedSpread> {
             Check::new(CheckKind::Capacity, CheckState::Fail, "They do not all fit in that way.")
         }
     };
-    let check = Check::new(concern.kind, CheckState::Unconfirmed, format!("An even spread of the VMs may not be enough. {}", concern.finding))
-        .and("The proposed placement passes this check, so adopt it or enter the current host of each VM.");
+    let check = Check::new(
+        concern.kind,
+        CheckState::Unconfirmed,
+        format!("An even spread of the VMs may not be enough. {}", concern.finding),
+    )
+    .and(
+        "The proposed placement passes this check, so adopt it or enter the current host of each \
+         VM.",
+    );
     Some(FailedSpread { placement, results, check: Check { effect: concern.effect, ..check } })
 }
 

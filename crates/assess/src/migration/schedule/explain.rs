@@ -41,13 +41,14 @@ pub fn explain(plan: &Plan, update: &RollingUpdate) -> Explanation {
         result: duration(schedule.total),
         formula: "Σ over waves of the time until the last host is drained, patched and refilled; \
                   each of n concurrent migrations takes setup + sent / (B / n) + resume, or saved \
-                  / (write / n) + saved / (read / n); setup and resume overlap with other transfers \
-                  if the platform supports it"
+                  / (write / n) + saved / (read / n); setup and resume overlap with other \
+                  transfers if the platform supports it"
             .to_owned(),
         inputs,
-        source: "Headroom's simulation, in which each migration gets its share of the bandwidth of \
+        source:
+            "Headroom's simulation, in which each migration gets its share of the bandwidth of \
                  the busier of its two hosts"
-            .to_owned(),
+                .to_owned(),
     }
 }
 

@@ -77,10 +77,14 @@ impl<'a> Corosync<'a> {
         for node in &self.nodes {
             total_votes += u64::from(node.votes.unwrap_or(1));
             match cluster.host_index(node.name).or_else(|| cluster.host_index(&name_of(node.id)?)) {
-                Some(index) => cluster.plan.hosts[index].votes = node.votes.filter(|&votes| votes != 1),
+                Some(index) => {
+                    cluster.plan.hosts[index].votes = node.votes.filter(|&votes| votes != 1)
+                }
                 None => cluster.flag(
-                    Finding::blocking(CheckKind::Quorum,
-                        "These Corosync nodes have votes, but are not among the cluster's hosts: {}.",
+                    Finding::blocking(
+                        CheckKind::Quorum,
+                        "These Corosync nodes have votes, but are not among the cluster's hosts: \
+                         {}.",
                     ),
                     if node.name.is_empty() { node.id } else { node.name },
                 ),
@@ -93,7 +97,8 @@ impl<'a> Corosync<'a> {
             cluster.note(
                 CheckKind::Quorum,
                 NoteResult::Unread,
-                "Corosync's expected_votes exceeds the votes of the nodes, so quorum needs more votes than shown.",
+                "Corosync's expected_votes exceeds the votes of the nodes, so quorum needs more \
+                 votes than shown.",
             );
         }
         // Corosync ignores `two_node` with a quorum device or a tie breaker.
@@ -110,7 +115,8 @@ impl<'a> Corosync<'a> {
             cluster.note(
                 CheckKind::Quorum,
                 result,
-                "The quorum device is not connected, so its votes are missing. Repair it, then collect the inventory again.",
+                "The quorum device is not connected, so its votes are missing. Repair it, then \
+                 collect the inventory again.",
             );
         }
     }

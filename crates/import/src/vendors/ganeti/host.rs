@@ -103,8 +103,8 @@ fn host_reserve(
             code::GANETI_UNACCOUNTED,
             Place::Host(index, "hosts[].reserveMib"),
             format!(
-                "Node {} has {unaccounted} of memory and {unaccounted_disk} of disk space that are neither \
-                 free nor used by a running instance.",
+                "Node {} has {unaccounted} of memory and {unaccounted_disk} of disk space that \
+                 are neither free nor used by a running instance.",
                 excerpt(node.name)
             ),
             "That memory is counted as host reserve. Check what uses it.",

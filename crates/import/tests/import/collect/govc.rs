@@ -104,11 +104,33 @@ fn fixture() -> String {
         ("c", object_update("domain-c1", "lab", &cluster)),
         ("h", host(1, "false") + &host(2, "null")),
         ("m", vm("vm-1", "db", &h1) + &vm("vm-2", "erp", &h2)),
-        ("s", object_update("datastore-1", "san", &[("summary.type", r#""VMFS""#), ("host", &mounts)])),
-        ("cluster.rule.info", "Rule: pin\n  Type: ClusterVmHostRuleInfo\nRule: a part\n  Type: ClusterAntiAffinityRuleSpec".into()),
-        ("devices", "{\n  \"obj\": {\n    \"value\": \"vm-2\"\n  },\n  \"backing\": {\n    \"fileName\": \"x\"\n  }\n}".into()),
+        (
+            "s",
+            object_update(
+                "datastore-1",
+                "san",
+                &[("summary.type", r#""VMFS""#), ("host", &mounts)],
+            ),
+        ),
+        (
+            "cluster.rule.info",
+            "Rule: pin\n  Type: ClusterVmHostRuleInfo\nRule: a part\n  Type: \
+             ClusterAntiAffinityRuleSpec"
+                .into(),
+        ),
+        (
+            "devices",
+            "{\n  \"obj\": {\n    \"value\": \"vm-2\"\n  },\n  \"backing\": {\n    \"fileName\": \
+             \"x\"\n  }\n}"
+                .into(),
+        ),
         ("host.info", format!(r#"{{"hostSystems":[{},{}]}}"#, host_info(1), host_info(2))),
-        ("vm.info", format!(r#"{{"virtualMachines":[{{"summary":{{"runtime":{{"host":{h1},"powerState":"poweredOn"}},"config":{{"name":"db","memorySizeMB":8192,"numCpu":2}}}}}}]}}"#)),
+        (
+            "vm.info",
+            format!(
+                r#"{{"virtualMachines":[{{"summary":{{"runtime":{{"host":{h1},"powerState":"poweredOn"}},"config":{{"name":"db","memorySizeMB":8192,"numCpu":2}}}}}}]}}"#
+            ),
+        ),
     ];
     files.iter().map(|(name, text)| format!("\n@@ {name}\n{text}")).collect()
 }

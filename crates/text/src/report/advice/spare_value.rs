@@ -45,8 +45,8 @@ pub fn spare_value(plan: &Plan, spare_value: &CostComparison) -> TextSection {
     let simulated_all = spare_value.levels.iter().all(|level| level.plays_all);
     blocks.extend(unsimulated_failures_note(plan, simulated_all).map(Block::Note));
     blocks.push(method_note(
-        "All hosts are priced as new. Downtime is that of the average VM, as in “Yearly downtime”, plus \
-         the time during which more hosts are down than there are spares.",
+        "All hosts are priced as new. Downtime is that of the average VM, as in “Yearly \
+         downtime”, plus the time during which more hosts are down than there are spares.",
     ));
     blocks.push(Block::Details(derivation(
         "Calculation of the yearly cost",
@@ -276,9 +276,11 @@ fn explain(plan: &Plan, comparison: &CostComparison) -> Explanation {
             .cheapest()
             .and_then(|level| level.amounts.sum())
             .map_or("unknown".to_owned(), |sum| with_currency(plan, &sum)),
-        formula: "hosts · price / years + licenses + electricity + hours of downtime · outage cost per hour"
+        formula: "hosts · price / years + licenses + electricity + hours of downtime · outage \
+                  cost per hour"
             .to_owned(),
         inputs: inputs.into_iter().chain(windows_vms_input(plan)).collect(),
-        source: "Headroom's definition, with “Yearly downtime” simulated for each number of hosts".to_owned(),
+        source: "Headroom's definition, with “Yearly downtime” simulated for each number of hosts"
+            .to_owned(),
     }
 }

@@ -11,7 +11,8 @@ use crate::report::words::{named, vm_name};
 /// Warns if changing a VM's migration settings restarts the VM.
 pub fn settings_warning(plan: &Plan) -> Option<&'static str> {
     timeout::restarts_vm(plan).then_some(
-        "Pacemaker restarts a VM when you change its migration_downtime or migrate_options parameter.",
+        "Pacemaker restarts a VM when you change its migration_downtime or migrate_options \
+         parameter.",
     )
 }
 

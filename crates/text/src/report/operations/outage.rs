@@ -353,7 +353,8 @@ fn isolated_host_note(detection: &Detection) -> String {
             "If a host is isolated from the network, its VMs restart on other hosts after {}.",
             duration(time)
         ),
-        None => "If a host is isolated from the network, its VMs keep running there and are not restarted."
+        None => "If a host is isolated from the network, its VMs keep running there and are not \
+                 restarted."
             .to_owned(),
     }
 }
@@ -396,8 +397,9 @@ pub(super) fn resiliency_period_warning(detection: &Detection) -> Option<String>
     let is_disputed = !detection.wait.value.is_zero() && detection.wait.is_default();
     is_disputed.then(|| {
         format!(
-            "Sources disagree on whether the {} resiliency period also applies to a failed host. Check \
-             (Get-Cluster).ResiliencyLevel, and enter the period under “When a host stops responding”.",
+            "Sources disagree on whether the {} resiliency period also applies to a failed host. \
+             Check (Get-Cluster).ResiliencyLevel, and enter the period under “When a host stops \
+             responding”.",
             duration(detection.wait.value)
         )
     })

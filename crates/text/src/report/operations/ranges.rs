@@ -56,9 +56,14 @@ pub(super) fn yearly_inputs(plan: &Plan) -> Block {
 pub(in crate::report) fn table(plan: &Plan, inputs: &[UncertainInput]) -> Block {
     let rows = inputs.iter().map(|input| row(plan, *input));
     let blocks = vec![
-        Block::Table(Table::new("Uncertain inputs", ["Input", "Range (percentages of the likely value)", "Origin"], rows)),
+        Block::Table(Table::new(
+            "Uncertain inputs",
+            ["Input", "Range (percentages of the likely value)", "Origin"],
+            rows,
+        )),
         Block::Note(
-            "Ranges run from the 10th to the 90th percentile. Enter measured values to narrow them."
+            "Ranges run from the 10th to the 90th percentile. Enter measured values to narrow \
+             them."
                 .to_owned(),
         ),
     ];

@@ -240,15 +240,17 @@ fn method_change_notes(cluster: &Cluster, ranges: &ScheduleRanges) -> impl Itera
     let (worst_case, best_case) = (&ranges.fall_back, &ranges.live_at_best);
     let worst_case = (!worst_case.is_empty()).then(|| {
         format!(
-            "In the worst case, live migration does not converge for {} ({}). The upper end of each range \
-             includes the platform's fallback, which is to save and restore the VM or to shut it down.",
+            "In the worst case, live migration does not converge for {} ({}). The upper end of \
+             each range includes the platform's fallback, which is to save and restore the VM or \
+             to shut it down.",
             vms(worst_case.len() as u64),
             names(worst_case)
         )
     });
     let best_case = (!best_case.is_empty()).then(|| {
         format!(
-            "In the best case, live migration also works for {} ({}). The lower end of each range includes this.",
+            "In the best case, live migration also works for {} ({}). The lower end of each \
+             range includes this.",
             vms(best_case.len() as u64),
             names(best_case)
         )
@@ -433,18 +435,26 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
     if let Some(wave) = update.waves.iter().find(|wave| !wave.is_proved()) {
         let reason = match &wave.doubt {
             // Quorum or storage is the obstacle.
-            Some(WaveObstacle::Ground(cause, severity)) => shortfall(cluster, wave, *cause, *severity),
+            Some(WaveObstacle::Ground(cause, severity)) => {
+                shortfall(cluster, wave, *cause, *severity)
+            }
             Some(WaveObstacle::Impossible(refutation)) => refutation_reason(cluster, refutation),
             Some(WaveObstacle::OthersWouldMove) => {
-                "A safe placement exists, but VMs on other hosts would have to move."
-                    .to_owned()
+                "A safe placement exists, but VMs on other hosts would have to move.".to_owned()
             }
             Some(WaveObstacle::NotSoundBefore) => {
-                "Even before the update, a host is over capacity, a placement rule is violated or a VM \
-                 has no host."
+                "Even before the update, a host is over capacity, a placement rule is violated \
+                 or a VM has no host."
                     .to_owned()
             }
-            _ => wave.concern.as_ref().map_or("The search found no safe placement, but did not rule one out.", |concern| &concern.finding).to_owned(),
+            _ => wave
+                .concern
+                .as_ref()
+                .map_or(
+                    "The search found no safe placement, but did not rule one out.",
+                    |concern| &concern.finding,
+                )
+                .to_owned(),
         };
         notes.push(format!(
             "The target is not confirmed while {} {} in maintenance. {reason}",
@@ -464,7 +474,8 @@ fn notes(cluster: &Cluster, update: &RollingUpdate) -> Vec<String> {
         |wave: &Wave| wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom);
     if cluster.sheds() && update.waves.iter().any(lacks_capacity) {
         notes.push(
-            "Lower-priority VMs are shut down to free capacity only after a failure, never for an update."
+            "Lower-priority VMs are shut down to free capacity only after a failure, never for \
+             an update."
                 .to_owned(),
         );
     }

@@ -27,7 +27,8 @@ pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
         });
     let parallel = maintenance.parallel.as_ref().map(|update| {
         format!(
-            "If your update tool allows it, patching {} hosts per wave takes about {} and meets the target too.",
+            "If your update tool allows it, patching {} hosts per wave takes about {} and meets \
+             the target too.",
             update.hosts_at_once,
             rounded_time(update.schedule.total)
         )
@@ -73,7 +74,8 @@ pub(super) fn required_destinations(update: &RollingUpdate) -> Option<String> {
         .iter()
         .any(|wave| wave.drain.needs_planned_targets && wave.tolerates > Some(0));
     applies.then(|| {
-        "In waves of several hosts, this holds only if each VM moves to its scheduled host. The platform would choose worse hosts."
+        "In waves of several hosts, this holds only if each VM moves to its scheduled host. The \
+         platform would choose worse hosts."
             .to_owned()
     })
 }

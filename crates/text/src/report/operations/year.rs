@@ -49,8 +49,8 @@ pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     blocks.push(Block::Details(derivation("Calculation of the probability", &year.formula)));
     blocks.push(ranges::yearly_inputs(plan));
     blocks.push(method_note(
-        "Values are for the average running VM. A VM that does not restart waits for the repair. Each host \
-         patch migrates a VM twice. A year has 365 days.",
+        "Values are for the average running VM. A VM that does not restart waits for the repair. \
+         Each host patch migrates a VM twice. A year has 365 days.",
     ));
     let resiliency_warning =
         timelines.first().and_then(|timeline| resiliency_period_warning(&timeline.detection));
@@ -107,8 +107,8 @@ fn headline(year: &Year) -> String {
         };
         let total = best.downtime();
         format!(
-            "With {migration}, host patches and failures take a VM down for {} a year. With guest patches \
-             and crashes, the total is {}, or about {} availability.",
+            "With {migration}, host patches and failures take a VM down for {} a year. With \
+             guest patches and crashes, the total is {}, or about {} availability.",
             with_range(&best.cluster),
             with_range(&total),
             availability_percent(&total)

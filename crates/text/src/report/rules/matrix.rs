@@ -34,7 +34,9 @@ pub(super) fn chart(answers: &Answers, compared: &[RuleComparison]) -> Option<Dr
     }));
     Some(Drawing {
         title: "Vendor rules".to_owned(),
-        caption: "A rule is too strict if it rejects a number of failures that the cluster survives, and dangerous if it accepts one that the cluster does not. This compares capacity alone, with ideal restarts."
+        caption: "A rule is too strict if it rejects a number of failures that the cluster \
+                  survives, and dangerous if it accepts one that the cluster does not. This \
+                  compares capacity alone, with ideal restarts."
             .to_owned(),
         rows,
         legend: legend([

@@ -150,8 +150,13 @@ fn large_vm_advice(design: &Design) -> Option<String> {
     let (largest, others): (Vec<_>, Vec<_>) =
         design.needs.iter().partition(|need| need.constraint == Constraint::LargestVm);
     let hosts_by_totals = others.iter().map(|need| need.hosts).max()?;
-    (largest.first()?.hosts > hosts_by_totals + 1).then(|| format!(
-        "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs and size them separately.", count(hosts_by_totals)))
+    (largest.first()?.hosts > hosts_by_totals + 1).then(|| {
+        format!(
+            "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs \
+             and size them separately.",
+            count(hosts_by_totals)
+        )
+    })
 }
 
 /// States the memory use, CPU load and vCPU-to-core ratio, each rounded up.

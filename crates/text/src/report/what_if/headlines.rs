@@ -309,13 +309,20 @@ fn memory_shortfall_sentence(cluster: &Cluster) -> Option<String> {
 fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
         Obstacle::Check(check) => {
-            let total_shortfall = (check.kind == CheckKind::Capacity).then(|| memory_shortfall_sentence(&result.after.cluster));
+            let total_shortfall = (check.kind == CheckKind::Capacity)
+                .then(|| memory_shortfall_sentence(&result.after.cluster));
             total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
         Obstacle::LostVms(lost) => format!("No remaining host can run {}.", name_list(lost)),
-        Obstacle::NoMoves => "No order of moves was found that respects capacity and rules. It may take a shutdown of some VMs.".to_owned(),
+        Obstacle::NoMoves => {
+            "No order of moves was found that respects capacity and rules. It may take a \
+             shutdown of some VMs."
+                .to_owned()
+        }
         // `Obstacle::OverBudget`.
-        _ => "The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
+        _ => "The search ended before it found a host for every VM. A longer search budget may \
+              decide it."
+            .to_owned(),
     }
 }
 

@@ -31,8 +31,13 @@ pub(super) fn handle_missing_sizes(clusters: &mut [MergedCluster], inventory: &m
         if !has_sized_vm && !names.is_empty() {
             inventory.problems.refuse(refusal(
                 code::MISSING_COLUMN,
-                format!("No file specifies the memory of the VMs in {}: {}.", merged.source(), list_names(&names)),
-                "Import it together with a table that has these names and the columns “VM, Memory (MiB), vCPUs”.",
+                format!(
+                    "No file specifies the memory of the VMs in {}: {}.",
+                    merged.source(),
+                    list_names(&names)
+                ),
+                "Import it together with a table that has these names and the columns “VM, \
+                 Memory (MiB), vCPUs”.",
             ));
         }
         let cluster = &mut merged.cluster;

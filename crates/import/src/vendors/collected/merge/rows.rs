@@ -224,8 +224,12 @@ impl ClusterRows {
         for (table, names) in by_table(hosts, inventory) {
             merged.warn(
                 code::LEFT_OUT_ROWS,
-                format!("These hosts in {table} are not members of the cluster in {file} and are left out: {names}."),
-                "Use the cluster's host names in the table. Add planned hosts to the plan after the import.",
+                format!(
+                    "These hosts in {table} are not members of the cluster in {file} and are \
+                     left out: {names}."
+                ),
+                "Use the cluster's host names in the table. Add planned hosts to the plan after \
+                 the import.",
                 None,
             );
         }
@@ -252,7 +256,10 @@ impl ClusterRows {
         ) {
             merged.warn(
                 code::UNCLEAR_CLUSTERS,
-                format!("These rows in {table} match the cluster in {file} and another cluster: {names}."),
+                format!(
+                    "These rows in {table} match the cluster in {file} and another cluster: \
+                     {names}."
+                ),
                 "Add a “Cluster” column, or import one cluster at a time.",
                 Some(CheckKind::Inventory),
             );

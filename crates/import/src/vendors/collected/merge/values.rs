@@ -245,7 +245,11 @@ impl Conflicts<'_> {
             if !conflicts.is_empty() {
                 merged.warn(
                     code::DUPLICATE_NAME,
-                    format!("The files have conflicting values, and the first of each pair is used: {}.", first_few(conflicts.iter().cloned())),
+                    format!(
+                        "The files have conflicting values, and the first of each pair is used: \
+                         {}.",
+                        first_few(conflicts.iter().cloned())
+                    ),
                     "Correct the table, or collect the cluster again.",
                     check,
                 );

@@ -124,7 +124,9 @@ impl<'a> Fencing<'a> {
             return cluster.note(
                 Ha,
                 Unread,
-                "Fencing is disabled, so a VM can be started twice on the same disks. Add a fence device for each node, then enable fencing. Check with “crm_mon -1” first that all nodes are online, because Pacemaker fences a lost node at once.",
+                "Fencing is disabled, so a VM can be started twice on the same disks. Add a \
+                 fence device for each node, then enable fencing. Check with “crm_mon -1” first \
+                 that all nodes are online, because Pacemaker fences a lost node at once.",
             );
         }
         if self.devices.is_empty() && self.watchdog.is_none() {

@@ -427,7 +427,8 @@ fn set_quorum(
         cluster.note(
             Quorum,
             Unread,
-            "Two nodes need Corosync's two_node option or a quorum device, and the CIB shows neither. Collect the cluster with pacemaker.sh.",
+            "Two nodes need Corosync's two_node option or a quorum device, and the CIB shows \
+             neither. Collect the cluster with pacemaker.sh.",
         );
     }
     Ok(())
