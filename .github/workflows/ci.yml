@@ -21,13 +21,11 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --privileged --init
-    timeout-minutes: 120
+    timeout-minutes: ${{ inputs.full && 240 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # Without the history, every conditional check runs.
-          fetch-depth: 0
       # The checkout belongs to the runner's user, and the container runs as root.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # PowerShell, shellcheck and actionlint are installed with micromamba.
@@ -35,5 +33,23 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run ${{ inputs.full && '--full' || '' }}
-        env:
-          HEADROOM_BASE: ${{ github.event.pull_request.base.sha }}
+
+  # The README's commands. Tests that need Linux, or a tool that the runner lacks, report a skip.
+  portability:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: |
+          rustup toolchain install 1.95 --profile minimal
+          rustup default 1.95
+      # The build that `cargo xtask serve` serves.
+      - run: cargo xtask site
+      - run: cargo test --workspace --no-fail-fast

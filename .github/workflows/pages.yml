@@ -15,7 +15,13 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+    with:
+      full: true
+
   build:
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

@@ -1,4 +1,4 @@
-# Tests a tagged commit, then drafts a release with the CLI and the npm package attached.
+# Tests a tagged commit, then drafts a release with the CLI for three systems and the npm package.
 name: Release
 
 on:
@@ -14,12 +14,19 @@ jobs:
     with:
       full: true
 
-  release:
+  build:
     needs: test
-    runs-on: ubuntu-24.04
+    strategy:
+      matrix:
+        include:
+          - { system: ubuntu-24.04, name: x86_64-linux }
+          - { system: windows-2025, name: x86_64-windows }
+          - { system: macos-15, name: aarch64-macos }
+    runs-on: ${{ matrix.system }}
     timeout-minutes: 90
-    permissions:
-      contents: write
+    defaults:
+      run:
+        shell: bash
     steps:
       - uses: actions/checkout@v6
         with:
@@ -36,13 +43,37 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but the CLI reports $version."
             exit 1
           fi
-      - run: cargo xtask npm
-      - name: Pack the CLI and the npm package
+      - name: Pack the CLI
+        env:
+          SYSTEM: ${{ matrix.name }}
         run: |
           mkdir target/assets
-          tar -czf "target/assets/headroom-$GITHUB_REF_NAME-x86_64-linux.tar.gz" \
-            LICENSE-APACHE LICENSE-MIT -C target/native headroom
+          archive="target/assets/headroom-$GITHUB_REF_NAME-$SYSTEM"
+          if [[ $RUNNER_OS == Windows ]]; then
+            7z a "$archive.zip" LICENSE-APACHE LICENSE-MIT ./target/native/headroom.exe
+          else
+            tar -czf "$archive.tar.gz" LICENSE-APACHE LICENSE-MIT -C target/native headroom
+          fi
+      - name: Pack the npm package
+        if: runner.os == 'Linux'
+        run: |
+          cargo xtask npm
           npm pack ./target/npm/headroom --pack-destination target/assets
+      - uses: actions/upload-artifact@v5
+        with:
+          name: ${{ matrix.name }}
+          path: target/assets
+
+  release:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v6
+        with:
+          path: target/assets
+          merge-multiple: true
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}

@@ -162,9 +162,9 @@ fn all_outputs_agree_on_tolerated_failures() {
     // The first 40 random plans are checked with every export, and the other 260 with the report.
     let fully_checked =
         scenarios().into_iter().chain(edge_case_plans(40)).chain(quorum_or_storage_failures());
-    let in_all_files =
-        fully_checked.flat_map(|(name, plan)| inconsistencies(&name, &plan, kinds()));
-    let report_only = edge_case_plans(300).skip(40);
+    let in_all_files = test_support::oracle::quarter(fully_checked)
+        .flat_map(|(name, plan)| inconsistencies(&name, &plan, kinds()));
+    let report_only = test_support::oracle::quarter(edge_case_plans(300).skip(40));
     let in_reports =
         report_only.flat_map(|(name, plan)| inconsistencies(&name, &plan, &[("report", "")]));
     let violations = in_all_files.chain(in_reports);
@@ -347,8 +347,8 @@ fn false_promises(plan: &Plan) -> Vec<String> {
 
 #[test]
 fn no_result_ignores_quorum_or_storage_failure() {
-    let plans =
-        quorum_or_storage_failures().into_iter().chain(scenarios()).chain(edge_case_plans(60));
+    let others = test_support::oracle::quarter(scenarios().into_iter().chain(edge_case_plans(60)));
+    let plans = quorum_or_storage_failures().into_iter().chain(others);
     let violations = plans.flat_map(|(name, plan)| {
         let messages = false_promises(&plan).into_iter();
         messages.map(move |message| format!("{name}: {message}"))

@@ -159,5 +159,8 @@ fn every_export_leads_to_its_stated_status_and_does_no_harm() {
     }
     println!("Exports that changed a plan: {:?}", log.changes);
     assert!(log.faults.is_empty(), "{}", log.faults.join("\n"));
-    assert_eq!(log.changes.values().filter(|count| **count > 0).count(), 6);
+    // A small sample may lack a rare kind of change.
+    if test_support::oracle::is_full() {
+        assert_eq!(log.changes.values().filter(|count| **count > 0).count(), 6);
+    }
 }

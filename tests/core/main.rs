@@ -23,3 +23,5 @@ mod tidy;
 mod update;
 mod vocabulary;
 mod what_if;
+
+test_support::skip_without_unix!(pacemaker);

@@ -169,7 +169,10 @@ fn every_recommendation_gives_the_promised_status() {
     }
     println!("{counts:?}");
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    assert_eq!(counts.len(), 6, "{counts:?}");
+    // A small sample may lack a rare kind of recommendation.
+    if test_support::oracle::is_full() {
+        assert_eq!(counts.len(), 6, "{counts:?}");
+    }
 }
 
 #[test]

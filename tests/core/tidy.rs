@@ -43,7 +43,7 @@ pub fn files(paths: &[&str], suffixes: &[&str]) -> Vec<(String, String)> {
             && let Ok(text) = fs::read_to_string(&path)
         {
             let relative = path.strip_prefix(root()).unwrap();
-            contents.push((relative.to_string_lossy().into_owned(), text));
+            contents.push((relative.to_string_lossy().replace('\\', "/"), text));
         }
     }
     contents.sort();

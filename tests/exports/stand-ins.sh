@@ -62,10 +62,15 @@ is_up() {
   grep -qx "$1 up" "$LAB/hosts"
 }
 
+# Arguments: a sed script, the file that it changes. The option -i differs between GNU and BSD.
+edit() {
+  sed "$1" "$2" >"$2.new" && mv "$2.new" "$2"
+}
+
 # Arguments: host, state, the command line.
 set_host() {
   echo "$tool $3" >>"$LAB/log"
-  sed -i "s/^$1 .*/$1 $2/" "$LAB/hosts"
+  edit "s/^$1 .*/$1 $2/" "$LAB/hosts"
 }
 
 # The platform's drain sends every VM of the host $1 to h3.
@@ -223,19 +228,19 @@ ha-manager)
   [ "$FAULT" != fail ] || exit 1
   [ "$FAULT" != ignore ] || exit 0
   case $1:$2 in
-  rules:remove) sed -i "/\"rule\":\"$3\"/d" "$LAB/rules" ;;
+  rules:remove) edit "/\"rule\":\"$3\"/d" "$LAB/rules" ;;
   rules:add)
     ! grep -q "\"rule\":\"$4\"" "$LAB/rules" || exit 1
     nodes=$(echo "$8" | tr , '\n' | sort | paste -s -d , -)
     echo "{\"rule\":\"$4\",\"type\":\"$3\",\"resources\":\"$6\",\"nodes\":\"$nodes\"${9:+,\"strict\":1}}" >>"$LAB/rules"
     ;;
-  groupadd:*) sed -i "s/]\$/,{\"group\":\"$2\",\"nodes\":\"$4\"${5:+,\"restricted\":1}}]/; s/^\[,/[/" "$LAB/groups" ;;
-  groupremove:*) ! grep -qsx "$2" "$LAB"/group-* && sed -i "s/,\?{\"group\":\"$2\"[^}]*}//; s/^\[,/[/" "$LAB/groups" ;;
+  groupadd:*) edit "s/]\$/,{\"group\":\"$2\",\"nodes\":\"$4\"${5:+,\"restricted\":1}}]/; s/^\[,/[/" "$LAB/groups" ;;
+  groupremove:*) ! grep -qsx "$2" "$LAB"/group-* && edit "s/,\{0,1\}{\"group\":\"$2\"[^}]*}//; s/^\[,/[/" "$LAB/groups" ;;
   set:*) if [ "$3" = --group ]; then echo "$4"; fi >"$LAB/group-${2#*:}" ;;
   *) exit 2 ;;
   esac
   ;;
-ncli) sed 's/\(.*\) .*/    Uuid          : u-\1\n    Name          : \1\n/' "$LAB/hosts" ;;
+ncli) while read -r node _; do printf '    Uuid          : u-%s\n    Name          : %s\n\n' "$node" "$node"; done <"$LAB/hosts" ;;
 gnt-node)
   case ${2-} in
   --drained=yes) set_host "$3" down "$*" ;;

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used)] // In tests an `unwrap` is an assertion.
 
 use peak_alloc::PeakAlloc;
-use test_support::oracle::sample;
+use test_support::oracle::{quarter, sample};
 
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
@@ -57,8 +57,8 @@ pub fn check(name: &str, valid_inputs: &[Vec<u8>], read: impl Fn(&mut Random, Ve
         return;
     }
     let env_number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
-    let cases = env_number("HEADROOM_FUZZ_CASES")
-        .map_or_else(|| sample(2_000), |count: u64| (0..count).collect());
+    let cases: Vec<u64> = env_number("HEADROOM_FUZZ_CASES")
+        .map_or_else(|| quarter(sample(2_000)).collect(), |count: u64| (0..count).collect());
     let seed = env_number("HEADROOM_FUZZ_SEED").unwrap_or(0);
     let mut peak_bytes = 0;
     for &case in &cases {

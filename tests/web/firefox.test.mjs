@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import puppeteer from 'puppeteer-core';
-import { firefoxProgram, servePage } from './harness.mjs';
+import { firefoxProgram, OPTIMIZED_ONLY, servePage } from './harness.mjs';
 
 /** Starts Firefox with a fresh profile; it ends with the test `t`. */
 async function launch(t) {
@@ -75,16 +75,18 @@ test('in Firefox a list is imported by a worker, and a link opens what it holds'
   assert.deepEqual([...problems, ...other.problems], []);
 });
 
-test('in Firefox a worker that cannot be loaded is done without, and after the first visit so is the connection', async (t) => {
+test('in Firefox the page computes if no worker can be loaded', async (t) => {
   const served = await servePage(t);
   const browser = await launch(t);
   served.refused = /^worker-/;
   const alone = await open(browser, `${served.url}#/overview`);
   await says(alone.page, '.verdict', 'Any 1 of 12 hosts can fail');
   await says(alone.page, '#fixes', 'After this change');
-  await alone.page.close();
+});
 
-  served.refused = null;
+test('in Firefox the app opens offline after the first visit', OPTIMIZED_ONLY, async (t) => {
+  const served = await servePage(t);
+  const browser = await launch(t);
   const { page } = await open(browser, `${served.url}#/overview`);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
   await page.reload();

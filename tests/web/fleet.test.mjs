@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { accessibilityProblems, launchBrowser, openField, openPage, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, FULL_ONLY, launchBrowser, openField, openPage, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 import { rvtools } from './workbook.mjs';
 
 const HOSTS = 'Cluster,Host,Memory (GiB),Cores\nNorth,n1,64,16\nNorth,n2,64,16\nSouth,s1,64,16\nSouth,s2,64,16\n';
@@ -115,7 +115,7 @@ test('an export without host sizes asks for them once, and its options can be re
   assert.deepEqual(problems, []);
 });
 
-test('20,000 VMs in 40 clusters get a row and a next step each', async (t) => {
+test('20,000 VMs in 40 clusters get a row and a next step each', FULL_ONLY, async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await open(page, 'all.xlsx', rvtools(20_000, 12.5));
   await page.getByRole('progressbar', { name: 'Clusters assessed' }).waitFor({ timeout: 60_000 });

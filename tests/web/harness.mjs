@@ -9,9 +9,24 @@ import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 export const repository = fileURLToPath(new URL('../../', import.meta.url));
-/** The site under test: `HEADROOM_DIST`, or what `cargo xtask dist` wrote. */
-export const dist = process.env.HEADROOM_DIST ?? join(repository, 'dist');
 const target = process.env.CARGO_TARGET_DIR ?? join(repository, 'target');
+/** The site under test: `HEADROOM_DIST`, or what `cargo xtask site` wrote. */
+export const dist = process.env.HEADROOM_DIST ?? join(target, 'site');
+
+/** Whether the slow checks for a release run too. */
+export const isFull = process.env.HEADROOM_FULL === '1';
+/** Whether the site has the prerendered view, the split modules and the offline cache. Only that one is precompressed. */
+export const isOptimized = existsSync(join(dist, 'index.html.br'));
+/** The options of a test with a very large input. */
+export const FULL_ONLY = { skip: !isFull && 'needs HEADROOM_FULL=1' };
+/** The options of a test that needs the optimized site. */
+export const OPTIMIZED_ONLY = { skip: !isOptimized && 'needs the optimized site' };
+
+/** The quarter of the items that `PROPTEST_RNG_SEED` selects, or all of them in a full run. */
+export function sample(items) {
+  const quarter = Number(BigInt(process.env.PROPTEST_RNG_SEED ?? 0) % 4n);
+  return items.filter((_, index) => isFull || index % 4 === quarter);
+}
 
 const types = {
   html: 'text/html; charset=utf-8',
@@ -25,13 +40,13 @@ const types = {
 };
 
 /**
- * Serves `dist/` on a free port of this machine, below a path, as a plain static host would.
+ * Serves the site on a free port of this machine, below a path, as a plain static host would.
  * It ends with the test `t`.
  * @returns {Promise<{url: string, origin: string, requests: string[], refused: RegExp?, close: () => Promise}>} where the
  * page is, the paths asked for so far, files that are not there from now on, and a way to end it earlier
  */
 export async function servePage(t, { below = '/planner/' } = {}) {
-  if (!existsSync(join(dist, 'index.html'))) throw new Error('There is no page in dist/: run `cargo xtask dist` first.');
+  if (!existsSync(join(dist, 'index.html'))) throw new Error(`There is no site in ${dist}. Run “cargo xtask site” first.`);
   const requests = [];
   const served = { requests, refused: null };
   const server = createServer(async (request, response) => {

@@ -1,7 +1,7 @@
 // Is an inventory shown before it changes anything, and taken over as it was chosen?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { accessibilityProblems, FULL_ONLY, launchBrowser, openPage, openView, servePage, viewOf } from './harness.mjs';
 import { rvtools, workbook } from './workbook.mjs';
 
 const open = (page, ...files) =>
@@ -176,7 +176,7 @@ for (const [what, content] of [
   ['a workbook', () => ['export.xlsx', rvtools(20_000, 500)]],
   ['a list', () => ['list.csv', longList(45_000)]],
 ]) {
-  test(`the bar moves within ${what}, and who cancels midway keeps the plan`, async (t) => {
+  test(`the bar moves within ${what}, and who cancels midway keeps the plan`, FULL_ONLY, async (t) => {
     const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
     const file = content();
     await open(page, file);
@@ -196,7 +196,7 @@ for (const [what, content] of [
   });
 }
 
-test('an export of 20,000 VMs can be combined into one cluster', async (t) => {
+test('an export of 20,000 VMs can be combined into one cluster', FULL_ONLY, async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   await open(page, ['export.xlsx', rvtools(20_000)]);
   await page.getByRole('button', { name: 'Import options' }).click({ timeout: 60_000 });

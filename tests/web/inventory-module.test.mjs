@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { dist, launchBrowser, openPage, servePage } from './harness.mjs';
+import { dist, launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
 
-test('only a deferred part of the main module contains code of the solver', async () => {
+test('only a deferred part of the main module contains code of the solver', OPTIMIZED_ONLY, async () => {
   const names = await readdir(dist);
   // The locations of bounds checks name the source files of the code that was linked.
   const hasSolver = async (pattern) => (await readFile(join(dist, names.find((name) => pattern.test(name))))).includes('crates/solver/src/packing');

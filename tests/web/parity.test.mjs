@@ -5,7 +5,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, test } from 'node:test';
-import { loadCore, repository } from './harness.mjs';
+import { loadCore, repository, sample } from './harness.mjs';
 import { ganetiText, plain, plans } from './js-plans.mjs';
 
 const built = join(process.env.CARGO_TARGET_DIR ?? join(repository, 'target'), 'debug');
@@ -116,7 +116,7 @@ test('reports are the same with every option', () => {
   // The CLI has no flag for the effort.
   const options = [...Object.keys(SECTIONS), 'failures', 'effort'];
   assert.deepEqual(options.sort(), Object.keys(definitions.ReportOptions.properties).sort());
-  for (const [name, plan] of [...scenarios, ...generated]) assert.ok(compareReport(name, plan, Object.keys(SECTIONS)), name);
+  for (const [name, plan] of sample([...scenarios, ...generated])) assert.ok(compareReport(name, plan, Object.keys(SECTIONS)), name);
   for (const [name, plan] of spread(generated, 6)) {
     for (const failures of [0, 2, 2 ** 32 - 1]) assert.ok(compareReport(name, plan, ['restartPlans'], failures), name);
   }

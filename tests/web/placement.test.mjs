@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 
-import { accessibilityProblems, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, FULL_ONLY, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const button = (scope, name) => scope.getByRole('button', { name, exact: true });
@@ -141,7 +141,7 @@ test('VMs move by count, by dragging and by keyboard, and the status follows', a
   assert.deepEqual(problems, []);
 });
 
-test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed', async (t) => {
+test('one of 8,000 VMs on 64 hosts is found and moved, and the move is previewed', FULL_ONLY, async (t) => {
   const vms = Array.from({ length: 8_000 }, (_, index) => [2 + (index % 5), index % 64]);
   const { page, problems } = await openBoard(t, plain(Array(64).fill(768), vms));
   assert.equal(await page.locator('.board [data-host]').count(), 64);

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { launchBrowser, openPage, servePage } from './harness.mjs';
+import { launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
 
-test('a plan is saved as a file while the code of all analyses is unavailable', async (t) => {
+test('a plan is saved as a file while the code of all analyses is unavailable', OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
   served.refused = /^headroom_(shared|usual|views)/;
   const { page } = await openPage(await launchBrowser(t), served, { hash: '#/plan' });

@@ -1,6 +1,7 @@
 // Checks that `cargo xtask serve` shows a working app.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { launchBrowser, openPage, openView, repository, settled } from './harness.mjs';
@@ -31,5 +32,16 @@ test('the development build imports a workbook and shows its verdict and a furth
   await openView(page, 'maintenance');
   await settled(page);
   await page.getByText('Patching 3 hosts').first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
+test('the development build gives the three answers for the example inventory', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await serve(t));
+  const files = ['hosts.csv', 'vms.csv'].map((name) => join(repository, 'examples/inventories', name));
+  await page.locator('.menu input[type=file]').setInputFiles(files);
+  await page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+  await page.locator('.verdict').getByText(/If hv1 fails, db1 cannot restart/).first().waitFor();
+  await page.locator('[aria-label="Migration downtime"]').getByText(/is down for/).first().waitFor();
+  await page.locator('[aria-label=Placement]').getByText(/web1/).first().waitFor();
   assert.deepEqual(problems, []);
 });

@@ -1,14 +1,14 @@
 // How much does a visit transfer?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { launchBrowser, openField, openPage, openView, servePage, settled, sizes } from './harness.mjs';
+import { launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage, settled, sizes } from './harness.mjs';
 
 /** Bytes before the start page is painted, compressed with brotli: the document, which holds its style and one script. */
 const PAINTED = 30_000;
 /** Bytes that somebody has loaded who has edited the plan. */
 const EDITING = 1_800_000;
 
-test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at most ${EDITING / 1000} KB`, async (t) => {
+test(`the first paint takes at most ${PAINTED / 1000} KB, and who edits loads at most ${EDITING / 1000} KB`, OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
   const { page } = await openPage(await launchBrowser(t), served);
   await page.waitForLoadState('networkidle');

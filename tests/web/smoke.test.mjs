@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { dist, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { dist, isOptimized, launchBrowser, openField, openPage, openView, OPTIMIZED_ONLY, servePage, viewOf } from './harness.mjs';
 
 test('the page starts below any path without an error and without a request elsewhere', async (t) => {
   const served = await servePage(t, { below: '/some/where/' });
@@ -51,8 +51,8 @@ test('a browser that cannot start the app says so', async (t) => {
   const page = await context.newPage();
   await page.goto(served.url);
   await page.getByRole('alert').getByText(/could not be (started|loaded).*try again/s).waitFor();
-  // The start page is there all the same.
-  await page.getByText('Check my cluster').first().waitFor();
+  // The prerendered start page is there all the same.
+  if (isOptimized) await page.getByText('Check my cluster').first().waitFor();
 });
 
 test('a script that is missing is asked for once more', async (t) => {
@@ -72,7 +72,7 @@ test('opened from a file, the page says what to do', async (t) => {
   assert.match(await page.getByRole('alert').first().innerText(), /cannot run from a file.*web server/s);
 });
 
-test('a part of the module that does not arrive is told of where it is missed, and asked for again', async (t) => {
+test('a part of the module that does not arrive is told of where it is missed, and asked for again', OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
   served.refused = /^headroom_(views|usual)/;
   const { page } = await openPage(await launchBrowser(t), served);
@@ -91,7 +91,7 @@ test('a part of the module that does not arrive is told of where it is missed, a
   await page.getByRole('application', { name: /^Maintenance timeline/ }).waitFor({ timeout: 30_000 });
 });
 
-test('the start page is painted before any module has arrived, and nothing moves when the app takes over', async (t) => {
+test('the start page is painted before any module has arrived, and nothing moves when the app takes over', OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t, { viewport: { width: 1440, height: 900 } });
   let release;
@@ -117,7 +117,7 @@ test('the start page is painted before any module has arrived, and nothing moves
   assert.deepEqual(await page.evaluate(() => shifts), []);
 });
 
-test('after the first visit the page opens without a connection, and a new version is offered', async (t) => {
+test('after the first visit the page opens without a connection, and a new version is offered', OPTIMIZED_ONLY, async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t, { serviceWorkers: 'allow' });
   const { page } = await openPage(context, served);

@@ -1,7 +1,7 @@
 // Does everything stay where it is: while the page loads, while somebody types?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appStarted, launchBrowser, openField, openPage, servePage, settled } from './harness.mjs';
+import { appStarted, isFull, launchBrowser, openField, openPage, sample, servePage, settled } from './harness.mjs';
 
 /** A browser that notes what moves: also right after a key or a click, which browsers forgive. */
 async function watching(t, width) {
@@ -32,7 +32,9 @@ for (const width of [1440, 390]) {
     const [served, context] = [await servePage(t), await watching(t, width)];
     const page = await context.newPage();
     const found = {};
-    const views = ['', 'new', 'calculator', 'size', 'overview', 'checks', 'moves', 'plan', 'plan/vms', 'hosts', 'hosts&failed=10,11', 'failures', 'placement', 'migration', 'maintenance', 'outage', 'storage', 'growth', 'add', 'down&failed=1', 'readiness', 'rules', 'short'];
+    const others = ['', 'new', 'calculator', 'size', 'checks', 'plan', 'plan/vms', 'down', 'down&failed=1', 'hosts&failed=10,11', 'maintenance', 'plan/storage', 'add', 'short'];
+    const aliases = ['moves', 'hosts', 'failures', 'outage', 'storage', 'growth', 'readiness', 'rules'];
+    const views = ['overview', 'migration', 'placement', ...sample(others), ...(isFull ? aliases : [])];
     for (const view of views) {
       await page.goto('about:blank');
       await page.goto(`${served.url}#/${view}`);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import puppeteer from 'puppeteer-core';
-import { appStarted, chooseFromMenu, chromiumProgram, firefoxProgram, launchBrowser, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
+import { appStarted, chooseFromMenu, chromiumProgram, firefoxProgram, launchBrowser, openPage, openView, OPTIMIZED_ONLY, servePage, settled, verdictOf } from './harness.mjs';
 
 const BROWSERS = {
   Chromium: () => ({ executablePath: chromiumProgram(), args: ['--no-sandbox', '--disable-gpu'] }),
@@ -77,7 +77,7 @@ for (const [name, options] of Object.entries(BROWSERS)) {
   });
 }
 
-test('text that is typed before the app has started is kept, and so is the focus', async (t) => {
+test('text that is typed before the app has started is kept, and so is the focus', OPTIMIZED_ONLY, async (t) => {
   const [served, context] = [await servePage(t), await launchBrowser(t)];
   const held = new Promise((resolve) => context.route('**/headroom_bg-*.wasm', resolve));
   const page = await context.newPage();

@@ -1,7 +1,7 @@
 // Updates from exports and returned links, and the figures that the recipient of a link sees.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, launchBrowser, loadCore, openPage, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, loadCore, openPage, sample, servePage, settled, verdictOf } from './harness.mjs';
 
 const vm = (name, gib, host, more) => ({ name, memoryMib: gib * 1024, vcpus: 2, currentHosts: [host], ...more });
 const depot = {
@@ -163,8 +163,9 @@ async function assertSameNumbers(t, { page, served }, views) {
 
 test('the recipient of a plan sees the same numbers in every view', async (t) => {
   const sizing = 'size&vms=cluster&platforms=proxmox-ve&memory=128&exclude=trial*';
-  await assertSameNumbers(t, await start(t, depot), ['overview', 'hosts&failed=1', 'down&failed=1&action=drain', 'add&rows=1:8:2&names=trialc', 'checks',
-    'migration', 'maintenance', 'placement', 'affinity', 'plan', 'plan/vms', 'plan/storage', 'plan/network', 'plan/policy', sizing, `${sizing}&years=2`]);
+  const others = ['hosts&failed=1', 'down&failed=1&action=drain', 'add&rows=1:8:2&names=trialc', 'checks',
+    'maintenance', 'affinity', 'plan', 'plan/vms', 'plan/storage', 'plan/network', 'plan/policy', sizing, `${sizing}&years=2`];
+  await assertSameNumbers(t, await start(t, depot), ['overview', 'migration', 'placement', ...sample(others)]);
 });
 
 test('the recipient of a fleet sees the same numbers in every view', async (t) => {

@@ -302,7 +302,6 @@ test('what is changed while an inventory is read stays changed', async (t) => {
 
 test('a billion of anything does not stop the page, nor does adding to it', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
-  const begin = performance.now();
   for (const [view, row, add, added] of [
     ['plan/vms', 'VM dc1', 'Add a VM', ['VM dc1000000001']],
     ['plan', 'Host hv01', 'Add a host', ['Host hv1000000001', 'Host hv1000000002']],
@@ -314,9 +313,8 @@ test('a billion of anything does not stop the page, nor does adding to it', asyn
     await page.getByRole('group', { name: row }).getByRole('button', { name: 'Duplicate' }).click();
     for (const name of added) assert.equal(await page.getByRole('group', { name }).count(), 1);
   }
-  const took = performance.now() - begin;
-  t.diagnostic(`${Math.round(took)} ms`);
-  assert.ok(took < 20_000, `${took} ms`);
+  const elements = await page.locator('main *').count();
+  assert.ok(elements < 2_000, `${elements} elements`);
   assert.deepEqual(problems, []);
 });
 

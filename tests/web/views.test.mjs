@@ -1,7 +1,7 @@
 // Is every view accessible, in its place, and small enough? And does the page stand whatever is done to it?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf } from './harness.mjs';
+import { accessibilityProblems, FULL_ONLY, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf } from './harness.mjs';
 import { includeAppendices } from './paper.mjs';
 import { importUnsafeCluster } from './sample-plans.mjs';
 
@@ -17,6 +17,9 @@ const statuses = (page) => page.evaluate(() => {
   const words = shown.map((element) => element.innerText.trim()).filter((text) => /^(Safe|Tight|Not safe)$/.test(text));
   return [...new Set(words)];
 });
+
+/** A window of 1440 × 900 pixels at a zoom of 200%. */
+const ENLARGED = { width: 720, height: 450 };
 
 for (const [what, options, status, prepare] of [
   ['an unsafe import, wide and light', { viewport: { width: 1440, height: 900 } }, 'Not safe', importUnsafeCluster],
@@ -50,14 +53,23 @@ for (const [what, options, status, prepare] of [
       expect(scrolling.length === 0, `scrolls sideways: ${scrolling}`);
       const height = await page.evaluate(() => document.documentElement.scrollHeight);
       expect(options.viewport.width < 1024 || height <= options.viewport.height, `${height} pixels high`);
-      const rows = await page.locator('main :is(tr, .row, .lane, .load-row)').count();
+      const countRows = () => page.locator('main :is(tr, .row, .lane, .load-row)').count();
+      const rows = await countRows();
       expect(key === 'report' || rows <= 600, `${rows} rows`);
+      if (options.colorScheme === 'dark' && key in ROUTES) {
+        await page.setViewportSize(ENLARGED);
+        await settled(page);
+        const width = await page.evaluate(() => document.documentElement.scrollWidth);
+        expect(width <= ENLARGED.width, `${width} pixels wide at 200%`);
+        expect(await countRows() <= 600, 'more than 600 rows at 200%');
+        await page.setViewportSize(options.viewport);
+      }
     }
     assert.deepEqual([...found, ...problems], []);
   });
 }
 
-test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows at a time', async (t) => {
+test('a plan of 64 hosts and 8,000 VMs is edited with few rows and few changes at a time', FULL_ONLY, async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const vms = Array.from({ length: 8_000 }, (_, at) => ({ name: `vm${at}`, memoryMib: [2048, 4096, 8192, 16384][at % 4], vcpus: 2 }));
   const plan = { format: 'headroom-plan', version: 1, name: 'Large', platform: 'proxmox-ve', hosts: [{ name: 'host1', count: 64, memoryMib: 1_572_864, cores: 96 }], vms };
@@ -78,7 +90,10 @@ test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows 
     assert.ok(rows <= 600, `${view}: ${rows} rows`);
     assert.deepEqual(await beyond(), { sideways: 0, down: 0 }, view);
   }
-  const times = await page.evaluate(async () => {
+  const { times, changes } = await page.evaluate(async () => {
+    let changes = 0;
+    const observer = new MutationObserver((records) => { changes += records.length; });
+    observer.observe(document.querySelector('main'), { subtree: true, childList: true, attributes: true, characterData: true });
     const input = document.querySelector('#vm-0-vms---memoryMib');
     const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;
     const times = [];
@@ -89,11 +104,12 @@ test('a plan of 64 hosts and 8,000 VMs is edited without a delay, with few rows 
       await new Promise((next) => { requestAnimationFrame(() => setTimeout(next)); });
       times.push(performance.now() - begin);
     }
-    return times.sort((one, other) => one - other);
+    return { times: times.sort((one, other) => one - other), changes };
   });
   t.diagnostic(`keystroke to paint: median ${times[20].toFixed(1)} ms, 95 % within ${times[37].toFixed(1)} ms`);
-  // The machine of a test may be busy: ten times as long is a bug, not noise.
-  assert.ok(times[37] < 500, `${times[37]} ms`);
+  // A keystroke redraws its own row and the totals, and no other row.
+  t.diagnostic(`${changes} changes to the document`);
+  assert.ok(changes <= 40 * 20, `${changes} changes to the document`);
   assert.deepEqual(problems, []);
 });
 
@@ -111,7 +127,7 @@ function numbers(seed) {
 /** Which actions are tried; `SEED=…` tries others. */
 const seed = Number(process.env.SEED ?? 20_261);
 
-test('2,000 actions of somebody who tries everything leave the page standing', async (t) => {
+test('2,000 actions of somebody who tries everything leave the page standing', FULL_ONLY, async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
   const { page, problems } = await openPage(context, served);

@@ -111,6 +111,10 @@ pub fn run_browser_script(script: &str) -> TaskResult {
     process::run(
         program("node")
             .arg(format!("tests/web/{script}"))
+            .env(
+                "HEADROOM_DIST",
+                std::env::var_os("HEADROOM_DIST").unwrap_or(dist::folder().into()),
+            )
             .env("CHROMIUM", tools::require_chromium()?),
     )
 }

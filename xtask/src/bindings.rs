@@ -240,10 +240,9 @@ fn check_bindgen_versions(lock: &str) -> TaskResult {
 }
 
 fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> {
-    let entry = lock
-        .split("[[package]]")
-        .find(|entry| entry.contains(&format!("\nname = \"{package}\"\n")))?;
-    entry.split("\nversion = \"").nth(1)?.split('"').next()
+    let name = format!("name = \"{package}\"");
+    let mut entry = lock.lines().skip_while(|line| *line != name);
+    entry.nth(1)?.strip_prefix("version = \"")?.strip_suffix('"')
 }
 
 #[cfg(test)]
@@ -265,6 +264,7 @@ mod tests {
     #[test]
     fn rejects_mismatched_versions() {
         check_bindgen_versions(&lock("0.2.130", "0.2.130")).unwrap();
+        check_bindgen_versions(&lock("0.2.130", "0.2.130").replace('\n', "\r\n")).unwrap();
         let failure = check_bindgen_versions(&lock("0.2.131", "0.2.130")).unwrap_err().to_string();
         assert!(
             failure.contains("wasm-bindgen 0.2.131 but wasm-bindgen-cli-support 0.2.130"),

@@ -3,7 +3,7 @@
 //! It compiles the core once, incrementally and without link-time optimization. Unlike the release
 //! build it has no prerendered first view, no modules that load in parts and no offline cache.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use crate::bindings::{self, CargoTarget, WASM};
@@ -18,8 +18,26 @@ const SCRIPTS: [(&str, &str); 2] = [
     ("service-worker.js", "addEventListener('install', () => skipWaiting());\n"),
 ];
 
-/// Builds the site.
-pub fn build() -> TaskResult<Files> {
+/// The folder of the built site.
+pub fn folder() -> PathBuf {
+    bindings::target_folder().join("site")
+}
+
+/// Builds the site, and replaces the content of [`folder`] with it.
+pub fn run() -> TaskResult {
+    let (site, folder) = (build()?, folder());
+    if folder.exists() {
+        std::fs::remove_dir_all(&folder).map_err(Failure::for_path(&folder))?;
+    }
+    std::fs::create_dir_all(&folder).map_err(Failure::for_path(&folder))?;
+    for (name, content) in site {
+        let path = folder.join(name);
+        std::fs::write(&path, content).map_err(Failure::for_path(&path))?;
+    }
+    Ok(())
+}
+
+fn build() -> TaskResult<Files> {
     bindings::require_toolchain()?;
     let mut cargo = process::cargo();
     cargo.args(["build", "--package", "headroom-www", "--bins"]);

@@ -15,7 +15,11 @@ pub const MODULE: Module = Module {
 };
 
 /// The same module for tests. It compiles faster, and traps where a 32-bit `usize` overflows.
-pub const DEBUG_MODULE: Module = Module { goal: BuildGoal::Debug, ..MODULE };
+pub const DEBUG_MODULE: Module = Module {
+    goal: BuildGoal::Debug,
+    target: CargoTarget::Library(&["js", "web-app-features"]),
+    ..MODULE
+};
 
 const PACKAGE: &str = "{\n  \"name\": \"headroom\",\n  \"private\": true,\n  \"type\": \"module\",\n  \
                        \"main\": \"headroom.js\",\n  \"types\": \"headroom.d.ts\"\n}\n";

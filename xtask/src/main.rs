@@ -42,6 +42,8 @@ use failure::TaskResult;
 enum Command {
     /// Serve a development build of the web app on this machine, and rebuild it on every change
     Serve(serve::Options),
+    /// Write the development build of the web app to target/site/
+    Site,
     /// Write the static site to dist/, precompressed, and print its size
     Dist,
     /// Write the `headroom` CLI with the embedded web app to target/native/
@@ -75,6 +77,7 @@ fn main() -> ExitCode {
 fn run(command: Command) -> TaskResult {
     match command {
         Command::Serve(options) => serve::run(&options),
+        Command::Site => development::run(),
         Command::Dist => dist::run(),
         Command::Cli => cli::run(),
         Command::Js => js::run(),

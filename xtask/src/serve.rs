@@ -2,14 +2,14 @@
 //! a build fails, the last successful one is still served.
 
 use std::net::{Ipv4Addr, TcpListener};
+use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Instant;
 
 use crate::failure::{Failure, TaskResult};
 use crate::http::{self, StaticSite};
-use crate::watch::SourceSnapshot;
-use crate::web_app;
-use crate::{development, dist};
+use crate::watch::SourceWatcher;
+use crate::{development, dist, process, web_app};
 
 /// Options of `cargo xtask serve`.
 #[derive(Debug, PartialEq, clap::Args)]
@@ -24,23 +24,41 @@ pub struct Options {
 
 /// Serves the web app until the process exits.
 pub fn run(options: &Options) -> TaskResult {
-    let sources = SourceSnapshot::now();
-    let site = SharedSite::new(if options.no_build {
-        StaticSite::new(read_dist()?)
-    } else {
-        StaticSite::uncompressed(development::build()?)
-    });
-    let listener = listen(options.port)?;
+    if options.no_build {
+        let site = Arc::new(StaticSite::new(read_dist()?));
+        return http::serve(announce(options.port)?, || Arc::clone(&site));
+    }
+    let xtask = std::env::current_exe()
+        .map_err(|error| Failure::new(format!("the path of xtask cannot be read: {error}.")))?;
+    let watcher = SourceWatcher::new(&crate::root());
+    let site = SharedSite::new(build(&xtask)?);
+    let listener = announce(options.port)?;
+    match watcher {
+        Ok(watcher) => {
+            println!("Changed sources are rebuilt when you save them. Then reload the page.");
+            let site = site.clone();
+            std::thread::spawn(move || rebuild_on_change(&site, &watcher, &xtask));
+        }
+        Err(failure) => println!("warning: {failure} Restart the server after a change."),
+    }
+    http::serve(listener, || site.current())
+}
+
+/// Builds in a child process, because generating the bindings takes over a gigabyte of memory that
+/// the server would keep.
+fn build(xtask: &Path) -> TaskResult<StaticSite> {
+    process::run(process::program(xtask).arg("site"))?;
+    Ok(StaticSite::uncompressed(web_app::static_files(&development::folder())?))
+}
+
+/// Listens, and prints the address.
+fn announce(port: u16) -> TaskResult<TcpListener> {
+    let listener = listen(port)?;
     let address = listener
         .local_addr()
         .map_err(|error| Failure::new(format!("the server address cannot be read: {error}.")))?;
     println!("Headroom is at http://{address}/ (stop with Ctrl-C)");
-    if !options.no_build {
-        println!("Changed sources are rebuilt when you save them. Then reload the page.");
-        let site = site.clone();
-        std::thread::spawn(move || rebuild_on_change(&site, sources));
-    }
-    http::serve(listener, || site.current())
+    Ok(listener)
 }
 
 /// The site being served, which a rebuild replaces atomically.
@@ -56,20 +74,17 @@ impl SharedSite {
         Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    fn replace(&self, files: crate::site::Files) {
-        let site = Arc::new(StaticSite::uncompressed(files));
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = site;
+    fn replace(&self, site: StaticSite) {
+        *self.0.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(site);
     }
 }
 
-fn rebuild_on_change(site: &SharedSite, mut sources: SourceSnapshot) {
-    loop {
-        sources.wait_for_change();
-        sources = SourceSnapshot::now();
+fn rebuild_on_change(site: &SharedSite, watcher: &SourceWatcher, xtask: &Path) {
+    while watcher.wait_for_change() {
         let start = Instant::now();
-        match development::build() {
-            Ok(files) => {
-                site.replace(files);
+        match build(xtask) {
+            Ok(built) => {
+                site.replace(built);
                 println!("Built in {:.1} s. Reload the page.", start.elapsed().as_secs_f32());
             }
             Err(failure) => {

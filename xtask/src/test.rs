@@ -3,9 +3,7 @@
 //! `HEADROOM_FULL=1` adds the checks that `docs/development/testing.md` lists for a release. The last step is a
 //! test runner whose summary includes its time, so nothing is printed after it.
 
-mod changes;
-
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
 
@@ -14,7 +12,6 @@ use crate::bindings::{Module, WASM};
 use crate::failure::{Failure, TaskResult};
 use crate::process::{self, cargo, program};
 use crate::{development, dist, js, npm, package, tools, web_app};
-use changes::Changes;
 
 /// The target for running the core's tests as WebAssembly, with access to files and standard
 /// output.
@@ -23,7 +20,7 @@ const WASI: &str = "wasm32-wasip1";
 /// Options of `cargo xtask test`.
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
-    /// Leave out the optimized builds, the packages and the browsers
+    /// Leave out the packages, the web app and the browsers
     #[arg(long)]
     pub fast: bool,
     /// Leave out what `cargo test --workspace` runs
@@ -38,20 +35,39 @@ const LINTS: [Step; 4] = [
     ("Format", format),
     ("Lints of scripts and workflows", other_lints),
     ("Clippy, native", clippy_native),
-    ("Clippy, WebAssembly", clippy_wasm),
+    ("Clippy, WebAssembly", || clippy_wasm("headroom/js,headroom-www/unsplit")),
 ];
 const NATIVE: Step = ("Native tests", native_tests);
-const WASI_TESTS: Step = ("Tests of the core as WebAssembly", wasm_tests);
-const PACKAGES: Step = ("Packages of the CLI", package::create);
-const INSTALL: Step = ("Installation from the packages", package::install);
 const BROWSER_TOOLS: Step = ("Tools of the browser tests", require_browser_tools);
+const PACKAGES: Step = ("Packages of the CLI", package::create);
 const DEVELOPMENT: Step = ("Development build and server", development_server);
-const DEBUG_MODULE: Step = ("npm package, debug build", || build_npm_package(js::DEBUG_MODULE));
-const RELEASE_MODULE: Step = ("npm package", || build_npm_package(js::MODULE));
-const SITE: Step = ("Optimized site", dist::run);
-const BROWSER_TESTS: Step = ("Tests in browsers and in Node.js", browser_tests);
 
-/// The only browser test that needs the development build.
+/// The steps of a default run after the native tests. They share one WebAssembly build of the core.
+const DEFAULT_ARTIFACTS: [Step; 5] = [
+    BROWSER_TOOLS,
+    PACKAGES,
+    DEVELOPMENT,
+    ("npm package, debug build", || build_npm_package(js::DEBUG_MODULE)),
+    ("Tests in browsers and in Node.js", || browser_tests(&development::folder())),
+];
+
+const FULL_CHECKS: [Step; 2] = [
+    ("Clippy, WebAssembly in parts", || clippy_wasm("headroom/js")),
+    ("Tests of the core as WebAssembly", wasm_tests),
+];
+
+/// The site is the last build, because it compiles in the background until then.
+const FULL_ARTIFACTS: [Step; 7] = [
+    BROWSER_TOOLS,
+    PACKAGES,
+    ("Installation from the packages", package::install),
+    DEVELOPMENT,
+    ("npm package", || build_npm_package(js::MODULE)),
+    ("Optimized site", dist::run),
+    ("Tests in browsers and in Node.js", || browser_tests(&dist::folder())),
+];
+
+/// The test of `cargo xtask serve`. It runs alone, because it writes the development site.
 const SERVE_TEST: &str = "tests/web/serve.test.mjs";
 
 /// Runs the steps that the options select.
@@ -59,12 +75,15 @@ pub fn run(options: &Options) -> TaskResult {
     let is_full = std::env::var("HEADROOM_FULL").is_ok_and(|value| value == "1");
     let mut steps = LINTS.to_vec();
     steps.extend((!options.skip_native).then_some(NATIVE));
-    steps.extend(is_full.then_some(WASI_TESTS));
+    if is_full {
+        steps.extend(FULL_CHECKS);
+    }
     let mut modules = Vec::new();
-    if !options.fast {
-        steps.extend(artifact_steps(is_full));
-        modules.extend(web_app::MODULES);
-        modules.extend(is_full.then_some(js::MODULE));
+    if is_full && !options.fast {
+        steps.extend(FULL_ARTIFACTS);
+        modules.extend(web_app::MODULES.into_iter().chain([js::MODULE]));
+    } else if !options.fast {
+        steps.extend(DEFAULT_ARTIFACTS);
     }
     let _background_builds = BackgroundBuilds::start(modules)?;
     let count = steps.len();
@@ -79,26 +98,11 @@ pub fn run(options: &Options) -> TaskResult {
     Ok(())
 }
 
-/// The steps that build and test the packages and the web app.
-fn artifact_steps(is_full: bool) -> Vec<Step> {
-    let changes = Changes::new();
-    let mut steps = vec![BROWSER_TOOLS, PACKAGES];
-    for (step @ (title, _), is_affected) in
-        [(INSTALL, changes.affect_packages()), (DEVELOPMENT, changes.affect_development_build())]
-    {
-        if is_full || is_affected {
-            steps.push(step);
-        } else {
-            println!("Skipped, because its inputs are unchanged: {title}");
-        }
-    }
-    let module = if is_full { RELEASE_MODULE } else { DEBUG_MODULE };
-    // The site is the last build, because it compiles in the background until then.
-    steps.extend([module, SITE, BROWSER_TESTS]);
-    steps
-}
-
 fn other_lints() -> TaskResult {
+    if cfg!(windows) {
+        println!("Skipped, because .ci/lint needs Unix.");
+        return Ok(());
+    }
     process::run(program("bash").arg(".ci/lint"))
 }
 
@@ -113,15 +117,12 @@ fn clippy_native() -> TaskResult {
 
 /// Lints the web app, the benchmarks and the JavaScript bindings together, so that the core is
 /// checked once.
-fn clippy_wasm() -> TaskResult {
+fn clippy_wasm(features: &str) -> TaskResult {
     tools::require_target(WASM)?;
     let packages = ["headroom", "headroom-www", "headroom-bench"];
     let mut selection: Vec<&str> = packages.iter().flat_map(|name| ["--package", name]).collect();
     selection.extend(["--lib", "--bin", "page", "--bin", "inventory"]);
-    selection.extend(["--features", "headroom/js", "--target", WASM]);
-    clippy(&selection)?;
-    // The development build differs only in this feature.
-    selection.extend(["--features", "headroom-www/unsplit"]);
+    selection.extend(["--features", features, "--target", WASM]);
     clippy(&selection)
 }
 
@@ -153,7 +154,7 @@ fn build_npm_package(module: Module) -> TaskResult {
 }
 
 fn development_server() -> TaskResult {
-    development::build()?;
+    development::run()?;
     process::run(&mut node_tests(&[SERVE_TEST.into()])?)
 }
 
@@ -164,8 +165,8 @@ fn require_browser_tools() -> TaskResult {
     tools::require_firefox().map(drop)
 }
 
-fn browser_tests() -> TaskResult {
-    process::run(&mut node_tests(&browser_test_files()?)?)
+fn browser_tests(site: &Path) -> TaskResult {
+    process::run(node_tests(&browser_test_files()?)?.env("HEADROOM_DIST", site))
 }
 
 /// The command that runs these files in Node's test runner, with a timeout on Node.js 20 and later.

@@ -10,6 +10,9 @@ use crate::process::{self, program};
 /// The oldest supported Node.js. Debian 12 ships it, and Playwright supports it up to 1.61.
 const MIN_NODE_MAJOR: u32 = 18;
 
+/// On Windows, npm is a batch file, which is found only by its full name.
+const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+
 /// Adds a target of the Rust compiler if it is missing.
 pub fn require_target(target: &str) -> TaskResult {
     let sysroot =
@@ -44,7 +47,7 @@ pub fn require_node(with_npm: bool) -> TaskResult {
     if node_version().is_none() {
         missing.push("nodejs");
     }
-    if with_npm && process::output(program("npm").arg("--version")).is_none() {
+    if with_npm && process::output(program(NPM).arg("--version")).is_none() {
         missing.push("npm");
     }
     install(&missing)?;
@@ -102,7 +105,7 @@ pub fn require_npm_packages() -> TaskResult {
     }) {
         return Ok(());
     }
-    process::run(program("npm").current_dir(folder).args(["ci", "--no-audit", "--no-fund"]))
+    process::run(program(NPM).current_dir(folder).args(["ci", "--no-audit", "--no-fund"]))
 }
 
 /// The major version of the Node.js on the PATH.
@@ -114,14 +117,22 @@ pub fn node_version() -> Option<u32> {
 fn find_chromium() -> Option<PathBuf> {
     const NAMES: [&str; 4] =
         ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
-    let mac = ["Google Chrome", "Chromium"]
-        .map(|name| format!("/Applications/{name}.app/Contents/MacOS/{name}"));
-    find_program(&NAMES, &mac)
+    let mut fallbacks = ["Google Chrome", "Chromium"]
+        .map(|name| format!("/Applications/{name}.app/Contents/MacOS/{name}"))
+        .to_vec();
+    fallbacks.extend(in_program_files("Google/Chrome/Application/chrome.exe"));
+    find_program(&NAMES, &fallbacks)
 }
 
 fn find_firefox() -> Option<PathBuf> {
-    let mac = "/Applications/Firefox.app/Contents/MacOS/firefox".to_owned();
-    find_program(&["firefox-esr", "firefox"], &[mac])
+    let mut fallbacks = vec!["/Applications/Firefox.app/Contents/MacOS/firefox".to_owned()];
+    fallbacks.extend(in_program_files("Mozilla Firefox/firefox.exe"));
+    find_program(&["firefox-esr", "firefox"], &fallbacks)
+}
+
+/// The path of an installed program on Windows.
+fn in_program_files(path: &str) -> Option<String> {
+    Some(format!("{}/{path}", std::env::var("ProgramFiles").ok()?))
 }
 
 /// The first of `names` on the PATH, or else the first of the `fallbacks` that exists.

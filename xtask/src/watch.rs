@@ -1,74 +1,92 @@
-//! Detects source changes by polling timestamps a few times per second. For a hundred files this is
-//! cheaper than operating system events, and it also works on shared and mounted folders.
+//! Waits for changes to the web app's sources, using the file events of the operating system.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
 
-/// The paths that the web app is built from.
-const WATCHED: [&str; 6] = ["crates", "src", "workbook", "www", "examples/plans", "Cargo.toml"];
+use notify::{Config, Event, EventKindMask, RecommendedWatcher, RecursiveMode, Watcher};
 
-const INTERVAL: Duration = Duration::from_millis(300);
+use crate::failure::{Failure, TaskResult};
 
-/// The modification time and length of each source file at one moment.
-#[derive(PartialEq)]
-pub struct SourceSnapshot(BTreeMap<PathBuf, (Option<SystemTime>, u64)>);
+/// The folders that the web app is built from.
+const FOLDERS: [&str; 5] = ["crates", "src", "workbook", "www", "examples/plans"];
 
-impl SourceSnapshot {
-    /// Takes a snapshot of the watched paths.
-    pub fn now() -> Self {
-        Self::scan(WATCHED.iter().map(|name| crate::root().join(name)))
+/// The only file at the root that the build reads but does not write.
+const MANIFEST: &str = "Cargo.toml";
+
+/// An editor or Git writes several files within this time.
+const QUIET_TIME: Duration = Duration::from_millis(200);
+
+/// Collects changes from its creation on, including those made during a build.
+pub struct SourceWatcher {
+    _watcher: RecommendedWatcher,
+    changes: Receiver<()>,
+}
+
+impl SourceWatcher {
+    /// Starts watching the sources below `root`.
+    pub fn new(root: &Path) -> TaskResult<Self> {
+        // macOS reports resolved paths.
+        let root = root.canonicalize().map_err(Failure::for_path(root))?;
+        Self::start(root)
+            .map_err(|error| Failure::new(format!("the sources cannot be watched: {error}.")))
     }
 
-    /// Blocks until the sources differ from this snapshot and have been stable for one interval.
-    pub fn wait_for_change(&self) {
-        let mut previous = Self::now();
-        loop {
-            std::thread::sleep(INTERVAL);
-            let current = Self::now();
-            if current == previous && current != *self {
-                return;
+    fn start(root: PathBuf) -> notify::Result<Self> {
+        let (sender, changes) = mpsc::channel();
+        let base = root.clone();
+        let on_event = move |event: notify::Result<Event>| {
+            let paths = event.map(|event| event.paths).unwrap_or_default();
+            if paths.iter().any(|path| is_source(path.strip_prefix(&base).unwrap_or(path))) {
+                // The receiver is gone only while the watcher is being dropped.
+                let _ = sender.send(());
             }
-            previous = current;
-        }
-    }
-
-    fn scan(paths: impl Iterator<Item = PathBuf>) -> Self {
-        let mut sources = Self(BTreeMap::new());
-        for path in paths {
-            sources.add(&path);
-        }
-        sources
-    }
-
-    fn add(&mut self, path: &Path) {
-        let Ok(metadata) = std::fs::metadata(path) else {
-            return;
         };
-        if metadata.is_file() {
-            self.0.insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
-        } else if let Ok(entries) = std::fs::read_dir(path) {
-            entries.flatten().for_each(|entry| self.add(&entry.path()));
+        // Without the mask, reading a file would count as a change.
+        let config = Config::default().with_event_kinds(EventKindMask::CORE);
+        let mut watcher = RecommendedWatcher::new(on_event, config)?;
+        // Editors replace files, so the manifest is watched through its folder.
+        watcher.watch(&root, RecursiveMode::NonRecursive)?;
+        for folder in FOLDERS {
+            watcher.watch(&root.join(folder), RecursiveMode::Recursive)?;
         }
+        Ok(Self { _watcher: watcher, changes })
     }
+
+    /// Blocks until a source has changed and the writing has ended. Returns `false` if the watcher
+    /// has stopped.
+    pub fn wait_for_change(&self) -> bool {
+        let has_changed = self.changes.recv().is_ok();
+        while self.changes.recv_timeout(QUIET_TIME).is_ok() {}
+        has_changed
+    }
+}
+
+fn is_source(path: &Path) -> bool {
+    path == Path::new(MANIFEST) || FOLDERS.iter().any(|folder| path.starts_with(folder))
 }
 
 #[cfg(test)]
 mod tests {
+    use std::fs;
+
     use super::*;
 
     #[test]
-    fn detects_created_modified_and_deleted_files() {
-        let folder = std::env::temp_dir().join(format!("headroom-watch-{}", std::process::id()));
-        let inner = folder.join("inner");
-        std::fs::create_dir_all(&inner).unwrap();
-        let snapshot = || SourceSnapshot::scan([folder.clone()].into_iter());
-        let empty = snapshot();
-        std::fs::write(inner.join("a.rs"), "1").unwrap();
-        let created = snapshot();
-        std::fs::write(inner.join("a.rs"), "12").unwrap();
-        let modified = snapshot();
-        std::fs::remove_dir_all(&folder).unwrap();
-        assert!(empty != created && created != modified && modified != snapshot());
+    fn reports_a_file_written_in_a_nested_folder() {
+        let root = std::env::temp_dir().join(format!("headroom-watch-{}", std::process::id()));
+        for folder in FOLDERS {
+            fs::create_dir_all(root.join(folder).join("inner")).unwrap();
+        }
+        let watcher = SourceWatcher::new(&root).unwrap();
+        fs::write(root.join("www/inner/a.rs"), "1").unwrap();
+        assert!(watcher.wait_for_change());
+        fs::remove_dir_all(&root).unwrap();
+    }
+
+    #[test]
+    fn build_output_is_no_source() {
+        let paths = ["Cargo.toml", "crates/model/src/lib.rs", "Cargo.lock", "target", "dist"];
+        assert_eq!(paths.map(|path| is_source(path.as_ref())), [true, true, false, false, false]);
     }
 }

@@ -69,16 +69,16 @@ const FIRST_VIEW_PLACEHOLDER: &str = "<!-- the first view -->";
 /// Inserts the prerendered first view. A separate program renders it, so it always reflects the
 /// current sources.
 fn with_first_view(document: &[u8]) -> TaskResult<String> {
-    // Use the features of the whole workspace, as the tests do, to avoid recompiling the core.
+    // With the features of the whole workspace, this shares the core with the tests.
     process::run(process::cargo().args([
         "build",
         "--workspace",
-        "--example",
+        "--bin",
         "first-view",
         "--features",
         "headroom-www/prerender",
     ]))?;
-    let mut program = process::program(bindings::target_folder().join("debug/examples/first-view"));
+    let mut program = process::program(bindings::target_folder().join("debug/first-view"));
     let view = process::output(&mut program)
         .ok_or_else(|| Failure::new(format!("`{}` failed.", process::command_line(&program))))?;
     Ok(String::from_utf8_lossy(document).replace(FIRST_VIEW_PLACEHOLDER, &view))

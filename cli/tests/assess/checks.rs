@@ -71,7 +71,7 @@ fn a_junit_case_fails_if_its_check_fails_the_requirement() {
 
 #[test]
 fn all_outputs_state_the_same_status() {
-    for seed in test_support::oracle::rotating(8) {
+    for seed in test_support::oracle::quarter(test_support::oracle::rotating(8)) {
         let plan = valid_plan(seed);
         let summary = json(&assess(&plan, &["--json"]))["answers"]["summary"].take();
         let status = summary["status"].as_str().unwrap();

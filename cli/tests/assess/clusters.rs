@@ -136,6 +136,9 @@ fn standalone_host_tolerates_no_failure() {
 /// Truncating a large file could turn a failure into a pass.
 #[test]
 fn large_input_is_read_completely_or_rejected() {
+    if !test_support::require_full() {
+        return;
+    }
     let padding = |bytes: usize| "x".repeat(999) + "\n" + &" ".repeat(bytes);
     let padded_inventory = |bytes: usize| {
         let notes = padding(bytes).replace(['\n'], " ");

@@ -11,6 +11,7 @@ mod layout;
 mod overrides;
 mod platform_behavior;
 mod requirement;
+#[cfg(unix)]
 mod save;
 mod size;
 mod streams;
@@ -18,6 +19,8 @@ mod subcommands;
 mod support;
 mod update;
 mod what_if;
+
+test_support::skip_without_unix!(save);
 
 use headroom::format::{document, link};
 use support::{json, plan, run_assess};

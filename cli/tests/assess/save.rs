@@ -1,5 +1,4 @@
 //! `--save` replaces a file completely or not at all.
-#![cfg(unix)]
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

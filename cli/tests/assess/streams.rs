@@ -8,8 +8,8 @@ use crate::support::{cli_command, json, plan, run, run_command, write_file};
 /// A name that would clear the screen, reverse the text and start a line of its own.
 const HOSTILE_NAME: &str = "a\u{1b}[2J\u{9b}\u{202e}\u{200f}\u{7f}\nforged";
 
-#[cfg(target_os = "linux")]
 #[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs /dev/full")]
 fn a_failed_write_is_an_error() {
     let path = write_file("full-device.json", &document::encode(&plan()));
     for arguments in [&["export", "plan", &path][..], &["assess", &path], &["--help"]] {

@@ -4,8 +4,6 @@
 //! its standard output and standard error. The commands of a page run in order, in one scratch
 //! directory that links to `examples/`. `HEADROOM_BLESS=1` rewrites the output shown.
 
-#![cfg(unix)] // The commands need a POSIX shell.
-
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};

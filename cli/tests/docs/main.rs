@@ -2,11 +2,14 @@
 
 #![allow(clippy::unwrap_used, clippy::panic)] // In tests an `unwrap` is an assertion.
 
+#[cfg(unix)]
 mod commands;
 mod fields;
 mod markdown;
 mod references;
 mod tables;
+
+test_support::skip_without_unix!(commands);
 
 use std::path::Path;
 

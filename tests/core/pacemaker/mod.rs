@@ -282,17 +282,25 @@ fn verdicts_and_fixes_agree_with_crm_simulate() {
     if !test_support::require_tool("crm_simulate") {
         return;
     }
-    let seeds = std::env::var("HEADROOM_CIB_SEEDS").unwrap_or_else(|_| "0..20".to_owned());
-    let (first, end) = seeds.split_once("..").unwrap();
+    let range = std::env::var("HEADROOM_CIB_SEEDS").ok();
+    let (first, end) = range.as_deref().unwrap_or("0..20").split_once("..").unwrap();
+    let all = first.parse().unwrap()..end.parse().unwrap();
+    let is_sample = range.is_none() && !test_support::oracle::is_full();
+    let seeds: Vec<u64> =
+        if is_sample { test_support::oracle::quarter(all).collect() } else { all.collect() };
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("cib-{first}"));
     std::fs::create_dir_all(&directory).unwrap();
     let mut results = Results::default();
-    for seed in first.parse().unwrap()..end.parse().unwrap() {
+    for seed in seeds {
         results.seed = seed;
         check_cluster(&directory, &mut results);
     }
     println!("{:#?}", results.counts);
     assert!(results.errors.is_empty(), "{}", results.errors.join("\n"));
+    // The rates mean nothing for five clusters.
+    if is_sample {
+        return;
+    }
     let count = |name: &str| results.counts[name];
     assert!(count("fixes applied") > 0);
     // At least 95% of the predicted hosts match, and at least 80% of the recovering clusters pass.

@@ -6,13 +6,14 @@ use headroom::model::{Priority, Scheduler};
 use headroom::units::Percent;
 use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, Summary, VmGroup};
 
-use crate::oracle::Random;
+use crate::oracle::{Random, is_full};
 
 const PLATFORMS: [&str; 6] =
     ["hyper-v-2022", "vsphere-8", "proxmox-ve", "xcp-ng", "kvm-pacemaker", "nutanix-ahv"];
 
 /// The seeds that failed once, followed by `count` others that `PROPTEST_RNG_SEED` selects from the
-/// first 1,000. `HEADROOM_SEEDS`, such as `0..1000`, replaces them all.
+/// first 1,000. Only a full run takes more than a quarter of `count`. `HEADROOM_SEEDS`, such as
+/// `0..1000`, replaces them all.
 pub fn seeds(failed: &[u64], count: u64) -> Vec<u64> {
     if let Ok(range) = std::env::var("HEADROOM_SEEDS") {
         let (first, end) = range.split_once("..").expect("a range such as 0..1000");
@@ -20,6 +21,7 @@ pub fn seeds(failed: &[u64], count: u64) -> Vec<u64> {
     }
     let first =
         std::env::var("PROPTEST_RNG_SEED").map_or(0, |seed| seed.parse::<u64>().unwrap() % 1_000);
+    let count = if is_full() { count } else { count.div_ceil(4) };
     failed.iter().copied().chain((first..first + count).map(|seed| seed % 1_000)).collect()
 }
 

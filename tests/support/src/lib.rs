@@ -39,3 +39,37 @@ pub use tools::{find_tool, require_tool};
 
 /// The root of the repository.
 pub const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
+/// Reports each named module of tests as ignored on systems that cannot compile it, because it
+/// needs Unix.
+#[macro_export]
+macro_rules! skip_without_unix {
+    ($($module:ident),+) => {$(
+        #[cfg(not(unix))]
+        #[test]
+        #[cfg_attr(not(unix), ignore = "needs Unix")]
+        fn $module() {}
+    )+};
+}
+
+/// Whether this is a full run. If not, it reports that the calling test, which has a very large
+/// input, is skipped.
+#[must_use]
+#[track_caller]
+pub fn require_full() -> bool {
+    let is_full = oracle::is_full();
+    if !is_full {
+        report_skip("it needs HEADROOM_FULL=1");
+    }
+    is_full
+}
+
+/// Writes to standard error directly, because the test harness hides what the print macros write
+/// in a passing test.
+#[track_caller]
+fn report_skip(reason: &str) {
+    use std::io::Write;
+
+    let caller = std::panic::Location::caller();
+    let _ = writeln!(std::io::stderr(), "Skipped at {caller}: {reason}.");
+}

@@ -1,8 +1,6 @@
 //! Finds the external programs that tests need.
 
 use std::env;
-use std::io::{self, Write};
-use std::panic::Location;
 use std::path::PathBuf;
 
 /// The path of a program on the `PATH` or in `/usr/sbin`, where Debian installs Pacemaker's tools.
@@ -19,7 +17,7 @@ pub fn find_tool(name: &str) -> Option<PathBuf> {
 ///
 /// # Panics
 ///
-/// Panics if the program is missing and `CI` is `true`.
+/// Panics if the program is missing and `CI` is `true` on Linux, where `.ci/run` installs it.
 #[must_use]
 #[track_caller]
 pub fn require_tool(name: &str) -> bool {
@@ -27,11 +25,9 @@ pub fn require_tool(name: &str) -> bool {
         return true;
     }
     assert!(
-        !env::var("CI").is_ok_and(|value| value == "true"),
+        !(cfg!(target_os = "linux") && env::var("CI").is_ok_and(|value| value == "true")),
         "CI requires `{name}`. Install it, or add it to the PATH."
     );
-    // The test harness hides what the print macros write in a passing test.
-    let caller = Location::caller();
-    let _ = writeln!(io::stderr(), "Skipped at {caller}: `{name}` is not installed.");
+    crate::report_skip(&format!("`{name}` is not installed"));
     false
 }

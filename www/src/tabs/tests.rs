@@ -202,7 +202,7 @@ fn seeded_rng(seed: u64) -> impl FnMut(usize) -> usize {
 
 #[test]
 fn edits_to_different_fields_survive_any_delivery_order() {
-    for seed in test_support::oracle::rotating(400) {
+    for seed in test_support::oracle::quarter(test_support::oracle::rotating(400)) {
         let mut random = seeded_rng(seed);
         let mut browser = Browser::new(3);
         let mut expected = initial_plan();
@@ -234,7 +234,7 @@ fn edits_to_different_fields_survive_any_delivery_order() {
 
 #[test]
 fn tabs_converge_after_editing_the_same_fields() {
-    for seed in test_support::oracle::rotating(400) {
+    for seed in test_support::oracle::quarter(test_support::oracle::rotating(400)) {
         let mut random = seeded_rng(seed);
         let mut browser = Browser::new(3);
         for turn in 0..60 {

@@ -51,7 +51,7 @@ pub mod recommendation;
 pub(crate) mod relocation;
 #[doc(hidden)]
 pub mod reversal;
-pub(crate) mod shared;
+pub mod shared;
 pub mod smallest;
 pub mod spare_value;
 pub mod start;

@@ -51,7 +51,7 @@ impl SharedSearches {
 }
 
 /// Results by their inputs, with the steps that each took.
-struct Memo<K, V>(Mutex<Vec<(K, V, u64)>>);
+pub struct Memo<K, V>(Mutex<Vec<(K, V, u64)>>);
 
 impl<K, V> Default for Memo<K, V> {
     fn default() -> Self {
@@ -60,7 +60,8 @@ impl<K, V> Default for Memo<K, V> {
 }
 
 impl<K: PartialEq, V: Clone> Memo<K, V> {
-    fn get_or_compute(&self, key: K, limit: u64, search: impl FnOnce() -> V) -> V {
+    /// The result for `key`, searched for once within `limit` steps.
+    pub fn get_or_compute(&self, key: K, limit: u64, search: impl FnOnce() -> V) -> V {
         let mut entries = self.0.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
         let index = entries.iter().position(|(other, ..)| *other == key).unwrap_or(entries.len());
         if index == entries.len() {
@@ -70,24 +71,5 @@ impl<K: PartialEq, V: Clone> Memo<K, V> {
         let (_, result, steps) = &entries[index];
         budget::spend(*steps);
         result.clone()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Memo, budget};
-
-    #[test]
-    fn a_search_runs_once_and_each_caller_is_charged() {
-        let (memo, mut runs) = (Memo::default(), 0);
-        for available in [5, 100] {
-            let (result, usage) = budget::separate(available, || {
-                memo.get_or_compute((), 50, || {
-                    runs += 1;
-                    budget::spend(20)
-                })
-            });
-            assert_eq!((result, usage.steps, runs), (true, available.min(20), 1));
-        }
     }
 }

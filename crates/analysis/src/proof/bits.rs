@@ -30,7 +30,7 @@ pub(super) struct HostEncoding {
 }
 
 /// The bit weights for counting from 0 to `max`.
-pub(super) fn bit_weights(max: i128) -> impl Iterator<Item = i128> {
+pub fn bit_weights(max: i128) -> impl Iterator<Item = i128> {
     let mut remaining = max;
     let mut next = 1;
     std::iter::from_fn(move || {
@@ -46,27 +46,5 @@ impl HostEncoding {
     pub(super) fn row(&self, row: Row) -> Option<u32> {
         let entry = self.rows.iter().find(|(candidate, _)| *candidate == row);
         entry.map(|(_, number)| *number)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::bit_weights;
-
-    #[test]
-    fn weights_represent_exactly_zero_to_max() {
-        for max in 1..70 {
-            let weights: Vec<i128> = bit_weights(max).collect();
-            assert_eq!(weights.iter().sum::<i128>(), max);
-            let mut reached = vec![true];
-            for weight in weights {
-                let before = reached.clone();
-                reached.resize(reached.len() + weight as usize, false);
-                for (index, is_reached) in before.into_iter().enumerate() {
-                    reached[index + weight as usize] |= is_reached;
-                }
-            }
-            assert!(reached.into_iter().all(|is_reached| is_reached), "{max}");
-        }
     }
 }

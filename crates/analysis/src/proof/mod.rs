@@ -4,7 +4,7 @@
 //! alone. [`derivation()`] derives a contradiction in the format of VeriPB, an independent proof checker.
 //! `docs/reference/export.md` describes both files.
 
-mod bits;
+pub mod bits;
 mod branch_and_bound;
 mod certificate;
 mod derivation;

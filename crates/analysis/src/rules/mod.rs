@@ -11,13 +11,13 @@ mod aggregate;
 mod compare;
 mod ganeti_drbd;
 mod ganeti_global;
-mod judgment;
+pub mod judgment;
 mod no_admission;
 mod nutanix;
 pub mod power_off;
 mod proxmox_tools;
 mod rule_view;
-mod scvmm;
+pub mod scvmm;
 mod scvmm_tables;
 mod vmm_2008;
 mod vsphere_degradation;
@@ -25,7 +25,7 @@ mod vsphere_failover_hosts;
 mod vsphere_percentage;
 mod vsphere_slots;
 mod xapi;
-mod xapi_plan;
+pub mod xapi_plan;
 
 pub use compare::{Discrepancy, RuleComparison, compare, compare_with};
 pub use judgment::{Agreement, Proof, accepts_failures, judge, judge_acceptance};
@@ -230,7 +230,8 @@ impl Rule {
 
 impl RuleAnswer {
     /// An answer with only a verdict.
-    fn new(verdict: RuleVerdict) -> RuleAnswer {
+    #[doc(hidden)]
+    pub fn new(verdict: RuleVerdict) -> RuleAnswer {
         RuleAnswer { says: verdict, largest: None, loss: Vec::new(), figures: Vec::new() }
     }
 

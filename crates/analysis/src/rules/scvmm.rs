@@ -290,21 +290,7 @@ impl<'a> ClusterReserve<'a> {
 }
 
 /// Whether SCVMM runs the full checks for these numbers of hosts and failures.
-pub(super) fn are_full_checks_enabled(hosts: u64, failures: u32) -> bool {
+pub fn are_full_checks_enabled(hosts: u64, failures: u32) -> bool {
     let cases = (0..failures).try_fold(1u64, |cases, _| cases.checked_mul(hosts));
     cases.is_some_and(|cases| cases < MAX_CASES)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::are_full_checks_enabled;
-
-    /// The largest N with N^R < 5000, for R = 1 to 5.
-    #[test]
-    fn full_checks_are_skipped_from_5000_cases() {
-        for (failures, hosts) in [(1, 4999), (2, 70), (3, 17), (4, 8), (5, 5)] {
-            assert!(are_full_checks_enabled(hosts, failures), "{hosts} hosts, {failures}");
-            assert!(!are_full_checks_enabled(hosts + 1, failures), "{hosts} hosts, {failures}");
-        }
-    }
 }

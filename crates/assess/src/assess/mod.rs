@@ -20,7 +20,7 @@ mod failure;
 pub mod memory_target;
 mod proposal;
 mod refinement;
-mod restart_headroom;
+pub mod restart_headroom;
 mod restarts;
 mod soft_affinity;
 pub mod tolerance;

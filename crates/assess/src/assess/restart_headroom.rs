@@ -140,16 +140,17 @@ fn max_by_capacity(answers: &Answers) -> u32 {
 }
 
 /// The search for a high number of new VMs that passes a test. Zero is known to pass.
-struct CountSearch<Test> {
+pub struct CountSearch<Test> {
     test: Test,
     /// The number of checks that remain.
     budget: usize,
     /// The result so far.
-    passing: usize,
+    pub passing: usize,
 }
 
 impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
-    fn new(budget: usize, test: Test) -> Self {
+    #[doc(hidden)]
+    pub fn new(budget: usize, test: Test) -> Self {
         CountSearch { test, budget, passing: 0 }
     }
 
@@ -159,7 +160,8 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
 
     /// Descends in doubling steps until a count passes, and then bisects. A failing count is cheap
     /// to test, so only passing ones use the budget.
-    fn gallop_down_from(&mut self, max: usize) {
+    #[doc(hidden)]
+    pub fn gallop_down_from(&mut self, max: usize) {
         let (mut count, mut failing) = (max, max + 1);
         let mut step = max.div_ceil(32);
         while count > self.passing && self.budget > 0 {
@@ -175,7 +177,8 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
     }
 
     /// Raises the result while the next count passes.
-    fn climb_to(&mut self, max: usize) {
+    #[doc(hidden)]
+    pub fn climb_to(&mut self, max: usize) {
         while self.passing < max && self.budget > 0 && self.passes(self.passing + 1) {
             self.passing += 1;
             self.budget -= 1;
@@ -183,7 +186,8 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
     }
 
     /// Lowers the result until the `window` counts below it pass too, or the budget ends.
-    fn test_lower_counts(&mut self, window: usize) {
+    #[doc(hidden)]
+    pub fn test_lower_counts(&mut self, window: usize) {
         let mut count = self.passing;
         while count > 1 && self.passing < count + window && self.budget > 0 {
             count -= 1;
@@ -198,27 +202,6 @@ impl<Test: FnMut(usize) -> bool> CountSearch<Test> {
             while self.passing > 0 && !self.passes(self.passing) {
                 self.passing = self.passing.saturating_sub(step);
                 step *= 2;
-            }
-        }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn result_passes_the_test_wherever_the_budget_ends() {
-        const MAX_COUNT: usize = 8;
-        // Bit `n` is set if `n` VMs fail. Zero VMs always pass.
-        for failing in (0..2_u32 << MAX_COUNT).step_by(2) {
-            let test = |count: usize| failing & (1 << count) == 0;
-            for budget in 1..=MAX_COUNT {
-                let mut search = CountSearch::new(budget, test);
-                search.gallop_down_from(MAX_COUNT);
-                search.climb_to(MAX_COUNT);
-                search.test_lower_counts(4);
-                assert!(test(search.passing), "{failing:b}, budget {budget}");
             }
         }
     }

@@ -16,14 +16,14 @@ pub(super) struct Condition {
 }
 
 /// Conditions that together prove the recovery from a failure of up to `max_failed` hosts.
-pub(super) struct Bound {
+pub struct Bound {
     pub(super) max_failed: usize,
     pub(super) conditions: Vec<Condition>,
 }
 
 impl Bound {
     /// Whether the recovery from this failure is proved.
-    pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
+    pub fn clears(&self, failed: &[HostIndex]) -> bool {
         let is_met = |condition: &Condition| {
             failed.iter().map(|host| condition.costs[*host]).sum::<i64>() < condition.margin
         };
@@ -31,7 +31,7 @@ impl Bound {
     }
 
     /// Whether the recovery from every failure of up to `max_failed` hosts is proved.
-    pub(super) fn clears_all(&self) -> bool {
+    pub fn clears_all(&self) -> bool {
         let is_met = |condition: &Condition| {
             sum_of_largest(condition.costs.clone(), self.max_failed) < condition.margin
         };

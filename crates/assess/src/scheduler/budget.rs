@@ -18,7 +18,7 @@ pub(super) const STEPS_PER_REQUEST_STEP: u64 = 32;
 
 /// The steps used so far, and their limits.
 #[derive(Debug)]
-pub(super) struct Budget {
+pub struct Budget {
     pub(super) used: u64,
     search_steps: u64,
     factor: u64,

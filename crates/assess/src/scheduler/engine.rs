@@ -50,7 +50,8 @@ enum SchedulerModel {
 }
 
 /// The result of all models for one failure.
-pub(super) enum Judgment {
+pub enum Judgment {
+    /// Every VM restarts in every model.
     Succeeds,
     /// The recovery fails in every model.
     Fails(Box<Prediction>),
@@ -58,6 +59,7 @@ pub(super) enum Judgment {
     MayFail(Box<Prediction>),
     /// It succeeds, but the simulation may differ from the platform.
     NotModeled,
+    /// The step limit was reached.
     OverBudget,
 }
 
@@ -89,8 +91,9 @@ impl Judgment {
 }
 
 /// The scheduler models for one placement.
-pub(super) struct Engine<'a> {
-    pub(super) layout: Layout<'a>,
+pub struct Engine<'a> {
+    /// The placement that the failures start from.
+    pub layout: Layout<'a>,
     /// Pacemaker's cluster information base. `None` on other platforms.
     cib: Option<Cib<'a>>,
     /// The same after the moves that are due without a failure, if there are any.
@@ -101,7 +104,8 @@ pub(super) struct Engine<'a> {
 }
 
 impl<'a> Engine<'a> {
-    pub(super) fn new(layout: Layout<'a>) -> Engine<'a> {
+    /// Prepares the models that the scheduler of this layout may follow.
+    pub fn new(layout: Layout<'a>) -> Engine<'a> {
         let mut engine =
             Engine { layout, cib: None, settled: None, reordered: Vec::new(), models: Vec::new() };
         engine.build_models();
@@ -175,7 +179,7 @@ impl<'a> Engine<'a> {
 
     /// A bound for failures of up to `max_failed` hosts that holds in every simulated model, or
     /// `None` if none applies. It does not cover the guarantee for an unknown scheduler.
-    pub(super) fn bound(&self, max_failed: usize) -> Option<Bound> {
+    pub fn bound(&self, max_failed: usize) -> Option<Bound> {
         let conditions = match self.models.last()? {
             // One argument covers all interpretations, and all strategies that check capacity. Only the
             // default strategy's bound depends on the start order.
@@ -264,12 +268,7 @@ impl<'a> Engine<'a> {
 
     /// Runs every model. With `is_sequential`, the guarantee must hold if the hosts fail one after
     /// another.
-    pub(super) fn judge(
-        &self,
-        failed: &[HostIndex],
-        is_sequence: bool,
-        budget: &mut Budget,
-    ) -> Judgment {
+    pub fn judge(&self, failed: &[HostIndex], is_sequence: bool, budget: &mut Budget) -> Judgment {
         if matches!(self.models.first(), Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups))
             && guarantee::holds_by_sums(&self.layout, failed)
         {

@@ -32,7 +32,7 @@ fn is_in_batch(vm: &Vm, is_required: bool) -> bool {
 }
 
 /// The free capacity and the VMs of each host before a failure.
-pub(super) struct Layout<'a> {
+pub struct Layout<'a> {
     pub(super) simulator: &'a Simulator,
     pub(super) cluster: &'a Cluster,
     pub(super) placement: &'a Placement,
@@ -55,7 +55,8 @@ pub(super) struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    pub(super) fn new(
+    /// Prepares the hosts and units of a placement for simulations.
+    pub fn new(
         simulator: &'a Simulator,
         cluster: &'a Cluster,
         placement: &'a Placement,

@@ -10,18 +10,18 @@
 
 mod balance_bound;
 mod bound;
-mod budget;
+pub mod budget;
 mod check;
 mod drain;
-mod engine;
+pub mod engine;
 mod even_spread;
 mod fewest_groups;
 mod greedy;
 mod guarantee;
 
-mod layout;
+pub mod layout;
 mod order;
-mod pacemaker;
+pub mod pacemaker;
 mod prediction;
 mod preferences;
 
@@ -30,9 +30,7 @@ pub(crate) mod restrictions;
 pub mod search;
 mod simulator;
 mod sum_test;
-mod symmetry;
-#[cfg(test)]
-mod tests;
+pub mod symmetry;
 mod topsis;
 mod xapi;
 

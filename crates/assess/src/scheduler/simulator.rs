@@ -115,6 +115,14 @@ fn kib(memory: Memory) -> i64 {
 }
 
 impl Simulator {
+    /// Adds memory to every host, so that a test can find where a bound is tightest.
+    #[doc(hidden)]
+    pub fn add_installed_memory(&mut self, kib: i64) {
+        for node in &mut self.nodes {
+            node.installed += kib;
+        }
+    }
+
     /// Collects the facts of a plan that has no errors.
     pub fn new(plan: &Plan, cluster: &Cluster) -> Simulator {
         let policy = EffectivePolicy::from_plan(plan);

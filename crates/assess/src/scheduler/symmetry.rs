@@ -15,7 +15,7 @@ use crate::base::sorting::sort_by;
 use crate::cluster::HostIndex;
 
 /// The classes of interchangeable hosts, and the failures whose recovery is known to succeed.
-pub(super) struct Symmetry {
+pub struct Symmetry {
     /// The class of each host. `None` if one of its VMs has a rule or a preference.
     classes: Vec<Option<usize>>,
     /// The sorted classes of the failed hosts, for each successful recovery.
@@ -24,7 +24,7 @@ pub(super) struct Symmetry {
 
 impl Symmetry {
     /// Returns `None` if no two hosts are interchangeable.
-    pub(super) fn new(layout: &Layout) -> Option<Symmetry> {
+    pub fn new(layout: &Layout) -> Option<Symmetry> {
         let mut signatures = Interner::default();
         let describe = |batch: &RestartBatch| {
             let claim = &batch.claim;
@@ -56,11 +56,12 @@ impl Symmetry {
     }
 
     /// Whether the recovery from an equivalent failure has succeeded.
-    pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
+    pub fn clears(&self, failed: &[HostIndex]) -> bool {
         self.key(failed).is_some_and(|key| self.successes.contains(&key))
     }
 
-    pub(super) fn add_success(&mut self, failed: &[HostIndex]) {
+    /// Records a failure from which the cluster recovers.
+    pub fn add_success(&mut self, failed: &[HostIndex]) {
         self.successes.extend(self.key(failed));
     }
 }

@@ -3,5 +3,6 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod assess;
+mod internals;
 mod migration;
 mod scheduler;

@@ -3,8 +3,6 @@
 //! Each platform has a fixture of a healthy cluster. A test case edits the fixture, and names the
 //! check that must detect the fault.
 
-#![cfg(all(unix, not(target_family = "wasm")))] // They run a shell.
-
 mod govc;
 mod kubevirt;
 mod labs;

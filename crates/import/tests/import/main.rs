@@ -6,6 +6,7 @@
 
 mod api_responses;
 mod clusters;
+#[cfg(unix)]
 mod collect;
 mod column_semantics;
 mod completeness;
@@ -42,3 +43,5 @@ mod tool_output;
 mod unlisted_hosts;
 mod unreadable_input;
 mod vendors;
+
+test_support::skip_without_unix!(collect);

@@ -158,6 +158,9 @@ fn reports_rows_that_refer_to_unlisted_vms() {
 
 #[test]
 fn distinguishes_truncated_oversized_and_unknown_json() {
+    if !test_support::require_full() {
+        return;
+    }
     let _wording = wording::snapshot!();
     assert_rejected(r#"[{"Name":"a","ProcessorCount":2},{"Name":"b","Proc"#, "E3201", &[]);
     assert_rejected("[1,2]", "E3201", &[]);

@@ -183,6 +183,9 @@ fn vm_only_import_keeps_current_hosts_and_reports_it() {
 
 #[test]
 fn scales_to_many_distinct_clusters_and_groups() {
+    if !test_support::require_full() {
+        return;
+    }
     let mut text = "VM,Memory (GiB),vCPUs,Cluster,Host,Anti-affinity group\n".to_owned();
     for row in 0..20_000 {
         text += &format!("v{},4,2,c{row},h{row},a{row}\n", row / 2);

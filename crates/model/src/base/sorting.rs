@@ -47,18 +47,3 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
 fn sort_positions(order: &mut [usize], compare: &dyn Fn(usize, usize) -> Ordering) {
     order.sort_by(|a, b| compare(*a, *b));
 }
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    proptest! {
-        #[test]
-        fn matches_standard_stable_sort(mut items: Vec<(u8, u16)>) {
-            let mut expected = items.clone();
-            expected.sort_by_key(|item| item.0);
-            super::sort_by_key(&mut items, |item| item.0);
-            prop_assert_eq!(items, expected);
-        }
-    }
-}

@@ -21,16 +21,3 @@ pub const AXIS_LENGTH: f64 = 1000.0;
 pub fn format_position(position: f64) -> String {
     crate::units::fixed(position, 1)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::format_position;
-
-    #[test]
-    fn formats_positions_with_at_most_one_decimal() {
-        assert_eq!(format_position(1000.0), "1000");
-        assert_eq!(format_position(12.34), "12.3");
-        assert_eq!(format_position(-0.04), "0");
-        assert_eq!(format_position(-7.25), "-7.3");
-    }
-}

@@ -114,17 +114,3 @@ pub static COSTS: &[Field<Plan>] = &[
         .placeholder("not specified")
         .since(2),
 ];
-
-#[cfg(test)]
-mod tests {
-    use super::host_watts;
-    use crate::model::{Plan, PlatformId};
-
-    /// 32 cores draw 100 W when idle and 150.4 W at full load: 115 W at 30%, and 40% more for cooling.
-    #[test]
-    fn default_host_power_follows_linear_model() {
-        let plan = Plan::empty("", PlatformId::Proxmox);
-        let watts = [16, 32, 128].map(|cores| host_watts(&plan, cores).value);
-        assert_eq!(watts, [140, 161, 378]);
-    }
-}

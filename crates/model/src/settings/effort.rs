@@ -143,7 +143,8 @@ impl Effort {
     }
 
     /// Scales every count by the search budget.
-    fn for_budget(self, budget: SearchBudget) -> Effort {
+    #[doc(hidden)]
+    pub fn for_budget(self, budget: SearchBudget) -> Effort {
         let scaled = |count: u64| match budget {
             SearchBudget::Short => count / 4,
             SearchBudget::Usual => count,
@@ -160,31 +161,5 @@ impl Effort {
             joint_steps: scaled(self.joint_steps),
             ..self
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Effort;
-    use crate::model::SearchBudget;
-
-    #[test]
-    fn at_most_takes_fieldwise_minimum() {
-        let minimum = Effort::THOROUGH.at_most(Effort::INTERACTIVE);
-        assert_eq!(minimum, Effort::INTERACTIVE);
-        assert_eq!(Effort::INTERACTIVE.at_most(Effort::THOROUGH), minimum);
-    }
-
-    #[test]
-    fn search_budget_scales_every_work_limit() {
-        let normal = Effort::THOROUGH;
-        assert_eq!(normal.for_budget(SearchBudget::Usual), normal);
-        let short = normal.for_budget(SearchBudget::Short);
-        assert_eq!((short.sets, short.rounds), (normal.sets / 4, normal.rounds / 4));
-        let long = normal.for_budget(SearchBudget::Long);
-        assert_eq!((long.states, long.tries), (normal.states * 16, normal.tries * 16));
-        assert_eq!(long.failures, normal.failures);
-        let breadths = [short, normal, long].map(Effort::breadth);
-        assert_eq!(breadths, [1, 1, 4]);
     }
 }

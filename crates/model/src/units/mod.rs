@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 mod disk;
 mod display;
 mod exact;
-mod number;
+pub mod number;
 mod parse;
 mod rate;
 

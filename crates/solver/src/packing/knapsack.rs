@@ -19,28 +19,28 @@ use crate::cluster::{Dimension, Size};
 
 /// A batch as a knapsack item for one host.
 #[derive(Debug, Clone)]
-pub(crate) struct Item {
+pub struct Item {
     /// The demand of one unit.
-    pub(crate) size: Size,
+    pub size: Size,
     /// The maximum number of units on the host.
-    pub(crate) max_count: u32,
+    pub max_count: u32,
     /// The item's anti-affinity groups.
-    pub(crate) groups: Vec<u32>,
+    pub groups: Vec<u32>,
 }
 
 /// The best filling found, and an upper bound on the optimum.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Filling {
+pub struct Filling {
     /// The number of units of each item.
     pub(crate) counts: Vec<u32>,
     /// The total points of those units.
-    pub(crate) value: i64,
+    pub value: i64,
     /// An upper bound on the value of any filling.
-    pub(crate) bound: i64,
+    pub bound: i64,
 }
 
 /// The knapsack problem of one host.
-pub(crate) struct Knapsack<'a> {
+pub struct Knapsack<'a> {
     items: &'a [Item],
     capacity: Size,
     /// Points of each item.
@@ -63,7 +63,7 @@ const MAX_TRAIL_ENTRIES: usize = 40 * MAX_STATES;
 
 impl<'a> Knapsack<'a> {
     /// Prepares the problem, omitting items that have no points or do not fit.
-    pub(crate) fn new(items: &'a [Item], capacity: Size, points: &'a [i64]) -> Knapsack<'a> {
+    pub fn new(items: &'a [Item], capacity: Size, points: &'a [i64]) -> Knapsack<'a> {
         let useful: Vec<usize> = (0..items.len())
             .filter(|index| points[*index] > 0 && items[*index].max_count > 0)
             .collect();
@@ -106,7 +106,7 @@ impl<'a> Knapsack<'a> {
     }
 
     /// Searches depth first for the best filling, in at most `max_steps` steps.
-    pub(crate) fn branch_and_bound(&self, max_steps: u64) -> Filling {
+    pub fn branch_and_bound(&self, max_steps: u64) -> Filling {
         let mut search = KnapsackSearch {
             knapsack: self,
             steps_left: max_steps,
@@ -224,7 +224,7 @@ impl<'a> Knapsack<'a> {
 
     /// Finds the optimum by dynamic programming, with one stage per item. Each generated state
     /// costs one unit of `budget`. Returns `incumbent` unchanged if a limit is reached.
-    pub(crate) fn dynamic_program(&self, incumbent: Filling, budget: &mut u64) -> Filling {
+    pub fn dynamic_program(&self, incumbent: Filling, budget: &mut u64) -> Filling {
         let mut states =
             vec![PartialFilling { used: Size::ZERO, weight: 0, value: 0, trail_index: 0 }];
         let mut trail = vec![TrailEntry::default()];
@@ -562,38 +562,4 @@ fn golden_section_minimum(cost: impl Fn(f64) -> f64) -> f64 {
         }
     }
     (low + high) / 2.0
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Item, Knapsack};
-    use crate::cluster::{Dimension, Size};
-
-    /// Tries three items with all small sizes and points, in memory and each other dimension.
-    #[test]
-    fn dynamic_program_finds_the_optimum_in_every_dimension() {
-        for dimension in &Dimension::ALL[1..] {
-            let size = |memory, other| {
-                let mut size = Size::ZERO;
-                size[Dimension::Memory] = memory;
-                size[*dimension] = other;
-                size
-            };
-            // The nine base-3 digits give each item two sizes and its points, each from 1 to 3.
-            for case in 0..3_i64.pow(9) {
-                let digit = |position| 1 + case / 3_i64.pow(position) % 3;
-                let items = [0, 1, 2].map(|item| Item {
-                    size: size(digit(item), digit(3 + item)),
-                    max_count: 2,
-                    groups: Vec::new(),
-                });
-                let points = [6, 7, 8].map(digit);
-                let knapsack = Knapsack::new(&items, size(5, 5), &points);
-                let optimum = knapsack.branch_and_bound(u64::MAX).value;
-                // With zero steps, the incumbent is the empty filling.
-                let filling = knapsack.dynamic_program(knapsack.branch_and_bound(0), &mut 1_000);
-                assert_eq!(filling.bound, optimum, "{items:?}, {points:?}");
-            }
-        }
-    }
 }

@@ -22,15 +22,15 @@ mod dive;
 pub mod exact;
 mod fillings;
 pub mod fitting;
-mod knapsack;
+pub mod knapsack;
 pub(crate) mod pattern_packing;
-pub(crate) mod patterns;
+pub mod patterns;
 pub mod portfolio;
 pub mod prices;
 mod ranks;
 pub(crate) mod relaxation;
 mod round_robin;
-mod simplex;
+pub mod simplex;
 pub(crate) mod split;
 
 pub use assign::assign;

@@ -24,7 +24,7 @@ use crate::settings::Effort;
 
 /// Limits on the size of the program and the work spent on it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct PatternLimits {
+pub struct PatternLimits {
     /// Total number of knapsack searches. Each round takes at least one per host class.
     pub(crate) searches: u64,
     /// Branch-and-bound steps per search.
@@ -38,7 +38,8 @@ pub(crate) struct PatternLimits {
 }
 
 impl PatternLimits {
-    pub(crate) fn for_effort(effort: Effort) -> PatternLimits {
+    /// The limits that an effort allows.
+    pub fn for_effort(effort: Effort) -> PatternLimits {
         PatternLimits {
             searches: u64::from(effort.rounds) * MAX_CLASSES as u64,
             steps: 2_000,

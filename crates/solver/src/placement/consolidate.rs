@@ -41,7 +41,7 @@ enum Partner {
 impl PartialPacking<'_> {
     /// Consolidates free capacity for the unplaced units of `kind`, until all are placed, no
     /// collector succeeds, or the steps run out.
-    pub(super) fn consolidate(&mut self, kind: KindIndex, steps: &mut u64) {
+    pub fn consolidate(&mut self, kind: KindIndex, steps: &mut u64) {
         let mut tried: Vec<HostIndex> = Vec::new();
         while self.unplaced > 0 && *steps > 0 {
             let Some(collector) = self.closest_fit(kind, &tried) else {
@@ -77,7 +77,7 @@ impl PartialPacking<'_> {
 
     /// Passes free capacity from each host to the next in order of size, and places units of `kind`
     /// whenever enough has accumulated.
-    pub(super) fn consolidate_along(
+    pub fn consolidate_along(
         &mut self,
         mut hosts: Vec<HostIndex>,
         kind: KindIndex,
@@ -221,58 +221,4 @@ fn shortfall(demand: &Size, free: &Size) -> f64 {
         .filter(|d| demand.0[*d] > free.0[*d])
         .map(|d| (demand.0[d] - free.0[d]) as f64 / demand.0[d].max(1) as f64)
         .sum()
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::cluster::{Dimension, FreeCapacity};
-    use crate::packing::Need;
-    use crate::placement::eject::PartialPacking;
-    use crate::placement::fixtures::{cluster, kind, packing};
-    use crate::placement::loads::HostLoads;
-
-    /// Two hosts of 10 GiB run 5 + 3 and 4 + 3 GiB. Another 4 GiB fit after swapping the 4 for a 3.
-    #[test]
-    fn swap_frees_capacity_for_one_more_unit() {
-        let vms = [(1, 5, 1), (2, 3, 1), (1, 4, 1)];
-        let cluster = cluster(&[(2, 10, 8)], &vms, (4, 1));
-        let initial = packing(&cluster, &[(5, 0, 1), (3, 0, 1), (4, 1, 1), (3, 1, 1)], &[]);
-        let mut partial = PartialPacking {
-            loads: HostLoads::new(&FreeCapacity::empty(&cluster, true), &initial, Need::Running),
-            unplaced: 1,
-        };
-        let probe = kind(&cluster, 4, 1);
-        partial.consolidate(probe, &mut 0);
-        assert_eq!(partial.unplaced, 1);
-        partial.consolidate(probe, &mut 1_000);
-        assert_eq!(partial.unplaced, 0);
-        let free_kib: i64 = partial
-            .loads
-            .free()
-            .open_hosts()
-            .map(|host| partial.loads.free().on_host(host)[Dimension::Memory])
-            .sum();
-        assert_eq!(free_kib, 1 << 20);
-    }
-
-    /// Three hosts have 1 GiB free each, which is too little for a one-for-one swap of 3 and 10
-    /// GiB. The first host takes 10 for 3 × 3, and the second takes 4 × 3 for 10. The third then
-    /// has 3 GiB free.
-    #[test]
-    fn small_fragments_accumulate_along_hosts() {
-        let cluster = cluster(&[(3, 31, 64)], &[(20, 3, 1), (3, 10, 1)], (3, 1));
-        let initial = packing(&cluster, &[(3, 0, 10), (10, 1, 3), (3, 2, 10)], &[]);
-        let mut partial = PartialPacking {
-            loads: HostLoads::new(&FreeCapacity::empty(&cluster, true), &initial, Need::Running),
-            unplaced: 2,
-        };
-        let probe = kind(&cluster, 3, 1);
-        partial.consolidate(probe, &mut 1_000);
-        assert_eq!(partial.unplaced, 2);
-        partial.consolidate_along(cluster.host_indices().collect(), probe, &mut 1_000);
-        assert_eq!(partial.unplaced, 1);
-        let counts_on = |host| [3, 10].map(|gib| partial.loads.count(kind(&cluster, gib, 1), host));
-        let counts: Vec<[u32; 2]> = cluster.host_indices().map(counts_on).collect();
-        assert_eq!(counts, [[7, 1], [7, 1], [7, 1]]);
-    }
 }

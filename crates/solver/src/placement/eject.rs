@@ -15,11 +15,11 @@ use crate::packing::{Batch, Packing};
 
 /// A packing of all units except some of the ejectable kind.
 #[derive(Debug, Clone)]
-pub(super) struct PartialPacking<'a> {
+pub struct PartialPacking<'a> {
     /// The contents of each host.
-    pub(super) loads: HostLoads<'a>,
+    pub loads: HostLoads<'a>,
     /// The number of ejectable units that are not placed.
-    pub(super) unplaced: u32,
+    pub unplaced: u32,
 }
 
 /// A packing with more unplaced units of other kinds is not worth repairing.
@@ -27,7 +27,7 @@ const MAX_UNPLACED: u32 = 2_000;
 
 /// Places the units that `packing` left over by ejecting units of `ejectable`. Returns `None` if there
 /// are too many, or if ejecting does not free enough capacity.
-pub(super) fn eject<'a>(
+pub fn eject<'a>(
     portfolio: &Portfolio,
     free: &FreeCapacity<'a>,
     packing: &Packing,
@@ -105,40 +105,5 @@ impl PartialPacking<'_> {
             }
         }
         best
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::eject;
-    use crate::cluster::{FreeCapacity, HostIndex};
-    use crate::packing::Need;
-    use crate::packing::portfolio::Portfolio;
-    use crate::placement::fixtures::{cluster, kind, packing};
-
-    /// A VM of 4 GiB does not fit on a host of 11 GiB that runs three VMs of 3 GiB. Ejecting one of
-    /// them is enough for both it and an unplaced VM of 1 GiB.
-    #[test]
-    fn ejects_the_fewest_units() {
-        let (host_gib, cores, vcpus) = (11, 8, 1);
-        let (probe_gib, large_gib, small_gib) = (3, 4, 1);
-        // Each group begins with its count.
-        let hosts = [(1, host_gib, cores)];
-        let vms = [(3, probe_gib, vcpus), (1, large_gib, vcpus), (1, small_gib, vcpus)];
-        let cluster = cluster(&hosts, &vms, (probe_gib, vcpus));
-        let portfolio = Portfolio::new(&cluster, Need::Running);
-        let obey_exclusions = true;
-        let free = FreeCapacity::empty(&cluster, obey_exclusions);
-        let host = HostIndex(0);
-        let placed = [(probe_gib, host.0, 3)];
-        let unplaced = [(large_gib, 1), (small_gib, 1)];
-        let incomplete = packing(&cluster, &placed, &unplaced);
-        let kind_of = |gib| kind(&cluster, gib, vcpus);
-
-        let partial = eject(&portfolio, &free, &incomplete, kind_of(probe_gib)).unwrap();
-
-        let count = |gib| partial.loads.count(kind_of(gib), host);
-        assert_eq!(partial.unplaced, 1);
-        assert_eq!([probe_gib, large_gib, small_gib].map(count), [2, 1, 1]);
     }
 }

@@ -21,12 +21,12 @@ use crate::packing::relaxation::unplaced_cost;
 use crate::packing::{Assignment, Batch, Need, nonempty};
 
 /// A lower bound on the unplaced units of one kind, with the program that proved it.
-pub(super) struct GapBound {
+pub struct GapBound {
     /// The number of units that every packing must leave unplaced.
-    pub(super) min_unplaced: u32,
+    pub min_unplaced: u32,
     /// The proof that removing only `min_unplaced - 1` units is not enough. `None` if
     /// `min_unplaced` is 0.
-    pub(super) proof: Option<PriceProof>,
+    pub proof: Option<PriceProof>,
     program: PatternProgram,
     batches: Vec<Batch>,
     need: Need,
@@ -34,7 +34,7 @@ pub(super) struct GapBound {
 
 /// Proves a lower bound on the unplaced units of `kind`, stopping when it reaches `goal`. The
 /// packing `seed` supplies the initial patterns. Returns `None` if the program is too large.
-pub(super) fn bound_unplaced(
+pub fn bound_unplaced(
     free: &FreeCapacity,
     batches: &[Batch],
     need: Need,
@@ -229,31 +229,4 @@ pub(super) fn unplaced_after_failure(
         }
     }
     best
-}
-
-#[cfg(test)]
-mod tests {
-    use super::bound_unplaced;
-    use crate::cluster::FreeCapacity;
-    use crate::packing::patterns::PatternLimits;
-    use crate::packing::{Batch, Need};
-    use crate::placement::fixtures::{cluster, kind};
-    use crate::settings::Effort;
-
-    /// A host with 32 GiB and 16 vCPUs runs two large VMs (10 GiB, 6 vCPUs), or one large VM and
-    /// two probe VMs (10 GiB, 5 vCPUs). With five large VMs, three hosts therefore take only two
-    /// probe VMs, although the sums allow three.
-    #[test]
-    fn proves_a_tighter_bound_than_sums() {
-        let cluster = cluster(&[(4, 32, 16)], &[(5, 10, 6)], (10, 5));
-        let probe = kind(&cluster, 10, 5);
-        let batches =
-            [(kind(&cluster, 10, 6), 5), (probe, 3)].map(|(kind, count)| Batch { kind, count });
-        let free = FreeCapacity::empty(&cluster, true).without(&[crate::cluster::HostIndex(3)]);
-        let limits = PatternLimits::for_effort(Effort::THOROUGH);
-        let gap = bound_unplaced(&free, &batches, Need::Restart, limits, probe, 3, &[]);
-        assert_eq!(gap.as_ref().map(|gap| gap.min_unplaced), Some(1));
-        let proof = gap.and_then(|gap| gap.proof);
-        assert!(proof.is_some_and(|proof| proof.needed > proof.possible));
-    }
 }

@@ -168,7 +168,7 @@ fn by_host_capacity(
 }
 
 /// The largest count that `try_place` achieves. It tries `at_most` first and then bisects.
-fn largest_placed(at_most: u32, tries: u32, try_place: impl Fn(u32) -> Option<u32>) -> u32 {
+pub fn largest_placed(at_most: u32, tries: u32, try_place: impl Fn(u32) -> Option<u32>) -> u32 {
     let mut at_least = try_place(0).unwrap_or(0);
     let mut too_many = at_most + 1;
     let mut attempt = at_most;
@@ -319,27 +319,11 @@ fn excess_probe_vms(cluster: &Cluster, reason: &Reason) -> u32 {
 }
 
 /// Returns the batches with `extra` additional probe VMs.
-pub(super) fn with_probe_vms(cluster: &Cluster, batches: &[Batch], extra: u32) -> Vec<Batch> {
+pub fn with_probe_vms(cluster: &Cluster, batches: &[Batch], extra: u32) -> Vec<Batch> {
     let mut batches = batches.to_vec();
     match batches.iter_mut().find(|batch| batch.kind == cluster.probe) {
         Some(batch) => batch.count = batch.count.saturating_add(extra),
         None => batches.push(Batch { kind: cluster.probe, count: extra }),
     }
     batches
-}
-
-#[cfg(test)]
-mod tests {
-    use super::largest_placed;
-
-    #[test]
-    fn lower_bound_can_exceed_a_failed_attempt() {
-        let try_place = |extra: u32| match extra {
-            0 => Some(0),
-            // The arrangement for five has capacity for seven more.
-            5 => Some(12),
-            _ => None,
-        };
-        assert_eq!(largest_placed(10, 8, try_place), 12);
-    }
 }

@@ -9,7 +9,7 @@ use crate::packing::{Assignment, Batch, Need, Packing};
 
 /// The units and the free capacity of every host.
 #[derive(Debug, Clone)]
-pub(super) struct HostLoads<'a> {
+pub struct HostLoads<'a> {
     free: FreeCapacity<'a>,
     need: Need,
     /// The units on each host, as one batch per kind.
@@ -18,7 +18,7 @@ pub(super) struct HostLoads<'a> {
 
 impl<'a> HostLoads<'a> {
     /// Applies `packing` to a copy of `free`.
-    pub(super) fn new(free: &FreeCapacity<'a>, packing: &Packing, need: Need) -> HostLoads<'a> {
+    pub fn new(free: &FreeCapacity<'a>, packing: &Packing, need: Need) -> HostLoads<'a> {
         let mut loads = HostLoads {
             contents: vec![Vec::new(); free.cluster().hosts.len()],
             free: free.clone(),
@@ -31,7 +31,7 @@ impl<'a> HostLoads<'a> {
     }
 
     /// The remaining free capacity.
-    pub(super) fn free(&self) -> &FreeCapacity<'a> {
+    pub fn free(&self) -> &FreeCapacity<'a> {
         &self.free
     }
 
@@ -46,7 +46,7 @@ impl<'a> HostLoads<'a> {
     }
 
     /// The number of units of `kind` on `host`.
-    pub(super) fn count(&self, kind: KindIndex, host: HostIndex) -> u32 {
+    pub fn count(&self, kind: KindIndex, host: HostIndex) -> u32 {
         let batch = self.batches_on(host).iter().find(|batch| batch.kind == kind);
         batch.map_or(0, |batch| batch.count)
     }

@@ -35,17 +35,15 @@ mod bisect;
 mod consolidate;
 mod decide;
 mod domains;
-mod eject;
+pub mod eject;
 mod exhaustive;
-#[cfg(test)]
-mod fixtures;
-mod gap;
+pub mod gap;
 pub mod headroom;
-mod loads;
+pub mod loads;
 mod max_packing;
 mod preferred;
 mod refutation;
-mod spares;
+pub mod spares;
 
 #[doc(hidden)]
 pub use domains::clusters_preserving_spread;
@@ -153,7 +151,7 @@ fn plan_with_affinity(
 
 /// Replaces a placement that fails the independent checker with `Undecided` and the first
 /// violation.
-fn withhold_if_invalid(
+pub fn withhold_if_invalid(
     cluster: &Cluster,
     failures: u32,
     answer: Answer,
@@ -206,8 +204,9 @@ pub fn all_batches(cluster: &Cluster) -> Vec<Batch> {
 }
 
 /// A packing that survives the failures. It has counts per kind and host, but no individual units.
-pub(crate) struct Arrangement {
-    packing: Packing,
+pub struct Arrangement {
+    /// The host of each unit.
+    pub packing: Packing,
     spares: Vec<HostIndex>,
     /// Whether survival follows from the spare-host theorem. If so, more units can be added to the
     /// non-spare hosts without a test.
@@ -285,7 +284,7 @@ const MAX_SPARE_SETS: usize = 8;
 
 /// Searches for surviving arrangements. It is prepared once per cluster and reused for different
 /// batches.
-pub(crate) struct Planner<'a> {
+pub struct Planner<'a> {
     cluster: &'a Cluster,
     failures: u32,
     effort: Effort,
@@ -301,7 +300,8 @@ pub(crate) struct Planner<'a> {
 }
 
 impl<'a> Planner<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, failures: u32, effort: Effort) -> Planner<'a> {
+    #[doc(hidden)]
+    pub fn new(cluster: &'a Cluster, failures: u32, effort: Effort) -> Planner<'a> {
         let spare_count = failures as usize;
         // Rules on fault domains or sites break the theorem. Anti-affinity may exclude a VM from
         // the spare's site, and an affinity group leaves its site when all hosts there fail, which
@@ -493,30 +493,5 @@ impl<'a> Planner<'a> {
         let mut sets = typical_failures(self.cluster, self.failures as usize);
         sets.truncate(MAX_SPARE_SETS);
         sets
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::fixtures::cluster;
-    use super::{Answer, withhold_if_invalid};
-    use crate::cluster::{HostIndex, Placement, Planned};
-
-    /// Two VMs of 6 GiB fit on separate hosts of 10 GiB, but not on the same one.
-    #[test]
-    fn withholds_placement_that_fails_audit() {
-        let cluster = cluster(&[(2, 10, 8)], &[(2, 6, 1)], (1, 1));
-        let placed = |hosts: [u32; 2]| {
-            Answer::Placed(Planned {
-                placement: Placement(hosts.map(|host| Some(HostIndex(host))).to_vec()),
-                spares: Vec::new(),
-                by_theorem: false,
-            })
-        };
-        let (accepted, no_violation) = withhold_if_invalid(&cluster, 1, placed([0, 1]));
-        assert_eq!((accepted, no_violation), (placed([0, 1]), None));
-        let (withheld, violation) = withhold_if_invalid(&cluster, 1, placed([1, 1]));
-        assert_eq!(withheld, Answer::Undecided);
-        assert!(violation.is_some());
     }
 }

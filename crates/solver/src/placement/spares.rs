@@ -10,7 +10,7 @@ use crate::cluster::{Cluster, FailureUnit, HostIndex, Size};
 
 /// The hosts of the `failures` largest failure units, if each of those units dominates all
 /// non-spare units.
-pub(super) fn dominating_spares(cluster: &Cluster, failures: usize) -> Option<Vec<HostIndex>> {
+pub fn dominating_spares(cluster: &Cluster, failures: usize) -> Option<Vec<HostIndex>> {
     let checker = SpareChecker::new(cluster);
     let units = checker.units_by_size();
     if units.len() <= failures {
@@ -27,7 +27,7 @@ pub(super) fn dominating_spares(cluster: &Cluster, failures: usize) -> Option<Ve
 ///
 /// A failed host has a spare in its own group, and a failure costs at most one spare of one group,
 /// so the theorem applies to each group. Returns `None` if too many hosts would be spares.
-pub(super) fn covering_spares(cluster: &Cluster, failures: usize) -> Option<Vec<HostIndex>> {
+pub fn covering_spares(cluster: &Cluster, failures: usize) -> Option<Vec<HostIndex>> {
     let checker = SpareChecker::new(cluster);
     let mut uncovered = checker.units_by_size();
     let mut chosen: Vec<HostIndex> = Vec::new();
@@ -136,27 +136,5 @@ impl<'a> SpareChecker<'a> {
                 });
                 !self.ineligible.contains(spare) && max_load.fits(&capacity) && may_run_all
             })
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{covering_spares, dominating_spares};
-    use crate::placement::fixtures::cluster;
-
-    /// One memory-heavy host and one CPU-heavy host together cover all others, including the small
-    /// ones.
-    #[test]
-    fn heterogeneous_hosts_get_one_spare_per_type() {
-        let hosts = [(4, 64, 8), (4, 16, 32), (2, 16, 8)];
-        let cluster = cluster(&hosts, &[(1, 1, 1)], (1, 1));
-        assert_eq!(dominating_spares(&cluster, 1), None);
-        let spares = covering_spares(&cluster, 1).map(|spares| {
-            let indices = spares.iter().map(|host| host.0);
-            indices.collect::<Vec<u32>>()
-        });
-        assert_eq!(spares, Some(vec![3, 7]));
-        // Two failures need two spares of each type, which is too many for ten hosts.
-        assert_eq!(covering_spares(&cluster, 2), None);
     }
 }

@@ -29,7 +29,7 @@ pub(crate) mod rearrange;
 pub mod restart;
 mod rule_violators;
 mod sequence;
-mod sets;
+pub mod sets;
 mod slots;
 mod stays_down;
 pub mod storage;
@@ -139,21 +139,22 @@ pub fn survives(state: &PlacementState, failures: u32, effort: Effort) -> Verdic
 }
 
 /// The remaining test budget and the last failing host set, shared across related checks.
-pub(crate) struct TestBudget {
+pub struct TestBudget {
     /// The number of failure sets that may still be tested.
     pub(crate) tests_left: u64,
     /// The most recent set that was not proved survivable. The next check tests it first.
-    pub(crate) last_failing: Option<Vec<HostIndex>>,
+    pub last_failing: Option<Vec<HostIndex>>,
 }
 
 impl TestBudget {
-    pub(crate) fn new(tests: u64) -> TestBudget {
+    #[doc(hidden)]
+    pub fn new(tests: u64) -> TestBudget {
         TestBudget { tests_left: tests, last_failing: None }
     }
 }
 
 /// Like [`survives`], but returns `Undecided` when `budget` runs out.
-pub(crate) fn survives_within(
+pub fn survives_within(
     state: &PlacementState,
     failures: u32,
     effort: Effort,
@@ -261,38 +262,5 @@ pub fn failing_set(
             Some(describe(state, hosts, left_over, Some(reason)))
         }
         Restart::Undecided(left_over) => Some(describe(state, hosts, left_over, None)),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Effort, PlacementState, TestBudget, Verdict, survives_within};
-    use crate::cluster::{HostIndex, Placement};
-    use crate::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
-    use crate::units::Memory;
-    use crate::validate;
-
-    /// Three hosts of 10 GiB run 4, 4 and 7 GiB, so only the failure of the last host is fatal. The
-    /// first check uses three of the four tests, and the second needs only one.
-    #[test]
-    fn tests_last_failing_set_first() {
-        let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
-        plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
-        for (index, gib) in [4, 4, 7].into_iter().enumerate() {
-            let mut host = HostGroup::new(&format!("h{index}"), Memory::from_gib(10), 16);
-            host.reserve = Some(Memory::ZERO);
-            plan.hosts.push(host);
-            let mut vm = VmGroup::new(&format!("v{index}"), Memory::from_gib(gib), 1);
-            vm.current_hosts = vec![format!("h{index}")];
-            plan.vms.push(vm);
-        }
-        let Some(cluster) = validate::check(&plan).cluster else { unreachable!() };
-        let placement = Placement::given(&cluster);
-        let state = PlacementState::new(&cluster, &placement);
-        let mut budget = TestBudget::new(4);
-        let mut verdict = || survives_within(&state, 1, Effort::INTERACTIVE, &mut budget);
-        assert_eq!([verdict(), verdict()], [Verdict::Fails; 2]);
-        assert_eq!(verdict(), Verdict::Undecided);
-        assert_eq!(budget.last_failing, Some(vec![HostIndex(2)]));
     }
 }

@@ -79,7 +79,7 @@ impl Iterator for Sets<'_> {
 }
 
 /// The binomial coefficient "`total` choose `size`", saturating at `u64::MAX`.
-fn binomial(total: u64, size: u64) -> u64 {
+pub fn binomial(total: u64, size: u64) -> u64 {
     if size > total {
         return 0;
     }
@@ -92,28 +92,4 @@ fn binomial(total: u64, size: u64) -> u64 {
         }
     }
     count as u64
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{Sets, binomial};
-    use crate::cluster::{FailureUnit, HostIndex};
-
-    #[test]
-    fn sets_are_distinct_and_match_total() {
-        let unit = |host| FailureUnit { name: None, hosts: vec![HostIndex(host)] };
-        let units: Vec<FailureUnit> = (0..6).map(unit).collect();
-        for size in 0..=7 {
-            let mut sets: Vec<_> = Sets::new(&units, size).collect();
-            assert_eq!(sets.len() as u64, Sets::new(&units, size).total());
-            sets.dedup();
-            assert_eq!(sets.len() as u64, binomial(6, size as u64));
-        }
-    }
-
-    #[test]
-    fn binomial_saturates_on_overflow() {
-        assert_eq!(binomial(1000, 500), u64::MAX);
-        assert_eq!(binomial(64, 3), 41_664);
-    }
 }

@@ -18,6 +18,16 @@ mod refusals;
 #[cfg(unix)]
 mod shell;
 
+test_support::skip_without_unix!(
+    drains,
+    dry_runs,
+    pacemaker,
+    powershell,
+    preferences,
+    refusals,
+    shell
+);
+
 use headroom::format::document;
 use headroom::format::export::{Exported, csv_row, exported, kinds, restarts_csv, why_none};
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};

@@ -25,7 +25,7 @@ mod uniform;
 pub use case::{Case, OracleHost, OracleVm};
 use headroom::model::{AfterFailure, FailureOrder, HostState};
 pub use quorum_and_storage::failure_combinations;
-pub use random::{Random, case_count, cases, rotating, sample};
+pub use random::{Random, case_count, cases, is_full, quarter, rotating, sample};
 
 /// Decides by exhaustive search whether a [`Case`] survives failures.
 pub struct Oracle<'a> {

@@ -50,6 +50,19 @@ pub fn rotating(count: u64) -> std::ops::Range<u64> {
     first..first + count
 }
 
+/// Every fourth item, from the offset that `PROPTEST_RNG_SEED` selects. A full run gets all items.
+pub fn quarter<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    // `rotating` and `sample` use the two lowest bits.
+    let offset = env_number("PROPTEST_RNG_SEED").unwrap_or(0) / 4 % 4;
+    let (first, step) = if is_full() { (0, 1) } else { (offset as usize, 4) };
+    items.into_iter().skip(first).step_by(step)
+}
+
+/// Whether `HEADROOM_FULL=1` selects the slow checks for a release.
+pub fn is_full() -> bool {
+    env_number("HEADROOM_FULL") == Some(1)
+}
+
 fn env_number(name: &str) -> Option<u64> {
     std::env::var(name).ok()?.parse().ok()
 }
@@ -59,7 +72,6 @@ fn env_number(name: &str) -> Option<u64> {
 /// With `HEADROOM_FULL=1`, returns all cases, plus a quarter as many new ones at an offset given by
 /// that seed.
 pub fn sample(full_count: u64) -> Vec<u64> {
-    let env_number = |name| std::env::var(name).ok()?.parse::<u64>().ok();
     let cases = cases(full_count);
     let quarter = full_count.div_ceil(4);
     if env_number("HEADROOM_ORACLE_CASES").is_some() {
@@ -69,7 +81,7 @@ pub fn sample(full_count: u64) -> Vec<u64> {
         return (0..quarter).collect();
     }
     let seed = env_number("PROPTEST_RNG_SEED").unwrap_or(0) % (1 << 32);
-    if env_number("HEADROOM_FULL") == Some(1) {
+    if is_full() {
         let first_new = cases.end + seed;
         return cases.chain(first_new..first_new + quarter).collect();
     }

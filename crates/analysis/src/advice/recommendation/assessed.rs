@@ -15,11 +15,11 @@ use crate::survival::Verdict;
 
 /// A changed plan with its verdict.
 #[derive(Debug, Clone)]
-pub(crate) struct Assessed {
-    pub(super) changes: Vec<Change>,
+pub struct Assessed {
+    pub changes: Vec<Change>,
     pub(super) plan: Plan,
-    pub(super) answers: Answers,
-    pub(super) summary: Summary,
+    pub answers: Answers,
+    pub summary: Summary,
     pub(super) problems: Vec<Problem>,
 }
 

@@ -11,7 +11,7 @@ mod checked;
 pub(crate) mod edit;
 pub(crate) mod record;
 mod setting;
-pub(crate) mod wave_verdicts;
+pub mod wave_verdicts;
 
 pub use acceptance::{Rejection, worsened};
 

@@ -21,18 +21,19 @@ use crate::settings::Effort;
 use crate::settings::storage_memory::is_controller;
 
 /// Assesses the waves of one rolling update, reusing the previous wave's result where possible.
-pub(crate) struct WaveVerdicts<'a> {
+pub struct WaveVerdicts<'a> {
     plan: &'a Plan,
     answers: &'a Answers,
     effort: Effort,
     /// Whether nothing in the plan's rules depends on where its VMs run.
     is_relocatable: bool,
     /// The result for the last wave in which all VMs ran.
-    previous: Cell<Option<Box<Assessed>>>,
+    pub previous: Cell<Option<Box<Assessed>>>,
 }
 
 impl<'a> WaveVerdicts<'a> {
-    pub(crate) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
+    /// Starts without a previous wave.
+    pub fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
         let is_relocatable = plan.pacemaker.is_none()
             && answers.cluster.apart.is_empty()
             && PlanRules::from_plan(plan).merged_location_affinity().iter().all(Option::is_none);
@@ -40,7 +41,7 @@ impl<'a> WaveVerdicts<'a> {
     }
 
     /// The verdict for this number of failures, while these hosts are off and the VMs are in this placement.
-    pub(crate) fn summary(
+    pub fn summary(
         &self,
         hosts: &[HostIndex],
         placement: &Placement,
@@ -61,7 +62,7 @@ impl<'a> WaveVerdicts<'a> {
     }
 
     /// Assesses a wave from scratch, by applying its moves and power-offs to the plan.
-    fn assess(
+    pub fn assess(
         &self,
         hosts: &[HostIndex],
         placement: &Placement,
@@ -121,49 +122,4 @@ fn set_host(group: &mut VmGroup, vm: &Vm, host: String) -> Option<()> {
     }
     move_member(group, vm.member, &host);
     Some(())
-}
-
-#[cfg(test)]
-mod tests {
-    use test_support::valid_plans::valid_plan;
-
-    use super::*;
-    use crate::assess::assess;
-    use crate::migration::schedule::plan_rolling_update;
-
-    #[test]
-    fn incremental_update_matches_full_assessment() {
-        let (effort, mut updates) = (Effort::INTERACTIVE, 0);
-        for seed in test_support::oracle::rotating(400) {
-            let plan = valid_plan(seed);
-            let Some(answers) = assess(&plan, effort).answers else {
-                continue;
-            };
-            let verdicts = WaveVerdicts::new(&plan, &answers, effort);
-            let waves =
-                plan_rolling_update(&plan, &answers.cluster, &answers.placement, effort).waves;
-            for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
-                let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
-                    continue;
-                };
-                assert_eq!(
-                    verdicts.summary(&wave.hosts, &wave.placement, failures),
-                    Ok(expected.summary),
-                    "seed {seed}"
-                );
-                // An incremental update retains the `changes` of the earlier wave, which is how it
-                // is detected here.
-                let cached = verdicts.previous.take();
-                if let Some(cached) =
-                    cached.as_ref().filter(|cached| cached.answers.placement == wave.placement)
-                {
-                    updates += usize::from(cached.changes != expected.changes);
-                    assert_eq!(cached.answers.levels, expected.answers.levels, "seed {seed}");
-                    assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
-                }
-                verdicts.previous.set(cached);
-            }
-        }
-        assert!(updates >= 100, "{updates}");
-    }
 }

@@ -13,7 +13,7 @@
 //! Invariant: each level has a sufficient number of hosts, which is marked as minimal only if that
 //! is proved.
 
-mod licenses;
+pub mod licenses;
 mod peak_vms;
 mod protection;
 

@@ -32,7 +32,7 @@ const STICKINESS: i32 = 100;
 
 /// The resources, nodes and constraints before a transition.
 #[derive(Clone, Default)]
-pub(in crate::scheduler) struct Cib<'a> {
+pub struct Cib<'a> {
     pub(super) imported: Option<&'a ImportedConfig>,
     pub(super) resources: Vec<Resource>,
     /// In an imported cluster, each resource has a profile of its own.
@@ -107,7 +107,8 @@ impl Instances {
 }
 
 impl<'a> Cib<'a> {
-    pub(in crate::scheduler) fn new(layout: &Layout<'a>, order: usize) -> Cib<'a> {
+    /// The configuration for the start order with this index.
+    pub fn new(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let mut cib = Cib::without_shortcuts(layout, order);
         match cib.imported {
             Some(imported) => cib.drop_unneeded_scores(imported),
@@ -117,7 +118,7 @@ impl<'a> Cib<'a> {
     }
 
     /// A configuration that gives the same predictions, by scoring every resource as Pacemaker does.
-    pub(in crate::scheduler) fn without_shortcuts(layout: &Layout<'a>, order: usize) -> Cib<'a> {
+    pub fn without_shortcuts(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let mut cib = match layout.simulator.pacemaker.as_deref() {
             Some(imported) => Cib::from_import(layout, order, imported),
             None => Cib::from_plan(layout, order),

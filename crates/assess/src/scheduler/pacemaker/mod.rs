@@ -39,8 +39,8 @@ use super::layout::Layout;
 use super::prediction::Prediction;
 use crate::cluster::HostIndex;
 use choices::Choices;
-pub(super) use cib::Cib;
-pub(super) use settings::{Settings, Strategy};
+pub use cib::Cib;
+pub use settings::{Settings, Strategy};
 use transition::Transition;
 
 /// The maximum number of combinations of undetermined choices that are simulated for one failure.
@@ -50,7 +50,7 @@ const MAX_TRANSITIONS: usize = 4;
 
 /// Predicts the recovery from one failure. If only some outcomes are unsuccessful, the result is
 /// one of those. Returns `None` if the budget runs out.
-pub(super) fn simulate(
+pub fn simulate(
     layout: &Layout,
     cib: &Cib,
     failed: &[HostIndex],

@@ -2,22 +2,27 @@
 
 /// The cluster option `placement-strategy`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::scheduler) enum Strategy {
+pub enum Strategy {
+    /// Ignores utilization.
     Default,
+    /// Prefers the node with the most free capacity.
     Balanced,
+    /// Checks capacity, and prefers the node with the fewest resources.
     Utilization,
+    /// Checks capacity, and fills as few nodes as possible.
     Minimal,
 }
 
 /// The strategy, and one interpretation of the facts that the plan omits.
 #[derive(Debug, Clone, Copy)]
-pub(in crate::scheduler) struct Settings {
-    pub(in crate::scheduler) strategy: Strategy,
+pub struct Settings {
+    /// The placement strategy.
+    pub strategy: Strategy,
     /// One bit per rule. If it is clear, later VMs are dependents of earlier ones. If it is set,
     /// the direction is reversed.
-    pub(in crate::scheduler) reversed: u64,
+    pub reversed: u64,
     /// Whether a VM's preferred hosts have different scores.
-    pub(in crate::scheduler) ranks_preferences: bool,
+    pub ranks_preferences: bool,
 }
 
 impl Settings {

@@ -3,8 +3,6 @@
 //! The clusters are small or medium, often tight, and have rules. Properties that compare two plans
 //! use decided results only.
 
-use std::time::{Duration, Instant};
-
 use headroom::assess::{Answers, Basis, assess};
 use headroom::audit::{self, Violation};
 use headroom::cluster::HostIndex;
@@ -13,6 +11,7 @@ use headroom::placement::Answer;
 use headroom::settings::Effort;
 use headroom::survival::{Level, Verdict};
 use headroom::units::Memory;
+use headroom_solver::packing::budget;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
@@ -304,11 +303,10 @@ fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseErr
     check_not_worse(second, first)
 }
 
-/// Checks that a plan gets either results or an actionable error, within 20 seconds and without a
-/// panic.
+/// Checks that a plan gets either results or an actionable error, within its step budget and
+/// without a panic.
 fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
-    let start = Instant::now();
-    let assessment = assess(plan, EFFORT);
+    let (assessment, mut steps) = budget::count_steps(|| assess(plan, EFFORT));
     let is_error = |problem: &headroom::base::problem::Problem| {
         problem.severity == headroom::base::problem::Severity::Error
     };
@@ -321,9 +319,9 @@ fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
         prop_assert!(answers.headroom.at_least <= answers.headroom.at_most);
         prop_assert_eq!(answers.migration.len(), plan.vms.len());
         let all_hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
-        let _ = answers.fail(&all_hosts, EFFORT);
+        steps += budget::count_steps(|| answers.fail(&all_hosts, EFFORT)).1;
     }
-    prop_assert!(start.elapsed() < Duration::from_secs(20), "took {:?}", start.elapsed());
+    prop_assert!(steps <= 4 * budget::verdict_limit(EFFORT), "{steps} steps");
     Ok(())
 }
 

@@ -26,7 +26,7 @@
 mod corosync;
 mod remedy;
 mod units;
-mod votes;
+pub mod votes;
 
 pub use remedy::Remedy;
 pub use votes::{Chance, LostVotes, Tally, Voting, survivors_needed};

@@ -24,7 +24,7 @@ fn a_few_rules_do_not_prevent_the_proof() {
 
 #[test]
 fn the_oracle_confirms_every_proof() {
-    let (mut proofs, seeds) = (0, cases(1600));
+    let (mut proofs, seeds) = (0, Vec::from_iter(test_support::oracle::quarter(cases(1600))));
     for seed in seeds.clone() {
         let random = &mut Random::new(seed);
         let mut case = Case::uniform(7, 16, 0, &[(1, true); 7]);
@@ -44,5 +44,5 @@ fn the_oracle_confirms_every_proof() {
             proofs += 1;
         }
     }
-    assert!(proofs * 20 > seeds.count(), "{proofs}");
+    assert!(proofs * 20 > seeds.len(), "{proofs}");
 }

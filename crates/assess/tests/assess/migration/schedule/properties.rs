@@ -1,7 +1,5 @@
 //! Property tests of schedules.
 
-use std::time::{Duration, Instant};
-
 use headroom::audit::{self, Violation};
 use headroom::cluster::{Cluster, Placement};
 use headroom::migration::schedule::{MoveKind, Wave};
@@ -10,6 +8,7 @@ use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom::settings::Effort;
 use headroom::survival::{self, PlacementState, Verdict};
 use headroom::units::Memory;
+use headroom_solver::packing::budget;
 use proptest::prelude::*;
 
 use super::{answers, drain, find_flaws, schedule_update};
@@ -202,17 +201,15 @@ fn large_plan(platform: PlatformId) -> Plan {
     plan
 }
 
-/// 64 hosts and 8,000 VMs take seconds, even in a debug build.
+/// The plan has 64 hosts and 8,000 VMs.
 #[test]
-fn a_large_cluster_is_scheduled_quickly() {
+fn a_large_cluster_is_scheduled_in_few_steps() {
     for platform in [PlatformId::HyperV2022, PlatformId::Vsphere8] {
         let plan = large_plan(platform);
         let answers = answers(&plan);
-        let started = Instant::now();
-        let update = schedule_update(&plan, &answers);
-        let elapsed = started.elapsed();
+        let (update, steps) = budget::count_steps(|| schedule_update(&plan, &answers));
         assert!(update.is_proved());
         assert!(update.schedule.steps.len() >= 16_000 - 2 * 200);
-        assert!(elapsed < Duration::from_secs(60), "{elapsed:?}");
+        assert!(steps <= 1_000_000, "{steps} steps");
     }
 }

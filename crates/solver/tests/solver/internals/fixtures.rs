@@ -1,10 +1,10 @@
 //! Small clusters for the tests of this module.
 
-use crate::cluster::{Cluster, HostIndex, KindIndex};
-use crate::model::{HostGroup, Plan, PlatformId, ProbeVm, VmGroup, VmOverhead};
-use crate::packing::{Assignment, Batch, Packing};
-use crate::units::{CpuRatio, Memory};
-use crate::validate;
+use headroom_model::model::{HostGroup, Plan, PlatformId, ProbeVm, VmGroup, VmOverhead};
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::cluster::{Cluster, HostIndex, KindIndex};
+use headroom_solver::packing::{Assignment, Batch, Packing};
+use headroom_solver::validate;
 
 /// A group of hosts or VMs, as `(count, memory in GiB, cores or vCPUs)`.
 pub(super) type Group = (u32, u64, u32);
@@ -38,7 +38,7 @@ pub(super) fn cluster(hosts: &[Group], vms: &[Group], probe: (u64, u32)) -> Clus
 
 /// The kind of this size.
 pub(super) fn kind(cluster: &Cluster, gib: u64, vcpus: u32) -> KindIndex {
-    let has_size = |kind: &crate::cluster::Kind| {
+    let has_size = |kind: &headroom_solver::cluster::Kind| {
         kind.running.demand.0[..2] == [(gib << 20) as i64, i64::from(vcpus) * 1_000]
     };
     let index = cluster.kinds.iter().position(has_size);

@@ -7,19 +7,19 @@
 
 use test_support::oracle::{Random, cases};
 
-use super::budget::Budget;
-use super::engine::{Engine, Judgment};
-use super::layout::Layout;
-use super::pacemaker::{self, Cib, Settings, Strategy};
-use super::simulator::Simulator;
-use super::symmetry::Symmetry;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::model::pacemaker as stored;
-use crate::model::{
+use headroom_assess::scheduler::Simulator;
+use headroom_assess::scheduler::budget::Budget;
+use headroom_assess::scheduler::engine::{Engine, Judgment};
+use headroom_assess::scheduler::layout::Layout;
+use headroom_assess::scheduler::pacemaker::{self, Cib, Settings, Strategy};
+use headroom_assess::scheduler::symmetry::Symmetry;
+use headroom_model::model::pacemaker as stored;
+use headroom_model::model::{
     HostGroup, Plan, PlatformId, Power, Priority, Scheduler, Shed, VmGroup, VmOverhead,
 };
-use crate::survival::Sets;
-use crate::units::{CpuRatio, Memory};
+use headroom_model::units::{CpuRatio, Memory};
+use headroom_solver::cluster::{Cluster, Dimension, HostIndex, Placement};
+use headroom_solver::survival::Sets;
 
 /// One GiB in KiB.
 const GIB: i64 = 1 << 20;
@@ -155,6 +155,7 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
 
 /// A random cluster with its current placement and its scheduler.
 struct Case {
+    plan: Plan,
     cluster: Cluster,
     placement: Placement,
     simulator: Simulator,
@@ -165,11 +166,12 @@ impl Case {
     fn new(random: &mut Random, platform: PlatformId, schedulers: &[Scheduler]) -> Option<Case> {
         let scheduler = pick(random, schedulers);
         let plan = random_plan(random, platform, scheduler);
-        let cluster = crate::validate::check(&plan).cluster?;
+        let cluster = headroom_solver::validate::check(&plan).cluster?;
         Some(Case {
             placement: Placement::given(&cluster),
             simulator: Simulator::new(&plan, &cluster),
             cluster,
+            plan,
         })
     }
 
@@ -178,10 +180,10 @@ impl Case {
     }
 
     fn add_memory(&mut self, kib: i64) {
-        for (host, node) in self.cluster.hosts.iter_mut().zip(&mut self.simulator.nodes) {
+        for host in &mut self.cluster.hosts {
             host.capacity[Dimension::Memory] += kib;
-            node.installed += kib;
         }
+        self.simulator.add_installed_memory(kib);
     }
 
     fn random_failure(&self, random: &mut Random) -> Vec<HostIndex> {
@@ -289,7 +291,7 @@ fn shortcuts_change_no_pacemaker_prediction() {
         else {
             continue;
         };
-        imported += u32::from(case.simulator.pacemaker.is_some());
+        imported += u32::from(case.plan.pacemaker.is_some());
         let layout = case.layout();
         let (fast, full) = (Cib::new(&layout, 0), Cib::without_shortcuts(&layout, 0));
         for strategy in

@@ -1,0 +1,43 @@
+//! Tests of `advice::recommendation::wave_verdicts`.
+
+use test_support::valid_plans::valid_plan;
+
+use headroom_analysis::advice::recommendation::wave_verdicts::WaveVerdicts;
+use headroom_assess::assess::assess;
+use headroom_assess::migration::schedule::plan_rolling_update;
+use headroom_model::settings::Effort;
+
+#[test]
+fn incremental_update_matches_full_assessment() {
+    let (effort, mut updates) = (Effort::INTERACTIVE, 0);
+    for seed in test_support::oracle::rotating(400) {
+        let plan = valid_plan(seed);
+        let Some(answers) = assess(&plan, effort).answers else {
+            continue;
+        };
+        let verdicts = WaveVerdicts::new(&plan, &answers, effort);
+        let waves = plan_rolling_update(&plan, &answers.cluster, &answers.placement, effort).waves;
+        for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
+            let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
+                continue;
+            };
+            assert_eq!(
+                verdicts.summary(&wave.hosts, &wave.placement, failures),
+                Ok(expected.summary),
+                "seed {seed}"
+            );
+            // An incremental update retains the `changes` of the earlier wave, which is how it
+            // is detected here.
+            let cached = verdicts.previous.take();
+            if let Some(cached) =
+                cached.as_ref().filter(|cached| cached.answers.placement == wave.placement)
+            {
+                updates += usize::from(cached.changes != expected.changes);
+                assert_eq!(cached.answers.levels, expected.answers.levels, "seed {seed}");
+                assert_eq!(cached.answers.restart, expected.answers.restart, "seed {seed}");
+            }
+            verdicts.previous.set(cached);
+        }
+    }
+    assert!(updates >= 100, "{updates}");
+}
