@@ -109,7 +109,8 @@ fn a_what_if_has_the_status_of_the_collected_result() {
                 ));
             }
         }
-        assert!(compared >= 30, "{collector:?}: {compared}");
+        let minimum = if test_support::oracle::is_full() { 30 } else { 4 };
+        assert!(compared >= minimum, "{collector:?}: {compared}");
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
