@@ -2,14 +2,19 @@
 
 use std::fmt;
 
+use headroom::base::code;
 use headroom::base::problem::{Problem, Severity};
 use headroom::format::import::is_informational;
 use headroom::format::text::Outline;
+
+use crate::output_files::Request;
 
 /// The exit status if there is no result.
 pub const ERROR_STATUS: u8 = 2;
 /// Problems with lower codes concern a plan, and not its input.
 const FIRST_INPUT_CODE: u16 = 3000;
+/// Each of these warnings describes another change to a plan, so none stands for the others.
+const UPDATE_CODES: [u16; 3] = [code::UPDATED, code::OVERWRITTEN, code::DOUBTFUL_UPDATE];
 
 /// The output and the exit status of a subcommand.
 pub struct Answer {
@@ -19,6 +24,8 @@ pub struct Answer {
     pub messages: Vec<Message>,
     /// 0 for a result, 1 if a requirement is not met, or [`ERROR_STATUS`].
     pub status: u8,
+    /// The files to save.
+    pub save: Request,
 }
 
 /// The content of standard output.
@@ -37,12 +44,20 @@ pub type Refusal = Vec<Message>;
 impl Answer {
     /// A result without messages.
     pub fn new(output: Output) -> Answer {
-        Answer { output, messages: Vec::new(), status: 0 }
+        Answer { output, messages: Vec::new(), status: 0, save: Request::default() }
     }
 
     /// A failure, with error messages and no output.
     pub fn refused(messages: Refusal) -> Answer {
-        Answer { output: Output::File(String::new()), messages, status: ERROR_STATUS }
+        Answer { messages, status: ERROR_STATUS, ..Answer::new(Output::File(String::new())) }
+    }
+
+    /// Reports why a file is not saved. The status of an unmet requirement stays.
+    pub fn refuse_file(&mut self, error: Message) {
+        self.messages.push(error);
+        if self.status == 0 {
+            self.status = ERROR_STATUS;
+        }
     }
 }
 
@@ -78,6 +93,11 @@ impl Message {
         Message::new("warning:", false, text.into())
     }
 
+    /// A result that does not belong in standard output.
+    pub fn result(label: &'static str, text: String) -> Message {
+        Message::new(label, false, text)
+    }
+
     /// The result of `--require`.
     pub fn requirement(is_met: bool, text: impl Into<String>) -> Message {
         Message::new("required:", !is_met, text.into())
@@ -87,11 +107,16 @@ impl Message {
     pub fn problem(problem: &Problem) -> Message {
         match problem.severity {
             Severity::Error => Message::new("error", true, problem.to_string()),
-            Severity::Warning if problem.code.0 >= FIRST_INPUT_CODE => Message {
-                kind: Some((problem.code.0, problem.action.to_string())),
-                is_detail: is_informational(problem),
-                ..Message::new("warning", false, problem.to_string())
-            },
+            Severity::Warning
+                if problem.code.0 >= FIRST_INPUT_CODE
+                    && !UPDATE_CODES.contains(&problem.code.0) =>
+            {
+                Message {
+                    kind: Some((problem.code.0, problem.action.to_string())),
+                    is_detail: is_informational(problem),
+                    ..Message::new("warning", false, problem.to_string())
+                }
+            }
             Severity::Warning => Message::new("warning", false, problem.to_string()),
         }
     }

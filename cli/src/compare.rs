@@ -46,7 +46,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         )
     };
     let mut outline = Outline::new(arguments.details);
-    let status = match (find(&arguments.before)?, find(&arguments.now)?) {
+    let status = match (find(&arguments.before)?.selection, find(&arguments.now)?.selection) {
         (Selection::One(before), Selection::One(after)) => {
             progress::stage("Assessing both plans");
             let titles = input::names([&arguments.before, &arguments.now]);

@@ -56,14 +56,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         Some(number) => export_fix(&Analysis::new(plan, effort), number, kind),
     };
     let file = file.map_err(Message::error)?;
-    Ok(Answer {
-        output: match kind {
-            "plan" => Output::Json(file.text),
-            _ => Output::File(file.text),
-        },
-        messages: messages(&opened.problems),
-        status: 0,
-    })
+    let output = match kind {
+        "plan" => Output::Json(file.text),
+        _ => Output::File(file.text),
+    };
+    Ok(Answer { messages: messages(&opened.problems), ..Answer::new(output) })
 }
 
 /// Exports a file for one of the fixes of `assess --advice`, which are numbered from 1.

@@ -2,12 +2,14 @@
 
 use std::path::PathBuf;
 
+use headroom::base::code;
 use headroom::format::export::{fleet_csv, fleet_markdown};
 use headroom::format::report::fleet::{row, row_for_cluster};
 use headroom::report::fleet::{Fleet, FleetCluster};
 
-use crate::answer::{Answer, ERROR_STATUS, Output, Refusal, messages};
+use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
 use crate::assess::clusters::{self, Selection};
+use crate::assess::update_report::UpdateReport;
 use crate::multi_cluster::{fleet_table, in_parallel};
 use crate::overrides::Overrides;
 
@@ -43,20 +45,31 @@ enum Format {
 
 /// Lists the clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let selection = clusters::find(&arguments.files, None, &arguments.overrides)?;
+    let mut input = clusters::find(&arguments.files, None, &arguments.overrides)?;
     let before = (!arguments.before.is_empty())
         .then(|| clusters::find(&arguments.before, None, &arguments.overrides))
         .transpose()?;
-    let messages = messages(match &selection {
-        Selection::One(opened) => &opened.problems,
-        Selection::Several(imported) => &imported.problems,
-    });
-    let (fleet, before) = (assess(selection), before.map(assess));
-    Ok(Answer {
-        output: output(&fleet, before.as_ref(), arguments.format),
-        messages,
-        status: status(&fleet),
-    })
+    let update_report = UpdateReport::new(&input, &arguments.overrides);
+    input.mark_doubts(false);
+    let messages = warnings(&input.selection);
+    let (fleet, before) = (assess(input.selection), before.map(|before| assess(before.selection)));
+    let output = output(&fleet, before.as_ref(), arguments.format);
+    let mut answer = Answer { messages, status: status(&fleet), ..Answer::new(output) };
+    update_report.add_to(&mut answer);
+    Ok(answer)
+}
+
+/// The warnings about the whole input, and about the updates that were not applied.
+fn warnings(selection: &Selection) -> Vec<Message> {
+    match selection {
+        Selection::One(opened) => messages(&opened.problems),
+        Selection::Several(imported) => {
+            let plans = imported.clusters.iter().flat_map(|entry| &entry.opened);
+            let doubts = plans.flat_map(|opened| &opened.problems);
+            let doubts = doubts.filter(|problem| problem.code.0 == code::DOUBTFUL_UPDATE);
+            imported.problems.iter().chain(doubts).map(Message::problem).collect()
+        }
+    }
 }
 
 /// The exit status, which is an error unless every cluster has a result.

@@ -68,7 +68,7 @@ fn as_link(file: &Path) -> Option<&str> {
 }
 
 /// Unpacks a workbook or an archive of tables into sheets, and leaves other content unchanged.
-fn unpack(bytes: Vec<u8>) -> Result<Content, Refusal> {
+pub fn unpack(bytes: Vec<u8>) -> Result<Content, Refusal> {
     match headroom_workbook::content(bytes, &mut Progress::new(&mut |_| {})) {
         Content::Refused(problem) => Err(refusal(problem)),
         content => Ok(content),

@@ -4,10 +4,10 @@ use std::path::PathBuf;
 
 use headroom::format::import::{Content, decode_text};
 use headroom::format::text::Outline;
-use headroom::format::{document, logs};
+use headroom::format::{code, document, logs};
 use headroom::report::migration::learned::learned;
 
-use crate::answer::{Answer, Message, Output, Refusal};
+use crate::answer::{Answer, Message, Output, Refusal, refusal};
 use crate::assess::clusters::{self, Selection};
 use crate::input;
 use crate::overrides::Overrides;
@@ -41,6 +41,7 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let Selection::One(opened) =
         clusters::find(std::slice::from_ref(&arguments.plan), None, &arguments.overrides)?
+            .selection
     else {
         return Err(Message::error(
             "The inventory has several clusters. Save one with “headroom export plan --cluster \
@@ -49,17 +50,14 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         .into());
     };
     let files = input::read(&arguments.logs)?;
-    let texts =
-        files.iter().filter_map(|file| match &file.content {
-            // Windows PowerShell writes UTF-16.
-            Content::Bytes(bytes) => Some(decode_text(bytes).map_or_else(
-                |_| String::from_utf8_lossy(bytes).into_owned(),
-                |decoded| decoded.text,
-            )),
-            _ => None,
-        });
+    let mut texts = Vec::new();
+    for file in &files {
+        if let Content::Bytes(bytes) = &file.content {
+            texts.push(decode_log(bytes)?);
+        }
+    }
     // The logs are read as one text, because one may contain the VM names for another.
-    let logged = logs::migrations(&texts.collect::<Vec<_>>().join("\n"));
+    let logged = logs::migrations(&texts.join("\n"));
     let output = match learned(&opened.plan, &logged) {
         (text, None) => return Err(Message::error(text.headline).into()),
         (_, Some(calibrated)) if arguments.write => Output::Json(document::encode(&calibrated)),
@@ -71,4 +69,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         }
     };
     Ok(Answer::new(output))
+}
+
+/// Decodes a log. Windows PowerShell writes UTF-16, and other logs may contain any bytes.
+fn decode_log(bytes: &[u8]) -> Result<String, Refusal> {
+    match decode_text(bytes) {
+        Ok(decoded) => Ok(decoded.text),
+        Err(problem) if problem.code.0 == code::TOO_LARGE => Err(refusal(problem)),
+        Err(_) => Ok(String::from_utf8_lossy(bytes).into_owned()),
+    }
 }

@@ -60,7 +60,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         messages.push(Message::warning(format!("The link has {} characters, and chat or mail programs may truncate it. “headroom export plan” writes a file instead.", count(payload.len() as u64))));
     }
     let base_url = arguments.page.trim_end_matches('#');
-    Ok(Answer { output: Output::File(format!("{base_url}#{payload}\n")), messages, status: 0 })
+    Ok(Answer { messages, ..Answer::new(Output::File(format!("{base_url}#{payload}\n"))) })
 }
 
 /// Returns a warning if shortening the plan changes its status or the result of a check.

@@ -15,6 +15,7 @@ mod input;
 mod learn;
 mod link;
 mod multi_cluster;
+mod output_files;
 mod overrides;
 mod quantity;
 #[cfg(test)]
@@ -106,5 +107,5 @@ fn main() -> ExitCode {
         Ok(command) => progress::during(|| command.run())
             .map(|answer| Answer { messages: answer::condense(answer.messages), ..answer }),
     };
-    terminal::print(result.unwrap_or_else(Answer::refused))
+    ExitCode::from(save::print_and_save(result.unwrap_or_else(Answer::refused)))
 }

@@ -1,16 +1,20 @@
-//! The options `--platform` and `--set`, which supply what an inventory does not specify.
+//! The options `--platform`, `--set` and `--confirm-update`, which supply what an inventory does not specify.
 
 use headroom::base::code;
 use headroom::base::problem::Place;
 use headroom::format::document;
 use headroom::model::PlatformVersion;
 pub use headroom::what_if::Assignment;
-use headroom::{Opened, PlatformId};
+use headroom::{Opened, Plan, PlatformId};
 
 use crate::answer::Message;
 
 /// The help text of `--set`.
 pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph or hosts[].reserveMib=8GiB; repeat it for several";
+
+/// The help text of `--confirm-update`.
+pub const CONFIRM_HELP: &str =
+    "Update a plan even if the inventory lacks most of its hosts or VMs, or has another name";
 
 /// The changes to make to every plan that a command reads.
 #[derive(clap::Args)]
@@ -20,6 +24,8 @@ pub struct Overrides {
     pub platform: Option<(&'static str, PlatformId)>,
     #[arg(long, value_name = "KEY=VALUE", value_parser = assignment, help = SET_HELP)]
     pub set: Vec<Assignment>,
+    #[arg(long, help = CONFIRM_HELP)]
+    pub confirm_update: bool,
 }
 
 /// Parses `KEY=VALUE`. A time may have any unit, as in `operations.windowMinutes=4h`.
@@ -52,6 +58,19 @@ pub fn platform_or_version(key: &str) -> Result<(&'static str, PlatformId), Stri
 }
 
 impl Overrides {
+    /// A copy of a plan with the overrides that fit it.
+    pub fn applied_to(&self, plan: &Plan) -> Plan {
+        let mut plan = plan.clone();
+        if let Some((key, _)) = self.platform {
+            plan.set_platform_key(key);
+        }
+        for assignment in &self.set {
+            // An assignment may name a host or a VM that this plan lacks.
+            let _ = assignment.apply(&mut plan);
+        }
+        plan
+    }
+
     /// Applies the overrides to the plans, and removes the import problems that they resolve.
     pub fn apply(&self, mut plans: Vec<&mut Opened>) -> Result<(), Message> {
         if let Some((key, _)) = self.platform {

@@ -2,19 +2,21 @@
 
 use std::path::PathBuf;
 
-use crate::answer::ERROR_STATUS;
-use headroom::format::export::what_if_script;
+use headroom::format;
+use headroom::format::export::what_if_script_file;
 use headroom::format::text::Outline;
-use headroom::format::{self, document};
 use headroom::what_if::{Change, WhatIf, what_if};
 use headroom::{Effort, report};
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
+use crate::assess::history::{History, without_doubt};
 use crate::assess::requirement::Requirement;
+use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
+use crate::save;
 use crate::terminal::progress;
-use crate::{input, quantity, save};
+use crate::{input, quantity};
 
 const AFTER_HELP: &str = "\
 Changes can be repeated and combined. Only --save can alter an input.
@@ -70,6 +72,8 @@ pub struct Arguments {
     /// Save the steps as a script
     #[arg(long, value_name = "FILE")]
     script: Option<PathBuf>,
+    #[arg(long, help = save::FORCE_HELP)]
+    force: bool,
     /// Print the changed plan as a link
     #[arg(long, conflicts_with = "json")]
     link: bool,
@@ -144,40 +148,23 @@ impl Arguments {
 /// Checks the changes.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let changes = arguments.all_changes()?;
-    let inputs = [&arguments.files[..], &arguments.changes].concat();
-    if let Some(path) = &arguments.script {
-        save::protect_inputs(path, &inputs)?;
+    if let (Some(plan), Some(script)) = (&arguments.save, &arguments.script)
+        && save::is_same_file(plan, script)
+    {
+        let text = "--save and --script name the same file. Choose two files.";
+        return Err(Message::error(text).into());
     }
-    if let Some(path) = &arguments.save {
-        save::protect_inputs_except_plan(path, &inputs)?;
-    }
-    if arguments.script.is_some() && arguments.script == arguments.save {
-        return Err(
-            Message::error("--save and --script name the same file. Choose two files.").into()
-        );
-    }
-    let opened =
-        clusters::find_one(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
+    let overrides = &arguments.overrides;
+    let mut input = clusters::find(&arguments.files, arguments.cluster.as_deref(), overrides)?;
+    input.mark_doubts(
+        (arguments.require.is_some() || arguments.strict) && !overrides.confirm_update,
+    );
+    let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
     let result = what_if(&opened.plan, &changes, Effort::thorough(&opened.plan));
     let result = result.map_err(|problem| [messages.clone(), refusal(problem)].concat())?;
     messages.extend(crate::answer::messages(&result.warnings()));
-    if let Some(path) = &arguments.save {
-        save::write(path, &document::encode(&result.plan))?;
-    }
-    let mut lacks_script = false;
-    if let Some(path) = &arguments.script {
-        match what_if_script(&result) {
-            Some(script) => save::write(path, &script)?,
-            None => {
-                lacks_script = true;
-                messages.push(Message::error(
-                    "No script was saved, because there are no steps from a known placement.",
-                ));
-            }
-        }
-    }
     let mut unmet = None;
     if let Some(failures) =
         arguments.require.or(arguments.strict.then_some(result.after.cluster.failures))
@@ -192,18 +179,49 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
                 Some(Message::requirement(false, "not met. No way to make the changes was found."));
         }
     }
-    let status = match &unmet {
-        Some(_) => 1,
-        None if lacks_script => ERROR_STATUS,
-        None => 0,
-    };
+    let status = u8::from(unmet.is_some());
     messages.extend(unmet);
     let output = if arguments.json {
         Output::Json(format::what_if::to_json(&result))
     } else {
         Output::Text(build_outline(&result, arguments))
     };
-    Ok(Answer { output, messages, status })
+    let mut answer = Answer { messages, status, ..Answer::new(output) };
+    match files_to_save(&result, &input.history, arguments) {
+        Ok(request) => answer.save = request,
+        Err(error) => answer.refuse_file(error),
+    }
+    Ok(answer)
+}
+
+/// The files of `--save` and `--script`.
+fn files_to_save(
+    result: &WhatIf,
+    history: &History,
+    arguments: &Arguments,
+) -> Result<Request, Message> {
+    let inputs = [&arguments.files[..], &arguments.changes].concat();
+    let mut request = Request::new(&inputs, arguments.force);
+    let saves_any = arguments.save.is_some() || arguments.script.is_some();
+    if let Some(error) = history.unconfirmed_update().filter(|_| saves_any) {
+        return Err(error);
+    }
+    if let Some(path) = &arguments.save {
+        if !result.is_possible() && !arguments.force {
+            return Err(Message::error(
+                "Nothing was saved, because no way to make the changes was found. To save the plan \
+                 anyway, add --force.",
+            ));
+        }
+        let plans = save::plans::changed(&without_doubt(&result.plan), history);
+        request.add(path, Content::Plans(plans));
+    }
+    if let Some(path) = &arguments.script {
+        let text = "Nothing was saved, because there are no steps from a known placement.";
+        let script = what_if_script_file(result).ok_or_else(|| Message::error(text))?;
+        request.add(path, Content::Script(script));
+    }
+    Ok(request)
 }
 
 fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
@@ -215,7 +233,7 @@ fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
     }
     if arguments.link {
         outline.blank();
-        outline.verbatim(&crate::link::fragment_or_reason(&result.plan));
+        outline.verbatim(&crate::link::fragment_or_reason(&without_doubt(&result.plan)));
     }
     outline
 }

@@ -71,6 +71,8 @@ fn join_wrapped_lines(text: &str) -> Vec<Cow<'_, str>> {
     let mut lines: Vec<Cow<'_, str>> = Vec::new();
     for line in text.lines() {
         match lines.last_mut() {
+            // No record has such short lines. The first of a run stays, to end a wrapped message.
+            Some(last) if last.len() < MIN_LINE_BYTES && line.len() < MIN_LINE_BYTES => {}
             Some(last) if last.starts_with("Message ") && line.starts_with("    ") => {
                 let last = last.to_mut();
                 last.truncate(last.trim_end().len());
@@ -82,6 +84,8 @@ fn join_wrapped_lines(text: &str) -> Vec<Cow<'_, str>> {
     }
     lines
 }
+
+const MIN_LINE_BYTES: usize = 6;
 
 /// Lines with which Proxmox VE reports a failed migration.
 const PROXMOX_FAILURES: [&str; 4] = [

@@ -131,7 +131,7 @@ pub fn size(
 }
 
 /// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the
-/// plan of its cluster.
+/// plan of its cluster. A doubtful update gives the warning E3441 instead, unless `confirmUpdate` is `true`.
 ///
 /// # Errors
 ///
@@ -142,9 +142,12 @@ pub fn open_text(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean }")]
+    options: &JsValue,
 ) -> Result<JsValue, JsValue> {
+    let options = values::import_options(options);
     let opened = import::decode_files(values::files(text)?)
-        .and_then(|input| headroom_import::open_decoded(input, None));
+        .and_then(|input| headroom_import::open_decoded(input, &options, None));
     values::object(&report::opened(&opened.map_err(values::error)?))
 }
 
@@ -160,9 +163,13 @@ pub fn open_clusters(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
+    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean }")]
+    options: &JsValue,
 ) -> Result<JsValue, JsValue> {
-    let imported = import::open_each_in_files(values::files(text)?).map_err(values::error)?;
-    values::object(&report::opened_clusters(&imported))
+    let options = values::import_options(options);
+    let imported = import::decode_files(values::files(text)?)
+        .and_then(|input| headroom_import::open_each_decoded(input, &options));
+    values::object(&report::opened_clusters(&imported.map_err(values::error)?))
 }
 
 /// A plan as the fragment of a link, what follows the `#`.

@@ -30,6 +30,14 @@ pub fn options(value: &JsValue) -> Result<Options, JsValue> {
     Options::from_json(&json).map_err(error)
 }
 
+/// The options of an import. Any other value selects the defaults, so that `array.map(openText)` works.
+pub fn import_options(value: &JsValue) -> crate::format::import::Options {
+    let field = value.is_object().then(|| Reflect::get(value, &"confirmUpdate".into()).ok());
+    let mut options = crate::format::import::Options::default();
+    options.confirms_update = field.flatten().and_then(|field| field.as_bool()) == Some(true);
+    options
+}
+
 /// The input of an estimate, given as an object.
 pub fn estimate_request(value: &JsValue) -> Result<EstimateRequest, JsValue> {
     let json = stringify(value, "Pass a plain object of the type EstimateInput.")?;

@@ -112,7 +112,7 @@ test('import notes stay with the cluster, and the message only confirms the impo
   await page.getByRole('heading', { name: 'No import note affects the status' }).waitFor();
   await openView(page, 'overview');
   await unfoldChecks(page);
-  await tile(page, 'rules').getByText('Assumed', { exact: true }).waitFor();
+  await tile(page, 'rules').getByText('Pass', { exact: true }).waitFor();
 
   await upload(page, 'plan.json', JSON.stringify(PLAN));
   await openView(page, 'plan/notes');

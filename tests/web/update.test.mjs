@@ -131,6 +131,29 @@ test('each cluster of a fleet is updated', async (t) => {
   await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384')));
 });
 
+test('a list of the open plan’s VMs needs no import dialog', async (t) => {
+  const { page } = await start(t, depot);
+  await pick(page, 'may.csv', VMS);
+  await button(page, 'Update Depot').click();
+  await verdictOf(page).getByText('Not safe').waitFor();
+});
+
+test('an updated plan joins the fleet, and a merged cluster leaves it', async (t) => {
+  const { page, problems } = await start(t);
+  await importTable(page, FLEET.replace(/b\d,.*\n|shop.*\n/g, ''));
+  await storedWith(page, 'mail');
+  await pick(page, 'may.csv', `${FLEET.replace('\n\n', '\nc1,64,8,North\nc2,64,8,North\n\n').replace('mail,8', 'mail,63')}till,8,2,c1\n`);
+  await button(page, 'Update East').click();
+  await page.getByText(/1 of 3 clusters/).first().waitFor();
+  await pick(page, 'june.csv', `${FLEET.replace('\n\n', '\nc1,64,8,West\nc2,64,8,West\n\n')}till,8,2,c1\n`);
+  const rows = page.locator('.update-clusters li');
+  await rows.getByText(/The status changed from Not safe to Safe/).waitFor();
+  assert.match(await rows.first().innerText(), /^North\s+The cluster has ceased to exist/);
+  await button(page, 'Update 3 clusters').click();
+  await page.getByText('Both clusters are safe').first().waitFor();
+  assert.deepEqual(problems, []);
+});
+
 /** The numbers of the open view once they no longer change, without those in names. */
 async function numbers(page) {
   for (let previous; ;) {

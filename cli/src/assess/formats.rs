@@ -106,7 +106,7 @@ fn escape_xml(text: &str) -> String {
 fn prometheus(clusters: &[ClusterResult]) -> String {
     type Metric = fn(&ClusterResult) -> Option<i64>;
     // Each gauge as `(name, help text, value)`. A value of `None` omits the sample.
-    const METRICS: [(&str, &str, Metric); 5] = [
+    const METRICS: [(&str, &str, Metric); 6] = [
         ("headroom_answered", "1 if the cluster could be assessed, and 0 otherwise.", |cluster| {
             Some(i64::from(cluster.status != 2))
         }),
@@ -120,6 +120,14 @@ fn prometheus(clusters: &[ClusterResult]) -> String {
                 let is_over_capacity =
                     cluster.row.status == Status::Broken || capacity == Some(CheckState::Fail);
                 cluster.row.survives.map(i64::from).or(is_over_capacity.then_some(-1))
+            },
+        ),
+        (
+            "headroom_highest_requirement_met",
+            "The highest number of failures for which --require is met. -1 if there is none.",
+            |cluster| {
+                let highest = cluster.row.highest_requirement_met.map_or(-1, i64::from);
+                (cluster.row.is_answered() && cluster.row.vm_count > 0).then_some(highest)
             },
         ),
         (

@@ -2,9 +2,10 @@
 
 pub mod clusters;
 mod formats;
+pub mod history;
 mod multi_cluster;
 pub mod requirement;
-mod saving;
+pub mod update_report;
 
 use std::cmp::Reverse;
 use std::path::PathBuf;
@@ -24,11 +25,14 @@ use headroom::settings::Effort;
 use headroom::survival::Verdict;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
+use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
+use crate::save;
 use crate::terminal::progress;
 use clusters::Selection;
 use formats::ClusterResult;
 use requirement::Requirement;
+use update_report::UpdateReport;
 
 /// Shown below the options.
 const AFTER_HELP: &str = "\
@@ -41,8 +45,9 @@ Examples:
 Exit status:
   0  The cluster was assessed, and meets --require if that is given.
   1  --require is not met. A check fails, a search is undecided, the result depends on the
-     witness location, or input was skipped. With --strict, any unconfirmed check counts.
-  2  The arguments or the input are invalid, or the output cannot be written.
+     witness location, input was skipped, or an update is in doubt. With --strict, any
+     unconfirmed check counts.
+  2  The arguments or the input are invalid, or the output cannot be written. No file changes.
 
 Each cluster of an inventory is assessed separately, and the highest status applies.";
 
@@ -68,6 +73,8 @@ pub struct Arguments {
     /// Save the assessed plan, or a fleet file if there are several clusters
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
+    #[arg(long, requires = "save", help = save::FORCE_HELP)]
+    force: bool,
     /// Check only whether any K hosts can fail
     #[arg(long, value_name = "K", value_parser = parse_host_count)]
     failures: Option<u32>,
@@ -180,15 +187,26 @@ impl Arguments {
 
 /// Assesses the selected clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let selection =
-        clusters::find(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
+    let overrides = &arguments.overrides;
+    let mut input = clusters::find(&arguments.files, arguments.cluster.as_deref(), overrides)?;
+    let update_report = UpdateReport::new(&input, overrides);
+    let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {
-        saving::save(&selection, path, arguments)?;
+        refusal = input.history.unconfirmed_update();
+        let replaces_input = arguments.files.iter().any(|file| save::is_same_file(file, path));
+        request.add(path, Content::Plans(save::plans::selected(&input, replaces_input)));
     }
-    Ok(match selection {
+    input.mark_doubts(arguments.require.is_some() && !overrides.confirm_update);
+    let mut answer = match input.selection {
         Selection::One(opened) => assess_single(*opened, arguments),
         Selection::Several(imported) => multi_cluster::assess_all(imported, arguments),
-    })
+    };
+    update_report.add_to(&mut answer);
+    match refusal {
+        Some(error) => answer.refuse_file(error),
+        None => answer.save = request,
+    }
+    Ok(answer)
 }
 
 /// Assesses a single cluster, and renders the result in the selected format.
@@ -203,16 +221,13 @@ fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
         assessed.status = 0;
     }
     progress::stage("Preparing the report");
-    Answer {
-        output: match arguments.format() {
-            Format::Json => Output::Json(report::to_json(&assessed.report())),
-            Format::Text => Output::Text(assessed.outline(arguments.details)),
-            Format::Markdown => Output::File(assessed.markdown()),
-            format => Output::File(formats::render(format, &[assessed.single_cluster_result()])),
-        },
-        messages: assessed.messages,
-        status: assessed.status,
-    }
+    let output = match arguments.format() {
+        Format::Json => Output::Json(report::to_json(&assessed.report())),
+        Format::Text => Output::Text(assessed.outline(arguments.details)),
+        Format::Markdown => Output::File(assessed.markdown()),
+        format => Output::File(formats::render(format, &[assessed.single_cluster_result()])),
+    };
+    Answer { messages: assessed.messages, status: assessed.status, ..Answer::new(output) }
 }
 
 /// A plan with its assessment and the outcome of `--require`.

@@ -81,7 +81,7 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
         status = 1;
         messages.push(requirement::no_vms());
     }
-    Answer { output, messages, status }
+    Answer { messages, status, ..Answer::new(output) }
 }
 
 /// Deduplicates `(cluster name, message)` pairs, and attaches the names to the messages. A message

@@ -2,11 +2,11 @@
 
 mod options;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
+use headroom::format::code;
 use headroom::format::import::{self, Kind};
 use headroom::format::text::Outline;
-use headroom::format::{code, document, plans};
 use headroom::sizing::{Parameter, Sizing, size_with_progress};
 use headroom::{Effort, Opened, Plan};
 use headroom_text::report::sizing::{
@@ -15,9 +15,11 @@ use headroom_text::report::sizing::{
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Selection};
-use crate::overrides::{Assignment, Overrides};
+use crate::input;
+use crate::output_files::{Content, Request, SavedPlans};
+use crate::overrides::{Assignment, CONFIRM_HELP, Overrides};
+use crate::save;
 use crate::terminal::progress;
-use crate::{input, save};
 use options::Options;
 
 const AFTER_HELP: &str = "\
@@ -42,12 +44,16 @@ pub struct Arguments {
     /// Save the result as a plan file; needs a single platform and host model
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
+    #[arg(long, requires = "save", help = save::FORCE_HELP)]
+    force: bool,
     /// Print a link for each cluster
     #[arg(long, conflicts_with = "json")]
     link: bool,
     /// Set a field of the input plans, such as policy.vmOverheadMib=512MiB; repeat it for several
     #[arg(long, value_name = "KEY=VALUE", value_parser = crate::overrides::assignment)]
     set: Vec<Assignment>,
+    #[arg(long, help = CONFIRM_HELP)]
+    confirm_update: bool,
     #[command(flatten)]
     options: Options,
 }
@@ -57,9 +63,6 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     if arguments.save.is_some() && arguments.options.combinations() > 1 {
         let text = "--save writes one result. Specify a single --host and a single --platform.";
         return Err(Message::error(text).into());
-    }
-    if let Some(path) = &arguments.save {
-        save::protect_inputs_except_plan(path, &arguments.files)?;
     }
     let request = arguments.options.request()?;
     let (mut warnings, mut sources) = (Vec::new(), Vec::new());
@@ -93,21 +96,30 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         let path = &assignment.path;
         sizing.warnings.push(format!("--set {path} describes the present hosts. The new ones have options of their own, such as --host-reserve."));
     }
-    if let Some(path) = &arguments.save {
-        save(&sizing, path)?;
-    }
     let output = if arguments.json {
         Output::Json(headroom::format::sizing::to_json(&sizing))
     } else {
         Output::Text(build_outline(&sizing, arguments.link))
     };
-    Ok(Answer { output, messages: warnings, status: 0 })
+    let mut answer = Answer { messages: warnings, ..Answer::new(output) };
+    if let Some(path) = &arguments.save {
+        answer.save = Request::new(&arguments.files, arguments.force);
+        match designed_plans(&sizing) {
+            Ok(plans) => answer.save.add(path, Content::Plans(plans)),
+            Err(error) => answer.refuse_file(error),
+        }
+    }
+    Ok(answer)
 }
 
 /// Opens the selected clusters.  Without files, returns an empty plan to which `--set` applies.
 fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     // Here, --platform names the new cluster's platform.
-    let overrides = Overrides { platform: None, set: arguments.set.clone() };
+    let overrides = Overrides {
+        platform: None,
+        set: arguments.set.clone(),
+        confirm_update: arguments.confirm_update,
+    };
     if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {
         let mut empty =
             Opened { plan: Plan::empty("", platform), problems: Vec::new(), kind: Kind::Document };
@@ -117,7 +129,11 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     let files = input::read(&arguments.files)?;
     let mut options = import::Options::default();
     options.expects_vms = arguments.options.request()?.totals.is_none();
-    match clusters::find_in(files, &arguments.cluster, options, &overrides)? {
+    let input = clusters::find_in(files, &arguments.cluster, options, &overrides)?;
+    if let Some(error) = input.history.unconfirmed_update().filter(|_| arguments.save.is_some()) {
+        return Err(error.into());
+    }
+    match input.selection {
         Selection::One(opened) => Ok(vec![*opened]),
         Selection::Several(imported) => {
             let clusters = imported.clusters.into_iter().map(|cluster| {
@@ -130,18 +146,14 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     }
 }
 
-/// Saves a single cluster as a plan file, or several as a fleet file.
-fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
+/// The plans of the new clusters.
+fn designed_plans(sizing: &Sizing) -> Result<SavedPlans, Message> {
     let designs = sizing.options.iter().filter_map(|option| option.design.as_ref().ok());
     let clusters: Vec<&Plan> = designs.flat_map(|design| &design.clusters).collect();
-    let text = match clusters.as_slice() {
-        [plan] => document::encode(plan),
-        fleet => plans::encode(
-            plans::Kind::Fleet,
-            fleet.iter().map(|plan| document::encode_compact(plan)).collect(),
-        ),
-    };
-    save::write(path, &text)
+    if clusters.is_empty() {
+        return Err(Message::error("Nothing was saved, because no cluster of these hosts fits."));
+    }
+    Ok(save::plans::new_clusters(&clusters))
 }
 
 /// Builds the text output. Parameters that all designs share are listed once, under "Assumptions".

@@ -8,7 +8,6 @@ mod text;
 pub mod usage;
 
 use std::io::{self, ErrorKind, Write};
-use std::process::ExitCode;
 
 pub use screen::MAX_WIDTH;
 
@@ -16,7 +15,7 @@ use crate::answer::{Answer, ERROR_STATUS, Message, Output};
 use screen::Screen;
 
 /// Prints the output, then the messages, and returns the exit status.
-pub fn print(mut answer: Answer) -> ExitCode {
+pub fn print(mut answer: Answer) -> u8 {
     let output = match answer.output {
         Output::Text(outline) => text::outline(&outline, Screen::stdout()),
         Output::Json(json) => escape::json(json),
@@ -34,6 +33,11 @@ pub fn print(mut answer: Answer) -> ExitCode {
     write_streams(&output, text::messages(&answer.messages, Screen::stderr()), answer.status)
 }
 
+/// Prints a message that follows the result, and cannot change its exit status.
+pub fn print_message(message: Message) {
+    let _ = write(io::stderr().lock(), &text::messages(&[message], Screen::stderr()));
+}
+
 /// Writes to standard output immediately.
 pub fn write_output(output: &str) -> Result<(), Message> {
     write(io::stdout().lock(), output).map_err(|error| {
@@ -45,7 +49,7 @@ pub fn write_output(output: &str) -> Result<(), Message> {
 
 /// Writes to standard output and standard error. Returns `status`, or the error status if a write
 /// fails.
-fn write_streams(output: &str, mut errors: String, mut status: u8) -> ExitCode {
+fn write_streams(output: &str, mut errors: String, mut status: u8) -> u8 {
     if let Err(message) = write_output(output) {
         errors += &text::messages(&[message], Screen::stderr());
         status = ERROR_STATUS;
@@ -53,7 +57,7 @@ fn write_streams(output: &str, mut errors: String, mut status: u8) -> ExitCode {
     if write(io::stderr().lock(), &errors).is_err() {
         status = ERROR_STATUS;
     }
-    ExitCode::from(status)
+    status
 }
 
 /// Writes and flushes. A reader that closes the pipe early, as `head` does, is not an error.

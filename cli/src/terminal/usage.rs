@@ -23,9 +23,9 @@ pub fn print<P: Parser>(error: clap::Error) -> ExitCode {
     };
     if is_error {
         let lines = text.lines().map(|line| screen.wrapped(line, 0, 1));
-        write_streams("", lines.collect(), ERROR_STATUS)
+        write_streams("", lines.collect(), ERROR_STATUS).into()
     } else {
-        write_streams(&text, String::new(), 0)
+        write_streams(&text, String::new(), 0).into()
     }
 }
 

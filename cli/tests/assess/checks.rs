@@ -101,10 +101,10 @@ fn all_outputs_state_the_same_status() {
             );
             cells.push(check["state"].as_str().unwrap());
         }
-        // The row ends with the status, the check states and "Verified headroom", which is cut off.
+        // The row ends with the status, the check states and two numbers, which are cut off.
         let fleet = run("fleet", &["--format", "csv", "-"], &document::encode(&plan)).stdout;
         assert!(
-            fleet.rsplit_once(',').unwrap().0.ends_with(&cells.join(",")),
+            fleet.rsplitn(3, ',').last().unwrap().ends_with(&cells.join(",")),
             "seed {seed}: {fleet}"
         );
     }

@@ -6,10 +6,12 @@ mod arguments;
 mod checks;
 mod clusters;
 mod estimate;
+mod fleet_sequences;
 mod inventories;
 mod layout;
 mod overrides;
 mod platform_behavior;
+mod protected_files;
 mod requirement;
 #[cfg(unix)]
 mod save;

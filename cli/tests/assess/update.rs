@@ -14,7 +14,7 @@ fn nightly_check_keeps_the_rules_and_saves_the_plan() {
     let (plan, vms) = (write_file("nightly.json", PLAN), write_file("nightly.csv", VMS));
     assert_eq!(run_assess(&[&plan, "--require", "1"], "").status, 0);
     let output = run_assess(&[&plan, &vms, "--require", "1", "--save", &plan], "");
-    assert!(output.status == 1 && output.stderr.contains("1 VM changed"), "{output:?}");
+    assert!(output.status == 1 && output.stdout.contains("1 VM changed"), "{output:?}");
     assert_eq!(run_assess(&[&plan, "--require", "1"], "").status, 1);
 }
 
@@ -59,7 +59,7 @@ fn an_update_names_the_vms_that_it_removes() {
         write_file("removal.csv", &VMS.replace("dc2,4,2,n1\n", "")),
     );
     let output = run_assess(&[&plan, &vms], "");
-    assert!(output.stderr.contains("Removed dc2."), "{output:?}");
+    assert!(output.stdout.contains("Removed dc2."), "{output:?}");
 }
 
 #[test]

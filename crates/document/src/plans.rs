@@ -7,6 +7,8 @@
 //! A fleet link is `f1.HEAD.PLAN.PLAN…`, where `HEAD` is a fleet file without its plans in URL-safe Base64, and each
 //! `PLAN` is the link payload of one cluster.
 
+use std::collections::BTreeSet;
+
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
 
@@ -139,6 +141,24 @@ impl Collection {
         }
         self.clusters.extend(other.clusters);
         self.remarks.extend(other.remarks);
+    }
+}
+
+/// Updates the clusters that the sizings of a client report refer to. `new_position` maps positions,
+/// which start at 0.
+pub fn renumber_report(report: &mut [(String, String)], new_position: &dyn Fn(usize) -> usize) {
+    for (_, option) in report.iter_mut().filter(|(name, _)| name == "option") {
+        let mut inputs: Vec<String> = option.split(';').map(str::to_owned).collect();
+        for input in &mut inputs {
+            let Some(list) = input.strip_prefix("clusters=") else { continue };
+            let positions =
+                list.split(',').filter_map(|number| number.parse::<usize>().ok()?.checked_sub(1));
+            let positions: BTreeSet<usize> = positions.map(new_position).collect();
+            let numbers: Vec<String> =
+                positions.iter().map(|position| (position + 1).to_string()).collect();
+            *input = format!("clusters={}", numbers.join(","));
+        }
+        *option = inputs.join(";");
     }
 }
 

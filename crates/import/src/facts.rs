@@ -10,6 +10,7 @@ use crate::cluster::ClusterName;
 use crate::model::{CheckKind, NoteResult, Plan, VmGroup};
 use crate::units::DiskSpace;
 use headroom_document::code;
+use headroom_model::update::Guess;
 
 /// The values that identify a row's cluster. The default matches every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -73,6 +74,15 @@ impl Scope {
 }
 
 type Edit = dyn Fn(&mut Plan) + Send + Sync + UnwindSafe + RefUnwindSafe;
+type Guesser = dyn Fn(&Plan) -> Vec<Guess> + Send + Sync + UnwindSafe + RefUnwindSafe;
+
+/// How a reader affects a plan.
+pub(crate) enum Effect {
+    /// Enters values that the inventory contains. In an update, they replace the user's.
+    Read(Box<Edit>),
+    /// Suggests values that the inventory does not contain. It cannot edit the plan itself.
+    Guess(Box<Guesser>),
+}
 
 /// A change to the plan of one cluster.
 pub(crate) struct Fact {
@@ -80,7 +90,7 @@ pub(crate) struct Fact {
     pub(crate) scope: Scope,
     /// Whether it only notes that an export cannot contain something.
     pub(crate) is_gap: bool,
-    pub(crate) edit: Box<Edit>,
+    pub(crate) effect: Effect,
 }
 
 impl fmt::Debug for Fact {

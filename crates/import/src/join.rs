@@ -1,11 +1,14 @@
 //! Joins the plans and the inventory of an input into one list of clusters.
 //!
 //! A cluster of the inventory updates the plan that it matches. All others are added.
+//!
+//! Invariant: a doubtful update is applied only if the options confirm it.
 
 use headroom_document::code;
-use headroom_document::plans::{StoredCluster, check_count};
-use headroom_model::base::words::list;
-use headroom_model::update::{ChangeKind, Match, Stated, Subject, best_matches, update};
+use headroom_document::plans::{StoredCluster, check_count, renumber_report};
+use headroom_model::update::{
+    ClusterUpdate, Match, Pairing, Stated, Update, find_matches, update_fleet,
+};
 
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters, assemble_each};
 use crate::assemble::selection::multiple_clusters_error;
@@ -20,100 +23,249 @@ use crate::report::{Kind, Opened};
 use crate::units::excerpt;
 use crate::values::names::UniqueNames;
 
-pub(crate) fn join(sources: &Sources, options: &Options) -> Result<ImportedClusters, Problem> {
-    let mut joined = from_stored(sources.stored.clusters.clone());
+/// The clusters of an input, and where they come from.
+pub struct Joined {
+    /// The clusters. Those of the stored plans come first.
+    pub imported: ImportedClusters,
+    /// The origin of each cluster.
+    pub origins: Vec<ClusterOrigin>,
+    /// The stored plans whose hosts have all joined other clusters.
+    pub merged: Vec<MergedCluster>,
+    /// The inputs of the stored client report, for the resulting clusters.
+    pub report: Vec<(String, String)>,
+}
+
+/// The parts of an input that one cluster comes from.
+#[derive(Debug, Clone, Default)]
+pub struct ClusterOrigin {
+    /// The position of its stored plan.
+    pub stored: Option<usize>,
+    /// What the inventory states about it, if that was applied.
+    pub stated: Option<Stated>,
+    /// The changes to its stored plan, or the hosts and VMs that a new cluster has taken over.
+    pub update: Option<Update>,
+    /// Why the inventory has not updated its stored plan.
+    pub doubt: Option<Doubt>,
+}
+
+/// The reasons why a plan may be out of date although it came with an inventory.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Doubt {
+    /// The inventory resembles the plan, but the update is not confirmed.
+    Unconfirmed,
+    /// No cluster of the inventory resembles the plan.
+    NotDescribed,
+}
+
+/// A stored plan whose cluster has ceased to exist.
+pub struct MergedCluster {
+    /// The position of the stored plan.
+    pub stored: usize,
+    /// The position of the resulting cluster that has its first host.
+    pub into: usize,
+    /// Where its hosts and VMs went.
+    pub update: Update,
+}
+
+/// Opens each cluster of an input, and updates its plans from its inventory.
+pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
+    let mut stored = from_stored(sources.stored.clusters.clone());
+    let from_plan = |position| ClusterOrigin { stored: Some(position), ..ClusterOrigin::default() };
+    let origins = (0..stored.clusters.len()).map(from_plan).collect();
+    let report = sources.stored.report.clone();
     if !sources.has_inventory() && sources.has_plans() {
-        joined.problems.clone_from(&sources.problems);
-        return Ok(joined);
+        stored.problems.clone_from(&sources.problems);
+        return Ok(Joined { imported: stored, origins, merged: Vec::new(), report });
     }
     let inventory = Inventory::from_sources(sources, options, &mut Progress::new(&mut |_| {}));
     let (imported, extents) = assemble_each(inventory, options)?;
-    if !sources.has_plans() {
-        return Ok(imported);
+    let (pairings, updates) =
+        update_plans(&stored.clusters, &imported.clusters, &extents, options.confirms_update);
+    stored.problems = imported.problems;
+    let mut joined = Joined { imported: stored, origins, merged: Vec::new(), report };
+    let mut positions = Vec::new();
+    for (input, (entry, stated)) in imported.clusters.into_iter().zip(extents).enumerate() {
+        let update = updates.iter().find(|update| update.input == Some(input));
+        positions.push(joined.add(entry, stated, pairings[input], update));
     }
-    joined.problems = imported.problems;
-    let (matches, plan_count) =
-        (likely_matches(&joined.clusters, &imported.clusters, &extents), joined.clusters.len());
-    for ((entry, stated), found) in imported.clusters.into_iter().zip(&extents).zip(&matches) {
-        match (found, entry.opened) {
-            (Some((position, found)), Ok(opened)) => {
-                update_entry(&mut joined.clusters[*position], opened, stated, *found)
-            }
-            (_, opened) => joined.clusters.push(ClusterOpened { opened, ..entry }),
-        }
+    joined.finish_undescribed(updates, &positions);
+    if sources.has_plans() {
+        check_count(joined.imported.clusters.len())?;
+        number_labels(&mut joined.imported.clusters);
     }
-    for position in (0..plan_count)
-        .filter(|position| matches.iter().flatten().all(|(matched, _)| matched != position))
-    {
-        let cause = format!(
-            "The inventory does not describe {}, so that plan is unchanged.",
-            joined.clusters[position].cluster.display_label()
-        );
-        joined.problems.push(Problem::warning(
-            code::UPDATED,
-            Place::Text,
-            cause,
-            "Check that these are the right files.",
-        ));
-    }
-    check_count(joined.clusters.len())?;
-    number_labels(&mut joined.clusters);
     Ok(joined)
 }
 
-/// For each imported cluster, the position of the plan that it updates.
-fn likely_matches(
+/// Pairs the imported clusters with the stored plans, and updates those. A declined pairing comes
+/// with its evidence.
+fn update_plans(
     stored: &[ClusterOpened],
     imported: &[ClusterOpened],
     extents: &[Stated],
-) -> Vec<Option<(usize, Match)>> {
-    let unreadable = Plan::empty("", PlatformId::HyperV2022);
-    let plans: Vec<&Plan> = stored
-        .iter()
-        .chain(imported)
-        .map(|entry| entry.opened.as_ref().map_or(&unreadable, |opened| &opened.plan))
-        .collect();
-    let (plans, inputs) = plans.split_at(stored.len());
-    if let ([plan], [input], [stated]) = (plans, inputs, extents) {
-        let found = Match::new(plan, input, stated);
-        let is_match = found.is_likely() || found.is_complementary() && stored[0].opened.is_ok();
-        return vec![is_match.then_some((0, found))];
+    is_confirmed: bool,
+) -> (Vec<(Pairing, Option<Match>)>, Vec<ClusterUpdate>) {
+    if stored.is_empty() {
+        return (vec![(Pairing::New, None); imported.len()], Vec::new());
     }
+    let unreadable = Plan::empty("", PlatformId::HyperV2022);
+    let mut plans = Vec::new();
+    for entry in stored.iter().chain(imported) {
+        plans.push(entry.opened.as_ref().map_or(&unreadable, |opened| &opened.plan));
+    }
+    let (plans, inputs) = plans.split_at(stored.len());
     let inputs: Vec<_> = inputs.iter().copied().zip(extents).collect();
-    best_matches(plans, &inputs)
-        .into_iter()
-        .map(|best| best.filter(|(_, found)| found.is_likely()))
-        .collect()
+    let has_default = matches!(stored, [only] if only.opened.is_ok());
+    let mut pairings = Vec::new();
+    for found in find_matches(plans, &inputs, has_default) {
+        pairings.push(match found {
+            Some((plan, found)) if !found.is_other_cluster() => Pairing::Updates(plan),
+            _ => Pairing::New,
+        });
+    }
+    let mut doubts = vec![None; pairings.len()];
+    loop {
+        let updates = update_fleet(plans, &inputs, &pairings);
+        // Declining an update also undoes its transfers, which can make others doubtful.
+        let mut has_declined = false;
+        for update in updates.iter().filter(|_| !is_confirmed) {
+            if let (Some(plan), Some(input), Some(evidence)) =
+                (update.plan, update.input, update.evidence)
+                && evidence.is_doubtful()
+            {
+                (pairings[input], doubts[input]) = (Pairing::Declined(plan), Some(evidence));
+                has_declined = true;
+            }
+        }
+        if !has_declined {
+            return (pairings.into_iter().zip(doubts).collect(), updates);
+        }
+    }
 }
 
-fn update_entry(entry: &mut ClusterOpened, mut opened: Opened, stated: &Stated, found: Match) {
-    let Ok(stored) = &entry.opened else { return };
-    let result = update(&stored.plan, &opened.plan, stated);
-    result.revise_warnings(&mut opened.problems);
-    let mut cause = format!(
-        "Updated {}. {} {}.",
-        excerpt(&entry.cluster.label),
-        found.sentence(),
-        result.summary()
-    );
-    let removed = result
-        .changes
-        .iter()
-        .filter(|change| change.kind == ChangeKind::Removed && change.subject != Subject::Cluster);
-    let removed: Vec<_> =
-        removed.flat_map(|change| &change.names).map(|name| excerpt(name)).collect();
-    if !removed.is_empty() {
-        cause += &format!(" Removed {}.", list(removed, 6));
+impl Joined {
+    /// Adds a cluster of the inventory, or applies it to its plan. Returns the position of the result.
+    fn add(
+        &mut self,
+        mut entry: ClusterOpened,
+        stated: Stated,
+        (pairing, doubt): (Pairing, Option<Match>),
+        update: Option<&ClusterUpdate>,
+    ) -> usize {
+        if let (Ok(opened), Some(update)) = (&mut entry.opened, update) {
+            update.result.revise_warnings(&mut opened.problems);
+            opened.problems.insert(0, updated_warning(update));
+            opened.plan = update.result.plan.clone();
+        }
+        let update = update.map(|update| update.result.clone());
+        let origin = ClusterOrigin { stored: None, stated: Some(stated), update, doubt: None };
+        let clusters = &mut self.imported.clusters;
+        match (pairing, entry.opened) {
+            (Pairing::Updates(position), Ok(opened)) => {
+                let cluster = Cluster::from_plan(&opened.plan);
+                clusters[position] = ClusterOpened { cluster, opened: Ok(opened) };
+                self.origins[position] = ClusterOrigin { stored: Some(position), ..origin };
+                position
+            }
+            (Pairing::Declined(position), _) => {
+                if let (Ok(opened), Some(evidence)) = (&mut clusters[position].opened, doubt) {
+                    opened.problems.push(doubtful_warning(&opened.plan, evidence));
+                }
+                self.origins[position].doubt = Some(Doubt::Unconfirmed);
+                position
+            }
+            (_, opened) => {
+                clusters.push(ClusterOpened { opened, ..entry });
+                self.origins.push(origin);
+                clusters.len() - 1
+            }
+        }
     }
 
-    let action = if found.is_certain() || found.is_complementary() {
-        "Settings that the input does not state are kept."
-    } else {
-        "If it is another cluster, open it without the plan."
-    };
-    opened.problems.insert(0, Problem::warning(code::UPDATED, Place::Text, cause, action));
-    opened.plan = result.plan;
-    *entry = ClusterOpened { cluster: Cluster::from_plan(&opened.plan), opened: Ok(opened) };
+    /// Handles the stored plans that the inventory does not describe. They lose the hosts and VMs
+    /// that it lists elsewhere. `positions` has the result of each cluster of the inventory.
+    fn finish_undescribed(&mut self, updates: Vec<ClusterUpdate>, positions: &[usize]) {
+        let mut updates: Vec<_> =
+            updates.into_iter().filter(|update| update.input.is_none()).collect();
+        for (position, entry) in self.imported.clusters.iter_mut().enumerate() {
+            let origin = &mut self.origins[position];
+            if origin.stated.is_some() || origin.doubt.is_some() {
+                continue;
+            }
+            let label = entry.cluster.display_label();
+            let mut cause =
+                format!("The inventory does not describe {label}, so that plan is unchanged.");
+            origin.doubt = Some(Doubt::NotDescribed);
+            let update = updates.extract_if(.., |update| update.plan == Some(position)).next();
+            if let (Some(ClusterUpdate { result, merged_into, .. }), Ok(opened)) =
+                (update, &mut entry.opened)
+            {
+                cause = match merged_into {
+                    Some(_) => format!("{label} has ceased to exist. {}", result.sentences()),
+                    None => {
+                        format!("The inventory does not describe {label}. {}", result.sentences())
+                    }
+                };
+                opened.plan = result.plan.clone();
+                entry.cluster = Cluster::from_plan(&opened.plan);
+                match merged_into {
+                    Some(input) => self.merged.push(MergedCluster {
+                        stored: position,
+                        into: positions[input],
+                        update: result,
+                    }),
+                    None => origin.update = Some(result),
+                }
+            }
+            let action = "Check that these are the right files.";
+            self.imported.problems.push(Problem::warning(
+                code::UPDATED,
+                Place::Text,
+                cause,
+                action,
+            ));
+        }
+        let removed: Vec<usize> = self.merged.iter().map(|merged| merged.stored).collect();
+        for position in removed.iter().rev() {
+            self.imported.clusters.remove(*position);
+            self.origins.remove(*position);
+        }
+        let shifted = |old: usize| old - removed.iter().filter(|position| **position < old).count();
+        for merged in &mut self.merged {
+            merged.into = shifted(merged.into);
+        }
+        if !removed.is_empty() {
+            renumber_report(&mut self.report, &|old| {
+                let merged = self.merged.iter().find(|merged| merged.stored == old);
+                merged.map_or_else(|| shifted(old), |merged| merged.into)
+            });
+        }
+    }
+}
+
+fn updated_warning(update: &ClusterUpdate) -> Problem {
+    let evidence = update.evidence.map(|evidence| format!(" {}", evidence.sentence()));
+    let cause = format!(
+        "Updated {}.{} {}",
+        display_name(&update.result.plan),
+        evidence.unwrap_or_default(),
+        update.result.sentences()
+    );
+    let action = "Settings that the input does not state are kept.";
+    Problem::warning(code::UPDATED, Place::Text, cause, action)
+}
+
+fn doubtful_warning(plan: &Plan, evidence: Match) -> Problem {
+    let cause = format!(
+        "The update of {} was not applied, because the input may be incomplete or describe another cluster. {}",
+        display_name(plan),
+        evidence.sentence()
+    );
+    let action = "Check the input. If it is right, confirm the update.";
+    Problem::warning(code::DOUBTFUL_UPDATE, Place::Text, cause, action)
+}
+
+fn display_name(plan: &Plan) -> String {
+    if plan.name.trim().is_empty() { "the plan".to_owned() } else { excerpt(&plan.name) }
 }
 
 pub(crate) fn from_stored(stored: Vec<StoredCluster>) -> ImportedClusters {

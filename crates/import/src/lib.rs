@@ -74,11 +74,12 @@ pub use decode::sheet::{Row, Sheet};
 pub use decode::text::{DecodedText, decode_text};
 pub use formats::markdown::formats_markdown as formats_described;
 pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
+pub use join::{ClusterOrigin, Doubt, Joined, MergedCluster, join};
 #[doc(hidden)]
 pub use open::open_with_progress;
 pub use open::{
     detect_and_open, detect_and_open_each, detect_and_open_text, open, open_decoded, open_each,
-    open_each_in_files, open_each_plan, plans_in,
+    open_each_decoded, open_each_in_files, open_each_plan, plans_in,
 };
 pub use options::{ClusterSelection, HostsFrom, Options};
 pub use preview::cache::InventoryCache;

@@ -21,7 +21,7 @@ use headroom_document::plans::StoredCluster;
 /// An inventory of the same cluster updates `current`, as does a table of only hosts or only VMs.
 pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, Problem> {
     let file = File { name: String::new(), content: Content::Bytes(bytes.to_vec()) };
-    open_decoded(decode_files(vec![file])?, current)
+    open_decoded(decode_files(vec![file])?, &Options::default(), current)
 }
 
 /// Opens a text, such as a pasted one.
@@ -35,14 +35,18 @@ pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, P
 /// # Ok::<(), String>(())
 /// ```
 pub fn detect_and_open_text(text: &str, current: Option<&Plan>) -> Result<Opened, Problem> {
-    open_decoded(decode_str("", text, &mut |_| {})?, current)
+    open_decoded(decode_str("", text, &mut |_| {})?, &Options::default(), current)
 }
 
-/// Opens the only cluster of an input, with the default options.
-pub fn open_decoded(decoded: DecodedInput, current: Option<&Plan>) -> Result<Opened, Problem> {
+/// Opens the only cluster of an input.
+pub fn open_decoded(
+    decoded: DecodedInput,
+    options: &Options,
+    current: Option<&Plan>,
+) -> Result<Opened, Problem> {
     match decoded {
         DecodedInput::Plan(opened) => Ok(*opened),
-        DecodedInput::Sources(sources) => open(&sources, &Options::default(), current),
+        DecodedInput::Sources(sources) => open(&sources, options, current),
     }
 }
 
@@ -64,7 +68,7 @@ pub fn open_with_progress(
     progress: &mut Progress<'_>,
 ) -> Result<Opened, Problem> {
     if sources.has_plans() {
-        return only_cluster(join(sources, options)?, options);
+        return only_cluster(open_each(sources, options)?, options);
     }
     let inventory = Inventory::from_sources(sources, options, progress);
     assemble_into(&inventory, options, current)
@@ -78,8 +82,16 @@ pub fn detect_and_open_each(bytes: &[u8]) -> Result<ImportedClusters, Problem> {
 
 /// Opens each cluster in these files, with the default options.
 pub fn open_each_in_files(files: Vec<File>) -> Result<ImportedClusters, Problem> {
-    match decode_files(files)? {
-        DecodedInput::Sources(sources) => open_each(&sources, &Options::default()),
+    open_each_decoded(decode_files(files)?, &Options::default())
+}
+
+/// Opens each cluster of an input.
+pub fn open_each_decoded(
+    decoded: DecodedInput,
+    options: &Options,
+) -> Result<ImportedClusters, Problem> {
+    match decoded {
+        DecodedInput::Sources(sources) => open_each(&sources, options),
         DecodedInput::Plan(opened) => Ok(ImportedClusters {
             problems: Vec::new(),
             clusters: vec![ClusterOpened {
@@ -111,6 +123,8 @@ pub fn open_each_plan(texts: &[String]) -> ImportedClusters {
 }
 
 /// Imports each cluster separately. If the input also has plans, each is updated from the cluster that it matches.
+///
+/// A doubtful update gives the warning E3441 instead, unless [`Options::confirms_update`] is set.
 pub fn open_each(sources: &Sources, options: &Options) -> Result<ImportedClusters, Problem> {
-    join(sources, options)
+    Ok(join(sources, options)?.imported)
 }

@@ -40,6 +40,8 @@ pub struct Options {
     pub expand_ranges: bool,
     /// Whether an input with a single table of no known format lists VMs, whatever its headers suggest.
     pub expects_vms: bool,
+    /// Whether an inventory updates its plan even if it may be incomplete or describe another cluster.
+    pub confirms_update: bool,
     tables: Vec<TableMapping>,
 }
 
@@ -115,6 +117,7 @@ impl Default for Options {
             name: String::new(),
             expand_ranges: false,
             expects_vms: false,
+            confirms_update: false,
             tables: Vec::new(),
         }
     }

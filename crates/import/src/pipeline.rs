@@ -21,7 +21,7 @@ use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};
 use crate::report::into_warning;
 use crate::report::unknown_table_error;
-use crate::transforms::rules;
+use crate::transforms::{physical, rules};
 use crate::vendors::{self, kubernetes, kubevirt, nutanix, nutanix_collector};
 
 /// The context that transforms and checks receive with the inventory.
@@ -116,6 +116,11 @@ const CHECKS: &[Check] = &[
     |inventory, input, problems| inventory.check_nodes_without_guests(input.tables, problems),
     |inventory, _, problems| inventory.check_stretched_clusters(problems),
     |inventory, _, problems| inventory.check_vms_without_cluster(problems),
+    // Last, because every step above can read a column.
+    |_, input, problems| {
+        let read_elsewhere = physical::usage_headers(input.tables);
+        unread_columns::report_unused(input.mapped_tables, &read_elsewhere, problems)
+    },
 ];
 
 impl Inventory {

@@ -19,7 +19,14 @@ use crate::what_if::WhatIf;
 /// placement is unknown.
 pub fn what_if_script(result: &WhatIf) -> Option<String> {
     let has_drain = result.is_possible() && !result.request().emptied.is_empty();
-    if !result.is_placement_known() || result.steps.is_none() && !has_drain {
+    (result.steps.is_some() || has_drain).then(|| what_if_script_file(result))?
+}
+
+/// Like [`what_if_script`], but a possible change that needs no step gets a script without steps.
+#[doc(hidden)]
+pub fn what_if_script_file(result: &WhatIf) -> Option<String> {
+    let has_drain = result.is_possible() && !result.request().emptied.is_empty();
+    if !result.is_placement_known() || result.steps.is_none() && !result.is_possible() {
         return None;
     }
     let mut script =

@@ -7,9 +7,9 @@ use crate::report::blocks::Block;
 use crate::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
 use crate::report::summary::Section;
 
-/// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and the verified
-/// headroom. The checks must be in the order of `summary.checks`, which fills them by position.
-const SUMMARY_HEADERS: [&str; 10] = [
+/// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and two
+/// numbers. The checks must be in the order of `summary.checks`, which fills them by position.
+const SUMMARY_HEADERS: [&str; 11] = [
     "Status",
     "Capacity",
     "Restart",
@@ -20,6 +20,7 @@ const SUMMARY_HEADERS: [&str; 10] = [
     "CPU",
     "Inventory",
     "Verified headroom",
+    "Highest requirement met",
 ];
 
 const COLUMNS: usize = CSV_HEADERS.len() + SUMMARY_HEADERS.len();
@@ -71,11 +72,12 @@ fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item 
         let states = summary.checks.iter().map(|check| check.state.key());
         std::iter::once(summary.status.key()).chain(states)
     });
+    let numbers = [cluster.verified_headroom.map(|(vms, _)| vms), cluster.highest_requirement_met];
     texts
         .into_iter()
         .chain(changed)
         .chain(summary.map(str::to_owned))
-        .chain(cluster.verified_headroom.map(|(vms, _)| vms.to_string()))
+        .chain(numbers.map(|number| number.map(|number| number.to_string()).unwrap_or_default()))
 }
 
 /// The first `N` cells, padded with empty ones.

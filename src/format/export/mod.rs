@@ -15,7 +15,9 @@ mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
 
-pub use change::{for_fix, moves_between, preferences_between, what_if_script};
+pub use change::{
+    for_fix, moves_between, preferences_between, what_if_script, what_if_script_file,
+};
 use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};

@@ -1,8 +1,11 @@
 //! Builds each cluster's row of a fleet comparison, from the same results as its report.
 
+use headroom_model::update::Update;
+use serde::{Deserialize, Serialize};
+
 use super::{Effort, Options, assessment};
-use crate::assess::Answers;
 use crate::assess::checks::CheckState;
+use crate::assess::{Answers, Assessment};
 use crate::format::import::ClusterOpened;
 use crate::model::{CheckKind, Plan};
 use crate::report::fleet::FleetCluster;
@@ -18,20 +21,68 @@ pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {
     }
 }
 
-/// The row for a plan. Fleets are large, so the longer search runs only if the quick one is undecided.
+/// The row for a plan.
 pub fn row(name: &str, plan: &Plan) -> FleetCluster {
+    let (plan, assessment) = quick_assessment(plan);
+    FleetCluster::from_assessment(name, &plan, &assessment)
+}
+
+/// Fleets are large, so the longer search runs only if the quick one is undecided.
+fn quick_assessment(plan: &Plan) -> (Plan, Assessment) {
     let assess_with = |effort| {
-        let options = Options { effort, ..Options::default() };
-        let (plan, mut assessment) = assessment(plan, &options);
+        let (plan, mut assessment) = assessment(plan, &Options { effort, ..Options::default() });
         if let Some(answers) = &mut assessment.answers {
             answers.refine_levels(settings::Effort::BRIEF);
         }
-        let is_undecided = assessment.answers.as_ref().is_some_and(needs_longer_search);
-        (FleetCluster::from_assessment(name, &plan, &assessment), is_undecided)
+        (plan, assessment)
     };
-    match assess_with(Effort::Interactive) {
-        (_, true) => assess_with(Effort::Thorough).0,
-        (row, false) => row,
+    let quick = assess_with(Effort::Interactive);
+    let is_undecided = quick.1.answers.as_ref().is_some_and(needs_longer_search);
+    if is_undecided { assess_with(Effort::Thorough) } else { quick }
+}
+
+/// What an update has done to one cluster.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct UpdateLine {
+    /// The first field, so that status changes sort first, and then removals.
+    rank: u8,
+    /// The sentences, without the name of the cluster.
+    pub text: String,
+}
+
+impl UpdateLine {
+    /// Describes the update of `before`. `after` is `None` if the cluster has ceased to exist.
+    pub fn new(before: &Plan, after: Option<&Plan>, update: &Update) -> UpdateLine {
+        let label = |plan| {
+            let answers = quick_assessment(plan).1.answers;
+            answers.map_or("No answer".to_owned(), |answers| answers.summary().label)
+        };
+        let status = match after {
+            None => Some("The cluster has ceased to exist.".to_owned()),
+            Some(after) if after == before => None,
+            Some(after) => {
+                let (old, new) = (label(before), label(after));
+                (old != new).then(|| format!("The status changed from {old} to {new}."))
+            }
+        };
+        match status {
+            Some(status) => {
+                UpdateLine { rank: 0, text: format!("{status} {}", update.sentences()) }
+            }
+            None => {
+                UpdateLine { rank: 1 + u8::from(!update.has_removals()), text: update.sentences() }
+            }
+        }
+    }
+
+    /// Describes a cluster that no plan had. `update` has the hosts and VMs that it took over.
+    pub fn added(update: Option<&Update>) -> UpdateLine {
+        let sentences = update.map(|update| format!(" {}", update.sentences()));
+        UpdateLine {
+            rank: 2,
+            text: format!("The cluster is new.{}", sentences.unwrap_or_default()),
+        }
     }
 }
 

@@ -214,7 +214,7 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     Some(Sections {
         summary: Summary {
             headroom: Some(SummaryHeadroom::new(analysis)),
-            ..Summary::with_tolerance(answers, analysis.tolerance()?)
+            ..Summary::with_tolerance(plan, answers, analysis.tolerance()?)
         },
         failover_capacity: FailoverCapacity::from_answers(answers, options, effort),
         migration: Migration::from_answers(plan, answers),

@@ -32,6 +32,10 @@ pub struct Summary {
     /// The most failures with which every check passes. The fleet table and Prometheus show it. `None` without VMs,
     /// or if `failoverCapacity.tolerated` is `None`.
     pub failures_tolerated: Option<u32>,
+    /// The highest number for which `--require` is met without `--strict`. Most unconfirmed checks do not
+    /// reduce it. Absent if there is no such number, and outside a full report.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub highest_requirement_met: Option<u32>,
     /// The verdict for each number of failures, up to the first that is not safe.
     pub by_failures: Vec<FailuresVerdict>,
     /// Only in a full report.
@@ -165,9 +169,14 @@ impl FailuresVerdict {
 }
 
 impl Summary {
-    pub(in crate::format) fn with_tolerance(answers: &Answers, tolerance: &Tolerance) -> Summary {
+    pub(in crate::format) fn with_tolerance(
+        plan: &crate::model::Plan,
+        answers: &Answers,
+        tolerance: &Tolerance,
+    ) -> Summary {
         Summary {
             failures_tolerated: tolerance.count(),
+            highest_requirement_met: tolerance.highest_requirement_met(plan, answers),
             by_failures: tolerance.rows().iter().map(FailuresVerdict::new).collect(),
             ..Summary::new(answers)
         }
@@ -185,6 +194,7 @@ impl Summary {
             status: summary.status.key(),
             checks: summary.checks.iter().map(check).collect(),
             failures_tolerated: summary.status.recovers().then(|| answers.target()),
+            highest_requirement_met: None,
             by_failures: Vec::new(),
             headroom: None,
             headline: summary.headline,

@@ -1,6 +1,8 @@
 //! A plan survives a later export and a colleague's edit.
 
 mod cases;
+mod entered_values;
+mod fleets;
 mod lists;
 mod properties;
 mod sharing;

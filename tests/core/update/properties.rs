@@ -87,6 +87,11 @@ fn every_field_that_the_input_does_not_state_is_kept(plan in arbitrary::plans(),
 }
 }
 
+/// Updates a plan even if the input has too few of its VMs.
+fn confirmed(plan: &Plan, inventory: &str) -> Plan {
+    test_support::fleet_steps::confirmed(std::slice::from_ref(plan), inventory).unwrap().remove(0)
+}
+
 #[test]
 fn updating_twice_equals_updating_once() {
     for seed in seeds(&[], 100) {
@@ -99,10 +104,10 @@ fn updating_twice_equals_updating_once() {
             (vec!["spare".to_owned()], headroom::model::VmMemory::Static(Memory::from_gib(3)));
         for input in [host_table(&later), vm_table(&later), host_table(&later) + &vm_table(&later)]
         {
-            let once = updated(&plan, &input).plan;
+            let once = confirmed(&plan, &input);
             assert_ne!(once, plan, "seed {seed}");
             assert_eq!(
-                document::encode(&updated(&once, &input).plan),
+                document::encode(&confirmed(&once, &input)),
                 document::encode(&once),
                 "seed {seed}"
             );

@@ -9,6 +9,7 @@ pub mod clusters;
 pub mod corpus;
 pub mod dropped_rows;
 pub mod failing_checks;
+pub mod fleet_steps;
 pub mod inventories;
 pub mod json_schema;
 pub mod oracle;

@@ -79,16 +79,18 @@ pub fn notes(page: Page<'_>) -> Html {
 
 /// A sentence that lists the parts of the inventory that were imported completely.
 fn completeness_sentence(notes: &[ImportNote]) -> String {
-    let checks: BTreeSet<CheckKind> = notes.iter().map(|note| note.check).collect();
+    let mut checks: BTreeSet<CheckKind> = notes.iter().map(|note| note.check).collect();
+    // A finding that the user has resolved keeps its text.
+    checks.retain(|check| !notes.iter().any(|note| note.check == *check && note.text.is_some()));
+    if checks.is_empty() {
+        return String::new();
+    }
     let subjects = checks.into_iter().map(|check| match check {
         CheckKind::Inventory => "the hosts and VMs".to_owned(),
         CheckKind::Rules => "the placement rules".to_owned(),
         other => format!("the {} settings", other.word().phrase),
     });
-    match notes {
-        [] => String::new(),
-        _ => format!("The import read {} completely.", list(subjects, 8)),
-    }
+    format!("The import read {} completely.", list(subjects, 8))
 }
 
 /// Extracts the action from a warning of the form “code: cause action”. Returns `None` unless the
@@ -175,8 +177,8 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
                 <p>{ finding.to_owned() }</p>
                 <p class="soft">{ advice.to_owned() }{ " " }{ page.link_to(target, link) }</p>
             </div>
-            <button type="button" title="Removes the note and its effect on the check"
-                onclick={sends(page.dispatch, Action::Edit(Edit::RemoveNote(index)))}>{ "Mark as resolved" }</button>
+            <button type="button" title="Ends its effect on the check, until an update finds other facts"
+                onclick={sends(page.dispatch, Action::Edit(Edit::ResolveNote(index)))}>{ "Mark as resolved" }</button>
         </li>
     }
 }

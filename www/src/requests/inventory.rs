@@ -14,20 +14,22 @@ mod preview;
 use headroom::base::problem::Problem;
 use headroom::format::import::{
     Content, DecodedInput, File, Kind, Opened, Options, Progress, ReportedSlots, Sources,
-    add_slot_comparison, decode_files_with_progress, detect_and_open_text, open, open_each,
-    plans_in, without_example_data,
+    add_slot_comparison, decode_files_with_progress, detect_and_open_text, open, plans_in,
+    without_example_data,
 };
 use headroom::format::{link, plans};
+use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
-use headroom_import::InventoryCache;
+use headroom_import::{InventoryCache, Joined, join};
 use serde::{Deserialize, Serialize};
 
 use self::preview::preview;
 pub use self::preview::{ImportPreview, InputGroup};
 use super::fleet::Export;
 use super::open::{OpenError, OpenResult};
+use super::tables::ImportCache;
 use super::{WorkerCache, WorkerRequest};
-use headroom_model::update::Stated;
+use headroom_model::update::{Match, Stated};
 
 /// The progress or the result of reading files.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -42,6 +44,8 @@ pub enum ImportProgress {
     Fleet(Export),
     /// Tables with several clusters that need no input from the user.
     Clusters(Export),
+    /// A list of the VMs of the user's plan.
+    Update(Box<PlanImport>),
     /// Tables whose import the user must confirm.
     Preview(Box<ImportPreview>),
 }
@@ -91,7 +95,15 @@ impl WorkerRequest for ReadFiles {
                     (_, Some(clusters)) if self.form.is_none() => {
                         ImportProgress::Clusters(clusters)
                     }
-                    (preview, _) => ImportProgress::Preview(Box::new(preview)),
+                    (preview, _) => {
+                        let plan = user_plan.filter(|_| self.form.is_none());
+                        match plan
+                            .and_then(|plan| import_known_vms(&mut cache.tables, &preview, &plan))
+                        {
+                            Some(import) => ImportProgress::Update(Box::new(import)),
+                            None => ImportProgress::Preview(Box::new(preview)),
+                        }
+                    }
                 }
             }
             Ok(DecodedInput::Plan(opened)) => {
@@ -105,23 +117,46 @@ impl WorkerRequest for ReadFiles {
 /// Opens an input that has plans. An inventory among its files updates them.
 fn open_with_plans(sources: &Sources, options: &Options) -> ImportProgress {
     let stored = Export::from(sources.stored().clone());
-    let mut export = match open_each(sources, options) {
-        Ok(imported) if imported.clusters.len() > 1 || !sources.has_inventory() => {
-            Export::from(imported)
-        }
-        _ => {
-            return ImportProgress::Opened(
-                convert_result(open(sources, options, None), false).into(),
-            );
-        }
+    let is_fleet = |joined: &Joined| {
+        joined.imported.clusters.len() > 1 || !joined.report.is_empty() || !sources.has_inventory()
     };
-    for (member, stored) in export.members.iter_mut().zip(stored.members) {
-        member.warnings.extend(stored.warnings);
-        member.is_edited = stored.is_edited;
+    let Some(joined) = join(sources, options).ok().filter(is_fleet) else {
+        return ImportProgress::Opened(convert_result(open(sources, options, None), false).into());
+    };
+    let mut export = Export { report: joined.report, ..joined.imported.into() };
+    for (member, origin) in export.members.iter_mut().zip(joined.origins) {
+        if let Some(stored) = origin.stored.map(|position| &stored.members[position]) {
+            member.warnings.extend_from_slice(&stored.warnings);
+            member.is_edited = stored.is_edited;
+        }
     }
     export.warnings.extend(stored.warnings);
-    export.report = stored.report;
     ImportProgress::Fleet(export)
+}
+
+/// Imports a list of VMs at once if it certainly updates the user's plan, and leaves no question
+/// about its columns. The Update view then serves as its preview.
+fn import_known_vms(
+    tables: &mut ImportCache,
+    preview: &ImportPreview,
+    plan: &Plan,
+) -> Option<PlanImport> {
+    if plan.vms.is_empty()
+        || !preview.can_import
+        || preview.separate_clusters.is_some()
+        || preview.has_guessed_mapping()
+    {
+        return None;
+    }
+    let (opened, stated) = tables.parsed.open_for_update(&tables.options(""), Some(plan)).ok()?;
+    let is_update =
+        stated.has_vms && !stated.has_hosts && Match::new(plan, &opened.plan, &stated).is_certain();
+    let saved_mappings = tables.saved_mappings.clone();
+    is_update.then(|| PlanImport {
+        result: convert_result(Ok(opened), false),
+        stated,
+        saved_mappings,
+    })
 }
 
 /// Previews the import with the options of a form.

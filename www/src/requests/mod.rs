@@ -212,6 +212,7 @@ request_set! {
     topics::Explain,
     topics::MigrationEffect,
     update::AssessUpdate,
+    update::DescribeUpdates,
     plan_io::ToExport,
     fixes::ToScript,
     collect::Script,

@@ -1,12 +1,14 @@
 //! Worker requests that match an input with the user's plans, and assess the update.
 
+use headroom::base::sorting::sort_by_key;
 use headroom::format::document;
 use headroom::format::import::without_example_data;
+use headroom::format::report::fleet::UpdateLine;
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
 use headroom::{Analysis, Effort, Summary};
 use headroom_document::link::restore_names;
-use headroom_model::update::{Match, Stated, Update, best_matches, update};
+use headroom_model::update::{Match, Pairing, Stated, Update, find_matches, update, update_fleet};
 use serde::{Deserialize, Serialize};
 
 use super::fleet::{Export, Member};
@@ -16,47 +18,73 @@ use crate::report::fixes::Fixes;
 use crate::shared::Shared;
 
 /// Finds the plans that the clusters of an input update.
-#[derive(Debug, Clone, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct FindUpdates {
     pub input: Export,
     /// The ID and the plan of the user's open clusters, the shown one first.
     pub open: Vec<(String, Shared<Plan>)>,
+    /// The IDs of those that belong to the open fleet.
+    pub in_fleet: Vec<String>,
     /// The ID and the document of other saved plans.
     pub saved: Vec<(String, String)>,
     /// Whether the user has chosen to update, so that any possible match is offered.
     pub is_requested: bool,
+    /// The positions of the input's clusters that the user has declared to be separate ones.
+    pub separate: Vec<usize>,
+}
+
+/// The effect of an input on the user's clusters.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Updates {
+    pub clusters: Vec<ClusterUpdate>,
+    /// The input's new clusters that take over hosts or VMs, by their positions.
+    pub successors: Vec<(usize, Shared<Update>)>,
 }
 
 /// The update of one plan.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ClusterUpdate {
     pub id: String,
-    /// The position of the cluster in the input.
-    pub member: usize,
+    /// The IDs of identical plans outside the fleet, which change with it.
+    pub copies: Vec<String>,
+    /// The position of the cluster in the input. `None` if it only loses hosts or VMs to others.
+    pub member: Option<usize>,
+    /// If the cluster ceases to exist, the position of the input's cluster that it joins.
+    pub merged_into: Option<usize>,
     pub before: Shared<Plan>,
     pub result: Shared<Update>,
-    pub evidence: Match,
-    /// The warnings of the import, or `None` if the input is a whole plan.
+    pub evidence: Option<Match>,
+    /// The warnings of the import, or `None` if the earlier ones stay.
     pub warnings: Option<Vec<String>>,
-    /// Whether the input only supplies the hosts or the VMs that the plan lacks.
-    pub completes_plan: bool,
+}
+
+impl ClusterUpdate {
+    /// Whether the input may be incomplete or describe another cluster.
+    pub fn is_doubtful(&self) -> bool {
+        self.evidence.is_some_and(Match::is_doubtful)
+    }
+
+    /// The IDs of all plans that change.
+    pub fn ids(&self) -> impl Iterator<Item = &String> {
+        self.copies.iter().chain([&self.id])
+    }
 }
 
 impl WorkerRequest for FindUpdates {
-    type Response = Vec<ClusterUpdate>;
+    type Response = Updates;
 
-    fn handle(mut self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+    fn handle(mut self, _: &mut WorkerCache, _: &mut dyn FnMut(Updates)) -> Updates {
         let has_open_plan = !self.open.is_empty();
         for (id, text) in &self.saved {
             self.open.extend(document::decode(text).map(|plan| (id.clone(), Shared::new(plan))));
         }
-        let plans: Vec<&Plan> = self.open.iter().map(|(_, plan)| &**plan).collect();
-        if let [Member { plan: Ok(plan), .. }] = self.input.members.as_mut_slice()
-            && let Some(named) = plans.iter().find_map(|own| restore_names(plan, own))
-        {
-            *plan = Shared::new(named);
+        if let [Member { plan: Ok(plan), .. }] = self.input.members.as_mut_slice() {
+            let named = self.open.iter().find_map(|(_, own)| restore_names(plan, own));
+            *plan = named.map_or(plan.clone(), Shared::new);
+        } else {
+            // The first plan wins a tie.
+            sort_by_key(&mut self.open, |(id, _)| !self.in_fleet.contains(id));
         }
-
         let (whole_plan, unreadable) =
             (Stated::whole_plan(), Plan::empty("", headroom::PlatformId::HyperV2022));
         let input_plans =
@@ -64,75 +92,138 @@ impl WorkerRequest for FindUpdates {
         let inputs: Vec<_> = input_plans
             .zip(self.input.stated.iter().chain(std::iter::repeat(&whole_plan)))
             .collect();
-        let mut matches = best_matches(&plans, &inputs);
-        if let ([(input, stated)], true) = (inputs.as_slice(), has_open_plan) {
-            let evidence = Match::new(plans[0], input, stated);
-            let has_other_match = matches[0]
-                .is_some_and(|(_, found)| found.is_certain() && !evidence.is_complementary());
-            if !has_other_match
-                && (stated.extends_plan || !stated.is_whole_plan && evidence.is_complementary())
-            {
-                matches[0] = Some((0, evidence));
-            }
-        }
-        let mut updates = Vec::new();
-        for (member, (found, (input, stated))) in matches.into_iter().zip(inputs).enumerate() {
-            updates.extend(
-                found.and_then(|(position, _)| self.update_plan(position, member, input, stated)),
-            );
-        }
+        let updates = self.update(&inputs, &self.match_plans(&inputs, has_open_plan));
         // A file with exactly the user's plans is opened as a copy.
         let is_copy = self.input.stated.is_empty()
-            && updates.iter().all(|update| update.result.changes.is_empty());
-        updates.retain(|_| self.is_requested || !is_copy);
-        updates
+            && updates.clusters.iter().all(|update| update.result.changes.is_empty());
+        if is_copy && !self.is_requested { Updates::default() } else { updates }
     }
 }
 
 impl FindUpdates {
-    fn update_plan(
+    /// For each cluster of the input, the position of its plan and the plan to update.
+    fn match_plans(
         &self,
-        position: usize,
-        member: usize,
-        input: &Plan,
-        stated: &Stated,
-    ) -> Option<ClusterUpdate> {
-        let (id, before) = self.open[position].clone();
-        // Imported VMs do not run on the hosts of an example.
-        let own = if stated.extends_plan {
-            Shared::new(without_example_data(&before, &example::all())?)
-        } else {
-            before.clone()
-        };
-        let evidence = Match::new(&own, input, stated);
-        if stated.is_whole_plan
-            && !self.is_requested
-            && !(evidence.is_certain() && input.name == own.name)
+        inputs: &[(&Plan, &Stated)],
+        has_open_plan: bool,
+    ) -> Vec<Option<(usize, Shared<Plan>)>> {
+        let plans: Vec<&Plan> = self.open.iter().map(|(_, plan)| &**plan).collect();
+        let mut matched = Vec::new();
+        for (found, (input, stated)) in
+            find_matches(&plans, inputs, has_open_plan).into_iter().zip(inputs)
         {
-            return None;
+            matched.push(found.and_then(|(position, evidence)| {
+                let own = &self.open[position].1;
+                let is_offered = if stated.is_whole_plan {
+                    evidence.is_certain() && input.name == own.name
+                } else {
+                    stated.extends_plan || !evidence.is_other_cluster()
+                };
+                // Imported VMs do not run on the hosts of an example.
+                let own = if stated.extends_plan {
+                    Shared::new(without_example_data(own, &example::all())?)
+                } else {
+                    own.clone()
+                };
+                (is_offered || self.is_requested).then_some((position, own))
+            }));
         }
-        let result = update(&own, input, stated);
-        let warnings = self.input.members[member].warnings.iter().chain(&self.input.warnings);
-        let is_resolved = |text: &&String| {
-            result.resolved_codes().any(|code| text.starts_with(&format!("E{code}")))
+        matched
+    }
+
+    /// Updates the matched plans. The open fleet takes part, unless the input is one plan outside it.
+    fn update(
+        &self,
+        inputs: &[(&Plan, &Stated)],
+        matched: &[Option<(usize, Shared<Plan>)>],
+    ) -> Updates {
+        let concerns_fleet = inputs.len() > 1
+            || matched
+                .iter()
+                .flatten()
+                .all(|(position, _)| self.in_fleet.contains(&self.open[*position].0));
+        let (mut positions, mut plans) = (Vec::new(), Vec::new());
+        let mut pairings = vec![Pairing::New; inputs.len()];
+        for (position, (id, plan)) in self.open.iter().enumerate() {
+            let is_match = |found: &Option<(usize, _)>| {
+                found.as_ref().is_some_and(|found| found.0 == position)
+            };
+            let member = matched.iter().position(is_match);
+            if let Some(member) = member {
+                let is_separate = self.separate.contains(&member);
+                pairings[member] = if is_separate {
+                    Pairing::Declined(plans.len())
+                } else {
+                    Pairing::Updates(plans.len())
+                };
+            } else if !(concerns_fleet && self.in_fleet.contains(id)) {
+                continue;
+            }
+            let own = member.and_then(|member| matched[member].as_ref());
+            plans.push(own.map_or(&**plan, |(_, own)| own));
+            positions.push(position);
+        }
+        let mut updates = Updates::default();
+        for update in update_fleet(&plans, inputs, &pairings) {
+            let result = Shared::new(update.result);
+            let Some(position) = update.plan.map(|plan| positions[plan]) else {
+                updates.successors.extend(update.input.map(|member| (member, result)));
+                continue;
+            };
+            let (id, before) = self.open[position].clone();
+            let member = update.input.filter(|member| !inputs[*member].1.is_whole_plan);
+            updates.clusters.push(ClusterUpdate {
+                copies: if self.in_fleet.contains(&id) && update.merged_into.is_none() {
+                    self.copies(&before, &positions)
+                } else {
+                    Vec::new()
+                },
+                member: update.input,
+                merged_into: update.merged_into,
+                evidence: update.evidence,
+                warnings: member.map(|member| self.warnings(member, &result)),
+                id,
+                before,
+                result,
+            });
+        }
+        updates
+    }
+
+    /// The IDs of the plans outside the fleet that equal this one, and have no update of their own.
+    fn copies(&self, plan: &Plan, updated: &[usize]) -> Vec<String> {
+        let mut ids = Vec::new();
+        for (position, (id, other)) in self.open.iter().enumerate() {
+            if !self.in_fleet.contains(id) && !updated.contains(&position) && **other == *plan {
+                ids.push(id.clone());
+            }
+        }
+        ids
+    }
+
+    /// The warnings of one cluster of the input after its update.
+    fn warnings(&self, member: usize, result: &Update) -> Vec<String> {
+        let imported = self.input.members[member].warnings.iter().chain(&self.input.warnings);
+        let mut warnings: Vec<_> =
+            imported.filter(|text| !result.resolves(text)).cloned().collect();
+        warnings.extend(result.warnings().iter().map(ToString::to_string));
+        warnings
+    }
+}
+
+/// Describes each update in one line, with any change of its status.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct DescribeUpdates(pub Vec<ClusterUpdate>);
+
+impl WorkerRequest for DescribeUpdates {
+    type Response = Vec<UpdateLine>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let line = |cluster: &ClusterUpdate| {
+            let after = cluster.merged_into.is_none().then_some(&cluster.result.plan);
+            UpdateLine::new(&cluster.before, after, &cluster.result)
         };
-        let warnings = warnings
-            .filter(|text| !is_resolved(text))
-            .cloned()
-            .chain(result.warnings().iter().map(ToString::to_string))
-            .collect();
-        let has_sized_hosts = own.hosts.iter().any(|host| host.memory > Memory::ZERO);
-        Some(ClusterUpdate {
-            completes_plan: position == 0
-                && (own.vms.is_empty() || !stated.has_vms)
-                && !(has_sized_hosts && stated.has_hosts),
-            warnings: (!stated.is_whole_plan).then_some(warnings),
-            result: Shared::new(result),
-            id,
-            member,
-            before,
-            evidence,
-        })
+        self.0.iter().map(line).collect()
     }
 }
 

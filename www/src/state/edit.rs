@@ -43,8 +43,8 @@ pub enum Edit {
     RemoveRule(usize),
     /// Adds VMs to a rule (true) or removes them from it (false).
     Assign(RuleId, Vec<usize>, bool),
-    /// Removes an import note that the user has resolved.
-    RemoveNote(usize),
+    /// Marks an import note as resolved. It stays in the plan, so that an update recognizes it.
+    ResolveNote(usize),
     /// Sets the number of simultaneous failures to tolerate. `None` restores the default.
     SetTolerate(Option<u32>),
     /// Sets the VM size in which headroom is counted. `None` selects the most common size.
@@ -121,7 +121,11 @@ impl Edit {
             Edit::AddRule => add_rule(plan),
             Edit::RemoveRule(index) => remove_rule(plan, *index),
             Edit::Assign(rule, vms, is_member) => rule.assign(plan, vms, *is_member),
-            Edit::RemoveNote(index) => remove(&mut plan.import_notes, *index),
+            Edit::ResolveNote(index) => {
+                if let Some(note) = plan.import_notes.get_mut(*index) {
+                    note.result = headroom::model::NoteResult::Read;
+                }
+            }
             Edit::SetTolerate(failures) => plan.policy.tolerate = *failures,
             Edit::SetProbe(probe) => plan.probe = *probe,
             Edit::SetSecondProbe(probe) => plan.second_probe = *probe,

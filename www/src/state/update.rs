@@ -1,8 +1,13 @@
 //! An update that waits for the user's decision.
 
+use headroom_document::plans::renumber_report;
+
 use super::FleetState;
+use super::place::split_cluster_id;
+use crate::requests::fleet::Member;
 use crate::requests::open::OpenResult;
-use crate::requests::update::ClusterUpdate;
+use crate::requests::update::{ClusterUpdate, FindUpdates, Updates};
+use crate::shared::Shared;
 
 /// The key of the view that shows it.
 pub const UPDATE_ROUTE: &str = "update";
@@ -12,7 +17,9 @@ pub const UPDATE_ROUTE: &str = "update";
 pub struct PendingUpdate {
     pub source_name: String,
     pub input: UpdateInput,
-    pub clusters: Vec<ClusterUpdate>,
+    /// The search that has found the updates.
+    pub request: Shared<FindUpdates>,
+    pub updates: Updates,
 }
 
 /// What opens if the user decides that the input is another cluster.
@@ -25,17 +32,78 @@ pub enum UpdateInput {
 }
 
 impl PendingUpdate {
-    /// The clusters of the input that update no plan, if there are any.
+    /// The update that a cluster of the input makes, by its position.
+    fn update_by(&self, member: usize) -> Option<&ClusterUpdate> {
+        self.updates.clusters.iter().find(|cluster| cluster.member == Some(member))
+    }
+
+    /// The position in the open fleet of the cluster that this one of the input updates.
+    fn fleet_index(&self, member: usize) -> Option<usize> {
+        Some(split_cluster_id(&self.update_by(member)?.id)?.1)
+    }
+
+    /// Whether a cluster of the fleet ceases to exist.
+    pub fn has_merger(&self) -> bool {
+        self.updates.clusters.iter().any(|cluster| cluster.merged_into.is_some())
+    }
+
+    /// The clusters of the input that the open fleet lacks, if there are any. One that updates a
+    /// single plan joins the fleet with that plan's settings.
     pub fn new_clusters(&self) -> Option<FleetState> {
-        let UpdateInput::Fleet(fleet) = &self.input else {
+        if !matches!(self.input, UpdateInput::Fleet(_)) && self.updates.successors.is_empty() {
             return None;
-        };
-        let (mut fleet, mut members) = (FleetState { source: None, ..*fleet.clone() }, 0..);
-        fleet.entries.retain(|_| {
-            members
-                .next()
-                .is_some_and(|member| self.clusters.iter().all(|cluster| cluster.member != member))
+        }
+        let mut export = self.request.input.clone();
+        for (position, member) in export.members.iter_mut().enumerate() {
+            if let Some(cluster) = self.update_by(position) {
+                apply(cluster, member);
+            }
+        }
+        for (position, result) in &self.updates.successors {
+            let member = &mut export.members[*position];
+            (member.plan, member.is_edited) = (Ok(Shared::new(result.plan.clone())), true);
+        }
+        let mut positions = 0..;
+        export
+            .members
+            .retain(|_| positions.next().is_some_and(|member| self.fleet_index(member).is_none()));
+        (!export.members.is_empty()).then(|| FleetState::new(export, &self.source_name, None))
+    }
+
+    /// The open fleet after a merger, without the [new clusters](Self::new_clusters). It is a new
+    /// fleet, because a cluster is identified by its position.
+    pub fn merged_fleet(&self, fleet: &FleetState) -> FleetState {
+        let (mut export, mut mergers) = (fleet.export(), Vec::new());
+        for cluster in &self.updates.clusters {
+            let Some(index) = fleet.index_of(&cluster.id) else { continue };
+            apply(cluster, &mut export.members[index]);
+            if let Some(member) = cluster.merged_into {
+                let earlier_additions =
+                    (0..member).filter(|other| self.fleet_index(*other).is_none());
+                let into = self
+                    .fleet_index(member)
+                    .unwrap_or(fleet.entries.len() + earlier_additions.count());
+                mergers.push((index, into));
+            }
+        }
+        let merger = |index: usize| mergers.iter().find(|(merged, _)| *merged == index);
+        renumber_report(&mut export.report, &|old| {
+            let index = merger(old).map_or(old, |(_, into)| *into);
+            index - mergers.iter().filter(|(merged, _)| *merged < index).count()
         });
-        (!fleet.entries.is_empty()).then_some(fleet)
+        let mut indices = 0..;
+        export.members.retain(|_| indices.next().and_then(merger).is_none());
+        FleetState::new(export, &fleet.source_name, None)
+    }
+}
+
+fn apply(cluster: &ClusterUpdate, member: &mut Member) {
+    let plan = &cluster.result.plan;
+    if !plan.name.trim().is_empty() {
+        member.name.clone_from(&plan.name);
+    }
+    (member.plan, member.is_edited) = (Ok(Shared::new(plan.clone())), true);
+    if let Some(warnings) = &cluster.warnings {
+        member.warnings.clone_from(warnings);
     }
 }

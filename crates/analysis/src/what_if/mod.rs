@@ -146,6 +146,12 @@ impl WhatIf {
         &self.checked
     }
 
+    /// The plan before the changes.
+    #[doc(hidden)]
+    pub fn original(&self) -> &Plan {
+        &self.original
+    }
+
     /// Counts the tolerated failures before and after the changes.
     #[doc(hidden)]
     pub fn tolerances(&self) -> [Tolerance; 2] {

@@ -123,7 +123,9 @@ impl<'a> Layout<'a> {
         }
         let preferred = self.batch_preferences(unit, host);
         let with_demand = |demand: Size, rules: &Claim| Claim { demand, ..rules.clone() };
-        self.consume(&with_demand(retained_demand, &kind.kept), host);
+        // A low-priority VM that the platform does not stop also keeps others off its host.
+        let retained = if self.simulator.preempts() { &kind.kept } else { &kind.running };
+        self.consume(&with_demand(retained_demand, retained), host);
         if let Some(priority) = priority {
             self.batches[host].push(RestartBatch {
                 unit,

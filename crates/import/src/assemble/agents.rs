@@ -8,12 +8,13 @@ use crate::settings::host::host_reserve;
 use crate::units::Memory;
 use crate::values::names::{is_agent_name, is_cluster_service};
 use crate::values::states::SpecialState;
+use headroom_model::update::{Guess, Stated};
 
 /// Assumption: the default reserve covers cluster service VMs up to this size.
 const MAX_COVERED: Memory = Memory::from_mib(256);
 
 /// Removes the agents from a plan whose VMs are those of `selection`. One stays if its host's size is unknown.
-pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>) {
+pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>, stated: &mut Stated) {
     let (mut removed, mut memory_by_host) = (BTreeSet::new(), vec![Memory::ZERO; plan.hosts.len()]);
     for (vm, (record, _)) in plan.vms.iter().zip(&selection.vms) {
         if record.special_state != Some(SpecialState::Agent) && !is_agent_name(&vm.name) {
@@ -29,7 +30,14 @@ pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>) {
     for (host, memory) in
         memory_by_host.into_iter().enumerate().filter(|(_, memory)| *memory > Memory::ZERO)
     {
-        plan.hosts[host].reserve = Some(host_reserve(plan, &plan.hosts[host]).value.plus(memory));
+        let amount = host_reserve(plan, &plan.hosts[host]).value.plus(memory);
+        let host = &mut plan.hosts[host];
+        if host.reserve.is_some() && !stated.guesses_reserve(&host.name) {
+            host.reserve = Some(amount);
+        } else {
+            let guess = Guess::Reserve { host: host.name.clone(), amount, read: memory };
+            stated.guess(plan, guess);
+        }
     }
     if !removed.is_empty() {
         remove(plan, &removed);

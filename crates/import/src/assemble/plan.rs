@@ -7,6 +7,7 @@
 //! 1. Select the records, and create a base plan with the platform and its settings.
 //! 2. Set the hosts and the VMs, then resolve the host names in the VM rows.
 //! 3. Apply the CPU load, the rules and the *facts*, which are edits to a cluster's settings.
+//!    *Guesses* then fill fields that are still blank.
 //! 4. Store the problems so far as import notes. Later problems get no note.
 //! 5. Remove the platform's agents, then group and anonymize.
 //!
@@ -23,16 +24,17 @@ use crate::assemble::platform::PlatformEvidence;
 use crate::assemble::selection::Selection;
 use crate::assemble::{agents, cpu_load, host_sizes, notes, processors, rules, stated};
 use crate::base::problem::{Place, Problem};
+use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
 use crate::checks::row_states;
-use crate::facts::Origin;
+use crate::facts::{Effect, Origin};
 use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
 use crate::options::Options;
 use crate::problems::{PlanPart, Problems};
 use crate::report::{Kind, Opened, list_names, refusal};
 use crate::transforms::physical::limit_vcpus;
-use headroom_model::update::Stated;
+use headroom_model::update::{Guess, Stated};
 
 use crate::values::names::UniqueNames;
 use headroom_document::code;
@@ -65,9 +67,7 @@ pub(crate) fn assemble(
         None => evidence.base_plan(&mut problems),
     };
     plan.platform = options.platform.unwrap_or(plan.platform);
-    if inventory.has_peaks {
-        limit_vcpus(&mut plan, &mut problems);
-    }
+    let vcpu_limit = inventory.has_peaks.then(|| limit_vcpus(&plan, &mut problems)).flatten();
     plan.policy.witness = selection.witness(inventory).or(plan.policy.witness);
     // Name the plan after its only cluster.
     if let (false, [cluster]) = (inventory.is_ganeti(), selection.named_clusters().as_slice()) {
@@ -96,6 +96,13 @@ pub(crate) fn assemble(
     apply_facts_and_rules(&mut plan, inventory, &selection);
     report_ha(&plan, inventory, &selection, &mut problems);
     let mut stated = stated::describe(inventory, &selection, options, &plan);
+    for guess in guesses(&plan, inventory, &selection).into_iter().chain(vcpu_limit) {
+        stated.guess(&mut plan, guess);
+    }
+    if problems.has(code::HA_IS_OFF) {
+        // Every VM then counts as highly available, whatever its row contains.
+        stated.fields.remove("vms[].highlyAvailable");
+    }
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
     stated::apply_findings(&mut stated, &plan);
@@ -105,7 +112,7 @@ pub(crate) fn assemble(
     if !include_common_problems {
         problems.remove_common(assembly_mark);
     }
-    agents::move_to_reserves(&mut plan, &selection);
+    agents::move_to_reserves(&mut plan, &selection, &mut stated);
     let is_host_subset = plan.hosts.len() < inventory.hosts.len();
 
     if !inventory.is_ganeti() || is_host_subset {
@@ -132,11 +139,31 @@ fn check_readable(inventory: &Inventory) -> Result<(), Problem> {
 fn apply_facts_and_rules(plan: &mut Plan, inventory: &Inventory, selection: &Selection<'_>) {
     let facts = inventory.facts.iter();
     for fact in facts.filter(|fact| fact.scope.includes_any(&selection.cluster_indexes)) {
-        (fact.edit)(plan);
+        if let Effect::Read(edit) = &fact.effect {
+            edit(plan);
+        }
     }
     // A Pacemaker configuration describes only one cluster.
     plan.pacemaker.take_if(|_| selection.clusters.len() > 1);
     rules::add(plan, selection);
+}
+
+/// The guesses about the selected clusters. The first one for a field applies, so the slowest link
+/// comes first.
+fn guesses(plan: &Plan, inventory: &Inventory, selection: &Selection<'_>) -> Vec<Guess> {
+    let mut guesses = Vec::new();
+    for fact in &inventory.facts {
+        if let Effect::Guess(guess) = &fact.effect
+            && fact.scope.includes_any(&selection.cluster_indexes)
+        {
+            guesses.extend(guess(plan));
+        }
+    }
+    sort_by_key(&mut guesses, |guess| match guess {
+        Guess::LinkSpeed(speed) => Some(*speed),
+        _ => None,
+    });
+    guesses
 }
 
 /// Stores the problems as import notes, except for a Ganeti cluster.

@@ -5,7 +5,7 @@ use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
 use crate::formats::rvtools;
-use crate::headers::columns::Column;
+use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId};
@@ -15,7 +15,7 @@ use crate::settings::choices::Choice;
 /// The fields that a column of a VM table states even with their default values.
 const VM_COLUMNS: [(&str, &[Column]); 13] = [
     ("vms[].currentHosts", &[Column::CurrentHost]),
-    ("vms[].power", &[Column::Power, Column::PowerCli, Column::PowerScvmm, Column::NebulaVm]),
+    ("vms[].power", POWER_COLUMNS),
     ("vms[].priority", &[Column::Priority]),
     ("vms[].highlyAvailable", &[Column::HighlyAvailable, Column::HaState, Column::Protected]),
     ("vms[].antiAffinity", &[Column::AntiAffinity, Column::NotWith]),

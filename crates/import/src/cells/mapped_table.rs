@@ -10,6 +10,8 @@
 //! - `optional`, `optional_amount` and `disk` warn and treat the cell as empty.
 //! - `machine_count` refuses the whole table.
 
+use std::cell::Cell;
+
 use crate::base::problem::{Place, Problem};
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
@@ -52,6 +54,8 @@ struct MappedColumn {
     unit: String,
     /// Whether the column has only check marks and empty cells. An empty cell then means no.
     is_checkbox: bool,
+    /// Whether one of its cells has been read.
+    is_used: Cell<bool>,
 }
 
 impl<'a> MappedTable<'a> {
@@ -100,6 +104,7 @@ impl<'a> MappedTable<'a> {
                 index,
                 unit,
                 is_checkbox: table.is_checkbox(column, index),
+                is_used: Cell::new(false),
             });
         }
         table.warn_about_ambiguous_numbers(problems);
@@ -548,20 +553,39 @@ impl<'a> Entry<'a> {
         let (table, row) = (self.table, self.row);
         let columns = table.columns.iter().filter(move |mapped| mapped.column == column);
         let row_unit = table.unit_column.map_or("", |index| row.cell(index).trim());
-        columns
-            .map(move |mapped| {
-                let cell = match row.cell(mapped.index).trim() {
-                    "" if mapped.is_checkbox => "no",
-                    cell => cell,
-                };
-                let uses_unit_column = mapped.unit.is_empty() && column.is_memory();
-                (cell, if uses_unit_column { row_unit } else { mapped.unit.as_str() })
-            })
-            .filter(|(cell, _)| !["", "n/a", "N/A"].contains(cell))
+        columns.filter_map(move |mapped| {
+            let cell = match row.cell(mapped.index).trim() {
+                "" if mapped.is_checkbox => "no",
+                cell if is_empty(cell) => return None,
+                cell => cell,
+            };
+            mapped.is_used.set(true);
+            let uses_unit_column = mapped.unit.is_empty() && column.is_memory();
+            Some((cell, if uses_unit_column { row_unit } else { mapped.unit.as_str() }))
+        })
     }
 }
 
+fn is_empty(cell: &str) -> bool {
+    ["", "n/a", "N/A"].contains(&cell)
+}
+
 impl MappedTable<'_> {
+    /// The headers of the columns that have a meaning and values, but of which no cell was read.
+    pub(crate) fn unused_headers(&self) -> Vec<&str> {
+        let mut headers = Vec::new();
+        for (index, header) in self.header.raw().enumerate() {
+            let mut meanings =
+                self.columns.iter().filter(|mapped| mapped.index == index).peekable();
+            let is_unused = meanings.peek().is_some()
+                && meanings.all(|mapped| !mapped.is_used.get() && mapped.column != Column::Unit);
+            if is_unused && self.rows.iter().any(|row| !is_empty(row.cell(index).trim())) {
+                headers.push(header);
+            }
+        }
+        headers
+    }
+
     pub(crate) fn describe(&self) -> TableColumns {
         TableColumns {
             kind: self.kind,

@@ -392,13 +392,21 @@ fn vm_role(entry: &Entry<'_>) -> VmRole {
     }
 }
 
-/// Merges a row of another table into a VM's record.
-pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), Problem> {
+/// Merges a row of another table into a VM's record. With `has_power`, its power state is known.
+pub(crate) fn add_to_vm(
+    record: &mut VmRecord,
+    entry: &Entry<'_>,
+    has_power: bool,
+) -> Result<(), Problem> {
     if let Some(vcpus) = read_vcpus(entry)? {
         (record.vm.vcpus, record.has_vcpus) = (vcpus, true);
     }
     if entry.has_column(Column::Template) && vm_role(entry) == VmRole::Template {
         record.role = VmRole::Template;
+    }
+    if !has_power && entry.has_column(Column::Power) {
+        let (power, state) = state_codes::read_power(entry)?;
+        (record.vm.power, record.special_state) = (power, record.special_state.or(state));
     }
     let vm = &mut record.vm;
     if let Some(amount) = entry.nonzero_memory(Column::Memory)? {

@@ -330,6 +330,29 @@ pub(crate) fn flag(
     }
 }
 
+/// Warns about the columns of generic tables that were recognized, but lost to another column.
+pub(crate) fn report_unused(
+    mapped_tables: &[MappedTable<'_>],
+    read_elsewhere: &[String],
+    problems: &mut Problems,
+) {
+    for table in mapped_tables.iter().filter(|table| table.format.is_empty()) {
+        let mut headers = table.unused_headers();
+        headers.retain(|header| !read_elsewhere.iter().any(|other| other == header));
+        if !headers.is_empty() {
+            problems.warn_input(
+                code::IGNORED_COLUMNS,
+                format!(
+                    "{}These columns are not used, because others take precedence: {}.",
+                    table.message_prefix(),
+                    crate::report::list_names(&headers)
+                ),
+                "To use one of them, remove the other column for that value.",
+            );
+        }
+    }
+}
+
 /// Flags the host or VM of a row. Returns whether it was found. `vm_index` is built on first use.
 fn flag_row(
     inventory: &mut Inventory,

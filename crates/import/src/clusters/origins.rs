@@ -6,10 +6,11 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 use crate::base::Interner;
 use crate::cells::mapped_table::MappedTable;
 use crate::cluster::{ClusterKind, ClusterName};
-use crate::facts::{Fact, Finding, Issue, Origin, Scope};
+use crate::facts::{Effect, Fact, Finding, Issue, Origin, Scope};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::model::{AccessKind, ImportNote, NoteResult, Plan};
+use headroom_model::update::Guess;
 
 impl HostRecord {
     pub(crate) fn origin(&self) -> Origin {
@@ -60,13 +61,25 @@ fn add_finding(findings: &mut Vec<Finding>, issue: &'static Issue, value: &str) 
 }
 
 impl Inventory {
-    /// Records an edit that is applied to a cluster's plan after its hosts and VMs are added.
+    /// Records an edit that is applied to a cluster's plan after its hosts and VMs are added. It may
+    /// enter only values that were read. Use [`Inventory::add_guesses`] for all others.
     pub(crate) fn add_fact(
         &mut self,
         origin: Origin,
         edit: impl Fn(&mut Plan) + Send + Sync + UnwindSafe + RefUnwindSafe + 'static,
     ) {
-        self.facts.push(Fact { origin, scope: Scope::All, is_gap: false, edit: Box::new(edit) });
+        let effect = Effect::Read(Box::new(edit));
+        self.facts.push(Fact { origin, scope: Scope::All, is_gap: false, effect });
+    }
+
+    /// Records guesses, which fill the fields that are still blank after all facts.
+    pub(crate) fn add_guesses(
+        &mut self,
+        origin: Origin,
+        guess: impl Fn(&Plan) -> Vec<Guess> + Send + Sync + UnwindSafe + RefUnwindSafe + 'static,
+    ) {
+        let effect = Effect::Guess(Box::new(guess));
+        self.facts.push(Fact { origin, scope: Scope::All, is_gap: false, effect });
     }
 
     /// Adds a note to the plan of a cluster, without a warning.
@@ -75,7 +88,7 @@ impl Inventory {
             origin,
             scope: Scope::All,
             is_gap: note.result == NoteResult::NotExported,
-            edit: Box::new(move |plan| plan.import_notes.push(note.clone())),
+            effect: Effect::Read(Box::new(move |plan| plan.import_notes.push(note.clone()))),
         });
     }
 

@@ -76,6 +76,11 @@ impl ColumnHeader {
             None
         };
         words.extend(implied_word);
+        // “Total VM” and “# VM” count VMs, and do not name one.
+        let is_total = has_part(&key, "total totaal gesamt") || raw.trim_start().starts_with('#');
+        if is_total && matches!(words.as_slice(), ["vm"]) {
+            words.push("count");
+        }
         words.sort_unstable();
         ColumnHeader { raw: raw.trim().to_owned(), words, key, unit }
     }

@@ -377,3 +377,6 @@ pub(crate) const CHOICES: &[(Column, &str, &str)] = &[
     (Assigned, "assigned-memory", "Assigned memory"),
     (Startup, "startup-memory", "Startup memory"),
 ];
+
+/// The columns that contain the power state of a VM.
+pub(crate) const POWER_COLUMNS: &[Column] = &[Power, PowerCli, PowerScvmm, NebulaVm];

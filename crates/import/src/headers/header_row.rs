@@ -23,7 +23,7 @@
 
 use crate::decode::sheet::Row;
 use crate::fingerprint::fingerprint;
-use crate::headers::column_header::ColumnHeader;
+use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::{
     Column, ColumnPatterns, HOST_COLUMNS, HOST_NAMES, ONLY_HOSTS, ONLY_VMS, SERVER_NAMES,
     VM_COLUMNS, VM_NAMES, split_commas,
@@ -138,8 +138,11 @@ impl HeaderRow {
             above = if upper.is_empty() { above } else { upper };
             let below = row.cell(index).trim();
             let combined = ColumnHeader::new(&format!("{above} {below}"));
-            if below.is_empty() {
-                return ColumnHeader::new(upper);
+            // A dash marks a column without a unit, and a unit may repeat that of the upper row.
+            let (upper, is_dash) =
+                (ColumnHeader::new(upper), !below.contains(char::is_alphanumeric));
+            if is_dash && below != "%" || !upper.unit.is_empty() && upper.unit == compact(below) {
+                return upper;
             }
             // “Memory” above “GB” needs both rows, but “Sizing” above “Cores” only the lower one.
             if is_recognized(&combined) || !is_recognized(&ColumnHeader::new(below)) {

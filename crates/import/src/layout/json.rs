@@ -55,6 +55,12 @@ fn read(text: &str) -> Result<JsonTables, Problem> {
         Some(ExceededLimit::Rows) => csv::too_many_rows(),
         Some(ExceededLimit::Columns) => csv::too_many_columns(),
         Some(ExceededLimit::Bytes) => too_large_error(limits::SHEETS_BYTES),
+        // serde_json has no error category for this limit.
+        None if error.to_string().starts_with("recursion limit") => refusal(
+            code::UNKNOWN_KIND,
+            "The JSON is nested more than 127 levels deep.".to_owned(),
+            "Export only the hosts and the VMs, with less depth.",
+        ),
         None => refusal(
             code::UNKNOWN_KIND,
             format!("This looks like damaged or incomplete JSON: {error}."),

@@ -64,7 +64,7 @@ impl InventoryCache {
     /// Imports each cluster as a separate plan, and empties the cache.
     pub fn open_each(&mut self, options: &Options) -> Result<ImportedClusters, Problem> {
         if self.sources.has_plans() {
-            return join(&self.sources, options);
+            return Ok(join(&self.sources, options)?.imported);
         }
         Ok(self.open_each_for_update(options)?.0)
     }

@@ -282,6 +282,9 @@ pub(crate) fn warn_about_possible_clusters(
     }
 }
 
+/// The words with which a header names a total.
+const TOTAL: &str = "gesamt total summe sum insgesamt overall";
+
 /// Warns if a row describes several hosts and a header such as “Total RAM” may mean their combined
 /// memory.
 pub(crate) fn warn_about_total_memory(
@@ -289,7 +292,6 @@ pub(crate) fn warn_about_total_memory(
     mapping: &[(Column, usize)],
     problems: &mut Problems,
 ) {
-    const TOTAL: &str = "gesamt total summe sum insgesamt overall";
     let index_of =
         |wanted| mapping.iter().find(|(column, _)| *column == wanted).map(|(_, index)| *index);
     let (Some(count), Some(memory)) = (index_of(Column::Count), index_of(Column::Memory)) else {
@@ -406,6 +408,51 @@ pub(crate) fn map_columns<'t>(
         .map(|(_, header)| header)
         .collect();
     (mapping, ignored)
+}
+
+/// Reads “Cores” beside “Sockets” as cores per socket, as Proxmox VE shows them, unless another
+/// column has the vCPUs. It warns if the cores could also be a total.
+pub(crate) fn remap_cores_of_vms(
+    table: &Table<'_>,
+    mapping: &mut [(Column, usize)],
+    problems: &mut Problems,
+) {
+    let indexes = |wanted| {
+        let columns = mapping.iter().filter(move |(column, _)| *column == wanted);
+        Vec::from_iter(columns.map(|(_, index)| *index))
+    };
+    let (&[cores], &[sockets], []) = (
+        &indexes(Column::Vcpus)[..],
+        &indexes(Column::Sockets)[..],
+        &indexes(Column::CoresPerSocket)[..],
+    ) else {
+        return;
+    };
+    let header = table.header.columns().nth(cores);
+    let Some(header) =
+        header.filter(|header| header.matches("core, core vm") && !header.has_part(TOTAL))
+    else {
+        return;
+    };
+    for (column, _) in mapping.iter_mut().filter(|(column, _)| *column == Column::Vcpus) {
+        *column = Column::CoresPerSocket;
+    }
+    let (mut has_several_sockets, mut may_be_total) = (false, true);
+    for row in &table.rows {
+        let count = |index| values::parse_count_cell(row.cell(index).trim()).unwrap_or(1).max(1);
+        has_several_sockets |= count(sockets) > 1;
+        may_be_total &= count(cores).is_multiple_of(count(sockets));
+    }
+    if has_several_sockets && may_be_total {
+        problems.warn_input(
+            code::LOST_MEANING,
+            format!(
+                "“{}” is read as cores per socket, so a VM has sockets × cores vCPUs.",
+                excerpt(&header.raw)
+            ),
+            "If the column has the total, rename it to “vCPUs”.",
+        );
+    }
 }
 
 /// Maps a column such as “Pinned to” as possible owners if it contains host names instead of yes or

@@ -212,6 +212,9 @@ impl Inventory {
             inference::warn_about_total_memory(table, &mapping, &mut self.problems);
             inference::warn_about_non_hypervisors(table, &mut self.problems);
         }
+        if kind == Some(RowKind::Vms) && choice.is_none() {
+            inference::remap_cores_of_vms(table, &mut mapping, &mut self.problems);
+        }
         (mapping, ignored)
     }
 

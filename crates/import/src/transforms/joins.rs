@@ -12,7 +12,8 @@ use crate::cells::records;
 use crate::cells::vm_names::{cluster_key, find_vm_index, source_key, vm_id};
 use crate::cluster::ClusterName;
 use crate::facts::{Issue, Origin};
-use crate::headers::columns::Column;
+use crate::headers::columns::{Column, POWER_COLUMNS};
+use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmLookup, VmRecord, short_name};
 use crate::model::PlatformId;
 use crate::problems::PlanPart;
@@ -107,6 +108,9 @@ impl Inventory {
         const VM_GROUP_TYPES: [&str; 2] = ["111", "VirtualMachine"];
         let (mut non_vm_rows, mut type_name_cells) = (0, 0_u64);
         let mut unlisted: BTreeMap<ClusterName, Vec<String>> = BTreeMap::new();
+        let mut vm_tables = self.mappings.iter().filter(|table| table.kind == RowKind::Vms);
+        let has_power = vm_tables
+            .any(|table| POWER_COLUMNS.iter().any(|column| table.columns.contains(column)));
         for entry in table.entries() {
             steps.advance();
             // PowerShell's CSV export writes the type name of a list instead of its items.
@@ -127,7 +131,7 @@ impl Inventory {
                 Some(_) => {}
             }
             if let Some(record) = record
-                && let Err(problem) = records::add_to_vm(record, &entry)
+                && let Err(problem) = records::add_to_vm(record, &entry, has_power)
             {
                 let mark = self.problems.mark();
                 self.problems.push(into_warning(problem));

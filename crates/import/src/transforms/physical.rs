@@ -21,9 +21,10 @@ use crate::layout::split::Table;
 use crate::model::{HostGroup, Numbering, Plan, VmGroup};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::{CpuRatio, Memory, excerpt};
+use crate::units::{Memory, excerpt};
 use crate::values::amounts;
 use headroom_document::code;
+use headroom_model::update::Guess;
 
 /// The ratio of a VM's size to its server's peak usage.
 const SIZING_FACTOR: f64 = 1.25;
@@ -260,16 +261,21 @@ impl Inventory {
 
 /// Disables CPU overcommit unless the plan specifies a ratio, because each vCPU represents a core
 /// that is needed at peak load.
-pub(crate) fn limit_vcpus(plan: &mut Plan, problems: &mut Problems) {
+pub(crate) fn limit_vcpus(plan: &Plan, problems: &mut Problems) -> Option<Guess> {
     if plan.policy.vcpus_per_core.is_some() {
-        return;
+        return None;
     }
-    plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
     problems.warn_input(
         code::PHYSICAL_SERVERS,
         "The limit is set to 1 vCPU per core, because the VMs are sized for peak usage.".to_owned(),
         "Allow more vCPUs per core if the servers peak at different times.",
     );
+    Some(Guess::NoCpuOvercommit)
+}
+
+/// The headers of all columns with a peak usage.
+pub(crate) fn usage_headers(tables: &[Table<'_>]) -> Vec<String> {
+    server_tables(tables).flat_map(peak_headers).collect()
 }
 
 /// The generic tables of hosts, which may list physical servers.

@@ -30,7 +30,8 @@ use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::formats::Format;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId, QuorumRule};
+use crate::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId};
+use headroom_model::update::Guess;
 
 /// The steps that complete the records of a tool or a family of tools.
 pub(crate) struct Vendor {
@@ -119,12 +120,12 @@ fn set_manager(
 ) {
     for table in tables.iter().filter(|table| has_format(table, formats)) {
         for origin in inventory.origins_of(table) {
-            inventory.add_fact(origin, move |plan| {
+            inventory.add_fact(origin.clone(), move |plan| {
                 if plan.platform == PlatformId::KvmPacemaker {
                     plan.policy.manager = Some(manager);
                 }
-                plan.policy.quorum.get_or_insert(QuorumRule::NotNeeded);
             });
+            inventory.add_guesses(origin, |_| vec![Guess::NoQuorum]);
         }
     }
 }

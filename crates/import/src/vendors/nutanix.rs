@@ -10,6 +10,7 @@ use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Protection, StorageKind};
 use crate::settings::storage_memory::is_controller;
 use crate::units;
+use headroom_model::update::Guess;
 
 pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
 
@@ -48,21 +49,22 @@ pub(crate) fn record_controllers(inventory: &mut Inventory) {
     let controllers = inventory.vms.iter().filter(|record| is_controller(&record.vm.name));
     let origins: Vec<Origin> = controllers.map(|record| record.origin()).collect();
     for origin in origins {
-        inventory.add_fact(origin, count_controllers_once);
+        inventory.add_guesses(origin, count_controllers_once);
     }
 }
 
 /// Reserves only the hypervisor's memory on hosts whose controller VM is listed, because the
 /// default reserve already includes a controller.
-fn count_controllers_once(plan: &mut Plan) {
-    plan.storage.kind.get_or_insert(StorageKind::Nutanix);
+fn count_controllers_once(plan: &Plan) -> Vec<Guess> {
+    let mut guesses = vec![Guess::Storage(StorageKind::Nutanix)];
     let platform = plan.platform_facts();
     let controllers = plan.vms.iter().filter(|vm| is_controller(&vm.name));
     for name in controllers.flat_map(|vm| &vm.current_hosts) {
-        let host = plan.hosts.iter_mut().find(|host| host.name == *name);
+        let host = plan.hosts.iter().find(|host| host.name == *name);
         if let Some(host) = host.filter(|host| host.memory > units::Memory::ZERO) {
-            let hypervisor = platform.reserve_of(host.memory, units::Memory::ZERO);
-            host.reserve.get_or_insert(hypervisor);
+            let amount = platform.reserve_of(host.memory, units::Memory::ZERO);
+            guesses.push(Guess::Reserve { host: name.clone(), amount, read: units::Memory::ZERO });
         }
     }
+    guesses
 }

@@ -36,7 +36,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     rules::rebuild(inventory, tables);
     storage::apply(inventory, tables);
     network::apply_port_groups(inventory, tables);
-    network::limit_link_speed(inventory, tables);
+    network::guess_link_speed(inventory, tables);
 }
 
 /// Gives each VM its CPU load. RVTools has a snapshot in MHz, and Live Optics a peak in GHz.

@@ -57,7 +57,7 @@ fn each_cluster_has_its_own_version_link_speed_and_rules() {
     assert_eq!((a.platform, b.platform), (PlatformId::Vsphere8, PlatformId::Vsphere7));
     assert_eq!(
         (a.network.link_speed, b.network.link_speed),
-        (Some(BitRate::from_gigabits(1)), None)
+        (Some(BitRate::from_gigabits(1)), Some(BitRate::from_gigabits(25)))
     );
     assert_eq!(a.vms[1].anti_affinity.as_deref(), Some("apart"));
 }

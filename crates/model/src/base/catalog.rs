@@ -160,8 +160,7 @@ problems! {
             "A host-bound VM has no known host, so it may be placed on any host.",
             "Enter the VM's current host.";
         NO_FAULT_DOMAINS = 1026, [Warning],
-            "The cluster must tolerate the failure of fault domains or sites, but no host has one. Only single hosts \
-             fail.",
+            "The cluster must tolerate the failure of fault domains or sites, but a host has none.",
             "Assign each host a fault domain or site.";
         NO_ALLOWED_HOST = 1041, [Warning],
             "All of a VM's allowed hosts are out of service, so the VM stays down and is not counted.",
@@ -636,6 +635,9 @@ problems! {
         AWAITS_RESTART = 3440, [Warning],
             "A host is off, and VMs that should run are waiting for a restart.",
             "Check the failure of that host as a what-if, which gives the steps that start them.";
+        DOUBTFUL_UPDATE = 3441, [Warning],
+            "An inventory may be incomplete or describe another cluster, so it has not updated the plan.",
+            "Check the inventory. If it is right, confirm the update.";
     }
 
     "Form input" {

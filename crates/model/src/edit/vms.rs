@@ -11,11 +11,13 @@ const FIRST_POOL: &str = "";
 
 /// A group of new VMs with the average disks of the plan's VMs. Its names differ from those in the plan and in `pending`.
 pub fn new_vms(plan: &Plan, pending: &[VmGroup], size: ProbeVm, count: u32) -> VmGroup {
-    let used_names = plan.vms.iter().chain(pending).map(|vm| (vm.name.as_str(), vm.count));
+    // The pending names ascend, so only the last one matters.
+    let first = pending.last().map_or("new-vm1", |last| &last.name);
+    let used_names = plan.vms.iter().chain(pending.last()).map(|vm| (vm.name.as_str(), vm.count));
     VmGroup {
         count,
         disks: mean_disks(plan),
-        ..VmGroup::new(&fresh_name(used_names, "new-vm1", count), size.memory, size.vcpus)
+        ..VmGroup::new(&fresh_name(used_names, first, count), size.memory, size.vcpus)
     }
 }
 

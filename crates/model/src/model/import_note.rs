@@ -108,6 +108,12 @@ impl ImportNote {
             .find(|part| text.starts_with(part.note_prefix()))
     }
 
+    /// The text without the prefix for its part.
+    pub(crate) fn finding(&self) -> Option<&str> {
+        let prefix = self.part().map_or("", PlanPart::note_prefix);
+        self.text.as_deref()?.strip_prefix(prefix)
+    }
+
     /// Whether the note only reports data that its kind of export never has.
     #[doc(hidden)]
     pub fn is_gap(&self) -> bool {
@@ -118,6 +124,7 @@ impl ImportNote {
     pub(super) fn is_contradicted_by(&self, other: &ImportNote) -> bool {
         self.result == NoteResult::Read
             && self.code.is_none()
+            && self.text.is_none()
             && other.check == self.check
             && other.result > self.result
     }

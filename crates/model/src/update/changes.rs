@@ -62,6 +62,10 @@ pub enum ChangeKind {
     Added,
     /// Only the earlier plan has it.
     Removed,
+    /// It has moved to another cluster.
+    Left,
+    /// It has come from another cluster.
+    Joined,
     /// Any other field differs.
     Changed,
     /// A measured value differs.
@@ -78,6 +82,8 @@ impl ChangeKind {
             ChangeKind::Renamed => "Renamed",
             ChangeKind::Added => "Added",
             ChangeKind::Removed => "Removed",
+            ChangeKind::Left => "Left",
+            ChangeKind::Joined => "Joined",
             ChangeKind::Changed => "Changed",
             ChangeKind::Measured => "Measured",
         }
@@ -102,6 +108,11 @@ impl Change {
     /// The first few names.
     pub fn name_list(&self) -> String {
         name_list(&self.names)
+    }
+
+    pub(super) fn is_removal(&self) -> bool {
+        self.subject != Subject::Cluster
+            && matches!(self.kind, ChangeKind::Removed | ChangeKind::Left)
     }
 
     pub(super) fn sentence(&self) -> String {
@@ -155,16 +166,35 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
     changes.add_rules(before, after, &pairs);
     changes.add_findings(ChangeKind::Added, &after.import_notes, &before.import_notes);
     changes.add_findings(ChangeKind::Removed, &before.import_notes, &after.import_notes);
-    let mut rows: Vec<Change> = changes
-        .names
-        .into_iter()
-        .map(|((kind, subject, detail), names)| Change { kind, subject, names, detail })
-        .collect();
-    sort_by_key(&mut rows, |change| (change.kind, change.subject));
-    rows
+    changes.into_list()
+}
+
+/// The differences between two states of one VM.
+pub(super) fn of_vm(old: &VmGroup, new: &VmGroup, stated: &Stated) -> Vec<Change> {
+    let mut changes = Changes { stated, names: Lookup::default() };
+    changes.add_fields(Subject::Vm, &new.name, [old, new], &Fields::new(stated, &[]));
+    changes.into_list()
+}
+
+/// Joins the names of equal changes, and sorts the changes by kind.
+pub(super) fn merge(changes: impl IntoIterator<Item = Change>) -> Vec<Change> {
+    let mut merged = Changes { stated: &Stated::default(), names: Lookup::default() };
+    for Change { kind, subject, names, detail } in changes {
+        merged.names.entry((kind, subject, detail)).or_default().extend(names);
+    }
+    merged.into_list()
 }
 
 impl Changes<'_> {
+    fn into_list(self) -> Vec<Change> {
+        let mut rows = Vec::new();
+        for ((kind, subject, detail), names) in self.names {
+            rows.push(Change { kind, subject, names, detail });
+        }
+        sort_by_key(&mut rows, |change| (change.kind, change.subject));
+        rows
+    }
+
     fn add(&mut self, kind: ChangeKind, subject: Subject, name: &str, detail: String) {
         self.names.entry((kind, subject, detail)).or_default().push(name.to_owned());
     }
@@ -397,8 +427,11 @@ pub(super) fn kept(plan: &Plan, input: &Plan, stated: &Stated) -> Vec<KeptSettin
         (input_is_guess && !is_guess).then(|| plan.platform_facts().name.to_owned()),
     );
     settings.extend(kept_fields(&setting_fields(stated), plan, input));
-    settings
-        .extend(plan.services.iter().map(|service| format!("Service {}", excerpt(&service.name))));
+    for service in &plan.services {
+        if input.services.iter().all(|stated| stated.name != service.name) {
+            settings.push(format!("Service {}", excerpt(&service.name)));
+        }
+    }
     if !settings.is_empty() {
         kept.push(KeptSettings { names: "Cluster".to_owned(), settings });
     }
@@ -467,4 +500,31 @@ pub(super) fn summary(changes: &[Change]) -> String {
         (true, false) => "Only measurements changed".to_owned(),
         (true, true) => "Nothing changed".to_owned(),
     }
+}
+
+/// For example, "Removed db1. web1 moved to Lab. 2 VMs changed."
+pub(super) fn sentences(changes: &[Change]) -> String {
+    let (mut removed, mut transfers, mut others) = (Vec::new(), Lookup::default(), Vec::new());
+    for change in changes {
+        match change.kind {
+            ChangeKind::Removed if change.is_removal() => removed.extend(&change.names),
+            ChangeKind::Left | ChangeKind::Joined => {
+                let names: &mut Vec<&String> = transfers.entry(&change.detail).or_default();
+                names.extend(&change.names);
+            }
+            _ => others.push(change.clone()),
+        }
+    }
+    let mut sentences = Vec::new();
+    if !removed.is_empty() {
+        sentences
+            .push(format!("Removed {}.", list(removed.into_iter().map(|name| excerpt(name)), 6)));
+    }
+    for (direction, names) in transfers {
+        sentences.push(format!("{} moved {direction}.", name_list(names)));
+    }
+    if sentences.is_empty() || others.iter().any(|change| change.kind != ChangeKind::Measured) {
+        sentences.push(format!("{}.", summary(&others)));
+    }
+    sentences.join(" ")
 }

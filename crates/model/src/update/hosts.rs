@@ -6,6 +6,7 @@ use super::stated::Stated;
 use crate::base::{Interner, Lookup};
 use crate::edit::{BuiltStorage, references, remove_host};
 use crate::model::{HostGroup, Plan};
+use crate::units::Memory;
 
 /// Gives each host one name in both plans. Only a collector's spelling replaces that of the plan.
 pub(super) fn align_names(plan: &mut Plan, input: &mut Plan, pairs: &Pairs, stated: &Stated) {
@@ -35,11 +36,14 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
             .filter(|host| host.count > 0 && !stated.is_incomplete)
             .map(|host| host.name.clone())
             .collect();
-        let fields = Fields::new(stated, &[]);
+        let (fields, reserve) = (Fields::new(stated, &[]), common_reserve(plan));
         for (host, position) in input.hosts.iter().zip(&pairs.hosts) {
             match position {
                 Some(position) => update_host(&mut plan.hosts[*position], host, &fields, stated),
-                None => plan.hosts.push(host.clone()),
+                None => {
+                    let reserve = host.reserve.or(reserve.filter(|reserve| *reserve < host.memory));
+                    plan.hosts.push(HostGroup { reserve, ..host.clone() });
+                }
             }
         }
         if count > 0 && plan.hosts.len() > count && !stated.is_collected {
@@ -50,6 +54,12 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
         }
     }
     clear_unknown_hosts(plan)
+}
+
+/// The reserve that every host has. A new or renamed host gets it too.
+fn common_reserve(plan: &Plan) -> Option<Memory> {
+    let first = plan.hosts.first()?.reserve?;
+    plan.hosts.iter().all(|host| host.reserve == Some(first)).then_some(first)
 }
 
 fn update_host(

@@ -10,10 +10,10 @@ use crate::base::words::counted;
 use crate::base::{Interner, Lookup};
 use crate::edit::names::members;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
-use crate::model::{Plan, member_name, short_name};
+use crate::model::{Plan, VmGroup, member_name, short_name};
 
 /// Shorter IDs, such as `vm:101`, recur in unrelated clusters.
-const MIN_UNIQUE_ID_LENGTH: usize = 32;
+pub(super) const MIN_UNIQUE_ID_LENGTH: usize = 32;
 
 /// For each host and VM row of a later plan, the position of the same one in an earlier plan.
 pub(super) struct Pairs {
@@ -26,40 +26,41 @@ type Key<T> = fn(&T) -> Option<Cow<'_, str>>;
 impl Pairs {
     /// Matches by ID, then by name, and then by name without regard to case and to a host's domain.
     pub(super) fn new(earlier: &Plan, later: &Plan) -> Pairs {
-        Pairs {
-            hosts: pair(
-                &earlier.hosts,
-                &later.hosts,
-                &[|host| Some(Cow::from(&host.name)), |host| Some(short_name(&host.name).into())],
-            ),
-            vms: pair(
-                &earlier.vms,
-                &later.vms,
-                &[
-                    |vm| vm.id(0).map(Cow::from),
-                    |vm| Some(Cow::from(&vm.name)),
-                    |vm| Some(vm.name.to_lowercase().into()),
-                ],
-            ),
+        let mut hosts = vec![None; later.hosts.len()];
+        pair(&mut hosts, &earlier.hosts, &later.hosts, |host| Some(Cow::from(&host.name)));
+        pair(&mut hosts, &earlier.hosts, &later.hosts, |host| Some(short_name(&host.name).into()));
+
+        let mut vms = vec![None; later.vms.len()];
+        pair(&mut vms, &earlier.vms, &later.vms, |vm| vm.id(0).map(Cow::from));
+        for (pair, vm) in vms.iter_mut().zip(&later.vms) {
+            pair.take_if(|position| has_reused_id(&earlier.vms[*position], vm));
         }
+        pair(&mut vms, &earlier.vms, &later.vms, |vm| Some(Cow::from(&vm.name)));
+        pair(&mut vms, &earlier.vms, &later.vms, |vm| Some(vm.name.to_lowercase().into()));
+        Pairs { hosts, vms }
     }
 }
 
-fn pair<T>(earlier: &[T], later: &[T], keys: &[Key<T>]) -> Vec<Option<usize>> {
-    let mut pairs = vec![None; later.len()];
-    for key in keys {
-        // Each key has a stack, so that rows with the same key are paired in order.
-        let mut free: Lookup<Cow<'_, str>, Vec<usize>> = Lookup::default();
-        for position in unpaired(&pairs, earlier.len()).into_iter().rev() {
-            if let Some(key) = key(&earlier[position]) {
-                free.entry(key).or_default().push(position);
-            }
-        }
-        for (pair, row) in pairs.iter_mut().zip(later).filter(|(pair, _)| pair.is_none()) {
-            *pair = key(row).and_then(|key| free.get_mut(&key)?.pop());
+/// Whether two VMs with one ID are different. Proxmox VE gives a new VM the lowest free number.
+fn has_reused_id(old: &VmGroup, new: &VmGroup) -> bool {
+    let number = old.id(0).and_then(|id| id.rsplit(':').next());
+    let is_reusable = number.is_some_and(|number| number.parse::<u32>().is_ok());
+    let has_other_size = old.memory != new.memory || old.vcpus != new.vcpus;
+    is_reusable && has_other_size && !old.name.eq_ignore_ascii_case(&new.name)
+}
+
+/// Adds the pairs of rows that have the same key, among those without a pair.
+fn pair<T>(pairs: &mut [Option<usize>], earlier: &[T], later: &[T], key: Key<T>) {
+    // Each key has a stack, so that rows with the same key are paired in order.
+    let mut free: Lookup<Cow<'_, str>, Vec<usize>> = Lookup::default();
+    for position in unpaired(pairs, earlier.len()).into_iter().rev() {
+        if let Some(key) = key(&earlier[position]) {
+            free.entry(key).or_default().push(position);
         }
     }
-    pairs
+    for (pair, row) in pairs.iter_mut().zip(later).filter(|(pair, _)| pair.is_none()) {
+        *pair = key(row).and_then(|key| free.get_mut(&key)?.pop());
+    }
 }
 
 /// The positions among `count` earlier rows that no pair has, in ascending order.
@@ -77,9 +78,17 @@ struct Overlap {
     common: u64,
     in_plan: u64,
     in_input: u64,
+    /// Whether the input names only those that it needs, as a table of VMs does with its hosts.
+    is_sample: bool,
 }
 
 impl Overlap {
+    /// Whether the input has at least half of those that it should have.
+    fn has_most(self) -> bool {
+        let expected = if self.is_sample { self.in_plan.min(self.in_input) } else { self.in_plan };
+        2 * self.common >= expected
+    }
+
     fn is_comparable(self) -> bool {
         self.in_plan > 0 && self.in_input > 0
     }
@@ -103,6 +112,7 @@ pub struct Match {
     /// `None` unless both name their cluster.
     has_same_name: Option<bool>,
     has_other_product: bool,
+    completes_plan: bool,
 }
 
 impl Match {
@@ -117,20 +127,36 @@ impl Match {
 
     /// Whether the input has at least half of the plan's hosts and half of its VMs.
     fn has_most(self) -> bool {
-        self.overlaps().count() > 0
-            && self.overlaps().all(|overlap| 2 * overlap.common >= overlap.in_plan)
+        self.overlaps().count() > 0 && self.overlaps().all(Overlap::has_most)
+    }
+
+    fn is_contradicted(self) -> bool {
+        self.has_same_name == Some(false) || self.has_other_product
     }
 
     /// Whether nothing suggests another cluster.
     pub fn is_certain(self) -> bool {
-        self.has_most() && self.has_same_name != Some(false) && !self.has_other_product
+        self.has_most() && !self.is_contradicted()
     }
 
-    /// Whether the match is good enough for a command that cannot prompt.
+    /// Whether the input only supplies the hosts or the VMs that the plan lacks.
+    pub fn completes_plan(self) -> bool {
+        self.completes_plan
+    }
+
+    /// Whether the user must confirm the update.
+    pub fn is_doubtful(self) -> bool {
+        !self.is_certain() && !self.completes_plan
+    }
+
+    /// Whether the input is more likely to be this cluster than another.
     pub fn is_likely(self) -> bool {
-        let has_most_of_one = self.overlaps().any(|overlap| 2 * overlap.common >= overlap.in_plan);
-        let is_contradicted = self.has_same_name == Some(false) || self.has_other_product;
-        self.has_most() || has_most_of_one && !is_contradicted
+        self.has_most() || self.overlaps().any(Overlap::has_most) && !self.is_contradicted()
+    }
+
+    /// Whether the input is evidently another cluster, which only shares some names.
+    pub fn is_other_cluster(self) -> bool {
+        self.is_contradicted() && !self.is_likely() && !self.completes_plan
     }
 
     /// Whether the user should be offered an update.
@@ -206,18 +232,23 @@ impl<'a> Identity<'a> {
             common: common as u64,
             in_plan: in_plan as u64,
             in_input: in_input as u64,
+            is_sample: false,
         };
         let vms = input.vms.iter().filter(|(name, id)| {
             self.vms.contains_key(*name) || id.is_some_and(|id| self.ids.contains(id))
         });
         let has_names = stated.has_name && self.plan.has_own_name() && input.plan.has_own_name();
         let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
+        let common_hosts = input.hosts.intersection(&self.hosts).count();
+        let has_sized_hosts = self.plan.hosts.iter().any(|host| host.memory.kib() > 0);
+        let replaces_vms = stated.has_vms && !self.plan.vms.is_empty();
+        let replaces_hosts = stated.has_hosts && has_sized_hosts;
         Match {
-            hosts: overlap(
-                input.hosts.intersection(&self.hosts).count(),
-                self.hosts.len(),
-                input.hosts.len(),
-            ),
+            completes_plan: !replaces_vms && !replaces_hosts,
+            hosts: Overlap {
+                is_sample: !stated.has_hosts,
+                ..overlap(common_hosts, self.hosts.len(), input.hosts.len())
+            },
             vms: overlap(vms.count(), self.vms.len(), input.vms.len()),
             has_same_name: has_names.then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name)),
             has_other_product: stated.has_product
@@ -228,7 +259,31 @@ impl<'a> Identity<'a> {
 }
 
 /// For each input, the plan that it may update. No plan is chosen twice, and the first wins a tie.
-pub fn best_matches(plans: &[&Plan], inputs: &[(&Plan, &Stated)]) -> Vec<Option<(usize, Match)>> {
+///
+/// With `has_default`, the first plan also takes a single table of hosts or of VMs that matches no
+/// other plan.
+pub fn find_matches(
+    plans: &[&Plan],
+    inputs: &[(&Plan, &Stated)],
+    has_default: bool,
+) -> Vec<Option<(usize, Match)>> {
+    let mut matches = best_matches(plans, inputs);
+    if let ([(input, stated)], [default, ..], true) = (inputs, plans, has_default) {
+        let evidence = Match::new(default, input, stated);
+        let has_other_match =
+            !evidence.is_complementary() && matches[0].is_some_and(|(_, found)| found.is_certain());
+        let is_half = input.hosts.is_empty() != input.vms.is_empty();
+        let is_readable = !input.hosts.is_empty() || !input.vms.is_empty();
+        let is_addition = is_readable && evidence.is_complementary()
+            || is_half && !evidence.is_contradicted() && matches[0].is_none();
+        if !has_other_match && (stated.extends_plan || is_addition && !stated.is_whole_plan) {
+            matches[0] = Some((0, evidence));
+        }
+    }
+    matches
+}
+
+fn best_matches(plans: &[&Plan], inputs: &[(&Plan, &Stated)]) -> Vec<Option<(usize, Match)>> {
     let identities: Vec<Identity> = plans.iter().map(|plan| Identity::new(plan)).collect();
     let mut candidates = Vec::new();
     for (input, (plan, stated)) in inputs.iter().enumerate() {

@@ -3,6 +3,7 @@
 //! Invariants:
 //! - A field that the input does not state keeps its value.
 //! - Updating twice equals updating once.
+//! - A guess of the importer replaces no value.
 //! - A finding stays unless the input has the data to decide it.
 //!
 //! Groups are split into single hosts and VMs for the update, and formed again afterward.
@@ -10,23 +11,28 @@
 mod changes;
 mod cluster;
 mod fields;
+mod fleet;
 pub mod groups;
+mod guess;
 mod hosts;
 mod matching;
 mod notes;
 mod rules;
 mod stated;
+mod transfers;
 mod vms;
 
 use serde::{Deserialize, Serialize};
 
 pub use changes::{Change, ChangeKind, KeptSettings, Subject};
-pub use matching::{Match, best_matches};
+pub use fleet::{ClusterUpdate, Pairing, update_fleet};
+pub use guess::Guess;
+pub use matching::{Match, find_matches};
 pub use stated::Stated;
 
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
-use crate::model::Plan;
+use crate::model::{ImportNote, Plan};
 use matching::Pairs;
 
 /// A plan after an update, and what the update did.
@@ -41,52 +47,84 @@ pub struct Update {
     pub kept: Vec<KeptSettings>,
     /// The hosts that the input's VMs run on, but that neither the input nor the plan describes.
     unlisted_hosts: Vec<String>,
+    /// The findings of the input that the user has already resolved.
+    resolved: Vec<ImportNote>,
 }
 
 /// Takes what `input` states, and keeps everything else of `current`.
 pub fn update(current: &Plan, input: &Plan, stated: &Stated) -> Update {
-    let (before, mut singles) = (groups::split(current), groups::split(input));
-    let pairs = Pairs::new(&before, &singles);
+    update_singles(&groups::split(current), current, input, stated)
+}
+
+/// Updates `before`, which has single hosts and VMs. The result has the groups of `current`.
+fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) -> Update {
+    let mut singles = groups::split(input);
     if stated.is_whole_plan {
-        let changes = changes::between(&before, &singles, stated);
-        return Update {
-            plan: input.clone(),
-            changes,
-            kept: Vec::new(),
-            unlisted_hosts: Vec::new(),
-        };
+        return Update::new(input.clone(), changes::between(before, &singles, stated));
     }
-    let mut plan = before.clone();
+    for guess in &stated.guesses {
+        guess.withdraw(&mut singles);
+    }
+    let (pairs, mut plan) = (Pairs::new(before, &singles), before.clone());
     hosts::align_names(&mut plan, &mut singles, &pairs, stated);
     let replaced_rules = rules::prepare(&mut plan, &singles, &pairs, stated);
     cluster::update(&mut plan, &singles, stated);
     vms::update(&mut plan, &singles, &pairs, stated);
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
-    notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
-    rules::record_imported(&mut plan, &before, &singles, &replaced_rules);
+    let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
+    rules::record_imported(&mut plan, before, &singles, &replaced_rules);
+    for guess in &stated.guesses {
+        guess.fill(&mut plan);
+        guess.fill(&mut singles);
+    }
 
-    let changes = changes::between(&before, &plan, stated);
+    let changes = changes::between(before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);
     groups::rejoin(&mut plan, input, current);
-    Update { plan, changes, kept, unlisted_hosts }
+    Update { plan, changes, kept, unlisted_hosts, resolved }
+}
+
+/// The settings of `old` that are lost if `new` replaces it. `stated` describes the inventory that
+/// `new` came from, whose values are no loss.
+pub fn lost_settings(old: &Plan, new: &Plan, stated: &Stated) -> Vec<KeptSettings> {
+    let Update { plan, mut kept, resolved, .. } = update(old, new, stated);
+    let mut settings = Vec::new();
+    if plan.has_own_name() && plan.name != new.name {
+        settings.push(format!("Name: {}", plan.name));
+    }
+    let is_confirmed_gap = |note: &ImportNote| note.is_gap() && !plan.import_notes.contains(note);
+    if !resolved.is_empty() || new.import_notes.iter().any(is_confirmed_gap) {
+        settings.push("Resolved findings".to_owned());
+    }
+    if !settings.is_empty() {
+        kept.push(KeptSettings { names: "Cluster".to_owned(), settings });
+    }
+    kept
 }
 
 impl Update {
+    fn new(plan: Plan, changes: Vec<Change>) -> Update {
+        Update { plan, changes, kept: Vec::new(), unlisted_hosts: Vec::new(), resolved: Vec::new() }
+    }
+
     /// Replaces the warnings of the import that the plan resolves with those about the update.
     pub fn revise_warnings(&self, problems: &mut Vec<Problem>) {
-        problems.retain(|problem| self.resolved_codes().all(|code| code != problem.code.0));
+        problems.retain(|problem| !self.resolves(&problem.to_string()));
         problems.extend(self.warnings());
     }
 
-    /// The codes of import warnings about values that the plan has supplied.
-    pub fn resolved_codes(&self) -> impl Iterator<Item = u16> {
-        let is_guess = self.plan.import_notes.iter().any(|note| note.is_platform_guess());
-        let has_sizes = self.plan.hosts.iter().all(|host| host.memory.kib() > 0 && host.cores > 0);
-        (!is_guess)
-            .then_some(code::ASSUMED_PLATFORM)
-            .into_iter()
-            .chain(has_sizes.then_some(code::UNKNOWN_SIZE))
+    /// Whether the plan supplies the value that a warning of the import asks for, or has resolved
+    /// its finding. The text of a warning starts with its code.
+    pub fn resolves(&self, warning: &str) -> bool {
+        let has_code = |code: u16| warning.starts_with(&format!("E{code}"));
+        let is_guess = self.plan.import_notes.iter().any(ImportNote::is_platform_guess);
+        let has_sizes =
+            || self.plan.hosts.iter().all(|host| host.memory.kib() > 0 && host.cores > 0);
+        let mut findings = self.resolved.iter().filter_map(ImportNote::finding);
+        has_code(code::ASSUMED_PLATFORM) && !is_guess
+            || has_code(code::UNKNOWN_SIZE) && has_sizes()
+            || findings.any(|finding| warning.contains(finding))
     }
 
     /// The warnings about unknown hosts and overwritten settings.
@@ -126,5 +164,15 @@ impl Update {
     /// The changed hosts and VMs in one sentence.
     pub fn summary(&self) -> String {
         changes::summary(&self.changes)
+    }
+
+    /// Whether hosts or VMs have left the plan, for good or for another cluster.
+    pub fn has_removals(&self) -> bool {
+        self.changes.iter().any(Change::is_removal)
+    }
+
+    /// The removals and the transfers by name, followed by the [summary](Update::summary) of the rest.
+    pub fn sentences(&self) -> String {
+        changes::sentences(&self.changes)
     }
 }

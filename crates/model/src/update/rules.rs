@@ -52,7 +52,7 @@ pub(super) fn prepare(
 }
 
 /// Turns the group of a VM into a named rule, because a VM can be in only one group of each kind.
-fn convert_to_named_rule(plan: &mut Plan, position: usize, kind: RuleKind) {
+pub(super) fn convert_to_named_rule(plan: &mut Plan, position: usize, kind: RuleKind) {
     let (Some(name), by) = plan.vms[position].group_fields(kind) else {
         return;
     };
@@ -67,7 +67,7 @@ fn convert_to_named_rule(plan: &mut Plan, position: usize, kind: RuleKind) {
     plan.rules.push(rule);
 }
 
-fn imported(plan: &Plan) -> impl Iterator<Item = &String> {
+pub(super) fn imported(plan: &Plan) -> impl Iterator<Item = &String> {
     plan.import_notes.iter().flat_map(|note| &note.rules)
 }
 

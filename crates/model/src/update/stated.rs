@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::model::CheckKind;
+use super::guess::Guess;
+use crate::model::{CheckKind, Plan};
 
-/// The extent of an input. A value that is not blank is always stated, unless it is listed as assumed.
+/// The extent of an input. A value that is not blank is always stated, unless it is a guess or is
+/// listed as assumed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Stated {
@@ -34,6 +36,8 @@ pub struct Stated {
     pub assumed_cores: BTreeSet<String>,
     /// The VMs whose vCPUs are assumed.
     pub assumed_vcpus: BTreeSet<String>,
+    /// The values of its plan that were not read.
+    pub(super) guesses: Vec<Guess>,
 }
 
 impl Stated {
@@ -47,6 +51,29 @@ impl Stated {
             has_product: true,
             ..Stated::default()
         }
+    }
+
+    /// Fills a blank field of the input's own plan, and records that the input does not state it.
+    pub fn guess(&mut self, plan: &mut Plan, guess: Guess) {
+        // A later guess of a reserve builds on the earlier one.
+        if let Guess::Reserve { host, .. } = &guess
+            && let Some(position) = self.reserve_guess(host)
+        {
+            self.guesses.remove(position).withdraw(plan);
+        }
+        if guess.fill(plan) {
+            self.guesses.push(guess);
+        }
+    }
+
+    /// Whether the value of this host's reserve is a guess.
+    pub fn guesses_reserve(&self, name: &str) -> bool {
+        self.reserve_guess(name).is_some()
+    }
+
+    fn reserve_guess(&self, name: &str) -> Option<usize> {
+        let mut guesses = self.guesses.iter();
+        guesses.position(|guess| matches!(guess, Guess::Reserve { host, .. } if host == name))
     }
 
     pub(super) fn has_field(&self, path: &str) -> bool {

@@ -19,10 +19,13 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
     }
     let mut removed = unpaired(&pairs.vms, plan.vms.len());
     let listed: Interner<&String> = input.vms.iter().map(|vm| &vm.name).collect();
-    // A VM whose name another one has taken cannot stay.
+    let listed_ids: Interner<&str> = input.vms.iter().filter_map(|vm| vm.id(0)).collect();
+    // A VM whose name or ID another one has taken cannot stay.
     removed.retain(|position| {
         let vm = &plan.vms[*position];
-        vm.count > 0 && (!stated.is_incomplete || listed.contains(&vm.name))
+        let is_taken =
+            listed.contains(&vm.name) || vm.id(0).is_some_and(|id| listed_ids.contains(id));
+        vm.count > 0 && (!stated.is_incomplete || is_taken)
     });
     for position in &removed {
         let name = plan.vms[*position].name.clone();

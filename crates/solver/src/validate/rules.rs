@@ -135,13 +135,21 @@ pub(super) fn check_e1026_no_fault_domain(
         FailureUnit::Site => "site",
         _ => "fault domain",
     };
-    if by_domain && cluster.failure_units.iter().all(|unit| unit.name.is_none()) {
+    let unlocated = cluster.failure_units.iter().filter(|unit| unit.name.is_none());
+    let hosts: Vec<_> = unlocated.flat_map(|unit| &unit.hosts).collect();
+    if by_domain && (!hosts.is_empty() || cluster.failure_units.is_empty()) {
+        let cause = if hosts.len() == cluster.failure_units.len() {
+            format!(
+                "No host has a {unit_name}, so Headroom checks failures of single hosts instead."
+            )
+        } else {
+            let names = hosts.iter().map(|host| excerpt(&cluster.host_name(**host)));
+            format!("No {unit_name} is specified for {}.", crate::base::words::list(names, 4))
+        };
         problems.push(Problem::warning(
             code::NO_FAULT_DOMAINS,
             Place::Field("policy.failureUnit"),
-            format!(
-                "No host has a {unit_name}, so Headroom checks failures of single hosts instead."
-            ),
+            cause,
             "Enter each host's rack, chassis or site, or choose host failures.",
         ));
     }

@@ -48,6 +48,8 @@ pub struct FleetCluster {
     /// The failures tolerated by all checks. `None` if the cluster could not be assessed, cannot
     /// run or has no VMs.
     pub survives: Option<u32>,
+    /// The most failures for which `--require` is met. `None` if there is no such number.
+    pub highest_requirement_met: Option<u32>,
     /// The best-case headroom at the target, such as `41` or `438–440`. Empty if the cluster could
     /// not be assessed.
     pub headroom: String,
@@ -104,7 +106,9 @@ impl FleetCluster {
         if summary.status != SummaryStatus::NotApplicable {
             row.reason = concerns(&summary);
         }
-        row.survives = Tolerance::new(plan, answers).count();
+        let tolerance = Tolerance::new(plan, answers);
+        row.survives = tolerance.count();
+        row.highest_requirement_met = tolerance.highest_requirement_met(plan, answers);
         row.summary = Some(summary);
         row.headroom = headroom(answers, probe(plan, &assessment.policy)).number;
         row.verified_headroom =
@@ -123,6 +127,7 @@ impl FleetCluster {
             summary: None,
             verdict: reason,
             survives: None,
+            highest_requirement_met: None,
             headroom: String::new(),
             verified_headroom: None,
             reason: String::new(),

@@ -11,6 +11,7 @@ use crate::requests::fleet::{Export, Member};
 use crate::requests::open::OpenError;
 use crate::requests::update::FindUpdates;
 use crate::shared::Shared;
+use crate::state::place::split_cluster_id;
 use crate::state::update::{PendingUpdate, UpdateInput};
 use crate::state::{Action, Notice};
 
@@ -35,24 +36,47 @@ impl UpdateSearch {
         if saved.is_empty() && self.own_clusters.is_empty() {
             return on_done(None);
         }
+        let ids = self.own_clusters.iter().map(|(id, _)| id.clone());
         let request = FindUpdates {
+            in_fleet: ids.filter(|id| split_cluster_id(id).is_some()).collect(),
             input: export,
             open: self.own_clusters,
             saved,
             is_requested: self.is_requested,
+            separate: Vec::new(),
         };
-        worker::send(request, None, move |response| {
-            on_done(match response {
-                None => Some(Action::Notify(Notice::open_failed(&OpenError::worker_failed()))),
-                Some(clusters) if clusters.is_empty() => None,
-                Some(clusters) => Some(Action::OfferUpdate(Some(Rc::new(PendingUpdate {
-                    source_name: self.source_name,
-                    input,
-                    clusters,
-                })))),
-            })
-        });
+        find_updates(request, input, self.source_name, on_done);
     }
+}
+
+/// Repeats a search, with one more cluster of the input as a separate one.
+pub fn separate_cluster(
+    pending: &PendingUpdate,
+    member: usize,
+    on_done: impl FnOnce(Option<Action>) + 'static,
+) {
+    let mut request = FindUpdates::clone(&pending.request);
+    request.separate.push(member);
+    find_updates(request, pending.input.clone(), pending.source_name.clone(), on_done);
+}
+
+fn find_updates(
+    request: FindUpdates,
+    input: UpdateInput,
+    source_name: String,
+    on_done: impl FnOnce(Option<Action>) + 'static,
+) {
+    worker::send(request.clone(), None, move |response| {
+        on_done(match response {
+            None => Some(Action::Notify(Notice::open_failed(&OpenError::worker_failed()))),
+            Some(updates) if updates.clusters.is_empty() => None,
+            Some(updates) => {
+                let pending =
+                    PendingUpdate { source_name, input, request: Shared::new(request), updates };
+                Some(Action::OfferUpdate(Some(Rc::new(pending))))
+            }
+        })
+    });
 }
 
 /// One cluster as the input of an update. `stated` is `None` for a whole plan.

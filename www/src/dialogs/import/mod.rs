@@ -311,6 +311,9 @@ impl ImportState {
                 // No dialog was needed, so the form is empty and the default options apply.
                 open_fleet(export, props, Some(""), &self.pending_fleet)
             }
+            Some(ImportProgress::Update(import)) => {
+                open_plan(props.clone(), import.result, Some(import.stated))
+            }
             Some(ImportProgress::Backup(texts)) => finish(props, [restore_backup(&texts)]),
             Some(ImportProgress::Opened(result)) => open(*result),
             None => open(OpenResult::worker_failed()),

@@ -136,7 +136,7 @@ fn rules_services_and_import_notes_link_to_their_tabs() {
     let note = ImportNote::new(CheckKind::Quorum, NoteResult::Unread, "A vote was not read.");
     plan.import_notes.push(note);
     assert_eq!(link_target(&plan, CheckKind::Quorum), NOTES);
-    check_edits(plan, CheckKind::Quorum, &[Edit::RemoveNote(0)]);
+    check_edits(plan, CheckKind::Quorum, &[Edit::ResolveNote(0)]);
 }
 
 #[test]

@@ -123,6 +123,11 @@ fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
 }
 
 impl ImportPreview {
+    /// Whether the user should check which column has which value.
+    pub(super) fn has_guessed_mapping(&self) -> bool {
+        self.groups.iter().any(|group| group.is_question && mapped_kind(&group.controls).is_some())
+    }
+
     /// Completes the preview of a single plan. After an error, `can_import` stays false.
     fn describe_plan(&mut self, opened: &Result<Opened, Problem>, options: &Options) {
         let Ok(opened @ Opened { plan, problems, .. }) = opened else {

@@ -136,7 +136,7 @@ fn exercise_form(plan: &Plan, paths: &mut BTreeSet<String>) {
         Edit::SetProbe(probe),
         Edit::SetSecondProbe(probe),
         Edit::SetGrowth(growth),
-        Edit::RemoveNote(0),
+        Edit::ResolveNote(0),
     ] {
         record_changes(plan, |plan| edit.apply(plan).is_ok(), paths);
     }
@@ -216,11 +216,11 @@ fn every_field_of_a_document_can_be_edited() {
     let mut schema_paths = BTreeSet::new();
     collect_schema_paths(&schema, &schema, "", &mut schema_paths);
     schema_paths.retain(|field| !FORMAT_FIELDS.contains(&field.as_str()));
-    // An import note is a finding, so it is removed as a whole and never edited.
+    // An import note is a finding, so it is only marked as resolved.
     schema_paths.retain(|field| !field.starts_with("importNotes[]."));
     // The Pacemaker configuration changes through the hosts, VMs and rules that it refines.
     schema_paths.retain(|field| !field.starts_with("pacemaker."));
-    schema_paths.insert("importNotes".to_owned());
+    schema_paths.insert("importNotes[].result".to_owned());
     // Detect a schema that could not be parsed or traversed.
     assert!(schema_paths.len() > 80, "only {} fields found", schema_paths.len());
     let mut edited = BTreeSet::new();

@@ -129,7 +129,7 @@ mod tests {
     use crate::state::{Action, Edit, FleetAction, FleetState, ViewState};
 
     impl Model {
-        fn apply(&mut self, action: Action) {
+        pub(in crate::state::model) fn apply(&mut self, action: Action) {
             *self = Rc::unwrap_or_clone(Rc::new(self.clone()).reduce(action));
         }
     }

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use headroom::base::words::counted;
 use headroom::model::Plan;
+use headroom_model::update::Match;
 
 use super::Model;
 use crate::requests::update::ClusterUpdate;
@@ -32,10 +33,8 @@ impl Model {
 
     pub(super) fn offer_update(&mut self, update: Option<Rc<PendingUpdate>>) {
         match update.as_deref() {
-            Some(pending @ PendingUpdate { input: UpdateInput::Plan(_), clusters, .. })
-                if clusters
-                    .iter()
-                    .all(|cluster| cluster.completes_plan && *cluster.id == *self.document.id) =>
+            Some(pending @ PendingUpdate { input: UpdateInput::Plan(_), updates, .. })
+                if updates.clusters.iter().all(|cluster| self.is_completed_by(cluster)) =>
             {
                 return self.apply_update(pending);
             }
@@ -45,36 +44,53 @@ impl Model {
         self.update = update;
     }
 
+    /// Whether an update only supplies the hosts or the VMs that the open plan lacks.
+    fn is_completed_by(&self, cluster: &ClusterUpdate) -> bool {
+        *cluster.id == *self.document.id && cluster.evidence.is_some_and(Match::completes_plan)
+    }
+
     pub(super) fn apply_update(&mut self, pending: &PendingUpdate) {
         self.update = None;
+        let clusters = &pending.updates.clusters;
         let is_outdated = |cluster: &ClusterUpdate| {
-            self.find_plan(&cluster.id).is_some_and(|plan| *plan != cluster.before.0)
+            cluster.ids().filter_map(|id| self.find_plan(id)).any(|plan| *plan != cluster.before.0)
         };
-        if pending.clusters.iter().any(is_outdated) {
+        if clusters.iter().any(is_outdated) {
             return self.notify(Notice::failure(
                 "The plan has changed in the meantime. Open the file or the link again.",
             ));
         }
-        for cluster in &pending.clusters {
-            let id = Id::from(cluster.id.as_str());
-            if !self.switch_to(&id) {
-                self.show(Document::from_storage(id, cluster.before.0.clone()));
-            }
-            self.edit(&Edit::Replace(Rc::new(cluster.result.plan.clone())));
-            if let Some(warnings) = &cluster.warnings {
-                self.document.history.set_import_warnings(Some(Rc::new(warnings.clone())));
+        let fleet = self.clusters.as_ref().filter(|_| pending.has_merger());
+        let merged_fleet = fleet.map(|fleet| pending.merged_fleet(fleet));
+        // The cluster that the input describes comes last, so that it stays open.
+        let (described, others): (Vec<_>, Vec<_>) =
+            clusters.iter().partition(|cluster| cluster.member.is_some());
+        for cluster in others.into_iter().chain(described) {
+            for id in
+                cluster.ids().filter(|id| merged_fleet.is_none() || split_cluster_id(id).is_none())
+            {
+                self.replace_plan(id.as_str().into(), cluster);
             }
         }
         self.epoch += 1;
+        if let Some(fleet) = merged_fleet {
+            self.set_fleet(fleet);
+        }
         if let Some(added) = pending.new_clusters() {
             self.reduce_fleet(FleetAction::Add(added));
+            // Later edits belong in the fleet's version of a single plan.
+            if split_cluster_id(&self.document.id).is_none() {
+                self.close();
+            }
         }
-        let (view, notice) = match (&pending.input, &self.clusters) {
-            (UpdateInput::Fleet(_), Some(_)) => (
+        let shows_fleet = matches!(pending.input, UpdateInput::Fleet(_))
+            || clusters.iter().any(|cluster| cluster.member.is_none());
+        let (view, notice) = match &self.clusters {
+            Some(_) if shows_fleet => (
                 "clusters",
                 Notice::note(format!(
                     "Updated {}.",
-                    counted(pending.clusters.len() as u64, "cluster", "clusters")
+                    counted(clusters.len() as u64, "cluster", "clusters")
                 )),
             ),
             _ => (
@@ -86,4 +102,17 @@ impl Model {
         self.navigate(ViewState::default().with_view(view));
         self.notify(notice);
     }
+
+    fn replace_plan(&mut self, id: Id, cluster: &ClusterUpdate) {
+        if !self.switch_to(&id) {
+            self.show(Document::from_storage(id, cluster.before.0.clone()));
+        }
+        self.edit(&Edit::Replace(Rc::new(cluster.result.plan.clone())));
+        if let Some(warnings) = &cluster.warnings {
+            self.document.history.set_import_warnings(Some(Rc::new(warnings.clone())));
+        }
+    }
 }
+
+#[cfg(test)]
+mod tests;

@@ -4,7 +4,9 @@ mod cards;
 
 use std::rc::Rc;
 
+use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, list};
+use headroom::format::report::fleet::UpdateLine;
 use headroom::model::Plan;
 use yew::prelude::*;
 
@@ -12,11 +14,12 @@ use super::Page;
 use crate::browser::dom::pick_files;
 use crate::browser::storage::{now, with_library};
 use crate::browser::worker;
-use crate::dialogs::import::matching::{UpdateSearch, single_cluster};
-use crate::kit::{Icon, empty_state, sends};
+use crate::dialogs::import::matching::{UpdateSearch, separate_cluster, single_cluster};
+use crate::kit::{Icon, empty_state, sends, use_request};
 use crate::requests::plan_io::ToDocument;
-use crate::requests::update::ClusterUpdate;
+use crate::requests::update::{ClusterUpdate, DescribeUpdates};
 use crate::shared::Shared;
+use crate::state::place::split_cluster_id;
 use crate::state::update::{PendingUpdate, UpdateInput};
 use crate::state::{Action, FleetAction, Model, ViewState};
 use cards::UpdateCards;
@@ -112,8 +115,8 @@ pub fn pending(page: Page<'_>) -> Html {
     let Some(pending) = &page.model.update else {
         return html! { <><h1>{ "Update" }</h1>{ choose_input() }</> };
     };
-    let (subject, evidence) = match pending.clusters.as_slice() {
-        [only] => (name(only), evidence(only)),
+    let (subject, evidence) = match pending.updates.clusters.as_slice() {
+        [only] if only.member.is_some() => (name(only), evidence(only)),
         several => (
             counted(several.len() as u64, "cluster", "clusters"),
             "Select a cluster to see its changes.".to_owned(),
@@ -144,12 +147,11 @@ fn name(cluster: &ClusterUpdate) -> String {
 }
 
 fn evidence(cluster: &ClusterUpdate) -> String {
-    let question = if cluster.evidence.is_certain() || cluster.completes_plan {
-        ""
-    } else {
-        "Is this the same cluster? "
-    };
-    format!("{question}{}", cluster.evidence.sentence())
+    let question = if cluster.is_doubtful() { "Is this the same cluster? " } else { "" };
+    cluster
+        .evidence
+        .map(|evidence| format!("{question}{}", evidence.sentence()))
+        .unwrap_or_default()
 }
 
 fn buttons(page: Page<'_>, pending: &Rc<PendingUpdate>, subject: &str) -> Html {
@@ -162,7 +164,7 @@ fn buttons(page: Page<'_>, pending: &Rc<PendingUpdate>, subject: &str) -> Html {
         }
         UpdateInput::SharedPlan => ("Save as a separate cluster", Action::KeepCopy),
     };
-    let is_certain = pending.clusters.iter().all(|cluster| cluster.evidence.is_certain());
+    let is_certain = !pending.updates.clusters.iter().any(ClusterUpdate::is_doubtful);
     html! {
         <>
             <div class="inline no-print">
@@ -187,21 +189,29 @@ fn open_separately(open: Action, dispatch: &Callback<Action>) -> Callback<MouseE
 fn apply(page: Page<'_>, pending: &Rc<PendingUpdate>) -> Callback<MouseEvent> {
     let (pending, model) = (pending.clone(), page.model.clone());
     page.dispatch.reform(move |_| {
-        for cluster in
-            pending.clusters.iter().filter(|cluster| *cluster.before != cluster.result.plan)
-        {
-            let id = cluster.id.clone();
-            if model.find_plan(&id).is_none() {
-                with_library(|library| library.open_plan(&id.as_str().into()));
+        for cluster in &pending.updates.clusters {
+            // After a merger, the whole earlier fleet stays saved.
+            let is_replaced =
+                |id: &&String| !pending.has_merger() || split_cluster_id(id).is_none();
+            for id in
+                cluster.ids().filter(is_replaced).filter(|_| *cluster.before != cluster.result.plan)
+            {
+                save_version(id.clone(), &cluster.before, &model);
             }
-            worker::send(ToDocument::Compact, Some(&cluster.before.0), move |text| {
-                if let Some(text) = text {
-                    with_library(|library| library.save_replaced(&id, &text, now()));
-                }
-            });
         }
         Action::ApplyUpdate(pending.clone())
     })
+}
+
+fn save_version(id: String, plan: &Shared<Plan>, model: &Model) {
+    if model.find_plan(&id).is_none() {
+        with_library(|library| library.open_plan(&id.as_str().into()));
+    }
+    worker::send(ToDocument::Compact, Some(&plan.0), move |text| {
+        if let Some(text) = text {
+            with_library(|library| library.save_replaced(&id, &text, now()));
+        }
+    });
 }
 
 #[derive(Properties, PartialEq)]
@@ -214,24 +224,35 @@ struct PendingClustersProps {
 /// The cards of one cluster, after a list to choose it from if there are several.
 #[component]
 fn PendingClusters(props: &PendingClustersProps) -> Html {
-    let (selected, clusters) = (use_state(|| 0), &props.pending.clusters);
-    let Some(shown) = clusters.get(*selected).or(clusters.first()) else {
-        return Html::default();
-    };
-    let row = |(position, cluster): (usize, &ClusterUpdate)| {
-        let (selected, pending) = (selected.setter(), props.pending.clone());
-        let add_instead = props.dispatch.reform(move |_| {
-            let mut remaining = PendingUpdate::clone(&pending);
-            remaining.clusters.remove(position);
-            Action::OfferUpdate(Some(Rc::new(remaining)))
-        });
+    let (selected, clusters) = (use_state(|| None::<String>), &props.pending.updates.clusters);
+    let has_list = clusters.len() > 1 || props.pending.has_merger();
+    let request =
+        use_request(DescribeUpdates(if has_list { clusters.clone() } else { Vec::new() }));
+    let lines = request.value.as_deref().filter(|_| !request.is_stale);
+    let mut rows = Vec::new();
+    for (position, cluster) in clusters.iter().enumerate() {
+        rows.push((cluster, lines.and_then(|lines| lines.get(position))));
+    }
+    sort_by_key(&mut rows, |(cluster, line)| {
+        (cluster.result.changes.is_empty(), *line, !cluster.result.has_removals())
+    });
+    let remaining =
+        || rows.iter().map(|(cluster, _)| *cluster).filter(|cluster| cluster.merged_into.is_none());
+    let shown =
+        remaining().find(|cluster| Some(&cluster.id) == selected.as_ref()).or(remaining().next());
+    let row = |(cluster, line): &(&ClusterUpdate, Option<&UpdateLine>)| {
+        let (selected, id) = (selected.setter(), cluster.id.clone());
+        let is_shown = shown.is_some_and(|shown| shown.id == id);
+        let changes = line.map_or_else(|| cluster.result.sentences(), |line| line.text.clone());
         html! {
-            <li>
-                <button type="button" aria-pressed={(cluster.id == shown.id).to_string()} onclick={move |_| selected.set(position)}>{ name(cluster) }</button>
+            <li key={cluster.id.clone()}>
+                <button type="button" aria-pressed={is_shown.to_string()} disabled={cluster.merged_into.is_some()}
+                    onclick={move |_| selected.set(Some(id.clone()))}>{ name(cluster) }</button>
                 <span>
-                    { format!("{}. {} ", cluster.result.summary(), evidence(cluster)) }
-                    if !cluster.evidence.is_certain() {
-                        <button type="button" class="plain" onclick={add_instead}>{ "Add as a separate cluster" }</button>
+                    { changes }
+                    if let Some(member) = cluster.member.filter(|_| cluster.is_doubtful()) {
+                        { format!(" {} ", evidence(cluster)) }
+                        <button type="button" class="plain" onclick={add_separately(props, member)}>{ "Add as a separate cluster" }</button>
                     }
                 </span>
             </li>
@@ -239,10 +260,33 @@ fn PendingClusters(props: &PendingClustersProps) -> Html {
     };
     html! {
         <>
-            if clusters.len() > 1 {
-                <div class="card"><ul class="row-list update-clusters">{ for clusters.iter().enumerate().map(row) }</ul></div>
+            if has_list {
+                <div class="card"><ul class="row-list update-clusters">{ for rows.iter().map(row) }</ul></div>
             }
-            <UpdateCards before={shown.before.clone()} after={Shared::new(shown.result.plan.clone())} update={shown.result.clone()} buttons={props.buttons.clone()} />
+            if let Some(shown) = shown {
+                <UpdateCards before={shown.before.clone()} after={Shared::new(shown.result.plan.clone())} update={shown.result.clone()} buttons={props.buttons.clone()} />
+            } else {
+                { props.buttons.clone() }
+            }
         </>
     }
+}
+
+/// Repeats the search without one pairing. If no update remains, the input opens on its own.
+fn add_separately(props: &PendingClustersProps, member: usize) -> Callback<MouseEvent> {
+    let (pending, dispatch) = (props.pending.clone(), props.dispatch.clone());
+    Callback::from(move |_| {
+        let dispatch = dispatch.clone();
+        let open = match pending.input.clone() {
+            UpdateInput::Fleet(fleet) => Action::Fleet(FleetAction::Add(*fleet)),
+            UpdateInput::Plan(result) => result.into_action(&pending.source_name),
+            UpdateInput::SharedPlan => Action::KeepCopy,
+        };
+        separate_cluster(&pending, member, move |offer| {
+            if offer.is_none() {
+                dispatch.emit(Action::OfferUpdate(None));
+            }
+            dispatch.emit(offer.unwrap_or(open));
+        });
+    })
 }

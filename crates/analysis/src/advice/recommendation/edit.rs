@@ -61,8 +61,22 @@ fn check_count(count: u32, present: u64, limit: u64, kind: &str) -> Result<(), P
     Err(invalid(format!("{count} {kind} cannot be added."), &action))
 }
 
+/// Refuses too many new VMs before any is named, which takes long for thousands of changes.
+fn check_added_vms(plan: &Plan, changes: &[Change]) -> Result<(), Problem> {
+    let (mut present, mut added) = (plan.vm_count(), 0_u32);
+    for change in changes {
+        match change {
+            Change::AddVms { count, .. } => added = added.saturating_add(*count),
+            Change::RemoveVm { .. } => present = present.saturating_sub(1),
+            _ => {}
+        }
+    }
+    if added == 0 { Ok(()) } else { check_count(added, present, MAX_VMS, "VMs") }
+}
+
 impl EditedPlan {
     pub(crate) fn new(plan: Plan, changes: &[Change]) -> Result<EditedPlan, Problem> {
+        check_added_vms(&plan, changes)?;
         let mut edited = EditedPlan {
             plan,
             new_vms: Vec::new(),

@@ -10,7 +10,13 @@ use crate::settings::EffectivePolicy;
 
 pub(super) fn check(answers: &Answers) -> Check {
     if answers.findings.has_warning(code::NO_FAULT_DOMAINS) && answers.target() > 0 {
-        let finding = "The target counts fault domains or sites, but no host has one.";
+        let units = &answers.cluster.failure_units;
+        let unlocated = units.iter().filter(|unit| unit.name.is_none()).count();
+        let hosts = match unlocated {
+            _ if unlocated == units.len() => "no host has one".to_owned(),
+            count => counted(count as u64, "host has none", "hosts have none"),
+        };
+        let finding = format!("The target counts fault domains or sites, but {hosts}.");
         return Check::new(CheckKind::Inventory, CheckState::Unconfirmed, finding)
             .and("Enter the location of each host, or count host failures.")
             .blocking();
@@ -20,13 +26,16 @@ pub(super) fn check(answers: &Answers) -> Check {
     let vms = vms(answers.cluster.vms.len() as u64);
     let notes = &answers.findings.notes;
     let mut check = if was_read(notes, CheckKind::Inventory) {
-        let mut inventory_notes = notes.iter().filter(|note| note.check == CheckKind::Inventory);
-        let skipped = if inventory_notes.any(ImportNote::is_about_stopped_vms) {
-            "no running VM"
+        let inventory_notes = || notes.iter().filter(|note| note.check == CheckKind::Inventory);
+        let is_resolved = |note: &ImportNote| note.code.is_some() && !note.is_platform_guess();
+        let import = if inventory_notes().any(ImportNote::is_about_stopped_vms) {
+            "The import skipped no running VM."
+        } else if inventory_notes().any(is_resolved) {
+            "The findings of the import are marked as resolved."
         } else {
-            "nothing"
+            "The import skipped nothing."
         };
-        let finding = format!("The import skipped {skipped}. The plan has {hosts} and {vms}.");
+        let finding = format!("{import} The plan has {hosts} and {vms}.");
         Check::new(CheckKind::Inventory, CheckState::Pass, finding)
     } else {
         let finding = format!("The plan is assumed to be complete, with {hosts} and {vms}.");

@@ -22,6 +22,7 @@ use crate::settings::host::host_reserve;
 use crate::units::Memory;
 use crate::values::names::UniqueNames;
 use headroom_document::{code, limits};
+use headroom_model::update::Guess;
 
 /// The template of a note about several hosts, VMs or rules. Notes are sorted by these fields.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -118,6 +119,8 @@ pub(crate) struct CollectedCluster {
     pub(crate) has_only_threads: bool,
     /// Whether VMs see a common CPU generation, if the input specifies it.
     pub(crate) hides_processor: Option<bool>,
+    /// The values that the inventory suggests, but does not contain.
+    pub(crate) guesses: Vec<Guess>,
     host_indices: BTreeMap<String, usize>,
     vm_indices: BTreeMap<String, usize>,
     rule_names: BTreeSet<String>,
@@ -141,6 +144,7 @@ impl CollectedCluster {
             is_version_known: true,
             has_only_threads: false,
             hides_processor: None,
+            guesses: Vec::new(),
             host_indices: BTreeMap::new(),
             vm_indices: BTreeMap::new(),
             rule_names: BTreeSet::new(),

@@ -20,6 +20,7 @@ use crate::facts::FreeSpace;
 use crate::model::{AccessKind, CheckKind, HostState, NoteResult, Protection, StorageKind};
 use crate::settings::host::host_reserve;
 use crate::units::{DiskSpace, Memory};
+use headroom_model::update::Guess;
 
 #[derive(Default)]
 struct Storage<'a> {
@@ -148,7 +149,14 @@ fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) 
         if nodes.contains(&host.name) {
             let cache = Memory::from_mib(host.memory.kib() / 1024 / 10).min(Memory::from_gib(16));
             let (name, reserve) = (host.name.clone(), host_reserve(&cluster.plan, host).value);
-            cluster.raise_reserve(index, reserve.plus(cache));
+            let amount = reserve.plus(cache);
+            if amount < host.memory {
+                cluster.guesses.push(Guess::Reserve {
+                    host: name.clone(),
+                    amount,
+                    read: Memory::ZERO,
+                });
+            }
             cluster.flag(ASSUMED_CACHE, &name);
         }
     }

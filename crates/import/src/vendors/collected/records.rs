@@ -104,6 +104,8 @@ impl Inventory {
         if let Some(free) = cluster.free_space {
             self.add_fact(origin.clone(), move |plan| free.apply(plan));
         }
+        let guesses = cluster.guesses.clone();
+        self.add_guesses(origin.clone(), move |_| guesses.clone());
         for note in &cluster.plan.import_notes {
             self.note(origin.clone(), note.clone());
         }

@@ -9,11 +9,11 @@ use crate::formats::rvtools::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
 use crate::model::AccessKind;
-use crate::settings::EffectiveNetwork;
 use crate::units::BitRate;
 use crate::values;
 use crate::vendors::rows;
 use headroom_document::code;
+use headroom_model::update::Guess;
 
 const ON_ONE_HOST: Issue = Issue {
     code: code::RULE_NOT_TAKEN,
@@ -82,8 +82,8 @@ pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable
     });
 }
 
-/// Limits the migration link to each host's fastest connected NIC. The export does not show which one vMotion uses.
-pub(super) fn limit_link_speed(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+/// Guesses the migration link from each host's fastest connected NIC. The export does not show which one vMotion uses.
+pub(super) fn guess_link_speed(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     // The speed in Mbit/s, by host name and then by vCenter.
     let mut fastest_nics: BTreeMap<String, BTreeMap<&str, u32>> = BTreeMap::new();
     for entry in rows(tables, NICS) {
@@ -98,10 +98,6 @@ pub(super) fn limit_link_speed(inventory: &mut Inventory, tables: &[MappedTable<
         (megabits > 0).then(|| (row.origin(), BitRate::from_megabits(megabits.into())))
     });
     for (origin, limit) in limits.collect::<Vec<_>>() {
-        inventory.add_fact(origin, move |plan| {
-            if limit <= EffectiveNetwork::from_plan(plan).link_speed.value {
-                plan.network.link_speed = Some(limit);
-            }
-        });
+        inventory.add_guesses(origin, move |_| vec![Guess::LinkSpeed(limit)]);
     }
 }

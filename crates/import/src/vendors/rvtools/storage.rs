@@ -14,6 +14,7 @@ use crate::units::DiskSpace;
 use crate::values::{self, states};
 use crate::vendors::rows;
 use headroom_document::code;
+use headroom_model::update::Guess;
 
 const MOUNTED_ON_ONE_HOST: Issue = Issue {
     code: code::LOCAL_STORAGE,
@@ -176,9 +177,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         }
     });
     for origin in vsan_clusters {
-        inventory.add_fact(origin.clone(), |plan| {
-            plan.storage.kind.get_or_insert(StorageKind::VsanOriginal);
-        });
+        inventory.add_guesses(origin.clone(), |_| vec![Guess::Storage(StorageKind::VsanOriginal)]);
         let problem = Problem::warning(
             code::LOST_MEANING,
             Place::Field("storage.kind"),

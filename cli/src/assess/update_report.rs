@@ -1,0 +1,92 @@
+//! Describes what an update has done to each cluster.
+
+use headroom::Plan;
+use headroom::base::code;
+use headroom::format::report::fleet::UpdateLine;
+use headroom::format::text::Outline;
+use headroom_model::update::Update;
+use rayon::prelude::*;
+
+use super::clusters::Input;
+use crate::answer::{Answer, Message, Output};
+use crate::overrides::Overrides;
+
+/// One line for each cluster that an update has changed.
+pub struct UpdateReport {
+    lines: Vec<String>,
+    /// The warnings that the lines replace.
+    warnings: Vec<String>,
+}
+
+/// A cluster before and after an update.
+struct Versions<'a> {
+    name: String,
+    before: Option<&'a Plan>,
+    after: Option<&'a Plan>,
+    update: Option<&'a Update>,
+}
+
+impl UpdateReport {
+    /// Describes the update in an input. Status changes and removals come first.
+    pub fn new(input: &Input, overrides: &Overrides) -> UpdateReport {
+        let history = &input.history;
+        let (mut clusters, mut warnings) = (Vec::new(), Vec::new());
+        for ((name, opened), origin) in input.selection.entries().into_iter().zip(&history.origins)
+        {
+            let Some(opened) = opened else { continue };
+            let update = origin.update.as_ref();
+            let is_new = origin.stored.is_none() && !history.stored.clusters.is_empty();
+            if is_new || update.is_some_and(|update| !update.changes.is_empty()) {
+                let before = origin.stored.and_then(|position| history.stored_plan(position));
+                clusters.push(Versions { name, before, after: Some(&opened.plan), update });
+            }
+            if origin.stated.is_some() && update.is_some() {
+                let own = opened.problems.iter().rfind(|problem| problem.code.0 == code::UPDATED);
+                warnings.extend(own.map(ToString::to_string));
+            }
+        }
+        for merged in &history.merged {
+            let name = history.stored.clusters[merged.stored].name.clone();
+            let before = history.stored_plan(merged.stored);
+            clusters.push(Versions { name, before, after: None, update: Some(&merged.update) });
+        }
+        let mut lines: Vec<_> =
+            clusters.into_par_iter().map(|cluster| cluster.line(overrides)).collect();
+        lines.sort();
+        let mut lines: Vec<_> =
+            lines.iter().map(|(line, name)| format!("Updated {name}: {}", line.text)).collect();
+        if lines.is_empty() && !warnings.is_empty() {
+            lines.push("The update changed nothing.".to_owned());
+        }
+        UpdateReport { lines, warnings }
+    }
+
+    /// Puts the lines above a text. For other formats, they go to standard error.
+    pub fn add_to(self, answer: &mut Answer) {
+        answer.messages.retain(|message| !self.warnings.contains(&message.text));
+        match &mut answer.output {
+            _ if self.lines.is_empty() => {}
+            Output::Text(outline) => {
+                let rest = std::mem::replace(outline, Outline::new(true));
+                outline.paragraphs(0, self.lines);
+                outline.append(rest);
+            }
+            _ => {
+                let messages = self.lines.into_iter().map(|line| Message::result("note:", line));
+                answer.messages.splice(0..0, messages);
+            }
+        }
+    }
+}
+
+impl Versions<'_> {
+    fn line(self, overrides: &Overrides) -> (UpdateLine, String) {
+        let line = match (self.before, self.update) {
+            (Some(before), Some(update)) => {
+                UpdateLine::new(&overrides.applied_to(before), self.after, update)
+            }
+            _ => UpdateLine::added(self.update),
+        };
+        (line, self.name)
+    }
+}

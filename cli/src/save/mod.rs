@@ -1,0 +1,65 @@
+//! Saves the files that a command has made.
+//!
+//! Invariant: a command that ends with the error status has changed no file.
+
+pub mod plans;
+mod protect;
+mod write;
+
+pub use write::is_same_file;
+
+use crate::answer::{Answer, ERROR_STATUS, Message};
+use crate::output_files::Request;
+use crate::terminal;
+use write::Staged;
+
+/// The help text of `--force`.
+pub const FORCE_HELP: &str =
+    "Save even if that replaces an inventory, another cluster's plan, or settings";
+
+/// Prints an answer, and saves its files if all else has succeeded. Returns the exit status.
+pub fn print_and_save(mut answer: Answer) -> u8 {
+    let request = std::mem::take(&mut answer.save);
+    if answer.status == ERROR_STATUS {
+        if !request.files.is_empty() {
+            answer.messages.push(Message::error("Nothing was saved, because of the errors above."));
+        }
+        return terminal::print(answer);
+    }
+    let staged = match stage(&request) {
+        Ok(staged) => staged,
+        Err(error) => {
+            return terminal::print(Answer::refused([answer.messages, vec![error]].concat()));
+        }
+    };
+    let status = terminal::print(answer);
+    if status == ERROR_STATUS {
+        return status;
+    }
+    for (file, confirmation) in staged {
+        if let Err(error) = file.commit() {
+            return terminal::print(Answer::refused(vec![error]));
+        }
+        terminal::print_message(confirmation);
+    }
+    status
+}
+
+/// Checks every file, and writes it beside its target. Streams are written at once.
+fn stage(request: &Request) -> Result<Vec<(Staged, Message)>, Message> {
+    let (streams, files): (Vec<_>, Vec<_>) =
+        request.files.iter().partition(|(path, _)| write::is_stream(path));
+    let mut staged = Vec::new();
+    for (path, content) in files {
+        let file = write::stage(path, content.text())?;
+        if !request.is_forced {
+            protect::check(path, content, &request.inputs)?;
+        }
+        let text = format!("Wrote {} to “{}”.", content.description(), path.display());
+        staged.push((file, Message::result("saved:", text)));
+    }
+    for (path, content) in streams {
+        write::write_stream(path, content.text())?;
+    }
+    Ok(staged)
+}

@@ -1,0 +1,142 @@
+//! Decides whether saving would destroy something that the user cannot make again.
+
+use std::path::{Path, PathBuf};
+
+use headroom::Plan;
+use headroom::base::problem::Problem;
+use headroom::base::words::list;
+use headroom::format::import::{self, DecodedInput, Options, decode_files, decode_text};
+use headroom::format::{code, document};
+use headroom_document::plans::{self, FleetFile, Kind};
+use headroom_model::update::{find_matches, lost_settings};
+
+use super::write::is_same_file;
+use crate::answer::Message;
+use crate::input;
+use crate::output_files::{Content, SavedPlans};
+
+/// The content of an existing file.
+enum Existing {
+    /// A plan file, a link or a fleet file, with the inputs of its client report.
+    Plans(Vec<Plan>, Vec<(String, String)>),
+    /// Other data that Headroom recognizes, described by a noun phrase.
+    Data(&'static str),
+    /// Anything else.
+    Unknown,
+}
+
+/// Fails if replacing the file at `path` with `content` would lose data.
+pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Result<(), Message> {
+    let Some(bytes) = path.is_file().then(|| input::read_bytes(path).ok()) else { return Ok(()) };
+    let is_input = inputs.iter().any(|input| is_same_file(input, path));
+    let loss = match bytes {
+        Some(bytes) if bytes == content.text().as_bytes() => None,
+        Some(bytes) => loss(bytes, content, is_input),
+        None => Some("cannot be read".to_owned()),
+    };
+    let Some(loss) = loss else { return Ok(()) };
+    let action = match content {
+        Content::Plans(_) if !is_input && loss.contains(LOST_SETTINGS) => {
+            "To update it, name it as an input too. To replace it, add --force."
+        }
+        _ => "Choose another file, or add --force to replace it.",
+    };
+    Err(Message::error(format!("Nothing was saved, because “{}” {loss}. {action}", path.display())))
+}
+
+const LOST_SETTINGS: &str = "has settings that the result lacks";
+
+/// The predicate of a sentence about the file that says what would be lost.
+fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<String> {
+    if let Content::Script(script) = content
+        && !is_input
+        && script.lines().next().is_some_and(|first| bytes.starts_with(first.as_bytes()))
+    {
+        return None;
+    }
+    match (classify(bytes), content) {
+        (Existing::Plans(plans, report), Content::Plans(saved)) => {
+            let loses_report = !report.is_empty() && !saved.reports.contains(&report);
+            lost_plans(&plans, saved)
+                .or_else(|| loses_report.then(|| format!("{LOST_SETTINGS}: a client report")))
+        }
+        _ if is_input => Some("is an input".to_owned()),
+        (Existing::Plans(..), Content::Script(_)) => Some("is a plan".to_owned()),
+        (Existing::Data(noun), _) => Some(format!("is {noun}")),
+        (Existing::Unknown, _) => None,
+    }
+}
+
+/// Describes the first of the `old` plans that `saved` does not continue.
+fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<String> {
+    let mut unclaimed: Vec<_> = saved.plans.iter().map(|(plan, stated)| (plan, stated)).collect();
+    let mut replaced = Vec::new();
+    for plan in old.iter().filter(|plan| !saved.predecessors.contains(plan)) {
+        match unclaimed.iter().position(|(new, _)| *new == plan) {
+            Some(position) => drop(unclaimed.remove(position)),
+            None => replaced.push(plan),
+        }
+    }
+    let matches = find_matches(&replaced, &unclaimed, false);
+    for (position, plan) in replaced.iter().enumerate() {
+        let successor = matches.iter().position(|found| {
+            found.is_some_and(|(matched, evidence)| matched == position && evidence.is_certain())
+        });
+        let Some((new, stated)) = successor.map(|input| unclaimed[input]) else {
+            let name =
+                if plan.has_own_name() { format!(" ({})", plan.name) } else { String::new() };
+            return Some(format!("has the plan of another cluster{name}"));
+        };
+        let lost = lost_settings(plan, new, stated);
+        let lost = lost.iter().map(|kept| format!("{} ({})", kept.names, kept.settings.join(", ")));
+        let lost = list(lost, 3);
+        if !lost.is_empty() {
+            return Some(format!("{LOST_SETTINGS}: {lost}"));
+        }
+    }
+    None
+}
+
+fn classify(bytes: Vec<u8>) -> Existing {
+    const UNREADABLE_PLAN: Existing = Existing::Data("a plan that this release cannot read");
+    let text = decode_text(&bytes).map(|decoded| decoded.text).unwrap_or_default();
+    if let Some(fleet) = FleetFile::parse(&text) {
+        let plans: Result<_, _> = fleet.plans.iter().map(|text| document::decode(text)).collect();
+        return plans.map_or(UNREADABLE_PLAN, |plans| Existing::Plans(plans, fleet.report));
+    }
+    if let Some((Kind::Stored, _)) = plans::decode(&text) {
+        return Existing::Data("a backup of the web app");
+    }
+    let Ok(content) = input::unpack(bytes) else {
+        return Existing::Data("a workbook or an archive");
+    };
+    match decode_files(vec![import::File { name: String::new(), content }]) {
+        Ok(DecodedInput::Plan(opened)) if opened.kind != import::Kind::Ganeti => {
+            Existing::Plans(vec![opened.plan], Vec::new())
+        }
+        Ok(DecodedInput::Sources(sources)) if !sources.stored().clusters.is_empty() => {
+            let stored = sources.stored().clone();
+            let plans = stored.clusters.into_iter().filter_map(|cluster| cluster.plan.ok());
+            Existing::Plans(plans.collect(), stored.report)
+        }
+        Ok(decoded) => match headroom_import::open_each_decoded(decoded, &Options::default()) {
+            Err(problem) if is_unrecognized(&problem) && !is_table(&text) => Existing::Unknown,
+            _ => Existing::Data("an inventory"),
+        },
+        Err(_) if text.contains("\"headroom-plan\"") || text.contains("\"headroom-fleet\"") => {
+            UNREADABLE_PLAN
+        }
+        Err(problem) if is_unrecognized(&problem) && !is_table(&text) => Existing::Unknown,
+        Err(_) => Existing::Data("a plan or an inventory that cannot be opened"),
+    }
+}
+
+fn is_unrecognized(problem: &Problem) -> bool {
+    [code::EMPTY, code::UNKNOWN_KIND, code::FOREIGN_JSON].contains(&problem.code.0)
+}
+
+/// Whether a text has rows and columns. It may be an inventory whose columns need a mapping.
+fn is_table(text: &str) -> bool {
+    let mut rows = text.lines().take(2).filter(|line| line.contains([',', ';', '\t']));
+    !text.starts_with(['{', '[']) && rows.nth(1).is_some()
+}

@@ -1,0 +1,132 @@
+//! Writes files atomically, so that a failed write leaves the old content intact.
+
+use std::fs::{self, File, Metadata};
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
+
+use tempfile::NamedTempFile;
+
+use crate::answer::Message;
+
+/// The longest chain of symbolic links that is followed, as on Linux.
+const MAX_LINKS: usize = 40;
+
+/// The new content of a file. It is on disk, but has not replaced the old one.
+pub struct Staged {
+    temporary: NamedTempFile,
+    target: PathBuf,
+}
+
+impl Staged {
+    /// Replaces the old content.
+    pub fn commit(self) -> Result<(), Message> {
+        let result = self.temporary.persist(&self.target);
+        result.map(drop).map_err(|failure| write_error(&self.target, &failure.error))
+    }
+}
+
+/// Whether the path names a device, a pipe or a file descriptor, such as `/dev/stdout`.
+pub fn is_stream(path: &Path) -> bool {
+    descriptor(&follow_links(path)).is_some() || path.exists() && !path.is_file()
+}
+
+/// Whether two paths lead to the same file, which need not exist.
+pub fn is_same_file(first: &Path, second: &Path) -> bool {
+    let location = |path| {
+        let target = follow_links(path);
+        Some(directory(&target).canonicalize().ok()?.join(target.file_name()?))
+    };
+    first == second || location(first).is_some_and(|first| Some(first) == location(second))
+}
+
+/// Writes to a [stream](is_stream) at once.
+pub fn write_stream(path: &Path, text: &str) -> Result<(), Message> {
+    let bytes = text.as_bytes();
+    // The standard streams share their position with the rest of the output.
+    let result = match descriptor(&follow_links(path)) {
+        Some(1) => io::stdout().write_all(bytes),
+        Some(2) => io::stderr().write_all(bytes),
+        _ => File::options().append(true).open(path).and_then(|mut file| file.write_all(bytes)),
+    };
+    result.map_err(|error| write_error(path, &error))
+}
+
+/// Writes a temporary file in the directory of the target.
+pub fn stage(path: &Path, text: &str) -> Result<Staged, Message> {
+    try_stage(path, text.as_bytes()).map_err(|error| write_error(path, &error))
+}
+
+fn try_stage(path: &Path, bytes: &[u8]) -> io::Result<Staged> {
+    // Opening fails for a read-only file, which a rename would silently replace.
+    let old = match File::options().append(true).open(path) {
+        Ok(file) => Some(file.metadata()?),
+        Err(error) if error.kind() == ErrorKind::NotFound => None,
+        Err(error) => return Err(error),
+    };
+    let target = follow_links(path);
+    let mut temporary = tempfile::Builder::new()
+        .prefix(".headroom-")
+        .make_in(directory(&target), |path| create(path, old.as_ref()))?;
+    let file = temporary.as_file_mut();
+    file.write_all(bytes)?;
+    file.sync_all()?;
+    Ok(Staged { temporary, target })
+}
+
+fn write_error(path: &Path, error: &io::Error) -> Message {
+    let action = match error.kind() {
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => {
+            "Free some space, or choose another location."
+        }
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => {
+            "Check that both the file and its directory are writable."
+        }
+        _ => "Check the path.",
+    };
+    Message::error(format!("“{}” cannot be written: {error}. {action}", path.display()))
+}
+
+/// The end of a chain of symbolic links, which need not exist. It stops at a file descriptor.
+fn follow_links(path: &Path) -> PathBuf {
+    let mut path = path.to_owned();
+    for _ in 0..MAX_LINKS {
+        match fs::read_link(&path) {
+            Ok(target) if descriptor(&path).is_none() => path = directory(&path).join(target),
+            _ => break,
+        }
+    }
+    path
+}
+
+/// The file descriptor that a path such as `/dev/fd/1` refers to.
+fn descriptor(path: &Path) -> Option<u32> {
+    let number = path.file_name()?.to_str()?.parse().ok()?;
+    (directory(path).canonicalize().ok()? == fs::canonicalize("/dev/fd").ok()?).then_some(number)
+}
+
+fn directory(path: &Path) -> &Path {
+    let parent = path.parent().filter(|parent| *parent != Path::new(""));
+    parent.unwrap_or(Path::new("."))
+}
+
+/// Creates a file with the mode, group and owner of the old one.
+#[cfg(unix)]
+fn create(path: &Path, old: Option<&Metadata>) -> io::Result<File> {
+    use std::os::unix::fs::{MetadataExt, OpenOptionsExt, fchown};
+
+    let Some(old) = old else {
+        return File::create_new(path);
+    };
+    let file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
+    // Only root can change the owner, and some file systems have neither owners nor modes.
+    let _ = fchown(&file, None, Some(old.gid()));
+    let _ = fchown(&file, Some(old.uid()), None);
+    let _ = file.set_permissions(old.permissions());
+    Ok(file)
+}
+
+/// Creates a file, which inherits the permissions of its directory.
+#[cfg(not(unix))]
+fn create(path: &Path, _old: Option<&Metadata>) -> io::Result<File> {
+    File::create_new(path)
+}
