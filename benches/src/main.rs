@@ -15,7 +15,6 @@ mod scaling;
 mod table;
 mod verdict;
 
-use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
@@ -69,7 +68,7 @@ enum Command {
         disks: bool,
         /// The file for the measurements
         #[arg(long, value_name = "FILE")]
-        write: Option<PathBuf>,
+        write: Option<std::path::PathBuf>,
     },
 }
 

@@ -132,6 +132,7 @@ pub fn size(
 
 /// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the
 /// plan of its cluster. A doubtful update gives the warning E3441 instead, unless `confirmUpdate` is `true`.
+/// The index that `Array.map` passes as the options is ignored.
 ///
 /// # Errors
 ///
@@ -142,7 +143,7 @@ pub fn open_text(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean }")]
+    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean } | number")]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let options = values::import_options(options);
@@ -163,7 +164,7 @@ pub fn open_clusters(
         unchecked_param_type = "string | Uint8Array | (string | Uint8Array | PlanDocument)[]"
     )]
     text: &JsValue,
-    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean }")]
+    #[wasm_bindgen(unchecked_optional_param_type = "{ confirmUpdate?: boolean } | number")]
     options: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let options = values::import_options(options);

@@ -267,6 +267,15 @@ test('any value anywhere in a plan gives a report or a sentence, never a trap', 
   assert.ok(answered > 300, `only ${answered} plans could be read`);
 });
 
+test('a doubtful update is applied only if it is confirmed', () => {
+  const header = 'VM,Memory (GiB),vCPUs,Host\n';
+  const { plan } = core.openText(`Host,Memory (GiB),Cores\nash,64,8\nelm,64,8\n\n${header}mail,4,2,ash\nshop,4,2,elm\nwiki,4,2,elm\n`);
+  const input = [plan, `${header}mail,4,2,ash\n`];
+  const [kept] = [input].map(core.openText);
+  assert.deepEqual([kept.plan, kept.problems.some(({ code }) => code === 'E3441')], [plan, true]);
+  assert.equal(core.openText(input, { confirmUpdate: true }).plan.vms.length, 1);
+});
+
 test('text of any kind is opened', async () => {
   const plan = plain([9, 9], [[4, 0]]);
   const same = (opened, kind) => assert.deepEqual([opened.kind, opened.plan, opened.problems], [kind, plan, []]);

@@ -70,3 +70,28 @@ fn requirement_combines_with_json_and_failures_flags() {
     let output = run_assess(&["--failures", "2", "--require", "1", "-"], &text);
     assert_eq!(output.status, 0, "{}", output.stderr);
 }
+
+#[test]
+fn the_highest_requirement_met_agrees_with_the_exit_status() {
+    use headroom::model::{CheckKind, ImportNote, NoteResult};
+
+    let mut differences = 0;
+    for seed in 0..12 {
+        let mut plan = test_support::clusters::varied_plan(seed);
+        plan.import_notes.push(ImportNote::new(
+            CheckKind::Rules,
+            NoteResult::NotExported,
+            "Unknown.",
+        ));
+        let text = headroom::format::document::encode(&plan);
+        let report = crate::support::json(&run_assess(&["--json", "-"], &text));
+        let summary = &report["answers"]["summary"];
+        let highest = summary["highestRequirementMet"].as_i64().unwrap_or(-1);
+        differences += usize::from(highest > summary["failuresTolerated"].as_i64().unwrap_or(-1));
+        for failures in highest.max(0)..=highest + 1 {
+            let status = run_assess(&["--require", &failures.to_string(), "-"], &text).status;
+            assert_eq!(status, i32::from(failures > highest), "seed {seed}, {failures} failures");
+        }
+    }
+    assert!(differences > 0);
+}

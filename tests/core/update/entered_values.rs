@@ -112,3 +112,27 @@ fn a_running_vm_of_low_priority_keeps_others_of_its_rule_off_its_host() {
         assert!(summary.concerns().any(|check| check.key() == "restart"), "{platform}");
     }
 }
+
+#[test]
+fn a_recognized_column_that_is_not_used_is_reported() {
+    let text = format!("{HOSTS}\nVM,Memory GiB,Sockets,vCPUs\nmail,4,2,6\n");
+    let problems = detect_and_open_text(&text, None).unwrap().problems;
+    assert!(
+        problems.iter().any(|problem| problem.cause.ends_with("precedence: Sockets.")),
+        "{problems:?}"
+    );
+}
+
+#[test]
+fn another_sheet_supplies_the_power_states_that_vinfo_lacks() {
+    let mut tables = rvtools(10_000).to_vec();
+    tables[0] = "VM,CPUs,Memory,Cluster,VI SDK Server\nmail,2,4096,Prod,vc\nold,2,4096,Prod,vc\n"
+        .to_owned();
+    tables.push(
+        "VM,Powerstate,Template,Size MiB,Overhead,Consumed,Host,Cluster,VI SDK Server\n\
+         mail,poweredOn,False,4096,50,2000,esx2,Prod,vc\nold,poweredOff,False,4096,0,0,esx1,Prod,vc\n".to_owned(),
+    );
+    let plan = open_with(None, &tables);
+    assert_eq!(plan.vms[0].current_hosts, ["esx2"]);
+    assert_ne!(plan.vms[0].power, plan.vms[1].power);
+}
