@@ -63,6 +63,8 @@ pub struct SavedPlans {
     pub plans: Vec<(Plan, Stated)>,
     /// The stored plans of which this is the next version.
     pub predecessors: Vec<Plan>,
+    /// Whether the plans are sizing results. Their hosts differ from one run to the next.
+    pub is_design: bool,
     /// The inputs of the client report, as they were read and as they are saved.
     pub reports: Vec<Vec<(String, String)>>,
 }

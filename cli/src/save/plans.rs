@@ -11,7 +11,7 @@ use crate::assess::clusters::{Input, Selection};
 use crate::assess::history::History;
 use crate::output_files::SavedPlans;
 
-/// New clusters, which continue no stored plan.
+/// The clusters of a sizing result, which continue no stored plan.
 pub fn new_clusters(plans: &[&Plan]) -> SavedPlans {
     let text = match plans {
         [plan] => document::encode(plan),
@@ -21,14 +21,20 @@ pub fn new_clusters(plans: &[&Plan]) -> SavedPlans {
         ),
     };
     let plans = plans.iter().map(|plan| ((*plan).clone(), extent_of_plan())).collect();
-    SavedPlans { text, plans, predecessors: Vec::new(), reports: Vec::new() }
+    SavedPlans { text, plans, predecessors: Vec::new(), is_design: true, reports: Vec::new() }
 }
 
 /// The next version of the only selected cluster.
 pub fn changed(plan: &Plan, history: &History) -> SavedPlans {
     let plans = history.origins.iter().map(|origin| (plan.clone(), extent(origin))).collect();
     let predecessors = history.predecessors();
-    SavedPlans { text: document::encode(plan), plans, predecessors, reports: Vec::new() }
+    SavedPlans {
+        text: document::encode(plan),
+        plans,
+        predecessors,
+        is_design: false,
+        reports: Vec::new(),
+    }
 }
 
 /// The selected clusters. A whole fleet keeps its client report. If it has one cluster and no
@@ -96,7 +102,13 @@ impl FleetBuilder<'_> {
         if history.origins.iter().any(|origin| origin.stated.is_none()) {
             file.remarks.clone_from(&history.stored.remarks);
         }
-        SavedPlans { text: file.to_json(), plans, predecessors: history.predecessors(), reports }
+        SavedPlans {
+            text: file.to_json(),
+            plans,
+            predecessors: history.predecessors(),
+            is_design: false,
+            reports,
+        }
     }
 }
 

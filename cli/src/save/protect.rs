@@ -82,7 +82,9 @@ fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<String> {
         let successor = matches.iter().position(|found| {
             found.is_some_and(|(matched, evidence)| matched == position && evidence.is_certain())
         });
-        let Some((new, stated)) = successor.map(|input| unclaimed[input]) else {
+        let redesign =
+            || unclaimed.iter().position(|(new, _)| saved.is_design && new.name == plan.name);
+        let Some((new, stated)) = successor.or_else(redesign).map(|input| unclaimed[input]) else {
             let name =
                 if plan.has_own_name() { format!(" ({})", plan.name) } else { String::new() };
             return Some(format!("has the plan of another cluster{name}"));

@@ -73,6 +73,16 @@ fn a_command_can_replace_its_own_files_from_a_later_export() {
 }
 
 #[test]
+fn a_sizing_result_replaces_an_earlier_one_but_not_its_source() {
+    let (source, design) = (write_file("source.json", PLAN), write_file("design.json", ""));
+    for host in ["12GiB,4", "1TiB,64"] {
+        let output = run("size", &[&source, "--host", host, "--save", &design], "");
+        assert_eq!(output.status, 0, "{output:?}");
+    }
+    assert_eq!(run("size", &[&source, "--host", "1TiB,64", "--save", &source], "").status, 2);
+}
+
+#[test]
 fn a_refused_script_leaves_the_plan_unsaved_too() {
     let (plan, other) = (write_file("both.json", PLAN), write_file("both.csv", OTHER));
     let output =
