@@ -177,7 +177,11 @@ impl<'a> Engine<'a> {
         for (unit, host) in changes {
             let previous = self.layout.set_host(unit, host);
             let has_preferences = !self.layout.cluster.unit(unit).preferred.is_empty();
-            is_stale |= self.cib.is_some() || has_preferences;
+            is_stale |= has_preferences;
+            if self.cib.is_some() && !is_stale {
+                let is_added = previous.is_none() && host.is_some();
+                is_stale = !is_added || self.add_to_cibs(unit).is_none();
+            }
             for model in &mut self.models {
                 if let SchedulerModel::Proxmox(manager) = model {
                     manager.follow(&self.layout, unit, previous);
@@ -187,6 +191,22 @@ impl<'a> Engine<'a> {
         if is_stale {
             self.build_models();
         }
+    }
+
+    /// Adds a new unit to Pacemaker's configurations. Returns `None` if they must be rebuilt instead.
+    fn add_to_cibs(&mut self, unit: UnitIndex) -> Option<()> {
+        let layout = &self.layout;
+        let [vm] = layout.cluster.unit(unit).vms[..] else {
+            return None;
+        };
+        (layout.simulator.effective.scheduler == Scheduler::PacemakerDefault).then_some(())?;
+        self.cib.as_mut()?.add_vm(layout, 0, vm)?;
+        for (reordered, order) in self.reordered.iter_mut().zip(1..) {
+            if let Some(cib) = reordered.get_mut() {
+                cib.add_vm(layout, order, vm)?;
+            }
+        }
+        Some(())
     }
 
     fn build_models(&mut self) {

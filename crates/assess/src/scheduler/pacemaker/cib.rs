@@ -235,6 +235,48 @@ impl<'a> Cib<'a> {
         Some(())
     }
 
+    /// Adds a new VM without rules in place. Only the default strategy may use the result, because
+    /// the others take resources by their index. Returns `None` if the configuration must be
+    /// rebuilt instead.
+    pub(in crate::scheduler) fn add_vm(
+        &mut self,
+        layout: &Layout<'a>,
+        order: usize,
+        vm: VmIndex,
+    ) -> Option<()> {
+        let profile = Profile::from_plan(layout, vm);
+        let has_rules = profile.has_owners() || !layout.cluster.vms[vm].claim.exclusions.is_empty();
+        (self.imported.is_none() && layout.is_managed(vm) && !has_rules).then_some(())?;
+        let ranks = &layout.simulator.orders[order].ranks;
+        let position = self.top_level.partition_point(|other| {
+            let rank = self.resources[*other].vm.map(|vm| ranks[vm]);
+            (Reverse(self.profile(*other).priority), rank)
+                < (Reverse(profile.priority), Some(ranks[vm]))
+        });
+        // Members of a set with consecutive indices must stay neighbors in the order.
+        let is_member = |resource: &usize| self.profile(*resource).sole_resource.is_some();
+        let (before, after) = self.top_level.split_at(position);
+        if before.last().is_some_and(is_member) && after.first().is_some_and(is_member) {
+            return None;
+        }
+        let shared_profile = self.profiles.iter().position(|other| *other == profile)?;
+        let resource = self.resources.len();
+        self.push_vm(layout, vm, shared_profile);
+        self.top_level.insert(position, resource);
+        Rc::make_mut(&mut self.by_profile)[shared_profile].push(resource);
+        self.shortcuts.homes.push(profile.home);
+        self.shortcuts.unconstrained.push(profile.home);
+        self.shortcuts.totals[shared_profile] += layout.running_demand(vm);
+        Some(())
+    }
+
+    /// Appends the resource of a VM to a configuration that is derived from a plan.
+    fn push_vm(&mut self, layout: &Layout, vm: VmIndex, profile: usize) {
+        self.resources.push(Resource { vm: Some(vm), profile, control: Control::Managed });
+        self.demands.extend(layout.running_demand(vm).0);
+        self.demands.extend(layout.restart_demand(vm).0);
+    }
+
     /// Derives a configuration with one primitive for each HA VM.
     fn from_plan(layout: &Layout<'a>, order: usize) -> Cib<'a> {
         let cluster = layout.cluster;
@@ -265,12 +307,8 @@ impl<'a> Cib<'a> {
         cib.demands.reserve(2 * Dimension::COUNT * managed.len());
         for (position, vm) in managed.into_iter().enumerate() {
             let profile = Profile {
-                // The plan's highest priority has the lowest number, which is the reverse of
-                // Pacemaker.
-                priority: -(cluster.vms[vm].priority as i32),
-                stickiness: STICKINESS,
                 sole_resource: is_colocated[position].then_some(position),
-                ..Profile::from_vm(layout, vm)
+                ..Profile::from_plan(layout, vm)
             };
             let priority = profile.priority;
             let cacheable_home =
@@ -282,9 +320,7 @@ impl<'a> Cib<'a> {
                 Some(slot) => slot.insert((priority, profiles.insert_full(profile).0)).1,
                 None => profiles.insert_full(profile).0,
             };
-            cib.resources.push(Resource { vm: Some(vm), profile, control: Control::Managed });
-            cib.demands.extend(layout.running_demand(vm).0);
-            cib.demands.extend(layout.restart_demand(vm).0);
+            cib.push_vm(layout, vm, profile);
         }
         cib.profiles = profiles.into_iter().collect();
         cib.capacity = capacity.into_iter().map(|size| size.0.to_vec()).collect();
@@ -575,6 +611,16 @@ impl<'a> Profile<'a> {
             return None;
         };
         (self.allowed.is_none() && self.home == Some(first) && first != second).then_some(second)
+    }
+
+    /// The profile of a VM in a configuration that is derived from a plan.
+    fn from_plan(layout: &Layout<'a>, vm: VmIndex) -> Profile<'a> {
+        Profile {
+            // The plan's highest priority has the lowest number, which is the reverse of Pacemaker.
+            priority: -(layout.cluster.vms[vm].priority as i32),
+            stickiness: STICKINESS,
+            ..Profile::from_vm(layout, vm)
+        }
     }
 
     fn from_vm(layout: &Layout<'a>, index: VmIndex) -> Profile<'a> {

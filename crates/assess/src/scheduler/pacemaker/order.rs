@@ -62,13 +62,7 @@ impl Transition<'_> {
     pub(super) fn assign_all(&mut self) -> Option<()> {
         let cib = self.cib;
         if self.settings.strategy == Strategy::Default {
-            for resource in &cib.top_level {
-                match cib.shortcuts.unconstrained.get(*resource) {
-                    Some(Some(home)) if self.host_state.is_open(*home) => self.counts[*home] += 1,
-                    _ => self.assign(*resource, 0)?,
-                }
-            }
-            return Some(());
+            return self.assign_by_count();
         }
         let keys = self.sort_keys()?;
         let mut sorted: Vec<usize> = (0..cib.profiles.len()).collect();
@@ -85,6 +79,30 @@ impl Transition<'_> {
             resources.sort_unstable();
             for resource in &resources {
                 self.assign(*resource, 0)?;
+            }
+        }
+        Some(())
+    }
+
+    /// Assigns every resource by the default strategy. One without constraints stays on its node,
+    /// or else gets the first node by name among those with the fewest resources.
+    fn assign_by_count(&mut self) -> Option<()> {
+        let cib = self.cib;
+        let mut nodes = cib.nodes_by_name.clone();
+        nodes.retain(|host| self.host_state.is_open(*host));
+        for &resource in &cib.top_level {
+            match cib.shortcuts.unconstrained.get(resource) {
+                Some(Some(home)) if self.host_state.is_open(*home) => self.counts[*home] += 1,
+                Some(Some(_)) if !cib.profile(resource).has_owners() => {
+                    self.budget.spend(self.counts.len())?;
+                    let host = nodes.iter().copied().min_by_key(|host| self.counts[*host]);
+                    self.outcome.hosts[resource] = host;
+                    self.outcome.sequence.push(resource);
+                    if let Some(host) = host {
+                        self.counts[host] += 1;
+                    }
+                }
+                _ => self.assign(resource, 0)?,
             }
         }
         Some(())
