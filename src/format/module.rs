@@ -31,13 +31,9 @@ impl JsonSchema for PlanDocument {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({"anyOf": [
-            {"$ref": "urn:headroom:schema:plan:1"},
-            {"$ref": "urn:headroom:schema:plan:2"},
-            {"$ref": "urn:headroom:schema:plan:3"},
-            {"$ref": "urn:headroom:schema:plan:4"},
-            {"$ref": "urn:headroom:schema:plan:5"},
-        ]})
+        let reference = |version| json!({"$ref": format!("urn:headroom:schema:plan:{version}")});
+        let versions: Vec<Value> = (1..=super::document::VERSION).map(reference).collect();
+        json_schema!({"anyOf": versions})
     }
 }
 
