@@ -21,7 +21,7 @@ const INTRODUCTION: &str = "\
 <!-- Generated from crates/model/src/base/catalog.rs by the tests, with HEADROOM_BLESS=1. -->
 
 An **error** prevents a result. With a **warning**, Headroom continues under the assumption that the message states.
-`headroom explain CODE` prints an entry of this page.
+Each message names its fix, and `headroom explain CODE` prints the general one.
 
 A warning that applies to many VMs or hosts appears once, names the first three and counts the rest. A plan lists at
 most eight errors per code, and an import about 200 problems in total. Some import warnings also
@@ -35,15 +35,14 @@ fn render_page() -> String {
     let mut page = INTRODUCTION.to_owned();
     for entries in CATALOG.chunk_by(|entry, next| entry.topic == next.topic) {
         page += &format!("\n## {}\n\n", entries[0].topic);
-        page += "| Code | Severity | Cause | Fix |\n|---|---|---|---|\n";
+        page += "| Code | Severity | Cause |\n|---|---|---|\n";
         for entry in entries {
             let details_link = entry.see.map(|page| format!(" [Details]({page})"));
             page += &format!(
-                "| {} | {} | {} | {}{} |\n",
+                "| {} | {} | {}{} |\n",
                 entry.code,
                 entry.severity(),
                 entry.cause,
-                entry.fix,
                 details_link.unwrap_or_default()
             );
         }

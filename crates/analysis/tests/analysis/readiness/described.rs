@@ -8,7 +8,7 @@ const INTRODUCTION: &str = "\
 <!-- Generated from the checks: HEADROOM_BLESS=1 cargo test -p headroom-analysis readiness::described -->
 
 These checks cover high availability beyond capacity. They appear under **Failover › Checks** in the web app and in
-`headroom assess --advice --details`. Headroom evaluates some from the plan. The others stay unanswered until you answer them
+`headroom assess --advice --details`, each with its risk and its fix. Headroom evaluates some from the plan. The others stay unanswered until you answer them
 in the web app or in the plan's [`readiness`](plan-file.md#readiness) object, where you can also accept a risk.
 
 An **error** means that a single fault can stop VMs. A **warning** means lost work or delays, and **advice** is optional.
@@ -18,7 +18,7 @@ fn render_page() -> String {
     let mut text = INTRODUCTION.to_owned();
     for level in Level::ALL {
         text += &format!(
-            "\n## {}\n\n| Code | Severity | Requirement | Risk | Fix | Source |\n|---|---|---|---|---|---|\n",
+            "\n## {}\n\n| Code | Severity | Requirement | Source |\n|---|---|---|---|\n",
             level.name()
         );
         for check in level.checks() {
@@ -27,14 +27,8 @@ fn render_page() -> String {
                 Severity::Warning => "warning",
                 Severity::Advice => "advice",
             };
-            let remedy = match check.remedy_elsewhere {
-                "" => check.remedy.to_owned(),
-                other => format!("{} On platforms without Windows: {other}", check.remedy),
-            };
-            text += &format!(
-                "| {} | {severity} | {} | {} | {remedy} | {} |\n",
-                check.code, check.title, check.why, check.source
-            );
+            text +=
+                &format!("| {} | {severity} | {} | {} |\n", check.code, check.title, check.source);
         }
     }
     text
