@@ -79,8 +79,13 @@ fn share_with(answers: &Answers, level: &Level, format_share: fn(&Level) -> Stri
 
 /// The share of sets after which all VMs fit.
 pub(super) fn capacity_share(level: &Level) -> String {
-    let (survived, sets) = (count(level.survived), count(level.sets));
+    let (survived, sets) = (count(level.survived), scenario_count(level.sets));
     format!("{}{survived}/{sets}", lower_bound_prefix(level))
+}
+
+/// A number of scenarios. The largest ones are not exact, because the total stops at `u64::MAX`.
+fn scenario_count(sets: u64) -> String {
+    if sets > 10_u64.pow(19) { "more than 10^19".to_owned() } else { count(sets) }
 }
 
 /// The short form of that share. Many sets are shown as a percentage, rounded down.
@@ -196,7 +201,7 @@ pub(super) fn infeasible_sentence(answers: &Answers) -> String {
 /// separately and not counted.
 pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
     let clause = failures_clause(&answers.cluster, level.failures);
-    let (failed, total) = (count(level.failed), count(level.sets));
+    let (failed, total) = (count(level.failed), scenario_count(level.sets));
     let undecided = level.sets - level.failed - level.survived;
     if level.failed == level.sets {
         return format!("If {clause}, there are always VMs that do not fit.");
@@ -206,7 +211,7 @@ pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
         undecided => format!(
             "If {clause}, some VMs do not fit in at least {failed} of {total} \
              scenarios ({} undecided).",
-            count(undecided)
+            scenario_count(undecided)
         ),
     };
     let health = answers.ground.after(level.failures);
@@ -236,7 +241,7 @@ fn upper_bound_sentence(answers: &Answers, failure_model: FailureModel, level: &
 
 /// Describes a level without a failing set, so every tested set is either survived or undecided.
 fn undecided_sentence(failure_model: FailureModel, level: &Level) -> String {
-    let (events, total) = (failure_model.events(level.failures), count(level.sets));
+    let (events, total) = (failure_model.events(level.failures), scenario_count(level.sets));
     let (survived, undecided) = (count(level.survived), level.tested - level.survived);
     let is_complete = level.tested == level.sets;
     match undecided {
@@ -398,5 +403,16 @@ fn tolerance_sentence(failure_model: FailureModel, max_failures: u32) -> String 
         failures => {
             format!("Capacity, quorum and storage tolerate {}.", failure_model.events(failures))
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::scenario_count;
+
+    #[test]
+    fn a_saturated_number_of_scenarios_is_not_shown_as_exact() {
+        assert_eq!(scenario_count(4_560), "4,560");
+        assert_eq!(scenario_count(u64::MAX - 50_000), "more than 10^19");
     }
 }

@@ -1,5 +1,6 @@
 //! Describes the proposed placement, and the status before and after a checked change.
 
+use super::FailureModel;
 use super::moves::{MovesText, moves as describe_moves};
 use super::placement::{moves_to, reduced_spread_note};
 use super::words::vm_name;
@@ -68,12 +69,21 @@ impl ProposalText {
     fn unchanged(answers: &Answers, cause: &Unchanged) -> ProposalText {
         let summary = answers.summary();
         let status = format!("The status stays {}.", summary.label);
+        let is_refuted = matches!(answers.planned, Answer::Impossible(_));
         let (title, explanation) = match cause {
             Unchanged::NotNeeded if summary.concerns().next().is_none() => {
                 ("No VM needs to move", status)
             }
             Unchanged::NotNeeded => ("Moving VMs does not help", status_change(&summary, &summary)),
-            Unchanged::Impossible if matches!(answers.planned, Answer::Impossible(_)) => (
+            // Moves may still help with fewer failures.
+            Unchanged::Impossible if is_refuted && answers.target() > 1 => {
+                let events = FailureModel::from_cluster(&answers.cluster).events(answers.target());
+                return ProposalText {
+                    title: format!("No placement tolerates {events}"),
+                    explanation: format!("The hosts have too little capacity. {status}"),
+                };
+            }
+            Unchanged::Impossible if is_refuted => (
                 "Moving VMs does not help",
                 format!("No placement has enough capacity for the failure target. {status}"),
             ),
