@@ -9,7 +9,8 @@ pub fn json(json: String) -> String {
     // The serializer escapes all characters below U+0020 in strings, so any that remain are
     // formatting whitespace.
     let needs_escape = |character: char| character > ' ' && is_unprintable(character);
-    if !json.contains(needs_escape) {
+    let is_plain_ascii = json.is_ascii() && !json.contains('\u{7f}');
+    if is_plain_ascii || !json.contains(needs_escape) {
         return json;
     }
     let mut escaped = String::with_capacity(json.len());

@@ -1,5 +1,8 @@
 //! The JSON form of each VM's downtime and each host's drain time.
 
+use std::collections::BTreeMap;
+
+use headroom_assess::migration::ranges::{CacheKey, cache_key};
 use serde::Serialize;
 
 use super::drain::{Drain, estimate_each};
@@ -9,7 +12,7 @@ use super::ranges::Bands;
 use crate::assess::Answers;
 use crate::migration::precopy::{Remedy, remedy};
 use crate::migration::{self, Environment, Outage, VmInputs, VmTimes};
-use crate::model::Plan;
+use crate::model::{Plan, VmGroup};
 
 /// The downtime of each VM when it migrates or its host fails.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -133,6 +136,11 @@ impl Migration {
     /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].
     pub fn from_times(plan: &Plan, times: &[VmTimes]) -> Migration {
         let environment = Environment::from_plan(plan);
+        let mut known: BTreeMap<CacheKey, Bands> = BTreeMap::new();
+        let mut bands = |group: &VmGroup| {
+            let entry = known.entry(cache_key(plan, group));
+            entry.or_insert_with(|| Bands::new(&environment, group)).clone()
+        };
         Migration {
             vms: plan
                 .vms
@@ -151,7 +159,7 @@ impl Migration {
                         })
                     }),
                     unplanned: times.unplanned.ok().map(Unplanned::new),
-                    bands: Bands::new(&environment, group),
+                    bands: bands(group),
                 })
                 .collect(),
             hosts: Vec::new(),

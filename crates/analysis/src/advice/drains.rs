@@ -41,13 +41,11 @@ pub(crate) fn parallel(
     with_platform(plan, answers, effort, |platform, check| parallel_update(platform, serial, check))
 }
 
-/// The drain of some hosts at once, in ascending order. `concurrency` is that of the rolling update,
-/// if it is already known.
+/// The drain of some hosts at once, in ascending order, with the concurrency of the rolling update.
 pub(crate) fn drain(
     plan: &Plan,
     answers: &Answers,
     hosts: &[HostIndex],
-    concurrency: Option<u32>,
     effort: Effort,
 ) -> HostSchedule {
     with_platform(plan, answers, effort, |platform, check| {
@@ -56,9 +54,7 @@ pub(crate) fn drain(
             let update = platform_update(platform, max_hosts, check);
             return platform.drain(hosts, update.schedule.at_once, &update.waves, check);
         }
-        let concurrency = concurrency.unwrap_or_else(|| {
-            platform_update(platform, max_hosts, &|_, _, _| None).schedule.at_once
-        });
+        let concurrency = platform_update(platform, max_hosts, &|_, _, _| None).schedule.at_once;
         platform.drain(hosts, concurrency, &[], check)
     })
 }

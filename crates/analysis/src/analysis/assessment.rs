@@ -14,6 +14,7 @@ use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::packing::budget;
 use crate::settings::Effort;
+use crate::survival::Level;
 
 /// Where the assessment comes from.
 #[derive(Clone, Copy)]
@@ -102,7 +103,15 @@ impl<'a> Analysis<'a> {
         self.answers_of(Analysis::with_levels)
     }
 
-    /// The same with the solver's best placement and the best-case headroom.
+    /// The levels that were computed so far with the plan's own search budget.
+    pub(super) fn known_levels(&self) -> &[Level] {
+        let is_thorough = self.assessment.extras_effort == Effort::thorough(self.plan());
+        let computed = self.assessment.with_levels.get().filter(|_| is_thorough);
+        let answers = computed.and_then(|assessment| assessment.answers.as_ref());
+        answers.map_or(&[], |answers| &answers.levels)
+    }
+
+    /// [`Analysis::target_answers`] with the solver's best placement and the best-case headroom.
     #[doc(hidden)]
     pub fn answers_with_best_case(&self) -> Option<&Answers> {
         self.answers_of(Analysis::with_best_case)

@@ -115,8 +115,7 @@ impl FullestDrain {
             .hosts_in_service()
             .max_by_key(|host| (memory[*host], Reverse(*host)))
             .filter(|host| memory[*host] > 0)?;
-        let concurrency = analysis.unexplained_update()?.schedule.at_once;
-        let drain = drains::drain(plan, answers, &[host], Some(concurrency), analysis.effort());
+        let drain = drains::drain(plan, answers, &[host], analysis.effort());
         let ranges =
             time_ranges::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
         Some(FullestDrain { host, drain, ranges })

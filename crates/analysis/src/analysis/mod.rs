@@ -334,7 +334,8 @@ impl<'a> Analysis<'a> {
     #[doc(hidden)]
     pub fn tolerance(&self) -> Option<&Tolerance> {
         let answers = self.target_answers()?;
-        Some(self.results.tolerance.get_or_init(|| Tolerance::new(&self.plan, answers)))
+        let compute = || Tolerance::reusing(&self.plan, answers, self.known_levels());
+        Some(self.results.tolerance.get_or_init(compute))
     }
 
     /// Applies changes to a copy of the plan, and runs all checks on the result. `names` has a name

@@ -46,7 +46,7 @@ impl ScheduledDrain {
             return None;
         }
 
-        let drain = drains::drain(&edited.plan, &answers, &hosts, None, effort);
+        let drain = drains::drain(&edited.plan, &answers, &hosts, effort);
         let leaves_vm = drain.schedule.steps.iter().any(|step| {
             matches!(step.way, MoveKind::ShutDown(_))
                 && retired.contains(&&answers.cluster.host_name(step.from))

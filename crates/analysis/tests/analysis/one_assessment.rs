@@ -85,6 +85,19 @@ fn mid_sized_plan(seed: u64, percent: u64) -> Plan {
     )
 }
 
+/// Forty hosts have too many sets of failures to test, so the count ends at a sample.
+#[test]
+fn the_exact_count_does_not_depend_on_the_levels_that_were_computed_before() {
+    let shape = Shape { platform: "vsphere-8", hosts: 40, vms: 600, is_typed: false, percent: 70 };
+    let plan = ordinary_plan(shape, &mut Random::new(1));
+    let (fresh, with_levels) = (analyze(&plan), analyze(&plan));
+    let levels = &with_levels.answers().unwrap().levels;
+    let count = fresh.tolerance().unwrap().count().unwrap();
+    let next = levels.iter().find(|level| level.failures == count + 1).unwrap();
+    assert!(next.tested == next.survived && next.tested < next.sets, "{next:?}");
+    assert_eq!(fresh.tolerance(), with_levels.tolerance());
+}
+
 #[test]
 fn the_brief_count_is_exact_or_a_lower_bound_beyond_the_next_failure() {
     let mut beyond_target = 0;

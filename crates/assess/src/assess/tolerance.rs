@@ -46,8 +46,21 @@ pub struct Tolerance {
 impl Tolerance {
     /// Counts with the plan's own search budget, whatever the effort of `answers`.
     pub fn new(plan: &Plan, answers: &Answers) -> Tolerance {
+        Tolerance::reusing(plan, answers, &[])
+    }
+
+    /// The same result, without repeating a sample of failures that `levels` has found survived.
+    /// They must belong to the placement of `answers`, and come from the plan's own search budget.
+    #[doc(hidden)]
+    pub fn reusing(plan: &Plan, answers: &Answers, levels: &[Level]) -> Tolerance {
         let placement = counted_placement(answers);
         let mut counter = Counter::new(plan, answers, placement.as_ref());
+        let sample_size = Effort::thorough(plan).sets;
+        counter.sampled = levels.iter().find(|level| {
+            level.verdict == Verdict::Undecided
+                && level.sets > sample_size
+                && (level.tested, level.survived) == (sample_size, sample_size)
+        });
         if answers.summary().status != SummaryStatus::NotApplicable {
             counter.run();
         }
@@ -106,6 +119,8 @@ struct Counter<'a> {
     plan: &'a Plan,
     answers: &'a Answers,
     ascent: Ascent<'a>,
+    /// A level with too many failures to test, whose full sample is survived.
+    sampled: Option<&'a Level>,
     rows: BTreeMap<u32, ToleranceRow>,
 }
 
@@ -115,6 +130,7 @@ impl<'a> Counter<'a> {
             plan,
             answers,
             ascent: Ascent::new(plan, answers, placement),
+            sampled: None,
             rows: BTreeMap::new(),
         }
     }
@@ -156,7 +172,13 @@ impl<'a> Counter<'a> {
             let is_known = failures == self.answers.cluster.failures;
             let checked = (!is_known).then(|| self.ascent.checked(failures)).flatten();
             let (retargeted, _) = budget::separate(budget::verdict_limit(effort), || {
-                self.answers.retargeted(self.plan, failures, effort, checked.as_slice())
+                self.answers.retargeted(
+                    self.plan,
+                    failures,
+                    effort,
+                    checked.as_slice(),
+                    self.sampled,
+                )
             });
             let answers = retargeted.as_ref().unwrap_or(self.answers);
             ToleranceRow {
@@ -187,7 +209,7 @@ impl<'a> Counter<'a> {
 impl Answers {
     /// The summary of the same cluster for another number of failures.
     pub fn summary_for(&self, plan: &Plan, failures: u32, effort: Effort) -> Summary {
-        self.retargeted(plan, failures, effort, &[]).as_ref().unwrap_or(self).summary()
+        self.retargeted(plan, failures, effort, &[], None).as_ref().unwrap_or(self).summary()
     }
 
     /// The same with the plan's own search budget, as every output does.
@@ -203,6 +225,7 @@ impl Answers {
         failures: u32,
         effort: Effort,
         checked: &[CheckedPlacement],
+        sampled: Option<&Level>,
     ) -> Option<Answers> {
         if failures == self.cluster.failures {
             return None;
@@ -227,7 +250,10 @@ impl Answers {
             level.verdict != Verdict::Undecided || level.tested > 0 && level.sets > effort.sets
         };
         if !other.levels.iter().any(|level| level.failures == target && is_final(level)) {
-            other.levels = vec![survival::level(&self.placement_state(), target, effort)];
+            other.levels = vec![match sampled {
+                Some(level) if level.failures == target => level.clone(),
+                _ => survival::level(&self.placement_state(), target, effort),
+            }];
         }
         // Only the solver can show that no placement at all has the capacity.
         if other.capacity_in(&other.levels).0 == Verdict::Undecided {

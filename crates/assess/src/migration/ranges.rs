@@ -182,9 +182,10 @@ pub struct RangeSampler<'a> {
 }
 
 /// A VM's inputs, flags for those that the plan specifies, and its workload profile.
-pub(super) type CacheKey = (VmInputs, [bool; 5], u8);
+pub type CacheKey = (VmInputs, [bool; 5], u8);
 
-pub(super) fn cache_key(plan: &Plan, group: &VmGroup) -> CacheKey {
+/// A key that is equal for VMs with equal ranges.
+pub fn cache_key(plan: &Plan, group: &VmGroup) -> CacheKey {
     let workload = &group.workload;
     let is_specified = [
         group.memory_in_use.is_some(),

@@ -15,7 +15,6 @@
 //! Invariant: the test can prove survival, but never failure.
 
 use super::level::is_sequential;
-use crate::base::sorting::sort_by;
 use crate::cluster::{Claim, Cluster, Dimension, HostIndex, Size};
 use crate::model::FailureUnit;
 use crate::packing::Batch;
@@ -92,8 +91,11 @@ fn largest_location(cluster: &Cluster, scope: FailureUnit) -> usize {
 }
 
 fn sum_of_largest(mut values: Vec<u64>, count: usize) -> u64 {
-    sort_by(&mut values, Ord::cmp);
-    values.into_iter().rev().take(count).fold(0, u64::saturating_add)
+    let skipped = values.len().saturating_sub(count);
+    if skipped < values.len() {
+        values.select_nth_unstable(skipped);
+    }
+    values.into_iter().skip(skipped).fold(0, u64::saturating_add)
 }
 
 /// The slots of one size, by host.
