@@ -142,7 +142,7 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
     // What a person can reach: the dialog on top, or the page where none is open.
     const reachable = () => {
       const open = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
-      return [...open.querySelectorAll('button, input, select, summary, a[href^="#/"]')]
+      return [...open.querySelectorAll('button, input, select, summary, a[href^="#"]')]
         .filter((control) => !control.disabled && control.type !== 'file' && control.checkVisibility());
     };
     const visited = new Set();
