@@ -5,7 +5,7 @@
 //! the Pacemaker simulation, and must not change its result. The counters ensure that each test
 //! reaches the cases of interest. `Random::chance` takes a percentage.
 
-use test_support::oracle::{Random, cases};
+use test_support::oracle::{Random, case_count, cases};
 
 use headroom_assess::scheduler::Simulator;
 use headroom_assess::scheduler::budget::Budget;
@@ -292,7 +292,7 @@ fn brute_force_confirms_the_slack_bound() {
     const MAX_RESTARTS: usize = 5;
     const MAX_HOSTS: usize = 7;
     let (mut confirmed, mut with_rules, mut with_vcpus) = (0, 0, 0);
-    for seed in cases(3000) {
+    for seed in 0..case_count(3000) {
         let random = &mut Random::new(seed << 1);
         let Some(mut case) = Case::new(random, PlatformId::NutanixAhv, &[Scheduler::Any]) else {
             continue;
