@@ -71,7 +71,7 @@ pub fn headroom_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
 fn BeyondHeadroom() -> Html {
     let request = use_request(FindMoreHeadroom);
     let Some(Some(more)) = request.value.as_deref() else {
-        return request.status_line();
+        return html! { <div class={request.classes()}>{ request.status_line() }</div> };
     };
     html! {
         <div class={classes!("with-progress", request.classes())}>
