@@ -48,6 +48,7 @@ impl<'a> BalanceBound<'a> {
         self.vms.iter().flatten().flat_map(|vms| vms.iter().copied())
     }
 
+    #[inline]
     pub(super) fn memory(&self, vm: VmIndex) -> i64 {
         self.layout.restart_demand(vm)[Dimension::Memory]
     }

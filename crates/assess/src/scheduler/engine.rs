@@ -199,7 +199,6 @@ impl<'a> Engine<'a> {
         let [vm] = layout.cluster.unit(unit).vms[..] else {
             return None;
         };
-        (layout.simulator.effective.scheduler == Scheduler::PacemakerDefault).then_some(())?;
         self.cib.as_mut()?.add_vm(layout, 0, vm)?;
         for (reordered, order) in self.reordered.iter_mut().zip(1..) {
             if let Some(cib) = reordered.get_mut() {

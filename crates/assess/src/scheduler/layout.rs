@@ -296,6 +296,7 @@ impl<'a> Layout<'a> {
     }
 
     /// The demand of a VM when it restarts.
+    #[inline(always)]
     pub(super) fn restart_demand(&self, vm: VmIndex) -> Size {
         if self.simulator.is_drain {
             return self.running_demand(vm);
@@ -306,6 +307,7 @@ impl<'a> Layout<'a> {
     }
 
     /// The part of a demand that the platform checks.
+    #[inline(always)]
     fn admission_demand(&self, vm: VmIndex, mut demand: Size) -> Size {
         if self.simulator.admits_by_reservation {
             demand[Dimension::Memory] = self.simulator.guest(&self.cluster.vms[vm]).reserved;

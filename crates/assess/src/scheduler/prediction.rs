@@ -79,10 +79,9 @@ impl Prediction {
     /// Evaluates the decisions of a scheduler. They may include running VMs that it displaces.
     pub(super) fn new(layout: &Layout, failed: &[HostIndex], decisions: Vec<VmHost>) -> Self {
         let decisions = Decisions::new(layout, failed, decisions);
-        let mut free = decisions.free_before_starts();
-        let overcommitted = decisions.start_vms(&mut free);
+        let overcommitted = decisions.overcommitted();
         let stranded = decisions.stranded();
-        let shortfall = stranded.first().map(|vm| decisions.shortfall(*vm, &free));
+        let shortfall = stranded.first().map(|vm| decisions.shortfall(*vm));
         let (restarts, displaced) = decisions.into_restarts_and_displaced();
         Prediction {
             failed: failed.to_vec(),
@@ -165,6 +164,7 @@ impl<'a> Decisions<'a> {
         self.has_displaced && !runs_on(self.layout, vm, self.failed)
     }
 
+    #[inline(always)]
     fn demand(&self, vm: VmIndex) -> Size {
         if self.is_displaced(vm) {
             self.layout.running_demand(vm)
@@ -184,6 +184,9 @@ impl<'a> Decisions<'a> {
     fn free_before_starts(&self) -> Vec<Size> {
         let hosts = self.layout.cluster.host_indices();
         let mut free: Vec<Size> = hosts.map(|host| *self.layout.hard.on_host(host)).collect();
+        if !self.has_displaced {
+            return free;
+        }
         for (vm, _) in self.competing().filter(|(vm, _)| self.is_displaced(*vm)) {
             if let Some(home) = self.layout.host_of(vm) {
                 free[home] += self.demand(vm);
@@ -192,12 +195,13 @@ impl<'a> Decisions<'a> {
         free
     }
 
-    /// Subtracts the started VMs from `free`, and returns the overcommitted hosts, the worst first.
-    fn start_vms(&self, free: &mut [Size]) -> Vec<Overcommit> {
+    /// The hosts that the started VMs overcommit, the worst first.
+    fn overcommitted(&self) -> Vec<Overcommit> {
+        let mut free = self.free_before_starts();
         let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
         for (vm, host) in self.competing() {
             let Some(host) = host else { continue };
-            free[host] -= self.demand(vm);
+            free[host][Dimension::Memory] -= self.demand(vm)[Dimension::Memory];
             if free[host][Dimension::Memory] < 0 {
                 first_overflow[host].get_or_insert(vm);
             }
@@ -224,14 +228,17 @@ impl<'a> Decisions<'a> {
         stranded
     }
 
-    /// The shortfall of a stranded VM's unit. `free` is the capacity after all starts.
-    fn shortfall(&self, vm: VmIndex, free: &[Size]) -> Stranded {
-        let cluster = self.layout.cluster;
+    /// The shortfall of a stranded VM's unit, once all others have started.
+    fn shortfall(&self, vm: VmIndex) -> Stranded {
+        let (cluster, mut free) = (self.layout.cluster, self.free_before_starts());
         let mut final_state = self.layout.hard.after_failure_of(self.failed);
         let mut needed = Size::ZERO;
         for (other, host) in self.competing() {
             match host {
-                Some(host) => final_state.put(&cluster.vms[other].claim, host, 1),
+                Some(host) => {
+                    final_state.put(&cluster.vms[other].claim, host, 1);
+                    free[host] -= self.demand(other);
+                }
                 None if cluster.vms[other].unit == cluster.vms[vm].unit => {
                     needed += self.demand(other);
                 }

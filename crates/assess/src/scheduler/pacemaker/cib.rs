@@ -39,7 +39,7 @@ pub struct Cib<'a> {
     pub(super) profiles: Vec<Profile<'a>>,
     /// The resources outside of groups, by descending priority.
     pub(super) top_level: Vec<usize>,
-    /// The same resources for each profile, in ascending order.
+    /// The same resources for each profile, in the order of the configuration.
     pub(super) by_profile: Rc<Vec<Vec<usize>>>,
     pub(super) shortcuts: Shortcuts,
     pub(super) nodes_by_name: Vec<HostIndex>,
@@ -68,6 +68,8 @@ pub(super) struct Resource {
     pub(super) vm: Option<VmIndex>,
     /// Its position in [`Cib::profiles`].
     pub(super) profile: usize,
+    /// Orders the resources as the configuration does.
+    rank: u32,
     pub(super) control: Control,
 }
 
@@ -235,23 +237,16 @@ impl<'a> Cib<'a> {
         Some(())
     }
 
-    /// Adds a new VM without rules in place. Only the default strategy may use the result, because
-    /// the others take resources by their index. Returns `None` if the configuration must be
-    /// rebuilt instead.
-    pub(in crate::scheduler) fn add_vm(
-        &mut self,
-        layout: &Layout<'a>,
-        order: usize,
-        vm: VmIndex,
-    ) -> Option<()> {
+    /// Adds a new VM without rules in place. Returns `None` if the configuration must be rebuilt
+    /// instead.
+    pub fn add_vm(&mut self, layout: &Layout<'a>, order: usize, vm: VmIndex) -> Option<()> {
         let profile = Profile::from_plan(layout, vm);
         let has_rules = profile.has_owners() || !layout.cluster.vms[vm].claim.exclusions.is_empty();
         (self.imported.is_none() && layout.is_managed(vm) && !has_rules).then_some(())?;
-        let ranks = &layout.simulator.orders[order].ranks;
+        let rank = layout.simulator.orders[order].ranks[vm];
         let position = self.top_level.partition_point(|other| {
-            let rank = self.resources[*other].vm.map(|vm| ranks[vm]);
-            (Reverse(self.profile(*other).priority), rank)
-                < (Reverse(profile.priority), Some(ranks[vm]))
+            (Reverse(self.profile(*other).priority), self.resources[*other].rank)
+                < (Reverse(profile.priority), rank)
         });
         // Members of a set with consecutive indices must stay neighbors in the order.
         let is_member = |resource: &usize| self.profile(*resource).sole_resource.is_some();
@@ -261,9 +256,10 @@ impl<'a> Cib<'a> {
         }
         let shared_profile = self.profiles.iter().position(|other| *other == profile)?;
         let resource = self.resources.len();
-        self.push_vm(layout, vm, shared_profile);
+        self.push_vm(layout, order, vm, shared_profile);
         self.top_level.insert(position, resource);
-        Rc::make_mut(&mut self.by_profile)[shared_profile].push(resource);
+        let peers = &mut Rc::make_mut(&mut self.by_profile)[shared_profile];
+        insert_by_rank(&self.resources, peers, resource);
         self.shortcuts.homes.push(profile.home);
         self.shortcuts.unconstrained.push(profile.home);
         self.shortcuts.totals[shared_profile] += layout.running_demand(vm);
@@ -271,8 +267,9 @@ impl<'a> Cib<'a> {
     }
 
     /// Appends the resource of a VM to a configuration that is derived from a plan.
-    fn push_vm(&mut self, layout: &Layout, vm: VmIndex, profile: usize) {
-        self.resources.push(Resource { vm: Some(vm), profile, control: Control::Managed });
+    fn push_vm(&mut self, layout: &Layout, order: usize, vm: VmIndex, profile: usize) {
+        let rank = layout.simulator.orders[order].ranks[vm];
+        self.resources.push(Resource { vm: Some(vm), profile, rank, control: Control::Managed });
         self.demands.extend(layout.running_demand(vm).0);
         self.demands.extend(layout.restart_demand(vm).0);
     }
@@ -320,7 +317,7 @@ impl<'a> Cib<'a> {
                 Some(slot) => slot.insert((priority, profiles.insert_full(profile).0)).1,
                 None => profiles.insert_full(profile).0,
             };
-            cib.push_vm(layout, vm, profile);
+            cib.push_vm(layout, order, vm, profile);
         }
         cib.profiles = profiles.into_iter().collect();
         cib.capacity = capacity.into_iter().map(|size| size.0.to_vec()).collect();
@@ -428,7 +425,7 @@ impl<'a> Cib<'a> {
     fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
         let position = self.resources.len();
         self.profiles.push(Profile { sole_resource: Some(position), ..profile });
-        self.resources.push(Resource { vm, profile: position, control });
+        self.resources.push(Resource { vm, profile: position, rank: position as u32, control });
         self.demands.extend(demand.iter().chain(demand));
     }
 
@@ -515,6 +512,18 @@ impl<'a> Cib<'a> {
         Some(next)
     }
 
+    /// Fills `list` with the resources of these profiles, in the order of the configuration.
+    pub(super) fn list_resources(&self, profiles: &[usize], list: &mut Vec<usize>) {
+        list.clear();
+        let longest = profiles.iter().max_by_key(|profile| self.by_profile[**profile].len());
+        list.extend(longest.map_or(&[][..], |profile| &self.by_profile[*profile]));
+        for profile in profiles.iter().filter(|profile| Some(*profile) != longest) {
+            for resource in &self.by_profile[*profile] {
+                insert_by_rank(&self.resources, list, *resource);
+            }
+        }
+    }
+
     pub(super) fn entry(&self, resource: usize) -> Option<&'a Entry> {
         self.imported?.entries.get(resource)
     }
@@ -597,6 +606,12 @@ impl<'a> Cib<'a> {
                 || profile.has_owners()
         })
     }
+}
+
+/// Inserts a resource into a list that is in the order of the configuration.
+fn insert_by_rank(resources: &[Resource], list: &mut Vec<usize>, resource: usize) {
+    let position = list.partition_point(|other| resources[*other].rank < resources[resource].rank);
+    list.insert(position, resource);
 }
 
 impl<'a> Profile<'a> {

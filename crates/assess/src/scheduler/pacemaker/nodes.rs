@@ -35,6 +35,7 @@ impl Transition<'_> {
     }
 
     /// Charges a demand and a number of primitives to a node, and updates the ranking.
+    #[inline]
     pub(super) fn consume(&mut self, demand: &[i64], host: HostIndex, primitives: u32) {
         let start = host.position() * self.cib.attribute_count;
         for (free, needed) in self.free[start..].iter_mut().zip(demand) {
@@ -48,6 +49,7 @@ impl Transition<'_> {
     }
 
     /// Orders nodes by free capacity, by their number of primitives, and by name. The low bits are the name's rank.
+    #[inline]
     fn balanced_key(&self, host: HostIndex, attribute: usize) -> i128 {
         let free =
             if self.host_state.is_open(host) { self.free(host)[attribute] } else { -i64::MAX };
@@ -71,6 +73,9 @@ impl Transition<'_> {
     }
 
     pub(super) fn ban_full_nodes(&self, scores: &mut [i32], demand: &[i64]) {
+        if self.settings.strategy == Strategy::Default {
+            return;
+        }
         for host in self.host_state.open_hosts() {
             if scores[host] >= 0 && !self.fits(demand, host) {
                 scores[host] = -INFINITY;

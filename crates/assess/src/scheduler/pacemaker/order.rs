@@ -8,6 +8,8 @@
 //! Invariant: resources with equal keys keep their order in the configuration. They are assigned in
 //! one step only if all of them stay on the same node and fit there together.
 
+use std::cmp::Ordering;
+
 use super::constraint::MergeOptions;
 use super::settings::Strategy;
 use super::transition::{AssignmentState, PREFERENCE, Transition};
@@ -23,6 +25,8 @@ struct SortKeys {
     values: Vec<i64>,
     /// The offset of each key in `values`, followed by the total length.
     starts: Vec<usize>,
+    /// The first two values of each key in one number, which decides most comparisons.
+    prefixes: Vec<i128>,
 }
 
 impl SortKeys {
@@ -33,25 +37,34 @@ impl SortKeys {
         }
         let mut starts = Vec::with_capacity(profiles + 1);
         starts.push(0);
-        SortKeys { weights, values: Vec::with_capacity(4 * profiles), starts }
+        let (values, prefixes) = (Vec::with_capacity(4 * profiles), Vec::with_capacity(profiles));
+        SortKeys { weights, values, starts, prefixes }
     }
 
     /// Adds the next profile. `scores` begins with the best node.
+    #[inline]
     fn push(
         &mut self,
         priority: i32,
         home_score: i32,
         scores: impl Iterator<Item = (HostIndex, i32)>,
     ) {
+        let start = self.values.len();
         self.values.push((i64::from(priority) << 24) + i64::from(home_score));
         for (host, score) in scores.filter(|(_, score)| *score != 0) {
             self.values.push(i64::from(score.signum()) * self.weights[host] + i64::from(score));
         }
         self.values.push(0);
         self.starts.push(self.values.len());
+        let (first, second) = (self.values[start], self.values[start + 1]);
+        self.prefixes.push((i128::from(first) << 64) + i128::from(second));
     }
 
     #[inline]
+    fn compare(&self, a: usize, b: usize) -> Ordering {
+        self.prefixes[a].cmp(&self.prefixes[b]).then_with(|| self.get(a).cmp(self.get(b)))
+    }
+
     fn get(&self, profile: usize) -> &[i64] {
         &self.values[self.starts[profile]..self.starts[profile + 1]]
     }
@@ -66,22 +79,67 @@ impl Transition<'_> {
         }
         let keys = self.sort_keys()?;
         let mut sorted: Vec<usize> = (0..cib.profiles.len()).collect();
-        sorted.sort_unstable_by(|a, b| keys.get(*b).cmp(keys.get(*a)));
+        sorted.sort_unstable_by(|a, b| keys.compare(*b, *a));
         let mut resources: Vec<usize> = Vec::new();
-        for tied in sorted.chunk_by(|a, b| keys.get(*a).iter().eq(keys.get(*b))) {
+        for tied in sorted.chunk_by(|a, b| keys.compare(*a, *b).is_eq()) {
             if self.keep_in_place(tied).is_some() {
                 continue;
             }
-            resources.clear();
-            for profile in tied {
-                resources.extend(&cib.by_profile[*profile]);
-            }
-            resources.sort_unstable();
-            for resource in &resources {
-                self.assign(*resource, 0)?;
+            cib.list_resources(tied, &mut resources);
+            let home = |resource: &usize| cib.shortcuts.unconstrained.get(*resource);
+            for neighbors in resources.chunk_by(|a, b| home(a) == home(b)) {
+                if self.keep_unconstrained(neighbors).is_none() {
+                    self.assign_each(neighbors)?;
+                }
             }
         }
         Some(())
+    }
+
+    /// Assigns resources one after another, by a strategy that checks capacity.
+    fn assign_each(&mut self, resources: &[usize]) -> Option<()> {
+        for &resource in resources {
+            if self.restarts_anywhere(resource) {
+                let host = self.best_fitting_node(self.cib.demand(resource, true), None, &[]);
+                self.restart(resource, host)?;
+            } else {
+                self.assign(resource, 0)?;
+            }
+        }
+        Some(())
+    }
+
+    /// Like [`Transition::keep_in_place`], for resources that have the same entry in
+    /// `Shortcuts::unconstrained`.
+    fn keep_unconstrained(&mut self, resources: &[usize]) -> Option<()> {
+        let home = (*self.cib.shortcuts.unconstrained.get(*resources.first()?)?)?;
+        self.host_state.is_open(home).then_some(())?;
+        let mut total = Size::ZERO;
+        for resource in resources {
+            total += Size(self.cib.demand(*resource, false).try_into().ok()?);
+        }
+        self.fits(&total.0, home).then(|| self.consume(&total.0, home, resources.len() as u32))
+    }
+
+    /// Whether a resource has lost its node, and has no constraints or preferences.
+    #[inline]
+    fn restarts_anywhere(&self, resource: usize) -> bool {
+        let home = self.cib.shortcuts.unconstrained.get(resource).copied().flatten();
+        home.is_some_and(|home| !self.host_state.is_open(home))
+            && !self.cib.profile(resource).has_owners()
+    }
+
+    /// Records the node that was chosen among all nodes for such a resource.
+    #[inline]
+    fn restart(&mut self, resource: usize, host: Option<HostIndex>) -> Option<()> {
+        self.outcome.hosts[resource] = host;
+        self.outcome.sequence.push(resource);
+        match host {
+            Some(host) if self.settings.strategy == Strategy::Default => self.counts[host] += 1,
+            Some(host) => self.consume(self.cib.demand(resource, true), host, 1),
+            None => {}
+        }
+        self.budget.spend(self.counts.len())
     }
 
     /// Assigns every resource by the default strategy. One without constraints stays on its node,
@@ -93,14 +151,9 @@ impl Transition<'_> {
         for &resource in &cib.top_level {
             match cib.shortcuts.unconstrained.get(resource) {
                 Some(Some(home)) if self.host_state.is_open(*home) => self.counts[*home] += 1,
-                Some(Some(_)) if !cib.profile(resource).has_owners() => {
-                    self.budget.spend(self.counts.len())?;
+                _ if self.restarts_anywhere(resource) => {
                     let host = nodes.iter().copied().min_by_key(|host| self.counts[*host]);
-                    self.outcome.hosts[resource] = host;
-                    self.outcome.sequence.push(resource);
-                    if let Some(host) = host {
-                        self.counts[host] += 1;
-                    }
+                    self.restart(resource, host)?;
                 }
                 _ => self.assign(resource, 0)?,
             }

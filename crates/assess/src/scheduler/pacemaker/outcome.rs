@@ -34,6 +34,14 @@ impl TransitionOutcome {
         cib: &Cib,
         failed: &[HostIndex],
     ) -> Prediction {
+        if cib.imported.is_none() {
+            // The sequence has only VMs that leave their node, and nothing orders their starts.
+            let decision =
+                |resource: &usize| Some((cib.resources[*resource].vm?, self.hosts[*resource]));
+            let mut decisions = Vec::with_capacity(self.sequence.len());
+            decisions.extend(self.sequence.iter().filter_map(decision));
+            return Prediction::new(layout, failed, decisions);
+        }
         let fenced = layout.fenced(failed);
         let mut decisions = Vec::with_capacity(self.sequence.len());
         let (mut rebooted, mut waits) = (Vec::new(), Vec::new());

@@ -17,6 +17,7 @@ impl Tournament {
         Tournament { entries }
     }
 
+    #[inline]
     pub(super) fn set(&mut self, position: usize, mut key: i128) {
         let mut index = self.entries.len() / 2 + position;
         self.entries[index] = key;

@@ -395,6 +395,44 @@ fn shortcuts_change_no_pacemaker_prediction() {
 }
 
 #[test]
+fn a_vm_that_is_added_in_place_changes_no_pacemaker_prediction() {
+    let mut added = 0;
+    for seed in 0..case_count(2000) {
+        let random = &mut Random::new(seed << 1);
+        let Some(case) =
+            Case::new(random, PlatformId::KvmPacemaker, &[Scheduler::PacemakerBalanced])
+        else {
+            continue;
+        };
+        let unit = pick(random, &case.cluster.unit_indices().collect::<Vec<_>>());
+        let [vm] = case.cluster.unit(unit).vms[..] else {
+            continue;
+        };
+        let mut without_vm = case.placement.clone();
+        without_vm.0[unit] = None;
+        let mut extended = Cib::new(&Layout::new(&case.simulator, &case.cluster, &without_vm), 0);
+        let layout = case.layout();
+        if extended.add_vm(&layout, 0, vm).is_none() {
+            continue;
+        }
+        added += 1;
+        let full = Cib::without_shortcuts(&layout, 0);
+        for strategy in
+            [Strategy::Default, Strategy::Balanced, Strategy::Utilization, Strategy::Minimal]
+        {
+            let (failed, settings) =
+                (case.random_failure(random), random_settings(random, strategy));
+            let predict = |cib| {
+                pacemaker::simulate(&layout, cib, &failed, settings, &mut Budget::default())
+                    .unwrap()
+            };
+            assert_eq!(predict(&extended), predict(&full), "seed {seed}: {settings:?}");
+        }
+    }
+    assert!(added > 0);
+}
+
+#[test]
 fn skipped_directions_give_the_same_recovery() {
     let mut with_rules = 0;
     for seed in cases(4000) {
