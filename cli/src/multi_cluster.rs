@@ -63,6 +63,10 @@ fn fit_rows(rows: &mut [Vec<Cell>], screen_width: usize) -> bool {
 pub fn in_parallel<T: Send, A: Send>(clusters: Vec<T>, assess: impl Fn(T) -> A + Sync) -> Vec<A> {
     const STAGE: &str = "Assessing clusters";
     let (done, total) = (AtomicUsize::new(0), clusters.len());
+    // Starting the threads takes longer than some assessments.
+    if total <= 1 {
+        return clusters.into_iter().map(assess).collect();
+    }
     progress::advance(STAGE, 0, total);
     let results = clusters.into_par_iter().map(|cluster| {
         let result = assess(cluster);

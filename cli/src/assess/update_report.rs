@@ -5,10 +5,10 @@ use headroom::base::code;
 use headroom::format::report::fleet::UpdateLine;
 use headroom::format::text::Outline;
 use headroom_model::update::Update;
-use rayon::prelude::*;
 
 use super::clusters::Input;
 use crate::answer::{Answer, Message, Output};
+use crate::multi_cluster::in_parallel;
 use crate::overrides::Overrides;
 
 /// One line for each cluster that an update has changed.
@@ -50,8 +50,7 @@ impl UpdateReport {
             let before = history.stored_plan(merged.stored);
             clusters.push(Versions { name, before, after: None, update: Some(&merged.update) });
         }
-        let mut lines: Vec<_> =
-            clusters.into_par_iter().map(|cluster| cluster.line(overrides)).collect();
+        let mut lines = in_parallel(clusters, |cluster| cluster.line(overrides));
         lines.sort();
         let mut lines: Vec<_> =
             lines.iter().map(|(line, name)| format!("Updated {name}: {}", line.text)).collect();
