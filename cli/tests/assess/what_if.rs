@@ -170,3 +170,16 @@ fn larger_waves_are_suggested_only_if_the_platforms_targets_pass() {
         assert_eq!(parallel.contains("this holds only if"), !platform_passes, "{parallel}");
     }
 }
+
+#[test]
+fn a_recovery_that_alternates_moves_and_starts_promises_no_number_of_moves() {
+    let plan = r#"{"format": "headroom-plan", "version": 1, "platform": "hyper-v-2022",
+        "hosts": [{"name": "h", "count": 4, "memoryMib": 68608, "cores": 32, "reserveMib": 2048}],
+        "vms": [{"name": "db", "count": 2, "memoryMib": 16384, "vcpus": 1, "currentHosts": ["h1", "h1"]},
+            {"name": "app", "count": 2, "memoryMib": 49152, "vcpus": 1, "currentHosts": ["h2", "h3"]},
+            {"name": "web", "count": 2, "memoryMib": 4096, "vcpus": 1, "currentHosts": ["h2", "h3"]},
+            {"name": "erp", "memoryMib": 57344, "vcpus": 1, "currentHosts": ["h4"]}]}"#;
+    let text = run("what-if", &["-", "--fail", "h1"], plan).stdout;
+    assert!(text.find("  Start ").unwrap() < text.rfind("  Migrate live ").unwrap(), "{text}");
+    assert!(text.starts_with("2 VMs are down. Follow these steps to start them."), "{text}");
+}

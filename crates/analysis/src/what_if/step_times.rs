@@ -24,6 +24,14 @@ pub fn leading_move_count(result: &WhatIf) -> u64 {
     steps.take_while(|step| step.time.way != MoveMethod::Start).count() as u64
 }
 
+/// Whether some VM starts only after a move that follows the start of another.
+pub fn has_move_between_starts(result: &WhatIf) -> bool {
+    let steps = result.steps.iter().flat_map(|steps| &steps.moves.steps);
+    let mut starts = steps.map(|step| step.time.way == MoveMethod::Start);
+    // Each search continues where the previous one ended.
+    [true, false, true].into_iter().all(|wanted| starts.any(|is_start| is_start == wanted))
+}
+
 /// The time of all steps, or `None` if that of one is unknown. The moves of a drain overlap.
 pub fn total_time(steps: &Steps) -> Option<Duration> {
     let in_sequence =

@@ -22,7 +22,7 @@ use crate::report::what_if::conditions;
 use crate::survival::Verdict;
 use crate::units::excerpt;
 use crate::what_if::Request;
-use crate::what_if::step_times::{leading_move_count, total_time};
+use crate::what_if::step_times::{has_move_between_starts, leading_move_count, total_time};
 use crate::what_if::{Obstacle, WhatIf};
 
 /// The maximum number of names in a sentence.
@@ -203,7 +203,9 @@ fn recovery_headline(result: &WhatIf) -> Headline {
         (0, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
         (0, _) => (Status::Tight, format!("{make_moves} to meet all limits and rules.")),
         (1, 0) => (Status::Broken, "Start it.".to_owned()),
-        (_, 0) => (Status::Broken, "Follow these steps to start them.".to_owned()),
+        _ if move_count == 0 || has_move_between_starts(result) => {
+            (Status::Broken, "Follow these steps to start them.".to_owned())
+        }
         (count, _) if result.starts_after_moves() => (
             Status::Broken,
             format!(
