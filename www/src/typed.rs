@@ -22,7 +22,7 @@ pub fn is_typed(plan: &Plan) -> bool {
     let is_generated_host = |name: &str| name.strip_prefix("host").is_some_and(is_number);
     !plan.hosts.is_empty()
         && !plan.vms.is_empty()
-        && plan.import_notes.is_empty()
+        && !plan.is_imported()
         && plan.pacemaker.is_none()
         && plan.hosts.iter().all(|host| is_generated_host(&host.name))
         && plan.vms.iter().all(|vm| is_generated_vm_name(&vm.name) && vm.ids.is_empty())

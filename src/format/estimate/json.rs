@@ -42,6 +42,24 @@ pub struct EstimateReport {
     pub workloads: Vec<EstimateWorkload>,
     /// The inputs that do not depend on the workload.
     pub assumptions: Vec<EstimateAssumption>,
+    /// What limits the main result's live migration. `None` if it does not finish.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = ["link", "link-share", "connection", "tunnel", "compression", "cap", "storage", "overhead", null])))]
+    limit: Option<&'static str>,
+    /// The change that shortens it most. `None` if none saves a tenth of the time.
+    remedy: Option<EstimateRemedy>,
+}
+
+/// A faster link or another transport.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct EstimateRemedy {
+    /// The new speed of each link. `None` if the transport changes.
+    link_gigabits_per_second: Option<Number>,
+    /// The key of the new transport. `None` if the link speed changes.
+    transport: Option<&'static str>,
+    /// The likely total time after the change.
+    total_seconds: Number,
 }
 
 /// The result for one workload.
@@ -198,7 +216,14 @@ impl EstimateReport {
             origin: assumption.origin,
         });
         let convert = |scenario| convert_workload(scenario, plan.platform_facts().move_tool);
+        let speedups = estimate.speedups(&estimate.main);
         EstimateReport {
+            limit: speedups.as_ref().map(|speedups| speedups.limit.key()),
+            remedy: speedups.and_then(|speedups| speedups.best()).map(|remedy| EstimateRemedy {
+                link_gigabits_per_second: remedy.link_speed().map(Number::gigabits),
+                transport: remedy.transport().map(|option| option.key()),
+                total_seconds: Number::seconds(remedy.total()),
+            }),
             platform: plan.platform_facts().key,
             platform_version: plan.platform_version.map(|version| version.key()),
             basis: estimate.basis.key(),

@@ -11,9 +11,9 @@ pub fn outline(estimate: &Estimate, details: bool) -> Outline {
         outline.text(0, &describe(estimate));
     } else {
         outline.text(0, &summary(estimate));
-        outline.mark_shortened();
+        outline.blank();
+        outline.paragraphs(0, ["Add --details for more."]);
     }
-    outline.mention_details();
     outline
 }
 

@@ -16,7 +16,8 @@ pub const ID: &str = "migration-link";
 
 /// The text for the plan's links. It is empty if the plan specifies neither their speed nor their number.
 pub fn text(plan: &Plan) -> String {
-    if plan.network.link_speed.is_none() && plan.network.links.is_none() {
+    let has_speed = plan.network.link_speed.is_some() && !plan.has_guessed_link();
+    if !has_speed && plan.network.links.is_none() {
         return String::new();
     }
     effective_text(plan)
@@ -38,7 +39,8 @@ pub fn apply(plan: &mut Plan, typed: &str) -> Result<(), String> {
     }
     let parsed = (!typed.is_empty()).then(|| parse_links(typed)).transpose();
     let (links, speed) = parsed.map_err(|error| error.to_string())?.unzip();
-    (plan.network.links, plan.network.link_speed) = (links.flatten(), speed);
+    plan.network.links = links.flatten();
+    plan.set_link_speed(speed);
     Ok(())
 }
 

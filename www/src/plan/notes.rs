@@ -30,7 +30,7 @@ pub fn notes(page: Page<'_>) -> Html {
         open_notes.iter().any(|(_, note)| advice_for_note(warning, note).is_some())
     };
     // An import records that HA is off in the policy, not in a note, so list that separately.
-    let is_imported = !(notes.is_empty() && warnings.is_empty());
+    let is_imported = page.model.plan().is_imported() || !warnings.is_empty();
     let is_ha_off = is_imported && page.model.plan().policy.ha_enabled == Some(false);
     let is_about_ha = |warning: &String| is_ha_off && warning.starts_with(&format!("E{HA_IS_OFF}"));
     let other_warnings =

@@ -49,7 +49,7 @@ pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
         CheckKind::Inventory if !is_assumed => {
             setting_link("Review the target", "policy.failureUnit")
         }
-        CheckKind::Inventory if !plan.import_notes.is_empty() => ("Review the import", NOTES),
+        CheckKind::Inventory if plan.is_imported() => ("Review the import", NOTES),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
 }

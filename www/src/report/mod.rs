@@ -197,7 +197,11 @@ impl ReportAnswers {
             target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
             worst_failures: levels.iter().map(worst_host_numbers).collect(),
             extent: drawing(answers, levels).caption,
-            downtime: migration::slowest_vm::DowntimeAnswer::new(plan, &answers.migration),
+            downtime: migration::slowest_vm::DowntimeAnswer::new(
+                plan,
+                &analysis.migration_answer().unwrap_or_default(),
+                &answers.migration,
+            ),
             probe_vm,
             refutation,
             basis: basis(cluster, answers.basis),

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::base::problem::Problem;
 use crate::migration::estimate::{EstimateRequest, Scenario, estimate};
 use crate::migration::ranges::RangeSampler;
+use crate::migration::speedup::Speedups;
 use crate::migration::{Outcome, VmInputs, migration_times};
 use crate::model::Plan;
 use crate::model::VmGroup;
@@ -22,6 +23,8 @@ pub struct SpeedEstimate {
     pub plan: Plan,
     /// The inputs and times of the VM.
     pub scenario: Scenario,
+    /// The limit of its live migration, if that finishes.
+    pub speedups: Option<Speedups>,
 }
 
 /// Estimates a migration at the common link speeds and the requested one, from slow to fast. Also
@@ -78,6 +81,7 @@ impl SpeedEstimate {
         }
         SpeedEstimate {
             speed,
+            speedups: Speedups::new(&plan, &plan.vms[position]),
             scenario: Scenario::in_plan(&plan, plan.vms[position].clone()),
             plan,
         }
@@ -90,6 +94,7 @@ impl SpeedEstimate {
     ) -> Result<SpeedEstimate, Problem> {
         let request = request.with_link_speed(speed);
         let result = estimate(&request)?;
+        let speedups = result.speedups(&result.main);
         let (mut plan, mut scenario) = (request.plan(), result.main);
         scenario.vm.workload.boot_seconds = boot_seconds;
         plan.vms.push(scenario.vm.clone());
@@ -104,7 +109,7 @@ impl SpeedEstimate {
             scenario.times = migration_times(&plan).pop().unwrap_or(scenario.times);
             scenario.ranges = RangeSampler::from_plan(&plan).downtime(&scenario.vm);
         }
-        Ok(SpeedEstimate { speed, plan, scenario })
+        Ok(SpeedEstimate { speed, plan, scenario, speedups })
     }
 
     /// The outcome of the live migration, if the VM can migrate live.

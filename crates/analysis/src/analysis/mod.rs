@@ -10,6 +10,7 @@ pub mod addition;
 mod assessment;
 pub mod chosen_failure;
 mod maintenance;
+pub mod migration_answer;
 mod placement_change;
 mod placements;
 mod second_plan;

@@ -127,7 +127,7 @@ pub(super) fn dropped_settings(source: &Plan, new: &Plan) -> Option<String> {
 }
 
 fn is_imported_vsan(plan: &Plan) -> bool {
-    !plan.import_notes.is_empty()
+    plan.is_imported()
         && matches!(plan.storage_kind(), StorageKind::VsanOriginal | StorageKind::VsanExpress)
 }
 

@@ -68,18 +68,16 @@ pub enum Bottleneck {
     Cap,
 }
 
-/// The term that limits this many concurrent migrations. Connections that reach four fifths of the
-/// links count as filling them.
+/// The term that limits the goodput of one migration.
 #[doc(hidden)]
-pub fn bottleneck(network: &EffectiveNetwork, migrations: u32) -> Bottleneck {
-    let streams = network.streams.value.saturating_mul(migrations);
-    let path = path_rate(network, streams);
-    let goodput = compressed(network, path, streams);
-    if together(network, migrations.into()) < goodput {
+pub fn bottleneck(network: &EffectiveNetwork) -> Bottleneck {
+    let streams = network.streams.value;
+    let (path, goodput) = (path_rate(network, streams), uncapped(network));
+    if alone(network) < goodput {
         Bottleneck::Cap
-    } else if (goodput.bytes_per_second() as f64) < 0.8 * path * ratio(network) {
+    } else if goodput.bytes_per_second() < (path * ratio(network)) as u64 {
         Bottleneck::Compression
-    } else if path < 0.8 * link_rate(network, streams) {
+    } else if path < link_rate(network, streams) {
         Bottleneck::Connections
     } else {
         Bottleneck::Link

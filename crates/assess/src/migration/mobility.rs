@@ -9,6 +9,7 @@
 use super::{Obstacle, VmTimes};
 use crate::cluster::{Cluster, CpuFit, HostIndex, VmIndex};
 use crate::model::{Plan, PlatformId, Power, Priority, VmGroup};
+use crate::settings::processors::{CpuCompatibility, cpu_compatibility};
 
 /// How a VM moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -119,6 +120,18 @@ pub enum Preparation {
     EjectImage,
     /// Check that the target's CPU is of the same or a newer generation.
     CheckCpu,
+}
+
+/// The running VMs that need this step before a move to some host.
+pub fn vms_to_prepare(plan: &Plan, step: Preparation) -> Vec<&VmGroup> {
+    let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
+    match step {
+        Preparation::EjectImage => running.filter(|vm| vm.has_local_image()).collect(),
+        Preparation::CheckCpu if cpu_compatibility(plan) != CpuCompatibility::No => Vec::new(),
+        Preparation::CheckCpu => running
+            .filter(|vm| !vm.limited_by.processor_compatibility && !vm.restarts_to_move)
+            .collect(),
+    }
 }
 
 /// How a VM gets from one host to another.

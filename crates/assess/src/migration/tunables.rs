@@ -1,16 +1,16 @@
 //! The migration settings that each platform offers. Advice is limited to these.
 
+use crate::model::Transport;
 use crate::model::platform::{MoveTool, Platform};
 use crate::units::Percent;
 
 /// Whether one migration can get more connections, by multifd, SMB Multichannel or VMkernel adapters.
-pub(super) fn has_streams(platform: &Platform) -> bool {
+pub(super) fn has_streams(platform: &Platform, transport: Transport) -> bool {
     match platform.move_tool {
         // AHV can use more threads since AOS 6.7 (Nutanix, AHV Best Practices).
         MoveTool::Libvirt | MoveTool::Nutanix => true,
         MoveTool::PowerCli => !platform.adds_streams,
-        // Windows Server 2012 R2 introduced both SMB and compression.
-        MoveTool::PowerShell => has_compression(platform),
+        MoveTool::PowerShell => transport == Transport::Smb,
         _ => false,
     }
 }

@@ -222,11 +222,11 @@ impl Environment {
     pub fn with_links(mut self, speed: BitRate) -> Environment {
         let network = &mut self.network;
         network.link_speed.value = speed;
-        if network.streams.is_default() {
+        if network.streams.is_default() && self.platform.adds_streams {
             let (transport, links) = (network.transport.value, network.links.value);
             network.streams = default_streams(self.platform, transport, links, speed).into();
         }
-        if network.stream_limit.is_default() {
+        if network.stream_limit.is_default() && !network.has_unencrypted_limit() {
             let default_limit = default_stream_limit(self.platform, network.transport.value, speed);
             network.stream_limit = default_limit.into();
         }

@@ -644,6 +644,12 @@ problems! {
         DOWN_WITH_HOST = 3443, [Warning],
             "A host is off, and the inventory has no size for some of its VMs. Only an import note records this.",
             "Check the failure of that host as a what-if, which names them.";
+        INSECURE_MIGRATION = 3450, [Warning],
+            "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Only an import note records this.",
+            "Use that mode only on a network that you control.";
+        ASSUMED_LINK = 3451, [Warning],
+            "The speed of the migration link is assumed from the hosts' adapters. Only an import note records this.",
+            "Enter the link speed.";
     }
 
     "Form input" {

@@ -15,6 +15,7 @@ mod label_style;
 mod manager;
 mod names;
 mod network;
+mod network_notes;
 mod note_list;
 mod operations;
 pub mod pacemaker;
@@ -39,6 +40,7 @@ pub use names::{
     short_name,
 };
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
+pub(crate) use network_notes::INSECURE_STREAM;
 pub use operations::{Operations, Resiliency};
 pub use plan::{Plan, ProbeVm};
 pub use platform::{Platform, PlatformId, PlatformVersion};

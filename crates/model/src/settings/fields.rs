@@ -143,6 +143,12 @@ pub(super) fn set_required<T: AsValue>(slot: &mut T, value: Option<Value<'_>>) -
 }
 
 impl<Owner> Field<Owner> {
+    /// Replaces the setter, for a value that has dependent facts.
+    pub(super) const fn set_by(mut self, set: fn(&mut Owner, Option<Value<'_>>) -> bool) -> Self {
+        self.accessor.set = set;
+        self
+    }
+
     pub(super) const fn new(
         path: &'static str,
         label: &'static str,

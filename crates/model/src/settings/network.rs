@@ -4,27 +4,38 @@
 
 use std::time::Duration;
 
-use super::Setting;
-use super::fields::{Field, always, optional, setting};
+use super::fields::{Field, always, optional, set_optional, setting};
+use super::value::Value;
+use super::{Origin, Setting};
 use crate::base::code;
 use crate::model::platform::{Fact, Platform, StopRule, Streams};
-use crate::model::{MigrationMethod, Plan, PortRole, Transport};
+use crate::model::{INSECURE_STREAM, MigrationMethod, Plan, PlatformId, PortRole, Transport};
 use crate::units::{BitRate, ByteRate, Percent};
 
 const LINK_SPEED: Fact<BitRate> =
     Fact::unverified(BitRate::from_gigabits(10), "assumption: one 10 GbE link");
 const FROM_PORTS: &str = "the plan's network ports";
 const LINKS: Fact<u32> = Fact::unverified(1, "assumption: one 10 GbE link");
+const GUESSED_LINK: &str = "assumption: derived from the hosts' adapters in the inventory";
+const AZURE_SMB_EXAMPLE: &str = "assumption: two 25 GbE adapters, the smallest SMB example in Microsoft's host network requirements for Azure Local";
 const MTU: Fact<u32> = Fact::unverified(1500, "Ethernet without jumbo frames");
 const VM_PORTS: Fact<Option<u32>> = Fact::unverified(None, "not specified, so not checked");
 const ASSUMED: &str = "assumption: TCP without a VLAN tag, a cap or compression";
 
 const NO_LIMIT: Fact<Option<BitRate>> = Fact::unverified(None, ASSUMED);
-/// The default throughput of one connection above 10 GbE. Hosts with faster links also have faster
+/// The default throughput of one connection from 25 GbE. Hosts with faster links also have faster
 /// CPUs.
 const FAST_STREAM: Fact<Option<BitRate>> = Fact::unverified(
     Some(BitRate::from_gigabits(11)),
-    "assumption for links above 10 GbE: the median of 5.4, 8.5, 13.6 and 33 Gbit/s per connection in QEMU and Cloud Hypervisor",
+    "assumption: the median of 5.4, 8.5, 13.6 and 33 Gbit/s per connection in QEMU and Cloud Hypervisor from 25 GbE, and interpolated down to 10 GbE",
+);
+const UNENCRYPTED_STREAM: Fact<Option<BitRate>> = Fact::unverified(
+    Some(INSECURE_STREAM),
+    "assumption: without the SSH tunnel, a connection reaches QEMU's median on fast networks",
+);
+const SMB_STREAMS_PER_LINK: Fact<u32> = Fact::verified(
+    4,
+    "Microsoft, SMB client tuning: ConnectionCountPerRssNetworkInterface is 4 by default",
 );
 const WINDOWS_TCP_STREAMS: Fact<u32> = Fact::verified(
     1,
@@ -33,6 +44,7 @@ const WINDOWS_TCP_STREAMS: Fact<u32> = Fact::verified(
 /// The range around [`FAST_STREAM`].
 const FAST_STREAM_RANGE: [BitRate; 2] = [BitRate::from_gigabits(4), BitRate::from_gigabits(60)];
 const TEN_GIGABITS: BitRate = BitRate::from_gigabits(10);
+const FAST_LINK: BitRate = BitRate::from_gigabits(25);
 /// The standard Ethernet link speeds, in Gbit/s.
 pub const STANDARD_SPEEDS: [u64; 5] = [1, 10, 25, 40, 100];
 const NO_VLAN_TAG: Fact<bool> = Fact::unverified(false, ASSUMED);
@@ -118,7 +130,7 @@ impl EffectiveNetwork {
     /// Resolves the plan's network settings against their defaults.
     pub fn from_plan(plan: &Plan) -> EffectiveNetwork {
         let (network, platform) = (&plan.network, plan.platform_facts());
-        let links = Setting::new(network.links, LINKS);
+        let (links, link_speed) = effective_links(plan);
 
         let rule = platform.stop_rule;
         let (overhead, transport) = (platform.live_fixed, network.transport.unwrap_or_default());
@@ -135,16 +147,8 @@ impl EffectiveNetwork {
             None if compression.value > Percent::HUNDRED => BUILT_IN_COMPRESSION_SPEED,
             _ => ZSTD_SPEED,
         };
-        let (migration_ports, guest_ports) = (
-            network.count_and_speed_for(PortRole::Migration),
-            network.count_and_speed_for(PortRole::Guests),
-        );
-        let port_speed = migration_ports.and_then(|(_, speed)| speed);
-        let port_speed = port_speed.map(|speed| Fact::verified(speed, FROM_PORTS));
+        let guest_ports = network.count_and_speed_for(PortRole::Guests);
         let vm_ports = guest_ports.map(|(ports, _)| Fact::verified(Some(ports), FROM_PORTS));
-        let link_speed = Setting::new(network.link_speed, port_speed.unwrap_or(LINK_SPEED));
-        let stream_limit = default_stream_limit(platform, transport, link_speed.value);
-        let streams = default_streams(platform, transport, links.value, link_speed.value);
         let concurrent = match platform.concurrent_on_slow_links {
             Some(number) if link_speed.value < TEN_GIGABITS => {
                 platform.concurrent_migrations.with(number)
@@ -161,8 +165,8 @@ impl EffectiveNetwork {
             vm_ports: Setting::new(network.vm_ports.map(Some), vm_ports.unwrap_or(VM_PORTS)),
             vlan: Setting::new(network.vlan, NO_VLAN_TAG),
             transport: Setting::new(network.transport, TCP),
-            streams: Setting::new(network.streams, streams),
-            stream_limit: Setting::new(network.stream_limit.map(Some), stream_limit),
+            streams: effective_streams(plan, links.value, link_speed.value),
+            stream_limit: effective_stream_limit(plan, link_speed.value),
             bandwidth_cap: Setting::new(network.bandwidth_cap.map(Some), cap),
             compression_ratio: Setting::new(network.compression_ratio, compression),
             compression_speed: Setting::new(network.compression_speed, compression_speed),
@@ -199,6 +203,18 @@ impl EffectiveNetwork {
         }
     }
 
+    /// Whether the link speed was neither entered nor read.
+    #[doc(hidden)]
+    pub fn is_link_assumed(&self) -> bool {
+        matches!(self.link_speed.origin, Origin::Default { verified: false, .. })
+    }
+
+    /// Whether the connection limit is the assumed one of Proxmox VE's insecure mode.
+    #[doc(hidden)]
+    pub fn has_unencrypted_limit(&self) -> bool {
+        self.stream_limit.origin == Setting::from(UNENCRYPTED_STREAM).origin
+    }
+
     /// The platform's stop rule with the plan's overrides.
     pub fn stop_rule(&self, rule: StopRule) -> StopRule {
         StopRule {
@@ -209,7 +225,61 @@ impl EffectiveNetwork {
     }
 }
 
-/// The default number of connections of one migration.
+/// The number of migration links, and the speed of each.
+fn effective_links(plan: &Plan) -> (Setting<u32>, Setting<BitRate>) {
+    let network = &plan.network;
+    let ports = network.count_and_speed_for(PortRole::Migration);
+    let uses_smb = matches!(network.transport, Some(Transport::Smb | Transport::Rdma));
+    let (mut links, mut speed) = (LINKS, LINK_SPEED);
+    // Azure Local's default share is that of a team of two adapters.
+    if plan.platform == PlatformId::AzureLocal && uses_smb {
+        speed = Fact::unverified(FAST_LINK, AZURE_SMB_EXAMPLE);
+        links = match ports {
+            Some((count, _)) => Fact::verified(count.max(1), FROM_PORTS),
+            None => Fact::unverified(2, AZURE_SMB_EXAMPLE),
+        };
+    }
+    let speed = match (network.link_speed, ports) {
+        (Some(guess), _) if plan.has_guessed_link() => Fact::unverified(guess, GUESSED_LINK).into(),
+        (None, Some((_, Some(port_speed)))) => Fact::verified(port_speed, FROM_PORTS).into(),
+        (entered, _) => Setting::new(entered, speed),
+    };
+    (Setting::new(network.links, links), speed)
+}
+
+fn effective_streams(plan: &Plan, links: u32, link_speed: BitRate) -> Setting<u32> {
+    let (network, transport) = (&plan.network, plan.network.transport.unwrap_or_default());
+    let is_multichannel = plan.platform.is_windows() && transport == Transport::Smb;
+    // A measured limit covers all SMB connections of a link.
+    let default = if is_multichannel && network.stream_limit.is_none() {
+        SMB_STREAMS_PER_LINK.with(SMB_STREAMS_PER_LINK.value.saturating_mul(links))
+    } else {
+        default_streams(plan.platform_facts(), transport, links, link_speed)
+    };
+    Setting::new(network.streams, default)
+}
+
+fn effective_stream_limit(plan: &Plan, link_speed: BitRate) -> Setting<Option<BitRate>> {
+    let (entered, transport) =
+        (plan.network.stream_limit, plan.network.transport.unwrap_or_default());
+    if entered == UNENCRYPTED_STREAM.value && plan.has_insecure_migration() {
+        return UNENCRYPTED_STREAM.into();
+    }
+    Setting::new(
+        entered.map(Some),
+        default_stream_limit(plan.platform_facts(), transport, link_speed),
+    )
+}
+
+/// Interpolates linearly between a rate on 10 GbE and one on 25 GbE. It is constant outside them.
+fn interpolate(slow: BitRate, fast: BitRate, link: BitRate) -> BitRate {
+    let bits = |rate: BitRate| rate.bits_per_second() as f64;
+    let weight = (bits(link) - bits(TEN_GIGABITS)) / (bits(FAST_LINK) - bits(TEN_GIGABITS));
+    let rate = bits(slow) + (bits(fast) - bits(slow)) * weight.clamp(0.0, 1.0);
+    BitRate::from_bits_per_second(rate as u64)
+}
+
+/// The default number of connections of one migration, without SMB Multichannel's several per link.
 pub fn default_streams(
     platform: &Platform,
     transport: Transport,
@@ -220,7 +290,7 @@ pub fn default_streams(
         return WINDOWS_TCP_STREAMS;
     }
     let per_link = match platform.stream_limit.value {
-        Some(limit) if platform.adds_streams => {
+        Some(limit) if platform.adds_streams && transport != Transport::Tunnel => {
             link_speed.bits_per_second().div_ceil(limit.bits_per_second().max(1)).max(1)
         }
         _ => 1,
@@ -247,8 +317,12 @@ pub fn default_stream_limit(
         Transport::Rdma => NO_LIMIT,
         Transport::Tunnel => platform.tunnel.with(Some(platform.tunnel.value.usual)),
         _ if link_speed <= TEN_GIGABITS || is_cpu_bound(platform) => platform.stream_limit,
-        _ if platform.stream_limit.value >= FAST_STREAM.value => platform.stream_limit,
-        _ => FAST_STREAM,
+        _ => match platform.stream_limit.value.zip(FAST_STREAM.value) {
+            Some((slow, fast)) if slow < fast => {
+                FAST_STREAM.with(Some(interpolate(slow, fast, link_speed)))
+            }
+            _ => platform.stream_limit,
+        },
     }
 }
 
@@ -265,12 +339,24 @@ pub fn stream_range(platform: &Platform, network: &EffectiveNetwork) -> [BitRate
     let (transport, link) = (network.transport.value, network.link_speed.value);
     let [low, high] = observed_stream_range(platform, transport);
     let bounds = match transport {
+        _ if network.has_unencrypted_limit() => FAST_STREAM_RANGE,
         _ if link <= TEN_GIGABITS => [low, high],
         Transport::Tunnel => [low, high],
-        _ if is_cpu_bound(platform) => [low, FAST_STREAM.value.unwrap_or(high)],
-        _ => [low.max(FAST_STREAM_RANGE[0]), FAST_STREAM_RANGE[1]],
+        _ if is_cpu_bound(platform) => {
+            [low, interpolate(high, FAST_STREAM.value.unwrap_or(high), link)]
+        }
+        _ => [interpolate(low, low.max(FAST_STREAM_RANGE[0]), link), FAST_STREAM_RANGE[1]],
     };
     [bounds[0], bounds[1].min(link)]
+}
+
+fn set_link_speed(plan: &mut Plan, value: Option<Value<'_>>) -> bool {
+    let mut speed = None;
+    let is_valid = set_optional(&mut speed, value);
+    if is_valid {
+        plan.set_link_speed(speed);
+    }
+    is_valid
 }
 
 const NETWORK_SECTION: &str = "Migration network";
@@ -282,6 +368,7 @@ const SITES_SECTION: &str = "Between sites";
 /// The settings of the migration network.
 pub static NETWORK: &[Field<Plan>] = &[
     setting!(network.link_speed: "network.linkGigabitsPerSecond", "Link speed")
+        .set_by(set_link_speed)
         .report_label("Migration link speed")
         .section(NETWORK_SECTION)
         .in_main_form()

@@ -35,7 +35,11 @@ impl Guess {
     pub(super) fn fill(&self, plan: &mut Plan) -> bool {
         match self {
             Guess::LinkSpeed(speed) => {
-                plan.network.ports.is_empty() && fill(&mut plan.network.link_speed, *speed)
+                let is_blank = plan.network.ports.is_empty() && plan.network.link_speed.is_none();
+                if is_blank {
+                    plan.guess_link_speed(*speed);
+                }
+                is_blank
             }
             Guess::Storage(kind) => fill(&mut plan.storage.kind, *kind),
             Guess::NoQuorum => fill(&mut plan.policy.quorum, QuorumRule::NotNeeded),
@@ -50,7 +54,7 @@ impl Guess {
     /// Clears the field in the plan that [`Guess::fill`] has filled.
     pub(super) fn withdraw(&self, plan: &mut Plan) {
         match self {
-            Guess::LinkSpeed(_) => plan.network.link_speed = None,
+            Guess::LinkSpeed(_) => plan.set_link_speed(None),
             Guess::Storage(_) => plan.storage.kind = None,
             Guess::NoQuorum => plan.policy.quorum = None,
             Guess::NoCpuOvercommit => plan.policy.vcpus_per_core = None,

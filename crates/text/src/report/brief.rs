@@ -92,7 +92,7 @@ impl Brief {
             loads,
             failures: is_unanswered.then(|| failure_sentence(analysis, answers)).flatten(),
             headroom: after.is_none().then(|| headroom_answer(analysis).text()),
-            migration: migration::brief_takeaway(plan, &answers.migration),
+            migration: migration::answer::lines(plan, &analysis.migration_answer()?).join(" "),
             placement: placement(analysis, answers),
             assumptions: assumptions(plan, answers, &summary),
         })

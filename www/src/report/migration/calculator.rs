@@ -10,8 +10,9 @@ use headroom::model::Plan;
 use headroom::settings::choices::Choice;
 use headroom::units::{count, significant};
 use headroom_analysis::advice::link_speeds::{SpeedEstimate, compare_link_speeds};
+use headroom_analysis::analysis::migration_answer::MigrationAnswer;
 use headroom_text::report::migration::link_speeds::{self, ethernet_label};
-use headroom_text::report::migration::{answer, evidence, rounded_time};
+use headroom_text::report::migration::{evidence, impact, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
@@ -50,7 +51,9 @@ pub fn calculate(
     cluster: Option<(&Plan, &[VmTimes])>,
 ) -> Result<Calculation, InputErrors> {
     let values = texts.parse()?;
-    let base = cluster.and_then(|(plan, times)| Some((plan, slowest_vm::position(plan, times)?)));
+    let base = cluster.and_then(|(plan, times)| {
+        Some((plan, slowest_vm::position(plan, &MigrationAnswer::new(plan, times))?))
+    });
     let (mut estimates, position) = compare_link_speeds(&values.request, values.boot_seconds, base)
         .map_err(|problem| vec![(Input::Link, problem.cause)])?;
     // Only the assessment shows whether the VM has a host to restart on.
@@ -64,7 +67,7 @@ pub fn calculate(
     let selected = &estimates[position];
     Ok(Calculation {
         subject: subject(selected),
-        effect: answer::effect(&selected.plan, &selected.scenario),
+        effect: impact::effect(&selected.plan, &selected.scenario),
         cards: cards(selected),
         chart: chart(&estimates, selected),
         takeaway: link_speeds::takeaway(&estimates, selected),

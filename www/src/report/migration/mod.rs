@@ -13,7 +13,7 @@ use headroom::model::Plan;
 use headroom::report::migration::time_cell;
 use headroom::units::{Memory, fixed};
 use headroom_model::units::whole_gib;
-use headroom_text::report::migration::answer::saved_move_name;
+use headroom_text::report::migration::impact::saved_move_name;
 use serde::{Deserialize, Serialize};
 
 /// A card with one prominent value, its range and an explanation.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use headroom::PlatformId;
 use headroom::base::words::list;
+use headroom::migration::estimate::TransportOption;
 use headroom::model::VmGroup;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -17,7 +18,7 @@ use crate::report::migration::calculator::Calculation;
 use crate::report::migration::inputs::{InputErrors, InputTexts};
 use crate::requests::migration::EstimateVm;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, Model, ViewState};
+use crate::state::{Action, Edit, Model, ViewState};
 
 /// The platform to use if no cluster is open. It supports all three migration methods.
 const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
@@ -35,14 +36,26 @@ pub fn calculator(page: Page<'_>) -> Html {
     let link_field = (cluster_params.is_some() && model.view_state.param("link").is_none()).then(
         || html! { <LinkField plan={Shared(model.plan().clone())} dispatch={page.dispatch} /> },
     );
+    let cluster_transport = vm.map(|_| (TransportOption::from_plan(plan), transport_editor(page)));
     html! {
         <>
-            <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} {link_field} dispatch={page.dispatch.clone()} />
+            <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} {link_field} {cluster_transport} dispatch={page.dispatch.clone()} />
             if !model.has_cluster() {
                 <p class="soft no-print">{ page.link("new", html! { "Enter your cluster to check its patch window" }) }</p>
             }
         </>
     }
+}
+
+/// Selects a transport in the open plan, as one step that can be undone.
+fn transport_editor(page: Page<'_>) -> Callback<TransportOption> {
+    let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
+    Callback::from(move |option: TransportOption| {
+        let mut changed = plan.clone();
+        option.apply_to(Rc::make_mut(&mut changed));
+        dispatch.emit(Action::Edit(Edit::Describe(changed)));
+        dispatch.emit(Action::EndTyping);
+    })
 }
 
 /// The slowest VM of the last answers. Until there are any, the largest one takes its place.
@@ -61,6 +74,8 @@ struct CalculatorProps {
     cluster_params: Option<Vec<(String, String)>>,
     /// The input for the plan's links, if the calculator uses those.
     link_field: Option<Html>,
+    /// The open cluster's transport, and the callback that changes it.
+    cluster_transport: Option<(TransportOption, Callback<TransportOption>)>,
     dispatch: Callback<Action>,
 }
 
@@ -112,7 +127,8 @@ fn Calculator(props: &CalculatorProps) -> Html {
     let fragment = format!("#/calculator{}", params.collect::<String>());
     html! {
         <div class="calc migration-calc">
-            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} link_field={props.link_field.clone()}>
+            <Form {texts} {assumptions} {errors} {on_change} {is_in_cluster} link_field={props.link_field.clone()}
+                cluster_transport={props.cluster_transport.clone()}>
                 if !is_in_cluster { <CopyLink {fragment} /> }
             </Form>
             <div class={classes!("migration-result", response.is_stale.then_some("pending"))} aria-busy={response.is_loading.to_string()}>

@@ -20,10 +20,12 @@ const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
     pub texts: InputTexts,
-    /// Whether the open cluster determines the platform and the transport.
+    /// Whether the open cluster determines the platform.
     pub is_in_cluster: bool,
     /// The input for the plan's links, which replaces the calculator's own.
     pub link_field: Option<Html>,
+    /// The open cluster's transport, and the callback that changes it.
+    pub cluster_transport: Option<(TransportOption, Callback<TransportOption>)>,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
     pub errors: InputErrors,
@@ -59,7 +61,7 @@ pub fn Form(props: &FormProps) -> Html {
             </div>
             { props.text_field(Input::InUse) }
             { props.link_speed() }
-            if !props.is_in_cluster { { props.transport() } }
+            { props.transport() }
             { props.workload() }
             <div class="migration-assumptions">
                 <div class="inline">
@@ -197,7 +199,13 @@ impl FormProps {
     fn workload(&self) -> Html {
         let choices =
             WorkloadProfile::ALL.iter().map(|profile| (profile.word().key, profile.word().label));
-        self.radio_group(Input::Workload, self.texts.get(Input::Workload), choices.collect())
+        let on_select = self.setter(Input::Workload, str::to_owned);
+        self.radio_group(
+            Input::Workload,
+            self.texts.get(Input::Workload),
+            choices.collect(),
+            &on_select,
+        )
     }
 
     /// The choice of a transport, on a platform that has one.
@@ -207,14 +215,18 @@ impl FormProps {
             PlatformVersion::from_key(key).map(PlatformVersion::base).or(PlatformId::from_key(key));
         let offered = platform.map(TransportOption::offered).unwrap_or_default();
         let chosen = offered.iter().find(|option| option.key() == self.texts.get(Input::Transport));
-        let Some(selected) = chosen.or(offered.first()) else {
+        let Some((platform, default)) = platform.zip(offered.first()) else {
             return self.message(Input::Transport);
         };
-        self.radio_group(
-            Input::Transport,
-            selected.key(),
-            offered.iter().map(|option| (option.key(), option.label())).collect(),
-        )
+        let (selected, on_select) = match &self.cluster_transport {
+            Some((current, edit_plan)) if chosen.is_none() => (
+                current,
+                edit_plan.reform(|key| TransportOption::from_key(key).unwrap_or(*default)),
+            ),
+            _ => (chosen.unwrap_or(default), self.setter(Input::Transport, str::to_owned)),
+        };
+        let choices = offered.iter().map(|option| (option.key(), option.label_on(platform)));
+        self.radio_group(Input::Transport, selected.key(), choices.collect(), &on_select)
     }
 
     /// `choices` are keys with their labels.
@@ -223,9 +235,10 @@ impl FormProps {
         input: Input,
         selected: &str,
         choices: Vec<(&'static str, &'static str)>,
+        on_select: &Callback<&'static str>,
     ) -> Html {
         let option = |(key, label): (&'static str, &'static str)| {
-            let onchange = self.setter(input, move |_: Event| key.to_owned());
+            let onchange = on_select.reform(move |_: Event| key);
             html! {
                 <label>
                     <input type="radio" name={id(input)} checked={selected == key} {onchange} />

@@ -84,7 +84,7 @@ impl ClusterDescription {
             references::hosts(&mut vm).next().is_some()
         };
         if plan.hosts.len().max(plan.vms.len()) > MAX_ROWS
-            || !plan.import_notes.is_empty()
+            || plan.is_imported()
             || !plan.services.is_empty()
             || plan.vms.iter().any(names_hosts)
         {

@@ -16,7 +16,6 @@ pub fn card(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
     html! {
         <section class={classes!("card", "answer-card", shown.age)} aria-label="Migration downtime">
             <h2 class="big">{ keep_units(&answer.title) }</h2>
-            if !answer.caption.is_empty() { <p class="soft">{ &answer.caption }</p> }
             <div class="answer-figures">
                 if let Some(page) = field {
                     <LinkField plan={Shared(page.model.plan().clone())} dispatch={page.dispatch} />

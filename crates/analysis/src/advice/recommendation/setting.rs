@@ -3,6 +3,7 @@
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::edit::names::{isolate_host, isolate_vm, unique_labels};
+use crate::migration::transport::TransportOption;
 use crate::model::{
     HostGroup, ImportNote, PlacementRule, Plan, Pool, Service, VmGroup, member_name,
 };
@@ -107,7 +108,11 @@ impl Assignment {
             && let Ok((Some(links), speed)) = parse_links(&self.value)
             && speed > BitRate::default()
         {
-            (plan.network.links, plan.network.link_speed) = (Some(links), Some(speed));
+            plan.network.links = Some(links);
+            plan.set_link_speed(Some(speed));
+            return Ok(1);
+        }
+        if self.path == "network.transport" && select_transport(plan, &self.value) {
             return Ok(1);
         }
         Ok(self.apply_to(&mut plan.hosts)?
@@ -223,4 +228,18 @@ fn form_text<T>(field: &Field<T>, value: &str) -> String {
         _ if value.parse::<f64>().is_ok() => format!("{value}{unit}"),
         _ => value.to_owned(),
     }
+}
+
+/// Selects a transport that the plan's transport field cannot express alone. Returns false for others.
+fn select_transport(plan: &mut Plan, key: &str) -> bool {
+    let Some(option) = TransportOption::from_key(key) else {
+        return false;
+    };
+    let needs_other_fields = plan.has_insecure_migration()
+        || matches!(option, TransportOption::Insecure | TransportOption::Compression);
+    let applies = needs_other_fields && TransportOption::offered(plan.platform).contains(&option);
+    if applies {
+        option.apply_to(plan);
+    }
+    applies
 }

@@ -235,7 +235,7 @@ fn is_protection_guessed(plan: &Plan, pool: &Pool) -> bool {
 
 /// Returns an unconfirmed check if an imported cluster would miss its target with only two copies.
 fn guessed_protection(plan: &Plan, answers: &Answers, pool: &Pool) -> Option<Check> {
-    if plan.import_notes.is_empty()
+    if !plan.is_imported()
         || !is_protection_guessed(plan, pool)
         || pool.survives(&[], answers.target()) != Health::Kept
     {
@@ -291,8 +291,7 @@ fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
 /// runs with them, so they are probably thin provisioned and the result is only unconfirmed.
 fn overfull_by_assumed_usage(plan: &Plan, pool: &Pool) -> Option<Check> {
     let capacity = pool.max_capacity().filter(|capacity| pool.storage.used > *capacity)?;
-    let is_imported = !plan.import_notes.is_empty();
-    let state = if is_imported { CheckState::Unconfirmed } else { CheckState::Fail };
+    let state = if plan.is_imported() { CheckState::Unconfirmed } else { CheckState::Fail };
     let check = does_not_fit(state, pool, pool.storage.used, capacity);
     Some(check.and("If the disks are thin provisioned, enter the space that they use."))
 }

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use super::request::EstimateRequest;
 use crate::migration::ranges::{self, MigrationRanges, Range};
+use crate::migration::transport::TransportOption;
 use crate::migration::{Environment, VmInputs, tunables};
 use crate::model::VmGroup;
 use crate::settings::network::STANDARD_SPEEDS;
@@ -77,8 +78,9 @@ pub(super) fn required(
             (!limit.is_zero() && limit < network.downtime_limit.value?).then_some(limit)
         });
     let more_streams = [2, 4, 8].into_iter();
-    let mut more_streams = more_streams
-        .filter(|streams| tunables::has_streams(platform) && *streams > network.streams.value);
+    let mut more_streams = more_streams.filter(|streams| {
+        tunables::has_streams(platform, network.transport.value) && *streams > network.streams.value
+    });
     Some(RequiredLink {
         likely,
         whole_range: slowest_sufficient(request, results, |range| range.high),
@@ -102,6 +104,21 @@ pub(super) fn required(
             Some((count, retry(changed)?))
         }),
     })
+}
+
+/// The other transport that meets the limits on the slowest link, with that link's speed.
+pub(super) fn required_transport(
+    request: &EstimateRequest,
+    vm: &VmGroup,
+) -> Option<(TransportOption, BitRate)> {
+    let mut sufficient = Vec::new();
+    for option in TransportOption::alternatives(&request.plan()) {
+        let results = compare(&request.with_transport(option), vm);
+        if let Some(speed) = slowest_sufficient(request, &results, |range| Some(range.likely)) {
+            sufficient.push((option, speed));
+        }
+    }
+    sufficient.into_iter().min_by_key(|(_, speed)| *speed)
 }
 
 /// The slowest speed at which the selected value of each range is within its limit.

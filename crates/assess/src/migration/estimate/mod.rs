@@ -2,20 +2,21 @@
 
 mod links;
 mod request;
-mod transport;
 
 use super::basis::Basis;
 use super::convergence::{self, Change};
 use super::disks::DiskCopy;
 use super::narrowing::{self, Narrowing};
 use super::ranges::{self, Downtime, LiveSampler, MigrationRanges, RangeSampler, UncertainInput};
+use super::speedup::{Improvement, Speedups};
 use super::{Environment, VmInputs, VmTimes, vm_times};
 use crate::base::problem::Problem;
 use crate::model::{VmGroup, WorkloadProfile};
+use crate::units::BitRate;
 
+pub use super::transport::TransportOption;
 pub use links::{LinkResult, RequiredLink};
 pub use request::EstimateRequest;
-pub use transport::TransportOption;
 
 /// The migration times of one VM.
 #[derive(Debug, Clone, PartialEq)]
@@ -90,6 +91,25 @@ pub fn estimate(request: &EstimateRequest) -> Result<Estimate, Problem> {
 }
 
 impl Estimate {
+    /// What limits a scenario's live migration, and what would shorten it.
+    #[doc(hidden)]
+    pub fn speedups(&self, scenario: &Scenario) -> Option<Speedups> {
+        let request = &self.request;
+        Speedups::with_trials(&request.plan(), &scenario.vm, &|improvement| match improvement {
+            Improvement::Link(speed) => request.with_link_speed(speed).plan(),
+            Improvement::Transport(option) => request.with_transport(option).plan(),
+        })
+    }
+
+    /// If no link speed meets the requested limits, another transport and the speed that suffices with it.
+    #[doc(hidden)]
+    pub fn required_transport(&self, scenario: &Scenario) -> Option<(TransportOption, BitRate)> {
+        if scenario.required_link?.likely.is_some() {
+            return None;
+        }
+        links::required_transport(&self.request, &scenario.vm)
+    }
+
     /// All scenarios, from the lightest workload to the heaviest.
     pub fn scenarios(&self) -> Vec<&Scenario> {
         match &self.idle_and_busy {

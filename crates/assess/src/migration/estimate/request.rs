@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::TransportOption;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
+use crate::migration::transport::TransportOption;
 use crate::model::bounds::MAX_VM_MEMORY;
 use crate::model::platform::PlatformVersion;
 use crate::model::{HostGroup, Plan, PlatformId, VmGroup, WorkloadProfile};
@@ -119,6 +119,10 @@ impl EstimateRequest {
         changed
     }
 
+    pub(super) fn with_transport(&self, option: TransportOption) -> EstimateRequest {
+        EstimateRequest { transport: Some(option), ..*self }
+    }
+
     /// The speed of the links that one migration uses.
     fn line_rate(&self) -> ByteRate {
         let network = EffectiveNetwork::from_plan(&self.plan());
@@ -171,6 +175,8 @@ impl EstimateRequest {
             transport.apply_to(&mut plan);
         }
         if let Some(rate) = self.throughput {
+            // The number of connections depends on whether they have an entered limit.
+            plan.network.stream_limit = Some(BitRate::default());
             let network = EffectiveNetwork::from_plan(&plan);
             let bits =
                 rate.bytes_per_second().saturating_mul(8) / u64::from(network.streams.value.max(1));

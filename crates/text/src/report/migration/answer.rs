@@ -1,79 +1,178 @@
-//! States what the users of a VM notice when it migrates, for both the CLI and the web app.
+//! Words a [`MigrationAnswer`], for the CLI, the web app and the reports.
 
-use super::rounded::time;
-use crate::base::words::list;
-use crate::migration::estimate::Scenario;
-use crate::migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT, Impact, vms_at_risk};
-use crate::model::{Plan, member_name};
-use crate::report::words::named;
+use std::collections::BTreeSet;
 
-/// The pause and the total time, and then what survives.
-pub fn effect(plan: &Plan, scenario: &Scenario) -> [String; 2] {
-    let Some(live) = scenario.finishing else {
-        let lead = if scenario.times.live.is_some() {
-            "Live migration does not converge."
-        } else {
-            "Live migration is not supported."
-        };
-        let alternative = scenario.ranges.quick.map(|quick| {
-            format!(
-                "{} stops the VM for about {}, so expect connections to drop.",
-                saved_move_name(plan),
-                time(quick.likely)
-            )
-        });
-        return [lead.to_owned(), alternative.unwrap_or_default()];
-    };
-    let longest = time(live.downtime.high.unwrap_or(live.downtime.likely));
-    let mut text = match Impact::new(&live) {
-        Impact::Nothing => format!(
-            "Connections and guest clusters are likely to survive, even if the pause reaches {longest}."
-        ),
-        Impact::GuestClusters => format!(
-            "Connections are likely to survive, but a guest cluster may fail over, because the pause can reach {longest}."
-        ),
-        _ => format!(
-            "Connections may drop and a guest cluster may fail over, because the pause can reach {longest}."
-        ),
-    };
-    text +=
-        " Clients may see a gap that is a second or more longer, until the network finds the VM.";
-    if scenario.ranges.live.is_some_and(|live| live.total.high.is_none()) {
-        text += " If the VM is busier than assumed, the migration may not finish.";
+use super::cautions::cautions;
+use super::limit::{limit_and_remedy, links};
+use super::rounded::{time, with_range};
+use crate::analysis::migration_answer::{
+    MigrationAnswer, MoveOutage, MovedVm, OutageMethod, SlowestMigration,
+};
+use crate::assess::checks::words::generated_size;
+use crate::base::words::{counted, vms};
+use crate::migration::{Environment, migration_times, ranges};
+use crate::model::{Plan, VmGroup};
+use crate::report::blocks::{Block, Details};
+use crate::settings::EffectiveNetwork;
+
+/// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
+/// cautions. There is at least one.
+pub fn lines(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+    paragraphs(plan, answer, &title(plan, answer))
+}
+
+/// The same with the ranges of the two times.
+pub(super) fn lines_with_ranges(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+    if let Some(vm) = answer.slowest().map(SlowestMigration::vm)
+        && let Some(live) = ranges::live(&Environment::from_plan(plan), &plan.vms[vm.position()])
+    {
+        let title = live_clause(plan, vm, &with_range(&live.total), &with_range(&live.downtime));
+        return paragraphs(plan, answer, &title);
     }
-    [
-        format!(
-            "Live migration pauses the VM for about {}, and takes about {} in total.",
-            time(live.downtime.likely),
-            time(live.total.likely)
-        ),
-        text,
-    ]
+    lines(plan, answer)
 }
 
-/// The name of a move by saved state. Only Microsoft's platforms have a quick migration.
-pub fn saved_move_name(plan: &Plan) -> &'static str {
-    if plan.platform.is_windows() { "Quick migration" } else { "Suspend and resume" }
+fn paragraphs(plan: &Plan, answer: &MigrationAnswer, title: &str) -> Vec<String> {
+    let first = match limit(plan, answer) {
+        Some(limit) => format!("{title}. {limit}"),
+        None => format!("{title}."),
+    };
+    [vec![first], exceptions(plan, answer)].concat()
 }
 
-/// Names the VMs whose pause may interrupt something. Each sentence starts with a space.
-pub(super) fn risk_note(plan: &Plan) -> String {
-    let (at_risk, mut text) = (vms_at_risk(plan), String::new());
-    for (impact, timeout, consequence) in [
-        (Impact::Connections, CONNECTION_TIMEOUT, "connections may drop"),
-        (Impact::GuestClusters, HEARTBEAT_TIMEOUT, "a guest cluster may fail over"),
-    ] {
-        let groups = at_risk.iter().filter(|(_, other)| *other == impact);
-        let names = list(
-            groups.flat_map(|(group, _)| {
-                (0..group.count).map(|member| member_name(named(&group.name), group.count, member))
-            }),
-            4,
-        );
-        if !names.is_empty() {
-            text +=
-                &format!(" The pause can exceed {} for {names}, so {consequence}.", time(timeout));
+/// The first sentence of [`lines`] as a heading.
+pub fn title(plan: &Plan, answer: &MigrationAnswer) -> String {
+    match (answer.slowest(), answer.longest_outage()) {
+        (Some(live), _) => live_clause(plan, live.vm(), &time(live.total()), &time(live.pause())),
+        (None, Some(outage)) => outage_clause(plan, outage),
+        _ if answer.immovable_vms() > 0 => {
+            "No VM can migrate, because each is bound to its host".to_owned()
+        }
+        _ => "The plan has no running VMs to migrate".to_owned(),
+    }
+}
+
+/// The sentences of [`lines`] that follow the [`title`].
+pub fn notes(plan: &Plan, answer: &MigrationAnswer) -> String {
+    Vec::from_iter(limit(plan, answer).into_iter().chain(exceptions(plan, answer))).join(" ")
+}
+
+/// The links as a phrase, if their speed is assumed, or a number of them above one.
+pub fn assumed_link(plan: &Plan) -> Option<String> {
+    let network = EffectiveNetwork::from_plan(plan);
+    let speed = network.link_speed.value;
+    if network.links.value <= 1 {
+        return network.is_link_assumed().then(|| format!("a {speed} link"));
+    }
+    let is_count_assumed = network.links.is_default() && plan.network.ports.is_empty();
+    (network.is_link_assumed() || is_count_assumed).then(|| format!("{} links", links(plan, speed)))
+}
+
+/// The slowest live migration among these VM groups, with its limit and remedy, as details.
+pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> Option<Block> {
+    let vms = groups.into_iter().map(|group| plan.vms[group].clone()).collect();
+    let plan = Plan { vms, ..plan.clone() };
+    let answer = MigrationAnswer::new(&plan, &migration_times(&plan));
+    let (live, limit) = (answer.slowest()?, limit(&plan, &answer)?);
+    let text = format!(
+        "{} moves in {} on its own. {limit}",
+        sized_subject(&plan, live.vm()),
+        time(live.total())
+    );
+    Some(Block::Details(Details {
+        summary: "Slowest migration".to_owned(),
+        blocks: vec![Block::Note(text)],
+    }))
+}
+
+fn limit(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {
+    Some(limit_and_remedy(plan, answer.slowest()?.speedups()))
+}
+
+fn live_clause(plan: &Plan, vm: &MovedVm, total: &str, pause: &str) -> String {
+    let disks = if plan.vms[vm.position()].has_only_local_disks() { " with its disks" } else { "" };
+    format!("{} moves{disks} in {total}, and pauses for {pause}", sized_subject(plan, vm))
+}
+
+fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
+    let vm = outage.vm();
+    let subject = match real_name(plan, vm) {
+        Some(name) if is_container(&plan.vms[vm.position()]) => format!("The container {name}"),
+        Some(name) => name.to_owned(),
+        None => sized_subject(plan, vm),
+    };
+    let method = match outage.method() {
+        OutageMethod::Restart => "restarts to move",
+        _ if plan.platform.is_windows() => "moves by quick migration",
+        _ => "is suspended to move",
+    };
+    format!("{subject} {method}, and is down for about {}", time(outage.downtime()))
+}
+
+/// The paragraphs on the guests that fare worse than the title states.
+fn exceptions(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+    let mut paragraphs = vec![outage_sentences(plan, answer)];
+    if answer.slowest().is_some() {
+        let mut sentences = cautions(plan);
+        if answer.throttled_vms() > 0 {
+            let vms = vms(answer.throttled_vms());
+            sentences
+                .insert(0, format!("Live migration must throttle or pause {vms} to complete."));
+        }
+        paragraphs.push(sentences);
+    }
+    paragraphs.retain(|sentences| !sentences.is_empty());
+    paragraphs.iter().map(|sentences| sentences.join(" ")).collect()
+}
+
+fn outage_sentences(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
+    let (platform, mut sentences) = (plan.platform_facts(), Vec::new());
+    if answer.diverging_vms() > 0 {
+        sentences
+            .push(format!("Live migration does not converge for {}.", vms(answer.diverging_vms())));
+    }
+    match (answer.slowest(), answer.longest_outage()) {
+        (Some(_), Some(outage)) => sentences.push(format!("{}.", outage_clause(plan, outage))),
+        (None, None) => return sentences,
+        _ => {}
+    }
+    if !platform.live_migration.value {
+        sentences.push(format!("{} has no live migration.", platform.name));
+    } else if answer.offline_vms() > answer.diverging_vms().max(1) {
+        let others = counted(answer.offline_vms() - 1, "other guest", "other guests");
+        sentences.push(format!("{others} cannot migrate live."));
+    }
+    match answer.immovable_vms() {
+        0 => {}
+        1 => sentences.push("1 VM is bound to its host and cannot migrate.".to_owned()),
+        count => {
+            sentences.push(format!("{} are bound to their hosts and cannot migrate.", vms(count)))
         }
     }
-    text
+    sentences
+}
+
+/// A VM at the start of a sentence, such as `db1 (48 GiB)` or `A 48 GiB VM`.
+fn sized_subject(plan: &Plan, vm: &MovedVm) -> String {
+    let memory = vm.memory();
+    if let Some(name) = real_name(plan, vm) {
+        return format!("{name} ({memory})");
+    }
+    let mut number = memory.bytes() as u64;
+    while number >= 1024 {
+        number /= 1024;
+    }
+    let article = if matches!(number, 8 | 11 | 18 | 80..=89 | 800..=899) { "An" } else { "A" };
+    format!("{article} {memory} VM")
+}
+
+fn real_name<'a>(plan: &Plan, vm: &'a MovedVm) -> Option<&'a str> {
+    let group = &plan.vms[vm.position()];
+    let is_real =
+        group.count == 1 && !group.name.trim().is_empty() && generated_size(&group.name).is_none();
+    is_real.then(|| vm.name())
+}
+
+fn is_container(group: &VmGroup) -> bool {
+    group.ids.iter().any(|id| id.starts_with("ct:"))
 }

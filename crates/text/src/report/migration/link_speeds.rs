@@ -1,11 +1,10 @@
 //! States whether a faster link helps, and what else makes a migration converge.
 
-use std::cmp::Ordering;
-
 use crate::advice::link_speeds::SpeedEstimate;
 use crate::migration::Outcome;
 use crate::migration::convergence::Change;
 use crate::migration::goodput::{self, Bottleneck};
+use crate::report::migration::limit::limit_and_remedy;
 use crate::report::migration::{effects, rounded_time};
 use crate::settings::EffectiveNetwork;
 use crate::units::{BitRate, significant};
@@ -25,7 +24,7 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
             None => "A faster link does not help, because the storage sets the time.".to_owned(),
         };
     }
-    let Some((total, downtime)) = selected.live_times().filter(|_| converges(&selected)) else {
+    let Some(speedups) = selected.speedups.as_ref().filter(|_| converges(&selected)) else {
         let first_converging = faster().find(converges);
         return match first_converging
             .and_then(|estimate| Some((estimate.speed, estimate.live_times()?)))
@@ -39,38 +38,7 @@ pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String
             None => "A faster link alone does not make this migration converge.".to_owned(),
         };
     };
-    let mut faster_times =
-        faster().filter_map(|estimate| Some((estimate.speed, estimate.live_times()?)));
-    let better = faster_times.find(|(_, (other_total, _))| {
-        *other_total < total && rounded_time(*other_total) != rounded_time(total)
-    });
-    if let Some((speed, (other_total, other_downtime))) = better {
-        let downtime_label = rounded_time(other_downtime);
-        let change = match other_downtime.cmp(&downtime) {
-            _ if downtime_label == rounded_time(downtime) => {
-                format!("stays the same, because {}", super::STEADY_PAUSE_REASON)
-            }
-            Ordering::Less => format!("falls to {downtime_label}"),
-            _ => format!("rises to {downtime_label}"),
-        };
-        let saved = rounded_time(total.saturating_sub(other_total));
-        return format!(
-            "{} saves about {saved} of copying. The downtime {change}.",
-            ethernet_label(speed)
-        );
-    }
-    match estimates.iter().find(|estimate| estimate.live_times() == selected.live_times()) {
-        Some(equal) if equal.speed < selected.speed => {
-            format!(
-                "A faster link does not help. Even {} is just as fast.",
-                ethernet_label(equal.speed)
-            )
-        }
-        _ if faster().next().is_none() => {
-            format!("{} is the fastest link compared.", ethernet_label(selected.speed))
-        }
-        _ => "A faster link does not shorten this migration noticeably.".to_owned(),
-    }
+    limit_and_remedy(&selected.plan, speedups)
 }
 
 /// Explains why a migration is no faster at this link speed than at the next slower one.
@@ -78,7 +46,7 @@ pub fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
     if estimate.has_local_disks() {
         return "storage and connections set the limit";
     }
-    match goodput::bottleneck(&EffectiveNetwork::from_plan(&estimate.plan), 1) {
+    match goodput::bottleneck(&EffectiveNetwork::from_plan(&estimate.plan)) {
         Bottleneck::Cap => "the platform caps the bandwidth",
         Bottleneck::Compression => "compression sets the limit",
         Bottleneck::Link | Bottleneck::Connections => "one migration cannot fill this link",

@@ -19,16 +19,22 @@ pub(in crate::report) fn with_range(range: &Range) -> String {
 
 /// A table cell with a time and, unless both ends round to the same value, its range.
 pub(in crate::report) fn cell(range: &Range) -> Cell {
+    let between = range_ends(range).map(|ends| format!("range {ends}")).unwrap_or_default();
+    Cell { between, ..Cell::from(time(range.likely)) }
+}
+
+/// The ends of a range, such as `38–76 s`. `None` if they round to the same value.
+#[doc(hidden)]
+pub fn range_ends(range: &Range) -> Option<String> {
     let (low, unit) = value_and_unit(range.low);
-    let range_text = match range.high.map(value_and_unit) {
-        None => format!("range {low} {unit} or more"),
+    Some(match range.high.map(value_and_unit) {
+        None => format!("{low} {unit} or more"),
         Some((high, high_unit)) if high_unit != unit => {
-            format!("range {low} {unit}–{high} {high_unit}")
+            format!("{low} {unit}–{high} {high_unit}")
         }
-        Some((high, _)) if high != low => format!("range {low}–{high} {unit}"),
-        Some(_) => String::new(),
-    };
-    Cell { between: range_text, ..Cell::from(time(range.likely)) }
+        Some((high, _)) if high != low => format!("{low}–{high} {unit}"),
+        Some(_) => return None,
+    })
 }
 
 /// Picks a unit for the time, and returns the rounded number with that unit.

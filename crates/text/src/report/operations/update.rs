@@ -33,7 +33,7 @@ use crate::migration::schedule::{
 };
 use crate::model::Plan;
 use crate::report::advice::method_note;
-use crate::report::migration::moves_limit;
+use crate::report::migration::answer::slowest_move;
 use crate::report::words::{unit_name, vm_name};
 use crate::settings::Effort;
 use crate::settings::processors::{
@@ -120,8 +120,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     blocks.extend(method_change_notes(cluster, update_ranges).map(Block::Note));
     blocks.extend(mixed_cpu_note(plan).map(Block::Note));
     let live = update.schedule.steps.iter().filter(|step| step.way == MoveKind::Live);
-    let migrated = live.map(|step| &plan.vms[cluster.vms[step.vm].group]);
-    blocks.extend(moves_limit(plan, migrated, update.schedule.at_once).map(Block::Note));
+    blocks.extend(slowest_move(plan, live.map(|step| cluster.vms[step.vm].group).collect()));
     let outages = service_outages.iter();
     blocks.extend(outages.map(|outage| Block::Note(service_outage_note(plan, cluster, outage))));
     blocks.extend(notes(cluster, update).into_iter().map(Block::Note));

@@ -6,7 +6,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::advice::moves::MoveMethod;
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::words::memory_rounded_up;
@@ -17,7 +16,7 @@ use crate::cluster::Cluster;
 use crate::model::CheckKind;
 use crate::report::FailureModel;
 use crate::report::advice::action_with_status;
-use crate::report::migration::{moves_limit, rounded_time};
+use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
 use crate::survival::Verdict;
 use crate::units::excerpt;
@@ -284,7 +283,7 @@ fn required_work(result: &WhatIf) -> Option<String> {
     requirements_clause(result).map(|clauses| format!("You must {clauses}."))
 }
 
-/// How long the steps take, if all their times are known, and what limits their migrations.
+/// How long the steps take, if all their times are known.
 fn duration_sentence(result: &WhatIf) -> Option<String> {
     let steps = result.steps.as_ref()?;
     let mut time = format!("The steps take about {}", rounded_time(total_time(steps)?));
@@ -292,12 +291,7 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
     if !steps.is_by_platform && steps.concurrency > 1 && steps.moves.steps.len() > 1 {
         time += &format!(", with {} migrations per host at once", steps.concurrency);
     }
-    time.push('.');
-    let cluster = &steps.answers.cluster;
-    let live = steps.moves.steps.iter().filter(|step| step.time.way == MoveMethod::Live);
-    let vms = live.flat_map(|step| &cluster.unit(step.unit).vms);
-    let groups = vms.map(|vm| &steps.plan.vms[cluster.vms[*vm].group]);
-    Some(join([Some(time), moves_limit(&steps.plan, groups, steps.concurrency)]))
+    Some(time + ".")
 }
 
 /// States the rise in memory use, if it rises.

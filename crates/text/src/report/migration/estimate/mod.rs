@@ -3,12 +3,12 @@
 mod assumptions;
 mod remedies;
 
-use super::answer::{effect, saved_move_name};
-use super::evidence;
+use super::answer::assumed_link;
+use super::impact::{brief_effect, effect, saved_move_name};
 use super::rounded::{cell, time};
-use crate::migration::Environment;
-use crate::migration::estimate::{Estimate, Scenario, TransportOption};
-use crate::migration::goodput::{self, Bottleneck};
+use super::{evidence, limit};
+use crate::base::words::list;
+use crate::migration::estimate::{Estimate, Scenario};
 use crate::migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT};
 use crate::migration::ranges::{MigrationRanges, Range, UncertainInput};
 use crate::model::WorkloadProfile;
@@ -23,33 +23,32 @@ pub use assumptions::{Assumption, assumptions};
 /// requested, and otherwise the effect of the migration.
 #[doc(hidden)]
 pub fn summary(estimate: &Estimate) -> TextSection {
+    answer(estimate, brief_effect(&estimate.request.plan(), &estimate.main))
+}
+
+fn answer(estimate: &Estimate, [times, impact]: [String; 2]) -> TextSection {
     let (main, plan) = (&estimate.main, estimate.request.plan());
     let mut sentences = remedies::required_links(estimate);
     sentences.truncate(1);
-    sentences.push(effect(&plan, main).join(" "));
+    sentences.push(times);
+    sentences
+        .extend(estimate.speedups(main).map(|speedups| limit::limit_and_remedy(&plan, &speedups)));
+    sentences.extend((!impact.is_empty()).then_some(impact));
     sentences.extend(remedies::convergence_cause(estimate, main));
-    if main.finishing.is_some() {
-        sentences.push(super::limit_sentence(&Environment::from_plan(&plan), &main.vm, 1));
-    }
-    let (mut blocks, mut notes) = (vec![Block::Table(method_table(estimate))], Vec::new());
+    let mut blocks = vec![Block::Table(method_table(estimate))];
     if main.times.live.is_some() {
         blocks.push(Block::Table(link_speed_table(main)));
-        notes.extend([memory_note(estimate), plateau_note(estimate), pause_note(main)]);
     }
-    if estimate.request.platform.is_none() {
-        let name = plan.platform_facts().name;
-        notes.push(Some(format!(
-            "The platform is assumed to be {name}. Choose yours with --platform."
-        )));
-    }
-    let notes: Vec<String> = notes.into_iter().flatten().collect();
-    blocks.extend((!notes.is_empty()).then(|| Block::Note(notes.join(" "))));
+    blocks.extend(main_assumptions(estimate).map(Block::Note));
     TextSection { headline: sentences.join(" "), blocks }
 }
 
 /// The answer, followed by other workloads, remedies and all assumptions.
 pub fn describe(estimate: &Estimate) -> TextSection {
-    let TextSection { headline, mut blocks } = summary(estimate);
+    let TextSection { headline, mut blocks } =
+        answer(estimate, effect(&estimate.request.plan(), &estimate.main));
+    blocks.extend(other_remedies(estimate).map(Block::Note));
+    blocks.extend(pause_note(&estimate.main).map(Block::Note));
     blocks.extend(remedies::required_links(estimate).into_iter().skip(1).map(Block::Note));
     if estimate.idle_and_busy.is_some() {
         blocks.push(Block::Table(times_table(estimate)));
@@ -100,20 +99,20 @@ fn subject(estimate: &Estimate, scenario: &Scenario) -> &'static str {
     }
 }
 
-/// The VM, its links and its platform.
+/// The main inputs that were entered.
 fn main_inputs(estimate: &Estimate) -> String {
     let plan = estimate.request.plan();
     let network = EffectiveNetwork::from_plan(&plan);
-    let links = match network.links.value {
-        1 => network.link_speed.value.to_string(),
-        links => format!("{links} × {}", network.link_speed.value),
-    };
-    format!(
-        "{} VM, {} workload, {links} ({})",
-        estimate.request.memory,
-        estimate.main.vm.workload.profile.word().phrase,
-        plan.platform_facts().name
-    )
+    let links = limit::links(&plan, network.link_speed.value);
+    let mut inputs = vec![format!("{} VM", estimate.request.memory)];
+    inputs.extend(
+        estimate.request.workload.map(|profile| format!("{} workload", profile.word().phrase)),
+    );
+    inputs.extend(assumed_link(&plan).is_none().then_some(links));
+    inputs.extend(estimate.request.platform.map(|_| plan.platform_facts().name.to_owned()));
+    inputs
+        .extend(estimate.request.transport.map(|option| option.label_on(plan.platform).to_owned()));
+    inputs.join(", ")
 }
 
 fn method_table(estimate: &Estimate) -> Table {
@@ -139,20 +138,18 @@ fn failure_cell(scenario: &Scenario) -> Cell {
     }
 }
 
-/// States an assumed memory in use, and the time of an idle guest where that differs much.
-fn memory_note(estimate: &Estimate) -> Option<String> {
-    let main = Some(&estimate.main).filter(|_| estimate.request.memory_in_use.is_none())?;
-    let mut text = format!(
-        "This assumes {} in use, which decides the total time. Enter yours with --in-use.",
-        main.inputs.in_use
-    );
-    if let Some([idle, _]) = &estimate.idle_and_busy
-        && let Some(live) =
-            idle.finishing.filter(|_| idle.inputs.in_use.times(2) < main.inputs.in_use)
-    {
-        text += &format!(" A freshly booted guest takes about {}.", time(live.total.likely));
+/// The main inputs that were not entered, with their options.
+fn main_assumptions(estimate: &Estimate) -> Option<String> {
+    let (request, plan) = (&estimate.request, estimate.request.plan());
+    let mut phrases = Vec::new();
+    if request.platform.is_none() {
+        phrases.push(format!("{} (--platform)", plan.platform_facts().name));
     }
-    Some(text)
+    phrases.extend(assumed_link(&plan));
+    if request.memory_in_use.is_none() && estimate.main.times.live.is_some() {
+        phrases.push(format!("{} in use (--in-use)", estimate.main.inputs.in_use));
+    }
+    (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)))
 }
 
 /// A table with a column for each scenario.
@@ -216,7 +213,7 @@ fn link_speed_table(scenario: &Scenario) -> Table {
             if equal.len() == 1 { slowest.to_string() } else { format!("{slowest} to {fastest}") };
         vec![speeds, pause.clone(), total.clone()]
     });
-    Table::new("Live migration by link speed", ["Link", "Pause", "Total time"], merged)
+    Table::new("By link speed", ["Link", "Pause", "Total time"], merged)
 }
 
 /// Explains a pause that changes by less than half although the total time changes by more.
@@ -227,37 +224,17 @@ fn pause_note(scenario: &Scenario) -> Option<String> {
         slower.total.likely > fastest.total.likely.mul_f64(1.5)
             && slower.downtime.likely < fastest.downtime.likely.mul_f64(1.5)
     });
-    is_steady.then(|| {
-        format!("The pause hardly depends on the link, because {}.", super::STEADY_PAUSE_REASON)
-    })
+    let note = "The pause hardly depends on the link, because the hypervisor copies until the rest \
+                fits its downtime limit.";
+    is_steady.then(|| note.to_owned())
 }
 
-/// Explains why the fastest links give the same likely time.
-fn plateau_note(estimate: &Estimate) -> Option<String> {
-    let results = &estimate.main.links;
-    let (fastest, slower) = results.split_last()?;
-    let total = fastest.live?.total;
-    let is_equal = |live: MigrationRanges| live.total.likely == total.likely;
-    let slowest_equal = slower.iter().find(|link| link.live.is_some_and(is_equal))?;
-    let network =
-        EffectiveNetwork::from_plan(&estimate.request.with_link_speed(fastest.speed).plan());
-    let limit = match goodput::bottleneck(&network, 1) {
-        Bottleneck::Cap => "the bandwidth cap limits",
-        _ if estimate.main.disk_copy.is_some() => "its storage and connections limit",
-        Bottleneck::Compression => "the speed of compression limits",
-        Bottleneck::Link | Bottleneck::Connections => "its connections limit",
-    };
-    let offered = TransportOption::offered(estimate.request.plan().platform);
-    let transport = estimate
-        .request
-        .transport
-        .or(offered.first().copied())
-        .map(|option| format!(" over {} (see --transport)", option.label()))
-        .unwrap_or_default();
-    Some(format!(
-        "Links above {} do not shorten a migration{transport}, because {limit} it.",
-        slowest_equal.speed
-    ))
+/// The changes that help, other than the one in the headline.
+fn other_remedies(estimate: &Estimate) -> Option<String> {
+    let (speedups, plan) = (estimate.speedups(&estimate.main)?, estimate.request.plan());
+    let others = speedups.remedies.iter().filter(|remedy| Some(**remedy) != speedups.best());
+    let sentences: Vec<String> = others.map(|remedy| limit::remedy(&plan, remedy)).collect();
+    (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
 /// Recommends the measurement that narrows the range most, with its CLI option.

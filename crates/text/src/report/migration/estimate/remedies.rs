@@ -7,8 +7,8 @@ use crate::migration::convergence::Change;
 use crate::migration::estimate::{Estimate, RequiredLink, Scenario};
 use crate::migration::precopy::Limit;
 use crate::report::blocks::{Block, Table};
-use crate::report::migration::effects;
 use crate::report::migration::rounded::time;
+use crate::report::migration::{effects, limit};
 use crate::units::{duration, significant};
 
 /// States the link speed that meets the requested time limits for each scenario, the main one
@@ -23,7 +23,12 @@ pub(super) fn required_links(estimate: &Estimate) -> Vec<String> {
     let scenarios = [&estimate.main].into_iter().chain(others);
     let describe = |scenario: &Scenario| {
         let required = scenario.required_link.filter(|_| scenario.times.live.is_some())?;
-        Some(required_link(subject(estimate, scenario), &goal, &required))
+        let mut text = required_link(subject(estimate, scenario), &goal, &required);
+        if let Some((option, speed)) = estimate.required_transport(scenario) {
+            text +=
+                &format!(" {speed} is enough with {}.", limit::transport(&request.plan(), option));
+        }
+        Some(text)
     };
     scenarios.filter_map(describe).collect()
 }

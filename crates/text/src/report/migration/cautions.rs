@@ -1,0 +1,43 @@
+//! Names the VMs whose live migration needs a step first, or may interrupt something.
+
+use super::rounded::time;
+use crate::base::words::list;
+use crate::migration::impact::{CONNECTION_TIMEOUT, HEARTBEAT_TIMEOUT, Impact, vms_at_risk};
+use crate::migration::mobility::{Preparation, vms_to_prepare};
+use crate::model::{Plan, VmGroup};
+use crate::report::words::named;
+use crate::settings::processors::first_vendor_mismatch;
+
+const MAX_NAMES: usize = 3;
+
+/// One sentence for each caution.
+pub(super) fn cautions(plan: &Plan) -> Vec<String> {
+    let (at_risk, mut sentences) = (vms_at_risk(plan), Vec::new());
+    for (impact, timeout, consequence) in [
+        (Impact::Connections, CONNECTION_TIMEOUT, "connections may drop"),
+        (Impact::GuestClusters, HEARTBEAT_TIMEOUT, "a guest cluster may fail over"),
+    ] {
+        let groups = at_risk.iter().filter(|(_, other)| *other == impact);
+        if let Some(vms) = names(groups.map(|(group, _)| *group).collect()) {
+            sentences.push(format!(
+                "The pause can exceed {} for {vms}, so {consequence}.",
+                time(timeout)
+            ));
+        }
+    }
+    if let Some(vms) = names(vms_to_prepare(plan, Preparation::EjectImage)) {
+        sentences.push(format!("Eject the ISO image of {vms} before a migration."));
+    }
+    if first_vendor_mismatch(plan).is_some() {
+        sentences.push("No VM migrates live between CPUs of different vendors.".to_owned());
+    } else if let Some(vms) = names(vms_to_prepare(plan, Preparation::CheckCpu)) {
+        sentences
+            .push(format!("Without compatibility mode, {vms} cannot migrate to an older CPU."));
+    }
+    sentences
+}
+
+fn names(groups: Vec<&VmGroup>) -> Option<String> {
+    let members = groups.iter().flat_map(|group| group.member_names());
+    (!groups.is_empty()).then(|| list(members.map(|name| named(&name).to_owned()), MAX_NAMES))
+}
