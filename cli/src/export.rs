@@ -101,7 +101,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let content = match kind {
         "plan" => {
             let plan = document::decode(&file.text).map_err(refusal)?;
-            Content::Plans(save::plans::changed(&plan, &input.history))
+            Content::Plans(save::plans::changed(&plan, &input.history, path)?)
         }
         _ => Content::Export(file.text),
     };

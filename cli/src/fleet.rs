@@ -60,7 +60,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         .then(|| clusters::find(&arguments.before, None, &arguments.overrides))
         .transpose()?;
     let update_report = UpdateReport::new(&input, &arguments.overrides);
-    input.mark_doubts(false);
+    input.mark_doubts();
     if is_json {
         let mut answer = crate::assess::json_reports(input.selection);
         update_report.add_to(&mut answer);

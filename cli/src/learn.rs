@@ -77,7 +77,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         answer.messages.extend(mismatch_warning(&calibrated, &logged).map(Message::warning));
         let inputs = [std::slice::from_ref(&arguments.plan), &arguments.logs].concat();
         answer.save = Request::new(&inputs, arguments.force);
-        answer.save.add(path, Content::Plans(save::plans::changed(&calibrated, &source.history)));
+        answer
+            .save
+            .add(path, Content::Plans(save::plans::changed(&calibrated, &source.history, path)?));
     }
     Ok(answer)
 }

@@ -9,6 +9,7 @@ mod answer;
 mod assess;
 mod compare;
 mod completions;
+mod confirmation;
 mod estimate;
 mod explain;
 mod export;

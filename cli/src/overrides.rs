@@ -6,20 +6,17 @@ pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan};
 
 use crate::answer::Message;
+use crate::confirmation::Confirmation;
 use crate::{platform, quantity};
 
 /// The help text of `--set`.
 pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph or hosts[].reserveMib=8GiB; repeat it for several";
 
-/// The help text of `--confirm-update`.
-pub const CONFIRM_HELP: &str =
-    "Update a plan even if the inventory lacks most of its hosts or VMs, or has another name";
-
 const UNKNOWN_SIZE_ACTION: &str = "Add a CSV file with the columns Host, Memory (GiB) and Cores. For equal hosts, you can \
                                    add --set \"hosts[].memoryMib=256GiB\" --set \"hosts[].cores=32\" instead.";
 
 /// The changes to make to every plan that a command reads.
-#[derive(clap::Args, Default)]
+#[derive(clap::Args, Clone, Default)]
 pub struct Overrides {
     #[arg(long, value_name = "NAME", value_parser = platform::parser(), hide_possible_values = true, help = platform::HELP)]
     pub platform: Option<platform::Selected>,
@@ -28,8 +25,8 @@ pub struct Overrides {
     pub tolerate: Option<u32>,
     #[arg(long, value_name = "KEY=VALUE", value_parser = assignment, help = SET_HELP)]
     pub set: Vec<Assignment>,
-    #[arg(long, help = CONFIRM_HELP)]
-    pub confirm_update: bool,
+    #[command(flatten)]
+    pub confirmation: Confirmation,
 }
 
 /// Parses `KEY=VALUE`. A time may have any unit, as in `operations.windowMinutes=4h`.

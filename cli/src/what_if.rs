@@ -158,10 +158,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         return Err(Message::error(text).into());
     }
     let overrides = &arguments.overrides;
-    let mut input = clusters::find(&arguments.files, arguments.cluster.as_deref(), overrides)?;
-    input.mark_doubts(
-        (arguments.require.is_some() || arguments.strict) && !overrides.confirm_update,
-    );
+    let query = clusters::Query {
+        names: arguments.cluster.as_slice(),
+        required: arguments.require,
+        ..Default::default()
+    };
+    let mut input = query.find(&arguments.files, overrides)?;
+    input.mark_doubts();
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
@@ -216,7 +219,7 @@ fn files_to_save(
                  anyway, add --force.",
             ));
         }
-        let plans = save::plans::changed(&without_doubt(&result.plan), history);
+        let plans = save::plans::changed(&without_doubt(&result.plan), history, path)?;
         request.add(path, Content::Plans(plans));
     }
     if let Some(path) = &arguments.script {

@@ -13,8 +13,8 @@ pub use headroom_import::{
     DecodedText, Draft, File, HostsFrom, ImportedClusters, Input, Kind, Opened, Options, Preview,
     Progress, ReportedSlots, Row, Sheet, Sources, columns_read, decode_files,
     decode_files_with_progress, decode_text, detect_and_open, detect_and_open_each,
-    detect_and_open_text, formats_described, leaves_rows_out, may_be_header_row, open, open_each,
-    open_each_in_files, open_each_plan, plans_in, without_example_data,
+    detect_and_open_text, formats_described, leaves_rows_out, may_be_header_row, open_each_plan,
+    plans_in, without_example_data,
 };
 
 #[doc(hidden)]
@@ -22,9 +22,12 @@ pub use headroom_import::{
     ClusterSelection as Wanted, DecodedInput as Gathered, ImportedClusters as Each,
     columns_read as places_read, decode_files as gather,
     decode_files_with_progress as gather_telling, is_informational,
-    may_be_header_row as may_be_titles, open_each_in_files as each_in, open_each_plan as each_of,
-    open_with_progress, preview_with_progress, without_example_data as own_part,
+    may_be_header_row as may_be_titles, open_each_plan as each_of, preview_with_progress,
+    without_example_data as own_part,
 };
+
+#[doc(hidden)]
+pub use self::open_each_in_files as each_in;
 
 /// Parses delimited text into rows of cells, following RFC 4180.
 pub mod csv {
@@ -39,11 +42,73 @@ pub mod ganeti {
     pub use headroom_import::ganeti::detect as looks_like;
 }
 
+use headroom_import::UpdateReview;
+
+use crate::SummaryStatus;
 use crate::analysis::Analysis;
 use crate::base::problem::Problem;
 use crate::model::Plan;
 use crate::report::blocks::{Block, Table, TextSection};
 use crate::report::rules::calculation_tables;
+
+/// Judges an update by the plan's own target.
+pub(crate) struct OwnTarget;
+
+impl UpdateReview for OwnTarget {
+    fn passes(&self, plan: &Plan) -> Vec<bool> {
+        requirements_met(plan, None)
+    }
+}
+
+/// Lists whether a plan avoids Not safe, meets a requirement, and meets a strict one. The results for
+/// its own target precede those for `required` failures. The list is empty for an invalid plan.
+#[doc(hidden)]
+pub fn requirements_met(plan: &Plan, required: Option<u32>) -> Vec<bool> {
+    let analysis = Analysis::for_plan(plan);
+    let Some(answers) = analysis.target_answers() else { return Vec::new() };
+    let required = required.map(|failures| answers.summary_with_target(plan, failures));
+    let mut results = Vec::new();
+    for summary in [answers.summary()].into_iter().chain(required) {
+        results.push(summary.status != SummaryStatus::NotSafe);
+        results.extend([false, true].map(|is_strict| summary.unmet(is_strict).next().is_none()));
+    }
+    results
+}
+
+/// Builds a plan from the tables and the import options.
+pub fn open(
+    sources: &Sources,
+    options: &Options,
+    current: Option<&Plan>,
+) -> Result<Opened, Problem> {
+    headroom_import::open(sources, &options.with_review(OwnTarget), current)
+}
+
+/// Like [`open`], but reports progress.
+#[doc(hidden)]
+pub fn open_with_progress(
+    sources: &Sources,
+    options: &Options,
+    current: Option<&Plan>,
+    progress: &mut Progress<'_>,
+) -> Result<Opened, Problem> {
+    headroom_import::open_with_progress(sources, &options.with_review(OwnTarget), current, progress)
+}
+
+/// Imports each cluster separately. If the input also has plans, each is updated from the cluster that it matches.
+///
+/// A doubtful update gives the warning E3441 instead, unless [`Options::confirms_update`] is set.
+pub fn open_each(sources: &Sources, options: &Options) -> Result<ImportedClusters, Problem> {
+    headroom_import::open_each(sources, &options.with_review(OwnTarget))
+}
+
+/// Opens each cluster in these files, with the default options.
+pub fn open_each_in_files(files: Vec<File>) -> Result<ImportedClusters, Problem> {
+    headroom_import::open_each_decoded(
+        decode_files(files)?,
+        &Options::default().with_review(OwnTarget),
+    )
+}
 
 /// Previews an import with these options, without changing the current plan.
 pub fn preview(sources: &Sources, options: &Options, current: Option<&Plan>) -> Preview {
@@ -77,12 +142,12 @@ impl InventoryCache {
         current: Option<&Plan>,
         progress: &mut Progress<'_>,
     ) -> Result<Opened, Problem> {
-        self.0.open(options, current, progress)
+        self.0.open(&options.with_review(OwnTarget), current, progress)
     }
 
     /// Imports each cluster as a plan of its own.
     pub fn open_each(&mut self, options: &Options) -> Result<ImportedClusters, Problem> {
-        self.0.open_each(options)
+        self.0.open_each(&options.with_review(OwnTarget))
     }
 }
 

@@ -35,7 +35,7 @@ pub fn import_options(value: &JsValue) -> crate::format::import::Options {
     let field = value.is_object().then(|| Reflect::get(value, &"confirmUpdate".into()).ok());
     let mut options = crate::format::import::Options::default();
     options.confirms_update = field.flatten().and_then(|field| field.as_bool()) == Some(true);
-    options
+    options.with_review(crate::format::import::OwnTarget)
 }
 
 /// The input of an estimate, given as an object.

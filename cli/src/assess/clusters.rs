@@ -3,15 +3,18 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use headroom::Plan;
 use headroom::base::code;
 use headroom::format::import::{
     Cluster, Content, DecodedInput, File, ImportedClusters, Opened, Options, decode_files,
+    requirements_met,
 };
-use headroom_document::plans::{FleetFile, StoredCluster};
-use headroom_import::{ClusterOrigin, join};
+use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
+use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
 
 use super::history::{History, mark_doubt};
 use crate::answer::{Message, Refusal, messages, refusal};
+use crate::confirmation::Confirmation;
 use crate::input;
 use crate::overrides::Overrides;
 
@@ -25,11 +28,11 @@ pub struct Input {
 
 impl Input {
     /// Marks the plans that may be out of date. See [`mark_doubt`].
-    pub fn mark_doubts(&mut self, needs_description: bool) {
+    pub fn mark_doubts(&mut self) {
         for (opened, origin) in self.selection.entries_mut().into_iter().zip(&self.history.origins)
         {
             if let Some(opened) = opened {
-                mark_doubt(&mut opened.plan, origin, needs_description);
+                mark_doubt(&mut opened.plan, origin);
             }
         }
     }
@@ -99,54 +102,154 @@ pub fn find(
     overrides: &Overrides,
 ) -> Result<Input, Refusal> {
     let names: Vec<String> = name.into_iter().map(str::to_owned).collect();
-    find_in(input::read(files)?, &names, Options::default(), overrides)
+    Query { names: &names, ..Query::default() }.find(files, overrides)
 }
 
-/// Imports the clusters with these names from loaded files, and applies the overrides. An empty
-/// `names` selects all clusters.
-pub fn find_in(
-    files: Vec<File>,
-    names: &[String],
-    mut options: Options,
-    overrides: &Overrides,
-) -> Result<Input, Refusal> {
-    options.platform = overrides.platform.map(|(_, base)| base);
-    options.confirms_update = overrides.confirm_update;
-    let mut input = open(files, names, &options)?;
-    let mut plans: Vec<_> = input.selection.entries_mut().into_iter().flatten().collect();
-    for problem in plans.iter_mut().flat_map(|opened| &mut opened.problems) {
-        if problem.code.0 == code::DOUBTFUL_UPDATE {
-            problem.action = "Check the input. If it is right, add --confirm-update.".into();
-        }
-    }
-    overrides.apply(plans)?;
-    Ok(input)
+/// The clusters that a command asks for.
+#[derive(Default)]
+pub struct Query<'a> {
+    /// Their names. An empty list selects all clusters.
+    pub names: &'a [String],
+    /// The names of the clusters that leave the fleet.
+    pub removed: &'a [String],
+    /// The value of `--require`, which an update must not meet by leaving out VMs.
+    pub required: Option<u32>,
+    /// Whether a single table of no known format lists VMs.
+    pub expects_vms: bool,
 }
 
-fn open(files: Vec<File>, names: &[String], options: &Options) -> Result<Input, Refusal> {
-    let fleet_source = files.iter().find_map(fleet_source);
-    let mut history = History { fleet_source, is_whole: true, ..History::default() };
-    let sources = match decode_files(files).map_err(refusal)? {
-        DecodedInput::Sources(sources) => sources,
-        DecodedInput::Plan(_) if !names.is_empty() => {
-            let text = "The file is a plan, which has only one cluster. Remove --cluster.";
-            return Err(Message::error(text).into());
-        }
-        DecodedInput::Plan(opened) => {
-            history.stored.clusters.push(StoredCluster::new(Ok(opened.plan.clone())));
-            history.origins.push(ClusterOrigin { stored: Some(0), ..ClusterOrigin::default() });
-            return Ok(Input { selection: Selection::One(opened), history });
-        }
-    };
-    let joined = join(&sources, options).map_err(refusal)?;
-    let mut imported = joined.imported;
-    (history.origins, history.merged, history.report) =
-        (joined.origins, joined.merged, joined.report);
-    history.stored = sources.stored().clone();
-    if !names.is_empty() {
-        select(&mut imported, &mut history, names)?;
+/// Judges an update as the command will judge its result.
+struct Review {
+    overrides: Overrides,
+    required: Option<u32>,
+}
+
+impl UpdateReview for Review {
+    fn passes(&self, plan: &Plan) -> Vec<bool> {
+        requirements_met(&self.overrides.applied_to(plan), self.required)
     }
-    Ok(Input { selection: into_selection(imported)?, history })
+
+    fn confirms(&self, cluster: &Cluster) -> bool {
+        self.overrides.confirmation.covers(cluster)
+    }
+}
+
+impl Query<'_> {
+    /// Reads the clusters from files, and applies the overrides.
+    pub fn find(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
+        let mut input = self.open(paths, overrides)?;
+        overrides.apply(input.selection.entries_mut().into_iter().flatten().collect())?;
+        Ok(input)
+    }
+
+    fn open(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
+        let files = input::read(paths)?;
+        let fleet = paths
+            .iter()
+            .zip(&files)
+            .find_map(|(path, file)| Some((path.clone(), fleet_source(file)?)));
+        let mut history = History { fleet, is_whole: true, ..History::default() };
+        let sources = match decode_files(files).map_err(refusal)? {
+            DecodedInput::Sources(sources) => sources,
+            DecodedInput::Plan(_) if !self.names.is_empty() || !self.removed.is_empty() => {
+                let option = if self.names.is_empty() { "--remove-cluster" } else { "--cluster" };
+                let text =
+                    format!("The file is a plan, which has only one cluster. Remove {option}.");
+                return Err(Message::error(text).into());
+            }
+            DecodedInput::Plan(opened) => {
+                history.stored.clusters.push(StoredCluster::new(Ok(opened.plan.clone())));
+                history.origins.push(ClusterOrigin { stored: Some(0), ..ClusterOrigin::default() });
+                return Ok(Input { selection: Selection::One(opened), history });
+            }
+        };
+        let review = Review { overrides: overrides.clone(), required: self.required };
+        let mut options = Options::default().with_review(review);
+        options.platform = overrides.platform.map(|(_, base)| base);
+        options.expects_vms = self.expects_vms;
+        let joined = join(&sources, &options).map_err(refusal)?;
+        let mut imported = joined.imported;
+        (history.origins, history.merged, history.report) =
+            (joined.origins, joined.merged, joined.report);
+        history.stored = sources.stored().clone();
+        for name in overrides.confirmation.names() {
+            index_by_name(&imported, name)?;
+        }
+        for name in self.removed {
+            remove(&mut imported, &mut history, name)?;
+        }
+        if !self.names.is_empty() {
+            select(&mut imported, &mut history, self.names)?;
+        }
+        advise_on_doubts(&mut imported, &mut history, &overrides.confirmation);
+        Ok(Input { selection: into_selection(imported)?, history })
+    }
+}
+
+/// Ends the confirmed doubts, and makes the warnings about the others name the options that end them.
+fn advise_on_doubts(
+    imported: &mut ImportedClusters,
+    history: &mut History,
+    confirmation: &Confirmation,
+) {
+    let is_fleet = history.stored.clusters.len() > 1;
+    for (entry, origin) in imported.clusters.iter_mut().zip(&mut history.origins) {
+        if origin.doubt == Some(Doubt::NotDescribed) && confirmation.covers(&entry.cluster) {
+            origin.doubt = None;
+            continue;
+        }
+        let name = argument(&entry.cluster.label);
+        let confirm = if is_fleet {
+            format!("--confirm-update={name}")
+        } else {
+            "--confirm-update".to_owned()
+        };
+        for problem in entry.opened.iter_mut().flat_map(|opened| &mut opened.problems) {
+            if problem.code.0 == code::DOUBTFUL_UPDATE {
+                problem.action = format!("Check the input. If it is right, add {confirm}.");
+            }
+        }
+        for problem in &mut imported.problems {
+            if origin.warning.as_ref() == Some(problem) {
+                problem.action = format!(
+                    "If the plan is current, add {confirm}. If the cluster is retired, run \
+                     “headroom assess” with --remove-cluster={name}."
+                );
+            }
+        }
+    }
+}
+
+/// A name as any shell accepts it, or a placeholder.
+fn argument(name: &str) -> String {
+    let has_only =
+        |signs: &str| name.chars().all(|sign| sign.is_alphanumeric() || signs.contains(sign));
+    if has_only("-_./") {
+        name.to_owned()
+    } else if has_only("-_./ ()") {
+        format!("\"{name}\"")
+    } else {
+        "CLUSTER".to_owned()
+    }
+}
+
+/// Removes the cluster with this name.
+fn remove(
+    imported: &mut ImportedClusters,
+    history: &mut History,
+    name: &str,
+) -> Result<(), Message> {
+    let position = index_by_name(imported, name)?;
+    if imported.clusters.len() == 1 {
+        return Err(Message::error(
+            "--remove-cluster would leave no cluster. Delete the file instead.",
+        ));
+    }
+    history.removed.extend(history.origins[position].stored);
+    remove_from_report(&mut history.report, position);
+    let others = (0..imported.clusters.len()).filter(|other| *other != position).collect();
+    keep(imported, history, &others);
+    Ok(())
 }
 
 /// If this is a fleet file, the name of the files that it was imported from.
@@ -165,13 +268,23 @@ fn select(
     let selected = names.iter().map(|name| index_by_name(imported, name));
     let selected: BTreeSet<usize> = selected.collect::<Result<_, _>>()?;
     history.is_whole = selected.len() == imported.clusters.len();
-    retain_positions(&mut imported.clusters, &selected);
-    retain_positions(&mut history.origins, &selected);
+    keep(imported, history, &selected);
+    Ok(())
+}
+
+/// Keeps the clusters at these positions.
+fn keep(imported: &mut ImportedClusters, history: &mut History, selected: &BTreeSet<usize>) {
+    for (position, origin) in history.origins.iter().enumerate() {
+        if !selected.contains(&position) {
+            imported.problems.retain(|problem| origin.warning.as_ref() != Some(problem));
+        }
+    }
+    retain_positions(&mut imported.clusters, selected);
+    retain_positions(&mut history.origins, selected);
     history.merged.retain(|merged| selected.contains(&merged.into));
     for merged in &mut history.merged {
         merged.into = selected.range(..merged.into).count();
     }
-    Ok(())
 }
 
 fn retain_positions<T>(items: &mut Vec<T>, positions: &BTreeSet<usize>) {

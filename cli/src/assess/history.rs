@@ -1,5 +1,7 @@
 //! What the selected clusters were made from, and whether they may be out of date.
 
+use std::path::PathBuf;
+
 use headroom::Plan;
 use headroom::base::code;
 use headroom::model::{ImportNote, NoteResult};
@@ -13,15 +15,17 @@ use crate::answer::Message;
 pub struct History {
     /// All plans of the input, as they were read.
     pub stored: Collection,
-    /// If the input has a fleet file, the name of the files that it was imported from.
-    pub fleet_source: Option<String>,
+    /// The fleet file of the input, with the name of the files that it was imported from.
+    pub fleet: Option<(PathBuf, String)>,
+    /// The positions of the stored plans that `--remove-cluster` names.
+    pub removed: Vec<usize>,
     /// The origin of each selected cluster.
     pub origins: Vec<ClusterOrigin>,
     /// The stored plans that have joined a selected cluster.
     pub merged: Vec<MergedCluster>,
     /// The inputs of the client report, for the clusters after the update.
     pub report: Vec<(String, String)>,
-    /// Whether every cluster of the input is selected.
+    /// Whether every cluster of the input is selected or removed.
     pub is_whole: bool,
 }
 
@@ -31,33 +35,32 @@ impl History {
         self.stored.clusters[position].plan.as_ref().ok()
     }
 
-    /// The stored plans that the selected clusters continue.
+    /// The stored plans that the selected clusters continue, and the removed ones.
     pub fn predecessors(&self) -> Vec<Plan> {
         let own = self.origins.iter().filter_map(|origin| origin.stored);
         let positions = own.chain(self.merged.iter().map(|merged| merged.stored));
+        let positions = positions.chain(self.removed.iter().copied());
         positions.filter_map(|position| self.stored_plan(position)).cloned().collect()
     }
 
     /// The error that prevents saving while an update is not confirmed.
     pub fn unconfirmed_update(&self) -> Option<Message> {
-        let text = "Nothing was saved, because an update is not confirmed. Check the input. If it \
-                    is right, add --confirm-update.";
         let has_doubt = self.origins.iter().any(|origin| origin.doubt == Some(Doubt::Unconfirmed));
+        let name = if self.stored.clusters.len() > 1 { "=CLUSTER" } else { "" };
+        let text = format!(
+            "Nothing was saved, because an update is not confirmed. Check the input. If it is \
+             right, add --confirm-update{name}."
+        );
         has_doubt.then(|| Message::error(text))
     }
 }
 
-/// Adds a finding to a plan that may be out of date, so that it meets no requirement. A plan that
-/// the inventory does not describe gets it only with `needs_description`.
-pub fn mark_doubt(plan: &mut Plan, origin: &ClusterOrigin, needs_description: bool) {
+/// Adds a finding to a plan that may be out of date, so that it meets no requirement.
+pub fn mark_doubt(plan: &mut Plan, origin: &ClusterOrigin) {
     let text = match origin.doubt {
-        Some(Doubt::Unconfirmed) => {
-            "A doubtful update was not applied. If the input is right, add --confirm-update."
-        }
-        Some(Doubt::NotDescribed) if needs_description => {
-            "The inventory does not describe this cluster. If that is right, add --confirm-update."
-        }
-        _ => return,
+        Some(Doubt::Unconfirmed) => "A doubtful update was not applied.",
+        Some(Doubt::NotDescribed) => "The inventory does not describe this cluster.",
+        None => return,
     };
     plan.import_notes.push(ImportNote {
         result: NoteResult::Unread,

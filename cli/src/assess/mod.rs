@@ -24,7 +24,7 @@ use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
 use crate::{quantity, save};
-use clusters::Selection;
+use clusters::{Query, Selection};
 use formats::ClusterResult;
 use requirement::Requirement;
 use update_report::UpdateReport;
@@ -76,9 +76,12 @@ pub struct Arguments {
     /// Show the full result, with long tables, sources and derivations
     #[arg(long)]
     pub details: bool,
-    /// Assess only this cluster of an inventory, as NAME or DATACENTER/NAME
+    /// Assess only this cluster of an inventory, as NAME or DATACENTER/NAME; repeat it for several
     #[arg(long, value_name = "NAME")]
-    cluster: Option<String>,
+    cluster: Vec<String>,
+    /// Leave this cluster out, and remove it from the fleet file that --save writes
+    #[arg(long, value_name = "NAME", conflicts_with = "cluster")]
+    remove_cluster: Vec<String>,
     /// Save the assessed plan, or a fleet file if there are several clusters; “-” prints it
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
@@ -197,15 +200,20 @@ fn assess_selection(selection: Selection, arguments: &Arguments) -> Answer {
 /// Assesses the selected clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let overrides = &arguments.overrides;
-    let mut input = clusters::find(&arguments.files, arguments.cluster.as_deref(), overrides)?;
+    let query = Query {
+        names: &arguments.cluster,
+        removed: &arguments.remove_cluster,
+        required: arguments.require,
+        ..Query::default()
+    };
+    let mut input = query.find(&arguments.files, overrides)?;
     let update_report = UpdateReport::new(&input, overrides);
     let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {
         refusal = input.history.unconfirmed_update();
-        let replaces_input = arguments.files.iter().any(|file| save::is_same_file(file, path));
-        request.add(path, Content::Plans(save::plans::selected(&input, replaces_input)));
+        request.add(path, Content::Plans(save::plans::selected(&input, path)?));
     }
-    input.mark_doubts(arguments.require.is_some() && !overrides.confirm_update);
+    input.mark_doubts();
     let mut answer = assess_selection(input.selection, arguments);
     update_report.add_to(&mut answer);
     match refusal {

@@ -54,6 +54,9 @@ impl UpdateReport {
         lines.sort();
         let mut lines: Vec<_> =
             lines.iter().map(|(line, name)| format!("Updated {name}: {}", line.text)).collect();
+        for position in &history.removed {
+            lines.push(format!("Removed the cluster {}.", history.stored.clusters[*position].name));
+        }
         if lines.is_empty() && !warnings.is_empty() {
             lines.push("The update changed nothing.".to_owned());
         }

@@ -4,11 +4,10 @@ use std::path::{Path, PathBuf};
 
 use headroom::Plan;
 use headroom::base::problem::Problem;
-use headroom::base::words::list;
 use headroom::format::import::{self, DecodedInput, Options, decode_files, decode_text};
 use headroom::format::{code, document};
 use headroom_document::plans::{self, FleetFile, Kind};
-use headroom_model::update::{find_matches, lost_settings};
+use headroom_model::update::{KeptSettings, find_matches, lost_settings};
 
 use super::write::is_same_file;
 use crate::answer::Message;
@@ -90,9 +89,7 @@ fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<String> {
                 if plan.has_own_name() { format!(" ({})", plan.name) } else { String::new() };
             return Some(format!("has the plan of another cluster{name}"));
         };
-        let lost = lost_settings(plan, new, stated);
-        let lost = lost.iter().map(|kept| format!("{} ({})", kept.names, kept.settings.join(", ")));
-        let lost = list(lost, 3);
+        let lost = KeptSettings::list(&lost_settings(plan, new, stated));
         if !lost.is_empty() {
             return Some(format!("{LOST_SETTINGS}: {lost}"));
         }

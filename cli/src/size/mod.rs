@@ -15,10 +15,11 @@ use headroom_text::report::sizing::{
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Selection};
+use crate::confirmation::Confirmation;
 use crate::format::TextOrJson;
 use crate::input;
 use crate::output_files::{Content, Request, SavedPlans};
-use crate::overrides::{Assignment, CONFIRM_HELP, Overrides};
+use crate::overrides::{Assignment, Overrides};
 use crate::save;
 use crate::terminal::progress;
 use options::Options;
@@ -54,8 +55,8 @@ pub struct Arguments {
     /// Set a field of the input plans, such as policy.vmOverheadMib=512MiB; repeat it for several
     #[arg(long, value_name = "KEY=VALUE", value_parser = crate::overrides::assignment)]
     set: Vec<Assignment>,
-    #[arg(long, help = CONFIRM_HELP)]
-    confirm_update: bool,
+    #[command(flatten)]
+    confirmation: Confirmation,
     #[command(flatten)]
     options: Options,
 }
@@ -122,7 +123,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         platform: None,
         tolerate: None,
         set: arguments.set.clone(),
-        confirm_update: arguments.confirm_update,
+        confirmation: arguments.confirmation.clone(),
     };
     if let Some(platform) = arguments.options.platform().filter(|_| arguments.files.is_empty()) {
         let mut empty =
@@ -130,10 +131,9 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
         overrides.apply(vec![&mut empty])?;
         return Ok(vec![empty]);
     }
-    let files = input::read(&arguments.files)?;
-    let mut options = import::Options::default();
-    options.expects_vms = arguments.options.request()?.totals.is_none();
-    let input = clusters::find_in(files, &arguments.cluster, options, &overrides)?;
+    let expects_vms = arguments.options.request()?.totals.is_none();
+    let query = clusters::Query { names: &arguments.cluster, expects_vms, ..Default::default() };
+    let input = query.find(&arguments.files, &overrides)?;
     if let Some(error) = input.history.unconfirmed_update().filter(|_| arguments.save.is_some()) {
         return Err(error.into());
     }

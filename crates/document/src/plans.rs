@@ -148,18 +148,33 @@ impl Collection {
 /// which start at 0.
 pub fn renumber_report(report: &mut [(String, String)], new_position: &dyn Fn(usize) -> usize) {
     for (_, option) in report.iter_mut().filter(|(name, _)| name == "option") {
-        let mut inputs: Vec<String> = option.split(';').map(str::to_owned).collect();
-        for input in &mut inputs {
-            let Some(list) = input.strip_prefix("clusters=") else { continue };
-            let positions =
-                list.split(',').filter_map(|number| number.parse::<usize>().ok()?.checked_sub(1));
-            let positions: BTreeSet<usize> = positions.map(new_position).collect();
-            let numbers: Vec<String> =
-                positions.iter().map(|position| (position + 1).to_string()).collect();
-            *input = format!("clusters={}", numbers.join(","));
-        }
-        *option = inputs.join(";");
+        renumber_sizing(option, &|old| Some(new_position(old)));
     }
+}
+
+/// Takes a cluster out of the sizings of a client report, and drops those that have no other.
+pub fn remove_from_report(report: &mut Vec<(String, String)>, position: usize) {
+    let new_position = |old: usize| (old != position).then(|| old - usize::from(old > position));
+    report.retain_mut(|(name, option)| name != "option" || renumber_sizing(option, &new_position));
+}
+
+/// Returns false if the sizing has lost all its clusters.
+fn renumber_sizing(option: &mut String, new_position: &dyn Fn(usize) -> Option<usize>) -> bool {
+    let mut inputs: Vec<String> = option.split(';').map(str::to_owned).collect();
+    for input in &mut inputs {
+        let Some(list) = input.strip_prefix("clusters=") else { continue };
+        let positions =
+            list.split(',').filter_map(|number| number.parse::<usize>().ok()?.checked_sub(1));
+        let positions: BTreeSet<usize> = positions.filter_map(new_position).collect();
+        if positions.is_empty() {
+            return false;
+        }
+        let numbers: Vec<String> =
+            positions.iter().map(|position| (position + 1).to_string()).collect();
+        *input = format!("clusters={}", numbers.join(","));
+    }
+    *option = inputs.join(";");
+    true
 }
 
 /// One cluster of a [`Collection`].

@@ -6,9 +6,7 @@
 
 use headroom_document::code;
 use headroom_document::plans::{StoredCluster, check_count, renumber_report};
-use headroom_model::update::{
-    ClusterUpdate, Match, Pairing, Stated, Update, find_matches, update_fleet,
-};
+use headroom_model::update::{ClusterUpdate, Pairing, Stated, Update, find_matches, update_fleet};
 
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters, assemble_each};
 use crate::assemble::selection::multiple_clusters_error;
@@ -46,6 +44,8 @@ pub struct ClusterOrigin {
     pub update: Option<Update>,
     /// Why the inventory has not updated its stored plan.
     pub doubt: Option<Doubt>,
+    /// If the inventory does not describe it, the warning about that among the common problems.
+    pub warning: Option<Problem>,
 }
 
 /// The reasons why a plan may be out of date although it came with an inventory.
@@ -79,14 +79,13 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
     }
     let inventory = Inventory::from_sources(sources, options, &mut Progress::new(&mut |_| {}));
     let (imported, extents) = assemble_each(inventory, options)?;
-    let (pairings, updates) =
-        update_plans(&stored.clusters, &imported.clusters, &extents, options.confirms_update);
+    let (pairings, updates) = update_plans(&stored.clusters, &imported.clusters, &extents, options);
     stored.problems = imported.problems;
     let mut joined = Joined { imported: stored, origins, merged: Vec::new(), report };
     let mut positions = Vec::new();
     for (input, (entry, stated)) in imported.clusters.into_iter().zip(extents).enumerate() {
         let update = updates.iter().find(|update| update.input == Some(input));
-        positions.push(joined.add(entry, stated, pairings[input], update));
+        positions.push(joined.add(entry, stated, pairings[input].clone(), update));
     }
     joined.finish_undescribed(updates, &positions);
     if sources.has_plans() {
@@ -97,13 +96,13 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
 }
 
 /// Pairs the imported clusters with the stored plans, and updates those. A declined pairing comes
-/// with its evidence.
+/// with the reason.
 fn update_plans(
     stored: &[ClusterOpened],
     imported: &[ClusterOpened],
     extents: &[Stated],
-    is_confirmed: bool,
-) -> (Vec<(Pairing, Option<Match>)>, Vec<ClusterUpdate>) {
+    options: &Options,
+) -> (Vec<(Pairing, Option<String>)>, Vec<ClusterUpdate>) {
     if stored.is_empty() {
         return (vec![(Pairing::New, None); imported.len()], Vec::new());
     }
@@ -127,12 +126,11 @@ fn update_plans(
         let updates = update_fleet(plans, &inputs, &pairings);
         // Declining an update also undoes its transfers, which can make others doubtful.
         let mut has_declined = false;
-        for update in updates.iter().filter(|_| !is_confirmed) {
-            if let (Some(plan), Some(input), Some(evidence)) =
-                (update.plan, update.input, update.evidence)
-                && evidence.is_doubtful()
+        for update in updates.iter().filter(|_| !options.confirms_update) {
+            if let (Some(plan), Some(input)) = (update.plan, update.input)
+                && let Some(reason) = reason_to_doubt(update, &stored[plan], options)
             {
-                (pairings[input], doubts[input]) = (Pairing::Declined(plan), Some(evidence));
+                (pairings[input], doubts[input]) = (Pairing::Declined(plan), Some(reason));
                 has_declined = true;
             }
         }
@@ -142,13 +140,33 @@ fn update_plans(
     }
 }
 
+/// Explains why the update of a stored plan needs a confirmation that it does not have.
+fn reason_to_doubt(
+    update: &ClusterUpdate,
+    stored: &ClusterOpened,
+    options: &Options,
+) -> Option<String> {
+    let review = options.review.as_ref().map(|review| &review.0);
+    if review.is_some_and(|review| review.confirms(&stored.cluster)) {
+        return None;
+    }
+    if let Some(evidence) = update.evidence.filter(|evidence| evidence.is_doubtful()) {
+        return Some(evidence.sentence());
+    }
+    let before = &stored.opened.as_ref().ok()?.plan;
+    match review {
+        Some(review) => update.result.doubtful_omission(before, &|plan| review.passes(plan)),
+        None => update.result.suspect_removal(),
+    }
+}
+
 impl Joined {
     /// Adds a cluster of the inventory, or applies it to its plan. Returns the position of the result.
     fn add(
         &mut self,
         mut entry: ClusterOpened,
         stated: Stated,
-        (pairing, doubt): (Pairing, Option<Match>),
+        (pairing, doubt): (Pairing, Option<String>),
         update: Option<&ClusterUpdate>,
     ) -> usize {
         if let (Ok(opened), Some(update)) = (&mut entry.opened, update) {
@@ -157,7 +175,7 @@ impl Joined {
             opened.plan = update.result.plan.clone();
         }
         let update = update.map(|update| update.result.clone());
-        let origin = ClusterOrigin { stored: None, stated: Some(stated), update, doubt: None };
+        let origin = ClusterOrigin { stated: Some(stated), update, ..ClusterOrigin::default() };
         let clusters = &mut self.imported.clusters;
         match (pairing, entry.opened) {
             (Pairing::Updates(position), Ok(opened)) => {
@@ -167,8 +185,8 @@ impl Joined {
                 position
             }
             (Pairing::Declined(position), _) => {
-                if let (Ok(opened), Some(evidence)) = (&mut clusters[position].opened, doubt) {
-                    opened.problems.push(doubtful_warning(&opened.plan, evidence));
+                if let (Ok(opened), Some(reason)) = (&mut clusters[position].opened, doubt) {
+                    opened.problems.push(doubtful_warning(&opened.plan, &reason));
                 }
                 self.origins[position].doubt = Some(Doubt::Unconfirmed);
                 position
@@ -217,12 +235,8 @@ impl Joined {
                 }
             }
             let action = "Check that these are the right files.";
-            self.imported.problems.push(Problem::warning(
-                code::UPDATED,
-                Place::Text,
-                cause,
-                action,
-            ));
+            origin.warning = Some(Problem::warning(code::UPDATED, Place::Text, cause, action));
+            self.imported.problems.extend(origin.warning.clone());
         }
         let removed: Vec<usize> = self.merged.iter().map(|merged| merged.stored).collect();
         for position in removed.iter().rev() {
@@ -254,11 +268,10 @@ fn updated_warning(update: &ClusterUpdate) -> Problem {
     Problem::warning(code::UPDATED, Place::Text, cause, action)
 }
 
-fn doubtful_warning(plan: &Plan, evidence: Match) -> Problem {
+fn doubtful_warning(plan: &Plan, reason: &str) -> Problem {
     let cause = format!(
-        "The update of {} was not applied, because the input may be incomplete or describe another cluster. {}",
-        display_name(plan),
-        evidence.sentence()
+        "The update of {} was not applied, because the input may be incomplete or describe another cluster. {reason}",
+        display_name(plan)
     );
     let action = "Check the input. If it is right, confirm the update.";
     Problem::warning(code::DOUBTFUL_UPDATE, Place::Text, cause, action)

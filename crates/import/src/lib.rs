@@ -15,7 +15,7 @@
 //! | `values` | The text of a cell becomes a number, a state or a name. |
 //! | `formats` | A header row is matched against the export formats of each tool. |
 //! | `layout` | Sheets, JSON and labeled lines become tables. |
-//! | `options`, `inventory` | The user's choices, and the records. |
+//! | `review`, `options`, `inventory` | The user's choices, and the records. |
 //! | `cells` | One row becomes a host, VM or cluster record. |
 //! | `clusters`, `transforms` | Records are assigned to clusters, merged and joined. |
 //! | `vendors` | Code for a specific tool completes records, or reads input that is not tabular. |
@@ -59,6 +59,7 @@ mod problems;
 mod progress;
 mod read;
 mod report;
+mod review;
 mod transforms;
 mod values;
 mod vendors;
@@ -91,4 +92,5 @@ pub use preview::slots::ReportedSlots;
 pub use problems::{is_informational, leaves_rows_out};
 pub use progress::Progress;
 pub use report::{Kind, Opened};
+pub use review::UpdateReview;
 pub use vendors::ganeti;

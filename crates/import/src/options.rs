@@ -4,10 +4,13 @@
 //! interpreting them. The column mapping of an unrecognized table is stored under the fingerprint of
 //! its headers, and applies to later files with the same headers.
 
+use std::sync::Arc;
+
 use crate::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
 use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
+use crate::review::{SharedReview, UpdateReview};
 
 /// Options that control which records are imported, and how.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -42,6 +45,7 @@ pub struct Options {
     pub expects_vms: bool,
     /// Whether an inventory updates its plan even if it may be incomplete or describe another cluster.
     pub confirms_update: bool,
+    pub(crate) review: Option<SharedReview>,
     tables: Vec<TableMapping>,
 }
 
@@ -118,6 +122,7 @@ impl Default for Options {
             expand_ranges: false,
             expects_vms: false,
             confirms_update: false,
+            review: None,
             tables: Vec::new(),
         }
     }
@@ -127,6 +132,12 @@ impl Default for Options {
 const MAX_SAVED_BYTES: usize = 20_000;
 
 impl Options {
+    /// These options with a review of updates. Without one, every suspect removal of VMs is doubtful.
+    #[doc(hidden)]
+    pub fn with_review(&self, review: impl UpdateReview + 'static) -> Options {
+        Options { review: Some(SharedReview(Arc::new(review))), ..self.clone() }
+    }
+
     /// Parses URL-encoded form fields. An empty string gives the defaults.
     pub fn from_form(form: &str) -> Options {
         let fields = parse_form(form);

@@ -12,7 +12,7 @@ pub fn open_telling(
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Result<Opened, Problem> {
-    headroom_import::open_with_progress(sources, options, current, progress)
+    super::open_with_progress(sources, options, current, progress)
 }
 
 /// Previews an import and reports progress.

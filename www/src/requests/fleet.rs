@@ -8,7 +8,7 @@ use headroom::advice::fixes::step::Cost;
 use headroom::base::problem::Problem;
 use headroom::format::export::ordered_moves;
 use headroom::format::import::{
-    ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files, open_each,
+    ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files,
 };
 use headroom::format::report::fleet::row;
 use headroom::model::Plan;
@@ -18,6 +18,7 @@ use headroom::report::utilization::Utilization;
 use headroom::validate::check;
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_document::plans::{Collection, StoredCluster};
+use headroom_import::open_each;
 use headroom_model::update::Stated;
 use serde::{Deserialize, Serialize};
 

@@ -2,7 +2,7 @@
 
 use headroom::base::sorting::sort_by_key;
 use headroom::format::document;
-use headroom::format::import::without_example_data;
+use headroom::format::import::{requirements_met, without_example_data};
 use headroom::format::report::fleet::UpdateLine;
 use headroom::model::Plan;
 use headroom::units::{Memory, count};
@@ -54,6 +54,8 @@ pub struct ClusterUpdate {
     pub before: Shared<Plan>,
     pub result: Shared<Update>,
     pub evidence: Option<Match>,
+    /// Explains that the result improves only because VMs are missing.
+    pub omission: Option<String>,
     /// The warnings of the import, or `None` if the earlier ones stay.
     pub warnings: Option<Vec<String>>,
 }
@@ -61,6 +63,11 @@ pub struct ClusterUpdate {
 impl ClusterUpdate {
     /// Whether the input may be incomplete or describe another cluster.
     pub fn is_doubtful(&self) -> bool {
+        self.may_be_other_cluster() || self.omission.is_some()
+    }
+
+    /// Whether the input has too little in common with the plan.
+    pub fn may_be_other_cluster(&self) -> bool {
         self.evidence.is_some_and(Match::is_doubtful)
     }
 
@@ -181,6 +188,7 @@ impl FindUpdates {
                 member: update.input,
                 merged_into: update.merged_into,
                 evidence: update.evidence,
+                omission: result.doubtful_omission(&before, &|plan| requirements_met(plan, None)),
                 warnings: member.map(|member| self.warnings(member, &result)),
                 id,
                 before,

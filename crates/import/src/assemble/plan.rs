@@ -103,6 +103,7 @@ pub(crate) fn assemble(
         // Every VM then counts as highly available, whatever its row contains.
         stated.fields.remove("vms[].highlyAvailable");
     }
+    stated.has_empty_table = problems.has(code::NO_ROWS);
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
     stated::apply_findings(&mut stated, &plan);

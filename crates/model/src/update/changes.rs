@@ -130,6 +130,16 @@ pub struct KeptSettings {
     pub settings: Vec<String>,
 }
 
+impl KeptSettings {
+    /// The first few entries as one phrase.
+    pub fn list(entries: &[KeptSettings]) -> String {
+        list(
+            entries.iter().map(|entry| format!("{} ({})", entry.names, entry.settings.join(", "))),
+            3,
+        )
+    }
+}
+
 pub(super) fn name_list<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
     list(names.into_iter().map(|name| excerpt(name)), 4)
 }
@@ -438,7 +448,7 @@ pub(super) fn kept(plan: &Plan, input: &Plan, stated: &Stated) -> Vec<KeptSettin
     kept
 }
 
-fn setting_fields<T: HasSettings>(stated: &Stated) -> Fields<T> {
+pub(super) fn setting_fields<T: HasSettings>(stated: &Stated) -> Fields<T> {
     Fields::new(
         stated,
         &[
@@ -453,7 +463,12 @@ fn setting_fields<T: HasSettings>(stated: &Stated) -> Fields<T> {
 
 fn kept_fields<T: HasSettings>(fields: &Fields<T>, owner: &T, input: &T) -> Vec<String> {
     let kept = fields.differing(owner, input).filter(|field| !fields.is_blank(field, owner));
-    kept.map(|field| format!("{}: {}", field.label, value(field, owner))).collect()
+    kept.map(|field| describe_field(field, owner)).collect()
+}
+
+/// For example, "Priority: High".
+pub(super) fn describe_field<T>(field: &Field<T>, owner: &T) -> String {
+    format!("{}: {}", field.label, value(field, owner))
 }
 
 fn kept_in_rows<T: HasSettings + PartialEq>(
@@ -502,11 +517,13 @@ pub(super) fn summary(changes: &[Change]) -> String {
     }
 }
 
-/// For example, "Removed db1. web1 moved to Lab. 2 VMs changed."
+/// For example, "Removed db1. Added db2. web1 moved to Lab. 2 VMs changed."
 pub(super) fn sentences(changes: &[Change]) -> String {
     let (mut removed, mut transfers, mut others) = (Vec::new(), Lookup::default(), Vec::new());
+    let mut added = Vec::new();
     for change in changes {
         match change.kind {
+            ChangeKind::Added if change.subject != Subject::Cluster => added.extend(&change.names),
             ChangeKind::Removed if change.is_removal() => removed.extend(&change.names),
             ChangeKind::Left | ChangeKind::Joined => {
                 let names: &mut Vec<&String> = transfers.entry(&change.detail).or_default();
@@ -519,6 +536,9 @@ pub(super) fn sentences(changes: &[Change]) -> String {
     if !removed.is_empty() {
         sentences
             .push(format!("Removed {}.", list(removed.into_iter().map(|name| excerpt(name)), 6)));
+    }
+    if !added.is_empty() {
+        sentences.push(format!("Added {}.", name_list(added)));
     }
     for (direction, names) in transfers {
         sentences.push(format!("{} moved {direction}.", name_list(names)));

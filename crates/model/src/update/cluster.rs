@@ -65,6 +65,25 @@ fn clear_outdated(plan: &mut Plan, input: &Plan, stated: &Stated) {
     }
 }
 
+/// Keeps the CPU peak of the earlier plan. A snapshot can only raise it.
+pub(super) fn keep_peak(plan: &mut Plan, before: &Plan, input: &Plan) {
+    let is_peak = |plan: &Plan| plan.policy.cpu_load_is_peak == Some(true);
+    if !is_peak(before) || is_peak(input) {
+        return;
+    }
+    let Some(snapshot) = input.policy.cpu_load.or_else(|| input.running_cpu_load()) else { return };
+    if before.cpu_load_of(plan.running_vcpus()) < Some(snapshot) {
+        return plan.set_cpu_load(snapshot, true);
+    }
+    let mut peak = before.clone();
+    peak.pin_cpu_load();
+    let policy = &mut plan.policy;
+    (policy.cpu_load, policy.cpu_load_vcpus) = (peak.policy.cpu_load, peak.policy.cpu_load_vcpus);
+    // The new loads of the VMs only divide the peak among them.
+    (policy.cpu_load_is_peak, policy.cpu_load_vm_sum) = (Some(true), None);
+    plan.pin_cpu_load();
+}
+
 fn update_pools(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if let Some((old, new)) = plan.storage.name.as_ref().zip(input.storage.name.as_ref()) {
         for disk in

@@ -5,7 +5,7 @@ use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
 use crate::base::{Interner, Lookup};
 use crate::edit::{BuiltStorage, references, remove_host};
-use crate::model::{HostGroup, Plan};
+use crate::model::{HostGroup, Plan, Power};
 use crate::units::Memory;
 
 /// Gives each host one name in both plans. Only a collector's spelling replaces that of the plan.
@@ -25,7 +25,7 @@ pub(super) fn align_names(plan: &mut Plan, input: &mut Plan, pairs: &Pairs, stat
     }
 }
 
-/// Updates, adds and removes hosts. Returns the hosts that VMs name, but that the plan then lacks.
+/// Updates, adds and removes hosts. Returns the hosts that VMs run on, but that the plan then lacks.
 pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stated) -> Vec<String> {
     let names_other_hosts = !input.hosts.is_empty() && pairs.hosts.iter().all(Option::is_none);
     if stated.has_hosts || names_other_hosts && !stated.extends_plan {
@@ -86,7 +86,9 @@ fn clear_unknown_hosts(plan: &mut Plan) -> Vec<String> {
     let mut unknown = Interner::default();
     for vm in plan.vms.iter_mut().filter(|_| !known.is_empty()) {
         if vm.current_hosts.first().is_some_and(|host| !known.contains(host)) {
-            unknown.extend(vm.current_hosts.drain(..).filter(|host| !host.is_empty()));
+            let is_counted = vm.power == Power::Running || plan.policy.count_stopped == Some(true);
+            unknown
+                .extend(vm.current_hosts.drain(..).filter(|host| is_counted && !host.is_empty()));
             vm.share_access();
         }
     }

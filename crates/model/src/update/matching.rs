@@ -80,6 +80,8 @@ struct Overlap {
     in_input: u64,
     /// Whether the input names only those that it needs, as a table of VMs does with its hosts.
     is_sample: bool,
+    /// Whether the update removes those that the input lacks.
+    removes_others: bool,
 }
 
 impl Overlap {
@@ -90,7 +92,7 @@ impl Overlap {
     }
 
     fn is_comparable(self) -> bool {
-        self.in_plan > 0 && self.in_input > 0
+        self.in_plan > 0 && (self.in_input > 0 || self.removes_others)
     }
 
     fn phrase(self, singular: &str, plural: &str) -> String {
@@ -161,8 +163,9 @@ impl Match {
 
     /// Whether the user should be offered an update.
     pub fn is_possible(self) -> bool {
-        let shares_some =
-            |overlap: Overlap| 4 * overlap.common >= overlap.in_plan.min(overlap.in_input);
+        let shares_some = |overlap: Overlap| {
+            overlap.common > 0 && 4 * overlap.common >= overlap.in_plan.min(overlap.in_input)
+        };
         self.overlaps().any(shares_some)
             || self.has_same_name == Some(true) && self.hosts.common + self.vms.common > 0
     }
@@ -233,6 +236,7 @@ impl<'a> Identity<'a> {
             in_plan: in_plan as u64,
             in_input: in_input as u64,
             is_sample: false,
+            removes_others: false,
         };
         let vms = input.vms.iter().filter(|(name, id)| {
             self.vms.contains_key(*name) || id.is_some_and(|id| self.ids.contains(id))
@@ -249,7 +253,10 @@ impl<'a> Identity<'a> {
                 is_sample: !stated.has_hosts,
                 ..overlap(common_hosts, self.hosts.len(), input.hosts.len())
             },
-            vms: overlap(vms.count(), self.vms.len(), input.vms.len()),
+            vms: Overlap {
+                removes_others: stated.has_vms && !stated.is_incomplete && !stated.is_whole_plan,
+                ..overlap(vms.count(), self.vms.len(), input.vms.len())
+            },
             has_same_name: has_names.then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name)),
             has_other_product: stated.has_product
                 && !is_guess

@@ -4,6 +4,7 @@
 //! - A field that the input does not state keeps its value.
 //! - Updating twice equals updating once.
 //! - A guess of the importer replaces no value.
+//! - A CPU snapshot replaces no higher peak.
 //! - A finding stays unless the input has the data to decide it.
 //!
 //! Groups are split into single hosts and VMs for the update, and formed again afterward.
@@ -17,6 +18,7 @@ mod guess;
 mod hosts;
 mod matching;
 mod notes;
+mod omission;
 mod rules;
 mod stated;
 mod transfers;
@@ -34,6 +36,7 @@ use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::model::{ImportNote, Plan};
 use matching::Pairs;
+use omission::Omission;
 
 /// A plan after an update, and what the update did.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -49,6 +52,8 @@ pub struct Update {
     unlisted_hosts: Vec<String>,
     /// The findings of the input that the user has already resolved.
     resolved: Vec<ImportNote>,
+    /// The removed VMs that may still exist.
+    omission: Option<Box<Omission>>,
 }
 
 /// Takes what `input` states, and keeps everything else of `current`.
@@ -72,6 +77,9 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     vms::update(&mut plan, &singles, &pairs, stated);
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
+    cluster::keep_peak(&mut plan, before, &singles);
+    let gaps = notes::outdated_parts(&plan, stated, &unlisted_hosts);
+    singles.import_notes.splice(0..0, gaps);
     let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
     rules::record_imported(&mut plan, before, &singles, &replaced_rules);
     for guess in &stated.guesses {
@@ -81,8 +89,9 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
 
     let changes = changes::between(before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);
+    let omission = Omission::find(current, [before, &plan], &singles, stated).map(Box::new);
     groups::rejoin(&mut plan, input, current);
-    Update { plan, changes, kept, unlisted_hosts, resolved }
+    Update { plan, changes, kept, unlisted_hosts, resolved, omission }
 }
 
 /// The settings of `old` that are lost if `new` replaces it. `stated` describes the inventory that
@@ -105,7 +114,39 @@ pub fn lost_settings(old: &Plan, new: &Plan, stated: &Stated) -> Vec<KeptSetting
 
 impl Update {
     fn new(plan: Plan, changes: Vec<Change>) -> Update {
-        Update { plan, changes, kept: Vec::new(), unlisted_hosts: Vec::new(), resolved: Vec::new() }
+        Update {
+            plan,
+            changes,
+            kept: Vec::new(),
+            unlisted_hosts: Vec::new(),
+            resolved: Vec::new(),
+            omission: None,
+        }
+    }
+
+    /// Explains that the cluster starts to pass only because VMs are missing that may still exist.
+    /// `passes` lists whether a plan meets each requirement, and nothing for an invalid plan.
+    pub fn doubtful_omission(
+        &self,
+        before: &Plan,
+        passes: &dyn Fn(&Plan) -> Vec<bool>,
+    ) -> Option<String> {
+        let omission = self.omission.as_ref()?;
+        let mut gained = passes(&self.plan);
+        for plan in [before, &omission.restored] {
+            for (is_gained, is_met) in gained.iter_mut().zip(passes(plan)) {
+                *is_gained &= !is_met;
+            }
+            if !gained.contains(&true) {
+                return None;
+            }
+        }
+        Some(omission.sentences("The result would improve only because the input lacks"))
+    }
+
+    /// Describes the removed VMs that may still exist, whatever their effect.
+    pub fn suspect_removal(&self) -> Option<String> {
+        self.omission.as_ref().map(|omission| omission.sentences("The input lacks"))
     }
 
     /// Replaces the warnings of the import that the plan resolves with those about the update.
@@ -127,19 +168,26 @@ impl Update {
             || findings.any(|finding| warning.contains(finding))
     }
 
-    /// The warnings about unknown hosts and overwritten settings.
+    /// The warnings about unknown hosts, and about lost and overwritten settings.
     pub fn warnings(&self) -> Vec<Problem> {
         let mut problems = Vec::new();
         if !self.unlisted_hosts.is_empty() {
-            let cause = format!(
-                "VMs run on hosts that the plan does not have: {}.",
-                changes::name_list(&self.unlisted_hosts)
-            );
             problems.push(Problem::warning(
                 code::UNLISTED_HOST,
                 Place::Text,
-                cause,
+                notes::unlisted_hosts_sentence(&self.unlisted_hosts),
                 "These VMs have no current host. Add the hosts, and update again.",
+            ));
+        }
+        if let Some(omission) = self.omission.as_ref().filter(|found| !found.settings.is_empty()) {
+            problems.push(Problem::warning(
+                code::OVERWRITTEN,
+                Place::Text,
+                format!(
+                    "These settings were removed with their VMs: {}.",
+                    KeptSettings::list(&omission.settings)
+                ),
+                "If the VMs return, enter their settings again.",
             ));
         }
         let overwritten: Vec<String> = self
@@ -171,7 +219,7 @@ impl Update {
         self.changes.iter().any(Change::is_removal)
     }
 
-    /// The removals and the transfers by name, followed by the [summary](Update::summary) of the rest.
+    /// The removals, additions and transfers by name, followed by the [summary](Update::summary) of the rest.
     pub fn sentences(&self) -> String {
         changes::sentences(&self.changes)
     }

@@ -3,7 +3,9 @@
 //! A finding that the user has resolved is a note with the result `Read`, which keeps its code and
 //! its text. It stays resolved while the input reports the same facts.
 
+use super::changes::name_list;
 use super::stated::Stated;
+use crate::base::code;
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart};
 
 /// Updates the notes, and returns the findings of the input that stay resolved.
@@ -31,6 +33,44 @@ pub(super) fn update(
     plan.import_notes.extend(incoming);
     plan.deduplicate_notes();
     resolved
+}
+
+/// The findings about hosts or VMs that the input should have brought up to date, but has not.
+pub(super) fn outdated_parts(
+    plan: &Plan,
+    stated: &Stated,
+    unlisted_hosts: &[String],
+) -> Vec<ImportNote> {
+    let mut notes = Vec::new();
+    if stated.has_empty_table && !stated.has_hosts && !plan.hosts.is_empty() {
+        let text = "The last update had no rows, so the hosts may be out of date.";
+        notes.push(unread(PlanPart::Hosts, code::NO_ROWS, text));
+    }
+    if stated.has_empty_table && !stated.has_vms && !plan.vms.is_empty() {
+        let text = "The last update had no rows, so the VMs may be out of date.";
+        notes.push(unread(PlanPart::Vms, code::NO_ROWS, text));
+    }
+    if !unlisted_hosts.is_empty() {
+        // Only a later table of VMs can place them again.
+        notes.push(unread(
+            PlanPart::Vms,
+            code::UNLISTED_HOST,
+            &unlisted_hosts_sentence(unlisted_hosts),
+        ));
+    }
+    notes
+}
+
+pub(super) fn unlisted_hosts_sentence(hosts: &[String]) -> String {
+    format!("VMs run on hosts that the plan does not have: {}.", name_list(hosts))
+}
+
+fn unread(part: PlanPart, code: u16, text: &str) -> ImportNote {
+    let text = format!("{}{text}", part.note_prefix());
+    ImportNote {
+        code: Some(code.into()),
+        ..ImportNote::new(CheckKind::Inventory, NoteResult::Unread, text)
+    }
 }
 
 /// Whether the plan already knows better than a note of the input.
@@ -96,6 +136,16 @@ fn is_decided(note: &ImportNote, stated: &Stated) -> bool {
 /// Whether `new` is a later state of the same finding.
 fn replaces(new: &ImportNote, old: &ImportNote) -> bool {
     let is_same_kind = (new.check, new.code, new.part()) == (old.check, old.code, old.part());
-    let is_same_finding = is_same_kind && (new.code.is_some() || new.text == old.text);
+    let is_same_finding = is_same_kind && (new.code.is_some() || has_same_subject(new, old));
     is_same_finding && (old.result == new.result || old.result == NoteResult::Read)
+}
+
+/// Compares notes without a code. Their texts differ with every VM that comes or goes.
+fn has_same_subject(new: &ImportNote, old: &ImportNote) -> bool {
+    // A note about many hosts or VMs names none of them.
+    let overlap = |new: &[String], old: &[String]| {
+        new.is_empty() || old.is_empty() || new.iter().any(|name| old.contains(name))
+    };
+    new.text.is_some() == old.text.is_some()
+        && (new.is_gap() || overlap(&new.vms, &old.vms) && overlap(&new.hosts, &old.hosts))
 }

@@ -20,6 +20,8 @@ pub struct Stated {
     pub has_hosts: bool,
     /// Whether it has a table of VMs.
     pub has_vms: bool,
+    /// Whether one of its tables has headers, but no rows.
+    pub has_empty_table: bool,
     /// Whether it names its cluster.
     pub has_name: bool,
     /// Whether it shows the vendor's product, if not the version.

@@ -88,7 +88,7 @@ fn update_vm(vm: &mut VmGroup, input: &VmGroup, fields: &Fields<VmGroup>, stated
 }
 
 /// Removes the limits to some hosts if the input shows every kind of object that caused them.
-fn update_access(vm: &mut VmGroup, stated: &Stated) {
+pub(super) fn update_access(vm: &mut VmGroup, stated: &Stated) {
     let is_stated = |kind| {
         stated.has_field(match kind {
             AccessKind::Network => "vms[].limitedBy.networks",

@@ -147,6 +147,9 @@ fn name(cluster: &ClusterUpdate) -> String {
 }
 
 fn evidence(cluster: &ClusterUpdate) -> String {
+    if let Some(omission) = cluster.omission.as_ref().filter(|_| !cluster.may_be_other_cluster()) {
+        return format!("Is the export complete? {omission}");
+    }
     let question = if cluster.is_doubtful() { "Is this the same cluster? " } else { "" };
     cluster
         .evidence

@@ -1,0 +1,156 @@
+//! Finds the removed VMs that an incomplete input may only have left out.
+//!
+//! These are all VMs of a host that is still listed, and VMs with settings that no later input can
+//! restore. Their removal is doubtful only if it makes the cluster pass.
+
+use serde::{Deserialize, Serialize};
+
+use super::changes::{KeptSettings, describe_field, name_list, setting_fields};
+use super::matching::{Pairs, unpaired};
+use super::stated::Stated;
+use super::{rules, vms};
+use crate::base::{Interner, Lookup};
+use crate::edit::names::members;
+use crate::model::bounds::MAX_VMS;
+use crate::model::{CheckKind, Plan, VmGroup, short_name};
+use crate::settings::HasSettings;
+use crate::units::excerpt;
+
+/// Removed VMs that may still exist.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub(super) struct Omission {
+    /// The hosts that have lost all their VMs.
+    hosts: Vec<String>,
+    vms: Vec<String>,
+    /// The settings of the VMs that the input cannot state.
+    pub(super) settings: Vec<KeptSettings>,
+    /// The updated plan with these VMs.
+    pub(super) restored: Plan,
+}
+
+impl Omission {
+    /// Compares plans of single hosts and VMs. Unlike `before`, `stored` still has the VMs that have
+    /// moved to other clusters.
+    pub(super) fn find(
+        stored: &Plan,
+        [before, after]: [&Plan; 2],
+        input: &Plan,
+        stated: &Stated,
+    ) -> Option<Omission> {
+        let removed = unpaired(&Pairs::new(before, after).vms, before.vms.len());
+        let removed: Vec<&VmGroup> = removed.into_iter().map(|vm| &before.vms[vm]).collect();
+        if removed.is_empty() {
+            return None;
+        }
+        let hosts = emptied_hosts(stored, after, &removed);
+        let (mut omitted, mut by_settings) = (Vec::new(), Lookup::<_, Vec<&String>>::default());
+        for (vm, mut settings) in removed.iter().zip(entered_fields(&removed, input, stated)) {
+            settings.extend(entered_memberships(vm, before, stated));
+            if !settings.is_empty() {
+                by_settings.entry(settings).or_default().push(&vm.name);
+                omitted.push(*vm);
+            } else if vm.current_hosts.iter().any(|host| hosts.contains(host)) {
+                omitted.push(*vm);
+            }
+        }
+        let settings = by_settings
+            .into_iter()
+            .map(|(settings, names)| KeptSettings { names: name_list(names), settings });
+        (!omitted.is_empty()).then(|| Omission {
+            hosts,
+            vms: omitted.iter().map(|vm| vm.name.clone()).collect(),
+            settings: settings.collect(),
+            restored: restore(&omitted, before, after),
+        })
+    }
+
+    /// Names the VMs after these opening words, and explains why they are suspect.
+    pub(super) fn sentences(&self, opening: &str) -> String {
+        let mut text = format!("{opening} {}.", name_list(&self.vms));
+        if !self.hosts.is_empty() {
+            text += &format!(" All VMs of {} are missing.", name_list(&self.hosts));
+        }
+        if !self.settings.is_empty() {
+            text +=
+                &format!(" These settings would be lost: {}.", KeptSettings::list(&self.settings));
+        }
+        text
+    }
+}
+
+/// The remaining hosts whose VMs were all removed.
+fn emptied_hosts(stored: &Plan, after: &Plan, removed: &[&VmGroup]) -> Vec<String> {
+    let mut balance: Lookup<&str, i64> = Lookup::default();
+    for host in removed.iter().filter_map(|vm| vm.current_host(0)) {
+        *balance.entry(host).or_default() += 1;
+    }
+    for host in members(stored)
+        .take(MAX_VMS as usize)
+        .filter_map(|(group, member)| group.current_host(member))
+    {
+        balance.entry(host).and_modify(|count| *count -= 1);
+    }
+    let listed: Interner<String> = after.hosts.iter().map(|host| short_name(&host.name)).collect();
+    balance.retain(|host, count| *count == 0 && listed.contains(&short_name(host)));
+    balance.into_keys().map(str::to_owned).collect()
+}
+
+/// For each VM, its values in the fields that the input has for no VM.
+fn entered_fields(removed: &[&VmGroup], input: &Plan, stated: &Stated) -> Vec<Vec<String>> {
+    let (fields, blank) = (setting_fields::<VmGroup>(stated), VmGroup::plain());
+    let mut is_stated: Lookup<&str, bool> = Lookup::default();
+    let mut rows = Vec::new();
+    for vm in removed {
+        let (mut vm, mut values) = ((*vm).clone(), Vec::new());
+        vms::update_access(&mut vm, stated);
+        for field in fields.differing(&vm, &blank) {
+            let has_values = || input.vms.iter().any(|other| !fields.is_blank(field, other));
+            if !stated.has_field(field.path)
+                && !*is_stated.entry(field.path).or_insert_with(has_values)
+            {
+                values.push(describe_field(field, &vm));
+            }
+        }
+        rows.push(values);
+    }
+    rows
+}
+
+/// The rules and services of a VM that did not come from an input like this one.
+fn entered_memberships(vm: &VmGroup, plan: &Plan, stated: &Stated) -> Vec<String> {
+    let anti_affinity = vm.anti_affinity.iter().filter(|_| !stated.has_field("vms[].antiAffinity"));
+    let affinity = vm.affinity.iter().filter(|_| !stated.has_field("vms[].affinity"));
+    let has_rules = stated.checks.contains(&CheckKind::Rules);
+    let mut memberships = Vec::new();
+    for rule in anti_affinity.chain(affinity).chain(&vm.rules) {
+        if !(has_rules && rules::imported(plan).any(|name| name == rule)) {
+            memberships.push(format!("Rule {}", excerpt(rule)));
+        }
+    }
+    for service in plan.services.iter().filter(|service| service.vms.contains(&vm.name)) {
+        memberships.push(format!("Service {}", excerpt(&service.name)));
+    }
+    memberships
+}
+
+/// The updated plan with these VMs of the earlier one, and with their rules, services and findings.
+fn restore(omitted: &[&VmGroup], before: &Plan, after: &Plan) -> Plan {
+    let mut plan = after.clone();
+    plan.vms.extend(omitted.iter().copied().cloned());
+    let names: Interner<&String> = omitted.iter().map(|vm| &vm.name).collect();
+    let rule_names: Interner<&String> = omitted.iter().flat_map(|vm| &vm.rules).collect();
+    for rule in before.rules.iter().filter(|rule| rule_names.contains(&rule.name)) {
+        if after.rules.iter().all(|other| other.name != rule.name) {
+            plan.rules.push(rule.clone());
+        }
+    }
+    for (service, earlier) in plan.services.iter_mut().zip(&before.services) {
+        service.vms.extend(earlier.vms.iter().filter(|vm| names.contains(vm)).cloned());
+    }
+    for note in &before.import_notes {
+        if note.vms.iter().any(|vm| names.contains(vm)) {
+            plan.import_notes.push(note.clone());
+        }
+    }
+    plan
+}
