@@ -14,7 +14,8 @@ pub const ERROR_STATUS: u8 = 2;
 /// Problems with lower codes concern a plan, and not its input.
 const FIRST_INPUT_CODE: u16 = 3000;
 /// Each of these warnings describes another change to a plan, so none stands for the others.
-const UPDATE_CODES: [u16; 3] = [code::UPDATED, code::OVERWRITTEN, code::DOUBTFUL_UPDATE];
+const UPDATE_CODES: [u16; 4] =
+    [code::CONVERTED, code::UPDATED, code::OVERWRITTEN, code::DOUBTFUL_UPDATE];
 
 /// The output and the exit status of a subcommand.
 pub struct Answer {

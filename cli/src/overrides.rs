@@ -4,6 +4,7 @@ use headroom::base::code;
 use headroom::base::problem::Place;
 pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan};
+use headroom_model::edit::conversion::{self, STORAGE_PATHS};
 
 use crate::answer::Message;
 use crate::confirmation::Confirmation;
@@ -47,7 +48,7 @@ impl Overrides {
     pub fn applied_to(&self, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
         self.set_platform_and_target(&mut plan);
-        for assignment in &self.set {
+        for assignment in self.assignments() {
             // An assignment may name a host or a VM that this plan lacks.
             let _ = assignment.apply(&mut plan);
         }
@@ -57,9 +58,11 @@ impl Overrides {
     /// Applies the overrides to the plans, and removes the import problems that they resolve.
     pub fn apply(&self, mut plans: Vec<&mut Opened>) -> Result<(), Message> {
         for opened in &mut plans {
+            let before = self.platform.map(|_| opened.plan.clone());
             self.set_platform_and_target(&mut opened.plan);
+            report_conversion(before, opened);
         }
-        for assignment in &self.set {
+        for assignment in self.assignments() {
             let error =
                 |text| Message::error(format!("--set cannot change {}. {text}", assignment.path));
             let mut matches = 0;
@@ -67,6 +70,8 @@ impl Overrides {
                 if let Some(warning) = assignment.group_warning(&opened.plan) {
                     opened.problems.push(warning);
                 }
+                let before =
+                    STORAGE_PATHS.contains(&&*assignment.path).then(|| opened.plan.clone());
                 matches += assignment.apply(&mut opened.plan).map_err(error)?;
                 let is_ha_on = assignment.path == "policy.haEnabled"
                     && opened.plan.policy.ha_enabled == Some(true);
@@ -75,6 +80,7 @@ impl Overrides {
                         matches!(problem.place, Place::Field(path) if path == assignment.path);
                     !(is_resolved || is_ha_on && problem.code.0 == code::HA_IS_OFF)
                 });
+                report_conversion(before, opened);
             }
             assignment.require_match(matches).map_err(error)?;
         }
@@ -84,11 +90,24 @@ impl Overrides {
         Ok(())
     }
 
+    /// The values of `--set`. Those that reset other fields come first, so that the order is irrelevant.
+    fn assignments(&self) -> Vec<&Assignment> {
+        let mut assignments = Vec::from_iter(&self.set);
+        assignments.sort_by_key(|assignment| STORAGE_PATHS.map(|path| path != assignment.path));
+        assignments
+    }
+
     fn set_platform_and_target(&self, plan: &mut Plan) {
         if let Some((key, _)) = self.platform {
-            plan.set_platform_key(key);
+            conversion::move_to_platform(plan, key);
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
+    }
+}
+
+fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
+    if let Some(before) = before {
+        opened.problems.extend(conversion::warnings(&before, &opened.plan));
     }
 }
 
@@ -103,6 +122,12 @@ fn name_options(opened: &mut Opened) {
                 problem.action = "Choose your platform with --platform.".into()
             }
             code::UNKNOWN_SIZE => problem.action = UNKNOWN_SIZE_ACTION.into(),
+            code::CONVERTED if problem.place == Place::Field("storage.kind") => {
+                problem.action =
+                    "Enter its capacity per host with --set storage.rawGigabytes=SIZE, \
+                                  or add --set storage.kind=external."
+                        .into()
+            }
             _ => {}
         }
     }

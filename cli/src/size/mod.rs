@@ -5,7 +5,7 @@ mod options;
 use std::path::PathBuf;
 
 use headroom::format::code;
-use headroom::format::import::{self, Kind};
+use headroom::format::import::Kind;
 use headroom::format::text::Outline;
 use headroom::sizing::{Parameter, Sizing, size_with_progress};
 use headroom::{Opened, Plan};
@@ -17,7 +17,6 @@ use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters::{self, Selection};
 use crate::confirmation::Confirmation;
 use crate::format::TextOrJson;
-use crate::input;
 use crate::output_files::{Content, Request, SavedPlans};
 use crate::overrides::{Assignment, Overrides};
 use crate::save;

@@ -14,12 +14,13 @@ mod preview;
 use headroom::base::problem::Problem;
 use headroom::format::import::{
     Content, DecodedInput, File, Kind, Opened, Options, Progress, ReportedSlots, Sources,
-    add_slot_comparison, decode_files_with_progress, detect_and_open_text, open, plans_in,
+    add_slot_comparison, decode_files_with_progress, detect_and_open_text, plans_in,
     without_example_data,
 };
 use headroom::format::{link, plans};
 use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
+use headroom_import::open;
 use headroom_import::{InventoryCache, Joined, join};
 use serde::{Deserialize, Serialize};
 

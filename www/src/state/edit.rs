@@ -6,6 +6,7 @@ use headroom::model::{
     HostGroup, HostState, PlacementRule, Plan, Pool, ProbeVm, Service, VmGroup, fresh_name,
 };
 use headroom::units::{Memory, Percent};
+use headroom_model::edit::resolve_note;
 
 use super::rows::RowShift;
 use super::rules::RuleId;
@@ -247,21 +248,6 @@ fn unused_vm_name(plan: &Plan, template: &VmGroup) -> String {
     let table = plan.vms.iter();
     let used_names = table.map(|vm| (vm.name.as_str(), vm.count));
     fresh_name(used_names, &template.name, template.count)
-}
-
-/// Marks a note as dealt with. VMs that it reports as tied to their host can then run anywhere, as after its fix.
-fn resolve_note(plan: &mut Plan, index: usize) {
-    let Some(note) = plan.import_notes.get_mut(index) else {
-        return;
-    };
-    note.result = headroom::model::NoteResult::Read;
-    let is_about_access =
-        note.is_about_local_storage() || note.check == headroom::model::CheckKind::Rules;
-    for vm in plan.vms.iter_mut().filter(|vm| is_about_access && note.vms.contains(&vm.name)) {
-        if vm.is_bound_by_access() {
-            vm.remove_access_limits();
-        }
-    }
 }
 
 #[cfg(test)]

@@ -357,6 +357,11 @@ impl Model {
                     self.mark_edited();
                     // After an edit, Redo no longer switches to the plan that Undo left.
                     self.document.next = None;
+                    if edit.typed_field().is_some()
+                        && let Some(notice) = Notice::converted(&before, self.plan())
+                    {
+                        self.notify(notice);
+                    }
                 }
                 self.refresh_messages();
             }

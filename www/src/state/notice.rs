@@ -1,5 +1,8 @@
 //! Notifications that confirm an action or report its failure. They never contain findings.
 
+use headroom::Plan;
+use headroom_model::edit::conversion;
+
 use crate::requests::open::OpenError;
 
 /// A message at the bottom of the window.
@@ -51,6 +54,14 @@ impl Notice {
             button: None,
             import_warnings: None,
         }
+    }
+
+    /// Reports what a change of the platform or the storage has dropped, if anything.
+    pub fn converted(before: &Plan, plan: &Plan) -> Option<Notice> {
+        let mut causes =
+            conversion::warnings(before, plan).into_iter().map(|problem| problem.cause);
+        let first = Notice::note(causes.next()?);
+        Some(Notice { details: causes.collect(), button: Some(NoticeButton::Undo), ..first })
     }
 
     /// Reports input that could not be opened.

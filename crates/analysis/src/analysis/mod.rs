@@ -206,12 +206,11 @@ impl<'a> Analysis<'a> {
     /// An analysis of the same hosts and VMs on a platform. On another platform than the plan's own,
     /// the ranges of the headroom and of the failure counts can be wider.
     pub fn on_platform(&self, platform: PlatformId) -> Analysis<'static> {
-        let mut plan = Plan { platform, ..self.plan().clone() };
+        let mut plan = self.plan().clone();
         if platform == self.plan.platform {
             return Analysis::owning(plan, self.effort);
         }
-        // These settings belong to one platform.
-        (plan.policy.scheduler, plan.policy.two_node) = (None, None);
+        crate::edit::conversion::move_to_platform(&mut plan, platform.facts().key);
         Analysis::owning(plan, self.effort).with_brief_extras()
     }
 

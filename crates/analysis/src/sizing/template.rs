@@ -19,6 +19,7 @@ use super::totals::counted_space;
 use super::workload::Workload;
 use crate::base::problem::Problem;
 use crate::base::words::capitalized;
+use crate::edit::conversion::move_to_platform;
 use crate::model::{
     HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind, VmGroup,
     VmOverhead,
@@ -392,16 +393,13 @@ fn portable_storage(storage: &SharedStorage) -> SharedStorage {
 /// The plan on a platform, without the settings that are specific to another one.
 fn on_platform(source: &Plan, key: &str) -> Plan {
     let mut plan = source.clone();
-    plan.set_platform_key(key);
+    move_to_platform(&mut plan, key);
     if plan.platform == source.platform {
         plan.platform_version = plan.platform_version.or(source.platform_version);
-    } else {
-        (plan.policy.scheduler, plan.policy.manager, plan.policy.reserved_cores) =
-            (None, None, None);
-        (plan.network, plan.costs.core_year) = (Default::default(), None);
     }
+    // New hosts need no replacement for the storage on the old ones.
     let is_supported = |kind: StorageKind| plan.platform_facts().storages.contains(&kind);
-    if plan.platform != source.platform && !plan.storage.kind.is_some_and(is_supported) {
+    if plan.platform != source.platform && !source.storage.kind.is_some_and(is_supported) {
         plan.storage = portable_storage(&plan.storage);
     }
     if !plan.platform.overcommits_memory() {

@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::findings;
 use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
-use crate::assemble::platform::PlatformEvidence;
+use crate::assemble::platform::{PlatformEvidence, move_to_chosen};
 use crate::assemble::selection::Selection;
 use crate::assemble::{agents, cpu_load, host_sizes, notes, processors, rules, stated};
 use crate::base::problem::{Place, Problem};
@@ -66,7 +66,6 @@ pub(crate) fn assemble(
         Some(ganeti_part) => ganeti_part.plan,
         None => evidence.base_plan(&mut problems),
     };
-    plan.platform = options.platform.unwrap_or(plan.platform);
     let vcpu_limit = inventory.has_peaks.then(|| limit_vcpus(&plan, &mut problems)).flatten();
     plan.policy.witness = selection.witness(inventory).or(plan.policy.witness);
     // Name the plan after its only cluster.
@@ -120,7 +119,9 @@ pub(crate) fn assemble(
         clear_unrestricted_owners(&mut plan);
     }
     group_and_anonymize(&mut plan, options, &mut problems);
-    Ok((Opened { plan, problems: problems.into_list(), kind: import_kind(inventory) }, stated))
+    let mut opened = Opened { plan, problems: problems.into_list(), kind: import_kind(inventory) };
+    move_to_chosen(&mut opened, &mut stated, options);
+    Ok((opened, stated))
 }
 
 /// Fails if the inventory has a fatal error, or if an error left it empty.

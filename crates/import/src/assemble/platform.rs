@@ -1,16 +1,20 @@
 //! Chooses the platform of an imported cluster, and records when it is a guess.
 //!
-//! The user's choice comes first. [`crate::layout::platform`] describes the order of the other evidence.
+//! The user's choice comes first, but an inventory of another product is read as that product and then
+//! converted. [`crate::layout::platform`] describes the order of the other evidence.
 
 use crate::assemble::selection::Selection;
 use crate::base::problem::Place;
+use crate::edit::conversion::{self, is_other_product};
 use crate::host_evidence::HostPlatform;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, Plan, PlatformId, PlatformVersion};
 use crate::options::Options;
 use crate::problems::Problems;
+use crate::report::Opened;
 use crate::values::platforms::is_version_specific;
 use headroom_document::code;
+use headroom_model::update::Stated;
 
 /// The evidence about a cluster's platform.
 pub(super) struct PlatformEvidence {
@@ -42,12 +46,16 @@ impl PlatformEvidence {
             from_format.or(common_platform(|host| host.likely)).or(inventory.likely_platform);
         let is_consistent = |named: &PlatformId| likely.is_none_or(|id| id.is_same_product(*named));
         let named = common_platform(|host| host.named).or(inventory.named_platform);
+        let named = named.filter(is_consistent);
+        let chosen = options.platform.map(|chosen| {
+            named.or(from_format).filter(|own| is_other_product(*own, chosen)).unwrap_or(chosen)
+        });
         let mut versions = selection.hosts.iter().map(|(host, _)| host.platform.version);
         PlatformEvidence {
             version: versions.next().flatten().filter(|&first| {
                 options.platform.is_none() && versions.all(|other| other == Some(first))
             }),
-            named: options.platform.or(named.filter(is_consistent)),
+            named: chosen.or(named),
             from_format,
             likely,
         }
@@ -91,4 +99,27 @@ impl PlatformEvidence {
             });
         }
     }
+}
+
+/// Moves an imported plan to the platform that the user chose, without the warnings that end there.
+pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: &Options) {
+    let Opened { plan, problems, .. } = opened;
+    let Some(chosen) = options.platform.filter(|chosen| *chosen != plan.platform) else { return };
+    let before = plan.clone();
+    plan.set_platform(chosen);
+    conversion::convert(&before, plan);
+    stated.follow_conversion(&before, plan);
+    problems.retain(|problem| {
+        let has_note = |plan: &Plan| {
+            plan.import_notes.iter().any(|note| note.code == Some(problem.code.0.into()))
+        };
+        match problem.code.0 {
+            code::CLUSTER_SAYS | code::HA_IS_OFF => false,
+            _ if problem.place == Place::Field("storage.kind") => {
+                plan.storage.kind == before.storage.kind
+            }
+            _ => has_note(plan) || !has_note(&before),
+        }
+    });
+    problems.extend(conversion::warnings(&before, plan));
 }

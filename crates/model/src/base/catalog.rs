@@ -650,6 +650,12 @@ problems! {
         ASSUMED_LINK = 3451, [Warning],
             "The speed of the migration link is assumed from the hosts' adapters. Only an import note records this.",
             "Enter the link speed.";
+        CONVERTED = 3470, [Warning],
+            "A change of the platform or the storage has dropped or converted values of the plan.",
+            "Enter any value that still applies.";
+        NEW_STORAGE = 3471, [Warning],
+            "The storage has changed, and its capacity is unknown. Only an import note records this.",
+            "Enter the storage type and the drives of the hosts.";
     }
 
     "Form input" {

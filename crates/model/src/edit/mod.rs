@@ -2,14 +2,17 @@
 //!
 //! Invariant: an edit keeps replicas, services and other references consistent.
 
+pub mod conversion;
 mod defaults;
 mod hosts;
 mod moves;
 pub mod names;
+mod notes;
 pub mod references;
 mod vms;
 
 pub use defaults::BuiltStorage;
 pub use hosts::{remove_host, resize_host, set_state};
 pub use moves::{move_member, move_to};
+pub use notes::resolve_note;
 pub use vms::{mean_disks, new_vms, remove_vm, resize_vm};

@@ -10,6 +10,7 @@ const LOCAL_STORAGE: u32 = 3433;
 const STOPPED_VMS: u32 = 3434;
 const NEEDS_INSPECTION: u32 = 3436;
 const WITNESS_IS_DOWN: u32 = 3437;
+const NEW_STORAGE: u32 = 3471;
 
 /// A check of the verdict.
 #[derive(
@@ -157,7 +158,13 @@ impl ImportNote {
     /// Whether importing the same cluster again would give the same note.
     #[doc(hidden)]
     pub fn needs_inspection(&self) -> bool {
-        self.code == Some(NEEDS_INSPECTION)
+        self.code == Some(NEEDS_INSPECTION) || self.is_about_new_storage()
+    }
+
+    /// Whether the note asks for the capacity of storage that has replaced the imported one.
+    #[doc(hidden)]
+    pub fn is_about_new_storage(&self) -> bool {
+        self.code == Some(NEW_STORAGE)
     }
 
     /// Whether the note reports a witness that exists, but is not online.

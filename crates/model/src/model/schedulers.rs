@@ -33,7 +33,7 @@ impl Plan {
         }
     }
 
-    /// Changes the platform. A scheduler that the new platform lacks is reset to the default.
+    /// Names the platform. A scheduler that it lacks is reset to the default, and all other settings stay.
     pub fn set_platform(&mut self, platform: PlatformId) {
         self.platform = platform;
         self.platform_version = self.effective_version();

@@ -2,6 +2,7 @@
 
 use super::fields::Fields;
 use super::stated::Stated;
+use crate::edit::conversion;
 use crate::model::{CheckKind, ImportNote, Plan, SharedStorage, StorageKind, Transport};
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
@@ -30,12 +31,14 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {
     let guess = input.import_notes.iter().find(|note| note.is_platform_guess());
     if stated.has_product && !plan.platform.is_same_product(input.platform) {
+        let before = plan.clone();
         plan.set_platform(input.platform);
         plan.import_notes.extend(guess.cloned());
-        (plan.policy.scheduler, plan.policy.quorum, plan.policy.witness) = (None, None, None);
+        // Only the input can show which storage the cluster has now.
         if plan.unsupported_storage().is_some() {
             plan.storage = SharedStorage { kind: None, protection: None, ..plan.storage.clone() };
         }
+        conversion::convert(&before, plan);
     } else if guess.is_none()
         && (plan.platform != input.platform
             || plan.import_notes.iter().any(ImportNote::is_platform_guess))

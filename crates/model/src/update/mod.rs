@@ -34,6 +34,7 @@ pub use stated::Stated;
 
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
+use crate::edit::conversion::adapt_imported_space;
 use crate::model::{ImportNote, Plan};
 use matching::Pairs;
 use omission::Omission;
@@ -86,6 +87,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         guess.fill(&mut plan);
         guess.fill(&mut singles);
     }
+    adapt_imported_space(&singles, &mut plan);
 
     let changes = changes::between(before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);

@@ -78,6 +78,10 @@ fn is_superseded(note: &ImportNote, earlier: &[ImportNote], adds_vms: bool) -> b
     if note.is_platform_guess() {
         return true;
     }
+    // The plan has its own finding, or the storage that the user has entered since.
+    if note.is_about_new_storage() {
+        return true;
+    }
     // An earlier confirmation says nothing about new VMs.
     if adds_vms {
         return false;
@@ -122,7 +126,7 @@ fn has_shrunk(old: &[String], new: &[String]) -> bool {
 /// Whether the input has all the data that the note is about.
 fn is_decided(note: &ImportNote, stated: &Stated) -> bool {
     if note.check != CheckKind::Inventory {
-        return stated.checks.contains(&note.check);
+        return stated.checks.contains(&note.check) && !note.is_about_new_storage();
     }
     match note.part() {
         _ if *note == ImportNote::read(CheckKind::Inventory) => true,

@@ -68,6 +68,17 @@ impl Stated {
         }
     }
 
+    /// Withdraws the guesses about the former platform of a converted plan.
+    pub fn follow_conversion(&mut self, before: &Plan, plan: &Plan) {
+        // A guess can fill its field again only if the conversion has cleared it.
+        let mut refilled = plan.clone();
+        self.guesses.retain(|guess| !guess.fill(&mut refilled));
+        if plan.storage.kind != before.storage.kind {
+            self.guesses.retain(|guess| !matches!(guess, Guess::Storage(_)));
+            self.guesses.extend(plan.storage.kind.map(Guess::Storage));
+        }
+    }
+
     /// Whether the value of this host's reserve is a guess.
     pub fn guesses_reserve(&self, name: &str) -> bool {
         self.reserve_guess(name).is_some()

@@ -19,6 +19,7 @@ use headroom::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
 };
 use headroom::units::{Memory, fixed};
+use headroom_model::edit::conversion;
 
 use crate::report::InputPlace;
 
@@ -312,10 +313,14 @@ impl Field {
 
     /// Applies typed text or a chosen option. The error is a message for the user.
     pub fn write(self, plan: &mut Plan, text: &str) -> Result<(), String> {
+        conversion::edit_field(plan, self.path(), |plan| self.write_value(plan, text))
+    }
+
+    fn write_value(self, plan: &mut Plan, text: &str) -> Result<(), String> {
         match self {
             Field::Name => plan.name = text.to_owned(),
             Field::Platform => {
-                if !plan.set_platform_key(text) {
+                if !conversion::move_to_platform(plan, text) {
                     return Err("Choose a platform from the list.".to_owned());
                 }
             }

@@ -4,6 +4,7 @@ use headroom::model::{
     HostGroup, Plan, PlatformId, PlatformVersion, StorageKind, VmGroup, fresh_name,
 };
 use headroom::units::{DiskSpace, parse_disk_space};
+use headroom_model::edit::conversion;
 use headroom_model::edit::references;
 
 use super::vm_rows::{self, HOSTS, MAX_ROWS, Row, Size, VMS};
@@ -171,7 +172,7 @@ impl ClusterDescription {
         match self.platform_key() {
             None => errors.add(id::PLATFORM, "Select a platform."),
             Some(key) if key == plan.platform_key() => {}
-            Some(key) => drop(plan.set_platform_key(key)),
+            Some(key) => drop(conversion::move_to_platform(&mut plan, key)),
         }
 
         plan.hosts = host_groups(&self.hosts, &plan.hosts, &mut errors);
@@ -184,7 +185,9 @@ impl ClusterDescription {
         if base.map(Plan::storage_kind) != self.storage()
             || Some(plan.storage_kind()) != self.storage()
         {
-            (plan.storage.kind, plan.storage.protection) = (self.storage(), None);
+            conversion::edit_field(&mut plan, "storage.kind", |plan| {
+                plan.storage.kind = self.storage()
+            });
         }
         if self.has_drives() {
             plan.storage.drives = entered(&self.drives)

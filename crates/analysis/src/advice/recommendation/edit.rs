@@ -270,7 +270,7 @@ fn add_hosts(plan: &mut Plan, count: u32, memory_mib: u32, cores: u32) -> Result
 
 fn set_field(plan: &mut Plan, key: &str, value: &str) -> Result<(), Problem> {
     let changed = Assignment::new(key, value)
-        .and_then(|assignment| assignment.require_match(assignment.apply(plan)?));
+        .and_then(|assignment| assignment.require_match(assignment.replay(plan)?));
     changed.map_err(|action| invalid(format!("“{}” cannot be set.", excerpt(key)), &action))?;
     Ok(())
 }

@@ -2,10 +2,12 @@
 
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
+use crate::edit::conversion::edit_field;
 use crate::edit::names::{isolate_host, isolate_vm, unique_labels};
+use crate::edit::resolve_note;
 use crate::migration::transport::TransportOption;
 use crate::model::{
-    HostGroup, ImportNote, PlacementRule, Plan, Pool, Service, VmGroup, member_name,
+    HostGroup, ImportNote, NoteResult, PlacementRule, Plan, Pool, Service, VmGroup, member_name,
 };
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
@@ -103,6 +105,25 @@ impl Assignment {
 
     /// Sets the field, and returns the number of entries that were changed.
     pub fn apply(&self, plan: &mut Plan) -> Result<usize, String> {
+        let earlier: Vec<NoteResult> = plan.import_notes.iter().map(|note| note.result).collect();
+        let changed = self.replay(plan)?;
+        if self.path == "importNotes[].result" {
+            for (index, earlier) in earlier.into_iter().enumerate() {
+                let result = plan.import_notes.get(index).map(|note| note.result);
+                if earlier != NoteResult::Read && result == Some(NoteResult::Read) {
+                    resolve_note(plan, index);
+                }
+            }
+        }
+        Ok(changed)
+    }
+
+    /// Like [`Self::apply`], but a note's result frees no VMs, because a fix lists those separately.
+    pub(super) fn replay(&self, plan: &mut Plan) -> Result<usize, String> {
+        edit_field(plan, &self.path, |plan| self.write(plan))
+    }
+
+    fn write(&self, plan: &mut Plan) -> Result<usize, String> {
         self.isolate_member(plan);
         if self.path == "network.linkGigabitsPerSecond"
             && let Ok((Some(links), speed)) = parse_links(&self.value)

@@ -85,8 +85,8 @@ pub(super) fn platforms(analysis: &Analysis) -> Option<TextSection> {
     );
     let table = Table::new(caption, COLUMNS, rows.map(|result| result.row(&current)));
     let notes = [
-        "Only platform defaults change. Values specified in the plan, such as reserves, limits, the \
-         witness and the network, stay the same.",
+        "The hardware, the VMs and their rules stay. Settings and storage that belong to the current \
+         platform are replaced.",
         "These results come from a short search. If one is undecided, select that platform for a full search.",
     ];
     let notes = notes.map(|note| Block::Note(note.to_owned()));
