@@ -167,6 +167,9 @@ fn implied_default<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Se
         ("policy.manager", Value::None) if plan.platform == PlatformId::KvmPacemaker => {
             (ClusterManager::Pacemaker.value(), "assumption: Pacemaker manages the cluster")
         }
+        ("policy.twoNode", Value::None) if plan.assumes_two_node() => {
+            (true.value(), "assumption: pcs sets two_node for two nodes")
+        }
         ("policy.twoNode", Value::None) => (false.value(), "assumption: two_node is not set"),
         (_, Value::None | Value::Names([]) | Value::Ports([])) => (entered, "not specified"),
         _ => return None,

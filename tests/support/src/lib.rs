@@ -28,6 +28,7 @@ pub mod sentences;
 pub mod simple;
 pub mod sites;
 pub mod small_cluster;
+pub mod start_order;
 pub mod storage_oracle;
 pub mod strategies;
 pub mod tables;

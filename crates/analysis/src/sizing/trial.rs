@@ -4,7 +4,7 @@
 //! another.
 //!
 //! Invariant: a trial passes only if no check fails or is unconfirmed, and the data protection is
-//! complete. A scheduler that the plan specifies is never changed.
+//! complete. A scheduler that the plan specifies is changed only if it ignores memory.
 
 use super::limit::{Limit, Resource};
 use super::storage::is_complete;
@@ -30,6 +30,11 @@ pub(super) enum TrialOutcome {
     /// No check failed, but one ran out of steps or cannot predict the platform.
     Undecided,
     Fails,
+}
+
+/// Whether the plan specifies a scheduler that sizing does not replace to save hosts.
+pub(super) fn keeps_scheduler(plan: &Plan) -> bool {
+    plan.policy.scheduler.is_some_and(|mode| !mode.counts_vms())
 }
 
 /// One assessed host count.
@@ -70,7 +75,7 @@ impl Trial {
         let mut best = Trial::assess(&plan, goal, effort)?;
         let is_restart_only =
             best.checked.summary().concerns().all(|check| check.kind == CheckKind::Restart);
-        if !is_restart_only || best.storage_fault.is_some() || plan.policy.scheduler.is_some() {
+        if !is_restart_only || best.storage_fault.is_some() || keeps_scheduler(&plan) {
             return Ok(best);
         }
         let available = plan.schedulers();

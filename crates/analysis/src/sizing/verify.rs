@@ -7,7 +7,7 @@ use super::limit::{Limit, Resource, scarcest_resource};
 use super::search::{ClusterSize, max_hosts};
 use super::storage::{needed_raw, specified_raw};
 use super::template::Template;
-use super::trial::{Trial, TrialOutcome};
+use super::trial::{Trial, TrialOutcome, keeps_scheduler};
 use crate::advice::fixes::restart::SIZE_AWARE;
 use crate::advice::recommendation::Assessed;
 use crate::assess::{Answers, Basis};
@@ -40,7 +40,7 @@ pub(super) fn verify(
     let mut plan = size.trial.checked.plan().clone();
     // Another scheduler mode may give the headroom without another host.
     for mode in SIZE_AWARE {
-        if template.plan.policy.scheduler.is_some() || !plan.schedulers().contains(&mode) {
+        if keeps_scheduler(&template.plan) || !plan.schedulers().contains(&mode) {
             continue;
         }
         plan.policy.scheduler = Some(mode);

@@ -48,7 +48,7 @@ pub enum Evidence {
     NotModeled,
     /// The step budget did not cover every failure.
     OverBudget,
-    /// A recovery fails in some start orders, or under some interpretations of the plan.
+    /// A recovery may fail in some start orders, or under some interpretations of the plan.
     PossibleFailure,
     /// A simulated recovery fails.
     SimulatedFailure,
@@ -385,6 +385,7 @@ impl CheckRun<'_> {
         let is_sequence = cluster.failure_order == FailureOrder::OneAfterAnother && size > 1;
         if is_sequence && !is_unknown_scheduler {
             self.check_sequences(engine, &engine.layout.placement, &[], size);
+            self.check_orders_of_sequences(engine, size);
         } else if !bounds.clear_all(&cluster.failure_units, size) {
             self.check_sets(engine, &bounds, size, is_sequence, is_last);
         }
@@ -421,8 +422,8 @@ impl CheckRun<'_> {
             if let (Judgment::Succeeds, Some(symmetry)) = (&judgment, &mut symmetry) {
                 symmetry.add_success(&failed);
             }
-            self.record(judgment, &[]);
-            if self.is_done(is_unknown_scheduler) {
+            self.record_settled(engine, judgment, &[]);
+            if self.is_done(engine) {
                 return;
             }
             if is_last && self.evidence <= Evidence::Simulation {
@@ -457,7 +458,7 @@ impl CheckRun<'_> {
             let failed = [earlier, &unit.hosts].concat();
             if let Some(bounds) = &bounds {
                 let judgment = engine.judge_with(bounds, &failed, false, self.budget);
-                self.record(judgment, earlier);
+                self.record_settled(engine, judgment, earlier);
             } else if let Some(prediction) = engine.predict(&failed, self.budget)
                 && self.budget.spend(4 * cluster.vms.len()).is_some()
             {
@@ -467,10 +468,34 @@ impl CheckRun<'_> {
             } else {
                 self.record(Judgment::OverBudget, earlier);
             }
-            if self.is_done(false) {
+            if self.is_done(engine) {
                 return;
             }
         }
+    }
+
+    /// A sequence is simulated with one start order for its earlier failures. The bound for all its
+    /// hosts together covers the other orders.
+    fn check_orders_of_sequences(&mut self, engine: &Engine, size: usize) {
+        if !engine.layout.simulator.takes_worst_order() {
+            return;
+        }
+        for failed in Sets::new(&engine.layout.cluster.failure_units, size) {
+            if self.evidence >= Evidence::OverBudget {
+                return;
+            }
+            if let Some(judgment) = engine.judge_worst_order(&failed, true, self.budget) {
+                self.record(judgment, &[]);
+            }
+        }
+    }
+
+    /// Records a judgment. A check that reports its finding first tests whether it is certain.
+    fn record_settled(&mut self, engine: &Engine, mut judgment: Judgment, earlier: &[HostIndex]) {
+        if self.steps_for_worst > 0 {
+            judgment = engine.settle_order(judgment, self.budget);
+        }
+        self.record(judgment, earlier);
     }
 
     /// Keeps a judgment if it is the worst so far.
@@ -479,6 +504,7 @@ impl CheckRun<'_> {
             Judgment::Succeeds => return,
             Judgment::NotModeled => (Evidence::NotModeled, None),
             Judgment::OverBudget => (Evidence::OverBudget, None),
+            Judgment::Unproved => (Evidence::PossibleFailure, None),
             Judgment::MayFail(prediction) => (Evidence::PossibleFailure, Some(*prediction)),
             Judgment::Fails(prediction) => (Evidence::SimulatedFailure, Some(*prediction)),
         };
@@ -490,10 +516,14 @@ impl CheckRun<'_> {
     }
 
     /// A possible failure ends the check only if no certain one can follow, or none is wanted.
-    fn is_done(&self, is_unknown_scheduler: bool) -> bool {
+    fn is_done(&self, engine: &Engine) -> bool {
+        let simulator = engine.layout.simulator;
+        let stays_uncertain = engine.is_unknown_scheduler()
+            || simulator.assumes_start_order()
+                && !(simulator.effective.is_stated && self.needs_finding);
         let is_settled = match self.evidence {
             Evidence::SimulatedFailure => true,
-            Evidence::PossibleFailure => is_unknown_scheduler || self.steps_for_worst == 0,
+            Evidence::PossibleFailure => stays_uncertain || self.steps_for_worst == 0,
             _ => false,
         };
         self.budget.is_spent() || (is_settled && self.budget.used > self.steps_for_worst)

@@ -4,10 +4,11 @@
 //! or the CPU load of a guest. Each interpretation of these facts is one *model*. The first model
 //! is the one that is shown.
 //!
-//! Without IDs or a configuration, the worst start order counts. Only the order of Hyper-V 2008 R2
-//! cannot be specified, so a failure in some of its orders stays uncertain.
+//! Without IDs or a configuration, the worst start order counts (`orders`).
 //!
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
+
+mod orders;
 
 use std::cell::OnceCell;
 
@@ -57,6 +58,8 @@ pub enum Judgment {
     Fails(Box<Prediction>),
     /// The recovery fails in some models, or in some orders.
     MayFail(Box<Prediction>),
+    /// No start order was found that fails, but the bound does not rule one out.
+    Unproved,
     /// It succeeds, but the simulation may differ from the platform.
     NotModeled,
     /// The step limit was reached.
@@ -69,8 +72,9 @@ impl Judgment {
             Judgment::Succeeds => 0,
             Judgment::NotModeled => 1,
             Judgment::OverBudget => 2,
-            Judgment::MayFail(_) => 3,
-            Judgment::Fails(_) => 4,
+            Judgment::Unproved => 3,
+            Judgment::MayFail(_) => 4,
+            Judgment::Fails(_) => 5,
         };
         if severity(&other) > severity(&self) { other } else { self }
     }
@@ -82,6 +86,12 @@ impl Judgment {
             Judgment::Fails(prediction) if !is_certain => Judgment::MayFail(prediction),
             judgment => judgment,
         }
+    }
+
+    /// A failure in one of the start orders that the plan leaves open.
+    fn in_some_order(mut prediction: Box<Prediction>) -> Judgment {
+        prediction.depends_on_order = true;
+        Judgment::MayFail(prediction)
     }
 
     /// A success whose proof takes this many steps.
@@ -291,21 +301,13 @@ impl<'a> Engine<'a> {
     /// `None` if none applies. It does not cover the guarantee for an unknown scheduler.
     pub fn bound(&self, max_failed: usize) -> Option<Bound> {
         let conditions = match self.models.last()? {
-            // One argument covers all interpretations, and all strategies that check capacity. Only the
-            // default strategy's bound depends on the start order.
-            SchedulerModel::Pacemaker(Settings { strategy, .. }) => {
-                let orders = if *strategy == Strategy::Default { self.order_count() } else { 1 };
-                let mut conditions = Vec::new();
-                for order in 0..orders {
-                    conditions.extend(pacemaker::bound::conditions(
-                        &self.layout,
-                        self.cib_in(order)?,
-                        *strategy,
-                        max_failed,
-                    )?);
-                }
-                conditions
-            }
+            // One argument covers all interpretations, and all strategies that check capacity.
+            SchedulerModel::Pacemaker(Settings { strategy, .. }) => pacemaker::bound::conditions(
+                &self.layout,
+                self.cib.as_ref()?,
+                *strategy,
+                max_failed,
+            )?,
             SchedulerModel::Any => Vec::new(),
             _ => {
                 let conditions = self.models.iter().map(|model| match model {
@@ -329,13 +331,20 @@ impl<'a> Engine<'a> {
         self.run(model, 0, failed, budget)
     }
 
-    /// Like [`Engine::predict`], in the first start order in which the recovery does not succeed, if any.
+    /// Like [`Engine::predict`], in a start order in which the recovery does not succeed, if any.
     pub(super) fn predict_worst(
         &self,
         failed: &[HostIndex],
         budget: &mut Budget,
     ) -> Option<Prediction> {
         let (first, model) = (self.predict(failed, budget)?, self.models.first()?);
+        if self.layout.simulator.assumes_start_order() {
+            let judgment = self.judge(failed, false, budget);
+            return Some(match self.settle_order(judgment, budget) {
+                Judgment::MayFail(found) if found.depends_on_order => *found,
+                _ => first,
+            });
+        }
         if !first.succeeds() || self.is_unknown_scheduler() {
             return Some(first);
         }
@@ -368,7 +377,9 @@ impl<'a> Engine<'a> {
                     budget,
                 );
             }
-            SchedulerModel::Proxmox(manager) => manager.simulate(layout, failed, order),
+            SchedulerModel::Proxmox(manager) => {
+                manager.simulate(layout, failed, manager.recovery_order(layout, failed, order))
+            }
             SchedulerModel::Xapi => xapi::simulate(layout, failed),
             SchedulerModel::FewestGroups => fewest_groups::simulate(layout, failed, order),
             SchedulerModel::Any => guarantee::example(layout, failed),
@@ -386,6 +397,28 @@ impl<'a> Engine<'a> {
                 failed.iter().map(|host| self.layout.batches[*host].len()).sum();
             return Judgment::proved(budget, self.layout.cluster.hosts.len() + restart_count);
         }
+        let judgment = match self.judge_worst_order(failed, is_sequence, budget) {
+            Some(Judgment::Unproved) => {
+                Judgment::Unproved.worst_of(self.judge_sample(failed, is_sequence, budget))
+            }
+            Some(judgment) => judgment,
+            None => self.judge_sample(failed, is_sequence, budget),
+        };
+        match judgment {
+            Judgment::Fails(found) if self.layout.simulator.assumes_start_order() => {
+                Judgment::in_some_order(found)
+            }
+            judgment => judgment,
+        }
+    }
+
+    /// The worst result in the simulator's start orders.
+    fn judge_sample(
+        &self,
+        failed: &[HostIndex],
+        is_sequence: bool,
+        budget: &mut Budget,
+    ) -> Judgment {
         let mut judgment = self.judge_by(&self.models, 0, failed, is_sequence, budget);
         for order in 1..self.order_count() {
             if let Some(SchedulerModel::FewestGroups) = self.models.first() {
@@ -414,14 +447,7 @@ impl<'a> Engine<'a> {
     /// The first order has paid for a run of this size, so this one does not count against the check's budget.
     fn succeeds_in(&self, order: usize, failed: &[HostIndex]) -> bool {
         let budget = &mut Budget::new(true);
-        let mut models = self.models.iter().filter(|model| {
-            matches!(
-                model,
-                SchedulerModel::Proxmox(_)
-                    | SchedulerModel::Pacemaker(Settings { reversed: 0, .. })
-            )
-        });
-        models.all(|model| {
+        self.undirected_models().all(|model| {
             self.run(model, order, failed, budget).is_some_and(|prediction| prediction.succeeds())
         })
     }

@@ -12,6 +12,7 @@ mod balance_bound;
 mod bound;
 pub mod budget;
 mod check;
+mod counting;
 mod drain;
 pub mod engine;
 mod even_spread;

@@ -1,7 +1,8 @@
 //! Orders of VMs and hosts that do not depend on the order of a plan's rows.
 //!
 //! A scheduler takes VMs by ID, or in the order of its configuration. Where the plan has neither,
-//! three start orders are simulated: by name, smallest first and largest first.
+//! three start orders are the sample: by name, smallest first and largest first. VMs without a known
+//! turn follow the others, as added VMs do. `counting` covers all orders of a scheduler that counts VMs.
 //!
 //! Invariant: the order of rows only breaks ties between entries that have the same name.
 //! A link without names keeps both orders of names, so no result may depend on another one.
@@ -48,8 +49,8 @@ pub(super) struct StartOrder {
 }
 
 impl StartOrder {
-    fn new(vms: Vec<VmIndex>) -> StartOrder {
-        let mut ranks = vec![0; vms.len()];
+    pub(super) fn new(cluster: &Cluster, vms: Vec<VmIndex>) -> StartOrder {
+        let mut ranks = vec![0; cluster.vms.len()];
         for (vm, rank) in vms.iter().zip(0..) {
             ranks[*vm] = rank;
         }
@@ -62,16 +63,17 @@ impl StartOrder {
     }
 }
 
-/// The distinct start orders to simulate. The first one is shown in predictions.
+/// The distinct start orders to simulate, and the number of VMs with a known turn, which lead each.
+/// The first order is shown in predictions.
 pub(super) fn start_orders(
     plan: &Plan,
     cluster: &Cluster,
     is_configured: impl Fn(VmIndex) -> bool,
-) -> Vec<StartOrder> {
+) -> (Vec<StartOrder>, usize) {
     let all: Vec<VmIndex> = (0..cluster.vms.len() as u32).map(VmIndex).collect();
     // The guarantee for an unknown scheduler covers every order.
     if plan.schedulers() == [Scheduler::Any] {
-        return vec![StartOrder::new(all)];
+        return (vec![StartOrder::new(cluster, all)], 0);
     }
     let id = |vm: VmIndex| service_id(plan, cluster, vm);
     let (known, others): (Vec<_>, Vec<_>) =
@@ -82,12 +84,12 @@ pub(super) fn start_orders(
     let largest = sorted(&by_name, |vm| Reverse(cluster.vms[vm].to_restart));
     let mut orders = Vec::new();
     for others in [by_name, smallest, largest] {
-        let order = StartOrder::new([&known[..], &others].concat());
+        let order = StartOrder::new(cluster, [&known[..], &others].concat());
         if !orders.contains(&order) {
             orders.push(order);
         }
     }
-    orders
+    (orders, known.len())
 }
 
 /// Proxmox VE sorts service IDs as text: `ct:` before `vm:`, and `vm:1000` before `vm:101`.

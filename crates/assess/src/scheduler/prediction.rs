@@ -33,6 +33,8 @@ pub struct Prediction {
     pub waits: Vec<(VmIndex, VmIndex)>,
     /// Whether success is independent of how ties are broken, even if the chosen hosts are not.
     pub(super) holds_for_all_ties: bool,
+    /// Whether the start order is unknown, and another one may succeed.
+    pub(crate) depends_on_order: bool,
 }
 
 /// How a [`Prediction`] was made.
@@ -96,6 +98,7 @@ impl Prediction {
             misplaced: Vec::new(),
             waits: Vec::new(),
             holds_for_all_ties: false,
+            depends_on_order: false,
         }
     }
 

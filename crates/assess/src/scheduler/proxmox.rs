@@ -12,6 +12,7 @@
 //! later choices, but is left out of the prediction.
 
 mod bound;
+mod counted;
 mod rules;
 mod usage;
 
@@ -20,7 +21,7 @@ use std::collections::BTreeMap;
 use super::balance_bound::BalanceBound;
 use super::bound::Condition;
 use super::layout::Layout;
-use super::prediction::Prediction;
+use super::prediction::{Prediction, VmHost};
 use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, UnitIndex, VmIndex};
 use crate::model::FailureUnit;
 use rules::Rules;
@@ -151,62 +152,19 @@ impl Manager {
         &self,
         layout: &Layout,
         failed: &[HostIndex],
-        order: usize,
+        queue: impl ExactSizeIterator<Item = VmIndex>,
     ) -> Prediction {
-        let (cluster, simulator) = (layout.cluster, layout.simulator);
-        let queue = self.recovery_order(layout, failed, order);
-        let mut hard = layout.hard.after_failure_of(failed);
-        let mut soft = layout.soft.as_ref().map(|soft| soft.after_failure_of(failed));
-        let online: Vec<HostIndex> = hard.open_hosts().collect();
-        let mut loads = self.loads(layout, &online);
-        let mut recovered: BTreeMap<VmIndex, HostIndex> = BTreeMap::new();
-        let (mut decisions, mut misplaced) = (Vec::with_capacity(queue.len()), Vec::new());
-        let mut is_exact = true;
-        for index in queue {
-            let vm = &cluster.vms[index];
-            let guest = simulator.guest(vm);
-            // Without rules, every online node is a candidate.
-            if vm.claim.exclusions.is_empty() && rules::may_use_any_node(layout, index) {
-                let chosen = loads.assign(guest, 0..online.len()).map(|position| online[position]);
-                decisions.extend(vm.unit.map(|_| (index, chosen)));
-                continue;
-            }
-            // The node of a service that has survived or is already recovered.
-            let node_of = |other: VmIndex| {
-                let is_active =
-                    |host: &HostIndex| layout.is_managed(other) && !failed.contains(host);
-                layout.host_of(other).filter(is_active).or_else(|| recovered.get(&other).copied())
-            };
-            let mut nodes = self.candidates(layout, &hard, &online, index);
-            self.rules.apply(layout, index, &node_of, &mut nodes);
-            narrow_candidates(&mut nodes, &vm.claim, &hard, soft.as_ref());
-            let positions = nodes.iter().filter_map(|host| online.binary_search(host).ok());
-            let chosen = loads.assign(guest, positions).map(|position| online[position]);
-            if let Some(host) = chosen {
-                // The manager then migrates guests to reunite the group, which is not simulated.
-                let partners = self.rules.group(layout, &index).iter();
-                is_exact &= partners.filter_map(|vm| node_of(*vm)).all(|node| node == host);
-                recovered.insert(index, host);
-            }
-            if vm.unit.is_none() {
-                continue;
-            }
-            // Relocation after a failed start needs the disks too, so the guest stays down.
-            let started = chosen.filter(|host| rules::can_run(layout, &hard, index, *host));
-            if let Some(host) = started {
-                for free in std::iter::once(&mut hard).chain(&mut soft) {
-                    free.put(&vm.claim, host, 1);
-                }
-            } else {
-                misplaced.extend(chosen.map(|host| (index, host)));
-            }
-            decisions.push((index, started));
+        let mut recovery = Recovery::new(self, layout, failed);
+        recovery.decisions.reserve(queue.len());
+        for vm in queue {
+            recovery.start(vm);
         }
+        let Recovery { decisions, misplaced, is_exact, .. } = recovery;
         Prediction { misplaced, is_exact, ..Prediction::new(layout, failed, decisions) }
     }
 
     /// The services of the failed nodes, in the order of their ids.
-    fn recovery_order(
+    pub(super) fn recovery_order(
         &self,
         layout: &Layout,
         failed: &[HostIndex],
@@ -269,6 +227,100 @@ impl Manager {
             Score::Guests => Loads::by_guests(nodes),
             Score::Configured | Score::Measured => Loads::by_shares(nodes),
         }
+    }
+}
+
+/// A recovery in progress.
+struct Recovery<'a> {
+    manager: &'a Manager,
+    layout: &'a Layout<'a>,
+    failed: &'a [HostIndex],
+    hard: FreeCapacity<'a>,
+    soft: Option<FreeCapacity<'a>>,
+    online: Vec<HostIndex>,
+    loads: Loads,
+    /// The new nodes of the services that have rules.
+    recovered: BTreeMap<VmIndex, HostIndex>,
+    decisions: Vec<VmHost>,
+    misplaced: Vec<(VmIndex, HostIndex)>,
+    is_exact: bool,
+}
+
+impl<'a> Recovery<'a> {
+    fn new(manager: &'a Manager, layout: &'a Layout<'a>, failed: &'a [HostIndex]) -> Recovery<'a> {
+        let hard = layout.hard.after_failure_of(failed);
+        let online: Vec<HostIndex> = hard.open_hosts().collect();
+        Recovery {
+            manager,
+            layout,
+            failed,
+            hard,
+            soft: layout.soft.as_ref().map(|soft| soft.after_failure_of(failed)),
+            loads: manager.loads(layout, &online),
+            online,
+            recovered: BTreeMap::new(),
+            decisions: Vec::new(),
+            misplaced: Vec::new(),
+            is_exact: true,
+        }
+    }
+
+    /// Recovers one service, and returns the node that it is sent to.
+    #[inline]
+    fn start(&mut self, index: VmIndex) -> Option<HostIndex> {
+        if !rules::is_unconstrained(self.layout, index) {
+            return self.start_with_rules(index);
+        }
+        let vm = &self.layout.cluster.vms[index];
+        let position = self.loads.assign(self.layout.simulator.guest(vm), 0..self.online.len());
+        let chosen = position.map(|position| self.online[position]);
+        self.decisions.extend(vm.unit.map(|_| (index, chosen)));
+        chosen
+    }
+
+    fn start_with_rules(&mut self, index: VmIndex) -> Option<HostIndex> {
+        let (layout, online) = (self.layout, &self.online);
+        let (vm, mut nodes) = (&layout.cluster.vms[index], self.permitted_nodes(index));
+        narrow_candidates(&mut nodes, &vm.claim, &self.hard, self.soft.as_ref());
+        let positions = nodes.iter().filter_map(|host| online.binary_search(host).ok());
+        let chosen = self
+            .loads
+            .assign(layout.simulator.guest(vm), positions)
+            .map(|position| online[position]);
+        if let Some(host) = chosen {
+            // The manager then migrates guests to reunite the group, which is not simulated.
+            let partners = self.manager.rules.group(layout, &index).iter();
+            self.is_exact &= partners.filter_map(|vm| self.node_of(*vm)).all(|node| node == host);
+            self.recovered.insert(index, host);
+        }
+        if vm.unit.is_none() {
+            return chosen;
+        }
+        // Relocation after a failed start needs the disks too, so the guest stays down.
+        let started = chosen.filter(|host| rules::can_run(layout, &self.hard, index, *host));
+        if let Some(host) = started {
+            for free in std::iter::once(&mut self.hard).chain(&mut self.soft) {
+                free.put(&vm.claim, host, 1);
+            }
+        } else {
+            self.misplaced.extend(chosen.map(|host| (index, host)));
+        }
+        self.decisions.push((index, started));
+        chosen
+    }
+
+    /// The nodes that the hard rules leave for a service at this point.
+    fn permitted_nodes(&self, vm: VmIndex) -> Vec<HostIndex> {
+        let mut nodes = self.manager.candidates(self.layout, &self.hard, &self.online, vm);
+        self.manager.rules.apply(self.layout, vm, &|other| self.node_of(other), &mut nodes);
+        nodes
+    }
+
+    /// The node of a service that has survived or is already recovered.
+    fn node_of(&self, vm: VmIndex) -> Option<HostIndex> {
+        let is_active =
+            |host: &HostIndex| self.layout.is_managed(vm) && !self.failed.contains(host);
+        self.layout.host_of(vm).filter(is_active).or_else(|| self.recovered.get(&vm).copied())
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::order::{StartOrder, sorted_hosts, start_orders};
 use super::pacemaker::imported::ImportedConfig;
 use crate::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
-use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};
+use crate::cluster::{Cluster, HostIndex, PlanRules, Vm, VmIndex};
 use crate::model::DynamicMemoryCount;
 use crate::model::platform::MoveTool;
 use crate::model::{
@@ -77,6 +77,8 @@ pub struct Simulator {
     pub(super) nodes: Vec<Node>,
     /// The start orders to simulate. There is at least one.
     pub(super) orders: Vec<StartOrder>,
+    /// The number of VMs whose turn an ID or the imported configuration specifies.
+    known_turns: usize,
 }
 
 /// The scheduler inputs for the VMs of one group. Memory is in KiB.
@@ -177,7 +179,7 @@ impl Simulator {
             }
         };
         let pacemaker = ImportedConfig::new(plan, cluster, &names).map(Arc::new);
-        let orders = start_orders(plan, cluster, |vm| {
+        let (orders, known_turns) = start_orders(plan, cluster, |vm| {
             pacemaker.as_ref().is_some_and(|imported| imported.contains(&cluster.vms[vm]))
         });
         let guests: Vec<Guest> = plan.vms.iter().enumerate().map(guest).collect();
@@ -202,6 +204,7 @@ impl Simulator {
             first_members: None,
             nodes,
             orders,
+            known_turns,
         }
     }
 
@@ -242,13 +245,43 @@ impl Simulator {
         )
     }
 
-    /// Whether the order in which the scheduler takes the VMs is missing from the plan, so that several are simulated.
+    /// Whether the scheduler chooses hosts by their number of VMs, and ignores memory.
+    #[doc(hidden)]
+    pub fn counts_vms(&self) -> bool {
+        self.effective.scheduler.counts_vms()
+    }
+
+    /// Whether the order in which the scheduler takes the VMs is missing from the plan.
     pub(crate) fn assumes_start_order(&self) -> bool {
-        self.orders.len() > 1
-            && !matches!(
-                self.effective.scheduler,
-                Scheduler::Any | Scheduler::Xapi | Scheduler::FewestGroups
-            )
+        let has_order = !matches!(
+            self.effective.scheduler,
+            Scheduler::Any | Scheduler::Xapi | Scheduler::FewestGroups
+        );
+        self.takes_worst_order() || has_order && self.orders.len() > 1
+    }
+
+    /// Whether the restart check covers every start order, and not only the sample. Added VMs of one
+    /// size leave a known order known.
+    pub(crate) fn takes_worst_order(&self) -> bool {
+        self.counts_vms()
+            && self.pacemaker.is_none()
+            && (self.known_turns == 0 || self.orders.len() > 1)
+    }
+
+    /// What stands in for a start order that the plan does not specify, as a noun phrase.
+    #[doc(hidden)]
+    pub fn start_order_assumption(&self) -> Option<&'static str> {
+        let phrase = if self.takes_worst_order() {
+            "the worst start order"
+        } else {
+            "the worst of several start orders"
+        };
+        self.assumes_start_order().then_some(phrase)
+    }
+
+    /// Whether an ID or the imported configuration specifies when the scheduler takes this VM.
+    pub(super) fn has_known_turn(&self, vm: VmIndex) -> bool {
+        (self.orders[0].ranks[vm] as usize) < self.known_turns
     }
 
     /// Whether the scheduler stops running VMs of a lower priority when capacity is short.

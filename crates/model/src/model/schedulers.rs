@@ -24,7 +24,26 @@ pub fn schedulers_of(platform: PlatformId) -> &'static [Scheduler] {
     }
 }
 
+impl Scheduler {
+    /// Whether it chooses hosts by their number of VMs, and ignores memory.
+    #[doc(hidden)]
+    pub fn counts_vms(self) -> bool {
+        matches!(self, Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic)
+    }
+}
+
 impl Plan {
+    /// Whether this is a pair of Pacemaker nodes whose quorum settings are unknown. `pcs cluster setup`
+    /// sets `two_node` for such a pair. A collected cluster always specifies its witness.
+    #[doc(hidden)]
+    pub fn assumes_two_node(&self) -> bool {
+        self.schedulers().contains(&Scheduler::PacemakerDefault)
+            && self.host_count() == 2
+            && self.policy.two_node.is_none()
+            && self.policy.witness.is_none()
+            && self.pacemaker.is_none()
+    }
+
     /// The schedulers of the plan's platform and cluster manager, the default first.
     pub fn schedulers(&self) -> &'static [Scheduler] {
         match self.foreign_manager() {

@@ -312,8 +312,10 @@ pub static POLICY: &[Field<Plan>] = &[
         )
         .since(3),
     optional!(Plan, policy.two_node: "policy.twoNode", "Corosync two_node")
-        .placeholder("no")
-        .help("With this option, one of two votes is a quorum.")
+        .placeholder("platform default")
+        .help(
+            "With this option, one of two votes is a quorum. Two Pacemaker nodes usually have it.",
+        )
         .since(3),
 ];
 

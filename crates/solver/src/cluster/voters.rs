@@ -183,7 +183,7 @@ pub(super) fn voters(plan: &Plan, policy: &EffectivePolicy) -> Voters {
         },
         advised: recommended_witness(plan, policy, &ballots, &weights),
         weights,
-        two_node: is_pair && plan.policy.two_node == Some(true),
+        two_node: is_pair && plan.policy.two_node.unwrap_or_else(|| plan.assumes_two_node()),
         allows_two_node: is_pair && plan.platform == PlatformId::KvmPacemaker,
         sites: plan.sites().len(),
         ballots,

@@ -1,7 +1,7 @@
 //! The content of the cluster form, and the plan that it describes.
 
 use headroom::model::{
-    HostGroup, Plan, PlatformId, PlatformVersion, StorageKind, VmGroup, fresh_name,
+    HostGroup, Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup, fresh_name,
 };
 use headroom::units::{DiskSpace, parse_disk_space};
 use headroom_model::edit::conversion;
@@ -15,6 +15,7 @@ use crate::typed;
 /// The ids of the inputs.
 pub mod id {
     pub const PLATFORM: &str = "quick-platform";
+    pub const SCHEDULER: &str = "quick-scheduler";
     pub const TARGET: &str = "quick-target";
     pub const STORAGE: &str = "quick-storage";
     pub const DRIVES: &str = "quick-drives";
@@ -32,6 +33,8 @@ pub struct ClusterDescription {
     /// quorum and restart behavior.
     pub platform: Option<PlatformId>,
     pub version: Option<PlatformVersion>,
+    /// The scheduler that the user has chosen. It applies only if the platform has it.
+    pub scheduler: Option<Scheduler>,
     pub hosts: Vec<Row>,
     /// The migration links, such as `2 × 25`. Empty for the default.
     pub link: String,
@@ -49,6 +52,7 @@ impl Default for ClusterDescription {
         ClusterDescription {
             platform: None,
             version: None,
+            scheduler: None,
             hosts: [["3", "256", "32"], ["", "512", "32"]].map(|row| row.map(str::to_owned)).into(),
             link: "10".to_owned(),
             chosen_storage: None,
@@ -97,6 +101,7 @@ impl ClusterDescription {
         let form = ClusterDescription {
             platform: Some(plan.platform),
             version: plan.platform_version,
+            scheduler: plan.policy.scheduler,
             hosts: plan
                 .hosts
                 .iter()
@@ -182,6 +187,7 @@ impl ClusterDescription {
         }
         errors.check(link_field::ID, link_field::apply(&mut plan, &self.link));
         plan.policy.tolerate = self.tolerate;
+        plan.policy.scheduler = self.scheduler.filter(|mode| plan.schedulers().contains(mode));
         if base.map(Plan::storage_kind) != self.storage()
             || Some(plan.storage_kind()) != self.storage()
         {
@@ -294,6 +300,16 @@ mod tests {
 
         plan.vms[0].possible_owners = vec![plan.hosts[0].name.clone()];
         assert_eq!(ClusterDescription::from_plan(&plan), None);
+    }
+
+    #[test]
+    fn a_scheduler_applies_only_on_its_platform() {
+        let mut form = description_for(PlatformId::Proxmox);
+        form.scheduler = Some(Scheduler::ProxmoxStatic);
+        let plan = form.plan(None).expect("a plan");
+        assert_eq!(ClusterDescription::from_plan(&plan).expect("a form").scheduler, form.scheduler);
+        form.set_platform("kvm-pacemaker");
+        assert_eq!(form.plan(Some(&plan)).expect("a plan").policy.scheduler, None);
     }
 
     #[test]

@@ -2,7 +2,8 @@
 
 use headroom::assess::checks::words::memory_rounded_up;
 use headroom::base::words::counted;
-use headroom::model::{FailureUnit, Plan, StorageKind};
+use headroom::model::{FailureUnit, Plan, Scheduler, StorageKind};
+use headroom::scheduler::schedulers_of;
 use headroom::settings::choices::Choice;
 use headroom::settings::host::host_reserve;
 use yew::prelude::*;
@@ -41,6 +42,7 @@ impl Fields<'_> {
                 </fieldset>
                 { link_field::input(&form.link, self.plan, errors, self.edit(|form, text| form.link = text)) }
                 { for form.storage().map(|kind| self.storage(kind)) }
+                { self.scheduler() }
                 { self.target() }
             </>
         }
@@ -54,6 +56,23 @@ impl Fields<'_> {
             change(&mut changed, value);
             changed
         })
+    }
+
+    /// The scheduler, on a platform whose default ignores memory.
+    fn scheduler(&self) -> Html {
+        let modes = self.plan.map(Plan::schedulers).or(self.content.platform.map(schedulers_of));
+        let Some(modes) = modes.filter(|modes| modes.iter().any(|mode| mode.counts_vms())) else {
+            return Html::default();
+        };
+        let selected = self.content.scheduler.filter(|mode| modes.contains(mode));
+        let option = |mode: &Scheduler| html! { <option value={mode.word().key} selected={Some(*mode) == selected}>{ mode.word().label }</option> };
+        html! {
+            <Dropdown id={id::SCHEDULER} label="HA scheduler" value={selected.map_or("", |mode| mode.word().key)}
+                onchange={self.edit(|form, key: String| form.scheduler = Scheduler::of_key(&key))}>
+                <option value="" selected={selected.is_none()}>{ "Default (ignores memory)" }</option>
+                { for modes.iter().map(option) }
+            </Dropdown>
+        }
     }
 
     /// The failures to survive, unless there is nothing to choose.

@@ -1,6 +1,6 @@
 //! Stores the form of a new cluster in URL parameters, so that it survives back navigation and reloads.
 
-use headroom::model::StorageKind;
+use headroom::model::{Scheduler, StorageKind};
 use headroom::settings::choices::Choice;
 
 use super::description::ClusterDescription;
@@ -12,6 +12,7 @@ pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
     let storage = form.chosen_storage.map(|kind| kind.word().key);
     let params = [
         ("platform", form.platform_key().unwrap_or_default().to_owned()),
+        ("scheduler", form.scheduler.map_or("", |mode| mode.word().key).to_owned()),
         ("hostrows", Vec::from_iter(form.hosts.iter().map(escape_row)).join(",")),
         ("link", escape(&form.link)),
         ("storage", storage.unwrap_or_default().to_owned()),
@@ -33,6 +34,7 @@ pub fn read(params: &[(String, String)]) -> ClusterDescription {
     for (name, value) in params {
         match name.as_str() {
             "platform" => form.set_platform(value),
+            "scheduler" => form.scheduler = Scheduler::of_key(value),
             "hostrows" => form.hosts = value.split(',').take(MAX_ROWS).map(read_row).collect(),
             "link" => form.link = unescape(value),
             // Released addresses have one host size.
@@ -62,6 +64,7 @@ mod tests {
     fn any_typed_text_is_restored() {
         let form = ClusterDescription {
             platform: Some(headroom::PlatformId::Proxmox),
+            scheduler: Some(Scheduler::ProxmoxStatic),
             chosen_storage: Some(StorageKind::Ceph),
             hosts: vec![["4 & 5", "256", "1,2"].map(str::to_owned)],
             drive_size: "1,92 TB".to_owned(),

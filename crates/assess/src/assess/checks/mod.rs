@@ -92,6 +92,7 @@ pub struct Findings {
     pub(super) conflict: Option<(Vec<HostIndex>, BlockingRules)>,
     /// The sentence about a default host reserve that exceeds the missing memory.
     assumed_reserve: Option<String>,
+    assumes_two_node: bool,
 }
 
 impl Findings {
@@ -103,6 +104,7 @@ impl Findings {
             guessed_platform: inventory::guessed_platform(plan),
             may_enforce_affinity: rules::may_enforce_affinity(plan),
             limits: limits.cloned().collect(),
+            assumes_two_node: plan.assumes_two_node(),
             warnings: problems.iter().map(|problem| problem.code.0).collect(),
             ..Findings::default()
         }

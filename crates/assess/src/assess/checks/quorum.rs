@@ -42,6 +42,14 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
                 .to_owned(),
         )
         .and("Use a quorum device instead."),
+        Health::Kept if target > 0 && quorum.is_two_node() && answers.findings.assumes_two_node => {
+            result(
+                CheckState::Assumed,
+                "Corosync's two_node option is assumed, because pcs sets it for two nodes."
+                    .to_owned(),
+            )
+            .and(format!("Without it, the cluster can lose quorum if {clause}."))
+        }
         Health::Kept => {
             let without_witness = quorum.without_assumed_witness();
             if without_witness

@@ -17,7 +17,6 @@ use crate::units::Percent;
 const RESERVATION_NOTE: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";
 
-const ORDER_NOTE: &str = "The plan does not specify the start order, so the worst of three counts (by name, smallest first, largest first). Import the cluster to check its real order.";
 const VERSION_NOTE: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
     Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
 
@@ -33,7 +32,9 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let new_check = |finding: &str| Check::new(CheckKind::Restart, state, finding);
     let scheduler = simulator.effective.scheduler;
     let name = scheduler.word().phrase;
-    let order_note = if simulator.assumes_start_order() { ORDER_NOTE } else { "" };
+    let order_note = simulator.start_order_assumption().map_or_else(String::new, |assumption| {
+        format!("The plan does not specify the order, so {assumption} counts. Import the cluster to check its real order.")
+    });
     let check = match (&result.finding, result.evidence) {
         (Some(prediction), _) => describe_failure(answers, prediction, state).and(order_note),
         (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
@@ -52,6 +53,15 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
             new_check("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
         (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
+        (_, Evidence::Simulation) if simulator.takes_worst_order() => {
+            new_check(&format!("Every VM restarts with {name}, even in the worst start order."))
+                .and(missing_rules_warning(plan, answers))
+        }
+        (_, Evidence::PossibleFailure) => {
+            new_check(&format!("With {name}, the restarts may depend on the start order."))
+                .and("No order was found that fails, but one could not be ruled out.")
+                .and(order_note)
+        }
         (_, Evidence::Simulation) => {
             new_check(&format!("Every VM restarts in a simulation of {name}."))
                 .and(order_note)
@@ -90,7 +100,7 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     };
     if simulator.admits_by_reservation {
         check.and(RESERVATION_NOTE)
-    } else if simulator.effective.is_stated || !has_modes(scheduler) {
+    } else if simulator.effective.is_stated || !scheduler.counts_vms() {
         check
     } else {
         check.and("The plan specifies no scheduler, so the platform's default is assumed.")
@@ -166,11 +176,6 @@ pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
     })
 }
 
-/// Whether this default scheduler is one of several that a cluster may use.
-fn has_modes(default: Scheduler) -> bool {
-    matches!(default, Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic)
-}
-
 /// Builds the check for a prediction that leaves a VM down or overloads a host.
 fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Check {
     // In a sequence of failures, `earlier` has the hosts that failed before the last one.
@@ -195,7 +200,8 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         _ => format!("may {stem}"),
     };
     let predicate = describe_effect(cluster, prediction, &inflect);
-    let finding = format!("If {clause}, {subject} {predicate}.");
+    let condition = if prediction.depends_on_order { " in some start orders" } else { "" };
+    let finding = format!("If {clause}, {subject} {predicate}{condition}.");
     let effect = if prediction.stranded.is_empty() {
         RestartEffect::HostOverloaded
     } else {
@@ -220,6 +226,7 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         {
             VERSION_NOTE
         }
+        _ if prediction.depends_on_order => "",
         Scheduler::FewestGroups => "It depends on the order in which the VMs start.",
         Scheduler::ProxmoxDynamic => "It depends on the load at the time of the failure.",
         _ => "It depends on details of the cluster's rules that the plan does not contain.",

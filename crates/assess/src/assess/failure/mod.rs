@@ -283,6 +283,7 @@ impl<'a> Failures<'a> {
     pub(super) fn is_certain(&self, prediction: &Prediction) -> bool {
         self.answers.simulator.effective.is_stated
             && prediction.kind == PredictionKind::Simulated
+            && !prediction.depends_on_order
             && self.restart.state != RestartState::Unconfirmed
     }
 }

@@ -1,7 +1,7 @@
 //! Counting bounds for a configuration that is derived from a plan, and whose rules are all simple
 //! sets (see `simple_sets.rs`).
 //!
-//! Invariant: the bounds hold for every direction of the rules and every way to break ties. They
+//! Invariant: the bounds hold for every start order, every direction of the rules and every way to break ties. They
 //! can prove only that a recovery succeeds.
 //!
 //! # Strategies that check capacity
@@ -22,7 +22,7 @@
 //! # The default strategy
 //!
 //! With sets of two, running VMs stay, and `balance_bound` applies. A node's count includes only the resources that are
-//! assigned so far, so its lead over another node is the largest at any point of the order.
+//! assigned so far, so its lead over another node is at most its number of VMs.
 
 use std::collections::BTreeMap;
 
@@ -43,14 +43,9 @@ pub(in crate::scheduler) fn conditions(
 ) -> Option<Vec<Condition>> {
     let free = &layout.hard;
     let survivors = free.open_hosts().count().checked_sub(max_failed)?;
-    let may_stay = cib.profiles.iter().all(|profile| {
-        profile
-            .home
-            .is_some_and(|home| free.is_open(home) && permits(layout, profile.allowed, home))
-    });
     let applies = cib.imported.is_none()
         && !cib.is_approximate
-        && may_stay
+        && cib.may_all_stay(layout)
         && cib.sets.iter().all(|set| set.has_closed_form(survivors));
     applies.then_some(())?;
     if strategy == Strategy::Default {
@@ -156,23 +151,12 @@ fn by_count(layout: &Layout, cib: &Cib, max_failed: usize) -> Option<Condition> 
     let hosts = cib.capacity.len();
     let (mut by_host, mut blocked) =
         (vec![Vec::new(); hosts], vec![None; layout.cluster.vms.len()]);
-    // A member of a set may be assigned ahead of its turn.
-    let (mut counts, mut early_counts) = (vec![0_i32; hosts], vec![0_i32; hosts]);
-    // `leads[a][b]` is the most by which the count of node `a` exceeds that of `b` at any point of
-    // the order.
-    let mut leads = vec![vec![0_i32; hosts]; hosts];
     for resource in &cib.top_level {
         let (vm, profile) = (cib.resources[*resource].vm?, cib.profile(*resource));
         let (home, is_member) = (profile.home?, profile.sole_resource.is_some());
         by_host[home].push(vm);
         blocked[vm] = (!profile.has_owners()).then_some(usize::from(is_member));
-        early_counts[home] += i32::from(is_member);
-        counts[home] += 1;
-        let home_count = counts[home];
-        for (lead, count) in leads[home].iter_mut().zip(&counts) {
-            *lead = (home_count - count).max(*lead);
-        }
     }
     BalanceBound::new(layout, max_failed, &by_host, &|vm| blocked[vm])
-        .by_count(&|host, other| i64::from(leads[other][host] + early_counts[other]))
+        .by_count(&|_, other| by_host[other].len() as i64)
 }

@@ -26,6 +26,7 @@ use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, Size, VmIndex};
 use crate::model::pacemaker::{INFINITY, ResourceKind};
 use crate::scheduler::layout::Layout;
+use crate::scheduler::order::StartOrder;
 
 /// The stickiness that is assumed without an import.
 const STICKINESS: i32 = 100;
@@ -111,7 +112,12 @@ impl Instances {
 impl<'a> Cib<'a> {
     /// The configuration for the start order with this index.
     pub fn new(layout: &Layout<'a>, order: usize) -> Cib<'a> {
-        let mut cib = Cib::without_shortcuts(layout, order);
+        Cib::in_order(layout, &layout.simulator.orders[order])
+    }
+
+    /// The configuration for an order of all VMs that have a host and were not imported.
+    pub(in crate::scheduler) fn in_order(layout: &Layout<'a>, order: &StartOrder) -> Cib<'a> {
+        let mut cib = Cib::build(layout, order);
         match cib.imported {
             Some(imported) => cib.drop_unneeded_scores(imported),
             None => cib.add_shortcuts(),
@@ -121,6 +127,10 @@ impl<'a> Cib<'a> {
 
     /// A configuration that gives the same predictions, by scoring every resource as Pacemaker does.
     pub fn without_shortcuts(layout: &Layout<'a>, order: usize) -> Cib<'a> {
+        Cib::build(layout, &layout.simulator.orders[order])
+    }
+
+    fn build(layout: &Layout<'a>, order: &StartOrder) -> Cib<'a> {
         let mut cib = match layout.simulator.pacemaker.as_deref() {
             Some(imported) => Cib::from_import(layout, order, imported),
             None => Cib::from_plan(layout, order),
@@ -243,7 +253,8 @@ impl<'a> Cib<'a> {
         let profile = Profile::from_plan(layout, vm);
         let has_rules = profile.has_owners() || !layout.cluster.vms[vm].claim.exclusions.is_empty();
         (self.imported.is_none() && layout.is_managed(vm) && !has_rules).then_some(())?;
-        let rank = layout.simulator.orders[order].ranks[vm];
+        let order = &layout.simulator.orders[order];
+        let rank = order.ranks[vm];
         let position = self.top_level.partition_point(|other| {
             (Reverse(self.profile(*other).priority), self.resources[*other].rank)
                 < (Reverse(profile.priority), rank)
@@ -267,21 +278,21 @@ impl<'a> Cib<'a> {
     }
 
     /// Appends the resource of a VM to a configuration that is derived from a plan.
-    fn push_vm(&mut self, layout: &Layout, order: usize, vm: VmIndex, profile: usize) {
-        let rank = layout.simulator.orders[order].ranks[vm];
+    fn push_vm(&mut self, layout: &Layout, order: &StartOrder, vm: VmIndex, profile: usize) {
+        let rank = order.ranks[vm];
         self.resources.push(Resource { vm: Some(vm), profile, rank, control: Control::Managed });
         self.demands.extend(layout.running_demand(vm).0);
         self.demands.extend(layout.restart_demand(vm).0);
     }
 
     /// Derives a configuration with one primitive for each HA VM.
-    fn from_plan(layout: &Layout<'a>, order: usize) -> Cib<'a> {
+    fn from_plan(layout: &Layout<'a>, order: &StartOrder) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib { attribute_count: Dimension::ALL.len(), ..Cib::default() };
         let mut capacity: Vec<Size> = cluster.hosts.iter().map(|host| host.capacity).collect();
         let mut managed: Vec<VmIndex> = Vec::new();
         let mut positions = vec![None; cluster.vms.len()];
-        for &vm in &layout.simulator.orders[order].vms {
+        for &vm in &order.vms {
             match layout.host_of(vm) {
                 Some(_) if layout.is_managed(vm) => {
                     positions[vm] = Some(managed.len());
@@ -334,7 +345,11 @@ impl<'a> Cib<'a> {
 
     /// Combines an imported configuration with the placement, and with the VMs and rules added
     /// since the import.
-    fn from_import(layout: &Layout<'a>, order: usize, imported: &'a ImportedConfig) -> Cib<'a> {
+    fn from_import(
+        layout: &Layout<'a>,
+        order: &StartOrder,
+        imported: &'a ImportedConfig,
+    ) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
             imported: Some(imported),
@@ -356,7 +371,7 @@ impl<'a> Cib<'a> {
         for (entry, vm) in imported.entries.iter().zip(vms) {
             cib.add_entry(layout, entry, vm);
         }
-        sort_by_key(&mut added, |vm| layout.simulator.orders[order].ranks[*vm]);
+        sort_by_key(&mut added, |vm| order.ranks[*vm]);
         for vm in added {
             let guest = layout.simulator.guest(&cluster.vms[vm]);
             let demand: Vec<i64> =
@@ -593,6 +608,16 @@ impl<'a> Cib<'a> {
                 && second == first + 1
                 && self.profile(first).priority == self.profile(second).priority
                 && (stays(first) || stays(second))
+        })
+    }
+
+    /// Whether every resource runs on a node that is in service and permitted for it.
+    pub(super) fn may_all_stay(&self, layout: &Layout) -> bool {
+        self.profiles.iter().all(|profile| {
+            let is_allowed = |home| {
+                profile.allowed.is_none_or(|set| layout.cluster.allowed_sets[set].contains(home))
+            };
+            profile.home.is_some_and(|home| layout.hard.is_open(home) && is_allowed(home))
         })
     }
 

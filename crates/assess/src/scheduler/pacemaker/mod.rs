@@ -23,6 +23,7 @@ mod cib;
 mod clones;
 mod colocation;
 mod constraint;
+mod counted;
 pub(super) mod imported;
 mod nodes;
 mod order;

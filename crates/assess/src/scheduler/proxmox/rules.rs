@@ -89,6 +89,12 @@ impl Rules {
     }
 }
 
+/// Whether every online node is a candidate for a guest.
+#[inline]
+pub(super) fn is_unconstrained(layout: &Layout, vm: VmIndex) -> bool {
+    layout.cluster.vms[vm].claim.exclusions.is_empty() && may_use_any_node(layout, vm)
+}
+
 /// Whether nothing but anti-affinity narrows the choice of a guest's node.
 pub(super) fn may_use_any_node(layout: &Layout, index: VmIndex) -> bool {
     let vm = &layout.cluster.vms[index];

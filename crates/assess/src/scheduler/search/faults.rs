@@ -10,7 +10,6 @@ use std::cell::LazyCell;
 use super::state::State;
 use crate::audit;
 use crate::cluster::{Cluster, Dimension, FailureOrder, FreeCapacity, HostIndex, Placement, Size};
-use crate::model::Scheduler;
 use crate::scheduler::budget::Budget;
 use crate::scheduler::check::{CheckedPlacement, Evidence, RestartCheck, RestartState};
 use crate::scheduler::engine::{Engine, Judgment};
@@ -188,10 +187,7 @@ impl<'a> Tester<'a> {
 
     /// Whether the scheduler chooses hosts by their number of VMs.
     pub(super) fn counts_vms(&self) -> bool {
-        matches!(
-            self.simulator.effective.scheduler,
-            Scheduler::ProxmoxBasic | Scheduler::PacemakerDefault
-        )
+        self.simulator.counts_vms()
     }
 
     fn preparation_steps(&self) -> u64 {

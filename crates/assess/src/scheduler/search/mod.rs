@@ -23,11 +23,12 @@ mod state;
 pub use faults::Passing;
 
 use super::budget::{LONG_FACTOR, STEPS_PER_REQUEST_STEP};
-use super::check::CheckedPlacement;
+use super::check::{CheckedPlacement, RestartState};
 use super::even_spread::{FULL, Fill};
 use super::simulator::Simulator;
 use crate::base::Interner;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
+use crate::model::Scheduler;
 use crate::packing::budget as request;
 use crate::settings::Effort;
 use faults::Tester;
@@ -46,6 +47,8 @@ const MOVE_STEPS: u64 = 10_000_000;
 const GROWING_STEPS: u64 = 4_000_000;
 /// The same if a passing placement is known, so that only its number of moves is at stake.
 const IMPROVING_STEPS: u64 = 1_500_000;
+/// All steps together, if a scheduler setting passes without any move.
+const ALTERNATIVE_STEPS: u64 = 500_000;
 const FEW_MOVES: usize = 4;
 
 /// The further steps for shortening a list of moves. Only a long list that keeps shrinking takes them all.
@@ -135,10 +138,35 @@ impl<'a> Search<'a> {
             accepted.broken_soft_rules = accepted.broken_soft_rules.min(possible.broken_soft_rules);
             accepted.unmet_preferences = accepted.unmet_preferences.min(possible.unmet_preferences);
         }
+        let is_alternative = self.has_setting_for(&first);
         let starts = [Some(first), fewest_moves.cloned()].into_iter().flatten().collect();
         self.run(&space, if is_new { PROPOSAL_STEPS } else { MOVE_STEPS }, |run| {
+            if is_alternative {
+                run.available = run.available.min(ALTERNATIVE_STEPS);
+                run.limit = run.limit.min(run.available);
+            }
             best_placement(run, starts, planned)
         })
+    }
+
+    /// Whether a placement that must pass in every start order fails, and would pass with a scheduler
+    /// that weighs memory. Other placements then rarely pass, so only a long search budget pursues them.
+    fn has_setting_for(self, placement: &Placement) -> bool {
+        let simulator = self.simulator;
+        let mode = if simulator.is_pacemaker {
+            Scheduler::PacemakerBalanced
+        } else {
+            Scheduler::ProxmoxStatic
+        };
+        let passes = || match CheckedPlacement::find(self.checked, placement) {
+            Some(check) => check.state == RestartState::Pass,
+            None => simulator.passes(self.cluster, placement),
+        };
+        simulator.takes_worst_order()
+            && !simulator.has_long_budget
+            && !placement.0.contains(&None)
+            && !passes()
+            && simulator.with_scheduler(mode).passes(self.cluster, placement)
     }
 
     /// The moves that even out the load of a passing placement, the most effective first.

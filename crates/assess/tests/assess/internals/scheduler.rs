@@ -6,6 +6,7 @@
 //! reaches the cases of interest. `Random::chance` takes a percentage.
 
 use test_support::oracle::{Random, case_count, cases};
+use test_support::start_order::in_order;
 
 use headroom_assess::scheduler::Simulator;
 use headroom_assess::scheduler::budget::Budget;
@@ -168,7 +169,10 @@ impl Case {
     /// Returns `None` if the random rules contradict each other.
     fn new(random: &mut Random, platform: PlatformId, schedulers: &[Scheduler]) -> Option<Case> {
         let scheduler = pick(random, schedulers);
-        let plan = random_plan(random, platform, scheduler);
+        Case::from_plan(random_plan(random, platform, scheduler))
+    }
+
+    fn from_plan(plan: Plan) -> Option<Case> {
         let cluster = headroom_solver::validate::check(&plan).cluster?;
         Some(Case {
             placement: Placement::given(&cluster),
@@ -479,4 +483,55 @@ fn symmetry_reduction_is_sound() {
         }
     }
     assert!(cleared > 0);
+}
+
+/// Adds memory until the recovery is just confirmed, and then replays orders that aim at each host.
+#[test]
+fn a_pass_of_a_counting_scheduler_holds_in_other_orders() {
+    let (mut confirmed, mut unproved, mut wrong) = (0, 0, Vec::new());
+    for seed in cases(2000) {
+        let random = &mut Random::new(seed << 1);
+        let (platform, scheduler) = pick(
+            random,
+            &[
+                (PlatformId::Proxmox, Scheduler::ProxmoxBasic),
+                (PlatformId::KvmPacemaker, Scheduler::PacemakerDefault),
+            ],
+        );
+        let Some(mut case) =
+            Case::new(random, platform, &[scheduler]).filter(|case| case.plan.pacemaker.is_none())
+        else {
+            continue;
+        };
+        let (failed, mut was_unproved) = (case.random_failure(random), false);
+        let Some(added) = (1..40).find(|_| {
+            case.add_memory(GIB);
+            let judgment = Engine::new(case.layout()).judge(&failed, false, &mut Budget::default());
+            was_unproved |= matches!(judgment, Judgment::Unproved);
+            matches!(judgment, Judgment::Succeeds)
+        }) else {
+            continue;
+        };
+        confirmed += 1;
+        unproved += u32::from(was_unproved);
+        for last in case.cluster.host_indices().flat_map(|host| [host; 4]) {
+            let plan = in_order(&case.plan, |vm| {
+                let home = case.cluster.vms[vm].home;
+                (
+                    home == Some(last),
+                    home.is_some_and(|home| failed.contains(&home)),
+                    random.below(u64::MAX),
+                )
+            });
+            let mut replay = Case::from_plan(plan).unwrap();
+            replay.add_memory(added * GIB);
+            let prediction = replay.simulator.predict(&replay.cluster, &replay.placement, &failed);
+            if !prediction.succeeds() {
+                wrong.push(format!("seed {seed}, {scheduler:?}: {prediction:?}"));
+                break;
+            }
+        }
+    }
+    println!("{confirmed} confirmed, of which {unproved} may pass with less memory");
+    assert!(confirmed > 0 && wrong.is_empty(), "{wrong:#?}");
 }

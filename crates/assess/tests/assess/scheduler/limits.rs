@@ -8,6 +8,7 @@ use headroom::model::{Scheduler, SearchBudget};
 use headroom::packing::budget;
 use headroom::scheduler::{Evidence, RestartState};
 use headroom::{Plan, PlatformId};
+use test_support::start_order::with_ids;
 
 use super::{Case, plan};
 
@@ -26,7 +27,7 @@ fn needing_simulation(hosts: usize) -> Plan {
     sizes[..4].copy_from_slice(&[&[], &[], &[], &[40]]);
     let mut plan = plan(PlatformId::Proxmox, None, &sizes);
     plan.policy.tolerate = Some(3);
-    plan
+    with_ids(plan)
 }
 
 /// The evidence of a check inside a search that has this many steps left, and the steps that it takes.

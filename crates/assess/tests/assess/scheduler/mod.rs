@@ -8,6 +8,7 @@ mod limits;
 mod pacemaker;
 mod platforms;
 mod remedies;
+mod start_order;
 
 use headroom::cluster::{Cluster, HostIndex, Placement};
 use headroom::model::{Scheduler, VmOverhead};

@@ -51,13 +51,31 @@ fn two_node_lets_either_of_two_hosts_fail() {
 }
 
 #[test]
+fn two_node_is_assumed_only_for_a_pacemaker_pair_without_quorum_settings() {
+    use headroom::CheckState::{Assumed, Fail, Pass};
+    for (platform, two_node, witness, expected) in [
+        (PlatformId::KvmPacemaker, None, None, Assumed),
+        (PlatformId::KvmPacemaker, Some(true), None, Pass),
+        (PlatformId::KvmPacemaker, Some(false), None, Fail),
+        (PlatformId::KvmPacemaker, None, Some(Witness::None), Fail),
+        (PlatformId::Proxmox, None, None, Fail),
+    ] {
+        let mut plan = lightly_loaded(platform, 2);
+        (plan.policy.two_node, plan.policy.witness) = (two_node, witness);
+        assert_eq!(answers(&plan).summary().state(headroom::model::CheckKind::Quorum), expected);
+    }
+}
+
+#[test]
 fn two_node_is_suggested_only_for_two_pacemaker_hosts() {
     let suggests = |plan: &Plan| {
         let answers = answers(plan);
         let text = headroom::report::verdict(&answers, &answers.levels);
         format!("{text:?}").contains("two_node")
     };
-    assert!(suggests(&lightly_loaded(PlatformId::KvmPacemaker, 2)));
+    let mut pair = lightly_loaded(PlatformId::KvmPacemaker, 2);
+    pair.policy.two_node = Some(false);
+    assert!(suggests(&pair));
     assert!(!suggests(&lightly_loaded(PlatformId::Proxmox, 2)));
     let mut three_hosts = lightly_loaded(PlatformId::KvmPacemaker, 3);
     three_hosts.policy.tolerate = Some(2);

@@ -1,0 +1,251 @@
+//! A recovery by a scheduler that sends each VM to the host with the fewest VMs, in an unknown order.
+//!
+//! A host gets its `k`-th VM only after the other candidates have caught up with its count, which
+//! uses up some of the restarting VMs. So each VM has a latest position in which the host can get
+//! it. The most memory that the host can get is then the optimum of unit-time scheduling with
+//! deadlines, which a greedy choice from the last position finds.
+//!
+//! Invariant: no order sends more memory to a host than that. Without rules and priorities, some
+//! order sends exactly that much, and `witness` constructs it.
+
+mod witness;
+
+use super::layout::Layout;
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Dimension, HostIndex, VmIndex};
+
+/// A VM whose host the scheduler chooses.
+pub(super) struct Start {
+    pub(super) vm: VmIndex,
+    /// The VMs that affinity then sends to the same host.
+    pub(super) followers: Vec<VmIndex>,
+    /// The memory of all of them, in KiB.
+    pub(super) memory: i64,
+}
+
+impl Start {
+    fn vm_count(&self) -> i64 {
+        1 + self.followers.len() as i64
+    }
+}
+
+/// The hosts among which the scheduler chooses. The default value has all that survive.
+#[derive(Default, PartialEq)]
+pub(super) struct Candidates {
+    /// `None` for all surviving hosts.
+    pub(super) hosts: Option<Vec<HostIndex>>,
+    /// Those of them on which the VM cannot start.
+    pub(super) unusable: Vec<HostIndex>,
+    /// The most that earlier starts can rule out.
+    pub(super) max_closed: usize,
+    /// A hard anti-affinity group that has other restarting members.
+    pub(super) rule: Option<u32>,
+    /// The position of the VM's priority in [`CountedRecovery::tiers`].
+    pub(super) tier: usize,
+}
+
+/// The count of each host, without the starts, while the VMs of one priority are assigned.
+pub(super) struct Tier {
+    pub(super) min_counts: Vec<i64>,
+    pub(super) max_counts: Vec<i64>,
+}
+
+/// Starts with the same candidates.
+struct Class {
+    candidates: Candidates,
+    starts: Vec<Start>,
+    vm_count: i64,
+}
+
+/// A start as the positions of its class, and of itself in that class.
+type StartIndex = (usize, usize);
+
+/// Starts that may all go to one host, and do not all fit or run there.
+pub(super) struct Overload {
+    pub(super) host: HostIndex,
+    /// In the order of their arrival.
+    arrivals: Vec<StartIndex>,
+    excess: i64,
+}
+
+/// The starts after one failure.
+pub(super) struct CountedRecovery<'a> {
+    layout: &'a Layout<'a>,
+    pub(super) online: Vec<HostIndex>,
+    /// The free memory of each host, in KiB.
+    pub(super) free: Vec<i64>,
+    /// From the highest priority to the lowest.
+    pub(super) tiers: Vec<Tier>,
+    classes: Vec<Class>,
+    /// The VMs whose only candidate is each host.
+    pinned: Vec<i64>,
+    /// Whether the starts describe the whole recovery. Otherwise it must also be simulated.
+    pub(super) is_complete: bool,
+    /// Whether rules may make some order fail even without an overload by the starts.
+    pub(super) is_doubtful: bool,
+}
+
+impl<'a> CountedRecovery<'a> {
+    pub(super) fn new(layout: &'a Layout<'a>, failed: &[HostIndex]) -> CountedRecovery<'a> {
+        let hosts = layout.cluster.host_indices();
+        CountedRecovery {
+            layout,
+            online: layout.hard.open_hosts().filter(|host| !failed.contains(host)).collect(),
+            free: hosts.map(|host| layout.hard.on_host(host)[Dimension::Memory]).collect(),
+            tiers: Vec::new(),
+            classes: Vec::new(),
+            pinned: vec![0; layout.cluster.hosts.len()],
+            is_complete: true,
+            is_doubtful: false,
+        }
+    }
+
+    pub(super) fn add(&mut self, start: Start, candidates: Candidates) {
+        let vm_count = start.vm_count();
+        match *self.hosts(&candidates) {
+            [] => {
+                self.is_complete = false;
+                return;
+            }
+            [only] => self.pinned[only] += vm_count,
+            _ => {}
+        }
+        match self.classes.iter_mut().find(|class| class.candidates == candidates) {
+            Some(class) => {
+                class.starts.push(start);
+                class.vm_count += vm_count;
+            }
+            None => self.classes.push(Class { candidates, starts: vec![start], vm_count }),
+        }
+    }
+
+    /// About the steps that [`CountedRecovery::overloads`] takes.
+    pub(super) fn steps(&self) -> usize {
+        let starts: usize = self.classes.iter().map(|class| class.starts.len()).sum();
+        (starts + 1) * self.layout.cluster.hosts.len()
+    }
+
+    /// The overloads that the bound does not rule out, the worst first.
+    pub(super) fn overloads(&mut self) -> Vec<Overload> {
+        let simulator = self.layout.simulator;
+        let key = |start: &Start| (-start.memory, simulator.orders[0].ranks[start.vm]);
+        for class in &mut self.classes {
+            class.starts.sort_unstable_by_key(key);
+        }
+        sort_by_key(&mut self.classes, |class| key(&class.starts[0]));
+        let sums = self.sums_of_largest();
+        let mut overloads: Vec<Overload> =
+            self.online.iter().filter_map(|host| self.overload(*host, &sums)).collect();
+        sort_by_key(&mut overloads, |found| (-found.excess, simulator.nodes[found.host].name_rank));
+        overloads
+    }
+
+    /// The memory of the largest start, of the largest two, and so on.
+    fn sums_of_largest(&self) -> Vec<i64> {
+        let starts = self.classes.iter().flat_map(|class| &class.starts);
+        let mut sums: Vec<i64> = starts.map(|start| start.memory).collect();
+        sums.sort_unstable();
+        sums.reverse();
+        for index in 1..sums.len() {
+            sums[index] += sums[index - 1];
+        }
+        sums
+    }
+
+    fn overload(&self, host: HostIndex, sums: &[i64]) -> Option<Overload> {
+        let free = self.free[host].max(0);
+        let is_unusable =
+            self.classes.iter().any(|class| class.candidates.unusable.contains(&host));
+        let harmless = if is_unusable { 0 } else { sums.partition_point(|sum| *sum <= free) };
+        // Bisect for the most starts that the host can get. Usually the first test ends the search.
+        let (mut possible, mut impossible, mut count) = (harmless, sums.len() + 1, harmless + 1);
+        while possible + 1 < impossible {
+            match self.largest_arrivals(host, count) {
+                Some(_) => possible = count,
+                None => impossible = count,
+            }
+            count = possible.midpoint(impossible);
+        }
+        (harmless + 1..=possible).rev().find_map(|count| {
+            let arrivals = self.largest_arrivals(host, count)?;
+            let excess = arrivals.iter().map(|start| self.weight(*start, host)).sum::<i64>() - free;
+            (excess > 0).then_some(Overload { host, arrivals, excess })
+        })
+    }
+
+    /// The heaviest `count` starts that a host may get, in their order. `None` if it gets fewer.
+    fn largest_arrivals(&self, host: HostIndex, count: usize) -> Option<Vec<StartIndex>> {
+        // The next start of each class that can take the position, and so every earlier one.
+        let mut next: Vec<Option<usize>> = vec![None; self.classes.len()];
+        let mut arrivals = Vec::new();
+        for position in (1..=count).rev() {
+            let mut best: Option<StartIndex> = None;
+            for (index, class) in self.classes.iter().enumerate() {
+                if next[index].is_none()
+                    && self.may_arrive(&class.candidates, host, position, count)
+                {
+                    next[index] = Some(0);
+                }
+                let limit = if class.candidates.rule.is_some() { 1 } else { class.starts.len() };
+                if let Some(member) = next[index].filter(|member| *member < limit)
+                    && best.is_none_or(|best| {
+                        self.weight((index, member), host) > self.weight(best, host)
+                    })
+                {
+                    best = Some((index, member));
+                }
+            }
+            let (class, member) = best?;
+            next[class] = Some(member + 1);
+            arrivals.push((class, member));
+        }
+        arrivals.reverse();
+        Some(arrivals)
+    }
+
+    /// Whether enough VMs remain for the other candidates to catch up, if a host gets `count` starts
+    /// and one with these candidates has this position among them, from 1.
+    fn may_arrive(
+        &self,
+        candidates: &Candidates,
+        host: HostIndex,
+        position: usize,
+        count: usize,
+    ) -> bool {
+        let (hosts, tier) = (self.hosts(candidates), &self.tiers[candidates.tier]);
+        if !hosts.contains(&host) {
+            return false;
+        }
+        let nodes = &self.layout.simulator.nodes;
+        let reached = tier.min_counts[host] + position as i64 - 1;
+        let deficits = hosts.iter().filter(|other| **other != host).map(|other| {
+            let wins_ties = nodes[*other].name_rank < nodes[host].name_rank;
+            (reached + i64::from(wins_ties) - tier.max_counts[*other] - self.pinned[*other]).max(0)
+        });
+        let mut needed: i64 = deficits.clone().sum();
+        if candidates.max_closed > 0 {
+            needed -= super::bound::sum_of_largest(deficits.collect(), candidates.max_closed);
+        }
+        let (mut all, mut in_time) = (0, 0);
+        for class in &self.classes {
+            if !matches!(*self.hosts(&class.candidates), [only] if only != host) {
+                all += class.vm_count;
+                in_time +=
+                    if class.candidates.tier <= candidates.tier { class.vm_count } else { 0 };
+            }
+        }
+        needed + count as i64 <= all && needed + position as i64 <= in_time
+    }
+
+    /// The memory of a start. On a host where it cannot run, it is more than fits.
+    fn weight(&self, (class, member): StartIndex, host: HostIndex) -> i64 {
+        let class = &self.classes[class];
+        let penalty =
+            if class.candidates.unusable.contains(&host) { self.free[host].max(0) + 1 } else { 0 };
+        class.starts[member].memory + penalty
+    }
+
+    fn hosts<'c>(&'c self, candidates: &'c Candidates) -> &'c [HostIndex] {
+        candidates.hosts.as_deref().unwrap_or(&self.online)
+    }
+}

@@ -1,0 +1,114 @@
+//! Constructs a start order for an overload. Its VMs start whenever their host is the scheduler's
+//! choice, and the others fill the turns in between.
+//!
+//! Invariant: the order is only a candidate, which counts once a simulation fails with it.
+
+use super::{CountedRecovery, Overload, StartIndex};
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{HostIndex, VmIndex};
+
+impl CountedRecovery<'_> {
+    /// The restarting VMs in an order that aims at this overload.
+    pub(in crate::scheduler) fn order_for(&self, overload: &Overload) -> Vec<VmIndex> {
+        let mut dealer = Dealer {
+            recovery: self,
+            target: overload.host,
+            received: vec![0; self.free.len()],
+            taken: Vec::new(),
+            order: Vec::new(),
+            postponed: Vec::new(),
+        };
+        for tier in 0..self.tiers.len() {
+            let mut wanted = overload.arrivals.clone();
+            wanted.retain(|(class, _)| self.classes[*class].candidates.tier == tier);
+            wanted.reverse();
+            let others = self.other_starts(tier, &wanted);
+            dealer.deal(wanted, others);
+        }
+        [dealer.order, dealer.postponed].concat()
+    }
+
+    /// The remaining starts of a tier. The last is the smallest of those with the fewest candidates.
+    fn other_starts(&self, tier: usize, wanted: &[StartIndex]) -> Vec<StartIndex> {
+        let mut others = Vec::new();
+        for (index, class) in self.classes.iter().enumerate() {
+            if class.candidates.tier == tier {
+                let first = wanted.iter().filter(|(class, _)| *class == index).count();
+                others.extend((first..class.starts.len()).map(|member| (index, member)));
+            }
+        }
+        sort_by_key(&mut others, |(class, _)| {
+            -(self.hosts(&self.classes[*class].candidates).len() as i64)
+        });
+        others
+    }
+}
+
+/// An order under construction.
+struct Dealer<'a> {
+    recovery: &'a CountedRecovery<'a>,
+    target: HostIndex,
+    received: Vec<i64>,
+    /// The hosts that the members of each anti-affinity group have taken.
+    taken: Vec<(u32, HostIndex)>,
+    order: Vec<VmIndex>,
+    /// The followers that go to the target. They start last, so that its count stays low.
+    postponed: Vec<VmIndex>,
+}
+
+impl Dealer<'_> {
+    /// Starts all VMs of both lists, each from its end.
+    fn deal(&mut self, mut wanted: Vec<StartIndex>, mut others: Vec<StartIndex>) {
+        while let Some(&next) = wanted.last() {
+            let rival = self.choice(next).filter(|host| *host != self.target);
+            match rival.and_then(|rival| self.filler(&others, rival)) {
+                Some(position) => self.start(others.remove(position)),
+                None => {
+                    wanted.pop();
+                    self.start(next);
+                }
+            }
+        }
+        for start in others.into_iter().rev() {
+            self.start(start);
+        }
+    }
+
+    /// The position of a start that raises the count of `rival`, or else of any host but the target.
+    fn filler(&self, others: &[StartIndex], rival: HostIndex) -> Option<usize> {
+        let direct = others.iter().rposition(|start| self.choice(*start) == Some(rival));
+        direct.or_else(|| others.iter().rposition(|start| self.choice(*start) != Some(self.target)))
+    }
+
+    /// The host that a start would get now.
+    fn choice(&self, (class, _): StartIndex) -> Option<HostIndex> {
+        let candidates = &self.recovery.classes[class].candidates;
+        let tier = &self.recovery.tiers[candidates.tier];
+        let is_open = |host: &HostIndex| {
+            candidates.rule.is_none_or(|rule| !self.taken.contains(&(rule, *host)))
+        };
+        self.recovery.hosts(candidates).iter().copied().filter(is_open).min_by_key(|host| {
+            let counts = if *host == self.target { &tier.min_counts } else { &tier.max_counts };
+            (
+                counts[*host] + self.received[*host],
+                self.recovery.layout.simulator.nodes[*host].name_rank,
+            )
+        })
+    }
+
+    fn start(&mut self, index: StartIndex) {
+        let class = &self.recovery.classes[index.0];
+        let (start, host) = (&class.starts[index.1], self.choice(index));
+        self.order.push(start.vm);
+        self.taken.extend(class.candidates.rule.zip(host));
+        if host == Some(self.target) {
+            self.postponed.extend(&start.followers);
+            self.received[self.target] += 1;
+        } else {
+            self.order.extend(&start.followers);
+            if let Some(host) = host {
+                self.received[host] += start.vm_count();
+            }
+        }
+    }
+}

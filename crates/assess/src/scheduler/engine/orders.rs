@@ -1,0 +1,206 @@
+//! Judges a failure whose start order the plan does not specify.
+//!
+//! For a scheduler that counts VMs, `counting` bounds every order and constructs the worst. Other
+//! schedulers are simulated in the sample orders.
+//!
+//! Invariant: a reported failure comes from a simulation. It is certain only if no order that was
+//! tried succeeds.
+
+use super::{Engine, Judgment, SchedulerModel};
+use crate::base::random::Xorshift;
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{HostIndex, VmIndex};
+use crate::scheduler::budget::Budget;
+use crate::scheduler::order::StartOrder;
+use crate::scheduler::pacemaker::{self, Cib, Settings};
+use crate::scheduler::prediction::Prediction;
+
+/// An order is constructed for at most this many hosts that may be overloaded.
+const MAX_CONSTRUCTED_ORDERS: usize = 3;
+/// If the bound is not tight, all orders of up to this many VMs are simulated.
+const MAX_PERMUTED_VMS: usize = 5;
+/// A failure of a specified scheduler is certain only if it also occurs in this many shuffled orders.
+const SHUFFLED_ORDERS: usize = 24;
+/// The steps of building Pacemaker's configuration, for each VM.
+const CIB_STEPS_PER_VM: usize = 4;
+
+impl Engine<'_> {
+    /// Judges every order of a scheduler that counts VMs. Returns `None` if the order cannot cause an
+    /// overload, but the recovery must still be simulated.
+    pub(in crate::scheduler) fn judge_worst_order(
+        &self,
+        failed: &[HostIndex],
+        is_sequence: bool,
+        budget: &mut Budget,
+    ) -> Option<Judgment> {
+        let layout = &self.layout;
+        layout.simulator.takes_worst_order().then_some(())?;
+        let (mut is_complete, mut is_proved) = (true, true);
+        for model in self.undirected_models() {
+            let mut counted = match model {
+                SchedulerModel::Proxmox(manager) => manager.counted(layout, failed),
+                SchedulerModel::Pacemaker(settings) => {
+                    self.cib.as_ref()?.counted(layout, failed, *settings, is_sequence)
+                }
+                _ => return None,
+            };
+            if budget.spend(counted.steps()).is_none() {
+                return Some(Judgment::OverBudget);
+            }
+            is_complete &= counted.is_complete;
+            let overloads = counted.overloads();
+            if overloads.is_empty() && !counted.is_doubtful {
+                continue;
+            }
+            let unordered = self.unordered_vms(model, failed);
+            for overload in overloads.iter().take(MAX_CONSTRUCTED_ORDERS) {
+                let order = self.around(&counted.order_for(overload), &unordered, overload.host);
+                if let Some(judgment) = self.fault_in(model, &order, failed, budget) {
+                    return Some(judgment);
+                }
+            }
+            if unordered.len() > MAX_PERMUTED_VMS || is_sequence {
+                is_proved = false;
+                continue;
+            }
+            is_complete = false;
+            for order in permutations(&unordered) {
+                if let Some(judgment) = self.fault_in(model, &order, failed, budget) {
+                    return Some(judgment);
+                }
+            }
+        }
+        if is_proved { is_complete.then_some(Judgment::Succeeds) } else { Some(Judgment::Unproved) }
+    }
+
+    /// Determines whether a possible failure depends on the start order, or is certain.
+    pub(in crate::scheduler) fn settle_order(
+        &self,
+        judgment: Judgment,
+        budget: &mut Budget,
+    ) -> Judgment {
+        let mut found = match judgment {
+            Judgment::MayFail(found) if found.depends_on_order => found,
+            other => return other,
+        };
+        let failed = &found.failed;
+        if (0..self.order_count()).any(|order| self.succeeds_in(order, failed))
+            || self.layout.simulator.effective.is_stated
+                && self.may_succeed_shuffled(failed, budget)
+        {
+            return Judgment::MayFail(found);
+        }
+        match self.judge_by(&self.models, 0, failed, false, budget) {
+            certain @ Judgment::Fails(_) => certain,
+            _ => {
+                found.depends_on_order = false;
+                Judgment::MayFail(found)
+            }
+        }
+    }
+
+    fn may_succeed_shuffled(&self, failed: &[HostIndex], budget: &mut Budget) -> bool {
+        let Some(model) = self.undirected_models().next() else {
+            return false;
+        };
+        let (mut order, mut random) =
+            (self.unordered_vms(model, failed), Xorshift::new(0x9e37_79b9_7f4a_7c15));
+        (0..SHUFFLED_ORDERS).any(|_| {
+            for end in 1..order.len() {
+                order.swap(end, random.below(end + 1));
+            }
+            self.run_in(model, &order, failed, budget)
+                .is_none_or(|prediction| prediction.succeeds())
+        })
+    }
+
+    /// The VMs whose unknown turn can change this recovery, by name.
+    fn unordered_vms(&self, model: &SchedulerModel, failed: &[HostIndex]) -> Vec<VmIndex> {
+        let layout = &self.layout;
+        let mut vms = match model {
+            SchedulerModel::Proxmox(manager) => manager.recovery_order(layout, failed, 0).collect(),
+            _ => {
+                let mut all = layout.simulator.orders[0].vms.clone();
+                all.retain(|vm| layout.host_of(*vm).is_some());
+                all
+            }
+        };
+        vms.retain(|vm| !layout.simulator.has_known_turn(*vm));
+        vms
+    }
+
+    /// Completes an order of starts. The running VMs of `host` come last, and all others first.
+    fn around(&self, starts: &[VmIndex], unordered: &[VmIndex], host: HostIndex) -> Vec<VmIndex> {
+        let mut sorted = starts.to_vec();
+        sort_by_key(&mut sorted, |vm| *vm);
+        let others = unordered.iter().copied().filter(|vm| sorted.binary_search(vm).is_err());
+        let (last, first): (Vec<_>, Vec<_>) =
+            others.partition(|vm| self.layout.host_of(*vm) == Some(host));
+        [&first[..], starts, &last].concat()
+    }
+
+    /// The judgment for one order, unless the recovery succeeds in it.
+    fn fault_in(
+        &self,
+        model: &SchedulerModel,
+        order: &[VmIndex],
+        failed: &[HostIndex],
+        budget: &mut Budget,
+    ) -> Option<Judgment> {
+        match self.run_in(model, order, failed, budget) {
+            Some(prediction) if prediction.succeeds() => None,
+            Some(prediction) => Some(Judgment::in_some_order(Box::new(prediction))),
+            None => Some(Judgment::OverBudget),
+        }
+    }
+
+    /// The outcome with the [`Engine::unordered_vms`] in this order. `None` if the budget runs out.
+    fn run_in(
+        &self,
+        model: &SchedulerModel,
+        order: &[VmIndex],
+        failed: &[HostIndex],
+        budget: &mut Budget,
+    ) -> Option<Prediction> {
+        let layout = &self.layout;
+        match model {
+            SchedulerModel::Proxmox(manager) => {
+                let known = manager
+                    .recovery_order(layout, failed, 0)
+                    .filter(|vm| layout.simulator.has_known_turn(*vm));
+                let queue: Vec<VmIndex> = known.chain(order.iter().copied()).collect();
+                budget.spend((queue.len() + 1) * layout.cluster.hosts.len())?;
+                Some(manager.simulate(layout, failed, queue.into_iter()))
+            }
+            SchedulerModel::Pacemaker(settings) => {
+                budget.spend(CIB_STEPS_PER_VM * layout.cluster.vms.len())?;
+                let cib = Cib::in_order(layout, &StartOrder::new(layout.cluster, order.to_vec()));
+                pacemaker::simulate(layout, &cib, failed, *settings, budget)
+            }
+            _ => self.run(model, 0, failed, budget),
+        }
+    }
+
+    /// The simulated models, with Pacemaker's rules in one direction only.
+    pub(super) fn undirected_models(&self) -> impl Iterator<Item = &SchedulerModel> {
+        self.models.iter().filter(|model| {
+            matches!(
+                model,
+                SchedulerModel::Proxmox(_)
+                    | SchedulerModel::Pacemaker(Settings { reversed: 0, .. })
+            )
+        })
+    }
+}
+
+/// All orders of a few VMs, numbered in the factorial base.
+fn permutations(vms: &[VmIndex]) -> impl Iterator<Item = Vec<VmIndex>> {
+    (0..(1..=vms.len()).product()).map(|mut number: usize| {
+        let mut order = vms.to_vec();
+        for end in 1..order.len() {
+            order.swap(end, number % (end + 1));
+            number /= end + 1;
+        }
+        order
+    })
+}
