@@ -10,7 +10,7 @@ use super::recommendation::Change;
 use crate::assess::Answers;
 use crate::assess::addition::HeadroomLimit;
 use crate::assess::checks::{Check, OneMore};
-use crate::capacity::utilization::Utilization;
+use crate::capacity::memory_sum::MemorySum;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
 use crate::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
 use crate::settings::EffectivePolicy;
@@ -46,8 +46,8 @@ impl VerifiedHeadroom {
             return None;
         }
         let (vms, cause) = answers.count_additions(plan, u32::MAX);
-        let (cluster, mut usage) = (&answers.cluster, Utilization::new(&answers.cluster));
-        usage.needed_kib +=
+        let cluster = &answers.cluster;
+        let added_kib =
             cluster.kind(cluster.probe).least.demand[Dimension::Memory] * i64::from(vms);
         // The plan's own margins hold on any host.
         let is_by_host = matches!(&cause, Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
@@ -71,7 +71,7 @@ impl VerifiedHeadroom {
                 _ => None,
             },
             is_over_budget: matches!(cause, None | Some(HeadroomLimit::OverBudget(_))),
-            memory_percent: usage.percent(),
+            memory_percent: MemorySum::new(answers).percent_with(added_kib),
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             cause,

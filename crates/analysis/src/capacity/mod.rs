@@ -2,5 +2,6 @@
 
 pub mod cores;
 pub mod load;
+pub mod memory_sum;
 pub mod stranded;
 pub mod utilization;

@@ -23,7 +23,7 @@ use crate::assess::checks::{CheckState, Summary};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::{counted, list};
-use crate::capacity::utilization::Utilization;
+use crate::capacity::memory_sum::MemorySum;
 use crate::cluster::Dimension;
 use crate::model::{CheckKind, Plan, PlatformId, Protection, Scheduler, StorageKind};
 use crate::settings::host::host_reserve;
@@ -159,7 +159,7 @@ impl Design {
             breakdown: breakdown(&verdicts),
             utilization: all_clusters().map(utilization).max().unwrap_or_default(),
             memory_percent: all_clusters()
-                .filter_map(|cluster| Utilization::new(&cluster.answers().cluster).percent())
+                .filter_map(|cluster| MemorySum::new(cluster.answers()).percent())
                 .max()
                 .unwrap_or(0),
             vcpus_per_core: all_clusters().map(vcpu_ratio).fold(vcpu_ratio(worst), Ord::max),

@@ -153,7 +153,9 @@ pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
     let largest = vms_of(cluster, &worst.left_over).into_iter().rev();
     let largest = largest.max_by_key(|vm| cluster.vms[*vm].to_restart[Dimension::Memory]);
     Check {
-        vm: largest.map(|vm| LimitingVm::new(cluster, vm)),
+        vm: largest.map(|vm| {
+            LimitingVm::new(cluster, vm, worst.shortage.map(|shortage| shortage.dimension))
+        }),
         ..describe_shortage(answers, worst)
     }
 }
@@ -169,7 +171,7 @@ fn describe_shortage(answers: &Answers, worst: &FailingSet) -> Check {
             let host = cluster.host_label(shortage.host);
             let excess = shortfall(shortage.dimension, shortage.missing);
             return fail(format!("{host} is over capacity before any {further}host fails."))
-                .and(format!("It is {excess} short."));
+                .with_shortage(format!("It is {excess} short."));
         }
         (_, _) if first_unplaced.is_none() => return refuted(answers),
         ([], _) => format!("{names} cannot be placed even if no {further}host fails."),
@@ -187,18 +189,22 @@ fn describe_shortage(answers: &Answers, worst: &FailingSet) -> Check {
                 let check = fail(format!(
                     "If {clause}, the cluster stops running VMs of a lower priority, such as {stopped}, to start {started}."
                 ));
-                return check.with_effect(RestartEffect::VmsDown).and(evidence(cluster, worst));
+                return check
+                    .with_effect(RestartEffect::VmsDown)
+                    .with_shortage(evidence(cluster, worst));
             } else if keeps_running
                 && let Some(check) = scheduler_finding(answers, worst, &clause, &names)
             {
                 return check;
             } else {
                 let check = fail(format!("If {clause}, {names} cannot restart."));
-                return check.with_effect(RestartEffect::VmsDown).and(evidence(cluster, worst));
+                return check
+                    .with_effect(RestartEffect::VmsDown)
+                    .with_shortage(evidence(cluster, worst));
             }
         }
     };
-    fail(finding).and(evidence(cluster, worst))
+    fail(finding).with_shortage(evidence(cluster, worst))
 }
 
 /// The memory shortfall in KiB, of the entire cluster or else of the closest-fitting host.
@@ -228,8 +234,13 @@ fn scheduler_finding(
     let predicted = failures.scheduler_matters().then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
         // The scheduler may choose a worse host than the closest fit.
-        let excess = predicted.overcommitted.first().map_or(0, |host| host.excess_kib);
-        let missing = memory_rounded_up(missing_memory(worst).max(excess));
+        let (subject, missing) = match predicted.overcommitted.first() {
+            Some(fullest) if fullest.excess_kib > missing_memory(worst) => {
+                (cluster.host_label(fullest.host), fullest.excess_kib)
+            }
+            _ => ("memory".to_owned(), missing_memory(worst)),
+        };
+        let missing = memory_rounded_up(missing);
         let restarted = if worst.left_over.len() == 1 { names } else { "every VM" };
         let risk = if answers.simulator.admits_below_demand() {
             "slow down"
@@ -237,9 +248,10 @@ fn scheduler_finding(
             "slow down or be killed"
         };
         let check = fail(format!(
-            "If {clause}, HA restarts {restarted}, but memory is overcommitted by {missing}."
+            "If {clause}, HA restarts {restarted}, but {subject} is overcommitted by {missing}."
         ));
-        let check = check.and(format!("No host has capacity for {names}, so VMs may {risk}."));
+        let check =
+            check.with_shortage(format!("No host has capacity for {names}, so VMs may {risk}."));
         return Some(check.with_effect(RestartEffect::Overcommitted));
     }
     // The scheduler also leaves these VMs down, so its prediction adds nothing.
@@ -253,7 +265,9 @@ fn scheduler_finding(
                 "If {clause}, {} cannot restart.",
                 vm_names(cluster, &predicted.stranded)
             ));
-            check.with_effect(RestartEffect::VmsDown).and("No arrangement fits all VMs.")
+            check
+                .with_effect(RestartEffect::VmsDown)
+                .with_shortage("No arrangement fits all VMs.".to_owned())
         });
     }
     // Pacemaker may displace running VMs. Lead with a prediction that leaves a VM down, for this
@@ -269,7 +283,7 @@ fn scheduler_finding(
         }
         None => fail(shortage_sentence),
     };
-    Some(check.and(evidence(cluster, worst)))
+    Some(check.with_shortage(evidence(cluster, worst)))
 }
 
 /// A sentence that states the shortfall after a failure.

@@ -80,6 +80,12 @@ pub struct Check {
     /// The VM that finds no host, if the finding is about one.
     #[doc(hidden)]
     pub vm: Option<LimitingVm>,
+    /// The sentence of the detail that states what is missing.
+    #[serde(default)]
+    pub(super) shortage: Option<String>,
+    /// The reasons of the results that this one combines.
+    #[serde(default)]
+    pub(super) merged: Vec<String>,
 }
 
 /// A VM that finds no host after a failure.
@@ -91,14 +97,26 @@ pub struct LimitingVm {
     pub name: String,
     /// Whether it needs more memory than a VM of typical size.
     pub is_large: bool,
+    /// The memory that it needs to restart, in KiB.
+    pub memory_kib: i64,
+    /// The resource that is short. `None` if no remaining host may run it.
+    pub lacks: Option<Dimension>,
+    /// Whether only some hosts may run it.
+    pub is_restricted: bool,
 }
 
 impl LimitingVm {
-    pub(super) fn new(cluster: &Cluster, vm: VmIndex) -> LimitingVm {
+    pub(super) fn new(cluster: &Cluster, vm: VmIndex, lacks: Option<Dimension>) -> LimitingVm {
+        let memory_kib = cluster.vms[vm].to_restart[Dimension::Memory];
         let typical = cluster.kind(cluster.probe).restart.demand[Dimension::Memory];
         LimitingVm {
             name: excerpt(&vm_name(cluster, vm)),
-            is_large: cluster.vms[vm].to_restart[Dimension::Memory] > typical,
+            is_large: memory_kib > typical,
+            memory_kib,
+            lacks,
+            is_restricted: cluster
+                .hosts_in_service()
+                .any(|host| !cluster.is_allowed(&cluster.vms[vm].claim, host)),
         }
     }
 }
@@ -131,6 +149,8 @@ impl Check {
             blocks_requirement: state == CheckState::Fail,
             effect: None,
             vm: None,
+            shortage: None,
+            merged: Vec::new(),
         }
     }
 
@@ -159,6 +179,18 @@ impl Check {
         }
         self.detail.push_str(sentence);
         self
+    }
+
+    /// Appends the sentence that states what is missing.
+    pub(super) fn with_shortage(self, sentence: String) -> Check {
+        let check = self.and(&sentence);
+        Check { shortage: Some(sentence), ..check }
+    }
+
+    /// What is missing, or else the whole detail.
+    #[doc(hidden)]
+    pub fn brief_detail(&self) -> &str {
+        self.shortage.as_ref().unwrap_or(&self.detail)
     }
 
     /// Makes an unconfirmed check block a requirement, as an undecided search does.
@@ -198,13 +230,19 @@ impl Check {
     /// Combines two results of one check. The worse one comes first, and a harmless one is dropped.
     #[doc(hidden)]
     pub fn worst_of(self, other: Check) -> Check {
-        let (worse, better) =
+        let (mut worse, better) =
             if other.severity() > self.severity() { (other, self) } else { (self, other) };
-        if better.severity() == 0 || worse.reason().contains(&better.reason()) {
-            worse
-        } else {
-            worse.and(better.reason())
+        let reason = better.reason();
+        if better.severity() == 0
+            || reason == worse.finding
+            || reason == worse.reason()
+            || worse.merged.contains(&reason)
+        {
+            return worse;
         }
+        worse.merged.extend([worse.reason(), reason.clone()]);
+        worse.merged.extend(better.merged);
+        worse.and(reason)
     }
 
     /// Applies the import notes that concern this check.

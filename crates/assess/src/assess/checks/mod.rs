@@ -25,7 +25,7 @@ pub use memory_basis::MemoryComparison;
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 #[doc(hidden)]
 pub use storage::decisive_guess;
-pub use summary::{Summary, SummaryStatus, WITH_PROPOSED};
+pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::blocking_rules::BlockingRules;
 use super::memory_target::exceeded_target;
@@ -33,7 +33,6 @@ use super::{Answers, Basis};
 use crate::base::access_gap::AccessGap;
 use crate::base::code;
 use crate::base::problem::Problem;
-use crate::base::words::capitalized;
 use crate::cluster::{Cluster, HostIndex, Placement};
 use crate::model::{CheckKind, ImportNote, Plan};
 use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck};
@@ -41,7 +40,7 @@ use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::{Level, Verdict};
 use crate::validate;
-use summary::{Assumptions, Exemption};
+use summary::Exemption;
 
 /// Where one more VM of typical size can be added. A cluster that can take none is Tight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -138,13 +137,13 @@ impl Answers {
 
     /// The summary according to these levels, which a longer search may have found.
     pub fn summary_in(&self, levels: &[Level]) -> Summary {
-        self.summary_stating(levels, &self.success_headline(self.target(), false))
+        self.summary_stating(levels, self.target(), false)
     }
 
     /// The summary, whose headline states these tolerated failures instead of the target.
     #[doc(hidden)]
     pub fn summary_with_count(&self, failures: u32, is_lower_bound: bool) -> Summary {
-        self.summary_stating(&self.levels, &self.success_headline(failures, is_lower_bound))
+        self.summary_stating(&self.levels, failures, is_lower_bound)
     }
 
     /// The sentence about a default host reserve, if that exceeds the missing memory.
@@ -153,7 +152,7 @@ impl Answers {
         self.findings.assumed_reserve.as_deref()
     }
 
-    fn summary_stating(&self, levels: &[Level], success: &str) -> Summary {
+    fn summary_stating(&self, levels: &[Level], failures: u32, is_lower_bound: bool) -> Summary {
         let exemption = self.exemption();
         let check = |kind: &CheckKind| match exemption {
             Some(exemption) if *kind != CheckKind::Inventory => {
@@ -168,11 +167,14 @@ impl Answers {
         if let Some(exemption) = exemption.filter(|_| !inventory::is_missing_all_vms(self)) {
             return Summary::exempt(checks, exemption);
         }
-        let assumptions = Assumptions {
+        let success = Success {
+            result: self.success_headline(failures, is_lower_bound),
+            protected: self.partial_protection().filter(|_| failures > 0),
             is_spread: self.basis == Basis::Planned,
-            platform: self.findings.guessed_platform,
+            tight_reason: self.tight_reason(levels).map(str::to_owned),
+            platform: self.findings.guessed_platform.map(str::to_owned),
         };
-        Summary::new(checks, success, self.tight_reason(levels), assumptions)
+        Summary::new(checks, success)
     }
 
     /// Returns the first of the capacity, quorum and storage checks that does not pass at this
@@ -335,27 +337,25 @@ impl Answers {
         }
     }
 
-    /// The headline of a cluster that tolerates these failures, without a period.
+    /// The start of the headline of a cluster that tolerates these failures, without a period.
     fn success_headline(&self, failures: u32, is_lower_bound: bool) -> String {
         let cluster = &self.cluster;
         if failures == 0 {
             let clause = words::failures_clause(cluster, 0);
             return format!("All VMs fit as long as {clause}");
         }
-        let mut subject = capitalized(&words::any_of(cluster, failures));
-        if is_lower_bound {
-            subject = subject.replacen("Any", "At least", 1);
-        }
-        let running = cluster.vms.iter().filter(|vm| !vm.is_stopped);
-        let (running_count, protected_count) = (
-            running.clone().count(),
-            running.filter(|vm| vm.restarts || vm.restarts_if_room).count(),
-        );
-        let mut headline = format!("{subject} can fail{}", words::order_suffix(cluster, failures));
-        if (1..running_count).contains(&protected_count) {
-            headline += &format!(" (HA protects only {protected_count} of {running_count} VMs)");
-        }
-        headline
+        let quantifier = if is_lower_bound { "At least" } else { "Any" };
+        let (units, order) =
+            (words::out_of(cluster, failures), words::order_suffix(cluster, failures));
+        format!("{quantifier} {units} can fail{order}")
+    }
+
+    /// The protected and the running VMs, if HA protects only some.
+    fn partial_protection(&self) -> Option<(usize, usize)> {
+        let running = self.cluster.vms.iter().filter(|vm| !vm.is_stopped);
+        let running_count = running.clone().count();
+        let protected_count = running.filter(|vm| vm.restarts || vm.restarts_if_room).count();
+        (1..running_count).contains(&protected_count).then_some((protected_count, running_count))
     }
 
     /// Why a cluster that meets its target is only tight, as a clause.

@@ -8,7 +8,7 @@ use super::words::{failed_clause, host_names, memory_rounded_up, shortfall, vm_n
 use super::{Check, CheckState, LimitingVm, RestartEffect};
 use crate::assess::{Answers, RestartBlocker};
 use crate::base::words::{counted, verb};
-use crate::cluster::{Cluster, HostIndex};
+use crate::cluster::{Cluster, Dimension, HostIndex};
 use crate::model::{CheckKind, Plan, PlatformId, Scheduler, VmGroup, VmMemory};
 use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restrictions};
 use crate::settings::choices::Choice;
@@ -208,10 +208,13 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         RestartEffect::VmsDown
     };
     let check = Check::new(CheckKind::Restart, state, finding).with_effect(effect);
-    let mut check = check.and(describe_shortfall(cluster, prediction));
+    let mut check = check.with_shortage(describe_shortfall(cluster, prediction));
     let overcommitted = prediction.overcommitted.first().map(|host| &host.vm);
-    check.vm =
-        prediction.stranded.first().or(overcommitted).map(|vm| LimitingVm::new(cluster, *vm));
+    check.vm = prediction
+        .stranded
+        .first()
+        .or(overcommitted)
+        .map(|vm| LimitingVm::new(cluster, *vm, lacking(prediction)));
     if answers.simulator.needs_manual_shutdowns(cluster) {
         check = check.and("This platform does not stop VMs of a lower priority, so someone must shut them down first.");
     }
@@ -231,6 +234,15 @@ fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckStat
         Scheduler::ProxmoxDynamic => "It depends on the load at the time of the failure.",
         _ => "It depends on details of the cluster's rules that the plan does not contain.",
     })
+}
+
+/// The resource that the first VM without capacity lacks. `None` if it gets no host that may run it.
+fn lacking(prediction: &Prediction) -> Option<Dimension> {
+    match (prediction.stranded.first(), prediction.shortfall) {
+        (Some(vm), _) if prediction.wrong_host(*vm).is_some() => None,
+        (Some(_), Some(deficit)) => deficit.most_free.map(|_| deficit.dimension),
+        _ => Some(Dimension::Memory),
+    }
 }
 
 /// The worst effect of a prediction, as a predicate: "leaves db1 down". `inflect` conjugates the

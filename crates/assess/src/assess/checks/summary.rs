@@ -6,9 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Check, CheckState, RestartEffect};
 use crate::base::Status;
-use crate::base::words::{are, list};
+use crate::base::words::capitalized;
 use crate::model::CheckKind;
-use crate::settings::choices::Choice;
 
 /// The part of a headline that states that the plan has no current placement.
 pub const WITH_PROPOSED: &str = " with the VMs spread evenly";
@@ -79,6 +78,8 @@ pub struct Summary {
     pub short_headline: Option<String>,
     /// All checks, in the order of [`CheckKind`].
     pub checks: Vec<Check>,
+    #[serde(default)]
+    success: Option<Box<Success>>,
 }
 
 /// Why a plan gets no status.
@@ -88,47 +89,86 @@ pub(super) enum Exemption {
     NoVms,
 }
 
-/// The assumptions that the headline of a Safe or Tight cluster must mention.
-#[derive(Clone, Copy)]
-pub(super) struct Assumptions {
+/// The parts of the headline of a Safe or Tight cluster.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Success {
+    pub(super) result: String,
+    /// The protected and the running VMs, if HA protects only some.
+    pub(super) protected: Option<(usize, usize)>,
     /// Whether the plan has no current placement.
     pub(super) is_spread: bool,
+    /// Why the cluster is tight, as a clause.
+    pub(super) tight_reason: Option<String>,
     /// The platform, if the import guessed it.
-    pub(super) platform: Option<&'static str>,
+    pub(super) platform: Option<String>,
+}
+
+impl Success {
+    /// The start of the headline, such as "Any 1 of 4 hosts can fail".
+    pub fn result(&self) -> &str {
+        &self.result
+    }
+
+    /// The rest of the headline, with its period.
+    pub fn ending(&self) -> String {
+        self.ending_with(if self.is_spread { WITH_PROPOSED } else { "" })
+    }
+
+    /// The same with another phrase in place of the even spread. It starts with a space.
+    pub fn ending_with(&self, condition: &str) -> String {
+        let parts = [
+            self.protection().map(|clause| format!(" ({clause})")),
+            Some(condition.to_owned()),
+            self.tight_reason.as_ref().map(|reason| format!(", but {reason}")),
+            self.platform.as_ref().map(|name| format!(", if the platform is {name}")),
+        ];
+        String::from_iter(parts.into_iter().flatten()) + "."
+    }
+
+    /// The reservations as sentences of their own. It may be empty.
+    pub fn caveats(&self) -> String {
+        let sentences = [
+            self.tight_reason.as_ref().map(|reason| format!("{}.", capitalized(reason))),
+            self.protection().map(|clause| format!("{clause}.")),
+            self.platform.as_ref().map(|name| format!("Assumes {name}.")),
+        ];
+        Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    }
+
+    fn protection(&self) -> Option<String> {
+        let (protected, running) = self.protected?;
+        Some(format!("HA protects only {protected} of {running} VMs"))
+    }
 }
 
 impl Summary {
-    /// Derives the status from the checks. `success` states the target without a period, and
-    /// `tight_reason` is a clause that explains why the cluster is tight.
-    pub(super) fn new(
-        checks: Vec<Check>,
-        success: &str,
-        tight_reason: Option<&str>,
-        assumptions: Assumptions,
-    ) -> Summary {
-        let caveat = tight_reason.map_or(String::new(), |reason| format!(", but {reason}"));
-        let platform = assumptions
-            .platform
-            .map_or(String::new(), |name| format!(", if the platform is {name}"));
-        let sentence = |spread: &str| format!("{success}{spread}{caveat}{platform}.");
-        let success_headline = sentence(if assumptions.is_spread { WITH_PROPOSED } else { "" });
-        let in_state = |state| checks.iter().find(|check| check.state == state);
-        let is_unconfirmed = in_state(CheckState::Unconfirmed).is_some();
-        let (status, label, headline) = match (leading_failure(&checks), tight_reason) {
-            (Some(failed), _) => (SummaryStatus::NotSafe, "Not safe", failed.finding.clone()),
-            _ if is_unconfirmed => {
-                (SummaryStatus::Unconfirmed, "Unconfirmed", unconfirmed_headline(&checks))
-            }
-            (_, Some(_)) => (SummaryStatus::Tight, "Tight", success_headline),
-            (_, None) => (SummaryStatus::Safe, "Safe", success_headline),
+    /// Derives the status from the checks. `success` is the headline if all are acceptable.
+    pub(super) fn new(checks: Vec<Check>, success: Success) -> Summary {
+        let concern = leading_concern(&checks);
+        let (status, label) = match concern.map(|check| check.state) {
+            Some(CheckState::Fail) => (SummaryStatus::NotSafe, "Not safe"),
+            Some(_) => (SummaryStatus::Unconfirmed, "Unconfirmed"),
+            None if success.tight_reason.is_some() => (SummaryStatus::Tight, "Tight"),
+            None => (SummaryStatus::Safe, "Safe"),
         };
         Summary {
             status,
             label: label.to_owned(),
-            headline,
-            short_headline: (assumptions.is_spread && status.recovers()).then(|| sentence("")),
+            headline: match concern {
+                Some(check) => check.finding.clone(),
+                None => success.result.clone() + &success.ending(),
+            },
+            short_headline: (success.is_spread && status.recovers())
+                .then(|| success.result.clone() + &success.ending_with("")),
             checks,
+            success: status.recovers().then(|| Box::new(success)),
         }
+    }
+
+    /// The parts of the headline, if the cluster recovers.
+    #[doc(hidden)]
+    pub fn success(&self) -> Option<&Success> {
+        self.success.as_deref()
     }
 
     /// The summary of a plan that gets no status.
@@ -145,6 +185,7 @@ impl Summary {
             headline: headline.to_owned(),
             short_headline: None,
             checks,
+            success: None,
         }
     }
 
@@ -167,8 +208,7 @@ impl Summary {
     /// The check that the headline of a cluster that does not recover is about.
     #[doc(hidden)]
     pub fn leading_concern(&self) -> Option<&Check> {
-        let about_restarts = || self.concerns().find(|check| check.effect.is_some());
-        leading_failure(&self.checks).or_else(about_restarts).or_else(|| self.concerns().next())
+        leading_concern(&self.checks)
     }
 
     /// The checks that make a requirement fail. With `strict`, every unconfirmed check does.
@@ -187,30 +227,8 @@ fn leading_failure(checks: &[Check]) -> Option<&Check> {
     })
 }
 
-/// The headline of an unconfirmed cluster. It is a finding about restarts if there is one, and
-/// otherwise lists the passed and unconfirmed checks.
-fn unconfirmed_headline(checks: &[Check]) -> String {
-    if let Some(check) = checks.iter().find(|check| check.effect.is_some()) {
-        return check.finding.clone();
-    }
-    let list_checks = |include: &dyn Fn(&Check) -> bool| {
-        let names = checks.iter().filter(|check| include(check));
-        let names: Vec<&str> = names.map(|check| check.kind.word().phrase).collect();
-        let count = names.len() as u64;
-        let noun = if count == 1 { "check" } else { "checks" };
-        (format!("{} {noun}", list(names, usize::MAX)), count)
-    };
-    // Only the first four checks concern a failure. Listing other passes would obscure the
-    // unconfirmed checks.
-    let is_main_pass =
-        |check: &Check| check.state == CheckState::Pass && check.kind <= CheckKind::Storage;
-    let (unconfirmed, count) = list_checks(&|check| check.state == CheckState::Unconfirmed);
-    let is_or_are = are(count);
-    match list_checks(&is_main_pass) {
-        (_, 0) => format!("The {unconfirmed} {is_or_are} unconfirmed."),
-        (passed, 1) => {
-            format!("The {passed} passes, but the {unconfirmed} {is_or_are} unconfirmed.")
-        }
-        (passed, _) => format!("The {passed} pass, but the {unconfirmed} {is_or_are} unconfirmed."),
-    }
+/// The leading failure, or else an unconfirmed check. One about restarts comes first.
+fn leading_concern(checks: &[Check]) -> Option<&Check> {
+    let unconfirmed = checks.iter().filter(|check| check.state == CheckState::Unconfirmed);
+    leading_failure(checks).or_else(|| unconfirmed.min_by_key(|check| check.effect.is_none()))
 }

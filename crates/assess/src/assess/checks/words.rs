@@ -21,9 +21,14 @@ pub fn failure_noun(cluster: &Cluster, number: u64) -> String {
 
 /// The phrase for any failure set of this size: "any 2 of 12 hosts".
 pub fn any_of(cluster: &Cluster, failures: u32) -> String {
+    format!("any {}", out_of(cluster, failures))
+}
+
+/// A number of failure units and their total: "2 of 12 hosts".
+pub(super) fn out_of(cluster: &Cluster, failures: u32) -> String {
     let total = cluster.failure_units.len() as u64;
     let noun = failure_noun(cluster, total);
-    format!("any {} of {} {noun}", count(failures.into()), count(total))
+    format!("{} of {} {noun}", count(failures.into()), count(total))
 }
 
 /// The suffix " one after another", if several failures happen in that way.

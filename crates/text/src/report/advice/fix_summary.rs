@@ -9,7 +9,7 @@ use crate::advice::transition::AddedHardware;
 use crate::assess::Answers;
 use crate::assess::checks::CheckState;
 use crate::base::words::{counted, list};
-use crate::capacity::utilization::Utilization;
+use crate::capacity::memory_sum::MemorySum;
 use crate::model::{CheckKind, PlatformId};
 use crate::report::advice::action_sentences;
 use crate::report::migration::rounded_time;
@@ -105,7 +105,7 @@ pub fn purchase_caution(answers: &Answers) -> Option<String> {
     if let Some(reserve) = answers.decisive_reserve() {
         return Some(format!("{reserve} Enter the real reserve before you buy."));
     }
-    Utilization::new(&answers.cluster).percent().filter(|percent| *percent <= MAX_PERCENT)?;
+    MemorySum::new(answers).percent().filter(|percent| *percent <= MAX_PERCENT)?;
     let summary = answers.summary();
     let vm = summary
         .leading_concern()

@@ -11,7 +11,8 @@ use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::words::memory_rounded_up;
 use crate::base::Status;
 use crate::base::words::{counted, list, vms};
-use crate::capacity::utilization::{Utilization, memory_shortfall};
+use crate::capacity::memory_sum::MemorySum;
+use crate::capacity::utilization::memory_shortfall;
 use crate::cluster::Cluster;
 use crate::model::CheckKind;
 use crate::report::FailureModel;
@@ -296,7 +297,7 @@ fn duration_sentence(result: &WhatIf) -> Option<String> {
 
 /// States the rise in memory use, if it rises.
 fn memory_use_sentence(before: &Answers, after: &Answers) -> Option<String> {
-    let [from, to] = [before, after].map(|answers| Utilization::new(&answers.cluster).percent());
+    let [from, to] = [before, after].map(|answers| MemorySum::new(answers).percent());
     let (from, to, target) = (from?, to?, after.cluster.failures);
     (to > from).then(|| format!("N+{target} memory use rises from {from}% to {to}%."))
 }
