@@ -87,7 +87,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
         guess.fill(&mut plan);
         guess.fill(&mut singles);
     }
-    adapt_imported_space(&singles, &mut plan);
+    adapt_imported_space(before, &singles, &mut plan);
 
     let changes = changes::between(before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);

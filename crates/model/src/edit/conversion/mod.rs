@@ -24,17 +24,17 @@ pub fn convert(before: &Plan, plan: &mut Plan) {
     }
     let is_other_product = is_other_product(before.platform, plan.platform);
     if is_other_product {
-        platform::convert(plan, is_imported(before));
+        platform::convert(plan, before.is_imported());
         storage::replace_unsupported(plan);
     }
     let is_other_storage = storage::is_replaced(before, plan, is_other_product);
     if is_other_storage {
         storage::convert(before, plan);
-        space::forget(plan, is_imported(before));
+        space::forget(plan, before.is_imported());
     } else {
         space::convert(before, plan);
     }
-    if is_imported(before) && (is_other_product || is_other_storage) {
+    if before.is_imported() && (is_other_product || is_other_storage) {
         // The memory of storage services that stay is a part of the reserve.
         let keeps_storage = !is_other_storage && plan.storage_kind().is_on_hosts();
         drop_reserves(plan, keeps_storage || !is_other_product);
@@ -73,10 +73,6 @@ pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {
 fn has_known_product(plan: &Plan) -> bool {
     plan.platform.is_same_product(PlatformId::Vsphere8)
         || !plan.import_notes.iter().any(ImportNote::is_platform_guess)
-}
-
-fn is_imported(plan: &Plan) -> bool {
-    !plan.import_notes.is_empty()
 }
 
 /// Restores the default reserves, in place of those that were measured with other software.

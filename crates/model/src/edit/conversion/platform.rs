@@ -8,6 +8,7 @@ use crate::model::{
 
 /// Converts a plan that already has its new platform. The storage and the reserves follow later.
 pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
+    plan.set_insecure_migration(false);
     let facts = plan.platform_facts();
     let Plan {
         hosts,
@@ -248,6 +249,7 @@ fn still_applies(note: &ImportNote, vms: &[VmGroup], released: &Interner<String>
     match note.check {
         _ if note.code == Some(code::AWAITS_RESTART.into()) => true,
         _ if note.code == Some(code::RULE_NOT_TAKEN.into()) => true,
+        _ if note.is_about_network() => true,
         CheckKind::Restart | CheckKind::Quorum => false,
         // Without its finding, a VM that HA does not protect would go unnoticed.
         CheckKind::Ha => vms.iter().any(|vm| {

@@ -34,14 +34,15 @@ pub(super) fn convert(before: &Plan, plan: &mut Plan) {
 }
 
 /// Converts the space that an update has taken from `input`, if the plan has other storage.
-pub(crate) fn adapt_imported_space(input: &Plan, plan: &mut Plan) {
+pub(crate) fn adapt_imported_space(before: &Plan, input: &Plan, plan: &mut Plan) {
     if input.storage.space.is_none() {
-        return;
+        return settle(plan);
     }
     // Storage on the hosts can appear to them as external, so only a finding shows that it is new.
     let is_new = plan.import_notes.iter().any(ImportNote::is_about_new_storage);
     if (is_new || input.storage_kind().is_on_hosts()) && is_replaced(input, plan, false) {
-        (plan.storage.space, plan.storage.space_hosts) = (None, None);
+        (plan.storage.space, plan.storage.space_hosts) =
+            (before.storage.space, before.storage.space_hosts);
     } else {
         convert(input, plan);
         settle(plan);

@@ -1,0 +1,233 @@
+//! A nightly job accepts ordinary changes, and does not start to pass because of an incomplete export.
+
+use std::fs::read_to_string;
+
+use headroom::base::code;
+use headroom::format::import::{Content, File, open_each_in_files};
+use test_support::oracle::{self, Random};
+
+use crate::support::{CliOutput, run, run_assess, write_file};
+
+const HOSTS: &str = "Host,Memory (GiB),Cores,Cluster\na1,100,32,Alpha\na2,100,32,Alpha\na3,100,32,Alpha\n\
+                     b1,100,32,Beta\nb2,100,32,Beta\nb3,100,32,Beta\n";
+const SMALL: &str = "web,4,1,a1 dns,4,1,a1 git,4,1,a2 ci,4,1,a2 db,4,1,a3 log,4,1,a3";
+const BETA: &str = "shop,4,1,b1 crm,4,1,b2 wiki,4,1,b3";
+
+fn export(alpha: &str, beta: &str) -> String {
+    let mut text = format!("{HOSTS}\nVM,Memory (GiB),vCPUs,Host,Cluster\n");
+    for (rows, cluster) in [(alpha, "Alpha"), (beta, "Beta")] {
+        text.extend(rows.split_whitespace().map(|row| format!("{row},{cluster}\n")));
+    }
+    text
+}
+
+fn without(text: &str, words: &[&str]) -> String {
+    text.split_inclusive('\n')
+        .filter(|line| !words.iter().any(|word| line.contains(word)))
+        .collect()
+}
+
+/// The file that a job keeps up to date.
+struct Job(String);
+
+impl Job {
+    fn new(name: &str, export: &str, options: &[&str]) -> Job {
+        let path = write_file(&format!("job-{name}.json"), "");
+        let output = run_assess(
+            &[&["-", "--platform", "hyper-v-2025", "--save", &path], options].concat(),
+            export,
+        );
+        assert_eq!(output.status, 0, "{output:?}");
+        Job(path)
+    }
+
+    fn update(&self, export: &str, options: &[&str]) -> CliOutput {
+        run_assess(
+            &[&[&self.0, "-", "--require", "1", "--save", &self.0], options].concat(),
+            export,
+        )
+    }
+
+    fn text(&self) -> String {
+        read_to_string(&self.0).unwrap()
+    }
+
+    #[track_caller]
+    fn assert_doubts(&self, export: &str, options: &[&str], reason: &str) {
+        let (before, output) = (self.text(), self.update(export, options));
+        assert!(output.stderr.contains("E3441") && output.stderr.contains(reason), "{output:?}");
+        assert_eq!((output.status, self.text()), (1, before));
+    }
+
+    #[track_caller]
+    fn assert_passes(&self, export: &str, options: &[&str]) -> CliOutput {
+        let output = self.update(export, options);
+        assert!(output.status == 0 && output.stderr.contains("saved:"), "{output:?}");
+        output
+    }
+}
+
+#[test]
+fn losing_all_vms_needs_the_confirmation_of_that_cluster() {
+    let (job, empty) = (Job::new("all", &export(SMALL, BETA), &[]), export(SMALL, ""));
+    job.assert_doubts(&empty, &[], "none of the plan's 3 VMs");
+    job.assert_doubts(&empty, &["--confirm-update=Alpha"], "--confirm-update=Beta");
+    assert_eq!(job.update(&empty, &["--confirm-update=Gamma"]).status, 2);
+    job.assert_passes(&empty, &["--confirm-update=Beta"]);
+    job.assert_passes(&empty, &[]);
+}
+
+#[test]
+fn vms_that_move_to_another_cluster_are_not_lost() {
+    let job = Job::new("moved", &export(SMALL, BETA), &[]);
+    let moved = export(&format!("{SMALL} {}", BETA.replace(",b", ",a")), "");
+    assert_eq!(job.update(&moved, &["--cluster", "Beta"]).status, 2);
+    job.assert_passes(&moved, &[]);
+}
+
+#[test]
+fn an_emptied_host_is_doubtful_only_if_that_makes_the_cluster_pass() {
+    let full = export(&SMALL.replace(",4,", ",40,"), BETA);
+    let job = Job::new("host", &full, &[]);
+    let partial = without(&full, &["db,", "log,"]);
+    job.assert_doubts(&partial, &[], "All VMs of a3");
+    let larger_hosts = partial.replace(",100,", ",200,");
+    for (text, is_doubtful) in [(&partial, true), (&larger_hosts, false)] {
+        let files = [job.text(), text.clone()]
+            .map(|text| File { name: String::new(), content: Content::Bytes(text.into()) });
+        let alpha = open_each_in_files(files.into()).unwrap().clusters.remove(0).opened.unwrap();
+        assert_eq!(
+            alpha.problems.iter().any(|problem| problem.code.0 == code::DOUBTFUL_UPDATE),
+            is_doubtful
+        );
+    }
+    job.assert_passes(&larger_hosts, &[]);
+    let drained = without(&full, &["db,", "web,"]).replace("1,a3", "1,a1");
+    Job::new("host", &full, &[]).assert_passes(&drained, &[]);
+}
+
+#[test]
+fn an_omission_cannot_meet_a_higher_requirement() {
+    let full = export(&SMALL.replace(",4,", ",20,"), BETA);
+    let job = Job::new("higher", &full, &["--set", "policy.quorum=disk-only"]);
+    let partial = without(&full, &["db,", "log,"]);
+    job.assert_doubts(&partial, &["--require", "2"], "All VMs of a3");
+    job.assert_passes(&partial, &[]);
+}
+
+#[test]
+fn entered_settings_are_named_when_their_vm_is_missing() {
+    let full = export(SMALL, BETA);
+    let job = Job::new(
+        "settings",
+        &full,
+        &["--set", "vms[db].possibleOwners=a3", "--set", "vms[crm].priority=high"],
+    );
+    job.assert_doubts(&without(&full, &["db,"]), &[], "db (Possible owners: a3)");
+    let output = job.assert_passes(&without(&full, &["db,", "crm,"]), &["--confirm-update=Alpha"]);
+    assert!(output.stderr.contains("removed with their VMs: crm ("), "{output:?}");
+    assert!(job.assert_passes(&full, &[]).stdout.contains("Added crm."));
+}
+
+#[test]
+fn an_empty_table_or_an_unknown_host_fails_until_the_next_good_export() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let job = Job::new("outdated", &full, &[]);
+    let unknown_host = without(&full, &["Cores", ",100,"]).replace("a3", "a9");
+    for faulty in [without(&full, &[",4,"]), without(&full, &[",100,"]), unknown_host] {
+        let output = job.update(&faulty, &[]);
+        assert!(output.stderr.contains("[inventory: unconfirmed]"), "{faulty}{output:?}");
+        assert_eq!(run_assess(&[&job.0, "--require", "1"], "").status, 1);
+        job.assert_passes(&full, &["--strict"]);
+    }
+}
+
+#[test]
+fn a_stale_cluster_shows_in_the_metrics_until_it_is_removed() {
+    let full = export(SMALL, BETA);
+    let (job, alpha) = (Job::new("stale", &full, &[]), without(&full, &["Beta"]));
+    let metrics = run_assess(&[&job.0, "-", "--format", "prometheus"], &alpha).stdout;
+    assert!(metrics.contains(r#"{cluster="Beta",check="inventory",state="unconfirmed"} 1"#));
+    assert!(metrics.contains(r#"{cluster="Alpha",check="inventory",state="pass"} 1"#));
+    job.assert_passes(&alpha, &["--confirm-update=Beta"]);
+    assert_eq!(job.update(&alpha, &[]).status, 1);
+    job.assert_passes(&alpha, &["--remove-cluster", "Beta"]);
+    job.assert_passes(&alpha, &[]);
+}
+
+#[test]
+fn a_change_to_one_cluster_is_saved_into_its_fleet() {
+    let job = Job::new("change", &export(SMALL, BETA), &[]);
+    let beta = [&job.0, "--cluster", "Beta", "--save", &job.0];
+    let before = headroom::read_clusters(job.text()).unwrap().clusters;
+    assert_eq!(run("what-if", &[&beta[..], &["--add-vms", "2,4GiB,1"]].concat(), "").status, 0);
+    assert_eq!(run_assess(&[&beta[..], &["--tolerate", "2"]].concat(), "").status, 0);
+    let after = headroom::read_clusters(job.text()).unwrap().clusters;
+    let plan = &after[1].opened.as_ref().unwrap().plan;
+    assert_eq!((&after[0], plan.policy.tolerate, plan.vm_count()), (&before[0], Some(2), 5));
+}
+
+#[test]
+fn every_named_cluster_is_assessed() {
+    let full = export(&SMALL.replace(",4,", ",40,"), BETA);
+    assert_eq!(
+        run_assess(&["-", "--cluster", "Alpha", "--cluster", "Beta", "--require", "1"], &full)
+            .status,
+        1
+    );
+}
+
+#[test]
+fn a_finding_has_one_current_copy() {
+    let resources = |guests: u32| {
+        let nodes = (0..3).map(|node| format!(
+            r#"{{"id":"node/p{node}","type":"node","node":"p{node}","status":"online","maxmem":137438953472,"maxcpu":32}}"#
+        ));
+        let guests = (100..100 + guests).map(|id| format!(
+            r#"{{"id":"qemu/{id}","type":"qemu","vmid":{id},"name":"g{id}","node":"p{}","status":"running",
+                "hastate":"started","maxmem":1073741824,"maxcpu":1}}"#, id % 3
+        ));
+        format!("[{}]", Vec::from_iter(nodes.chain(guests)).join(","))
+    };
+    let job = Job::new("findings", &resources(45), &["--platform", "proxmox-ve"]);
+    let notes = |text: String| headroom::read_plan(text).unwrap().plan.import_notes;
+    assert!(notes(job.text()).iter().any(|note| !note.vms.is_empty()));
+    for guests in 46..56 {
+        job.update(&resources(guests), &[]);
+        assert_eq!(notes(job.text()), notes(resources(guests)));
+    }
+}
+
+/// Each night adds, deletes and moves VMs. The cluster is so full that its status keeps changing.
+fn run_thirty_nights(seed: u64) {
+    let mut random = Random::new(seed);
+    let mut vms = Vec::from_iter((0..24).map(|id| (id, id % 3)));
+    let text = |vms: &[(u64, u64)]| {
+        let rows = vms.iter().map(|(id, host)| format!("vm{id},7,1,a{} ", host + 1));
+        export(&String::from_iter(rows), BETA)
+    };
+    let job = Job::new("thirty", &text(&vms), &["--set", "vms[shop].priority=high"]);
+    for night in 0..30 {
+        for _ in 0..random.below(3) {
+            let position = random.below(vms.len() as u64) as usize;
+            if vms.len() > 12 {
+                vms.remove(position);
+            }
+        }
+        vms.extend((0..random.below(3)).map(|number| (100 + 3 * night + number, 0)));
+        let drained = random.below(12);
+        let hosts = (0..3).filter(|host| *host != drained).cycle();
+        vms.iter_mut().zip(hosts).for_each(|(vm, host)| vm.1 = host);
+        let output = job.update(&text(&vms), &[]);
+        let fresh = run_assess(&["-", "--platform", "hyper-v-2025", "--require", "1"], &text(&vms));
+        let is_applied = output.stderr.contains("saved:") && output.status == fresh.status;
+        assert!(is_applied, "seed {seed}, night {night}: {output:?}");
+    }
+    assert!(job.text().contains("high"));
+}
+
+#[test]
+fn thirty_ordinary_nights_need_no_confirmation() {
+    let runs = if std::env::var_os("HEADROOM_FULL").is_some() { 20 } else { 1 };
+    oracle::cases(20).take(runs).for_each(run_thirty_nights);
+}
