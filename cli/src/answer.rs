@@ -140,22 +140,23 @@ impl From<Message> for Refusal {
 
 /// Names the setting that a warning asks the user to enter.
 fn setting_hint(problem: &Problem) -> String {
+    const ASKS_FOR_VALUE: [u16; 4] = [
+        code::ASSUMED_CEPH_MEMORY,
+        code::IMPLAUSIBLE_LICENSE_COUNT,
+        code::PATCHING_TOO_LONG,
+        code::UNKNOWN_WITNESS_LOCATION,
+    ];
     match problem.place {
-        Place::Field(path) if problem.action.starts_with("Enter") => {
+        Place::Field(path) if ASKS_FOR_VALUE.contains(&problem.code.0) => {
             format!(" The option is --set {path}=VALUE.")
         }
         _ => String::new(),
     }
 }
 
-/// Whether a warning concerns templates, powered-off VMs or multithreading, which do not affect the verdict.
+/// Whether a warning concerns powered-off VMs or a VM's vCPUs, and does not affect the verdict.
 fn is_minor(problem: &Problem) -> bool {
-    match problem.code.0 {
-        code::STOPPED_VMS => true,
-        code::LEFT_OUT_ROWS => problem.action.starts_with("Include them if they run"),
-        code::VCPUS_EXCEED_CORES => problem.cause.contains("multithreading"),
-        _ => false,
-    }
+    matches!(problem.code.0, code::STOPPED_VMS | code::VCPUS_EXCEED_CORES)
 }
 
 /// A message for each problem. An inventory without host sizes gives one error instead of two for each host.

@@ -347,7 +347,7 @@ fn cell_text(value: &DataRef<'_>) -> String {
         DataRef::Float(number) if f64::from(*number as u32) == *number => {
             (*number as u32).to_string()
         }
-        DataRef::Float(number) => number.to_string(),
+        DataRef::Float(number) => decimal_text(*number),
         DataRef::String(text) => text.trim().to_owned(),
         DataRef::SharedString(text) => text.trim().to_owned(),
         DataRef::Bool(is_true) => if *is_true { "True" } else { "False" }.to_owned(),
@@ -357,4 +357,13 @@ fn cell_text(value: &DataRef<'_>) -> String {
         DataRef::Error(error) => error.to_string(),
         _ => String::new(),
     }
+}
+
+/// A number that cannot be mistaken for one with a thousands separator, so 1.125 is `1.1250`.
+fn decimal_text(number: f64) -> String {
+    let mut text = number.to_string();
+    if text.split_once('.').is_some_and(|(_, decimals)| decimals.len() == 3) {
+        text.push('0');
+    }
+    text
 }

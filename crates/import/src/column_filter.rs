@@ -5,7 +5,7 @@ use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
 use crate::formats;
 use crate::headers::header_row::{HeaderRow, RowKind};
-use crate::layout::platform;
+use crate::layout::{platform, size_tables};
 use crate::values;
 
 /// The indexes of the columns that the importer reads under this header row. An empty vector means
@@ -17,7 +17,8 @@ pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
     let formats = formats::matching_formats(&header_row);
     if formats.is_empty() {
         // A generic table is useless without a size column.
-        let is_usable_table = formats::is_known(&header_row) && header_row.has_size();
+        let is_usable_table = formats::is_known(&header_row) && header_row.has_size()
+            || size_tables::is_header(&header_row);
         return is_usable_table.then(Vec::new);
     }
     let are_hosts = formats.iter().any(|format| format.rows == RowKind::Hosts);

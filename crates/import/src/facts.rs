@@ -6,9 +6,10 @@
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
+use crate::base::problem::Place;
 use crate::cluster::ClusterName;
-use crate::model::{AfterFailure, CheckKind, NoteResult, Plan, VmGroup};
-use crate::units::DiskSpace;
+use crate::model::{AfterFailure, CheckKind, HostGroup, NoteResult, Plan, VmGroup};
+use crate::units::{DiskSpace, Memory};
 use headroom_document::code;
 use headroom_model::update::Guess;
 
@@ -35,6 +36,24 @@ pub(crate) struct Issue {
     pub(crate) action: &'static str,
 }
 
+impl Issue {
+    /// The place of its warning, which is the plan if the warning only informs.
+    pub(crate) fn place(&self) -> Place {
+        if *self == IGNORED_LIMIT { Place::Plan } else { Place::Text }
+    }
+}
+
+/// A limit only lowers a VM's demand, so ignoring it is the cautious reading.
+pub(crate) const IGNORED_LIMIT: Issue = Issue {
+    code: code::LOST_MEANING,
+    note: None,
+    text: (
+        "VM has a CPU or memory limit, which is ignored",
+        "VMs have a CPU or memory limit, which is ignored",
+    ),
+    action: "To apply a memory limit, enter it as the VM's memory.",
+};
+
 /// A VM's disks are on the storage of one host. The value is the name of that storage.
 pub(crate) const LOCAL_DISKS: Issue = Issue {
     code: code::LOCAL_STORAGE,
@@ -46,6 +65,10 @@ pub(crate) const LOCAL_DISKS: Issue = Issue {
     ),
     action: "Move the disks to shared storage. If they are replicated, enter the replica hosts of each VM, and clear any limit to its own host.",
 };
+
+/// The finding for vSphere HA without host monitoring.
+pub(crate) const HOST_MONITORING_OFF: &str =
+    "Host monitoring is disabled, so no VM restarts after a host failure.";
 
 /// An issue of one host or VM.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -148,4 +171,14 @@ pub(crate) fn after_failure_by_drs(is_enabled: Option<bool>, level: &str) -> Opt
         true if level.eq_ignore_ascii_case("fullyAutomated") => Some(AfterFailure::Rearrange),
         _ => Some(AfterFailure::RestartOnly),
     }
+}
+
+/// Each host's equal share of the memory that vCenter does not offer to VMs.
+///
+/// `effective` is the cluster's total without unresponsive hosts and those in maintenance. Source: the
+/// vSphere Web Services API reference, `ComputeResourceSummary`.
+pub(crate) fn withheld_per_host(in_service: &[&HostGroup], effective: Memory) -> Option<Memory> {
+    let installed = in_service.iter().map(|host| host.memory).fold(Memory::ZERO, Memory::plus);
+    let kib = installed.minus(effective).kib().checked_div(in_service.len() as u64)?;
+    (effective > Memory::ZERO).then(|| Memory::from_mib(kib.div_ceil(1024)))
 }

@@ -20,7 +20,7 @@ use crate::formats::is_known;
 use crate::headers::header_row::{HeaderRow, Recognized};
 use crate::layout::paging::Page;
 use crate::layout::source::{Layout, Source};
-use crate::layout::{json, labeled, nested, samples, transposed};
+use crate::layout::{captions, json, labeled, nested, samples, size_tables, transposed};
 use crate::progress::Progress;
 use crate::report::{Kind, Opened, into_warning, refusal, too_large_error, unknown_format_error};
 use crate::units::excerpt;
@@ -228,12 +228,17 @@ impl Sources {
     }
 }
 
+/// Gives each table of a sheet one named row for each host, VM or group.
+fn normalize_layout(sheet: Sheet) -> Sheet {
+    size_tables::normalize(samples::summarize_by_server(transposed::normalize_orientation(sheet)))
+}
+
 fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
     let sources = sheets.into_iter().map(|sheet| Source {
         file: file.to_owned(),
-        sheet: samples::summarize_by_server(transposed::normalize_orientation(sheet)),
+        decimal: DecimalSeparator::detect_in_workbook(&sheet),
+        sheet: normalize_layout(sheet),
         separator: ',',
-        decimal: DecimalSeparator::Point,
         layout: Layout::Workbook,
     });
     DecodedInput::Sources(Sources { sheets: sources.collect(), ..Sources::default() })
@@ -482,7 +487,7 @@ fn decode_delimited(
     {
         return Err(problem);
     }
-    let header = find_header_line(text);
+    let header = find_header_line(text).or_else(|| find_bare_sizes(text));
     if header.is_none() {
         let input = decode_link(name, text, on_progress);
         if input.is_ok() || !link::split(text).is_empty() {
@@ -547,13 +552,24 @@ fn find_header_line(text: &str) -> Option<&str> {
     matched.map(|(_, line)| line)
 }
 
+/// The first row of counts and sizes, if a caption such as “Hosts” replaces its header.
+fn find_bare_sizes(text: &str) -> Option<&str> {
+    let mut lines = csv::lines(text).filter(|line| !line.trim().is_empty());
+    captions::row_kind(&parse_header(lines.next()?)?)?;
+    let line = lines.next()?;
+    let (sheet, _) = csv::read(line).ok()?;
+    size_tables::is_bare_row(&sheet.rows().next()?).then_some(line)
+}
+
 fn parse_header(line: &str) -> Option<HeaderRow> {
     let (sheet, _) = csv::read(line).ok()?;
     Some(HeaderRow::new(&sheet.rows().next()?))
 }
 
 fn may_be_inventory(header: &HeaderRow) -> bool {
-    is_known(header) || header.recognize() == Recognized::Ambiguous
+    is_known(header)
+        || header.recognize() == Recognized::Ambiguous
+        || size_tables::is_header(header)
 }
 
 fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) -> DecodedInput {
@@ -565,7 +581,7 @@ fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) 
         },
         sheet: match layout {
             Layout::Records => sheet,
-            _ => samples::summarize_by_server(transposed::normalize_orientation(sheet)),
+            _ => normalize_layout(sheet),
         },
         separator,
         layout,

@@ -12,8 +12,9 @@ use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 pub(crate) use crate::model::short_name;
-use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
+use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, Priority, VmGroup, Witness};
 use crate::problems::Problems;
+use crate::units::Memory;
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.
@@ -89,11 +90,23 @@ pub(crate) struct VmRecord {
     pub(crate) ha_state: Option<bool>,
     /// Whether vSphere HA currently protects the VM; `None` if not specified or the VM is off.
     pub(crate) is_protected: Option<bool>,
+    pub(crate) restart: RestartSetting,
     /// The datastore with the VM's files; empty if unknown.
     pub(crate) datastore: String,
     /// The affinity and anti-affinity rules that the VM is in.
     pub(crate) rules: Vec<PlacementRule>,
     pub(crate) findings: Vec<Finding>,
+}
+
+/// The restart priority in the row of a VM or a cluster.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RestartSetting {
+    Unspecified,
+    /// The cluster's setting applies.
+    Inherited,
+    /// HA restarts nothing that has this setting.
+    Disabled,
+    Priority(Priority),
 }
 
 /// Distinguishes ordinary VMs from the other rows of a VM table.
@@ -118,6 +131,15 @@ pub(crate) struct ClusterRecord {
     pub(crate) has_slots: bool,
     /// The reported number of hosts.
     pub(crate) host_count: Option<u32>,
+    /// The number of hosts that can run VMs.
+    pub(crate) effective_hosts: Option<u32>,
+    /// The memory that those hosts offer to VMs.
+    pub(crate) effective_memory: Option<Memory>,
+    /// The installed memory of all hosts.
+    pub(crate) total_memory: Option<Memory>,
+    pub(crate) is_ha_enabled: Option<bool>,
+    /// The default for its VMs.
+    pub(crate) restart: RestartSetting,
     /// The quorum witness; `None` if not specified.
     pub(crate) witness: Option<Witness>,
 }
@@ -285,6 +307,7 @@ impl From<VmGroup> for VmRecord {
             flavor_names: Vec::new(),
             ha_state: None,
             is_protected: None,
+            restart: RestartSetting::Unspecified,
             datastore: String::new(),
             rules: Vec::new(),
             findings: Vec::new(),
@@ -293,6 +316,17 @@ impl From<VmGroup> for VmRecord {
 }
 
 impl VmRecord {
+    /// Applies a restart priority.
+    pub(crate) fn set_restart(&mut self, setting: RestartSetting) {
+        match setting {
+            RestartSetting::Unspecified => return,
+            RestartSetting::Inherited => {}
+            RestartSetting::Disabled => self.vm.highly_available = false,
+            RestartSetting::Priority(priority) => self.vm.priority = priority,
+        }
+        self.restart = setting;
+    }
+
     /// Puts the VM into a rule. Equal rules of VMs in one cluster are one rule.
     pub(crate) fn join_rule(&mut self, rule: PlacementRule) {
         // Other repetitions are dropped when the plan is assembled, which keeps this linear.

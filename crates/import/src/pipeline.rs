@@ -90,10 +90,11 @@ const TRANSFORMS: &[Transform] = &[
     |inventory, input| inventory.read_empty_ha_states(input.of_kind(RowKind::Vms)),
     // No step above applies to collected clusters. They absorb the rows that describe them.
     |inventory, input| inventory.add_collected(&input.sources.collected, input.options),
-    // Last, because every step above can name a cluster.
+    // Late, because every step above can name a cluster.
     |inventory, _| inventory.discard_guest_clusters(),
     |inventory, _| inventory.name_clusters_by_location(),
     |inventory, _| inventory.resolve_clusters(),
+    |inventory, _| inventory.inherit_restart_settings(),
 ];
 
 type Check = fn(&Inventory, &PipelineInput<'_, '_>, &mut Problems);

@@ -7,11 +7,43 @@ use crate::facts::{Origin, Scope};
 pub(crate) use crate::model::PlanPart;
 use crate::model::{CheckKind, NoteResult};
 use crate::report::list_names;
+use crate::units::excerpt;
 use headroom_document::{code, limits};
 
 /// The maximum number of problems stored across all clusters. Beyond it, problems of a repeated
 /// kind are only counted.
 const MAX_STORED: usize = 25 * limits::PROBLEMS;
+
+const ONLY_STOPPED: &str = "This concerns only powered-off VMs.";
+
+/// A fault in one row. Its parts stay separate, so that rows with the same fault share one warning.
+#[derive(Debug, Clone)]
+pub(crate) struct RowProblem {
+    pub(crate) code: u16,
+    /// The name of the sheet; empty if it is the only one.
+    pub(crate) sheet: String,
+    pub(crate) line: usize,
+    pub(crate) finding: String,
+    pub(crate) action: &'static str,
+}
+
+impl RowProblem {
+    /// The warning, whose location is followed by `subjects`.
+    fn warning(&self, subjects: &str) -> Problem {
+        let location = match self.sheet.as_str() {
+            "" => format!("Row {}", self.line),
+            sheet => format!("{}, row {}", excerpt(sheet), self.line),
+        };
+        let cause = format!("{location}{subjects}: {}", self.finding);
+        Problem::warning(self.code, Place::Row(self.line), cause, self.action)
+    }
+}
+
+impl From<RowProblem> for Problem {
+    fn from(row: RowProblem) -> Problem {
+        row.warning("")
+    }
+}
 
 /// A problem and what it concerns.
 #[derive(Debug, Clone)]
@@ -24,6 +56,8 @@ pub(crate) struct ReportedProblem {
     pub(crate) names: Vec<String>,
     /// The host or VM of its row; empty if it is not about one row.
     subject: String,
+    /// The parts of the problem, if it is about one row.
+    row: Option<RowProblem>,
     origin: Origin,
     scope: Scope,
 }
@@ -62,6 +96,17 @@ impl Problems {
         self.warn(code, Place::Text, cause, action);
     }
 
+    /// A warning that describes the plan, and asks for no correction. See [`is_informational`].
+    pub(crate) fn inform(&mut self, code: u16, cause: String, action: &str) {
+        self.warn(code, Place::Plan, cause, action);
+    }
+
+    /// A warning about something that keeps HA from restarting VMs, even if it is enabled.
+    pub(crate) fn fail_ha(&mut self, code: u16, cause: &str, action: &str) {
+        let problem = Problem::warning(code, Place::Text, cause.to_owned(), action);
+        self.push_for(Origin::default(), problem, Some((CheckKind::Ha, NoteResult::Failed)));
+    }
+
     /// Adds a warning such as "2 hosts are offline: a, b.", unless `names` is empty.
     /// `subject_forms` has the singular and plural ("host is", "hosts are"), and `predicate` is
     /// "offline".
@@ -87,9 +132,25 @@ impl Problems {
 
     /// Adds a problem with powered-off VMs, which affects the check only if the plan counts them.
     pub(crate) fn push_about_stopped(&mut self, problem: Problem, check: CheckKind) {
-        let cause = problem.cause + " This concerns only powered-off VMs.";
+        let cause = format!("{} {ONLY_STOPPED}", problem.cause);
         let problem = Problem::warning(code::STOPPED_VMS, problem.place, cause, &problem.action);
         self.push_for(Origin::default(), problem, Some((check, NoteResult::Read)));
+    }
+
+    /// Adds the problem of one row. `note` overrides the default note for its code.
+    pub(crate) fn push_row(&mut self, row: RowProblem, note: Option<(CheckKind, NoteResult)>) {
+        let position = self.entries.len();
+        self.push_for(Origin::default(), row.warning(""), note);
+        if let Some(entry) = self.entries.get_mut(position) {
+            entry.row = Some(row);
+        }
+    }
+
+    /// Like [`Self::push_about_stopped`], for the skipped row of a powered-off VM.
+    pub(crate) fn push_stopped_row(&mut self, row: RowProblem) {
+        let finding = format!("{} {ONLY_STOPPED}", row.finding);
+        let row = RowProblem { code: code::STOPPED_VMS, finding, ..row };
+        self.push_row(row, Some((CheckKind::Inventory, NoteResult::Read)));
     }
 
     /// Adds a problem that concerns one cluster. `note` overrides the default note for its code.
@@ -118,6 +179,7 @@ impl Problems {
             part: None,
             names: Vec::new(),
             subject: String::new(),
+            row: None,
             origin,
             scope: Scope::All,
         });
@@ -215,8 +277,10 @@ impl Problems {
         let mut keys = crate::base::Interner::default();
         let mut groups: Vec<Vec<&ReportedProblem>> = Vec::new();
         for entry in &self.entries {
-            let (location, finding) = entry.split_cause().unwrap_or(("", &entry.problem.cause));
-            let table = location.trim_end_matches(|c: char| c.is_ascii_digit());
+            let (table, finding) = match entry.named_row() {
+                Some(row) => (Some(&row.sheet), &row.finding),
+                None => (None, &entry.problem.cause),
+            };
             let (index, is_new) =
                 keys.insert_full((entry.problem.code, entry.part, table, finding));
             if is_new {
@@ -255,17 +319,9 @@ impl Problems {
 }
 
 impl ReportedProblem {
-    /// Splits the message of a single-row problem into its location ("vInfo, row 5") and the
-    /// finding.
-    fn split_cause(&self) -> Option<(&str, &str)> {
-        let Place::Row(line) = self.problem.place else {
-            return None;
-        };
-        // Matches both "Row" and "row".
-        let marker = format!("ow {line}: ");
-        let index = self.problem.cause.find(&marker)? + marker.len();
-        let (location, finding) = self.problem.cause.split_at(index);
-        (!self.subject.is_empty()).then(|| (location.trim_end_matches(": "), finding))
+    /// The parts of a problem about the row of a named host or VM.
+    fn named_row(&self) -> Option<&RowProblem> {
+        self.row.as_ref().filter(|_| !self.subject.is_empty())
     }
 }
 
@@ -274,7 +330,7 @@ impl ReportedProblem {
 fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
     let (&first, others) = group.split_first()?;
     let mut merged = first.clone();
-    if let Some((location, finding)) = first.split_cause() {
+    if let Some(row) = first.named_row() {
         let names: Vec<&str> = others.iter().map(|entry| entry.subject.as_str()).collect();
         let more = match names.len() as u64 {
             0 => String::new(),
@@ -284,7 +340,7 @@ fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
             }
         };
         let name = list_names(&[&first.subject]);
-        merged.problem.cause = format!("{location} ({name}){more}: {finding}");
+        merged.problem = row.warning(&format!(" ({name}){more}"));
     }
     Some(merged)
 }
@@ -293,10 +349,18 @@ fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
 ///
 /// The plan of the affected cluster records the same in its import notes and its policy.
 pub fn leaves_rows_out(problem: &Problem) -> bool {
-    problem.code.0 == code::HA_IS_OFF || unconfirmed_check(problem.code.0).is_some()
+    [code::HA_IS_OFF, code::RESTART_DISABLED, code::HOST_MONITORING_OFF].contains(&problem.code.0)
+        || unconfirmed_check(problem.code.0).is_some()
 }
 
 /// Whether a warning of an import only informs, so that it can be left to a detailed view.
 pub fn is_informational(problem: &Problem) -> bool {
-    problem.code.0 == code::CLUSTER_SAYS || problem.action.starts_with("No action is needed")
+    match problem.code.0 {
+        code::CLUSTER_SAYS => true,
+        // With any other place, these point at something in the input to correct.
+        code::LEFT_OUT_ROWS | code::UNREAD_LIST | code::LOST_MEANING => {
+            problem.place == Place::Plan
+        }
+        _ => false,
+    }
 }

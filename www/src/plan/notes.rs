@@ -159,6 +159,7 @@ fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) ->
     let check = note.check.word().label;
     let (tone, effect) = match note.result {
         NoteResult::Failed => (Status::Broken, format!("The {check} check fails")),
+        _ if note.limits_to_dram() => (Status::Unknown, "The VMs must fit in DRAM".to_owned()),
         _ => (Status::Unknown, format!("The {check} check cannot be confirmed")),
     };
     let finding = note.text.as_deref().unwrap_or(match note.result {

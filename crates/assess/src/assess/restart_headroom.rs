@@ -8,6 +8,7 @@
 use super::Answers;
 use super::addition::{Addition, HeadroomLimit};
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
+use super::checks::tiering::dram_margin;
 use super::memory_target::memory_margin;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
@@ -113,10 +114,11 @@ impl Answers {
     #[doc(hidden)]
     pub fn max_additions(&self, plan: &Plan) -> u32 {
         let memory = self.cluster.kind(self.cluster.probe).running.demand[Dimension::Memory].max(1);
-        let by_target =
-            memory_margin(plan, &self.cluster).map(|margin| (margin.max(0) / memory) as u64);
+        let margins = [memory_margin(plan, &self.cluster), dram_margin(plan, &self.cluster)];
+        let by_margins =
+            margins.into_iter().flatten().map(|margin| (margin.max(0) / memory) as u64);
         let by_disks = self.cluster.disk_budget.map(|budget| budget.more_vms().into());
-        let limits = self.max_by_cpu(plan).into_iter().chain(by_target).chain(by_disks);
+        let limits = self.max_by_cpu(plan).into_iter().chain(by_margins).chain(by_disks);
         limits.fold(max_by_capacity(self).min(MAX_VMS).into(), u64::min) as u32
     }
 

@@ -1,4 +1,6 @@
 //! Replaces the VMs that belong to a host, such as storage controllers, with that host's reserve.
+//!
+//! The reserve is their memory plus the hypervisor's own, which may be measured.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +16,15 @@ use headroom_model::update::{Guess, Stated};
 const MAX_COVERED: Memory = Memory::from_mib(256);
 
 /// Removes the agents from a plan whose VMs are those of `selection`. One stays if its host's size is unknown.
-pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>, stated: &mut Stated) {
+///
+/// `measured` has the memory that each hypervisor keeps. That includes vSAN, so it replaces a smaller
+/// default instead of adding to it.
+pub(super) fn move_to_reserves(
+    plan: &mut Plan,
+    selection: &Selection<'_>,
+    measured: &[Memory],
+    stated: &mut Stated,
+) {
     let (mut removed, mut memory_by_host) = (BTreeSet::new(), vec![Memory::ZERO; plan.hosts.len()]);
     for (vm, (record, _)) in plan.vms.iter().zip(&selection.vms) {
         if record.special_state != Some(SpecialState::Agent) && !is_agent_name(&vm.name) {
@@ -27,20 +37,33 @@ pub(super) fn move_to_reserves(plan: &mut Plan, selection: &Selection<'_>, state
             removed.insert(vm.name.clone());
         }
     }
-    for (host, memory) in
-        memory_by_host.into_iter().enumerate().filter(|(_, memory)| *memory > Memory::ZERO)
-    {
-        let amount = host_reserve(plan, &plan.hosts[host]).value.plus(memory);
-        let host = &mut plan.hosts[host];
-        if host.reserve.is_some() && !stated.guesses_reserve(&host.name) {
-            host.reserve = Some(amount);
-        } else {
-            let guess = Guess::Reserve { host: host.name.clone(), amount, read: memory };
-            stated.guess(plan, guess);
+    for (host, (agents, measured)) in memory_by_host.into_iter().zip(measured).enumerate() {
+        if agents.plus(*measured) > Memory::ZERO {
+            raise_reserve(plan, host, agents, *measured, stated);
         }
     }
     if !removed.is_empty() {
         remove(plan, &removed);
+    }
+}
+
+/// Raises a host's reserve. In an update, a larger one in the plan stays.
+fn raise_reserve(
+    plan: &mut Plan,
+    position: usize,
+    agents: Memory,
+    measured: Memory,
+    stated: &mut Stated,
+) {
+    let default = host_reserve(plan, &plan.hosts[position]).value;
+    let host = &mut plan.hosts[position];
+    let measured = if measured.plus(agents) < host.memory { measured } else { Memory::ZERO };
+    let amount = default.max(measured).plus(agents);
+    if host.reserve.is_some() && !stated.guesses_reserve(&host.name) {
+        host.reserve = Some(amount);
+    } else if amount > default {
+        let guess = Guess::Reserve { host: host.name.clone(), amount, read: measured.plus(agents) };
+        stated.guess(plan, guess);
     }
 }
 

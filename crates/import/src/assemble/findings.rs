@@ -1,7 +1,7 @@
 //! Groups the issues of single hosts and VMs into one warning for each issue.
 
 use crate::assemble::selection::Selection;
-use crate::base::problem::{Place, Problem};
+use crate::base::problem::Problem;
 use crate::base::words::counted;
 use crate::facts::{Finding, Issue, Origin};
 use crate::model::{CheckKind, Power};
@@ -49,7 +49,7 @@ fn report_by_issue<'a>(
         let text = counted(names.len() as u64, issue.text.0, issue.text.1);
         let cause = format!("{text}: {}.", first_few(labels.into_iter()));
         let (problem, mark) =
-            (Problem::warning(issue.code, Place::Text, cause, issue.action), problems.mark());
+            (Problem::warning(issue.code, issue.place(), cause, issue.action), problems.mark());
         match check_if_counted {
             Some(check) => problems.push_about_stopped(problem, check),
             None => problems.push_for(Origin::default(), problem, issue.note),

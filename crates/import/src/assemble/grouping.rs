@@ -10,6 +10,7 @@ use crate::edit::references;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, VmGroup, VmMemory};
 use crate::units::{DiskSpace, Megahertz, Memory};
+use crate::values::vm_ids::is_proxmox_id;
 
 /// Merges identical VMs into groups, in the order of their first members.
 pub(crate) fn group_identical(vms: Vec<VmGroup>) -> Vec<VmGroup> {
@@ -101,11 +102,6 @@ impl GroupBuilder {
     }
 }
 
-/// Whether an id is that of a Proxmox VE guest, which decides the restart order and reveals no name.
-fn is_proxmox_id(id: &str) -> bool {
-    id.starts_with("vm:") || id.starts_with("ct:")
-}
-
 /// The VM without its identity, placement, disk size and usage. VMs with equal keys form a group.
 fn grouping_key(vm: &VmGroup) -> VmGroup {
     VmGroup {
@@ -172,6 +168,7 @@ pub(crate) fn anonymize(plan: &mut Plan) {
             };
         }
         vm.contact = None;
+        // A Proxmox VE ID decides the restart order, and reveals no name.
         if !vm.ids.iter().all(|id| id.is_empty() || is_proxmox_id(id)) {
             vm.ids.clear();
         }

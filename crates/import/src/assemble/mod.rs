@@ -3,6 +3,7 @@
 mod agents;
 mod cpu_load;
 pub(crate) mod current_plan;
+mod effective;
 pub(crate) mod findings;
 pub(crate) mod grouping;
 pub(crate) mod host_names;

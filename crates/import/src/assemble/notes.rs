@@ -38,6 +38,10 @@ fn drop_unclear_subjects(plan: &mut Plan) {
 pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPart>) {
     for reported in problems.grouped() {
         let Some((check, result)) = reported.note else {
+            // The policy records that HA is off. Other faults of HA have a note.
+            if reported.problem.code.0 == code::HA_IS_OFF {
+                plan.policy.ha_enabled = Some(false);
+            }
             continue;
         };
         let half = reported.part.or(only_half);
@@ -49,10 +53,11 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPa
         if let Some(part) = reported.part {
             part.set_subjects(&mut note, reported.names);
         }
+        // If all hosts have memory tiering, hosts that are added later are assumed to have it too.
+        if note.limits_to_dram() && note.hosts.len() == plan.hosts.len() {
+            note.hosts.clear();
+        }
         plan.import_notes.push(note);
-    }
-    if problems.has(code::HA_IS_OFF) {
-        plan.policy.ha_enabled = Some(false);
     }
     if !INCOMPLETE_CODES.iter().any(|&code| problems.has(code)) {
         let complete = ImportNote::read(CheckKind::Inventory);

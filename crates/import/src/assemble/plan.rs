@@ -22,13 +22,13 @@ use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::platform::{PlatformEvidence, move_to_chosen};
 use crate::assemble::selection::Selection;
-use crate::assemble::{agents, cpu_load, host_sizes, notes, processors, rules, stated};
+use crate::assemble::{agents, cpu_load, effective, host_sizes, notes, processors, rules, stated};
 use crate::base::problem::{Place, Problem};
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
 use crate::checks::row_states;
 use crate::facts::{Effect, Origin};
-use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
+use crate::inventory::{Inventory, RestartSetting, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
 use crate::options::Options;
 use crate::problems::{PlanPart, Problems};
@@ -37,6 +37,7 @@ use crate::transforms::physical::limit_vcpus;
 use headroom_model::update::{Guess, Stated};
 
 use crate::values::names::UniqueNames;
+use crate::values::vm_ids;
 use headroom_document::code;
 
 /// Builds the plan for an inventory, and describes what the inventory states.
@@ -94,11 +95,12 @@ pub(crate) fn assemble(
     cpu_load::apply(&mut plan, &selection, &mut problems);
     apply_facts_and_rules(&mut plan, inventory, &selection);
     report_ha(&plan, inventory, &selection, &mut problems);
+    let reserves = effective::measured_reserves(&plan, inventory, &selection, &mut problems);
     let mut stated = stated::describe(inventory, &selection, options, &plan);
     for guess in guesses(&plan, inventory, &selection).into_iter().chain(vcpu_limit) {
         stated.guess(&mut plan, guess);
     }
-    if problems.has(code::HA_IS_OFF) {
+    if problems.has(code::HA_IS_OFF) || problems.has(code::RESTART_DISABLED) {
         // Every VM then counts as highly available, whatever its row contains.
         stated.fields.remove("vms[].highlyAvailable");
     }
@@ -112,7 +114,7 @@ pub(crate) fn assemble(
     if !include_common_problems {
         problems.remove_common(assembly_mark);
     }
-    agents::move_to_reserves(&mut plan, &selection, &mut stated);
+    agents::move_to_reserves(&mut plan, &selection, &reserves, &mut stated);
     let is_host_subset = plan.hosts.len() < inventory.hosts.len();
 
     if !inventory.is_ganeti() || is_host_subset {
@@ -289,6 +291,9 @@ fn set_vms(
     for (record, _) in &selection.vms {
         let mut vm = record.vm.clone();
         vm.name = names.register_or_warn(vm.name, record.line, problems);
+        if plan.platform != PlatformId::Proxmox {
+            vm.ids.retain(|id| !vm_ids::is_proxmox_id(id));
+        }
         if record.role == VmRole::Template {
             vm.power = Power::Stopped;
         }
@@ -345,8 +350,18 @@ fn assume_ha(
     if without_ha.is_empty() {
         return;
     }
+    let is_by_priority =
+        without_ha.iter().all(|(_, (record, _))| record.restart == RestartSetting::Disabled);
     for (vm, _) in without_ha {
         vm.highly_available = true;
+    }
+    if is_by_priority {
+        return problems.fail_ha(
+            code::RESTART_DISABLED,
+            "The restart priority of every VM is Disabled, so none restarts after a host failure.",
+            "Set it to Medium, for the cluster and in its VM overrides. Capacity is calculated as \
+             if all VMs restarted.",
+        );
     }
     problems.warn_input(
         code::HA_IS_OFF,
@@ -365,7 +380,7 @@ fn warn_about_omissions(selection: &Selection<'_>, problems: &mut Problems) {
         (selection.skipped_stopped, "VM is stopped and is", "VMs are stopped and are"),
     ];
     for (count, singular, plural) in omissions.into_iter().filter(|(count, ..)| *count > 0) {
-        problems.warn_input(
+        problems.inform(
             code::LEFT_OUT_ROWS,
             format!("{} left out.", counted(count as u64, singular, plural)),
             "Include them if they run now or will run later.",
@@ -402,7 +417,7 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
     }
     let vms: Vec<&VmRecord> = selection.vms.iter().map(|(record, _)| *record).collect();
     row_states::report_special_states(&vms, problems);
-    row_states::report_unprotected_vms(&vms, selection.has_protected_vms(), problems);
+    row_states::report_unprotected_vms(&vms, selection.is_ha_enabled, problems);
 }
 
 /// Replaces the host references of VMs with the hosts' names in the plan, and warns about

@@ -13,6 +13,7 @@ use crate::options::Options;
 use crate::problems::Problems;
 use crate::report::Opened;
 use crate::values::platforms::is_version_specific;
+use crate::values::vm_ids::is_proxmox_id;
 use headroom_document::code;
 use headroom_model::update::Stated;
 
@@ -24,6 +25,8 @@ pub(super) struct PlatformEvidence {
     from_format: Option<PlatformId>,
     /// The best guess, from the export format or from a product name without a version.
     likely: Option<PlatformId>,
+    /// The platform to assume without any of these.
+    fallback: PlatformId,
     /// The version that all hosts name.
     version: Option<PlatformVersion>,
 }
@@ -58,6 +61,7 @@ impl PlatformEvidence {
             named: chosen.or(named),
             from_format,
             likely,
+            fallback: fallback(selection),
         }
     }
 
@@ -68,10 +72,8 @@ impl PlatformEvidence {
 
     /// The plan that receives the hosts and VMs.
     pub(super) fn base_plan(&self, problems: &mut Problems) -> Plan {
-        let mut plan = Plan::empty(
-            "Imported list",
-            self.named.or(self.likely).unwrap_or(PlatformId::HyperV2022),
-        );
+        let mut plan =
+            Plan::empty("Imported list", self.named.or(self.likely).unwrap_or(self.fallback));
         plan.platform_version = self.version;
         if self.named.is_none() {
             self.report_guess(&mut plan, problems);
@@ -98,6 +100,19 @@ impl PlatformEvidence {
                 ..ImportNote::read(CheckKind::Inventory)
             });
         }
+    }
+}
+
+/// Proxmox VE if the VM IDs or the host names suggest it, and otherwise Hyper-V.
+fn fallback(selection: &Selection<'_>) -> PlatformId {
+    let mut ids = selection.vms.iter().flat_map(|(record, _)| &record.vm.ids);
+    let mut names = selection.hosts.iter().map(|(record, _)| record.host.name.to_lowercase());
+    let has_proxmox_names = !selection.hosts.is_empty()
+        && names.all(|name| name.starts_with("pve") || name.starts_with("proxmox"));
+    if has_proxmox_names || ids.any(|id| is_proxmox_id(id)) {
+        PlatformId::Proxmox
+    } else {
+        PlatformId::HyperV2022
     }
 }
 

@@ -4,7 +4,7 @@ use headroom_document::code;
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
-use crate::formats::rvtools;
+use crate::formats::{nutanix, rvtools};
 use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, short_name};
@@ -114,7 +114,10 @@ pub(super) fn describe(
     }
     let has_rules = plan.import_notes.contains(&ImportNote::read(CheckKind::Rules));
     let has_ha_states = fields.contains(&"vms[].highlyAvailable");
+    let shows_tiering =
+        inventory.mappings.iter().any(|table| table.columns.contains(&Column::MemoryTiering));
     let checks = [
+        (CheckKind::Capacity, shows_tiering),
         (CheckKind::Rules, stated.has_vms && has_rules),
         (CheckKind::Storage, fields.contains(&"vms[].limitedBy.datastores")),
         (CheckKind::Ha, has_ha_states || plan.policy.ha_enabled.is_some()),
@@ -152,6 +155,9 @@ fn table_fields(inventory: &Inventory, has_datastores: bool) -> Vec<&'static str
                 }) =>
             {
                 Some("vms[].limitedBy.networks")
+            }
+            (_, nutanix::VM_TABLE) if table.columns.contains(&Column::CurrentHost) => {
+                Some("vms[].power")
             }
             (_, rvtools::CD_DRIVES) => Some("vms[].limitedBy.images"),
             (_, rvtools::USB_DEVICES) => Some("vms[].limitedBy.devices"),

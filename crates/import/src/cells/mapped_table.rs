@@ -12,18 +12,21 @@
 
 use std::cell::Cell;
 
-use crate::base::problem::{Place, Problem};
+use crate::base::problem::{Place, Problem, Severity};
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::inventory::TableColumns;
 use crate::layout::split::TableBody;
-use crate::problems::Problems;
+use crate::problems::{Problems, RowProblem};
 use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
 use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
 use crate::values::{self, DecimalSeparator, states};
 use headroom_document::code;
+
+const FIX_CELL: &str = "Fix the cell and import again.";
+const FILL_CELL: &str = "Fill in the cell and import again.";
 
 /// A table whose columns are mapped to their meanings and units.
 pub(crate) struct MappedTable<'a> {
@@ -93,6 +96,9 @@ impl<'a> MappedTable<'a> {
             mapping.into_iter().partition(|(column, _)| *column == Column::Unit);
         for (column, index) in unit_columns.into_iter().chain(other_columns) {
             let Some(column) = table.refine_column(column, index, are_hosts) else {
+                if matches!(column, Column::Count | Column::Unit) {
+                    table.warn_about_unread_count(index, problems);
+                }
                 continue;
             };
             if column == Column::Unit {
@@ -109,6 +115,11 @@ impl<'a> MappedTable<'a> {
         }
         table.warn_about_ambiguous_numbers(problems);
         table
+    }
+
+    /// The name of the sheet, for messages; empty if it has none.
+    pub(crate) fn location(&self) -> String {
+        excerpt(self.sheet)
     }
 
     /// The sheet name as a prefix for messages; empty if the sheet has no name.
@@ -163,6 +174,10 @@ impl<'a> MappedTable<'a> {
         let is_cpus = matches!(column, Column::Cores | Column::Cpus | Column::Threads);
         if cells.peek().is_none() {
             return Some(column);
+        }
+        // For hosts, “Units” may be their height in the rack.
+        if column == Column::Unit && self.kind == RowKind::Vms && self.may_be_quantity(index) {
+            return Some(Column::Count);
         }
         let has_other_meaning = match column {
             Column::Count => self.is_row_numbering(index, are_hosts),
@@ -225,17 +240,42 @@ impl<'a> MappedTable<'a> {
         }
     }
 
-    /// Whether a column numbers the rows consecutively, regardless of its header.
+    /// Whether a column has whole numbers under a header such as “Qty”. “Number” and “Unit” may
+    /// identify a row instead.
+    fn may_be_quantity(&self, index: usize) -> bool {
+        const IDENTIFIERS: &str = "number nb nº unit einheit unite unidad unita eenheid jednostka";
+        let cells = self.rows.iter().map(|row| row.cell(index).trim());
+        self.header.columns().nth(index).is_some_and(|header| !header.is_one_of(IDENTIFIERS))
+            && cells
+                .filter(|cell| !cell.is_empty())
+                .all(|cell| values::parse_count_cell(cell).is_ok())
+    }
+
+    fn warn_about_unread_count(&self, index: usize, problems: &mut Problems) {
+        if let Some(header) = self.header.raw().nth(index).filter(|_| self.may_be_quantity(index)) {
+            problems.warn_input(code::IGNORED_COLUMNS,
+format!("The column “{}” is ignored, so each row is one machine.", excerpt(header)),
+"If it has quantities, name it “Count”, and order the rows so that it does not read 1, 2, 3.");
+        }
+    }
+
+    /// Whether a column numbers the rows consecutively.
     ///
-    /// For two host rows, 1 and 2 are more likely row numbers than counts. For two VM rows they are
-    /// read as counts, which gives the larger demand.
+    /// For two named hosts, 1 and 2 are more likely row numbers than counts. For a few VM rows they are
+    /// read as counts, which gives the larger demand. Under a header for quantities, numbering starts at 1.
     fn is_row_numbering(&self, index: usize, are_hosts: bool) -> bool {
         let cells =
             self.rows.iter().map(|row| values::parse_count_cell(row.cell(index).trim()).ok());
         let cells: Vec<Option<u32>> = cells.collect();
         let mut pairs = cells.iter().zip(cells.iter().skip(1));
-        let min_rows = if are_hosts { 2 } else { 3 };
+        let is_quantity = self.may_be_quantity(index);
+        let min_rows = match (are_hosts, is_quantity) {
+            (true, _) if self.header.find_phrase("host count") != Some(index) => 2,
+            (false, true) => 5,
+            _ => 3,
+        };
         cells.len() >= min_rows
+            && (!is_quantity || cells[0] <= Some(1))
             && pairs.all(|(current, next)| {
                 next.is_some() && current.and_then(|current| current.checked_add(1)) == *next
             })
@@ -301,11 +341,16 @@ impl<'a> Entry<'a> {
         self.row.line()
     }
 
-    /// The sheet name and row number, for the start of a message.
-    pub(crate) fn location(&self) -> String {
-        match self.table.sheet {
-            "" => format!("Row {}", self.line()),
-            sheet => format!("{}, row {}", excerpt(sheet), self.line()),
+    /// A problem with this row.
+    pub(crate) fn problem(&self, code: u16, finding: String, action: &'static str) -> RowProblem {
+        RowProblem { code, sheet: self.table.sheet.to_owned(), line: self.line(), finding, action }
+    }
+
+    /// The name of the row's host, VM or cluster.
+    pub(crate) fn name(&self) -> Result<String, RowProblem> {
+        match self.text(Column::Name) {
+            Some(name) => Ok(name.to_owned()),
+            None => Err(self.problem(code::BAD_NAME, "the name is empty.".to_owned(), FILL_CELL)),
         }
     }
 
@@ -361,7 +406,7 @@ impl<'a> Entry<'a> {
         &self,
         column: Column,
         parse: fn(&str) -> Result<T, String>,
-    ) -> Result<Option<T>, Problem> {
+    ) -> Result<Option<T>, RowProblem> {
         let parsed = self.text(column).map(parse).transpose();
         parsed.map_err(|cause| self.unreadable(&cause))
     }
@@ -394,12 +439,8 @@ impl<'a> Entry<'a> {
         problems: &mut Problems,
     ) -> Option<T> {
         parsed.unwrap_or_else(|cause| {
-            problems.warn(
-                code::UNREADABLE_CELL,
-                Place::Row(self.line()),
-                format!("{}: {cause} The cell is treated as empty.", self.location()),
-                "Fix the cell and import again.",
-            );
+            let finding = format!("{cause} The cell is treated as empty.");
+            problems.push_row(self.problem(code::UNREADABLE_CELL, finding, FIX_CELL), None);
             None
         })
     }
@@ -410,24 +451,21 @@ impl<'a> Entry<'a> {
         let parsed = self.text(Column::Count).map(values::parse_count_cell).transpose();
         parsed
             .unwrap_or_else(|cause| {
-                problems.refuse(Problem::error(
-                    code::UNREADABLE_CELL,
-                    Place::Row(self.line()),
-                    format!("{}: the count cannot be read. {cause}", self.location()),
-                    "Fix the cell and import again.",
-                ));
+                let finding = format!("the count cannot be read. {cause}");
+                let problem = self.problem(code::UNREADABLE_CELL, finding, FIX_CELL);
+                problems.refuse(Problem { severity: Severity::Error, ..problem.into() });
                 None
             })
             .unwrap_or(1)
     }
 
     /// An amount of memory.
-    pub(crate) fn memory(&self, column: Column) -> Result<Option<Memory>, Problem> {
+    pub(crate) fn memory(&self, column: Column) -> Result<Option<Memory>, RowProblem> {
         self.amount(column, read_memory)
     }
 
     /// An amount of memory above zero.
-    pub(crate) fn nonzero_memory(&self, column: Column) -> Result<Option<Memory>, Problem> {
+    pub(crate) fn nonzero_memory(&self, column: Column) -> Result<Option<Memory>, RowProblem> {
         let amount = self.memory(column)?;
         Ok(amount.filter(|&amount| amount > Memory::ZERO))
     }
@@ -445,12 +483,9 @@ impl<'a> Entry<'a> {
             .parse_amount(part.unwrap_or_default(), unit, read_memory)
             .map(Some)
             .unwrap_or_else(|cause| {
-                problems.warn(
-                    code::LOST_MEANING,
-                    Place::Row(self.line()),
-                    format!("{}: {cause} The disk size is unknown.", self.location()),
-                    "Enter the disk size in the plan to check storage capacity.",
-                );
+                let finding = format!("{cause} The disk size is unknown.");
+                let action = "Enter the disk size in the plan to check storage capacity.";
+                problems.push_row(self.problem(code::LOST_MEANING, finding, action), None);
                 None
             });
         let bytes = space?.kib().saturating_mul(1024);
@@ -458,7 +493,7 @@ impl<'a> Entry<'a> {
     }
 
     /// A clock frequency or CPU amount.
-    pub(crate) fn megahertz(&self, column: Column) -> Result<Option<Megahertz>, Problem> {
+    pub(crate) fn megahertz(&self, column: Column) -> Result<Option<Megahertz>, RowProblem> {
         self.amount(column, read_megahertz)
     }
 
@@ -467,7 +502,7 @@ impl<'a> Entry<'a> {
         &self,
         column: Column,
         parse: fn(&str) -> Result<T, String>,
-    ) -> Result<Option<T>, Problem> {
+    ) -> Result<Option<T>, RowProblem> {
         let parsed = self.try_amount(column, parse);
         parsed.map_err(|cause| self.unreadable(&cause))
     }
@@ -482,7 +517,7 @@ impl<'a> Entry<'a> {
     }
 
     /// Parses an amount, using the column's `unit` if the cell has none.
-    fn parse_amount<T>(
+    pub(crate) fn parse_amount<T>(
         &self,
         cell: &str,
         unit: &str,
@@ -529,23 +564,14 @@ impl<'a> Entry<'a> {
     }
 
     /// The warning for a row that is skipped because of an invalid cell.
-    pub(crate) fn unreadable(&self, cause: &str) -> Problem {
-        Problem::warning(
-            code::UNREADABLE_CELL,
-            Place::Row(self.line()),
-            format!("{}: {cause} The row is left out.", self.location()),
-            "Fix the cell and import again.",
-        )
+    pub(crate) fn unreadable(&self, cause: &str) -> RowProblem {
+        self.problem(code::UNREADABLE_CELL, format!("{cause} The row is left out."), FIX_CELL)
     }
 
     /// The warning for a row that is skipped because a required cell is empty.
-    pub(crate) fn missing(&self, field: &str) -> Problem {
-        Problem::warning(
-            code::EMPTY_CELL,
-            Place::Row(self.line()),
-            format!("{}: the {field} is empty or 0, so the row is left out.", self.location()),
-            "Fill in the cell and import again.",
-        )
+    pub(crate) fn missing(&self, field: &str) -> RowProblem {
+        let finding = format!("the {field} is empty or 0, so the row is left out.");
+        self.problem(code::EMPTY_CELL, finding, FILL_CELL)
     }
 
     /// The non-empty cells with this meaning, as (text, default unit).

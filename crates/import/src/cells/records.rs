@@ -4,7 +4,6 @@
 //! functions merge a row of a supplementary table into it. Fields that depend on the whole table
 //! (`table_number`, `is_from_tool`) get placeholders here, which the `read` module updates.
 
-use crate::base::problem::Problem;
 use crate::cells::mapped_table::Entry;
 use crate::cells::vm_names::vm_id;
 use crate::cells::{host_notes, processors, state_codes, witness};
@@ -14,13 +13,13 @@ use crate::headers::column_header::{compact, folded};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{HostPlatform, HostTotals};
-use crate::inventory::{ClusterRecord, HostRecord, VmRecord, VmRole};
+use crate::inventory::{ClusterRecord, HostRecord, RestartSetting, VmRecord, VmRole};
 use crate::layout::not_with;
-use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
-use crate::problems::Problems;
+use crate::model::{HostGroup, HostState, Power, VmGroup, VmMemory};
+use crate::problems::{Problems, RowProblem};
 use crate::units::{self, Megahertz, Memory};
 use crate::values::amounts::{read_megahertz, read_memory};
-use crate::values::names::{is_agent_name, non_empty_name};
+use crate::values::names::is_agent_name;
 use crate::values::states::{self, SpecialState};
 use crate::values::{self, ha};
 
@@ -28,8 +27,8 @@ use crate::values::{self, ha};
 pub(crate) fn parse_host(
     entry: &Entry<'_>,
     problems: &mut Problems,
-) -> Result<HostRecord, Problem> {
-    let name = non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?;
+) -> Result<HostRecord, RowProblem> {
+    let name = entry.name()?;
     let state = host_state(entry, problems).unwrap_or_default();
     // A size may be missing if the host is offline and cannot be queried, or if the table has no
     // column for it.
@@ -165,7 +164,7 @@ pub(crate) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<H
 
 /// The number of cores. In order of precedence, it is the cores column, sockets × cores per socket,
 /// the CPUs column, or threads ÷ threads per core.
-fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Problem> {
+fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, RowProblem> {
     let read = |column| entry.read(column, values::parse_count_cell);
     if let Some(cores) = read(Column::Cores)? {
         return Ok(Some(cores));
@@ -184,7 +183,7 @@ fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Pr
     Ok(threads.zip(threads_per_core).map(|(threads, threads_per_core)| threads / threads_per_core))
 }
 
-fn threads_from_cores(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, Problem> {
+fn threads_from_cores(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, RowProblem> {
     let threads_per_core = entry.read(Column::ThreadsPerCore, values::parse_count_cell)?;
     Ok(threads_per_core.map(|threads_per_core| cores.saturating_mul(threads_per_core)))
 }
@@ -204,7 +203,7 @@ fn read_clock(entry: &Entry<'_>, cores: u32, problems: &mut Problems) -> Option<
 }
 
 /// The number of vCPUs, read directly or derived from the sockets, cores and threads.
-fn read_vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
+fn read_vcpus(entry: &Entry<'_>) -> Result<Option<u32>, RowProblem> {
     let read = |column| entry.read(column, values::parse_count_cell);
     if let Some(vcpus) = read(Column::Vcpus)? {
         // Nutanix calls a socket a vCPU.
@@ -222,11 +221,11 @@ fn read_vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
 }
 
 /// Parses a VM row. An error means that the row must be skipped.
-pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
+pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, RowProblem> {
     let name = if !entry.has_column(Column::Name) && entry.table().header.lists_unnamed_vms() {
         format!("VM in row {}", entry.line())
     } else {
-        non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?
+        entry.name()?
     };
     let vcpus = read_vcpus(entry)?;
     let mut vm = VmGroup::new(&name, Memory::ZERO, vcpus.unwrap_or(1));
@@ -254,8 +253,9 @@ pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmR
         Power::Running => entry.optional(Column::Protected, ha::parse_protected, problems),
         Power::Stopped => None,
     };
-    Ok(VmRecord {
+    let mut record = VmRecord {
         vm,
+        restart: RestartSetting::Unspecified,
         cluster: cluster_name(entry),
         id: vm_id(entry),
         line: entry.line(),
@@ -270,7 +270,13 @@ pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmR
         datastore: entry.text(Column::Path).and_then(values::datastore).unwrap_or_default(),
         rules: Vec::new(),
         findings: Vec::new(),
-    })
+    };
+    if !state_codes::has_powercli_priority_code(entry)
+        && let Some(setting) = entry.optional(Column::Priority, parse_restart, problems)
+    {
+        record.set_restart(setting);
+    }
+    Ok(record)
 }
 
 /// The VM of a row that has a name and vCPUs, in a table without memory.
@@ -285,7 +291,7 @@ pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
     })
 }
 
-/// Reads a VM's optional columns, such as its placement, rules, reservations, disks and priority.
+/// Reads a VM's optional columns, such as its placement, rules, reservations and disks.
 fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Problems) {
     let names = |column| entry.text(column).map(values::split_names).unwrap_or_default();
     vm.current_hosts = names(Column::CurrentHost);
@@ -308,10 +314,6 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
     vm.disk_used = disk(&[Column::DiskUsed]);
     let reserved = entry.optional_amount(Column::CpuReservation, read_megahertz, problems);
     vm.cpu_reservation = reserved.unwrap_or_default();
-    if !state_codes::has_powercli_priority_code(entry) {
-        let priority = entry.optional(Column::Priority, values::parse_priority, problems);
-        set_priority(vm, priority);
-    }
     if let Some(is_enabled) = entry.optional(Column::HighlyAvailable, ha::parse_protected, problems)
     {
         vm.highly_available = is_enabled;
@@ -325,7 +327,7 @@ fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Probl
 
 /// Reads static memory, or dynamic memory with its limits. A stopped VM has no assigned memory, so
 /// its startup memory applies.
-fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
+fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, RowProblem> {
     let startup = entry.nonzero_memory(Column::Startup)?;
     let assigned = entry.nonzero_memory(Column::Assigned)?;
     // Without a column for it, dynamic memory is inferred from the sizes. Only dynamic memory can
@@ -352,14 +354,11 @@ fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
     fixed.map(VmMemory::Static).ok_or_else(|| entry.missing("memory"))
 }
 
-/// Applies a parsed priority cell. `None` means that it is empty, and `Some(None)` that restarts
-/// are disabled.
-fn set_priority(vm: &mut VmGroup, setting: Option<Option<Priority>>) {
-    match setting {
-        Some(Some(priority)) => vm.priority = priority,
-        Some(None) => vm.highly_available = false,
-        None => {}
+fn parse_restart(cell: &str) -> Result<RestartSetting, String> {
+    if compact(cell) == "clusterrestartpriority" {
+        return Ok(RestartSetting::Inherited);
     }
+    Ok(values::parse_priority(cell)?.map_or(RestartSetting::Disabled, RestartSetting::Priority))
 }
 
 /// The VM's anti-affinity group. Ignores `System.…`, which PowerShell writes to CSV in place of the
@@ -397,7 +396,7 @@ pub(crate) fn add_to_vm(
     record: &mut VmRecord,
     entry: &Entry<'_>,
     has_power: bool,
-) -> Result<(), Problem> {
+) -> Result<(), RowProblem> {
     if let Some(vcpus) = read_vcpus(entry)? {
         (record.vm.vcpus, record.has_vcpus) = (vcpus, true);
     }
@@ -421,7 +420,6 @@ pub(crate) fn add_to_vm(
     if let Some(amount) = entry.megahertz(Column::CpuReservation)? {
         vm.cpu_reservation = amount;
     }
-    set_priority(vm, entry.read(Column::Priority, values::parse_priority)?);
     if let Some(name) = anti_affinity(entry) {
         vm.anti_affinity = Some(name);
     }
@@ -433,6 +431,9 @@ pub(crate) fn add_to_vm(
     }
     if let Some(owners) = entry.text(Column::PossibleOwners) {
         vm.possible_owners = values::split_names(owners);
+    }
+    if let Some(setting) = entry.read(Column::Priority, parse_restart)? {
+        record.set_restart(setting);
     }
     // Hyper-V's table of cluster groups maps its name column here, because each listed VM is clustered.
     if entry.text(Column::HaState).is_some() {
@@ -498,11 +499,14 @@ pub(crate) fn add_to_host(
 }
 
 /// Parses a cluster row, with its witness and the admission control values that vCenter reports.
-pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
+pub(crate) fn parse_cluster(
+    entry: &Entry<'_>,
+    problems: &mut Problems,
+) -> Result<ClusterRecord, RowProblem> {
     let witness = witness::read_witness(entry);
     // A row that describes a witness may omit the cluster name.
     let name = match witness {
-        None => non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?,
+        None => entry.name()?,
         Some(_) => entry.text_or_empty(Column::Name),
     };
     let mut details = Vec::new();
@@ -531,12 +535,23 @@ pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem>
         }
         details.push(slots);
     }
+    let memory = |key| entry.field(key).map(|cell| entry.parse_amount(cell, "mib", read_memory));
+    // PowerCLI's numeric codes are not ranks.
+    let priority = entry.text(Column::Priority).filter(|cell| !values::is_amount(cell));
+    let restart = entry.value_or_warn(priority.map(parse_restart).transpose(), problems);
     Ok(ClusterRecord {
         cluster: ClusterName { name, ..cluster_name(entry) },
         id: entry.text_or_empty(Column::Id),
         summary: details.join(", "),
         has_slots: total.is_some(),
         host_count: number(Column::HostCount).ok().flatten(),
+        effective_hosts: entry
+            .field("numeffectivehosts")
+            .and_then(|cell| entry.parse_integer(cell)),
+        effective_memory: entry.value_or_warn(memory("effectivememory").transpose(), problems),
+        total_memory: memory("totalmemory").and_then(Result::ok),
+        is_ha_enabled: flag(Column::HaEnabled),
+        restart: restart.unwrap_or(RestartSetting::Unspecified),
         witness,
     })
 }

@@ -1,13 +1,13 @@
 //! Decodes the states that tools export as numbers.
 
-use crate::base::problem::Problem;
 use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column;
 use crate::model::{HostState, Power};
+use crate::problems::RowProblem;
 use crate::values::states::{self, PowerStatus, SpecialState, host_state};
 
 /// Reads a VM's power state from whichever tool's column the row has. The default is running.
-pub(crate) fn read_power(entry: &Entry<'_>) -> Result<PowerStatus, Problem> {
+pub(crate) fn read_power(entry: &Entry<'_>) -> Result<PowerStatus, RowProblem> {
     type Parser = fn(&str) -> Result<PowerStatus, String>;
     const COLUMNS: [(Column, Parser); 4] = [
         (Column::PowerCli, powercli_vm_state),

@@ -69,21 +69,17 @@ pub(crate) fn report_special_states(vms: &[&VmRecord], problems: &mut Problems) 
     for (kind, singular, plural) in kinds {
         let matching = vms.iter().filter(|record| record.special_state == Some(kind));
         let names: Vec<&str> = matching.map(|record| record.vm.name.as_str()).collect();
-        if !names.is_empty() {
-            problems.warn_input(
-                code::LOST_MEANING,
-                format!(
-                    "{}: {}.",
-                    counted(names.len() as u64, singular, plural),
-                    list_names(&names)
-                ),
-                match kind {
-                    SpecialState::Agent => {
-                        "No action is needed, because the platform manages its agents."
-                    }
-                    _ => "Mark a VM as stopped if it does not need to restart.",
-                },
-            );
+        if names.is_empty() {
+            continue;
+        }
+        let cause =
+            format!("{}: {}.", counted(names.len() as u64, singular, plural), list_names(&names));
+        if kind == SpecialState::Agent {
+            let action = "No action is needed, because the platform manages its agents.";
+            problems.inform(code::LOST_MEANING, cause, action);
+        } else {
+            let action = "Mark a VM as stopped if it does not need to restart.";
+            problems.warn_input(code::LOST_MEANING, cause, action);
         }
     }
 }
@@ -99,12 +95,13 @@ pub(crate) fn report_vms_without_ha(names: &[&str], problems: &mut Problems) {
     );
 }
 
-/// Warns about VMs that vSphere HA does not protect. If it protects none, warns that HA is off.
+/// Warns about VMs that vSphere HA does not protect. If it protects none, the HA check fails.
 pub(crate) fn report_unprotected_vms(
     vms: &[&VmRecord],
-    any_protected: bool,
+    is_ha_enabled: bool,
     problems: &mut Problems,
 ) {
+    let any_protected = vms.iter().any(|record| record.is_protected == Some(true));
     let vms = vms.iter();
     let unprotected = vms.filter(|record| record.is_protected == Some(false));
     let names: Vec<&str> = unprotected.map(|record| record.vm.name.as_str()).collect();
@@ -120,6 +117,7 @@ pub(crate) fn report_unprotected_vms(
             ),
             "Mark a VM as highly available if it must restart.",
         ),
+        (_, false) if is_ha_enabled => return report_idle_ha(problems),
         (_, false) => (
             code::HA_IS_OFF,
             "HA currently protects no VM (DAS protection). Capacity is calculated as if it \
@@ -129,4 +127,15 @@ pub(crate) fn report_unprotected_vms(
         ),
     };
     problems.warn_input(code, cause, action);
+}
+
+/// Reports that HA is enabled but protects nothing, unless another warning has the cause.
+fn report_idle_ha(problems: &mut Problems) {
+    if !problems.has(code::RESTART_DISABLED) && !problems.has(code::HOST_MONITORING_OFF) {
+        problems.fail_ha(
+            code::HA_IS_OFF,
+            "HA is enabled, but currently protects no VM (DAS protection).",
+            "Check the HA state of the hosts in vCenter, and export again.",
+        );
+    }
 }

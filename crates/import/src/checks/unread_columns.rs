@@ -9,10 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::base::problem::{Place, Problem};
+use crate::base::problem::Problem;
 use crate::base::words::counted;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::facts::{Issue, Origin};
+use crate::facts::{IGNORED_LIMIT, Issue, Origin};
 use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
@@ -140,15 +140,7 @@ const WARNINGS: &[ColumnWarning] = &[
             is_number && cell.contains(|c| matches!(c, '1'..='9'))
         },
         shows_values: false,
-        issue: Issue {
-            code: code::LOST_MEANING,
-            note: None,
-            text: (
-                "VM has a CPU or memory limit, which is ignored",
-                "VMs have a CPU or memory limit, which is ignored",
-            ),
-            action: "To apply a memory limit, enter it as the VM's memory.",
-        },
+        issue: IGNORED_LIMIT,
     },
     ColumnWarning {
         keys: "inquarantinemode vhostinquarantinemode",
@@ -312,10 +304,10 @@ pub(crate) fn flag(
                 .text(Column::Power)
                 .is_some_and(|cell| is_keyword(cell, "poweredoff off stopped"));
             if !flag_row(inventory, &mut vm_index, &entry, &warning.issue, &values) && !is_off {
-                let cause = format!("{}: 1 {}.", entry.location(), warning.issue.text.0);
+                let Issue { code, note, text, action } = warning.issue;
                 let problems = &mut inventory.problems;
                 let mark = problems.mark();
-                warning.warn(Place::Row(entry.line()), cause, problems);
+                problems.push_row(entry.problem(code, format!("1 {}.", text.0), action), note);
                 problems
                     .attribute_to_row(mark, || (entry.text_or_empty(Column::Name), entry.origin()));
             }
@@ -325,7 +317,7 @@ pub(crate) fn flag(
             let (singular, plural) = warning.issue.text;
             let text = counted(values_by_line.len() as u64, singular, plural);
             let cause = format!("{}{text}, first in row {line}.", table.message_prefix());
-            warning.warn(Place::Text, cause, &mut inventory.problems);
+            warning.warn(cause, &mut inventory.problems);
         }
     }
 }
@@ -399,8 +391,9 @@ pub(crate) fn is_flagged_column(header: &ColumnHeader) -> bool {
 }
 
 impl ColumnWarning {
-    fn warn(&self, place: Place, cause: String, problems: &mut Problems) {
-        let problem = Problem::warning(self.issue.code, place, cause, self.issue.action);
+    fn warn(&self, cause: String, problems: &mut Problems) {
+        let problem =
+            Problem::warning(self.issue.code, self.issue.place(), cause, self.issue.action);
         problems.push_for(Origin::default(), problem, self.issue.note);
     }
 

@@ -1,6 +1,7 @@
 //! Reports the sheets and tables that were not imported, with the reason.
 
 use crate::base::problem::{Place, Problem, Severity};
+use crate::base::words::counted;
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::formats;
@@ -16,6 +17,7 @@ use crate::model::CheckKind;
 use crate::model::NoteResult;
 use crate::options::Options;
 use crate::problems::Problems;
+use crate::report::list_names;
 use headroom_document::code;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
@@ -92,13 +94,17 @@ impl Inventory {
                 }
             }
         }
-        self.problems.warn_names(
-            code::UNREAD_LIST,
-            &unrelated_sheets,
-            ("sheet is", "sheets are"),
-            "left out, because no hosts or VMs with memory were found there",
-            "No action is needed unless these sheets contain hosts or VMs.",
-        );
+        if !unrelated_sheets.is_empty() {
+            self.problems.inform(
+                code::UNREAD_LIST,
+                format!(
+                    "{} left out, because no hosts or VMs with memory were found there: {}.",
+                    counted(unrelated_sheets.len() as u64, "sheet is", "sheets are"),
+                    list_names(&unrelated_sheets)
+                ),
+                "No action is needed unless these sheets contain hosts or VMs.",
+            );
+        }
     }
 }
 

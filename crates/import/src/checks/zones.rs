@@ -57,8 +57,12 @@ fn zone_headers<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
     let (Some(name_column), Some(host_column)) = (name_column, host_column) else {
         return Vec::new();
     };
-    let may_be_zone =
-        |header: &ColumnHeader| header.unit.is_empty() && !is_one_of(&header.key, EXCLUDED);
+    let may_be_zone = |header: &ColumnHeader| {
+        header.unit.is_empty()
+            && !is_one_of(&header.key, EXCLUDED)
+            && !header.matches("count, memory, core, cpu, thread, socket")
+            && !vms.read_elsewhere.contains(&header.raw)
+    };
     let indexes = hosts.header.indexes_where(may_be_zone).into_iter();
     let shared_columns = indexes.filter_map(|index| {
         let header = hosts.header.columns().nth(index)?;

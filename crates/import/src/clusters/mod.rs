@@ -4,3 +4,4 @@ pub(crate) mod files;
 pub(crate) mod membership;
 pub(crate) mod origins;
 pub(crate) mod sections;
+mod settings;

@@ -10,6 +10,7 @@ use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
 
+pub(crate) const VM_TABLE: &str = "Prism's table of VMs";
 pub(crate) const CLUSTERS: &str = "clusters of Nutanix Prism";
 /// The redundancy factor in the APIs v4, v3 and v2.
 pub(crate) const FACTOR: &str = "configredundancyfactor, statusresourcesconfigredundancyfactor, \
@@ -107,7 +108,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..AHV
     },
     Format {
-        name: "Prism's table of VMs",
+        name: VM_TABLE,
         rows: RowKind::Vms,
         required: "vmname; cores; memorycapacity; controllerreadiops, flashmode, backupandrecovery",
         reads: &[
@@ -116,6 +117,7 @@ pub(crate) const FORMATS: &[Format] = &[
             (Vcpus, "cores"),
             (Disk, "storage"),
             (DiskUsed, "storage"),
+            (Detail, "memoryusage"),
             (CurrentHost, "host"),
             (Cluster, "cluster, clustername"),
         ],

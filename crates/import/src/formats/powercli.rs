@@ -21,6 +21,7 @@ pub(crate) const FORMATS: &[Format] = &[
         reads: &[
             (Name, "name"),
             (HaEnabled, "haenabled"),
+            (Priority, "harestartpriority"),
             (Detail, "drsenabled"),
             (Detail, "drsautomationlevel"),
             (AdmissionControl, "haadmissioncontrolenabled"),

@@ -30,6 +30,8 @@ pub(crate) enum Column {
     SeenProcessor,
     Clock,
     Reserve,
+    /// Whether a host's memory includes a tier that is slower than DRAM.
+    MemoryTiering,
     FaultDomain,
     HostState,
     /// Whether a host is in maintenance mode.
@@ -106,6 +108,8 @@ pub(crate) enum Column {
     Unit,
     /// The id by which other tables refer to the VM or host.
     Id,
+    /// A VM's ID on its platform, in a generic table. No other table refers to it.
+    VmId,
     /// Clock of all cores together.
     TotalClock,
     ThreadsPerCore,
@@ -255,7 +259,7 @@ pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
     (
         Memory,
         "host memory per, memory, host memory, configured memory, maximum memory, current \
-             memory, old memory",
+             memory, old memory, memory used per maximum, memory used per",
     ),
     (Cores, "core host per, core, cpu core, core host, core per thread"),
     (Cpus, "cpu, cpu host, cpu model, cpu type"),
@@ -284,7 +288,8 @@ pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     (
         Memory,
         "memory per vm, memory, vm memory, configured memory, maximum memory, current memory, \
-             new memory, planned memory",
+             new memory, planned memory, memory used per maximum, memory used per, \
+             memory used per configured, memory used per assigned",
     ),
     (Assigned, "assigned memory"),
     (Startup, "startup memory"),
@@ -376,6 +381,7 @@ pub(crate) const CHOICES: &[(Column, &str, &str)] = &[
     (Maintenance, "maintenance", "In maintenance mode"),
     (Assigned, "assigned-memory", "Assigned memory"),
     (Startup, "startup-memory", "Startup memory"),
+    (VmId, "vm-id", "VM ID"),
 ];
 
 /// The columns that contain the power state of a VM.

@@ -321,7 +321,9 @@ impl HeaderRow {
         };
         if let Some((kind, word)) = kind_from_count {
             let is_name = |header: &ColumnHeader| {
-                header.unit.is_empty() && !header.matches("host count, vm count")
+                header.unit.is_empty()
+                    && !header
+                        .matches("host count, vm count, memory, core, cpu, vcpu, thread, socket")
             };
             let mut row = self.clone();
             row.set_meaning(self.headers.iter().position(is_name)?, word);

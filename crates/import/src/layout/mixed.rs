@@ -34,12 +34,13 @@ pub(crate) fn classify_tables<'a>(
     mut tables: Vec<Table<'a>>,
     problems: &mut Problems,
 ) -> Vec<Table<'a>> {
+    let host_names: BTreeSet<String> = tables.iter().flat_map(Table::own_host_names).collect();
     for table in &mut tables {
-        if let Some(index) = table.product_column() {
+        if let Some(index) = table.product_column(&host_names) {
             table.header = table.header.ignoring_column(index);
         }
-        if let Some(index) = table.spanish_name_column() {
-            table.header.set_meaning(index, "vm");
+        if let Some((index, meaning)) = table.count_column_with_names() {
+            table.header.set_meaning(index, meaning);
         }
         if let Some(index) = table.not_with_column() {
             table.header.set_meaning(index, "notwith");
@@ -130,18 +131,24 @@ impl Table<'_> {
         )
     }
 
-    /// Finds a “Nombre de VM” column that contains names. The header means “VM count” in French but
-    /// “VM name” in Spanish.
-    fn spanish_name_column(&self) -> Option<usize> {
+    /// Finds a column of names under a header for a count, and returns its meaning. Examples are “Hosts”
+    /// and “Nombre de VM”, which means “VM count” in French but “VM name” in Spanish.
+    fn count_column_with_names(&self) -> Option<(usize, &'static str)> {
+        let lacks_names = self.header.recognize() == Recognized::No && self.header.has_memory();
         let is_name_or_count = |header: &ColumnHeader| {
-            header.key.starts_with("nombrede") && header.matches("vm count")
+            (lacks_names || header.key.starts_with("nombrede")) && header.matches("vm count")
         };
         let contains_names = |index: &usize| {
             let cells = self.rows.iter().map(|row| row.cell(*index).trim());
             let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
             cells.peek().is_some() && !cells.any(is_amount)
         };
-        self.header.indexes_where(is_name_or_count).into_iter().find(contains_names)
+        let vms = self.header.indexes_where(is_name_or_count).into_iter().find(contains_names);
+        let hosts = self
+            .header
+            .find_phrase("host count")
+            .filter(|index| lacks_names && contains_names(index));
+        [vms.zip(Some("vm")), hosts.zip(Some("host"))].into_iter().flatten().min()
     }
 
     /// Whether a table with vCPUs and no VM names lists a host more than once.
@@ -238,9 +245,23 @@ impl Table<'_> {
 }
 
 impl Table<'_> {
+    /// The lowercase names in a host table that has no other column for them.
+    fn own_host_names(&self) -> BTreeSet<String> {
+        let (Some(index), Some(first)) = (self.header.find_phrase("host"), self.rows.first())
+        else {
+            return BTreeSet::new();
+        };
+        let is_only_name = self.header.recognize() == Recognized::As(RowKind::Hosts)
+            && first.cells().take(index).all(|cell| cell.trim().is_empty() || is_amount(cell))
+            && self.header.ignoring_column(index).recognize() == Recognized::No;
+        let rows = self.rows.iter().filter(|_| is_only_name);
+        let names = BTreeSet::from_iter(rows.map(|row| row.cell(index).trim().to_lowercase()));
+        if names.len() == self.rows.len() { names } else { BTreeSet::new() }
+    }
+
     /// Finds a host column that contains product names (“VMware ESXi 8.0.2”) or yes/no values
-    /// instead of host names.
-    fn product_column(&self) -> Option<usize> {
+    /// instead of host names. One of `host_names`, such as “pve”, is not a product.
+    fn product_column(&self, host_names: &BTreeSet<String>) -> Option<usize> {
         let cells = |index: usize| self.rows.iter().map(move |row| row.cell(index).trim());
         let contains_products = |index: &usize| {
             let mut cells = cells(*index).filter(|cell| !cell.is_empty()).peekable();
@@ -263,7 +284,10 @@ impl Table<'_> {
                 && cells(*index).all(|cell| cell == first)
         };
         let indices = self.header.indexes_where(|header| header.matches("host, host type"));
-        let mut indices = indices.into_iter();
+        let names_hosts = |index: usize| {
+            cells(index).any(|cell| !cell.is_empty() && host_names.contains(&cell.to_lowercase()))
+        };
+        let mut indices = indices.into_iter().filter(|index| !names_hosts(*index));
         indices.find(|index| contains_products(index) || repeats_one_product(index))
     }
 }

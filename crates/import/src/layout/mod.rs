@@ -14,6 +14,7 @@ pub(crate) mod platform;
 pub(crate) mod row_kinds;
 pub(crate) mod samples;
 pub(crate) mod side_by_side;
+pub(crate) mod size_tables;
 pub(crate) mod skipped_ha_state;
 pub(crate) mod source;
 pub(crate) mod split;

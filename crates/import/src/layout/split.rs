@@ -22,7 +22,7 @@ use crate::headers::columns::split_commas;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
 use crate::layout::source::{Layout, Source};
-use crate::layout::{captions, side_by_side};
+use crate::layout::{captions, side_by_side, size_tables};
 use crate::problems::Problems;
 use crate::units::excerpt;
 use crate::values::{DecimalSeparator, has_no_amount};
@@ -212,7 +212,9 @@ impl RowRole {
 /// could be a VM's name.
 fn is_certain_header(header: &HeaderRow) -> bool {
     let is_generic_table = matches!(header.recognize(), Recognized::As(_)) && header.has_memory();
-    is_generic_table || !formats::matching_formats(header).is_empty()
+    is_generic_table
+        || size_tables::is_header(header)
+        || !formats::matching_formats(header).is_empty()
 }
 
 impl<'a> Table<'a> {

@@ -27,7 +27,7 @@ use crate::options::TableMapping;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::excerpt;
-use crate::values::{self, ha, states};
+use crate::values::{self, ha, states, vm_ids};
 use headroom_document::code;
 
 /// Maps additional state, cluster, note and reserve columns of a host table, and updates the
@@ -389,6 +389,7 @@ pub(crate) fn map_columns<'t>(
     remap_pinned_hosts(table, &mut mapping);
     if kind == Some(RowKind::Vms) {
         prefer_unique_names(table, &mut mapping);
+        mapping.extend(find_id_column(table).map(|index| (Column::VmId, index)));
     }
     // A “Template” column without yes/no values names the template that a VM was cloned from.
     let has_boolean = |index: usize| {
@@ -501,4 +502,25 @@ fn prefer_unique_names(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
     {
         mapping.retain(|(_, index)| *index != guest);
     }
+}
+
+/// Finds the column with the platform's VM IDs. Under a plain “ID”, a bare number may come from any
+/// database, so it needs a prefix such as `qemu/`.
+fn find_id_column(table: &Table<'_>) -> Option<usize> {
+    const KEYS: &str = "vmid ctid vmid/ctid vm/ctid ct/vmid guestid proxmoxid pveid idvm";
+    for (index, header) in table.header.columns().enumerate() {
+        let is_explicit = header.is_one_of(KEYS);
+        if !is_explicit && !header.is_one_of("id sid") {
+            continue;
+        }
+        let is_id = |cell: &str| {
+            (is_explicit || cell.contains([':', '/'])) && vm_ids::parse(cell, false).is_some()
+        };
+        let cells = table.rows.iter().map(|row| row.cell(index).trim());
+        let mut cells = cells.filter(|cell| cell.contains(|c: char| c.is_ascii_digit())).peekable();
+        if cells.peek().is_some() && cells.all(is_id) {
+            return Some(index);
+        }
+    }
+    None
 }

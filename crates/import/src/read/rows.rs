@@ -6,19 +6,19 @@ use crate::base::problem::Problem;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::totals::TotalColumns;
 use crate::cells::{cpu_load, host_notes, records, state_codes, total_rows};
-use crate::facts::after_failure_by_drs;
+use crate::facts::{HOST_MONITORING_OFF, after_failure_by_drs};
 use crate::formats::Format;
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::layout::platform;
-use crate::model::{CheckKind, Power};
-use crate::problems::{PlanPart, Problems};
+use crate::model::Power;
+use crate::problems::{PlanPart, Problems, RowProblem};
 use crate::progress::RowProgress;
 use crate::report::{into_warning, refusal};
 use crate::transforms::{named_hosts, rules};
-use crate::values::states;
+use crate::values::{states, vm_ids};
 use crate::vendors::{self, Vendor};
 use headroom_document::code;
 
@@ -48,7 +48,7 @@ impl<'a> RowParser<'a> {
         entry: &Entry<'a>,
         default_cluster: &str,
         problems: &mut Problems,
-    ) -> Result<HostRecord, Problem> {
+    ) -> Result<HostRecord, RowProblem> {
         let mut record = records::parse_host(entry, problems)?;
         let table = entry.table();
         let columns = self.host_columns.get_or_init(|| HostColumns {
@@ -75,11 +75,16 @@ impl<'a> RowParser<'a> {
         Ok(record)
     }
 
-    fn vm(&self, entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
+    fn vm(&self, entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, RowProblem> {
         let mut record = records::parse_vm(entry, problems)?;
         record.table_number = entry.table().number;
         if self.format.is_some() {
             record.vm.ids = platform_id(&record);
+        } else if record.vm.count == 1 {
+            let id = entry
+                .text(Column::VmId)
+                .and_then(|cell| vm_ids::parse(cell, record.vm.restarts_to_move));
+            record.vm.ids.extend(id);
         }
         if let Some(vendor) = self.vendor {
             (vendor.on_vm)(entry, &mut record);
@@ -129,13 +134,14 @@ impl Inventory {
                 RowKind::Vms => parser.vm(&entry, &mut self.problems).map(|vm| self.vms.push(vm)),
                 RowKind::Clusters => {
                     self.read_ha(&entry);
-                    records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
+                    records::parse_cluster(&entry, &mut self.problems)
+                        .map(|record| self.cluster_records.push(record))
                 }
                 _ => break,
             };
             steps.advance();
             if let Err(problem) = result {
-                first_error.get_or_insert_with(|| problem.clone());
+                first_error.get_or_insert_with(|| problem.clone().into());
                 self.skip_row(&entry, &cluster, problem);
             }
             self.problems.attribute_to_row(mark, || {
@@ -167,16 +173,16 @@ impl Inventory {
     }
 
     /// Reports an unreadable row. `cluster` is from the caption above it.
-    fn skip_row(&mut self, entry: &Entry<'_>, cluster: &str, problem: Problem) {
+    fn skip_row(&mut self, entry: &Entry<'_>, cluster: &str, problem: RowProblem) {
         let kind = entry.table().kind;
         if kind == RowKind::Hosts {
             self.unread_hosts.extend(named_hosts::skipped_host_placeholder(entry, cluster));
         }
         if kind == RowKind::Vms && matches!(state_codes::read_power(entry), Ok((Power::Stopped, _)))
         {
-            self.problems.push_about_stopped(into_warning(problem), CheckKind::Inventory);
+            self.problems.push_stopped_row(problem);
         } else {
-            self.problems.push(into_warning(problem));
+            self.problems.push_row(problem, None);
         }
     }
 
@@ -186,19 +192,14 @@ impl Inventory {
         if let Some(is_enabled) =
             entry.optional(Column::HaEnabled, states::parse_bool, &mut self.problems)
         {
-            // Without host monitoring, vSphere HA does not react to a host failure.
-            let is_unmonitored = entry
-                .field("hostmonitoring")
-                .is_some_and(|cell| cell.eq_ignore_ascii_case("disabled"));
-            self.set_ha(entry.origin(), is_enabled && !is_unmonitored);
-            if is_enabled && is_unmonitored {
-                self.problems.warn_input(
-                    code::HA_IS_OFF,
-                    "Host monitoring is disabled, so no VM restarts after a host failure."
-                        .to_owned(),
-                    "Enable host monitoring. Capacity is calculated as if it were on.",
-                );
-            }
+            self.set_ha(entry.origin(), is_enabled);
+        }
+        if entry.field("hostmonitoring").is_some_and(|cell| cell.eq_ignore_ascii_case("disabled")) {
+            self.problems.fail_ha(
+                code::HOST_MONITORING_OFF,
+                HOST_MONITORING_OFF,
+                "Enable host monitoring. Capacity is calculated as if it were on.",
+            );
         }
     }
 

@@ -272,7 +272,7 @@ impl Inventory {
         self.read_rows(&mapped, None, steps);
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
-        // With a Count column, names are taken literally, as in a tool's export.
+        // With a Count column, a repeated row is a duplicate, as in a tool's export.
         vms.for_each(|vm| vm.is_from_tool = has_count);
         self.fill_clusters_down(first_host, first_vm);
         self.fill_hosts_down(first_vm);

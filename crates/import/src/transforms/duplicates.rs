@@ -213,6 +213,9 @@ impl Inventory {
                     existing.totals.merge(host.totals);
                     existing.cpu_load = existing.cpu_load.max(host.cpu_load);
                     existing.platform.merge(host.platform);
+                    for finding in &host.findings {
+                        existing.flag(finding.issue, &finding.value);
+                    }
                     if merge_host(&mut existing.host, &host.host) {
                         conflicts.push(self.describe_conflict(
                             &existing.host.name,

@@ -18,7 +18,7 @@ use crate::inventory::{HostRecord, Inventory, VmLookup, VmRecord, short_name};
 use crate::model::PlatformId;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
-use crate::report::{into_warning, list_names};
+use crate::report::list_names;
 use headroom_document::code;
 
 const NONMEMBER: Issue = Issue {
@@ -134,13 +134,12 @@ impl Inventory {
                 && let Err(problem) = records::add_to_vm(record, &entry, has_power)
             {
                 let mark = self.problems.mark();
-                self.problems.push(into_warning(problem));
+                self.problems.push_row(problem, None);
                 self.problems.attribute_to_row(mark, || (record.vm.name.clone(), record.origin()));
                 self.problems.attribute_to_part(mark, PlanPart::Vms);
             }
         }
-        let location = table.message_prefix();
-        self.record_ignored_rows(location.trim_end_matches(": ").to_owned(), non_vm_rows);
+        self.record_ignored_rows(table.location(), non_vm_rows);
         self.warn_about_vm_join(table, unlisted, type_name_cells);
     }
 

@@ -4,11 +4,13 @@
 //! inventory is unconfirmed.
 //!
 //! The first pattern that matches wins. Hosts and VMs share bracket ranges, full ranges and
-//! multipliers. VMs then also try name lists, dotted ranges, short ranges and count suffixes.
+//! counts. VMs then also try name lists, dotted ranges, short ranges and bare numbers.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::Interner;
+use crate::base::form_text::MemoryOwner;
+use crate::base::name_count::count_in_name;
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
@@ -40,13 +42,19 @@ const POSSIBLE_RANGE: Issue = Issue {
 };
 
 impl Inventory {
-    /// Expands or flags name patterns in generic (non-vendor) tables, except in tables with a
-    /// Count column. A host that VMs reference by its exact name is a single host, regardless of
+    /// Expands or flags name patterns in generic (non-vendor) tables, except in rows with a
+    /// count. A host that VMs reference by its exact name is a single host, regardless of
     /// its name pattern or count.
     pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], expand: bool) {
-        let tables_with_counts = tables.iter().filter(|table| table.has(Column::Count));
-        let tables_with_counts: BTreeSet<usize> =
-            tables_with_counts.map(|table| table.number).collect();
+        // The (table number, line) of each generic row without a count, and of those with a power state.
+        let (mut rows_without_count, mut rows_with_power) = (BTreeSet::new(), BTreeSet::new());
+        for table in tables.iter().filter(|table| table.format.is_empty()) {
+            for row in table.entries().filter(|row| row.text(Column::Count).is_none()) {
+                let key = (table.number, row.line());
+                rows_without_count.insert(key);
+                rows_with_power.extend(row.text(Column::Power).map(|_| key));
+            }
+        }
         let referenced_hosts = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
         let referenced_hosts = referenced_hosts.collect::<Interner<_>>().into_iter();
         let referenced_hosts: BTreeSet<String> =
@@ -72,28 +80,28 @@ impl Inventory {
         hosts.for_each(|record| record.host.count = 1);
         let host_pattern = |record: &HostRecord| {
             let is_exact = single_host_tables.contains(&record.table_number)
-                || tables_with_counts.contains(&record.table_number);
+                || !rows_without_count.contains(&(record.table_number, record.line));
             (!record.is_from_tool && !is_exact).then(|| parse_pattern(&record.host.name))?
         };
-        // `is_from_tool` is also set for VMs in a table with a Count column.
-        let generic_vms = self.vms.iter().filter(|record| !record.is_from_tool);
-        let generic_vm_tables: BTreeSet<usize> =
-            generic_vms.map(|record| record.table_number).collect();
-        // The (table number, line) of each row that specifies a power state.
-        let mut rows_with_power = BTreeSet::new();
-        for table in tables.iter().filter(|table| generic_vm_tables.contains(&table.number)) {
-            let rows = table.entries().filter(|row| row.text(Column::Power).is_some());
-            rows_with_power.extend(rows.map(|row| (table.number, row.line())));
+        let mut stems: BTreeMap<String, usize> = BTreeMap::new();
+        for record in self.vms.iter().filter(|_| !rows_without_count.is_empty()) {
+            *stems.entry(without_number(&record.vm.name).to_owned()).or_default() += 1;
         }
         let vm_pattern = |record: &VmRecord| {
-            let name = record.vm.name.trim();
+            let (name, key) = (record.vm.name.trim(), (record.table_number, record.line));
             // A row with its own host and power state is one machine, unless its name is an explicit count.
-            let is_single_vm = record.is_from_tool
+            let is_single_vm = !rows_without_count.contains(&key)
                 || record.vm.current_hosts.len() == 1
-                    && rows_with_power.contains(&(record.table_number, record.line))
+                    && rows_with_power.contains(&key)
                     && parse_bracket_range(name).is_none()
-                    && parse_multiplier(name).is_none();
-            (!is_single_vm).then(|| parse_vm_pattern(&record.vm.name))?
+                    && count_in_name(name, MemoryOwner::Vm).is_none();
+            if is_single_vm {
+                return None;
+            }
+            // Next to “web”, “web (2)” is the second VM of that name.
+            let is_unique = stems.get(without_number(name)) == Some(&1);
+            parse_vm_pattern(name)
+                .or_else(|| parse_bare_count(name).filter(|_| is_unique).map(NamePattern::Count))
         };
         let (host_matches, vm_matches) = (
             expand_or_flag(
@@ -152,7 +160,7 @@ fn expand_or_flag<T: Clone>(
 pub(crate) fn parse_pattern(name: &str) -> Option<NamePattern> {
     let name = name.trim();
     let names = parse_bracket_range(name).or_else(|| parse_full_range(name));
-    let count = || parse_multiplier(name).map(NamePattern::Count);
+    let count = || count_in_name(name, MemoryOwner::Host).map(NamePattern::Count);
     names.map(NamePattern::Names).or_else(count)
 }
 
@@ -163,7 +171,7 @@ fn parse_vm_pattern(name: &str) -> Option<NamePattern> {
         .or_else(|| {
             parse_dotted_range(name).or_else(|| parse_short_range(name)).map(NamePattern::Names)
         })
-        .or_else(|| parse_count_suffix(name).map(NamePattern::Count))
+        .or_else(|| count_in_name(name, MemoryOwner::Vm).map(NamePattern::Count))
 }
 
 /// Parses names with a common stem: `web1, web2, web3`, `web1 + web2` or `web1/2/3`.
@@ -208,23 +216,20 @@ fn parse_dotted_range(name: &str) -> Option<Vec<String>> {
     expand_range(first, last, |number| format!("{stem}{number}"))
 }
 
-/// Parses `web x5` and `web (5 pcs)`.
-fn parse_count_suffix(name: &str) -> Option<u32> {
-    const COUNT_UNITS: [&str; 5] = ["stuck", "stk", "pcs", "pieces", "x"];
-    /// `x32`, `x64` and `x86` are CPU architectures, not counts.
-    const ARCHITECTURES: [u32; 3] = [32, 64, 86];
-    let after_x = name.rsplit_once(' ').and_then(|(_, last)| last.strip_prefix(['x', '×']));
-    let in_parentheses = || {
-        let (_, inner) = name.strip_suffix(')')?.rsplit_once('(')?;
-        let inner = crate::headers::column_header::folded(inner);
-        let unit = inner.trim_start_matches(|c: char| c.is_ascii_digit());
-        let number = &inner[..inner.len() - unit.len()];
-        let is_unit = COUNT_UNITS.contains(&unit.trim().trim_end_matches('.'));
-        is_unit.then(|| number.parse().ok())?
+/// A name without a leading number or a suffix in parentheses.
+fn without_number(name: &str) -> &str {
+    let stem = name.split('(').next().unwrap_or(name);
+    stem.trim_start_matches(|c: char| c.is_ascii_digit()).trim()
+}
+
+/// Parses `RDS (8)` and `8 terminal servers`. A number from 100 in parentheses may be the VM's ID.
+fn parse_bare_count(name: &str) -> Option<u32> {
+    let (number, max) = match name.strip_suffix(')') {
+        Some(rest) => (rest.rsplit_once('(')?.1.trim_end_matches(" VM"), 99),
+        None if name.ends_with(['s', 'S']) => (name.split_once(' ')?.0, MAX_EXPANSION),
+        None => return None,
     };
-    let number: Option<u32> =
-        after_x.and_then(|number| number.parse().ok()).or_else(in_parentheses);
-    number.filter(|number| (2..=MAX_EXPANSION).contains(number) && !ARCHITECTURES.contains(number))
+    number.parse().ok().filter(|count| (2..=max).contains(count) && !number.starts_with('0'))
 }
 
 /// Parses `db[1-4]`.
@@ -268,18 +273,6 @@ fn expand_range(
         let numbers = first..=last;
         numbers.map(|number| make_name(format!("{number:0width$}"))).collect()
     })
-}
-
-/// Parses `10x Terminal server` and `Web server (12x)`, but not the architecture in “(x64)”.
-fn parse_multiplier(name: &str) -> Option<u32> {
-    let first_word = name.split(' ').next()?;
-    let inner = name.strip_suffix(')').and_then(|name| name.rsplit_once('('));
-    let inner = inner.map(|(_, inner)| inner.trim());
-    let count_before_x = |text: &str| text.strip_suffix(['x', '×'])?.trim().parse().ok();
-    let has_more_words = first_word.len() < name.len();
-    let number: Option<u32> =
-        count_before_x(first_word).filter(|_| has_more_words).or_else(|| count_before_x(inner?));
-    number.filter(|number| (2..=MAX_EXPANSION).contains(number))
 }
 
 #[cfg(test)]

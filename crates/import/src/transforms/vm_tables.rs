@@ -240,6 +240,9 @@ fn merge_details(existing: &mut VmRecord, row: VmRecord, is_ha_disputed: bool) {
     existing.ha_state = existing.ha_state.max(row.ha_state);
     existing.is_protected = existing.is_protected.max(row.is_protected);
     fill(&mut existing.vm.contact, &row.vm.contact);
+    if existing.id.is_empty() {
+        fill(&mut existing.vm.ids, &row.vm.ids);
+    }
     fill(&mut existing.datastore, &row.datastore);
     if !is_part_of(&row.cluster, &existing.cluster) {
         existing.cluster = row.cluster;

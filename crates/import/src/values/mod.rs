@@ -10,6 +10,7 @@ pub(crate) mod names;
 pub(crate) mod platforms;
 pub(crate) mod state_words;
 pub(crate) mod states;
+pub(crate) mod vm_ids;
 
 use std::borrow::Cow;
 
@@ -43,6 +44,17 @@ impl DecimalSeparator {
                 DecimalSeparator::Comma
             }
             _ => DecimalSeparator::Point,
+        }
+    }
+
+    /// The decimal separator of a workbook's text cells. Its numeric cells always have a point, but
+    /// never three decimals, so they are read correctly with either.
+    pub(crate) fn detect_in_workbook(sheet: &Sheet) -> DecimalSeparator {
+        let mut cells = sheet.rows().flat_map(|row| row.cells());
+        if cells.any(|cell| is_amount(cell) && has_decimal_comma(cell)) {
+            DecimalSeparator::Comma
+        } else {
+            DecimalSeparator::Point
         }
     }
 }
@@ -315,7 +327,10 @@ pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
     }
     let cell = strip_annotations(cell);
     let parse_integer = |text: &str| text.trim().parse::<u64>().ok();
-    if let Some(total) = sum_or_total(cell) {
+    if let Some(total) = total_of_pair(cell) {
+        return Cow::Borrowed(total);
+    }
+    if let Some(total) = sum(cell) {
         return Cow::Owned(total);
     }
     // Split `16 x 32 GB DDR4` into modules (16), number (32), unit (GB) and suffix (DDR4).
@@ -343,9 +358,28 @@ pub(crate) fn normalize_amount(cell: &str) -> Cow<'_, str> {
     }
 }
 
-/// Evaluates a sum (“32 GB + 32 GB”), or takes the total from a used/total pair (“2 GB / 24 GB”).
-/// All parts must have the same unit.
-fn sum_or_total(cell: &str) -> Option<String> {
+/// The total in a pair of used and total memory, such as “512 MB / 4 GB” or “90 / 128 GB”.
+fn total_of_pair(cell: &str) -> Option<&str> {
+    let (used, total) = cell.split_once('/')?;
+    let (used, total) = (used.trim(), total.trim());
+    // Without a unit or spaces, it may be a date.
+    if !has_unit(total) && !cell.contains(" / ") {
+        return None;
+    }
+    // Any unit serves to compare two bare numbers.
+    let unit = if has_unit(total) {
+        total.trim_start_matches(|c: char| !c.is_alphabetic())
+    } else {
+        "mib"
+    };
+    let size = |text: &str| {
+        amounts::read_memory(&[text, if has_unit(text) { "" } else { unit }].concat()).ok()
+    };
+    (size(used)? <= size(total)?).then_some(total)
+}
+
+/// Evaluates a sum such as “32 GB + 32 GB”. All parts must have the same unit.
+fn sum(cell: &str) -> Option<String> {
     let split = |text: &str| -> Option<(u64, String)> {
         let text = text.trim();
         let unit = text.trim_start_matches(|c: char| c.is_ascii_digit());
@@ -354,35 +388,22 @@ fn sum_or_total(cell: &str) -> Option<String> {
         let is_unit = !unit.is_empty() && unit.chars().all(char::is_alphabetic);
         is_unit.then(|| (number, unit.to_owned()))
     };
-    let is_sum = cell.contains('+');
-    let parts = cell.split(if is_sum { '+' } else { '/' });
-    let parts: Vec<(u64, String)> = parts.map(split).collect::<Option<_>>()?;
+    let parts: Vec<(u64, String)> = cell.split('+').map(split).collect::<Option<_>>()?;
     let (_, unit) = parts.first()?;
-    if parts.iter().any(|(_, other_unit)| other_unit != unit) {
+    if parts.len() < 2 || parts.iter().any(|(_, other_unit)| other_unit != unit) {
         return None;
     }
-    let total = match parts[..] {
-        [_, _, ..] if is_sum => {
-            parts.iter().map(|&(number, _)| number).fold(0, u64::saturating_add)
-        }
-        [(used, _), (total, _)] if used <= total => total,
-        _ => return None,
-    };
+    let total = parts.iter().map(|&(number, _)| number).fold(0, u64::saturating_add);
     Some(format!("{total}{unit}"))
 }
 
-/// Removes a leading “about”, a footnote mark and a note in parentheses from an amount. For “90 /
-/// 128 GB”, returns the total.
+/// Removes a leading “about”, a footnote mark and a note in parentheses from an amount.
 fn strip_annotations(cell: &str) -> &str {
     const APPROXIMATELY: [&str; 8] =
         ["~", "≈", "ca.", "ca ", "circa ", "approx.", "about ", "env."];
     let cell = cell.trim_end_matches(['*', '†', '¹', '²', '³']).trim();
     let qualifier = APPROXIMATELY.iter().find_map(|qualifier| cell.strip_prefix(qualifier));
     let cell = qualifier.unwrap_or(cell).trim();
-    let is_number = |text: &str| text.trim().parse::<f64>().is_ok();
-    if let Some((_, total)) = cell.split_once(" / ").filter(|(used, _)| is_number(used)) {
-        return total;
-    }
     match cell.split_once(" (") {
         // “128 GB (64 GB defect)” is not 128 GB.
         Some((_, suffix)) if reduces_size(suffix) => cell,
@@ -405,10 +426,7 @@ pub(crate) fn parse_priority(cell: &str) -> Result<Option<Priority>, String> {
     // 3000, 2000, 1000 and 0 are the priorities of Windows failover clusters. 1 to 3 are ranks.
     const WORDS: [(Priority, &str); 4] = [
         (Priority::High, "high highest 3000 1 hoch haute alta hoog wysoki"),
-        (
-            Priority::Medium,
-            "medium normal default 2000 2 clusterrestartpriority mittel moyenne media normaal",
-        ),
+        (Priority::Medium, "medium normal default 2000 2 mittel moyenne media normaal"),
         (Priority::Low, "low lowest 1000 3 niedrig basse baja bassa baixa laag niski"),
         (Priority::NoAutoStart, "noautostart 0"),
     ];
@@ -494,11 +512,13 @@ mod tests {
             ("24 x 32 GB DDR4", "768GB"),
             ("256GB DDR4 3200MHz", "256GB"),
             ("1,5 TB (installed)", "1,5 TB"),
-            ("8 GB / 16 GB", "16GB"),
+            ("8 GB / 16 GB", "16 GB"),
             ("16 GB / 8 GB", "16 GB / 8 GB"),
             ("32 GB + 32 GB", "64GB"),
             ("16GB+16GB+8GB", "40GB"),
             ("90 / 128 GB", "128 GB"),
+            ("128 / 90 GB", "128 / 90 GB"),
+            ("512 MB / 1.5 GB", "1.5 GB"),
             ("256 GB (8 x 32 GB)", "256 GB"),
             ("ca. 256 GB", "256 GB"),
             ("~16 GB", "16 GB"),

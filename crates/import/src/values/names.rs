@@ -75,14 +75,6 @@ fn truncate(name: String, row: usize, problems: &mut Problems) -> String {
     name.chars().take(limits::NAME_CHARACTERS).collect()
 }
 
-/// Returns the trimmed name, or an error if it is empty.
-pub(crate) fn non_empty_name(name: &str, row: usize) -> Result<String, Problem> {
-    match name.trim() {
-        "" => checked_name(name, row),
-        name => Ok(name.to_owned()),
-    }
-}
-
 /// Returns the trimmed name, or an error if it is empty or too long for a plan.
 pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
     let name = name.trim();

@@ -116,7 +116,7 @@ pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTabl
                 record.vm.ids = vec![record.id.clone()];
                 inventory.vms.push(record);
             }
-            Err(problem) => inventory.problems.push(crate::report::into_warning(problem)),
+            Err(problem) => inventory.problems.push_row(problem, None),
         }
         inventory.problems.attribute_to_row(mark, || (entry.text_or_empty(Name), entry.origin()));
         inventory.problems.attribute_to_part(mark, PlanPart::Vms);

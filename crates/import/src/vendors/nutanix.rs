@@ -1,22 +1,73 @@
-//! Applies the redundancy and the controller VMs of Nutanix clusters.
+//! Applies the redundancy, the power states and the controller VMs of Nutanix clusters.
+
+use std::collections::BTreeSet;
 
 use super::Vendor;
-use crate::cells::mapped_table::MappedTable;
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cluster::ClusterName;
-use crate::facts::Origin;
-use crate::formats::nutanix::{CLUSTERS, FACTOR, FORMATS, TOLERANCE};
-use crate::headers::columns::Column::*;
-use crate::inventory::Inventory;
-use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Protection, StorageKind};
+use crate::facts::{Issue, Origin};
+use crate::formats::nutanix::{CLUSTERS, FACTOR, FORMATS, TOLERANCE, VM_TABLE};
+use crate::headers::columns::Column::{self, CurrentHost, Id};
+use crate::inventory::{Inventory, VmRecord};
+use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Power, Protection, StorageKind};
 use crate::settings::storage_memory::is_controller;
 use crate::units;
+use crate::values::platforms::is_product;
+use crate::values::split_names;
+use headroom_document::code;
 use headroom_model::update::Guess;
 
-pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
+pub(super) const VENDOR: Vendor =
+    Vendor { on_vm: remove_hypervisor, finish, ..Vendor::new(FORMATS) };
 
-/// Records the redundancy that each cluster has now.
+const WITHOUT_HOST: Issue = Issue {
+    code: code::STOPPED_VMS,
+    note: None,
+    text: (
+        "VM has no host in Prism, and counts as powered off",
+        "VMs have no host in Prism, and count as powered off",
+    ),
+    action: "Mark a VM as running if it needs capacity.",
+};
+
+/// Prism's table appends the hypervisor to a VM's host, as in `node1/AHV`.
+fn remove_hypervisor(entry: &Entry<'_>, record: &mut VmRecord) {
+    for host in record.vm.current_hosts.iter_mut().filter(|_| entry.table().format == VM_TABLE) {
+        if let Some((name, hypervisor)) = host.rsplit_once('/')
+            && is_product(hypervisor.trim())
+        {
+            *host = name.trim().to_owned();
+        }
+    }
+}
+
+/// Prism's table has no power state, but shows a host and memory usage only for running VMs.
+fn stop_vms_without_host(inventory: &mut Inventory, table: &MappedTable<'_>) {
+    let has_host = |entry: &Entry<'_>| !split_names(&entry.text_or_empty(CurrentHost)).is_empty();
+    if table.has(Column::Power) || !table.entries().any(|entry| has_host(&entry)) {
+        return;
+    }
+    let mut idle_lines = BTreeSet::new();
+    for entry in table.entries() {
+        let usage = entry.field("memoryusage").unwrap_or_default();
+        if !usage.contains(|digit| matches!(digit, '1'..='9')) {
+            idle_lines.insert(entry.line());
+        }
+    }
+    for record in inventory.vms.iter_mut().filter(|record| record.table_number == table.number) {
+        if record.vm.current_hosts.is_empty() && idle_lines.contains(&record.line) {
+            record.vm.power = Power::Stopped;
+            record.flag(&WITHOUT_HOST, "");
+        }
+    }
+}
+
+/// Records the stopped VMs, and the redundancy that each cluster has now.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::note_no_rules(inventory, tables, FORMATS);
+    for table in tables.iter().filter(|table| table.format == VM_TABLE) {
+        stop_vms_without_host(inventory, table);
+    }
     for entry in super::rows(tables, CLUSTERS) {
         let functions = entry.field("configclusterfunction, statusresourcesconfigservicelist");
         let number = |keys| entry.field(keys)?.parse::<u32>().ok();

@@ -1,6 +1,7 @@
 //! Applies the CPU loads, rules, datastores and networks in RVTools and Live Optics exports.
 
 mod access;
+mod hosts;
 mod network;
 mod rules;
 mod storage;
@@ -16,7 +17,7 @@ use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote};
 
-pub(super) const VENDOR: Vendor = Vendor { finish, ..Vendor::new(FORMATS) };
+pub(super) const VENDOR: Vendor = Vendor { on_host: hosts::read, finish, ..Vendor::new(FORMATS) };
 
 /// Applies CPU loads, DRS rules, datastores and networks once all hosts and VMs have been read.
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {

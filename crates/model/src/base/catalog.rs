@@ -644,6 +644,16 @@ problems! {
         DOWN_WITH_HOST = 3443, [Warning],
             "A host is off, and the inventory has no size for some of its VMs. Only an import note records this.",
             "Check the failure of that host as a what-if, which names them.";
+        RESTART_DISABLED = 3444, [Warning],
+            "The restart priority of every VM is Disabled, so HA restarts none of them.",
+            "Set the restart priority to Medium, for the cluster and in its VM overrides.";
+        HOST_MONITORING_OFF = 3445, [Warning],
+            "Host monitoring is disabled, so vSphere HA does not react to a host failure.",
+            "Enable host monitoring.";
+        MEMORY_TIERING = 3446, [Warning],
+            "Hosts count NVMe as memory. Half of their memory is assumed to be DRAM, and capacity is unconfirmed \
+             unless the VMs fit in that.",
+            "If the active memory fits in DRAM after a failure, mark the import note as resolved.";
         INSECURE_MIGRATION = 3450, [Warning],
             "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Only an import note records this.",
             "Use that mode only on a network that you control.";

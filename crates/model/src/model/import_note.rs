@@ -10,6 +10,7 @@ const LOCAL_STORAGE: u32 = 3433;
 const STOPPED_VMS: u32 = 3434;
 const NEEDS_INSPECTION: u32 = 3436;
 const WITNESS_IS_DOWN: u32 = 3437;
+const MEMORY_TIERING: u32 = 3446;
 const NEW_STORAGE: u32 = 3471;
 
 /// A check of the verdict.
@@ -153,6 +154,13 @@ impl ImportNote {
     #[doc(hidden)]
     pub fn is_about_local_storage(&self) -> bool {
         self.code == Some(LOCAL_STORAGE)
+    }
+
+    /// Whether the note reports memory tiering, and is not resolved. It affects its check only if the
+    /// VMs do not fit in DRAM.
+    #[doc(hidden)]
+    pub fn limits_to_dram(&self) -> bool {
+        self.code == Some(MEMORY_TIERING) && self.result != NoteResult::Read
     }
 
     /// Whether importing the same cluster again would give the same note.

@@ -154,7 +154,9 @@ impl SizeTable {
         let (rows, onchange) = (rows.to_vec(), onchange.clone());
         Callback::from(move |event: Event| {
             let text = pasted_text(&event).unwrap_or_default();
-            if let Some(rows) = pasting::paste(&rows, start, self.new_row, &text, MAX_ROWS) {
+            if let Some(rows) =
+                pasting::paste(&rows, start, self.new_row, self.owner, &text, MAX_ROWS)
+            {
                 event.prevent_default();
                 onchange.emit(rows);
             }

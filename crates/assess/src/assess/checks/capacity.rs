@@ -52,7 +52,9 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let limit = answers.findings.limits.first();
     let limit =
         limit.map(|problem| fail("The VMs exceed a limit of the platform.").and(&problem.cause));
-    let results = already_down(&answers.cluster).into_iter().chain([fit]).chain(limit);
+    let tiering = answers.findings.tiering.clone().filter(|_| verdict == Verdict::Survives);
+    let results =
+        already_down(&answers.cluster).into_iter().chain([fit]).chain(tiering).chain(limit);
     results.reduce(Check::worst_of).unwrap_or_else(|| undecided(answers))
 }
 

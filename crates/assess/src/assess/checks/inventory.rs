@@ -51,6 +51,8 @@ pub(super) fn check(answers: &Answers) -> Check {
 /// The plan's notes. Those about stopped VMs take effect if the plan counts such VMs.
 pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
     let mut notes = plan.import_notes.clone();
+    // The capacity check evaluates memory tiering itself.
+    notes.retain(|note| !note.limits_to_dram());
     for note in &mut notes {
         if note.is_about_stopped_vms() && EffectivePolicy::from_plan(plan).count_stopped.value {
             note.result = NoteResult::Unread;

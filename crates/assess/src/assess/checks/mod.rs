@@ -17,6 +17,8 @@ mod spread;
 mod storage;
 mod summary;
 #[doc(hidden)]
+pub mod tiering;
+#[doc(hidden)]
 pub mod words;
 
 pub use check::{Check, CheckState, LimitingVm, RestartEffect};
@@ -85,6 +87,8 @@ pub struct Findings {
     pub(super) one_more: OneMore,
     /// Whether the VMs exceed the plan's memory target.
     exceeds_target: bool,
+    /// The result for VMs that fit only with memory tiering.
+    tiering: Option<Check>,
     /// The missing objects with which the worst failure would be survived.
     pub(super) access_gaps: Vec<AccessGap>,
     /// The hosts whose failure a rule or a missing object blocks, if a shortage hides that, with those rules.
@@ -249,6 +253,7 @@ impl Answers {
         (self.findings.spread, self.findings.ha) =
             (None, ha::HaGaps::result(plan, &self.cluster, &self.findings.notes));
         self.findings.exceeds_target = exceeded_target(plan, &self.cluster).is_some();
+        self.findings.tiering = tiering::check(plan, &self.cluster);
         self.findings.assumed_reserve = capacity::assumed_reserve(plan, self);
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
         self.findings.precomputed = vec![

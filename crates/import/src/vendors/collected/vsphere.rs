@@ -17,15 +17,17 @@ use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
 use super::networks::Networks;
 use crate::base::problem::Problem;
-use crate::facts::after_failure_by_drs;
-use crate::facts::remove_vsan_copies;
+use crate::facts::{
+    HOST_MONITORING_OFF, after_failure_by_drs, remove_vsan_copies, withheld_per_host,
+};
 use crate::model::{
-    AccessKind, CheckKind, HostGroup, HostState, PlacementRule, PlatformId, Power, Priority,
-    RuleKind, StorageKind, VmGroup,
+    AccessKind, CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, PlatformId,
+    Power, Priority, RuleKind, StorageKind, VmGroup,
 };
 use crate::settings::processors::vendor;
 use crate::units::{DiskSpace, Megahertz, Memory};
 use crate::values::names::is_agent_name;
+use headroom_document::code;
 
 /// A cluster or a standalone host, with the records that belong to it.
 #[derive(Default)]
@@ -91,7 +93,13 @@ fn read_cluster(
     cluster.is_version_known = platform.is_some();
     // With Enhanced vMotion Compatibility (EVC), VMs see the same CPU generation on every host.
     cluster.hides_processor = Some(resource.hosts.iter().all(|host| !host.text("evc").is_empty()));
-    let is_ha_enabled = config.is_true("haEnabled") && config.text("hostMonitoring") != "disabled";
+    let is_ha_enabled = config.is_true("haEnabled");
+    if config.text("hostMonitoring") == "disabled" {
+        cluster.plan.import_notes.push(ImportNote {
+            code: Some(code::HOST_MONITORING_OFF.into()),
+            ..ImportNote::new(CheckKind::Ha, NoteResult::Failed, HOST_MONITORING_OFF)
+        });
+    }
     cluster.plan.policy.ha_enabled = resource.config.map(|_| is_ha_enabled);
     cluster.plan.policy.after_failure =
         after_failure_by_drs(config.flag("drsEnabled"), config.text("drsLevel"));
@@ -333,17 +341,14 @@ fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
 
 /// Divides the memory that vCenter does not offer to VMs among the hosts in service.
 fn set_reserves(cluster: &mut CollectedCluster, config: &Value) {
-    let hosts = &cluster.plan.hosts;
-    let in_service: Vec<usize> =
-        (0..hosts.len()).filter(|&index| hosts[index].state == HostState::InService).collect();
-    let total = in_service.iter().fold(Memory::ZERO, |sum, &index| sum.plus(hosts[index].memory));
-    let Some(effective) = config.number("effectiveMemoryMB").filter(|&effective| effective > 0)
-    else {
+    let hosts = cluster.plan.hosts.iter().enumerate();
+    let (indexes, in_service): (Vec<_>, Vec<_>) =
+        hosts.filter(|(_, host)| host.state == HostState::InService).unzip();
+    let effective = Memory::from_mib(config.number("effectiveMemoryMB").unwrap_or(0));
+    let Some(per_host) = withheld_per_host(&in_service, effective) else {
         return;
     };
-    let reserved_kib = total.minus(Memory::from_mib(effective)).kib();
-    let per_host = Memory::from_kib(reserved_kib.checked_div(in_service.len() as u64).unwrap_or(0));
-    for index in in_service {
+    for index in indexes {
         cluster.raise_reserve(index, per_host);
     }
 }

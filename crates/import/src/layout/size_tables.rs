@@ -1,0 +1,193 @@
+//! Rewrites tables of counts and sizes, whose rows have no host or VM names.
+//!
+//! [`SizeColumns`] reads their rows. Each table then starts with a name, a count under “Hosts” or “VMs”,
+//! the memory and the CPUs. `HeaderRow::with_first_column_as_name` recognizes that form.
+
+use crate::base::size_table::{Role, SizeColumns, memory_unit};
+use crate::decode::sheet::{Row, Sheet};
+use crate::formats;
+use crate::headers::column_header::ColumnHeader;
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
+use crate::layout::captions::parse_row_kind;
+use crate::values::{has_no_amount, is_amount, parse_count_cell};
+
+/// A longer sheet is an inventory.
+const MAX_ROWS: usize = 1_000;
+
+/// The header of rows that have only a caption above them.
+const DEFAULT_HEADER: [&str; 3] = ["Count", "Memory", "CPUs"];
+
+/// Whether a header has a count and memory, but no column for host or VM names.
+pub(crate) fn is_header(header: &HeaderRow) -> bool {
+    let has = |wanted| header.columns().any(|column| role(column) == Some(wanted));
+    has(Role::Count)
+        && has(Role::Memory)
+        && header.recognize() == Recognized::No
+        && formats::matching_formats(header).is_empty()
+}
+
+/// Whether a row has only a count, memory and CPUs.
+pub(crate) fn is_bare_row(row: &Row<'_>) -> bool {
+    row.cells().take_while(|cell| is_amount(cell)).count() == DEFAULT_HEADER.len()
+        && filled_cells(row).len() == DEFAULT_HEADER.len()
+}
+
+fn role(header: &ColumnHeader) -> Option<Role> {
+    if header.matches("count, host count, vm count") {
+        Some(Role::Count)
+    } else if header.matches("memory, vm memory, host memory, memory per vm, host memory per") {
+        Some(Role::Memory)
+    } else if header.matches("vcpu, core, cpu") {
+        Some(Role::Cpus)
+    } else {
+        Role::from_header(&header.raw)
+    }
+}
+
+fn filled_cells<'a>(row: &Row<'a>) -> Vec<&'a str> {
+    row.cells().filter(|cell| !cell.trim().is_empty()).collect()
+}
+
+/// A table that is being rewritten.
+struct SizeTable {
+    columns: SizeColumns,
+    kind: RowKind,
+    /// Whether the names are models, such as “R650”, whose digits must not be counted up.
+    names_models: bool,
+}
+
+impl SizeTable {
+    /// The table under a header row, if it has counts and sizes, and its kind of rows is clear.
+    fn new(row: &Row<'_>, below: &[Row<'_>], caption: Option<RowKind>) -> Option<SizeTable> {
+        let rows = Vec::from_iter(below.iter().take_while(|row| !has_no_amount(row)));
+        let first_row = Vec::from_iter(rows.first()?.cells());
+        let header = Some(HeaderRow::new(row)).filter(is_header)?;
+        let headers = Vec::from_iter(header.columns());
+        let roles = Vec::from_iter(header.columns().map(role));
+        let mut columns = SizeColumns::from_roles(&roles, &first_row)?;
+        // A column such as “Cluster” keeps its meaning.
+        let is_model =
+            |header: &ColumnHeader| header.matches("model, type, type vm, host type, host model");
+        columns.name = columns.name.filter(|index| {
+            headers.get(*index).is_some_and(|header| !header.has_meaning() || is_model(header))
+        });
+        let names_models = columns.name.is_some_and(|index| is_model(headers[index]));
+        let has_named = |name: &str| {
+            columns.name.is_some_and(|index| {
+                rows.iter().any(|row| ColumnHeader::new(row.cell(index)).matches(name))
+            })
+        };
+        if has_named("host, host count") && has_named("vm, vm count") {
+            return None;
+        }
+        let has_cores = header.find_phrase("core, core host, core host per, socket").is_some();
+        let count = headers[columns.count?];
+        let kind = if count.matches("host count") {
+            RowKind::Hosts
+        } else if header.columns().any(|header| header.has_part("vcpu") || header.matches("vcpu")) {
+            RowKind::Vms
+        } else if count.matches("vm count") {
+            // Next to a name and cores, this may be the number of VMs on a host.
+            let may_be_hosts = has_cores && columns.name.is_some() && caption != Some(RowKind::Vms);
+            (!may_be_hosts).then_some(RowKind::Vms)?
+        } else {
+            let suggests_hosts = has_cores && (names_models || columns.name.is_none());
+            caption.or(suggests_hosts.then_some(RowKind::Hosts))?
+        };
+        Some(SizeTable { columns, kind, names_models })
+    }
+
+    fn write_header(&self, cells: &[&str], line: usize, sheet: &mut Sheet) {
+        let [name, _, memory, cpus] = self.columns.read(cells);
+        let is_known = ColumnHeader::new(memory).matches("memory");
+        let memory = match memory_unit(memory) {
+            Some(unit) if !is_known => format!("Memory ({unit})"),
+            _ => memory.to_owned(),
+        };
+        let (count, cpus) = match self.kind {
+            RowKind::Hosts => ("Hosts", cpus),
+            _ => ("VMs", if cpus.is_empty() { "" } else { "vCPUs" }),
+        };
+        self.write(
+            [if name.is_empty() { "Group" } else { name }, count, &memory, cpus],
+            cells,
+            line,
+            sheet,
+        );
+    }
+
+    /// `numbered` is the number of machines of this kind that have a generated name so far.
+    fn write_row(&self, row: &Row<'_>, numbered: &mut u64, sheet: &mut Sheet) {
+        let cells = Vec::from_iter(row.cells());
+        let [name, count, memory, cpus] = self.columns.read(&cells);
+        let is_model = self.names_models && name.ends_with(|c: char| c.is_ascii_digit());
+        let mut name = name.to_owned();
+        if self.columns.name.is_none() || is_model {
+            let stem = match self.kind {
+                _ if is_model => format!("{name}-"),
+                RowKind::Hosts => "host".to_owned(),
+                _ => "vm".to_owned(),
+            };
+            name = format!("{stem}{:02}", *numbered + 1);
+            *numbered += u64::from(parse_count_cell(count).unwrap_or(1).max(1));
+        }
+        self.write([&name, count, memory, cpus], &cells, row.line(), sheet);
+    }
+
+    /// Adds a row with these four cells, followed by the other columns of the original.
+    fn write(&self, first: [&str; 4], original: &[&str], line: usize, sheet: &mut Sheet) {
+        first.into_iter().for_each(|cell| sheet.push(cell));
+        for (index, cell) in original.iter().enumerate() {
+            if !self.columns.contains(index) {
+                sheet.push(cell);
+            }
+        }
+        sheet.end_row(line);
+    }
+}
+
+/// Returns the sheet with a name and a kind for the rows of each table of counts and sizes.
+pub(crate) fn normalize(sheet: Sheet) -> Sheet {
+    if sheet.is_unread || sheet.row_count() > MAX_ROWS {
+        return sheet;
+    }
+    let rows = Vec::from_iter(sheet.rows());
+    let mut result = Sheet::new(&sheet.name);
+    let (mut table, mut caption) = (None, parse_row_kind(&sheet.name));
+    let (mut has_header, mut hosts, mut vms) = (false, 0, 0);
+    for (index, row) in rows.iter().enumerate() {
+        let (cells, is_data) = (Vec::from_iter(row.cells()), !has_no_amount(row));
+        match filled_cells(row)[..] {
+            [] => {}
+            [text] if !is_data => caption = parse_row_kind(text).or(caption),
+            _ if !is_data => {
+                let below = &rows[index + 1..];
+                let blank_rows = below.iter().take_while(|row| row.is_blank()).count();
+                (table, has_header) =
+                    (SizeTable::new(row, &below[blank_rows..], caption.take()), true);
+                if let Some(table) = &table {
+                    table.write_header(&cells, row.line(), &mut result);
+                    continue;
+                }
+            }
+            _ => {
+                if !has_header
+                    && is_bare_row(row)
+                    && let Some((kind, columns)) =
+                        caption.take().zip(SizeColumns::from_values(&cells))
+                {
+                    let table = table.insert(SizeTable { columns, kind, names_models: false });
+                    table.write_header(&DEFAULT_HEADER, row.line(), &mut result);
+                }
+                if let Some(table) = &table {
+                    let numbered = if table.kind == RowKind::Hosts { &mut hosts } else { &mut vms };
+                    table.write_row(row, numbered, &mut result);
+                    continue;
+                }
+            }
+        }
+        cells.into_iter().for_each(|cell| result.push(cell));
+        result.end_row(row.line());
+    }
+    result
+}
