@@ -11,8 +11,9 @@ use super::report::{Number, Summary};
 use super::{code, document};
 use crate::advice::moves::MoveMethod;
 use crate::base::problem::{Place, Problem};
-use crate::what_if::{Change, Obstacle, Steps, WhatIf};
+use crate::what_if::{Change, Steps, WhatIf};
 use headroom_text::report::what_if::headline;
+use headroom_text::report::what_if::headlines::answer_key;
 
 /// The value of the `format` field.
 pub const FORMAT: &str = "headroom-what-if";
@@ -138,12 +139,7 @@ pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
         remedy: result.remedy().map(|fix| ClusterChange::list(&fix.changes)),
         version: 1,
         possible: result.is_possible(),
-        answer: match result.obstacle {
-            Some(Obstacle::OverBudget) => "unconfirmed",
-            Some(_) => "no",
-            None if result.prerequisites().is_empty() => "yes",
-            None => "yes-if",
-        },
+        answer: answer_key(result),
         headline: headline(result),
         before: Summary::with_tolerance(result.original(), &result.before, &before),
         after: Summary::with_tolerance(&result.plan, &result.after, &after),

@@ -78,6 +78,7 @@ pub(crate) fn unconfirmed_check(code: u16) -> Option<CheckKind> {
         code::RULE_NOT_TAKEN => Some(CheckKind::Rules),
         code::UNREADABLE_CELL
         | code::EMPTY_CELL
+        | code::ASSUMED_VCPUS
         | code::DOUBTFUL_HOST
         | code::INCOMPLETE
         | code::SEVERAL_IN_NAME
@@ -296,7 +297,11 @@ impl Problems {
     /// The problems to show. Those past the limit are counted in one line.
     pub(crate) fn into_list(self) -> Vec<Problem> {
         let (mut shown, mut omitted) = (Vec::new(), self.dropped);
-        for ReportedProblem { problem, .. } in self.grouped() {
+        for ReportedProblem { mut problem, .. } in self.grouped() {
+            // The warning keeps its released code. Only its note needs a separate one.
+            if problem.code.0 == code::ASSUMED_VCPUS {
+                problem.code.0 = code::EMPTY_CELL;
+            }
             let affects_check = leaves_rows_out;
             if shown.len() < limits::PROBLEMS
                 || affects_check(&problem) && !shown.iter().any(affects_check)

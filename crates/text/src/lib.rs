@@ -10,5 +10,5 @@ pub mod report;
 
 use headroom_analysis::{advice, analysis, capacity, outage, readiness, rules, sizing, what_if};
 use headroom_assess::{assess, migration, scheduler};
-use headroom_model::{base, model, settings, units};
+use headroom_model::{base, edit, model, settings, units};
 use headroom_solver::{cluster, packing, placement, survival, validate};

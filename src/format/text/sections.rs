@@ -78,6 +78,9 @@ fn all_advice(outline: &mut Outline, analysis: &Analysis) {
     if let Some(fixes) = analysis.fixes(&mut |_| {}) {
         outline.heading("Next steps");
         outline.blocks(1, &advice::numbered_fixes(fixes));
+        let problems = analysis.advice_problems().iter();
+        outline
+            .paragraphs(1, problems.map(|problem| format!("{} {}", problem.cause, problem.action)));
     }
     section(outline, "Headroom", Some(report::headroom_advice(analysis)));
     section(outline, "Capacity forecast", advice::describe_runway(analysis));

@@ -35,7 +35,7 @@ pub struct FixOption {
     pub change: ChangeSummary,
     /// A short cost label, such as `No purchase`.
     pub cost: String,
-    /// Whether the fix needs only settings or VM moves.
+    /// Whether the fix buys nothing and gives up nothing.
     pub is_free: bool,
     /// Whether the fix is an improvement that the status does not require.
     pub is_optional: bool,
@@ -76,21 +76,18 @@ impl FixOption {
         if needs_import {
             result = format!("{}, if the new import adds no constraint", action.then.summary.label);
         }
-        let (cost, is_free) = match action.cost() {
-            _ if action.fixes.iter().any(|fix| matches!(fix, Fix::LeaveDown { .. })) => {
-                ("Accepts a risk", false)
-            }
-            None | Some(Cost::Setting | Cost::Moves) => ("No purchase", true),
-            Some(Cost::Work) => ("Infrastructure work", false),
-            Some(Cost::Later) => ("Later purchase", false),
-            Some(Cost::Purchase) => ("Purchase", false),
-            Some(Cost::Wish) => ("Accepts a risk", false),
+        let cost = match action.cost() {
+            _ if action.is_free() => "No purchase",
+            Some(Cost::Later) => "Later purchase",
+            Some(Cost::Purchase) => "Purchase",
+            _ if action.gives_up() => "Accepts a risk",
+            _ => "Infrastructure work",
         };
         FixOption {
             change: ChangeSummary::between(plan, proposed.as_ref().unwrap_or(&action.plan))
                 .titled(action_title(action)),
             cost: cost.to_owned(),
-            is_free,
+            is_free: action.is_free(),
             notes: action_notes(action),
             is_import: proposed.is_none() && action.cost() != Some(Cost::Purchase),
             is_optional: action.is_optional(current),

@@ -8,7 +8,7 @@ use super::fixes::{Action, Step};
 use super::recommendation::edit::EditedPlan;
 use super::recommendation::{Advised, Baseline, Change, Checked, Route, assess_current};
 use crate::advice::moves::moves_towards;
-use crate::assess::{Answers, decide};
+use crate::assess::decide;
 use crate::cluster::{HostIndex, Placement};
 use crate::edit::names::members;
 use crate::model::{HostState, Plan};
@@ -76,13 +76,6 @@ fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
         }
     }
     start
-}
-
-/// How many VMs a placement takes from their current host.
-pub fn count_moved_vms(answers: &Answers, placement: &Placement) -> u64 {
-    let vms = answers.cluster.vms.iter();
-    let hosts = vms.filter_map(|vm| Some((vm.current_host()?, placement.host_of(vm.unit?)?)));
-    hosts.filter(|(from, to)| from != to).count() as u64
 }
 
 /// The hardware that a proposed plan adds.

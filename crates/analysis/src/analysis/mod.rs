@@ -23,11 +23,13 @@ use std::sync::{Mutex, OnceLock};
 pub use maintenance::{FullestDrain, Maintenance, other_failure_tolerance};
 pub use placement_change::{PlacementGoal, Unchanged};
 pub use placements::{PlacementChoice, PlacementChoices};
+pub use second_plan::ConditionalPlan;
 pub use waves::WindowFit;
 
 use crate::advice::balance::{self, Balance};
 use crate::advice::drains;
-use crate::advice::fixes::{Action, HeadroomGain, more_vms};
+use crate::advice::fixes::no_fix::UnappliedFixes;
+use crate::advice::fixes::{HeadroomGain, Recovery, more_vms};
 use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::advice::moves;
@@ -101,7 +103,8 @@ struct Results {
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
     restart_headroom: OnceLock<RestartHeadroom>,
-    free_fix: OnceLock<Option<Action>>,
+    recovery: OnceLock<Recovery>,
+    conditional_plan: OnceLock<Option<ConditionalPlan>>,
     second_plan: OnceLock<Option<Analysis<'static>>>,
     headroom_gain: OnceLock<Option<HeadroomGain>>,
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
@@ -124,6 +127,7 @@ struct Results {
     readiness: OnceLock<Vec<Finding>>,
     vendor_rules: OnceLock<Vec<RuleComparison>>,
     fixes: OnceLock<Option<RecommendedActions>>,
+    advice_problems: OnceLock<Vec<Problem>>,
     next_actions: OnceLock<Option<RecommendedActions>>,
     hosts_to_buy: OnceLock<Vec<Purchases>>,
     hosts_needed: OnceLock<Vec<Purchases>>,
@@ -462,20 +466,29 @@ impl<'a> Analysis<'a> {
         if let Some(cached) = cell.get() {
             return cached.as_ref();
         }
-        let free_fix = self.free_fix();
+        let (recovery, unapplied) = (self.recovery(), UnappliedFixes::default());
         // Compute outside the cell's initializer, because `progress` might reenter it.
         let compute = || {
             advice::fixes::from_assessment(
                 &self.plan,
                 self.decided().clone(),
                 &self.results.shared,
-                free_fix,
+                recovery,
+                &unapplied,
                 self.effort,
                 progress,
             )
         };
         let actions = self.run_with_budget("next", budget::limit(self.effort), compute);
+        self.results.advice_problems.get_or_init(|| unapplied.into_warnings());
         cell.get_or_init(|| actions).as_ref()
+    }
+
+    /// The warnings about actions that [`Analysis::fixes`] could not apply.
+    #[doc(hidden)]
+    pub fn advice_problems(&self) -> &[Problem] {
+        self.fixes(&mut |_| {});
+        self.results.advice_problems.get().map_or(&[], Vec::as_slice)
     }
 
     /// The hosts to buy, for each number of failures.

@@ -2,15 +2,17 @@
 
 use super::Analysis;
 use crate::advice::change::placed;
-use crate::advice::fixes::Step;
+use crate::advice::fixes::no_fix::not_applied;
+use crate::advice::fixes::{Action, Step};
 use crate::advice::moves::{MoveMethod, Moves, move_times, moves_towards};
 use crate::advice::recommendation::record::moves_to;
 use crate::advice::recommendation::{Advised, Baseline, Rejection, Route};
-use crate::advice::relocation::{NoRelocation, is_stable, provisional_hosts};
+use crate::advice::relocation::{NoRelocation, existing_part, is_stable, provisional_hosts};
 use crate::advice::transition;
 use crate::assess::Basis;
 use crate::assess::failure_count::FailureCount;
-use crate::cluster::{Placement, UnitIndex};
+use crate::base::problem::Problem;
+use crate::cluster::{Placement, UnitIndex, VmIndex};
 use crate::migration::timeout;
 use crate::placement::Answer;
 use crate::scheduler::search::Search;
@@ -41,6 +43,10 @@ pub enum Unchanged {
     NotFound,
     /// The best placement that was found would do harm.
     Rejected(Rejection),
+    /// The moves belong to a fix, and are safe only together with its other steps.
+    NeedsFix,
+    /// The moves could not be applied to the plan.
+    Invalid(Box<Problem>),
 }
 
 impl Analysis<'_> {
@@ -61,7 +67,13 @@ impl Analysis<'_> {
         )
     }
 
+    /// The moves of the fix if it has any, so that every output lists the same.
     fn required_change(&self, baseline: Baseline) -> Result<Advised, Unchanged> {
+        if baseline.answers.summary().concerns().next().is_some()
+            && let Some(fix) = self.recovery().moving_action()
+        {
+            return moves_of_fix(baseline, fix);
+        }
         let Baseline { plan, answers, effort } = baseline;
         match (answers.basis, &answers.planned) {
             (Basis::Planned, Answer::Placed(planned)) => {
@@ -84,28 +96,50 @@ impl Analysis<'_> {
                 || answers.cluster.breaks_rules()
                 || answers.tolerated().is_none());
         // A VM on an unavailable, forbidden or overloaded host must leave, whatever fails later.
-        let change =
-            match found.or_else(|cause| must_move.then(|| search(0).ok()).flatten().ok_or(cause)) {
-                Ok(found) => advise(baseline, &found.placement, found.moves),
-                Err(NoRelocation::Impossible) => Err(Unchanged::Impossible),
-                Err(_) => Err(Unchanged::NotFound),
-            };
-        let passes = change.as_ref().is_ok_and(|change| change.answers().placement_passes());
-        if passes || matches!(answers.planned, Answer::Impossible(_)) {
-            return change;
+        match found.or_else(|cause| must_move.then(|| search(0).ok()).flatten().ok_or(cause)) {
+            Ok(found) => advise(baseline, &found.placement, found.moves),
+            Err(NoRelocation::Impossible) => Err(Unchanged::Impossible),
+            Err(_) => Err(Unchanged::NotFound),
         }
-        self.moves_of_free_fix(baseline).map_or(change, Ok)
     }
+}
 
-    /// The free fix, if it only moves VMs. Its search continues from a placement that does not pass yet.
-    fn moves_of_free_fix(&self, baseline: Baseline) -> Option<Advised> {
-        let fix = self.free_fix().filter(|fix| fix.fixes.is_empty())?;
-        let ([Step::Move(moved)], after) = (&fix.steps[..], &fix.then.answers) else {
-            return None;
-        };
-        (after.cluster.units.len() == baseline.answers.cluster.units.len()).then_some(())?;
-        advise(baseline, &after.placement, moved.moves.clone()).ok()
+/// The moves of a fix, checked without its other steps.
+fn moves_of_fix(baseline: Baseline, fix: &Action) -> Result<Advised, Unchanged> {
+    let (cluster, after) = (&baseline.answers.cluster, &fix.then.answers);
+    let placement = existing_part(cluster, &after.cluster, &after.placement);
+    if !is_permitted(baseline, &placement) {
+        return Err(Unchanged::NeedsFix);
     }
+    let mut steps = fix.steps.iter().filter(|step| matches!(step, Step::Move(_)));
+    let moves = match (steps.next(), steps.next()) {
+        (Some(Step::Move(moved)), None)
+            if Placement::given(&moved.cluster) == Placement::given(cluster) =>
+        {
+            moved.moves.clone()
+        }
+        _ => None,
+    };
+    match advise(baseline, &placement, moves) {
+        Err(Unchanged::Rejected(_)) => Err(Unchanged::NeedsFix),
+        change => change,
+    }
+}
+
+/// Whether each VM that moves may already leave its host, and run on the new one.
+fn is_permitted(baseline: Baseline, placement: &Placement) -> bool {
+    let cluster = &baseline.answers.cluster;
+    let is_bound = |vm: &VmIndex| baseline.plan.vms[cluster.vms[*vm].group].is_bound();
+    cluster.unit_indices().all(|index| {
+        let unit = cluster.unit(index);
+        let Some(host) = placement.host_of(index).filter(|host| unit.current_host() != Some(*host))
+        else {
+            return true;
+        };
+        cluster.host(host).in_service
+            && cluster.is_allowed(&cluster.kind_of(index).running, host)
+            && (unit.current_host().is_none() || !unit.vms.iter().any(is_bound))
+    })
 }
 
 /// Evens out the load, as far as that makes no answer worse.
@@ -160,8 +194,9 @@ fn advise(
 ) -> Result<Advised, Unchanged> {
     let Baseline { plan, answers, .. } = baseline;
     let cluster = &answers.cluster;
-    let checked =
-        baseline.check(moves_to(plan, cluster, placement)).map_err(|_| Unchanged::NotFound)?;
+    let checked = baseline
+        .check(moves_to(plan, cluster, placement))
+        .map_err(|error| Unchanged::Invalid(Box::new(not_applied(&error))))?;
     let route = match moves {
         Some(moves) => Some(Route { plan: plan.clone(), answers: answers.clone(), moves }),
         None if answers.basis == Basis::Planned => None,

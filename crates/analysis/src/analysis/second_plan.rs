@@ -1,11 +1,41 @@
-//! The free fix of a cluster that is Not safe or Unconfirmed, and the answers after it.
+//! The free fix or condition of a cluster that is Not safe or Unconfirmed, and the answers after it.
 //!
 //! Invariant: those answers are an ordinary [`Analysis`] of the changed plan. They never change the status.
 
 use super::Analysis;
-use crate::advice::fixes::{self, Action};
+use crate::advice::fixes::{self, Action, Condition, Fix, Recovery};
 use crate::assess::checks::{Summary, SummaryStatus};
-use crate::model::{CheckKind, ImportNote, NoteResult};
+use crate::base::problem::Problem;
+use crate::model::{ImportNote, NoteResult};
+
+/// The second plan of a cluster that recovers only under a condition.
+pub struct ConditionalPlan {
+    condition: Condition,
+    action: Action,
+    analysis: Analysis<'static>,
+}
+
+impl ConditionalPlan {
+    /// What the answers depend on.
+    pub fn condition(&self) -> &Condition {
+        &self.condition
+    }
+
+    /// The condition together with its free steps. It is the first fix of the advice.
+    pub fn action(&self) -> &Action {
+        &self.action
+    }
+
+    /// Whether the cluster needs a change besides the condition.
+    pub fn has_free_steps(&self) -> bool {
+        !self.action.steps.is_empty() || !self.action.fixes.iter().all(Fix::is_condition)
+    }
+
+    /// The answers under the condition.
+    pub fn analysis(&self) -> &Analysis<'static> {
+        &self.analysis
+    }
+}
 
 impl Analysis<'_> {
     /// The verdict. If the cluster recovers, the headline states how many failures it tolerates.
@@ -26,25 +56,66 @@ impl Analysis<'_> {
         )
     }
 
-    /// The first fix that reaches Safe or Tight, buys nothing, and gives up no rule or protection.
-    #[doc(hidden)]
-    pub fn free_fix(&self) -> Option<&Action> {
+    pub(super) fn recovery(&self) -> &Recovery {
         let search =
-            || fixes::free_fix(self.plan(), self.decided(), &self.results.shared, self.effort);
-        self.results.free_fix.get_or_init(search).as_ref()
+            || Recovery::search(self.plan(), self.decided(), &self.results.shared, self.effort);
+        self.results.recovery.get_or_init(search)
     }
 
-    /// The analysis of the plan after [`Analysis::free_fix`]. `None` also if hosts or VMs may be missing.
+    /// The free action that reaches Safe or Tight without a condition.
+    #[doc(hidden)]
+    pub fn free_fix(&self) -> Option<&Action> {
+        self.recovery().action.as_ref().filter(|action| action.condition().is_none())
+    }
+
+    /// The analysis of the plan after [`Analysis::free_fix`].
     #[doc(hidden)]
     pub fn second_plan(&self) -> Option<&Analysis<'static>> {
+        self.results.second_plan.get_or_init(|| self.analyze_after(self.free_fix()?)).as_ref()
+    }
+
+    /// The condition under which a cluster without a free fix reaches Safe or Tight.
+    #[doc(hidden)]
+    pub fn conditional_plan(&self) -> Option<&ConditionalPlan> {
         let analyze = || {
-            let is_complete =
-                self.target_answers()?.summary().state(CheckKind::Inventory).is_acceptable();
-            let after =
-                Analysis::owning(is_complete.then(|| self.free_fix())??.plan.clone(), self.effort);
-            after.target_answers()?.summary().status.recovers().then_some(after)
+            let action = self.recovery().action.as_ref()?;
+            let (condition, analysis) = (action.condition()?, self.analyze_after(action)?);
+            Some(ConditionalPlan { condition, action: action.clone(), analysis })
         };
-        self.results.second_plan.get_or_init(analyze).as_ref()
+        self.results.conditional_plan.get_or_init(analyze).as_ref()
+    }
+
+    /// The free fix, or a condition that gives nothing up, with the analysis after it.
+    #[doc(hidden)]
+    pub fn after_fix(&self) -> Option<(&Action, &Analysis<'static>)> {
+        let action = self.recovery().action.as_ref().filter(|action| action.is_free())?;
+        let conditional = self.conditional_plan().map(ConditionalPlan::analysis);
+        Some((action, conditional.or(self.second_plan())?))
+    }
+
+    /// If there is no second plan, the free steps that repair some checks.
+    #[doc(hidden)]
+    pub fn free_steps(&self) -> Option<&Action> {
+        self.recovery().free_steps.as_ref()
+    }
+
+    /// The warnings about fixes that the search for the second plan could not apply.
+    #[doc(hidden)]
+    pub fn fix_problems(&self) -> &[Problem] {
+        &self.recovery().problems
+    }
+
+    /// Whether VMs or hosts may be missing, which rules out a second plan.
+    #[doc(hidden)]
+    pub fn may_lack_inventory(&self) -> bool {
+        let answers = self.target_answers();
+        answers.is_some_and(|answers| fixes::may_lack_inventory(self.plan(), &answers.summary()))
+    }
+
+    fn analyze_after(&self, action: &Action) -> Option<Analysis<'static>> {
+        let after = Analysis::owning(action.plan.clone(), self.effort);
+        let recovers = after.target_answers()?.summary().status.recovers();
+        (recovers && !self.may_lack_inventory()).then_some(after)
     }
 
     /// The second plan's headroom, if only the findings about a few VMs withhold the plan's own.
@@ -54,9 +125,9 @@ impl Analysis<'_> {
             |note: &ImportNote| note.result != NoteResult::Read && !note.vms.is_empty();
         let is_pending = self.plan.import_notes.iter().any(is_about_vms)
             && self.target_answers()?.summary().status == SummaryStatus::Unconfirmed
-            && self.free_fix().is_some_and(|fix| {
-                fix.steps.is_empty() && !fix.fixes.iter().any(fixes::Fix::comes_last)
+            && self.after_fix().is_some_and(|(fix, _)| {
+                fix.steps.is_empty() && !fix.fixes.iter().any(Fix::comes_last)
             });
-        Some(self.second_plan().filter(|_| is_pending)?.headroom()?.vms)
+        Some(self.after_fix().filter(|_| is_pending)?.1.headroom()?.vms)
     }
 }

@@ -24,6 +24,7 @@ use std::cell::LazyCell;
 
 use crate::advice::change::is_in_service;
 use crate::advice::fixes::Action;
+use crate::advice::fixes::no_fix::UnappliedFixes;
 use crate::advice::fixes::restart::Method;
 use crate::advice::moves::{Move, Moves};
 use crate::advice::recommendation::answers_or_error;
@@ -254,9 +255,10 @@ impl WhatIf {
             let mut methods = Method::ALL
                 .into_iter()
                 .filter(|method| *method != Method::Moves || !self.after.is_placement_known());
-            self.remedy =
-                budget::shared(effort, || methods.find_map(|method| method.fix(baseline, None)))
-                    .map(Box::new);
+            let unapplied = UnappliedFixes::default();
+            let search = || methods.find_map(|method| unapplied.check(method.fix(baseline, None)));
+            self.remedy = budget::shared(effort, search).map(Box::new);
+            self.request.warnings.extend(unapplied.into_warnings());
         }
         self
     }

@@ -396,7 +396,7 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
     let without_vcpus = count_where(|record| !record.has_vcpus);
     if without_vcpus > 0 {
         problems.warn_input(
-            code::EMPTY_CELL,
+            code::ASSUMED_VCPUS,
             format!(
                 "{}, so 1 vCPU is assumed.",
                 counted(without_vcpus as u64, "VM has no vCPU count", "VMs have no vCPU count")

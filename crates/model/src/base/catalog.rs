@@ -388,6 +388,9 @@ problems! {
         RESULT_NOT_VERIFIED = 2090, [Warning],
             "A result failed Headroom's independent check and counts as undecided.",
             "Report this as a bug, and attach the plan.";
+        FIX_NOT_APPLIED = 2091, [Warning],
+            "A possible fix could not be applied to the plan, so it is not listed.",
+            "Report this as a bug, and attach the plan.";
     }
 
     "Files and links" {
@@ -660,6 +663,12 @@ problems! {
         ASSUMED_LINK = 3451, [Warning],
             "The speed of the migration link is assumed from the hosts' adapters. Only an import note records this.",
             "Enter the link speed.";
+        BALANCER_IS_ON = 3460, [Warning],
+            "The cluster balances its VMs automatically. Only an import note records this.",
+            "Turn the balancer off if a fix relies on moves.";
+        ASSUMED_VCPUS = 3461, [Warning],
+            "Some VMs have no vCPU count. Only an import note has this code.",
+            "Fill in the vCPUs column and import again.";
         CONVERTED = 3470, [Warning],
             "A change of the platform or the storage has dropped or converted values of the plan.",
             "Enter any value that still applies.";

@@ -79,7 +79,7 @@ impl Brief {
     pub fn new(analysis: &Analysis) -> Option<Brief> {
         let (plan, answers, summary) =
             (analysis.plan(), analysis.target_answers()?, analysis.summary()?);
-        let (fix, after) = (analysis.free_fix(), analysis.second_plan());
+        let (fix, after) = analysis.after_fix().unzip();
         let loads =
             if summary.status.recovers() { failure_loads(analysis, answers) } else { Vec::new() };
         let is_unanswered = summary.status <= SummaryStatus::Unconfirmed && after.is_none();
@@ -172,12 +172,8 @@ fn next_step(
     summary: &Summary,
 ) -> Option<(String, String)> {
     let step = |text: &str| Some(("Next step".to_owned(), text.to_owned()));
-    if let Some(fix) = analysis.free_fix() {
-        let label = if action_is_question(fix) || analysis.second_plan().is_none() {
-            "Next step"
-        } else {
-            "Free fix"
-        };
+    if let Some((fix, _)) = analysis.after_fix() {
+        let label = if action_is_question(fix) { "Next step" } else { "Free fix" };
         let caution =
             if action_notes(fix).is_empty() { "" } else { " See the advice for its side effects." };
         return Some((label.to_owned(), format!("{}.{caution}", action_title(fix))));
@@ -211,9 +207,7 @@ fn has_failed_witness(plan: &Plan) -> bool {
 
 /// The good cases that the result of a fix assumes, as a clause.
 pub fn fix_condition(fix: &Action) -> Option<String> {
-    let mut clauses: Vec<&str> = fix.fixes.iter().filter_map(Fix::assumption).collect();
-    clauses.dedup();
-    (!clauses.is_empty()).then(|| format!("if {}", list(clauses, usize::MAX)))
+    fix.condition().as_ref().map(super::advice::condition::clause)
 }
 
 fn comparison(now: &Analysis, after: &Analysis, fix: &Action) -> Option<Table> {
@@ -251,7 +245,7 @@ fn comparison(now: &Analysis, after: &Analysis, fix: &Action) -> Option<Table> {
 
 /// Whether an action only supplies information.
 fn action_is_question(action: &Action) -> bool {
-    action.steps.is_empty() && action.fixes.iter().all(|part| part.assumption().is_some())
+    action.steps.is_empty() && action.fixes.iter().all(Fix::is_condition)
 }
 
 /// The load at the target, at the tolerated count, and with one failure more.

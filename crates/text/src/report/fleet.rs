@@ -95,7 +95,7 @@ pub struct AfterFix {
 
 impl AfterFix {
     fn new(analysis: &Analysis) -> Option<AfterFix> {
-        let (after, fix) = (analysis.second_plan()?, analysis.free_fix()?);
+        let (fix, after) = analysis.after_fix()?;
         let headroom = after.headroom()?;
         Some(AfterFix {
             fix: action_title(fix),

@@ -7,7 +7,7 @@ use super::moves::moves;
 use super::words::host_counts;
 use crate::advice::fixes::{Action, Step};
 use crate::advice::moves::Advice;
-use crate::analysis::Analysis;
+use crate::analysis::{Analysis, ConditionalPlan};
 use crate::assess::checks::SummaryStatus;
 use crate::settings::EffectivePolicy;
 use crate::units::count;
@@ -26,7 +26,8 @@ pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
 
 /// The headroom, followed by the ways to raise it.
 pub fn headroom_advice(analysis: &Analysis) -> TextSection {
-    if let Some(after) = analysis.second_plan() {
+    let conditional = analysis.conditional_plan().map(ConditionalPlan::analysis);
+    if let Some(after) = analysis.second_plan().or(conditional) {
         let text = headroom_answer(after);
         return TextSection::new(format!("After fix 1: {}", text.text()), []);
     }

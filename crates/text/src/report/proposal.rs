@@ -11,6 +11,7 @@ use crate::analysis::{Analysis, PlacementGoal, Unchanged};
 use crate::assess::checks::Summary;
 use crate::assess::{Answers, Basis};
 use crate::base::words::{list, vms};
+use crate::model::{ImportNote, Plan, PlatformId};
 use crate::placement::Answer;
 use crate::settings::choices::Choice;
 
@@ -29,7 +30,10 @@ impl ProposalText {
     pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<ProposalText> {
         let answers = analysis.target_answers()?;
         Some(match analysis.placement_change(goal)? {
-            Ok(change) => ProposalText::changed(answers, change),
+            Ok(change) => {
+                let is_optional = analysis.placement_change(PlacementGoal::Fewest)?.is_err();
+                ProposalText::changed(answers, change, is_optional)
+            }
             Err(cause) => ProposalText::unchanged(answers, cause),
         })
     }
@@ -39,7 +43,7 @@ impl ProposalText {
         format!("{}. {}", self.title, self.explanation)
     }
 
-    fn changed(answers: &Answers, change: &Checked) -> ProposalText {
+    fn changed(answers: &Answers, change: &Checked, is_optional: bool) -> ProposalText {
         let (cluster, proposed) = (&answers.cluster, change.placement_in(&answers.cluster));
         // An even spread is already assumed, so only its exact hosts can change the status.
         let is_as_assumed = answers.basis == Basis::Planned
@@ -53,10 +57,12 @@ impl ProposalText {
             }
             moves => format!("Move {}", vms(moves.len() as u64)),
         };
-        let is_optional = answers.basis == Basis::Given && answers.placement_passes();
+        let balancer =
+            balancer_instruction(change.plan()).filter(|_| !is_optional && !is_as_assumed);
         let sentences = [
             is_optional.then(|| "This is optional, and only evens out the load.".to_owned()),
             Some(status_change(change.before(), change.after())),
+            balancer.map(str::to_owned),
             empty_hosts_note(answers, change.answers()),
             reduced_spread_note(cluster, &proposed),
         ];
@@ -87,12 +93,35 @@ impl ProposalText {
                 "Moving VMs does not help",
                 format!("No placement has enough capacity for the failure target. {status}"),
             ),
+            Unchanged::NeedsFix => (
+                "Move VMs only as part of the fix",
+                "The moves depend on its other steps. The advice lists them in order.".to_owned(),
+            ),
+            Unchanged::Invalid(problem) => {
+                ("The moves could not be checked", format!("{} {}", problem.cause, problem.action))
+            }
             Unchanged::Rejected(reason) => {
                 ("No safe placement was found", format!("{} {status}", rejection(reason)))
             }
             _ => ("No safe placement was found", status),
         };
         ProposalText { title: title.to_owned(), explanation }
+    }
+}
+
+/// The setting that keeps moved VMs on their hosts, if the cluster's balancer is on. The inventory
+/// lacks its threshold and the CPU load that also triggers it, so it may undo any move.
+pub fn balancer_instruction(plan: &Plan) -> Option<&'static str> {
+    if !plan.import_notes.iter().any(ImportNote::is_about_balancer) {
+        None
+    } else if plan.platform == PlatformId::Proxmox {
+        Some(
+            "Turn off automatic rebalancing (crs: ha-auto-rebalance=0), which could undo the moves.",
+        )
+    } else {
+        let setting =
+            "Turn off VM load balancing (AutoBalancerMode 0), which could undo the moves.";
+        plan.platform.is_windows().then_some(setting)
     }
 }
 

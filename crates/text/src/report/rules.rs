@@ -101,12 +101,6 @@ pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
     sentences.join(" ")
 }
 
-/// The proved result, without the rules' answers.
-pub fn proved_result(answers: &Answers, proved: Verdict) -> String {
-    let risk = uncovered_risk(answers).map(|risk| format!(" {risk}"));
-    proved_sentence(answers, proved) + &risk.unwrap_or_default()
-}
-
 /// Warns about a risk other than capacity, which the rules do not check.
 fn uncovered_risk(answers: &Answers) -> Option<&'static str> {
     match answers.ground.after(answers.cluster.failures).cause() {

@@ -105,7 +105,7 @@ fn causes(clusters: &FleetState, status: SummaryStatus, state: CheckState) -> Op
     (!causes.is_empty()).then(|| format!("{}.", capitalized(&causes)))
 }
 
-/// How many unsafe clusters need only settings and moves, once all have their next step.
+/// How many unsafe clusters have a free fix, once all have their next step.
 fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
     let mut no_cost = 0;
     for entry in clusters.with_status(SummaryStatus::NotSafe) {
@@ -116,7 +116,7 @@ fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
         }
     }
     let (number, need) = (count(no_cost), verb(no_cost, "need"));
-    (no_cost > 0).then(|| format!("Of these, {number} {need} only settings or VM moves."))
+    (no_cost > 0).then(|| format!("Of these, {number} {need} only a free fix."))
 }
 
 /// A sentence that counts the unrated entries by reason, if there are any.

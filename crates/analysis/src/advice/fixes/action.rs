@@ -1,6 +1,7 @@
 //! An action: all changes that belong together, and the assessment of the changed plan.
 
 use std::mem::discriminant;
+use std::sync::OnceLock;
 
 use super::super::change::emptied_hosts;
 use super::super::change::split_added;
@@ -8,7 +9,9 @@ use super::super::moves::moves_towards;
 use super::super::recommendation::{Assessed, Baseline, Rejection};
 use super::super::recommendation::{Change, record};
 use super::evaluation::{Deficiency, PlanEvaluation};
+use super::no_fix::NoFix;
 use super::purpose::Fix;
+use super::sacrifice::{self, Sacrifice};
 use super::step::{Cost, HostPurchase, Step};
 use crate::assess::Answers;
 use crate::assess::checks::Summary;
@@ -35,6 +38,8 @@ pub struct Action {
     pub then: PlanEvaluation,
     /// The verdict for one failure more than the target, if the action adds the capacity for it.
     pub(super) beyond_target: Option<Summary>,
+    sacrifice: Option<Sacrifice>,
+    headroom: OnceLock<u32>,
 }
 
 impl Action {
@@ -47,29 +52,33 @@ impl Action {
             plan: plan.clone(),
             then: current.clone(),
             beyond_target: None,
+            sacrifice: None,
+            headroom: OnceLock::new(),
         }
     }
 
-    /// Checks some changes, whose purpose `steps` and `fixes` give. Returns `None` if the result has errors.
+    /// Checks some changes, whose purpose `steps` and `fixes` give.
     pub(super) fn new(
         baseline: Baseline,
         steps: Vec<Step>,
         fixes: Vec<Fix>,
         changes: Vec<Change>,
-    ) -> Option<Action> {
+    ) -> Result<Action, NoFix> {
         let Assessed { changes, plan, answers, problems, .. } =
-            Assessed::new(baseline.plan, changes, baseline.effort).ok()?;
-        Some(Action {
+            Assessed::new(baseline.plan, changes, baseline.effort)?;
+        Ok(Action {
+            sacrifice: sacrifice::greatest(baseline, &steps, &fixes),
             steps,
             fixes,
             then: PlanEvaluation::new(&plan, answers, problems, baseline.effort),
             changes,
             plan,
             beyond_target: None,
+            headroom: OnceLock::new(),
         })
     }
 
-    pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Option<Action> {
+    pub(super) fn from_steps(baseline: Baseline, steps: Vec<Step>) -> Result<Action, NoFix> {
         let (mut plan, mut changes) = (baseline.plan.clone(), Vec::new());
         for step in &steps {
             changes.extend(step.apply_and_record(&mut plan));
@@ -77,9 +86,13 @@ impl Action {
         Action::new(baseline, steps, Vec::new(), changes)
     }
 
-    /// The action whose fixes set the fields in which `edited` differs. Returns `None` if `fixes` is empty or the result has errors.
-    pub(super) fn from_fixes(baseline: Baseline, fixes: Vec<Fix>, edited: &Plan) -> Option<Action> {
-        fixes.first()?;
+    /// The action whose fixes set the fields in which `edited` differs. It needs at least one.
+    pub(super) fn from_fixes(
+        baseline: Baseline,
+        fixes: Vec<Fix>,
+        edited: &Plan,
+    ) -> Result<Action, NoFix> {
+        fixes.first().ok_or(NoFix::NotFound)?;
         Action::new(baseline, Vec::new(), fixes, record::settings(baseline.plan, edited))
     }
 
@@ -117,6 +130,9 @@ impl Action {
         let has_other_part = !self.steps.is_empty() || !others.is_empty();
         (has_other_part && awaited.iter().all(|fix| fix.assumption().is_some())).then(|| {
             let mut plan = self.plan.clone();
+            if self.fixes.contains(&Fix::MeasureCpu) {
+                plan.policy.vcpu_target = before.policy.vcpu_target;
+            }
             let notes = plan.import_notes.iter_mut().zip(&before.import_notes);
             for (note, original) in
                 notes.filter(|(_, original)| original.result != NoteResult::Failed)
@@ -130,11 +146,7 @@ impl Action {
     /// The hosts that must stay empty after its moves, although they run VMs now or in an even spread.
     #[doc(hidden)]
     pub fn emptied_hosts(&self, before: &Answers) -> Vec<HostIndex> {
-        if self.steps.iter().any(|step| matches!(step, Step::Move(_))) {
-            emptied_hosts(before, &self.then.answers)
-        } else {
-            Vec::new()
-        }
+        if self.moves_vms() { emptied_hosts(before, &self.then.answers) } else { Vec::new() }
     }
 
     /// This action, followed by one that starts from its plan.
@@ -167,6 +179,7 @@ impl Action {
             steps,
             fixes: [self.fixes.clone(), next.fixes].concat(),
             changes: [self.changes.clone(), next.changes].concat(),
+            sacrifice: self.sacrifice.max(next.sacrifice),
             ..next
         }
     }
@@ -188,7 +201,7 @@ impl Action {
         let fixes = self.fixes.iter().map(|fix| match fix {
             Fix::InstallPreferences(_) => (Cost::Moves, true),
             // This gives up a restart, so it follows the work that removes a cause.
-            Fix::LeaveDown { .. } => (Cost::Work, true),
+            Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => (Cost::Work, true),
             other => (other.cost(), false),
         });
         // A load balancer fills an empty host again, so keeping one empty takes continued work.
@@ -199,6 +212,7 @@ impl Action {
             .map(|step| (step.cost(), matches!(step, Step::Buy(_))))
             .chain(fixes)
             .chain(spare)
+            .chain((self.sacrifice >= Some(Sacrifice::Safeguard)).then_some((Cost::Wish, false)))
             .max()
     }
 
@@ -215,10 +229,40 @@ impl Action {
             && self.rejection(baseline).is_none()
     }
 
-    /// Whether it buys nothing, and gives up no rule or protection.
+    /// Whether it buys nothing, and gives up no rule, protection, copy of data or device.
     #[doc(hidden)]
     pub fn is_free(&self) -> bool {
-        self.steps.iter().all(Step::is_free) && self.fixes.iter().all(Fix::is_free)
+        self.sacrifice.is_none()
+    }
+
+    /// Whether it gives up a rule, protection, copy of data or device.
+    #[doc(hidden)]
+    pub fn gives_up(&self) -> bool {
+        self.sacrifice > Some(Sacrifice::Hardware)
+    }
+
+    /// Whether it gives up a copy of data.
+    #[doc(hidden)]
+    pub fn weakens_protection(&self) -> bool {
+        self.sacrifice == Some(Sacrifice::Redundancy)
+    }
+
+    /// Whether it changes the placement.
+    #[doc(hidden)]
+    pub fn moves_vms(&self) -> bool {
+        self.steps.iter().any(|step| matches!(step, Step::Move(_)))
+    }
+
+    /// The headroom after it, counted on first use. `None` unless the cluster then recovers.
+    #[doc(hidden)]
+    pub fn headroom(&self) -> Option<u32> {
+        let count = || self.then.answers.additions_up_to(&self.plan, u32::MAX);
+        self.then.summary.status.recovers().then(|| *self.headroom.get_or_init(count))
+    }
+
+    /// Whether some host can then take another VM, as far as the totals allow one.
+    pub(super) fn leaves_room(&self) -> bool {
+        !self.then.answers.is_full() || self.then.answers.max_additions(&self.plan) == 0
     }
 
     /// The cost of its most expensive part.

@@ -105,6 +105,14 @@ impl PlanEvaluation {
         (count(CheckState::Fail), count(CheckState::Unconfirmed))
     }
 
+    /// Whether a check that fails or is unconfirmed in `other` has a better result.
+    pub(super) fn repairs_check_of(&self, other: &PlanEvaluation) -> bool {
+        other.summary.concerns().any(|check| {
+            ![check.state, CheckState::Fail, CheckState::NotApplicable]
+                .contains(&self.summary.state(check.kind))
+        })
+    }
+
     /// Whether the status is Safe or Tight, and there is no deficiency.
     pub fn is_settled(&self) -> bool {
         self.summary.status.recovers() && self.lacks.is_empty()

@@ -10,9 +10,13 @@ use std::collections::BTreeSet;
 use super::PlanEvaluation;
 use super::purpose::Fix;
 use super::restrictions::release_bound_vms;
+use super::search::Goal;
+use super::tied_vms::{expects_restart, may_need_device};
 use crate::assess::Answers;
-use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_load};
-use crate::assess::checks::{CheckState, decisive_guess, impossible_overcommit};
+use crate::assess::checks::cpu::{
+    MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load,
+};
+use crate::assess::checks::{CheckState, Summary, decisive_guess, impossible_overcommit};
 use crate::cluster::PlanRules;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::model::Scheduler;
@@ -23,19 +27,34 @@ use crate::model::{
 use crate::scheduler::Evidence;
 use crate::units::CpuRatio;
 
+/// The highest vCPU-to-core target that a plan accepts, which limits nothing.
+const UNLIMITED_VCPUS_PER_CORE: u64 = 1_000;
+
+/// Whether VMs or hosts may be missing. Missing vCPU counts alone do not suggest that.
+pub(crate) fn may_lack_inventory(plan: &Plan, summary: &Summary) -> bool {
+    let mut doubts = plan
+        .import_notes
+        .iter()
+        .filter(|note| note.check == CheckKind::Inventory && note.result != NoteResult::Read);
+    let lacks_only_vcpus = doubts.clone().count() > 0 && doubts.all(ImportNote::is_about_vcpus);
+    !summary.state(CheckKind::Inventory).is_acceptable() && !lacks_only_vcpus
+}
+
 /// Changes the plan for each failed check that has a direct fix.
-pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> {
+pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation, goal: Goal) -> Vec<Fix> {
     let mut fixes = Vec::from_iter(restore_hosts(plan, &current.answers.cluster));
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         fixes.extend(enable_ha(plan));
     }
-    fixes.extend(release_bound_vms(plan));
-    fixes.extend(add_disk_space(plan));
+    fixes.extend(release_bound_vms(plan, goal));
+    if goal == Goal::All {
+        fixes.extend(add_disk_space(plan));
+    }
     if plan.specifies_monitors() {
         fixes.extend(add_monitors(plan, &current.answers));
     }
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
-        fixes.extend(share_disks(plan));
+        fixes.extend(share_disks(plan, goal));
     }
     let failed = resolve_notes(plan, &[NoteResult::Failed]).into_iter();
     // Enabling HA already corrects the import's finding about HA.
@@ -84,7 +103,7 @@ pub(super) fn for_unconfirmed(
     }
     if is_unconfirmed(CheckKind::Ha) && plan.vms.iter().all(|vm| vm.is_bound()) {
         fixes.extend(protect_bound_vms(plan));
-        fixes.extend(share_disks(plan));
+        fixes.extend(share_disks(plan, Goal::All));
     }
     if is_unconfirmed(CheckKind::Restart) {
         fixes.extend(harden_rules(plan, &current.answers));
@@ -94,6 +113,17 @@ pub(super) fn for_unconfirmed(
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
     fixes.extend(limit_cpu(plan, current, accepts_ratio));
     fixes
+}
+
+/// Lifts the default vCPU-to-core ratio if the cluster exceeds it. A measured load still applies,
+/// and so does a ratio that the plan specifies.
+pub(super) fn assume_enough_cpu(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
+    let (vcpus, cores) = vcpus_and_cores(plan, cluster);
+    if !uses_default_ratio(plan) || vcpus <= cores * MAX_VCPUS_PER_CORE {
+        return None;
+    }
+    plan.policy.vcpu_target = Some(CpuRatio::new(UNLIMITED_VCPUS_PER_CORE));
+    Some(Fix::MeasureCpu)
 }
 
 /// Sets a limit of vCPUs per core, if the measured load requires one or the CPU check lacks one.
@@ -185,7 +215,7 @@ fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
 }
 
 /// Enables HA for the cluster. Also protects the VMs, but only if no running VM is protected.
-fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
+pub(super) fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
     let mut fixes = Vec::new();
     if plan.policy.ha_enabled == Some(false) {
         plan.policy.ha_enabled = Some(true);
@@ -206,16 +236,15 @@ fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
 
 /// Removes the host binding of highly available VMs that cannot restart elsewhere. The nodes of a
 /// service are bound by design, and stay so.
-fn share_disks(plan: &mut Plan) -> Option<Fix> {
+fn share_disks(plan: &mut Plan, goal: Goal) -> Option<Fix> {
     let mut names = Vec::new();
-    for vm in &mut plan.vms {
-        let wants_restart = vm.count > 0
-            && vm.power == Power::Running
-            && vm.highly_available
-            && vm.priority != Priority::NoAutoStart;
-        let is_node =
-            plan.services.iter().any(|service| service.members(vm).len() == vm.count as usize);
-        if wants_restart && !vm.restarts() && !is_node {
+    for group in 0..plan.vms.len() {
+        let vm = &plan.vms[group];
+        if expects_restart(plan, vm)
+            && !vm.restarts()
+            && (goal == Goal::All || !may_need_device(vm))
+        {
+            let vm = &mut plan.vms[group];
             // Disks stay local only if they have replicas (`copies_on`).
             (vm.host_bound, vm.local_disks) = (false, vm.local_disks && !vm.copies_on.is_empty());
             names.extend(vm.member_names());
@@ -274,7 +303,7 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
 fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind> {
     let mut kinds = BTreeSet::new();
     for note in plan.import_notes.iter_mut().filter(|note| results.contains(&note.result)) {
-        kinds.insert(note.check);
+        kinds.insert(if note.is_about_vcpus() { CheckKind::Cpu } else { note.check });
         *note = ImportNote::read(note.check);
     }
     kinds

@@ -10,6 +10,7 @@ use super::super::recommendation::Baseline;
 use super::super::recommendation::{Assessed, record};
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
+use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
@@ -40,8 +41,13 @@ fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
 }
 
 /// The smallest sufficient memory upgrade, applied equally to every host in service.
-pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) -> Option<Action> {
-    let installed = most_common_host(plan).filter(|_| is_needed(current))?.memory;
+pub(super) fn add_memory(
+    plan: &Plan,
+    current: &PlanEvaluation,
+    effort: Effort,
+) -> Result<Action, NoFix> {
+    let installed =
+        most_common_host(plan).filter(|_| is_needed(current)).ok_or(NoFix::NotFound)?.memory;
     let upgraded = |added: Memory| {
         let mut proposed = plan.clone();
         for host in &mut proposed.hosts {
@@ -53,8 +59,8 @@ pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) 
     };
     let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
     amounts.retain(|added| *added <= installed && added.times(8) >= installed);
-    let added =
-        *amounts.get(amounts.partition_point(|added| !passes(plan, &upgraded(*added), effort)))?;
+    let too_small = amounts.partition_point(|added| !passes(plan, &upgraded(*added), effort));
+    let added = *amounts.get(too_small).ok_or(NoFix::NotFound)?;
     Action::from_fixes(
         Baseline::new(plan, &current.answers, effort),
         vec![Fix::AddMemory(added)],
@@ -63,12 +69,17 @@ pub(super) fn add_memory(plan: &Plan, current: &PlanEvaluation, effort: Effort) 
 }
 
 /// The smallest sufficient purchase of hosts of the most common class.
-pub(super) fn add_hosts(plan: &Plan, current: &PlanEvaluation, effort: Effort) -> Option<Action> {
+pub(super) fn add_hosts(
+    plan: &Plan,
+    current: &PlanEvaluation,
+    effort: Effort,
+) -> Result<Action, NoFix> {
     let step = purchases(plan).filter(|_| is_needed(current)).map(Step::Buy).find(|step| {
         let mut proposed = plan.clone();
         step.apply(&mut proposed);
         passes(plan, &proposed, effort)
-    })?;
+    });
+    let step = step.ok_or(NoFix::NotFound)?;
     Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])
 }
 

@@ -1,6 +1,7 @@
 //! Recommended actions, each verified by assessing the plan that it leads to.
 //!
-//! The search generates candidates and tests each one. The free fix comes first. The others follow by
+//! The search generates candidates and tests each one. The action of the second plan comes first.
+//! The others follow by
 //! their result, and then by the least effort: a setting or priority, moves, preferences, infrastructure work, more memory, more
 //! hosts. Optional improvements follow the fixes. Dropping a rule is proposed only if nothing else
 //! is enough. For a cluster that meets its target, the search looks at one more failure.
@@ -24,22 +25,32 @@
 //! | `hardware` | More memory or more hosts, with no other change |
 //! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
 //! | `action`, `planner` | The combination of all these into actions |
+//! | `recovery`, `lasting` | The choice of the action that leads to the second plan |
+//! | `condition`, `tied_vms` | Assumptions, and VMs that may stay down with their hosts |
+//! | `sacrifice` | What keeps an action from being free |
+//! | `no_fix` | Fixes that could not be applied |
 
 mod action;
+mod condition;
 mod disks;
 mod effect;
 pub mod evaluation;
 mod fix;
 mod hardware;
+mod lasting;
 pub(crate) mod more_vms;
+pub(crate) mod no_fix;
 mod planner;
 mod purpose;
+mod recovery;
 pub(crate) mod restart;
 
 pub(crate) mod restrictions;
+mod sacrifice;
 mod search;
 pub mod setting_change;
 pub mod step;
+mod tied_vms;
 mod witness;
 
 use std::cmp::Reverse;
@@ -48,16 +59,20 @@ use std::rc::Rc;
 use super::recommendation::{Baseline, assess_current};
 use super::shared::SharedSearches;
 use crate::assess::Assessment;
-use crate::assess::checks::SummaryStatus;
 use crate::base::sorting::sort_by_key;
 use crate::model::Plan;
 use crate::packing::budget;
 use crate::settings::Effort;
 pub use action::Action;
+pub use condition::{Condition, Tie};
 pub use evaluation::{Deficiency, PlanEvaluation};
+pub(crate) use fix::may_lack_inventory;
+pub use lasting::is_much_larger;
 pub use more_vms::HeadroomGain;
+use no_fix::UnappliedFixes;
 use planner::ActionCandidates;
-pub use purpose::Fix;
+pub use purpose::{Assumption, Binding, Fix};
+pub(crate) use recovery::Recovery;
 pub use setting_change::SettingChange;
 pub use step::{HostPurchase, PlacementChange, Step};
 
@@ -105,28 +120,10 @@ pub fn recommend_with_progress(
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
     let (assessment, shared) = (assess_current(plan, effort), SharedSearches::default());
-    let free = free_fix(plan, &assessment, &shared, effort);
-    from_assessment(plan, assessment, &shared, free.as_ref(), effort, on_progress)
+    let recovery = Recovery::search(plan, &assessment, &shared, effort);
+    let unapplied = UnappliedFixes::default();
+    from_assessment(plan, assessment, &shared, &recovery, &unapplied, effort, on_progress)
         .map(|actions| actions.with_all_levels(plan, effort))
-}
-
-/// The first fix that makes a cluster Safe or Tight, buys nothing, and gives up no rule or protection.
-pub(crate) fn free_fix(
-    plan: &Plan,
-    assessment: &Assessment,
-    shared: &SharedSearches,
-    effort: Effort,
-) -> Option<Action> {
-    let answers = assessment
-        .answers
-        .as_ref()
-        .filter(|answers| answers.summary().status <= SummaryStatus::Unconfirmed)?;
-    let search = || {
-        let current =
-            PlanEvaluation::new(plan, answers.clone(), assessment.problems.clone(), effort);
-        planner::free_fix(Baseline::new(plan, &current.answers, effort), &current, shared)
-    };
-    budget::separate(budget::limit(effort), || budget::shared(effort, search)).0
 }
 
 /// Like [`recommend_with_progress`], for a plan that is already assessed.
@@ -134,14 +131,15 @@ pub(crate) fn from_assessment(
     plan: &Plan,
     assessment: Assessment,
     shared: &SharedSearches,
-    free_fix: Option<&Action>,
+    recovery: &Recovery,
+    unapplied: &UnappliedFixes,
     effort: Effort,
     on_progress: &mut dyn FnMut(&RecommendedActions),
 ) -> Option<RecommendedActions> {
     let current =
         Rc::new(PlanEvaluation::new(plan, assessment.answers?, assessment.problems, effort));
     let mut released = plan.clone();
-    restrictions::release_bound_vms(&mut released);
+    restrictions::release_bound_vms(&mut released, search::Goal::All);
     let confirmations = fix::for_unconfirmed(&mut released, &current, false);
     let to_result = |candidates: &ActionCandidates| RecommendedActions {
         now: current.clone(),
@@ -154,8 +152,9 @@ pub(crate) fn from_assessment(
         budget::separate(u64::MAX, || on_progress(&to_result(candidates))).0
     };
     let baseline = Baseline::new(plan, &current.answers, effort);
+    let known = recovery.action.iter().chain(&recovery.by_moves).cloned().collect();
     let candidates = budget::shared(effort, || {
-        planner::actions(baseline, &current, shared, free_fix, &mut progress)
+        planner::actions(baseline, &current, shared, known, unapplied, &mut progress)
     });
     Some(to_result(&candidates))
 }
@@ -182,9 +181,9 @@ impl RecommendedActions {
     /// Drops redundant candidates, and returns the best of the others in order.
     fn best_actions(current: &PlanEvaluation, found: &ActionCandidates) -> Vec<Rc<Action>> {
         let candidates = &found.fixes;
-        let free_fix = candidates.first().filter(|_| found.has_free_fix);
-        let is_free_fix =
-            |action: &Rc<Action>| free_fix.is_some_and(|free| Rc::ptr_eq(free, action));
+        let leading = candidates.first().filter(|_| found.has_second_plan);
+        let is_leading =
+            |action: &Rc<Action>| leading.is_some_and(|leading| Rc::ptr_eq(leading, action));
         let target = current.answers.cluster.failures;
         let is_settled = current.is_settled();
         let is_useful = |action: &&Rc<Action>| {
@@ -192,14 +191,14 @@ impl RecommendedActions {
             // While the plan has deficiencies, omit purchases that only tolerate an extra failure.
             let helps =
                 is_settled || action.then.improves_on(current) || action.purchase_size().1 == 0;
-            adds_something && helps || is_free_fix(action)
+            adds_something && helps || is_leading(action)
         };
         let mut actions: Vec<Rc<Action>> = candidates.iter().filter(is_useful).cloned().collect();
         let recovers = current.summary.status.recovers();
         sort_by_key(&mut actions, |action| {
             let deficiencies = action.then.lacks.len();
             (
-                !is_free_fix(action),
+                !is_leading(action),
                 action.is_optional(current),
                 action.then.concern_counts(),
                 Reverse(action.then.survival_rank(target)),

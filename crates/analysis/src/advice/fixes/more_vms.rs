@@ -1,7 +1,7 @@
 //! Finds a change that raises the headroom at no cost.
 //!
-//! The candidates are a scheduler mode that weighs memory, a high priority for the largest VMs, and
-//! moves. Each is checked on the plan as it is, and its headroom is counted.
+//! The candidates are a scheduler mode that weighs memory, a high priority for the largest VMs,
+//! automatic DRS, and moves. Each is checked on the plan as it is, and its headroom is counted.
 //!
 //! Invariant: the change is advisable without any new VM.
 
@@ -11,6 +11,7 @@ use super::super::headroom::VerifiedHeadroom;
 use super::super::recommendation::{Assessed, Baseline};
 use super::super::relocation::{Relocation, existing_part, relocate};
 use super::action::Action;
+use super::no_fix::{NoFix, UnappliedFixes};
 use super::restart::{self, Method};
 use super::step::Step;
 use crate::advice::moves::MoveMethod;
@@ -49,17 +50,21 @@ pub(crate) fn find(
     let search = || {
         let limit = headroom.limit.as_ref().map(|check| check.kind);
         let by_setting = (limit == Some(CheckKind::Restart)).then(|| best_setting(baseline, vms));
+        let by_setting = with_drs(baseline, vms, by_setting.flatten());
         // Without current hosts, moves can only be exported from a fix, which a full cluster gets.
         let may_move = may_move && (vms == 0 || baseline.answers.is_placement_known());
         by_setting
-            .flatten()
-            .or_else(|| may_move.then(|| gain(baseline, moves(baseline, vms + 1)?, vms))?)
+            .or_else(|| may_move.then(|| gain(baseline, moves(baseline, vms + 1).ok()?, vms))?)
     };
     budget::separate(budget::limit(baseline.effort), search).0
 }
 
 /// The change of the least effort after which a full cluster can take a VM.
-pub(super) fn make_room(baseline: Baseline) -> Option<Action> {
+pub(super) fn make_room(
+    baseline: Baseline,
+    may_move: bool,
+    unapplied: &UnappliedFixes,
+) -> Option<Action> {
     let Baseline { plan, answers, effort } = baseline;
     if answers.max_additions(plan) == 0 {
         return None;
@@ -70,14 +75,18 @@ pub(super) fn make_room(baseline: Baseline) -> Option<Action> {
         let larger = Assessed::new(&with_probes(plan, 1), Vec::new(), effort).ok()?;
         let larger = Baseline::new(larger.plan(), larger.answers(), effort);
         for method in [Method::Mode, Method::Priorities] {
-            if let Some(fix) = method.fix(larger, None)
-                && let Some(action) = Action::new(baseline, Vec::new(), fix.fixes, fix.changes)
+            if let Some(fix) = unapplied.check(method.fix(larger, None))
+                && let Some(action) =
+                    unapplied.check(Action::new(baseline, Vec::new(), fix.fixes, fix.changes))
                 && has_room(&action)
             {
                 return Some(action);
             }
         }
-        moves(baseline, 1).filter(has_room)
+        if !may_move {
+            return None;
+        }
+        unapplied.check(moves(baseline, 1)).filter(has_room)
     };
     budget::separate(budget::limit(effort), search).0
 }
@@ -86,13 +95,25 @@ fn is_gain(before: u32, after: u32) -> bool {
     after > before + before / MIN_GAIN_DIVISOR
 }
 
+/// Automatic DRS, if it gains on the best other setting. It needs a license, so it comes last.
+fn with_drs(baseline: Baseline, vms: u32, best: Option<HeadroomGain>) -> Option<HeadroomGain> {
+    let best_vms = best.as_ref().map_or(vms, |best| best.vms);
+    if is_gain(best_vms, baseline.answers.max_additions(baseline.plan))
+        && let Ok(action) = restart::automate_drs(baseline)
+    {
+        return gain(baseline, action, best_vms).or(best);
+    }
+    best
+}
+
 /// The best scheduler mode or priorities. A later candidate changes more, so it must gain on the earlier ones.
 fn best_setting(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
-    let modes =
-        better_modes(baseline).into_iter().filter_map(|mode| restart::set_mode(baseline, mode));
+    let modes = better_modes(baseline)
+        .into_iter()
+        .filter_map(|mode| restart::set_mode(baseline, mode).ok());
     let priorities = largest_sizes(baseline)
         .into_iter()
-        .filter_map(|size| restart::raise_from_size(baseline, size));
+        .filter_map(|size| restart::raise_from_size(baseline, size).ok());
     let max_vms = baseline.answers.max_additions(baseline.plan);
     let (mut best, mut best_vms) = (None, vms);
     for action in modes.chain(priorities) {
@@ -110,7 +131,7 @@ fn best_setting(baseline: Baseline, vms: u32) -> Option<HeadroomGain> {
 /// The modes that weigh memory, if the plan's mode does not.
 fn better_modes(baseline: Baseline) -> Vec<Scheduler> {
     let mut modes = baseline.plan.schedulers().to_vec();
-    let ignores_memory = restart::ignores_memory(baseline.answers.simulator.effective.scheduler);
+    let ignores_memory = baseline.answers.simulator.effective.scheduler.counts_vms();
     modes.retain(|mode| ignores_memory && restart::SIZE_AWARE.contains(mode));
     modes
 }
@@ -128,19 +149,19 @@ fn largest_sizes(baseline: Baseline) -> Vec<i64> {
 }
 
 /// The live migrations of existing VMs after which this many new ones fit.
-fn moves(baseline: Baseline, new_vms: u32) -> Option<Action> {
+fn moves(baseline: Baseline, new_vms: u32) -> Result<Action, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     let effort = Effort { joint_steps: Effort::INTERACTIVE.joint_steps, ..effort };
     let found =
         relocate(&with_probes(plan, new_vms), Some(answers), answers.cluster.failures, effort)
-            .ok()?;
+            .map_err(|_| NoFix::NotFound)?;
     if found
         .moves
         .iter()
         .flat_map(|moves| &moves.steps)
         .any(|step| step.time.way != MoveMethod::Live)
     {
-        return None;
+        return Err(NoFix::NotFound);
     }
     let placement = existing_part(&answers.cluster, &found.cluster, &found.placement);
     let step = Step::moving(
@@ -160,6 +181,6 @@ fn gain(baseline: Baseline, action: Action, before: u32) -> Option<HeadroomGain>
     if !is_advisable(baseline, &action) {
         return None;
     }
-    let vms = action.then.answers.additions_up_to(&action.plan, u32::MAX);
+    let vms = action.headroom()?;
     is_gain(before, vms).then_some(HeadroomGain { action, vms })
 }

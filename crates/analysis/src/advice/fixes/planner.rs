@@ -6,15 +6,15 @@
 //! Invariant: an action counts as a fix only if no check fails or gets worse, and it is not harmful
 //! to apply.
 
-use std::cmp::Reverse;
 use std::rc::Rc;
 
-use super::super::recommendation::{Baseline, Rejection};
+use super::super::recommendation::{Baseline, Change, Rejection};
 use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::evaluation::PlanEvaluation;
-use super::fix::{for_failed, for_unconfirmed};
+use super::fix::{for_failed, for_unconfirmed, may_lack_inventory};
 use super::more_vms;
+use super::no_fix::{NoFix, UnappliedFixes};
 use super::purpose::Fix;
 use super::restart::Method;
 use super::search::Goal;
@@ -32,69 +32,60 @@ const MAX_CONTINUATIONS: u32 = 2;
 pub(super) struct ActionCandidates {
     /// The complete actions, which may be listed.
     pub(super) fixes: Vec<Rc<Action>>,
-    /// Whether the first of them is the plan's free fix.
-    pub(super) has_free_fix: bool,
+    /// Whether the first of them leads to the second plan.
+    pub(super) has_second_plan: bool,
     /// The best one after which a check still fails.
     pub(super) partial: Option<Rc<Action>>,
+    /// In a search for free actions, the one without a condition that repairs the most checks.
+    pub(super) free_steps: Option<Action>,
 }
 
-/// Searches all actions for a plan, beginning with its free fix. `progress` receives the result so
-/// far whenever it grows.
+/// Searches all actions for a plan. The first of `known` leads to the second plan. `progress`
+/// receives the result so far whenever it grows.
 pub(super) fn actions(
     baseline: Baseline,
     current: &PlanEvaluation,
     shared: &SharedSearches,
-    free_fix: Option<&Action>,
+    known: Vec<Action>,
+    unapplied: &UnappliedFixes,
     progress: &mut dyn FnMut(&ActionCandidates),
 ) -> ActionCandidates {
-    let mut planner = ActionPlanner::new(baseline, current, shared, Goal::All, progress);
-    if let Some(action) = free_fix {
-        planner.candidates.has_free_fix = true;
-        planner.record(action.clone());
+    let mut planner = ActionPlanner::new(baseline, current, shared, Goal::All, unapplied, progress);
+    planner.candidates.has_second_plan = !known.is_empty();
+    for action in known {
+        planner.record(action);
     }
     planner.run();
     planner.candidates
 }
 
-/// The first action that reaches Safe or Tight, buys nothing and gives up nothing. One that leaves
-/// no capacity for another VM is chosen only if no later one does better.
-pub(super) fn free_fix(
+/// Searches free actions, until one reaches Safe or Tight and leaves capacity for another VM.
+pub(super) fn free_actions(
     baseline: Baseline,
     current: &PlanEvaluation,
     shared: &SharedSearches,
-) -> Option<Action> {
+    unapplied: &UnappliedFixes,
+) -> ActionCandidates {
     let progress = &mut |_: &ActionCandidates| {};
-    let mut planner = ActionPlanner::new(baseline, current, shared, Goal::Free, progress);
-    // The plan has no real placement, so a passing one changes nothing in the cluster.
-    if current.answers.spread_concern().is_some()
-        && let Some(action) = Method::Moves.fix(baseline, Some(shared))
-    {
-        if action.then.summary.status == SummaryStatus::Safe {
-            return Some(action);
+    let mut planner =
+        ActionPlanner::new(baseline, current, shared, Goal::Free, unapplied, progress);
+    // The plan has no real placement, so a passing one changes nothing in the cluster. But a
+    // scheduler that ignores memory passes only by chance.
+    if current.answers.spread_concern().is_some() {
+        let mode = current.answers.simulator.effective.scheduler;
+        let first = mode.counts_vms().then_some(Method::Mode);
+        for method in first.into_iter().chain([Method::Moves]) {
+            if !planner.is_done()
+                && let Some(action) = unapplied.check(method.fix(baseline, Some(shared)))
+            {
+                planner.record(action);
+            }
         }
-        planner.record(action);
     }
     if !planner.is_done() {
         planner.run();
     }
-    let recovering = planner.candidates.fixes.iter().filter(|action| is_free_fix(action));
-    let best = recovering
-        .min_by_key(|action| (!leaves_room(action), Reverse(action.then.summary.status)))?;
-    let roomier =
-        best.then.answers.is_full().then(|| more_vms::make_room(best.baseline(baseline.effort)));
-    let roomier = roomier.flatten().map(|next| best.followed_by(next));
-    Some(
-        roomier.filter(|action| action.is_fix_for(baseline)).unwrap_or_else(|| Action::clone(best)),
-    )
-}
-
-fn is_free_fix(action: &Action) -> bool {
-    action.is_free() && action.then.summary.status.recovers()
-}
-
-/// Whether some host can then take another VM, as far as the totals allow one.
-fn leaves_room(action: &Action) -> bool {
-    !action.then.answers.is_full() || action.then.answers.max_additions(&action.plan) == 0
+    planner.candidates
 }
 
 struct ActionPlanner<'a> {
@@ -104,6 +95,7 @@ struct ActionPlanner<'a> {
     effort: Effort,
     goal: Goal,
     candidates: ActionCandidates,
+    unapplied: &'a UnappliedFixes,
     progress: &'a mut dyn FnMut(&ActionCandidates),
 }
 
@@ -113,6 +105,7 @@ impl<'a> ActionPlanner<'a> {
         current: &'a PlanEvaluation,
         shared: &'a SharedSearches,
         goal: Goal,
+        unapplied: &'a UnappliedFixes,
         progress: &'a mut dyn FnMut(&ActionCandidates),
     ) -> Self {
         let candidates = ActionCandidates::default();
@@ -123,6 +116,7 @@ impl<'a> ActionPlanner<'a> {
             effort: baseline.effort,
             goal,
             candidates,
+            unapplied,
             progress,
         }
     }
@@ -130,15 +124,15 @@ impl<'a> ActionPlanner<'a> {
     fn run(&mut self) {
         let (baseline, current) = (self.baseline, self.current);
         let mut fixed = baseline.plan.clone();
-        let fixes = for_failed(&mut fixed, current);
-        let start = Action::from_fixes(baseline, fixes, &fixed);
+        let fixes = for_failed(&mut fixed, current, self.goal);
+        let start = self.unapplied.check(Action::from_fixes(baseline, fixes, &fixed));
         let start = start.unwrap_or_else(|| Action::unchanged(baseline.plan, current));
         if start.then.summary.status == SummaryStatus::Unconfirmed {
             self.confirm(&start);
         }
         if current.summary.status == SummaryStatus::Tight
             && current.answers.is_full()
-            && let Some(action) = more_vms::make_room(baseline)
+            && let Some(action) = more_vms::make_room(baseline, true, self.unapplied)
         {
             self.record(action);
         }
@@ -160,7 +154,11 @@ impl<'a> ActionPlanner<'a> {
     /// Whether the search for the free fix has its result.
     fn is_done(&self) -> bool {
         self.goal == Goal::Free
-            && self.candidates.fixes.iter().any(|action| is_free_fix(action) && leaves_room(action))
+            && self
+                .candidates
+                .fixes
+                .iter()
+                .any(|action| action.then.summary.status.recovers() && action.leaves_room())
     }
 
     /// Offers an action by itself, and with whatever else its plan needs.
@@ -171,7 +169,10 @@ impl<'a> ActionPlanner<'a> {
             self.record(start.clone());
         }
         if !self.is_done()
-            && let Some(action) = restart::automate_drs(start.baseline(effort))
+            && !has_capacity(&start.then)
+            && let Some(action) =
+                self.unapplied.check(restart::automate_drs(start.baseline(effort)))
+            && has_capacity(&action.then)
             && !fails_non_restart_check(&action.then)
         {
             self.finish(start.followed_by(action));
@@ -179,7 +180,7 @@ impl<'a> ActionPlanner<'a> {
         for method in Method::ALL {
             if needs_restart_fix(&start.then)
                 && !self.is_done()
-                && let Some(fix) = method.fix(start.baseline(effort), shared)
+                && let Some(fix) = self.unapplied.check(method.fix(start.baseline(effort), shared))
             {
                 self.record(start.followed_by(fix));
             }
@@ -190,20 +191,28 @@ impl<'a> ActionPlanner<'a> {
         // Optional improvements are searched only for the plan as it is.
         let is_searched = goal == Goal::All || !start.then.survives(start.then.answers.target());
         if start.is_empty() && is_searched || fails_non_restart_check(&start.then) {
-            search::actions(&start.plan, &start.then, shared, effort, goal, &mut |action| {
-                if self.is_done() {
-                    return;
-                }
-                // An optional improvement is not combined with a fix that works without it.
-                if action.is_optional(&start.then)
-                    && !fails_non_restart_check(&start.then)
-                    && needs_restart_fix(&start.then)
-                {
-                    self.record(start.followed_by(action.clone()));
-                } else {
-                    self.finish(start.followed_by(action.clone()));
-                }
-            });
+            search::actions(
+                &start.plan,
+                &start.then,
+                shared,
+                effort,
+                goal,
+                self.unapplied,
+                &mut |action| {
+                    if self.is_done() {
+                        return;
+                    }
+                    // An optional improvement is not combined with a fix that works without it.
+                    if action.is_optional(&start.then)
+                        && !fails_non_restart_check(&start.then)
+                        && needs_restart_fix(&start.then)
+                    {
+                        self.record(start.followed_by(action.clone()));
+                    } else {
+                        self.finish(start.followed_by(action.clone()));
+                    }
+                },
+            );
         }
         if goal == Goal::All {
             self.add_hardware(start);
@@ -213,7 +222,9 @@ impl<'a> ActionPlanner<'a> {
     /// Offers an action with more memory, and with more hosts.
     fn add_hardware(&mut self, start: &Action) {
         let effort = self.effort;
-        if let Some(action) = hardware::add_memory(&start.plan, &start.then, effort) {
+        if let Some(action) =
+            self.unapplied.check(hardware::add_memory(&start.plan, &start.then, effort))
+        {
             self.record(start.followed_by(action));
         }
         let buys_hosts = |action: &Rc<Action>| {
@@ -221,7 +232,8 @@ impl<'a> ActionPlanner<'a> {
                 && action.steps.iter().any(|step| matches!(step, Step::Buy(_)))
         };
         if (needs_restart_fix(&start.then) || !self.candidates.fixes.iter().any(buys_hosts))
-            && let Some(action) = hardware::add_hosts(&start.plan, &start.then, effort)
+            && let Some(action) =
+                self.unapplied.check(hardware::add_hosts(&start.plan, &start.then, effort))
         {
             self.record(start.followed_by(action));
         }
@@ -230,22 +242,33 @@ impl<'a> ActionPlanner<'a> {
     /// Offers the fixes for restarts that a restriction blocks, with whatever else the plan then needs.
     fn remove_restrictions(&mut self, start: &Action) {
         let mut action = start.clone();
-        for find in [restrictions::close_gaps, restrictions::leave_down] {
-            if !action.then.answers.placement_passes()
-                && !self.is_done()
-                && let Some(next) = find(action.baseline(self.effort))
-                && (self.goal == Goal::All || next.is_free())
-            {
-                action = action.followed_by(next);
-            }
+        if !action.then.answers.placement_passes() && !self.is_done() {
+            let next = restrictions::close_gaps(action.baseline(self.effort), self.goal);
+            action = self.extended(action, next);
+        }
+        if !action.then.answers.placement_passes() && self.goal == Goal::All {
+            let next = restrictions::leave_down(action.baseline(self.effort));
+            action = self.extended(action, next);
         }
         if action.fixes.len() > start.fixes.len() {
             self.continue_from(&action);
         }
     }
 
+    /// The action, followed by the next one if that was found.
+    fn extended(&self, action: Action, next: Result<Action, NoFix>) -> Action {
+        match self.unapplied.check(next) {
+            Some(next) => action.followed_by(next),
+            None => action,
+        }
+    }
+
     /// Offers the fixes that confirm the unconfirmed checks.
     fn confirm(&mut self, start: &Action) {
+        if self.goal == Goal::Free && may_lack_inventory(self.baseline.plan, &self.current.summary)
+        {
+            return;
+        }
         for accepts_ratio in [false, true] {
             if accepts_ratio && self.goal == Goal::Free {
                 return;
@@ -255,7 +278,11 @@ impl<'a> ActionPlanner<'a> {
             if accepts_ratio && !fixes.iter().any(|fix| matches!(fix, Fix::AcceptCpuRatio(_))) {
                 return;
             }
-            match Action::from_fixes(start.baseline(self.effort), fixes, &plan) {
+            match self.unapplied.check(Action::from_fixes(
+                start.baseline(self.effort),
+                fixes,
+                &plan,
+            )) {
                 Some(action) if fails_non_restart_check(&action.then) => {
                     self.continue_from(&start.followed_by(action));
                 }
@@ -272,8 +299,11 @@ impl<'a> ActionPlanner<'a> {
         }
         let (plan, after, effort) = (&action.plan, &action.then, self.effort);
         let cheapest = || {
-            let without_purchase = restart::fixes(action.baseline(effort), None).next();
-            without_purchase.or_else(|| hardware::add_hosts(plan, after, effort))
+            let without_purchase = Method::ALL
+                .into_iter()
+                .find_map(|method| self.unapplied.check(method.fix(action.baseline(effort), None)));
+            without_purchase
+                .or_else(|| self.unapplied.check(hardware::add_hosts(plan, after, effort)))
         };
         let fix = needs_restart_fix(after).then(cheapest).flatten();
         self.record(match fix {
@@ -282,11 +312,41 @@ impl<'a> ActionPlanner<'a> {
         });
     }
 
+    /// Keeps a free action if it repairs a check, and leaves fewer concerns than any so far.
+    fn record_free_steps(&mut self, action: &Action) {
+        let edits_only_plan =
+            |fix: &Fix| fix.is_condition() || is_load_limit(fix) || matches!(fix, Fix::LimitCpu(_));
+        let best = self.candidates.free_steps.as_ref();
+        let is_best =
+            best.is_none_or(|best| action.then.concern_counts() < best.then.concern_counts());
+        // A direct fix can uncover a failure that it does not cause.
+        let is_harmless = || match action.rejection(self.baseline) {
+            Some(rejection) => action.steps.is_empty() && rejection != Rejection::DisturbsVms,
+            None => true,
+        };
+        let repairs =
+            action.then.repairs_check_of(self.current) || action.fixes.contains(&Fix::EnableHa);
+        if is_best && repairs && !action.fixes.iter().any(edits_only_plan) && is_harmless() {
+            self.candidates.free_steps = Some(action.clone());
+        }
+    }
+
     /// Records an action as a fix if it is complete, or as the partial action if it is the best so
     /// far.
     fn record(&mut self, mut action: Action) {
         if action.ignores_dependency() || self.goal == Goal::Free && !action.is_free() {
             return;
+        }
+        if self.goal == Goal::Free {
+            self.record_free_steps(&action);
+        }
+        if action.fixes.iter().any(is_load_limit) && action.is_fix_for(self.baseline) {
+            match self.unapplied.check(without_load_limit(self.baseline, action)) {
+                Some(real) if real.then.summary.state(CheckKind::Cpu).is_acceptable() => {
+                    action = real
+                }
+                _ => return,
+            }
         }
         let candidates = &mut self.candidates;
         if action.is_fix_for(self.baseline) {
@@ -342,4 +402,21 @@ fn needs_restart_fix(evaluation: &PlanEvaluation) -> bool {
     let is_unresolved = !evaluation.summary.state(CheckKind::Restart).is_acceptable()
         || evaluation.answers.spread_concern().is_some();
     is_unresolved && !fails_non_restart_check(evaluation)
+}
+
+fn has_capacity(evaluation: &PlanEvaluation) -> bool {
+    evaluation.summary.state(CheckKind::Capacity).is_acceptable()
+}
+
+fn is_load_limit(fix: &Fix) -> bool {
+    matches!(fix, Fix::LimitCpuByLoad(_))
+}
+
+/// Removes the vCPU limit that stood for the measured load during the search. It lowers no load.
+fn without_load_limit(baseline: Baseline, mut action: Action) -> Result<Action, NoFix> {
+    action.fixes.retain(|fix| !is_load_limit(fix));
+    action.changes.retain(
+        |change| !matches!(change, Change::Set { key, .. } if key == "policy.vcpusPerCore"),
+    );
+    Action::new(baseline, action.steps, action.fixes, action.changes)
 }

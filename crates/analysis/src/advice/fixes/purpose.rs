@@ -40,7 +40,7 @@ pub enum Fix {
     InstallPreferences(usize),
     /// Add rules that limit this number of VMs to the hosts that have their disks.
     RestrictToDisks(usize),
-    /// Limit the vCPUs per core to what the measured load permits.
+    /// Lower the CPU load or add capacity. The measured load fits at this vCPU-to-core ratio.
     LimitCpuByLoad(CpuRatio),
     /// Give the VMs with these names a high restart priority.
     RaisePriority(Vec<String>),
@@ -84,6 +84,57 @@ pub enum Fix {
         /// The finding, or an empty string if a link omitted it.
         finding: String,
     },
+    /// Turn off the restart of VMs that need their own hosts.
+    LeaveBoundDown {
+        /// What they need.
+        #[doc(hidden)]
+        binding: Binding,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Measure the peak CPU load. The resulting status assumes that it fits.
+    MeasureCpu,
+}
+
+/// What binds a VM to its hosts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Binding {
+    /// A device that is passed through.
+    Device,
+    /// A disk that other hosts cannot reach.
+    Disk,
+    /// A list of permitted hosts.
+    Rule,
+    /// Anything else, or something that the plan does not name.
+    Other,
+}
+
+/// A good case that the input cannot show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Assumption {
+    /// The cluster has only the plan's placement rules.
+    NoFurtherRules,
+    /// The peak CPU load fits after the failures.
+    EnoughCpu,
+    /// Nothing that the import could not read blocks a restart.
+    NoOtherObstacle,
+    /// All data has this protection.
+    Protection(Protection),
+    /// The storage survives the failure of any site.
+    SiteStorage,
+}
+
+impl Assumption {
+    /// The value in JSON.
+    pub fn key(self) -> &'static str {
+        match self {
+            Assumption::NoFurtherRules => "no-further-rules",
+            Assumption::EnoughCpu => "enough-cpu",
+            Assumption::NoOtherObstacle => "no-other-obstacle",
+            Assumption::Protection(_) => "data-protection",
+            Assumption::SiteStorage => "site-storage",
+        }
+    }
 }
 
 /// How a fix takes part in an action.
@@ -107,13 +158,15 @@ impl Fix {
             | Fix::RemoveOvercommit
             | Fix::ConfirmSiteStorage
             | Fix::LeaveDown { .. }
+            | Fix::LeaveBoundDown { .. }
             | Fix::AddMonitors(_)
             | Fix::RepairVolumes(_)
             | Fix::ConfirmProtection(_)
             | Fix::ReplaceTwoNode => setting,
-            Fix::CorrectFinding(_) | Fix::SupplyInput(_) | Fix::Inspect { .. } => {
-                Traits { needs_import: true, ..setting }
-            }
+            Fix::CorrectFinding(_)
+            | Fix::SupplyInput(_)
+            | Fix::MeasureCpu
+            | Fix::Inspect { .. } => Traits { needs_import: true, ..setting },
             Fix::SetScheduler(_)
             | Fix::InstallPreferences(_)
             | Fix::RestrictToDisks(_)
@@ -134,19 +187,14 @@ impl Fix {
         self.traits().cost
     }
 
-    /// Whether it buys nothing, and gives up no rule or protection.
-    pub(super) fn is_free(&self) -> bool {
-        self.cost() <= Cost::Work && !matches!(self, Fix::LeaveDown { .. } | Fix::AddDiskSpace(_))
-    }
-
-    /// The good case that the result assumes, as a clause, if the fix only supplies information.
-    #[doc(hidden)]
-    pub fn assumption(&self) -> Option<&'static str> {
+    /// The good case that the result assumes, if the fix only supplies information.
+    pub(super) fn assumption(&self) -> Option<Assumption> {
         match self {
-            Fix::SupplyInput(CheckKind::Rules) => Some("there are no further placement rules"),
-            Fix::SupplyInput(_) | Fix::Inspect { .. } => Some("nothing else blocks a restart"),
-            Fix::ConfirmProtection(_) => Some("the data has that protection"),
-            Fix::ConfirmSiteStorage => Some("the storage survives the loss of any site"),
+            Fix::SupplyInput(CheckKind::Rules) => Some(Assumption::NoFurtherRules),
+            Fix::SupplyInput(CheckKind::Cpu) | Fix::MeasureCpu => Some(Assumption::EnoughCpu),
+            Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
+            Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
+            Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
             _ => None,
         }
     }
@@ -163,6 +211,7 @@ impl Fix {
             if name.trim().is_empty() { "Unnamed VM".to_owned() } else { excerpt(name) }
         };
         let names = |names: &[String]| list(names.iter().map(label), 3);
+        let all_names = |names: &[String]| list(names.iter().map(label), usize::MAX);
         let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
         match self {
             Fix::AutomateDrs => "Set DRS to fully automated.".to_owned(),
@@ -187,6 +236,9 @@ impl Fix {
                 names(vms),
                 excerpt(rule)
             ),
+            Fix::LeaveBoundDown { vms, .. } => {
+                format!("Turn off the HA restart of {}.", all_names(vms))
+            }
             Fix::AddMonitors(hosts) => format!(
                 "Run a Ceph monitor on {}.",
                 list(hosts.iter().map(|name| excerpt(name)), 7)
@@ -232,18 +284,16 @@ impl Fix {
                  export restart-preferences).",
                 vms(*count as u64)
             ),
-            Fix::LimitCpuByLoad(limit) => {
-                format!(
-                    "Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load \
-                     fits."
-                )
+            Fix::LimitCpuByLoad(_) => {
+                "Lower the CPU load or add hosts, until the measured load fits.".to_owned()
             }
+            Fix::MeasureCpu => "Measure the peak CPU load, and enter it.".to_owned(),
             Fix::InstallPreferences(count) => format!(
                 "Install restart preferences for {} (headroom export restart-preferences).",
                 vms(*count as u64)
             ),
             Fix::RaisePriority(vms) => {
-                format!("Give {} a high restart priority.", list(vms.iter().map(label), 8))
+                format!("Give {} a high restart priority.", all_names(vms))
             }
             Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
             Fix::ShareDisks(vms) => {

@@ -11,6 +11,7 @@ use super::super::recommendation::{Baseline, record};
 use super::super::relocation::{Relocation, relocate};
 use super::super::shared::SharedSearches;
 use super::action::Action;
+use super::no_fix::NoFix;
 use super::purpose::Fix;
 use crate::advice::preferences;
 use crate::edit::names::vm_labels;
@@ -56,7 +57,11 @@ impl Method {
     ];
 
     /// The action after which the restart check passes, if this method finds one.
-    pub(crate) fn fix(self, baseline: Baseline, shared: Option<&SharedSearches>) -> Option<Action> {
+    pub(crate) fn fix(
+        self,
+        baseline: Baseline,
+        shared: Option<&SharedSearches>,
+    ) -> Result<Action, NoFix> {
         let restart = &baseline.answers.restart;
         // An import note can leave the check open although the simulation succeeds.
         let is_needed =
@@ -65,7 +70,7 @@ impl Method {
         let needs_rule =
             restart.finding.as_ref().is_some_and(|finding| !finding.misplaced.is_empty());
         if !is_needed || needs_rule && self != Method::Preferences {
-            return None;
+            return Err(NoFix::NotFound);
         }
         let action = budget::trial(|| match self {
             Method::Mode => switch_mode(baseline),
@@ -73,17 +78,13 @@ impl Method {
             Method::Moves => move_vms(baseline, shared),
             Method::Preferences => install_preferences(baseline),
             Method::ModeWithPlacement => mode_with_placement(baseline),
-        });
-        action.filter(|action| passes(action) && action.is_fix_for(baseline))
+        })?;
+        if passes(&action) && action.is_fix_for(baseline) {
+            Ok(action)
+        } else {
+            Err(NoFix::NotFound)
+        }
     }
-}
-
-/// The actions after which the restart check passes. Each is searched when the iterator reaches it.
-pub(super) fn fixes<'a>(
-    baseline: Baseline<'a>,
-    shared: Option<&'a SharedSearches>,
-) -> impl Iterator<Item = Action> + 'a {
-    Method::ALL.into_iter().filter_map(move |method| method.fix(baseline, shared))
 }
 
 fn passes(action: &Action) -> bool {
@@ -92,28 +93,28 @@ fn passes(action: &Action) -> bool {
 }
 
 /// For a plan without current hosts, another scheduler mode together with the placement that is proposed for it.
-fn mode_with_placement(baseline: Baseline) -> Option<Action> {
+fn mode_with_placement(baseline: Baseline) -> Result<Action, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     if answers.basis != Basis::Planned || answers.restart.state == RestartState::Pass {
-        return None;
+        return Err(NoFix::NotFound);
     }
-    offered_modes(plan).into_iter().find_map(|mode| {
+    for mode in offered_modes(plan) {
         let mut changed = plan.clone();
         changed.policy.scheduler = Some(mode);
-        let passing = Assessed::new(&changed, Vec::new(), effort)
-            .ok()
-            .filter(|result| result.answers().restart.state == RestartState::Pass)?;
-        let moved = Action::from_steps(baseline, vec![adoption(plan, passing.answers())])?;
-        if passes(&moved) {
-            return Some(moved);
+        let result = Assessed::new(&changed, Vec::new(), effort)?;
+        if result.answers().restart.state != RestartState::Pass {
+            continue;
         }
-        Some(moved.followed_by(switch_mode(moved.baseline(effort))?))
-    })
-}
-
-/// Whether a mode counts VMs, whatever their size.
-pub(super) fn ignores_memory(mode: Scheduler) -> bool {
-    matches!(mode, Scheduler::PacemakerDefault | Scheduler::ProxmoxBasic)
+        let moved = Action::from_steps(baseline, vec![adoption(plan, result.answers())])?;
+        if passes(&moved) {
+            return Ok(moved);
+        }
+        match switch_mode(moved.baseline(effort)) {
+            Err(NoFix::NotFound) => {}
+            switched => return Ok(moved.followed_by(switched?)),
+        }
+    }
+    Err(NoFix::NotFound)
 }
 
 /// The modes to choose from. A platform with a single scheduler has no setting for it. A mode that
@@ -124,24 +125,28 @@ fn offered_modes(plan: &Plan) -> Vec<Scheduler> {
     if modes.len() < 2 {
         return Vec::new();
     }
-    modes.retain(|mode| !ignores_memory(*mode));
+    modes.retain(|mode| !mode.counts_vms());
     modes
 }
 
 /// Switches to the first scheduler mode that passes the restart check and is harmless to apply.
-fn switch_mode(baseline: Baseline) -> Option<Action> {
+fn switch_mode(baseline: Baseline) -> Result<Action, NoFix> {
     let Baseline { plan, answers, .. } = baseline;
     let succeeds = |mode: &Scheduler| {
         let simulator = answers.simulator.with_scheduler(*mode);
         simulator.passes(&answers.cluster, answers.assumed_placement())
     };
-    let offered = offered_modes(plan).into_iter();
-    let mut actions = offered.filter(succeeds).filter_map(|mode| set_mode(baseline, mode));
-    actions.find(|action| action.rejection(baseline).is_none())
+    for mode in offered_modes(plan).into_iter().filter(succeeds) {
+        let action = set_mode(baseline, mode)?;
+        if action.rejection(baseline).is_none() {
+            return Ok(action);
+        }
+    }
+    Err(NoFix::NotFound)
 }
 
 /// The action that sets a scheduler mode.
-pub(super) fn set_mode(baseline: Baseline, mode: Scheduler) -> Option<Action> {
+pub(super) fn set_mode(baseline: Baseline, mode: Scheduler) -> Result<Action, NoFix> {
     let mut proposed = baseline.plan.clone();
     proposed.policy.scheduler = Some(mode);
     // Pacemaker's placement strategies also enforce the CPU utilization attribute.
@@ -155,14 +160,14 @@ pub(super) fn set_mode(baseline: Baseline, mode: Scheduler) -> Option<Action> {
 }
 
 /// Adds the host restrictions and restart preferences that steer each VM to a suitable host.
-fn install_preferences(baseline: Baseline) -> Option<Action> {
+fn install_preferences(baseline: Baseline) -> Result<Action, NoFix> {
     let Baseline { plan, answers, .. } = baseline;
     if !supports_preferences(plan.platform) {
-        return None;
+        return Err(NoFix::NotFound);
     }
-    let (suggested, _) = preferences::find(baseline)?;
+    let (suggested, _) = preferences::find(baseline).ok_or(NoFix::NotFound)?;
     if suggested.vm_count() == 0 || !suggested.unresolved.is_empty() {
-        return None;
+        return Err(NoFix::NotFound);
     }
     let (restricted, pinned) = (suggested.restrictions.len(), suggested.list.len());
     let fixes = [
@@ -179,56 +184,60 @@ fn install_preferences(baseline: Baseline) -> Option<Action> {
     Action::new(baseline, vec![adoption(plan, answers)], fixes, changes)
 }
 
-/// Lets DRS rearrange the VMs after a failover, if they lack the capacity without that.
-pub(super) fn automate_drs(baseline: Baseline) -> Option<Action> {
+/// Whether the cluster has DRS that is not fully automated, and some placement may have the capacity.
+pub(super) fn can_automate_drs(baseline: Baseline) -> bool {
     let Baseline { plan, answers, .. } = baseline;
-    let lacks_capacity = !answers.summary().state(CheckKind::Capacity).is_acceptable();
-    if !lacks_capacity
-        || !plan.platform.is_same_product(PlatformId::Vsphere8)
-        || answers.cluster.after_failure == AfterFailure::Rearrange
-        || matches!(answers.planned, Answer::Impossible(_))
-    {
-        return None;
+    plan.platform.is_same_product(PlatformId::Vsphere8)
+        && answers.cluster.after_failure != AfterFailure::Rearrange
+        && !matches!(answers.planned, Answer::Impossible(_))
+}
+
+/// The action that lets DRS rearrange the VMs after a failover.
+pub(super) fn automate_drs(baseline: Baseline) -> Result<Action, NoFix> {
+    if !can_automate_drs(baseline) {
+        return Err(NoFix::NotFound);
     }
-    let mut proposed = plan.clone();
+    let mut proposed = baseline.plan.clone();
     proposed.policy.after_failure = Some(AfterFailure::Rearrange);
-    let action = budget::trial(|| Action::from_fixes(baseline, vec![Fix::AutomateDrs], &proposed));
-    action.filter(|action| action.then.summary.state(CheckKind::Capacity).is_acceptable())
+    budget::trial(|| Action::from_fixes(baseline, vec![Fix::AutomateDrs], &proposed))
 }
 
 /// Raises the priority of the VMs that are left down, so that they start while there is still capacity.
 /// After the first rounds, it raises all VMs that are at least as large.
-fn raise_priorities(baseline: Baseline) -> Option<Action> {
+fn raise_priorities(baseline: Baseline) -> Result<Action, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     if !answers.simulator.gains_from_priorities() {
-        return None;
+        return Err(NoFix::NotFound);
     }
     let cluster = &answers.cluster;
     let mut finding = answers.simulator.check(cluster, answers.assumed_placement()).finding;
     let mut raised = BTreeSet::new();
     for round in 0..SINGLE_VM_ROUNDS + SIZE_ROUNDS {
-        let (stranded, previous_count) = (*finding?.stranded.first()?, raised.len());
+        let Some(&stranded) = finding.as_ref().and_then(|finding| finding.stranded.first()) else {
+            break;
+        };
+        let previous_count = raised.len();
         let size = cluster.vms[stranded].to_restart[Dimension::Memory];
         let peers = default_priority_from_size(baseline, size).into_iter();
         raised.extend(peers.filter(|vm| *vm == stranded || round >= SINGLE_VM_ROUNDS));
         if raised.len() == previous_count {
-            return None;
+            return Err(NoFix::NotFound);
         }
         let (names, changes) = high_priority(plan, &raised);
-        let result = Assessed::quick(plan, changes.clone(), effort).ok()?;
+        let result = Assessed::quick(plan, changes.clone(), effort)?;
         if result.answers().restart.state == RestartState::Pass {
             return Action::new(baseline, Vec::new(), vec![Fix::RaisePriority(names)], changes);
         }
         finding = result.answers().restart.finding.clone();
     }
-    None
+    Err(NoFix::NotFound)
 }
 
 /// The action that gives a high priority to the VMs with at least this much memory, in KiB.
-pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Option<Action> {
+pub(super) fn raise_from_size(baseline: Baseline, size: i64) -> Result<Action, NoFix> {
     let (names, changes) =
         high_priority(baseline.plan, &default_priority_from_size(baseline, size));
-    changes.first()?;
+    changes.first().ok_or(NoFix::NotFound)?;
     Action::new(baseline, Vec::new(), vec![Fix::RaisePriority(names)], changes)
 }
 
@@ -257,15 +266,18 @@ fn high_priority(plan: &Plan, vms: &BTreeSet<VmIndex>) -> (Vec<String>, Vec<Chan
 
 /// Moves VMs to a placement that passes the restart check. A plan without a current placement
 /// adopts the proposed one.
-fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Option<Action> {
+fn move_vms(baseline: Baseline, shared: Option<&SharedSearches>) -> Result<Action, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     let failures = answers.cluster.failures;
-    let step = match shared {
-        _ if answers.basis == Basis::Planned => adoption(plan, answers),
-        Some(shared) => Step::moving(plan, shared.relocation(plan, failures, effort).ok()?),
-        None => Step::moving(plan, relocate(plan, None, failures, effort).ok()?),
+    if answers.basis == Basis::Planned {
+        return Action::from_steps(baseline, vec![adoption(plan, answers)]);
+    }
+    let relocation = match shared {
+        Some(shared) => shared.relocation(plan, failures, effort),
+        None => relocate(plan, None, failures, effort),
     };
-    Action::from_steps(baseline, vec![step])
+    let relocation = relocation.map_err(|_| NoFix::NotFound)?;
+    Action::from_steps(baseline, vec![Step::moving(plan, relocation)])
 }
 
 /// The step that adopts the proposed placement of a plan without a current one.

@@ -4,19 +4,23 @@ use std::collections::BTreeSet;
 
 use super::super::recommendation::Baseline;
 use super::action::Action;
+use super::no_fix::NoFix;
 use super::purpose::Fix;
-use crate::assess::blocking_rules::one_per_host_rules;
+use super::search::Goal;
+use super::tied_vms::{leave_separated_down, may_need_device};
 use crate::base::access_gap::AccessGap;
 use crate::model::{CheckKind, ImportNote, Plan, Power, VmGroup};
 
 /// The maximum number of objects that are each tried alone.
 const MAX_SINGLE_GAPS: usize = 4;
 
-/// The positions of the running VM groups that HA is meant to restart, and that match.
-fn protected_groups(plan: &Plan, matches: fn(&VmGroup) -> bool) -> Vec<usize> {
+/// The positions of the running VM groups that HA is meant to restart, and that match. Free
+/// fixes leave VMs with devices alone.
+fn protected_groups(plan: &Plan, goal: Goal, matches: fn(&VmGroup) -> bool) -> Vec<usize> {
     let groups = plan.vms.iter().enumerate();
     groups
         .filter(|(_, vm)| vm.highly_available && vm.power == Power::Running && matches(vm))
+        .filter(|(_, vm)| goal == Goal::All || !may_need_device(vm))
         .map(|(group, _)| group)
         .collect()
 }
@@ -27,8 +31,8 @@ fn needs_its_host(vm: &VmGroup) -> bool {
 }
 
 /// Releases the protected VMs that only their own host can run, and resolves the findings about that.
-pub(crate) fn release_bound_vms(plan: &mut Plan) -> Vec<Fix> {
-    let groups = protected_groups(plan, needs_its_host);
+pub(super) fn release_bound_vms(plan: &mut Plan, goal: Goal) -> Vec<Fix> {
+    let groups = protected_groups(plan, goal, needs_its_host);
     if groups.is_empty() {
         return Vec::new();
     }
@@ -63,40 +67,30 @@ fn provide_access(plan: &mut Plan, groups: &[usize]) -> Vec<Fix> {
 }
 
 /// Provides one missing object if that lets every VM restart, and otherwise all of them if that helps.
-pub(super) fn close_gaps(baseline: Baseline) -> Option<Action> {
+pub(super) fn close_gaps(baseline: Baseline, goal: Goal) -> Result<Action, NoFix> {
     let close = |groups: &[usize]| {
         let mut plan = baseline.plan.clone();
         let fixes = provide_access(&mut plan, groups);
         Action::from_fixes(baseline, fixes, &plan)
     };
-    let groups = protected_groups(baseline.plan, |vm| !vm.storage_hosts.is_empty());
+    let groups = protected_groups(baseline.plan, goal, |vm| !vm.storage_hosts.is_empty());
     let all = close(&groups)?;
     if !all.then.answers.placement_passes() {
-        return (!baseline.answers.access_gaps().is_empty()).then_some(all);
+        return (!baseline.answers.access_gaps().is_empty()).then_some(all).ok_or(NoFix::NotFound);
     }
     let gaps = AccessGap::find(baseline.plan, groups);
-    let mut single = gaps
-        .iter()
-        .filter(|_| gaps.len() > 1)
-        .take(MAX_SINGLE_GAPS)
-        .filter_map(|gap| close(gap.groups()));
-    single.find(|action| action.then.answers.placement_passes()).or(Some(all))
+    for gap in gaps.iter().filter(|_| gaps.len() > 1).take(MAX_SINGLE_GAPS) {
+        let single = close(gap.groups())?;
+        if single.then.answers.placement_passes() {
+            return Ok(single);
+        }
+    }
+    Ok(all)
 }
 
 /// Lets the VMs of each rule with one VM per host stay down with their hosts.
-pub(super) fn leave_down(baseline: Baseline) -> Option<Action> {
-    let (mut plan, mut fixes) = (baseline.plan.clone(), Vec::new());
-    for (rule, groups) in one_per_host_rules(baseline.plan) {
-        let mut vms = Vec::new();
-        for group in groups {
-            if plan.vms[group].restarts() {
-                plan.vms[group].highly_available = false;
-                vms.extend(plan.vms[group].member_names());
-            }
-        }
-        if !vms.is_empty() {
-            fixes.push(Fix::LeaveDown { rule, vms });
-        }
-    }
+pub(super) fn leave_down(baseline: Baseline) -> Result<Action, NoFix> {
+    let mut plan = baseline.plan.clone();
+    let fixes = leave_separated_down(&mut plan, &baseline.answers.cluster);
     Action::from_fixes(baseline, fixes, &plan)
 }

@@ -23,6 +23,7 @@ use super::super::shared::SharedSearches;
 use super::action::Action;
 use super::disks::{disk_space_steps, storage_survival_steps};
 use super::hardware;
+use super::no_fix::UnappliedFixes;
 use super::witness::{
     can_tie, witness_for_more_hosts, witness_for_quorum, witness_for_sites, witness_for_tie,
 };
@@ -59,6 +60,7 @@ pub(super) fn actions(
     shared: Option<&SharedSearches>,
     effort: Effort,
     goal: Goal,
+    unapplied: &UnappliedFixes,
     emit: &mut dyn FnMut(&Action),
 ) {
     let target = current.answers.cluster.failures;
@@ -75,6 +77,7 @@ pub(super) fn actions(
         failures: target + u32::from(aims_higher),
         effort,
         actions: Vec::new(),
+        unapplied,
         emit,
     };
     search.try_single_steps();
@@ -116,6 +119,7 @@ struct StepSearch<'a> {
     failures: u32,
     effort: Effort,
     actions: Vec<Action>,
+    unapplied: &'a UnappliedFixes,
     emit: &'a mut dyn FnMut(&Action),
 }
 
@@ -155,7 +159,7 @@ impl StepSearch<'_> {
         if self.actions.iter().any(|action| self.plan_after(&action.steps) == plan) {
             return None;
         }
-        Action::from_steps(self.baseline(), steps)
+        self.unapplied.check(Action::from_steps(self.baseline(), steps))
     }
 
     fn record_if_better(&mut self, action: Action) {
@@ -424,7 +428,7 @@ impl StepSearch<'_> {
         };
         let sufficient = candidates
             .filter(|steps| !steps.is_empty())
-            .filter_map(|steps| Action::from_steps(self.baseline(), steps))
+            .filter_map(|steps| self.unapplied.check(Action::from_steps(self.baseline(), steps)))
             .find(covers_growth);
         if let Some(action) = sufficient {
             self.record(action);

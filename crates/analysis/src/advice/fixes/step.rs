@@ -159,18 +159,6 @@ impl Step {
         }
     }
 
-    /// Whether it buys nothing, and gives up no rule or protection.
-    pub(super) fn is_free(&self) -> bool {
-        let needs_hardware = matches!(
-            self,
-            Step::Enlarge { .. }
-                | Step::AddDrives { .. }
-                | Step::StorageElsewhere(_)
-                | Step::Mend(SettingChange::LinkSpeed(_))
-        );
-        self.cost() <= Cost::Work && !needs_hardware
-    }
-
     /// The step that leads to a new placement.
     pub(super) fn moving(plan: &Plan, relocation: Relocation) -> Step {
         let Relocation { cluster, placement, moves } = relocation;

@@ -353,6 +353,14 @@ impl CollectedCluster {
         self.plan.import_notes.push(ImportNote::new(check, result, text));
     }
 
+    /// Records that the cluster balances its VMs automatically.
+    pub(crate) fn note_balancer(&mut self, text: &str) {
+        self.plan.import_notes.push(ImportNote {
+            code: Some(code::BALANCER_IS_ON.into()),
+            ..ImportNote::new(CheckKind::Restart, NoteResult::Read, text)
+        });
+    }
+
     /// Records a finding for a host, VM or rule. All names with the same finding share one note.
     pub(crate) fn flag(&mut self, finding: Finding, name: &str) {
         let names = self.findings.entry(finding).or_default();

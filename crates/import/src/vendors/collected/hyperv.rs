@@ -57,7 +57,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
     if settings.is_true("autoBalancer") {
         const BALANCER: &str =
             "The cluster balances VMs automatically, so this placement can change.";
-        cluster.note(CheckKind::Restart, NoteResult::Read, BALANCER);
+        cluster.note_balancer(BALANCER);
     }
     let mut networks = Networks::default();
     for node in inventory.list("nodes") {

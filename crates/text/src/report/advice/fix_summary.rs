@@ -8,12 +8,14 @@ use crate::advice::fixes::{Action, Deficiency, Step};
 use crate::advice::transition::AddedHardware;
 use crate::assess::Answers;
 use crate::assess::checks::CheckState;
-use crate::base::words::{counted, list};
+use crate::base::words::{counted, list, vms};
 use crate::capacity::memory_sum::MemorySum;
+use crate::cluster::probe_vm;
 use crate::model::{CheckKind, PlatformId};
 use crate::report::advice::action_sentences;
 use crate::report::migration::rounded_time;
 use crate::report::verdict;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::units::Memory;
 
@@ -34,6 +36,15 @@ pub fn result_label(action: &Action) -> String {
         ),
         None => label.clone(),
     }
+}
+
+/// States the headroom after a free fix.
+pub fn headroom_sentence(action: &Action) -> Option<String> {
+    if !action.is_free() {
+        return None;
+    }
+    let size = probe_vm(&action.plan, &EffectivePolicy::from_plan(&action.plan)).memory;
+    Some(format!("The headroom is then {} of {size}.", vms(action.headroom()?.into())))
 }
 
 /// States the total migration time of a fix, if it has any.

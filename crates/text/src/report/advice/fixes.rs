@@ -6,7 +6,7 @@
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::verdict;
-use super::fix_summary::{purchase_note, reservation_note, result_label};
+use super::fix_summary::{headroom_sentence, purchase_note, reservation_note, result_label};
 use super::move_steps::action_move_details;
 use super::outcome::{status_cell, verdict_line};
 use super::steps::{fix, sentences};
@@ -42,7 +42,9 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
         let condition =
             if action.needs_import() { ", if this reveals no other constraint" } else { "" };
         let (steps, result) = (sentences(action).join(" "), result_label(action));
-        blocks.push(Block::Note(format!("{number}. {prefix}{steps} Result: {result}{condition}.")));
+        let mut text = vec![format!("{number}. {prefix}{steps} Result: {result}{condition}.")];
+        text.extend(headroom_sentence(action));
+        blocks.push(Block::Note(text.join(" ")));
         if number == 1 && !action.is_optional(current) {
             blocks
                 .extend(action_move_details(action).into_iter().flat_map(|details| details.blocks));
@@ -109,7 +111,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             ..row(
                 format!("{number}. {}", sentences(action).join(" ")),
                 &action.then,
-                describe_result(action),
+                describe_result(action, is_final),
             )
         });
         let rows: Vec<Row> = rows.collect();
@@ -229,7 +231,7 @@ pub(in crate::report) fn with_status(action: &Action) -> String {
 }
 
 /// The verdict after an action. If it adds the capacity for another failure, that status follows.
-fn describe_result(action: &Action) -> String {
+fn describe_result(action: &Action, has_headroom: bool) -> String {
     let after = &action.then;
     let mut parts = vec![after.summary.headline.clone()];
     if let Some(summary) = action.beyond_target() {
@@ -238,6 +240,9 @@ fn describe_result(action: &Action) -> String {
             counted(u64::from(after.answers.cluster.failures) + 1, "failure", "failures"),
             summary.label
         ));
+    }
+    if has_headroom {
+        parts.extend(headroom_sentence(action));
     }
     if action.needs_import() {
         parts.push("This assumes that no other constraint appears.".to_owned());
@@ -273,7 +278,7 @@ fn open_issues(evaluation: &PlanEvaluation) -> String {
     }
 }
 
-/// Whether an action raises the status by settings or moves alone.
+/// Whether an action raises the status for free.
 fn is_free_gain(action: &Action, current: &PlanEvaluation) -> bool {
-    action.cost() <= Some(Cost::Moves) && action.then.summary.status > current.summary.status
+    action.is_free() && action.then.summary.status > current.summary.status
 }

@@ -2,6 +2,7 @@
 //! [`blocks`](super::blocks) with the evidence.
 
 mod balance;
+pub mod condition;
 mod effect;
 pub mod fix_summary;
 mod fixes;
@@ -32,7 +33,7 @@ use crate::model::Plan;
 use crate::settings::Effort;
 use crate::validate::check;
 
-pub use super::proposal::moves_with_status;
+pub use super::proposal::{balancer_instruction, moves_with_status};
 pub use effect::effect;
 pub(super) use fixes::with_status as action_with_status;
 pub use fixes::{numbered_fixes, recommendations};
@@ -43,7 +44,7 @@ pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
 #[doc(hidden)]
 pub use steps::{
-    fix as fix_sentence, notes as action_notes, sentences as action_sentences,
+    fix as fix_sentence, free_steps_title, notes as action_notes, sentences as action_sentences,
     title as action_title,
 };
 

@@ -82,6 +82,7 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
         (Fix::LeaveDown { .. }, _) => {
             "Each then stays down with its host, so only the others provide redundancy."
         }
+        (Fix::LeaveBoundDown { .. }, _) => "Such a VM then stays down with its host.",
         (Fix::AutomateDrs, _) => {
             "DRS then migrates running VMs by itself, and frees capacity after a failover. Your vSphere license must include it."
         }
@@ -112,6 +113,7 @@ pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
         Step::Lift(VmRule::AntiAffinity(_)) => {
             "This removes redundancy, because its VMs may then fail together."
         }
+        Step::Protect(_) if action.weakens_protection() => "This gives up a copy of the data.",
         Step::Protect(_) | Step::KeepCopiesApart(_) => "This copies data between the hosts.",
         _ => return None,
     };

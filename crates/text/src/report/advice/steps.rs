@@ -4,6 +4,7 @@
 //! enabling HA). Its `plan` already contains all of them, and `then` is that plan's evaluation. The
 //! number passed to `list` limits how many items are named.
 
+use super::super::proposal::balancer_instruction;
 use super::super::quorum::{independent_location, witness};
 use super::super::reason::rule;
 use super::super::storage::{ADD_WITNESS, separate_copies_advice};
@@ -14,7 +15,8 @@ use crate::advice::change::sites_of_last;
 use crate::advice::fixes::{Action, Fix, HostPurchase, SettingChange, Step};
 use crate::assess::checks::words::generated_size;
 use crate::base::words::{counted, list, vms};
-use crate::model::{ImportNote, Plan, Priority, member_name};
+use crate::edit::names::{members, vm_labels};
+use crate::model::{ImportNote, Plan, PlatformId, Priority, VmGroup, member_name};
 use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
@@ -27,6 +29,7 @@ struct Part {
     instruction: String,
     /// Its effect on running VMs.
     effect: Option<String>,
+    is_condition: bool,
 }
 
 /// The parts in execution order: early fixes, steps, late fixes.
@@ -34,33 +37,54 @@ fn parts(action: &Action) -> Vec<Part> {
     let fixes = |is_late: bool| {
         let selected = action.fixes.iter().filter(move |part| part.comes_last() == is_late);
         selected.map(|part| Part {
-            instruction: priority_by_size(&action.plan, part).unwrap_or_else(|| fix(part)),
+            instruction: fix_in_plan(&action.plan, part),
+            is_condition: part.is_condition(),
             effect: side_effects::for_fix(&action.plan, part),
         })
     };
     let steps = action.steps.iter().map(|part| Part {
         instruction: step(action, part),
+        is_condition: false,
         effect: side_effects::for_step(action, part),
     });
     fixes(false).chain(steps).chain(fixes(true)).collect()
 }
 
-/// Describes raised priorities by size instead of many or generated names, if they cover every VM from that size on.
-fn priority_by_size(plan: &Plan, part: &Fix) -> Option<String> {
+/// The instruction for a fix, in the terms of the changed plan.
+fn fix_in_plan(plan: &Plan, part: &Fix) -> String {
+    match part {
+        Fix::RaisePriority(names) => priority_by_size(plan, names).unwrap_or_else(|| fix(part)),
+        Fix::ProtectVms if plan.platform.is_same_product(PlatformId::Vsphere8) => {
+            "Set the VM restart priority to a value other than Disabled.".to_owned()
+        }
+        _ => fix(part),
+    }
+}
+
+/// Describes raised priorities by size instead of many or generated names. A raised VM is still
+/// named if another of at least its size keeps the default priority.
+fn priority_by_size(plan: &Plan, names: &[String]) -> Option<String> {
     const MAX_NAMED: usize = 4;
-    let Fix::RaisePriority(names) = part else {
+    let size_of = |vm: &VmGroup| vm.memory.assigned();
+    let kept = plan.vms.iter().filter(|vm| vm.restarts() && vm.priority == Priority::Medium);
+    let largest_kept = kept.map(size_of).max();
+    let (mut sizes, mut smaller) = (Vec::new(), Vec::new());
+    for ((vm, _), label) in members(plan).zip(vm_labels(plan)) {
+        match names.contains(&label) {
+            true if Some(size_of(vm)) > largest_kept => sizes.push(size_of(vm)),
+            true => smaller.push(excerpt(&label)),
+            false => {}
+        }
+    }
+    if sizes.len() <= MAX_NAMED && names.iter().any(|name| generated_size(name).is_none()) {
         return None;
-    };
-    let raised = plan.vms.iter().filter(|vm| vm.priority == Priority::High);
-    let size = raised.map(|vm| vm.memory.assigned()).min()?;
-    let large = plan.vms.iter().filter(|vm| vm.memory.assigned() >= size);
-    let is_whole = large.clone().all(|vm| vm.priority == Priority::High)
-        && large.map(|vm| vm.count as usize).sum::<usize>() == names.len();
-    (is_whole
-        && (names.len() > MAX_NAMED || names.iter().all(|name| generated_size(name).is_some())))
-    .then(|| {
-        format!("Give the {} of {size} or more a high restart priority.", vms(names.len() as u64))
-    })
+    }
+
+    let size = *sizes.iter().min()?;
+    let large = members(plan).filter(|(vm, _)| size_of(vm) >= size).count();
+    let scope = if large > sizes.len() { " with HA and the default priority" } else { "" };
+    smaller.push(format!("the {} of {size} or more{scope}", vms(sizes.len() as u64)));
+    Some(format!("Give {} a high restart priority.", list(smaller, usize::MAX)))
 }
 
 /// Returns the instruction for each part of an action in order, with its effect on running VMs.
@@ -80,8 +104,18 @@ pub fn sentences(action: &Action) -> Vec<String> {
 
 /// The instructions alone, without the last period. Those beyond the first few are counted.
 pub fn title(action: &Action) -> String {
-    let mut instructions: Vec<String> =
-        parts(action).into_iter().map(|part| part.instruction).collect();
+    join_instructions(parts(action))
+}
+
+/// The [`title`] without the parts of the action's condition. `None` if it has no others.
+pub fn free_steps_title(action: &Action) -> Option<String> {
+    let mut parts = parts(action);
+    parts.retain(|part| !part.is_condition);
+    (!parts.is_empty()).then(|| join_instructions(parts))
+}
+
+fn join_instructions(parts: Vec<Part>) -> String {
+    let mut instructions: Vec<String> = parts.into_iter().map(|part| part.instruction).collect();
     let omitted = instructions.split_off(title_part_count(instructions.len())).len() as u64;
     instructions.extend(
         (omitted > 0).then(|| format!("Make {}", counted(omitted, "more change", "more changes"))),
@@ -141,7 +175,10 @@ fn step(action: &Action, step: &Step) -> String {
             });
             format!("Return {} to service.", list(names, 3))
         }
-        Step::Move(relocation) => move_instruction(relocation),
+        Step::Move(relocation) => match balancer_instruction(plan) {
+            Some(setting) => format!("{setting} {}", move_instruction(relocation)),
+            None => move_instruction(relocation),
+        },
         Step::StorageElsewhere(pools) => {
             let names = list(pools.iter().map(|index| pool_display_name(plan, *index)), 3);
             let subject = match pools.len() {

@@ -6,6 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::advice::moves::MoveMethod;
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::words::memory_rounded_up;
@@ -55,6 +56,29 @@ impl Headline {
     }
 }
 
+/// The answer as the value in JSON, which agrees with the headline.
+pub fn answer_key(result: &WhatIf) -> &'static str {
+    match &result.obstacle {
+        Some(Obstacle::OverBudget) => "unconfirmed",
+        Some(_) => "no",
+        None if result.remedy().is_some() => "yes-if",
+        None if is_approved(result) && result.prerequisites().is_empty() => "yes",
+        None if is_approved(result) => "yes-if",
+        None if result.checked().after().status == SummaryStatus::Unconfirmed => "unconfirmed",
+        None => "no",
+    }
+}
+
+/// Whether the status after a possible change is no reason against it.
+fn is_approved(result: &WhatIf) -> bool {
+    let (request, before, after) =
+        (result.request(), result.checked().before(), result.checked().after());
+    let is_temporary = !request.drained.is_empty() || !request.failed.is_empty();
+    let helps = request.only_relieves && after.status >= before.status
+        || request.new_vms == 0 && after.status > before.status;
+    after.concerns().next().is_none() || is_temporary || helps
+}
+
 /// The answer to the question that the changes ask.
 pub fn answer(result: &WhatIf) -> Headline {
     let request = result.request();
@@ -62,7 +86,7 @@ pub fn answer(result: &WhatIf) -> Headline {
         return recovery_headline(result);
     }
     let task = task(request);
-    let (before, after) = (result.checked().before(), result.checked().after());
+    let after = result.checked().after();
     match (&result.obstacle, result.remedy()) {
         (Some(obstacle @ Obstacle::OverBudget), _) => Headline::new(
             Status::Unknown,
@@ -88,15 +112,11 @@ pub fn answer(result: &WhatIf) -> Headline {
             &task,
             &format!("{} {}", exposure(result, "Meanwhile, a"), after.headline),
         ),
-        _ if request.only_relieves && after.status >= before.status
-            || request.new_vms == 0 && after.status > before.status =>
-        {
-            approval(
-                result,
-                &task,
-                &format!("The cluster needs another fix in any case. {}", after.headline),
-            )
-        }
+        _ if is_approved(result) => approval(
+            result,
+            &task,
+            &format!("The cluster needs another fix in any case. {}", after.headline),
+        ),
         _ => warning(result, &task),
     }
 }
@@ -226,12 +246,21 @@ fn recovery_headline(result: &WhatIf) -> Headline {
         &vm_outcome(result),
         &rest,
         &join([
+            later_moves_sentence(result),
             reboot_sentence(result),
             required_work(result),
             duration_sentence(result),
             Some(coverage),
         ]),
     )
+}
+
+/// Counts the moves that follow the last start, which the first line omits.
+fn later_moves_sentence(result: &WhatIf) -> Option<String> {
+    let steps = &result.steps.as_ref()?.moves.steps;
+    let later = steps.iter().rev().position(|step| step.time.way == MoveMethod::Start)?;
+    (later > 0)
+        .then(|| format!("After that, make {}.", counted(later as u64, "more move", "more moves")))
 }
 
 /// What happens to the VMs of the failed hosts without any step.

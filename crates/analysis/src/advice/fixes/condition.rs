@@ -1,0 +1,74 @@
+//! What the result of an action depends on: facts that the input cannot show, and VMs that may
+//! stay down with their hosts.
+
+use super::action::Action;
+use super::purpose::{Assumption, Binding, Fix};
+
+/// The condition under which a cluster recovers. It has at least one assumption or tie.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Condition {
+    assumptions: Vec<Assumption>,
+    ties: Vec<(Tie, Vec<String>)>,
+}
+
+/// What keeps some VMs from restarting on another host.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Tie {
+    /// The anti-affinity rule with this name leaves no host for them.
+    AntiAffinity(String),
+    /// They need their own hosts.
+    Host(Binding),
+}
+
+impl Condition {
+    /// Whether it gives up the restart of some VMs.
+    pub fn gives_up(&self) -> bool {
+        !self.ties.is_empty()
+    }
+
+    /// The good cases that it assumes.
+    pub fn assumptions(&self) -> &[Assumption] {
+        &self.assumptions
+    }
+
+    /// Each tie, with the names of its VMs.
+    pub fn ties(&self) -> &[(Tie, Vec<String>)] {
+        &self.ties
+    }
+
+    /// The names of the VMs that may stay down.
+    pub fn tied_vms(&self) -> Vec<&str> {
+        self.ties.iter().flat_map(|(_, vms)| vms).map(String::as_str).collect()
+    }
+}
+
+impl Fix {
+    /// Whether it is a part of a condition, and repairs nothing.
+    #[doc(hidden)]
+    pub fn is_condition(&self) -> bool {
+        self.assumption().is_some() || self.tie().is_some()
+    }
+
+    fn tie(&self) -> Option<(Tie, Vec<String>)> {
+        match self {
+            Fix::LeaveDown { rule, vms } => Some((Tie::AntiAffinity(rule.clone()), vms.clone())),
+            Fix::LeaveBoundDown { binding, vms } => Some((Tie::Host(*binding), vms.clone())),
+            _ => None,
+        }
+    }
+}
+
+impl Action {
+    /// What its result depends on, if anything.
+    #[doc(hidden)]
+    pub fn condition(&self) -> Option<Condition> {
+        let mut assumptions = Vec::new();
+        for assumption in self.fixes.iter().filter_map(Fix::assumption) {
+            if !assumptions.contains(&assumption) {
+                assumptions.push(assumption);
+            }
+        }
+        let ties: Vec<_> = self.fixes.iter().filter_map(Fix::tie).collect();
+        (!assumptions.is_empty() || !ties.is_empty()).then_some(Condition { assumptions, ties })
+    }
+}

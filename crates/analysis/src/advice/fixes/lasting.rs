@@ -1,0 +1,79 @@
+//! Replaces a fix by moves with a setting or priority that leaves much more headroom.
+//!
+//! The fewest moves pass only narrowly, so the next new VM often undoes them.
+
+use super::super::recommendation::{Baseline, Change};
+use super::action::Action;
+use super::evaluation::PlanEvaluation;
+use super::no_fix::{NoFix, UnappliedFixes};
+use super::purpose::Fix;
+use super::restart::{self, Method};
+use super::step::Step;
+
+/// The smallest gain in VMs that counts as much larger.
+const MIN_GAIN: u32 = 3;
+
+/// Whether `larger` is at least twice the headroom, and three more.
+pub fn is_much_larger(larger: u32, headroom: u32) -> bool {
+    larger >= much_larger(headroom)
+}
+
+fn much_larger(headroom: u32) -> u32 {
+    headroom.saturating_add(headroom.max(MIN_GAIN))
+}
+
+/// The fix with a setting or priority instead of its moves, if that leaves much more headroom.
+pub(super) fn instead_of_moves(
+    baseline: Baseline,
+    current: &PlanEvaluation,
+    by_moves: &Action,
+    unapplied: &UnappliedFixes,
+) -> Option<Action> {
+    // Restart preferences work only in the placement that they were made for.
+    let has_preferences =
+        by_moves.fixes.iter().any(|fix| matches!(fix, Fix::InstallPreferences(_)));
+    if !by_moves.moves_vms() || has_preferences {
+        return None;
+    }
+    // With current hosts, the search tries modes and priorities before any move.
+    let methods: &[Method] = if baseline.answers.is_placement_known() {
+        &[]
+    } else {
+        &[Method::Mode, Method::Priorities]
+    };
+    if methods.is_empty() && !restart::can_automate_drs(baseline) {
+        return None;
+    }
+    let needed = much_larger(by_moves.headroom()?);
+    if by_moves.then.answers.max_additions(&by_moves.plan) < needed {
+        return None;
+    }
+
+    let rest = unapplied.check(without_moves(baseline, current, by_moves))?;
+    let start = rest.baseline(baseline.effort);
+    let others = methods.iter().map(|method| method.fix(start, None));
+    for setting in [restart::automate_drs(start)].into_iter().chain(others) {
+        if let Some(action) = unapplied.check(setting).map(|setting| rest.followed_by(setting))
+            && action.then.summary.status.recovers()
+            && action.is_fix_for(baseline)
+            && action.then.answers.additions_up_to(&action.plan, needed) == needed
+        {
+            return Some(action);
+        }
+    }
+    None
+}
+
+fn without_moves(
+    baseline: Baseline,
+    current: &PlanEvaluation,
+    action: &Action,
+) -> Result<Action, NoFix> {
+    let (mut steps, mut changes) = (action.steps.clone(), action.changes.clone());
+    steps.retain(|step| !matches!(step, Step::Move(_)));
+    changes.retain(|change| !matches!(change, Change::MoveVm { .. }));
+    if changes.is_empty() {
+        return Ok(Action::unchanged(baseline.plan, current));
+    }
+    Action::new(baseline, steps, action.fixes.clone(), changes)
+}

@@ -1,0 +1,164 @@
+//! Finds the action behind the second plan: a free fix, or else a condition with its free steps.
+//!
+//! The search for free actions runs on the plan as it is. If none recovers, it runs again after
+//! each concession, which lets tied VMs stay down or assumes that the CPU suffices.
+//!
+//! Invariant: the action buys nothing, and gives up at most the restart of a few tied VMs.
+
+use std::cmp::Reverse;
+
+use super::super::recommendation::Baseline;
+use super::super::shared::SharedSearches;
+use super::action::Action;
+use super::evaluation::PlanEvaluation;
+use super::no_fix::UnappliedFixes;
+use super::purpose::Fix;
+use super::search::Goal;
+use super::{fix, lasting, more_vms, planner, tied_vms};
+use crate::assess::Assessment;
+use crate::assess::checks::SummaryStatus;
+use crate::base::problem::Problem;
+use crate::model::Plan;
+use crate::packing::budget;
+use crate::settings::Effort;
+
+/// What a cluster that is Not safe or Unconfirmed can do without a purchase.
+#[derive(Default)]
+pub(crate) struct Recovery {
+    /// The action that reaches Safe or Tight. It may have a condition.
+    pub(crate) action: Option<Action>,
+    /// The fix by moves that has yielded to it.
+    pub(crate) by_moves: Option<Action>,
+    /// Without such an action, the free steps that repair the most checks.
+    pub(crate) free_steps: Option<Action>,
+    /// The warnings about fixes that could not be applied.
+    pub(crate) problems: Vec<Problem>,
+}
+
+impl Recovery {
+    /// Searches with a budget of its own. The result is empty for any other status.
+    pub(crate) fn search(
+        plan: &Plan,
+        assessment: &Assessment,
+        shared: &SharedSearches,
+        effort: Effort,
+    ) -> Recovery {
+        let answers = assessment.answers.as_ref();
+        let Some(answers) =
+            answers.filter(|answers| answers.summary().status <= SummaryStatus::Unconfirmed)
+        else {
+            return Recovery::default();
+        };
+        let unapplied = UnappliedFixes::default();
+        let search = || {
+            let current =
+                PlanEvaluation::new(plan, answers.clone(), assessment.problems.clone(), effort);
+            let baseline = Baseline::new(plan, &current.answers, effort);
+            let free = by_free_steps(baseline, &current, shared, &unapplied);
+            if free.action.is_some() || fix::may_lack_inventory(plan, &current.summary) {
+                return free;
+            }
+            after_concession(baseline, &current, &unapplied).unwrap_or(free)
+        };
+        let found = budget::separate(budget::limit(effort), search).0;
+        Recovery { problems: unapplied.into_warnings(), ..found }
+    }
+
+    /// The action whose moves answer where the VMs should run.
+    pub(crate) fn moving_action(&self) -> Option<&Action> {
+        let mut actions = [&self.action, &self.by_moves, &self.free_steps].into_iter().flatten();
+        actions.find(|action| action.moves_vms())
+    }
+}
+
+/// Chooses among the free actions. One that leaves no capacity for another VM is the last choice.
+fn by_free_steps(
+    baseline: Baseline,
+    current: &PlanEvaluation,
+    shared: &SharedSearches,
+    unapplied: &UnappliedFixes,
+) -> Recovery {
+    let found = planner::free_actions(baseline, current, shared, unapplied);
+    let recovering = found.fixes.iter().filter(|action| action.then.summary.status.recovers());
+    let Some(best) = recovering
+        .min_by_key(|action| (!action.leaves_room(), Reverse(action.then.summary.status)))
+    else {
+        return Recovery { free_steps: found.free_steps, ..Recovery::default() };
+    };
+    let (action, by_moves) = match lasting::instead_of_moves(baseline, current, best, unapplied) {
+        Some(by_setting) => (by_setting, Some(Action::clone(best))),
+        None => (with_room(baseline, best, unapplied), None),
+    };
+    Recovery { action: Some(action), by_moves, ..Recovery::default() }
+}
+
+/// Extends a fix after which no VM can be added. Real VMs move no more often than the checks need.
+fn with_room(baseline: Baseline, fix: &Action, unapplied: &UnappliedFixes) -> Action {
+    let may_move = !baseline.answers.is_placement_known();
+    if fix.then.answers.is_full()
+        && let Some(next) = more_vms::make_room(fix.baseline(baseline.effort), may_move, unapplied)
+    {
+        let extended = fix.followed_by(next);
+        if extended.is_fix_for(baseline) {
+            return extended;
+        }
+    }
+    fix.clone()
+}
+
+/// Tries the concession that remains after all free repairs, and then the one without them.
+fn after_concession(
+    baseline: Baseline,
+    current: &PlanEvaluation,
+    unapplied: &UnappliedFixes,
+) -> Option<Recovery> {
+    let mut tried = None;
+    for shares_access in [true, false] {
+        let (fixes, plan) = concession(baseline, current, shares_access);
+        if !fixes.iter().any(Fix::is_condition) || tried.as_ref() == Some(&plan) {
+            continue;
+        }
+        if let Some(start) = unapplied.check(Action::from_fixes(baseline, fixes, &plan))
+            && let Some(recovery) = complete(baseline, start, unapplied)
+        {
+            return Some(recovery);
+        }
+        tried = Some(plan);
+    }
+    None
+}
+
+/// The plan in which tied VMs stay down and the CPU suffices. With `shares_access`, the other hosts
+/// first get the disks and networks that they lack.
+fn concession(
+    baseline: Baseline,
+    current: &PlanEvaluation,
+    shares_access: bool,
+) -> (Vec<Fix>, Plan) {
+    let (mut plan, cluster) = (baseline.plan.clone(), &current.answers.cluster);
+    let mut fixes = if shares_access {
+        fix::for_failed(&mut plan, current, Goal::Free)
+    } else {
+        fix::enable_ha(&mut plan)
+    };
+    fixes.extend(tied_vms::leave_bound_down(&mut plan, cluster));
+    fixes.extend(tied_vms::leave_separated_down(&mut plan, cluster));
+    fixes.extend(fix::assume_enough_cpu(&mut plan, cluster));
+    (fixes, plan)
+}
+
+/// Adds the free steps that a concession needs. `None` if the cluster does not recover then.
+fn complete(baseline: Baseline, start: Action, unapplied: &UnappliedFixes) -> Option<Recovery> {
+    if !tied_vms::are_few(baseline.plan, start.condition()?.tied_vms().len() as u64) {
+        return None;
+    }
+    let (action, by_moves) = if start.then.summary.status.recovers() {
+        (start, None)
+    } else {
+        let shared = SharedSearches::default();
+        let next = by_free_steps(start.baseline(baseline.effort), &start.then, &shared, unapplied);
+        (start.followed_by(next.action?), next.by_moves.map(|moves| start.followed_by(moves)))
+    };
+    let is_fix = action.is_fix_for(baseline);
+    is_fix.then(|| Recovery { action: Some(action), by_moves, ..Recovery::default() })
+}

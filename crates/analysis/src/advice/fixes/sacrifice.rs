@@ -1,0 +1,81 @@
+//! Decides what an action costs beyond work. An action is free if it has no sacrifice.
+
+use super::super::recommendation::Baseline;
+use super::purpose::Fix;
+use super::setting_change::SettingChange;
+use super::step::{Cost, Step};
+use crate::model::{AccessKind, Plan, Protection};
+
+/// What keeps an action from being free, from the lesser.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Sacrifice {
+    /// It needs hardware or storage space.
+    Hardware,
+    /// It lets some VMs stay down with their hosts.
+    Restarts,
+    /// It gives up a rule, a target or a device.
+    Safeguard,
+    /// It gives up a copy of data.
+    Redundancy,
+}
+
+/// The greatest sacrifice of these parts, if they start from `before`.
+pub(super) fn greatest(before: Baseline, steps: &[Step], fixes: &[Fix]) -> Option<Sacrifice> {
+    let of_steps = steps.iter().filter_map(|step| of_step(before, step));
+    of_steps.chain(fixes.iter().filter_map(|fix| of_fix(before.plan, fix))).max()
+}
+
+fn of_step(before: Baseline, step: &Step) -> Option<Sacrifice> {
+    match step {
+        Step::Protect(protection) if !is_stronger(before, *protection) => {
+            Some(Sacrifice::Redundancy)
+        }
+        Step::Enlarge { .. }
+        | Step::AddDrives { .. }
+        | Step::StorageElsewhere(_)
+        | Step::Mend(SettingChange::LinkSpeed(_)) => Some(Sacrifice::Hardware),
+        _ => of_cost(step.cost()),
+    }
+}
+
+fn of_fix(before: &Plan, fix: &Fix) -> Option<Sacrifice> {
+    match fix {
+        Fix::LeaveDown { .. } | Fix::LeaveBoundDown { .. } => Some(Sacrifice::Restarts),
+        Fix::ProvideAccess(gap) if gap.kind() == Some(AccessKind::Device) => {
+            Some(Sacrifice::Safeguard)
+        }
+        Fix::ShareDisks(vms) if is_any_bound(before, vms) => Some(Sacrifice::Safeguard),
+        Fix::AddDiskSpace(_) => Some(Sacrifice::Hardware),
+        _ => of_cost(fix.cost()),
+    }
+}
+
+fn of_cost(cost: Cost) -> Option<Sacrifice> {
+    match cost {
+        Cost::Setting | Cost::Moves | Cost::Work => None,
+        Cost::Later | Cost::Purchase => Some(Sacrifice::Hardware),
+        Cost::Wish => Some(Sacrifice::Safeguard),
+    }
+}
+
+/// Whether one of these VMs is bound to its host for an unknown reason, which may be a device.
+fn is_any_bound(plan: &Plan, names: &[String]) -> bool {
+    let mut bound = plan.vms.iter().filter(|vm| vm.host_bound && !vm.is_bound_by_access());
+    bound.any(|vm| vm.member_names().any(|name| names.contains(&name)))
+}
+
+/// Whether a protection is the first pool's own, or survives the loss of more drives.
+fn is_stronger(before: Baseline, protection: Protection) -> bool {
+    let pool = before.answers.ground.data.as_ref().and_then(|storage| storage.pools.first());
+    let current = pool.map_or(protection, |pool| pool.storage.protection);
+    current == protection || spare_pieces(protection) > spare_pieces(current)
+}
+
+/// How many copies or fragments of the data may be lost.
+fn spare_pieces(protection: Protection) -> u32 {
+    match protection {
+        Protection::TwoCopies | Protection::SingleParity => 1,
+        Protection::ThreeCopies | Protection::DualParity | Protection::NestedParity => 2,
+        Protection::FourCopies | Protection::NestedMirror => 3,
+    }
+}
