@@ -72,8 +72,8 @@ pub fn read_clusters(content: impl AsRef<[u8]>) -> Result<ImportedClusters, Prob
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(16), 4) });
 ///
 /// let analysis = headroom::analyze(&plan);
-/// let answers = analysis.answers().expect("the plan has no errors");
-/// assert_eq!(answers.tolerated(), Some(1));
+/// let overview = analysis.overview().expect("the plan has no errors");
+/// assert_eq!(overview.failures().count(), Some(1));
 /// ```
 pub fn analyze(plan: &Plan) -> Analysis<'_> {
     Analysis::for_plan(plan)
@@ -148,7 +148,7 @@ pub fn to_text(analysis: &Analysis, sections: &[Section]) -> String {
 ///
 /// let json = headroom::to_json(&headroom::analyze(&plan), &[Section::Schedule]);
 /// let report: serde_json::Value = serde_json::from_str(&json)?;
-/// assert_eq!(report["answers"]["failoverCapacity"]["tolerated"], 1);
+/// assert_eq!(report["answers"]["summary"]["failuresTolerated"], 1);
 /// assert_eq!(report["answers"]["patchNight"]["hostsAtOnce"], 1);
 /// # Ok::<(), serde_json::Error>(())
 /// ```

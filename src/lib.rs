@@ -19,7 +19,11 @@
 //! ";
 //! let plan = headroom::read_plan(inventory)?.plan;
 //! let analysis = headroom::analyze(&plan);
-//! assert_eq!(analysis.answers().and_then(|answers| answers.tolerated()), Some(1));
+//! let overview = analysis.overview().expect("the plan has no errors");
+//! assert!(overview.status().recovers());
+//! assert_eq!(overview.failures().count(), Some(1));
+//! assert!(overview.migration().slowest().is_some_and(|vm| vm.pause() < vm.total()));
+//! assert!(overview.moves().is_empty());
 //! println!("{}", headroom::to_text(&analysis, &[headroom::Section::Restarts]));
 //! # Ok::<(), headroom::Problem>(())
 //! ```
@@ -30,7 +34,8 @@
 //! |---|---|
 //! | Read a plan file, a link or an inventory | [`read_plan`], [`read_clusters`] |
 //! | Describe a cluster in code | [`Plan`], [`HostGroup`], [`VmGroup`] |
-//! | Assess a plan, and get moves, schedules, outages and advice | [`analyze`], [`Analysis`] |
+//! | Get the three answers, now and after a free fix | [`analyze`], [`Overview`] |
+//! | Get schedules, outages and advice | [`Analysis`] |
 //! | Check a change before making it | [`what_if::what_if`] |
 //! | Size a new cluster | [`sizing::size`] |
 //! | Render the result | [`to_text`], [`to_json`], [`format::export`] |
@@ -57,8 +62,8 @@ pub mod format;
 pub mod js;
 
 pub use facade::{
-    advice, assess, base, chart, cluster, migration, model, outage, placement, proof, readiness,
-    report, rules, scheduler, settings, sizing, survival, units, validate, what_if,
+    advice, assess, base, chart, cluster, migration, model, outage, overview, placement, proof,
+    readiness, report, rules, scheduler, settings, sizing, survival, units, validate, what_if,
 };
 #[doc(hidden)]
 pub use facade::{analysis, packing};
@@ -66,7 +71,7 @@ pub use facade::{analysis, packing};
 pub use api::{Section, analyze, read_clusters, read_plan, to_json, to_text};
 #[doc(inline)]
 pub use {
-    headroom_analysis::analysis::Analysis,
+    headroom_analysis::analysis::{Analysis, overview::Overview},
     headroom_assess::assess::checks::{Check, CheckState, Summary, SummaryStatus},
     headroom_assess::assess::{Answers, Assessment},
     headroom_assess::migration::estimate::{Estimate, EstimateRequest, estimate},

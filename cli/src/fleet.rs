@@ -2,10 +2,12 @@
 
 use std::path::PathBuf;
 
+use headroom::Plan;
 use headroom::base::code;
 use headroom::format::export::{fleet_csv, fleet_markdown};
-use headroom::format::report::fleet::{row, row_for_cluster};
+use headroom::format::report::fleet::row;
 use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_text::report::fleet_line::{FleetLine, rank};
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
 use crate::assess::clusters::{self, Selection};
@@ -67,8 +69,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         return Ok(answer);
     }
     let messages = warnings(&input.selection);
-    let (fleet, before) = (assess(input.selection), before.map(|before| assess(before.selection)));
-    let output = output(&fleet, before.as_ref(), arguments.format);
+    let before = before.map(|before| assess(before.selection));
+    let (fleet, output) = output(input.selection, before.as_ref(), arguments.format);
     let mut answer = Answer { messages, status: status(&fleet), ..Answer::new(output) };
     update_report.add_to(&mut answer);
     Ok(answer)
@@ -93,34 +95,51 @@ pub fn status(fleet: &Fleet) -> u8 {
     if all_assessed { 0 } else { ERROR_STATUS }
 }
 
-fn output(fleet: &Fleet, before: Option<&Fleet>, format: Format) -> Output {
-    let changes = before.map_or_else(Vec::new, |before| fleet.changes(before));
-    match format {
-        Format::Text | Format::Json => {
-            let mut outline = fleet_table(fleet);
-            if !changes.is_empty() {
-                outline.heading("Changes");
-                outline.paragraphs(1, changes);
-            }
-            Output::Text(outline)
-        }
-        Format::Csv => Output::File(fleet_csv(fleet, before)),
-        Format::Markdown => Output::File(fleet_markdown(fleet, &changes)),
+fn output(selection: Selection, before: Option<&Fleet>, format: Format) -> (Fleet, Output) {
+    let changes = |fleet: &Fleet| before.map_or_else(Vec::new, |before| fleet.changes(before));
+    if matches!(format, Format::Csv | Format::Markdown) {
+        let fleet = assess(selection);
+        let text = match format {
+            Format::Csv => fleet_csv(&fleet, before),
+            _ => fleet_markdown(&fleet, &changes(&fleet)),
+        };
+        return (fleet, Output::File(text));
     }
+    // Only a comparison needs the exact count of failures.
+    let line =
+        |name: &str, plan: &Plan| FleetLine::new(name, &headroom::analyze(plan), before.is_some());
+    let mut lines = each_cluster(selection, line, FleetLine::unanswered);
+    let (fleet, mut outline) = (rank(&mut lines), fleet_table(&mut lines));
+    let changes = changes(&fleet);
+    if !changes.is_empty() {
+        outline.heading("Changes");
+        outline.paragraphs(1, changes);
+    }
+    (fleet, Output::Text(outline))
 }
 
 /// Assesses every cluster.
 pub fn assess(selection: Selection) -> Fleet {
-    let clusters = match selection {
-        Selection::One(opened) => {
-            let plan = &opened.plan;
-            let name = match plan.name.as_str() {
-                "" => "The plan",
-                name => name,
-            };
-            return Fleet::new(vec![row(name, plan)]);
+    Fleet::new(each_cluster(selection, row, FleetCluster::unanswered))
+}
+
+/// The result for each cluster. `unanswered` gets the cause of one that could not be imported.
+fn each_cluster<T: Send>(
+    selection: Selection,
+    assess: impl Fn(&str, &Plan) -> T + Sync,
+    unanswered: fn(&str, String) -> T,
+) -> Vec<T> {
+    match selection {
+        Selection::One(opened) if opened.plan.name.is_empty() => {
+            vec![assess("The plan", &opened.plan)]
         }
-        Selection::Several(imported) => imported.clusters,
-    };
-    Fleet::new(in_parallel(clusters, |cluster| row_for_cluster(&cluster)))
+        Selection::One(opened) => vec![assess(&opened.plan.name, &opened.plan)],
+        Selection::Several(imported) => in_parallel(imported.clusters, |entry| {
+            let name = entry.cluster.display_label();
+            match entry.opened {
+                Ok(opened) => assess(&name, &opened.plan),
+                Err(problem) => unanswered(&name, problem.cause),
+            }
+        }),
+    }
 }

@@ -5,8 +5,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use console::{measure_text_width, truncate_str};
 use headroom::format::text::{Outline, printable};
 use headroom::report::blocks::Cell;
-use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom_text::report::fleet::BRIEF_HEADERS;
+use headroom_text::report::fleet_line::{FleetLine, rank};
 use rayon::prelude::*;
 
 use crate::terminal::progress;
@@ -18,17 +18,18 @@ const MAX_NAME_WIDTH: usize = 16;
 const MIN_NOTE_WIDTH: usize = 16;
 
 /// The headline of a fleet, and one line for every cluster.
-pub fn fleet_table(fleet: &Fleet) -> Outline {
+pub fn fleet_table(lines: &mut [FleetLine]) -> Outline {
     let mut outline = Outline::new(true);
-    outline.paragraphs(0, [fleet.headline()]);
-    let mut rows: Vec<Vec<Cell>> = fleet.clusters.iter().map(FleetCluster::brief_cells).collect();
+    outline.paragraphs(0, [rank(lines).headline()]);
+    let mut rows: Vec<Vec<Cell>> = lines.iter().map(FleetLine::cells).collect();
     let is_cut = fit_rows(&mut rows, Screen::stdout().width);
     outline.blank();
     outline.columns(0, &BRIEF_HEADERS.map(str::to_owned), &rows);
-    let has_fixes = fleet.clusters.iter().any(|cluster| cluster.after_fix.is_some());
+    let has_fixes = lines.iter().any(FleetLine::has_second_plan);
     let notes = [
         Some("“Full” is the memory in use after the target failures."),
-        has_fixes.then_some("An arrow leads to the figure after the free fix."),
+        has_fixes
+            .then_some("An arrow leads to the figure after the free fix, or under the condition."),
         is_cut.then_some("For the whole text, run “headroom assess” with --cluster NAME."),
     ];
     outline.blank();
@@ -84,7 +85,7 @@ mod tests {
     fn a_row_with_long_texts_fits_80_columns() {
         let long =
             "Move web1 from hv2 to hv3, and turn on HA in the datacenter of the branch office";
-        let mut row = FleetCluster::unanswered(long, long.to_owned()).brief_cells();
+        let mut row = FleetLine::unanswered(long, long.to_owned()).cells();
         row.last_mut().unwrap().text = long.to_owned();
         let mut rows = [row];
         assert!(fit_rows(&mut rows, 80));

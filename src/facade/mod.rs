@@ -16,6 +16,7 @@ pub mod link;
 pub mod migration;
 pub mod model;
 pub mod outage;
+pub mod overview;
 pub mod packing;
 pub mod placement;
 pub mod plans;

@@ -79,6 +79,8 @@ pub fn schema() -> Value {
     inputs.subschema_for::<super::what_if::ClusterChange>();
     let mut outputs = settings.for_serialize().into_generator();
     outputs.subschema_for::<Part<FailoverCapacity>>();
+    outputs.subschema_for::<report::CheckedFailoverCapacity>();
+    outputs.subschema_for::<report::overview::OverviewReport>();
     outputs.subschema_for::<Part<Migration>>();
     outputs.subschema_for::<Part<Placement>>();
     outputs.subschema_for::<Opened<PlanDocument>>();

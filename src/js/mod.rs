@@ -6,6 +6,7 @@
 //!
 //! | function | returns |
 //! |---|---|
+//! | [`overview`] | the three answers, now and after a free fix |
 //! | [`assess`] | the full report |
 //! | [`failover_capacity`], [`migration_times`], [`placement`] | one section of the report |
 //! | [`estimate`] | the migration times of one VM, without a plan |
@@ -28,7 +29,20 @@ use crate::format::estimate::EstimateReport;
 use crate::format::{document, export, import, link, report};
 use crate::report::platform::differences;
 
-/// Assesses a plan.
+/// Returns the answers that the CLI and the web app show, now and after a free fix.
+///
+/// # Errors
+///
+/// Throws when the plan cannot be read.
+#[wasm_bindgen(unchecked_return_type = "OverviewReport")]
+pub fn overview(
+    #[wasm_bindgen(unchecked_param_type = "PlanDocument")] plan: &JsValue,
+) -> Result<JsValue, JsValue> {
+    let plan = values::plan(plan)?;
+    values::object(&report::overview::OverviewReport::new(&plan.name, &crate::analyze(&plan)))
+}
+
+/// Returns the full report of a plan.
 ///
 /// # Errors
 ///
@@ -42,18 +56,18 @@ pub fn assess(
     values::object(&report::assess(&plan, &options))
 }
 
-/// Returns only the failover capacity.
+/// Returns only the failover capacity, with the status and the count by all checks.
 ///
 /// # Errors
 ///
 /// Throws when the plan or the options cannot be read.
-#[wasm_bindgen(js_name = failoverCapacity, unchecked_return_type = "FailoverCapacityAnswer")]
+#[wasm_bindgen(js_name = failoverCapacity, unchecked_return_type = "CheckedFailoverCapacity")]
 pub fn failover_capacity(
     #[wasm_bindgen(unchecked_param_type = "PlanDocument")] plan: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "ReportOptions")] options: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let (plan, options) = (values::plan(plan)?, values::options(options)?);
-    values::object(&report::failover_capacity(&plan, &options))
+    values::object(&report::CheckedFailoverCapacity::new(&plan, &options))
 }
 
 /// Returns only the `migration` section, with the downtime of each VM. Its `hosts` field is kept for

@@ -25,10 +25,11 @@ export default async function init() {}
 ";
 
 /// Files to copy unchanged, as `(repository path, package path)`.
-const COPIES: [(&str, &str); 6] = [
+const COPIES: [(&str, &str); 7] = [
     ("src/js/README.md", "README.md"),
     ("docs/schema/report-v1.schema.json", "report-v1.schema.json"),
     ("docs/schema/clusters-v1.schema.json", "clusters-v1.schema.json"),
+    ("docs/schema/overview-v1.schema.json", "overview-v1.schema.json"),
     ("docs/schema/module-v1.schema.json", "module-v1.schema.json"),
     ("LICENSE-APACHE", "LICENSE-APACHE"),
     ("LICENSE-MIT", "LICENSE-MIT"),
@@ -98,6 +99,7 @@ fn manifest(version: &str, goal: BuildGoal) -> String {
     {plans}
     "./report-v1.schema.json": "./report-v1.schema.json",
     "./clusters-v1.schema.json": "./clusters-v1.schema.json",
+    "./overview-v1.schema.json": "./overview-v1.schema.json",
     "./module-v1.schema.json": "./module-v1.schema.json",
     "./package.json": "./package.json"
   }},

@@ -13,6 +13,7 @@ use headroom::Analysis;
 use headroom::base::problem::Severity;
 use headroom::format::export::markdown;
 use headroom::format::import::Opened;
+use headroom::format::report::overview::OverviewReport;
 use headroom::format::report::{self, Options, Report};
 use headroom::format::text::{self, Outline};
 use headroom::model::MemoryBasis;
@@ -70,7 +71,7 @@ pub struct Arguments {
     /// The released spelling of `--format json`.
     #[arg(long, hide = true)]
     json: bool,
-    /// The output format; junit suits pipelines, and prometheus monitoring
+    /// The output format; overview is a short JSON, junit suits pipelines, and prometheus monitoring
     #[arg(long, value_enum, default_value_t = Format::Text, conflicts_with = "json")]
     format: Format,
     /// Show the full result, with long tables, sources and derivations
@@ -144,6 +145,7 @@ fn parse_minutes(text: &str) -> Result<u32, String> {
 pub enum Format {
     #[default]
     Text,
+    Overview,
     Json,
     Junit,
     Prometheus,
@@ -240,6 +242,10 @@ fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
     progress::stage("Preparing the report");
     let output = match arguments.format() {
         Format::Json => Output::Json(report::to_json(&assessed.report())),
+        Format::Overview => {
+            let analysis = &assessed.analysis;
+            Output::Json(OverviewReport::new(&analysis.plan().name, analysis).to_json())
+        }
         Format::Text => Output::Text(assessed.outline(arguments.details)),
         Format::Markdown => Output::File(assessed.markdown()),
         format => Output::File(formats::render(format, &[assessed.single_cluster_result()])),
@@ -308,14 +314,14 @@ impl AssessedPlan {
         self.status = 1;
     }
 
-    /// Whether the result is the number of hosts that a plan without hosts needs. Monitoring formats
-    /// describe existing clusters, so for them such a plan is an error.
+    /// Whether the result is the number of hosts that a plan without hosts needs. The overview and the
+    /// monitoring formats describe existing clusters, so for them such a plan is an error.
     fn reports_hosts_needed(&self, format: Format) -> bool {
         let assessment = self.analysis.target_assessment();
         let mut problems = assessment.problems.iter();
         assessment.answers.is_none()
             && problems.all(|problem| problem.severity == Severity::Warning)
-            && !matches!(format, Format::Junit | Format::Prometheus)
+            && !matches!(format, Format::Junit | Format::Prometheus | Format::Overview)
     }
 
     /// Builds the JSON report.

@@ -6,9 +6,11 @@ use headroom::base::problem::Problem;
 use headroom::base::words::list;
 use headroom::format::export::fleet_markdown;
 use headroom::format::import::{Cluster, ClusterKind, ClusterOpened, ImportedClusters, Opened};
+use headroom::format::report::overview::{OverviewReport, OverviewReports};
 use headroom::format::report::{ClusterReport, Clusters};
 use headroom::format::text::Outline;
 use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom_text::report::fleet_line::FleetLine;
 
 use super::formats::{self, ClusterResult};
 use super::{Arguments, AssessedPlan, Format, requirement};
@@ -18,7 +20,9 @@ use crate::multi_cluster::{fleet_table, in_parallel};
 /// One cluster's part of the output.
 enum ClusterOutput {
     Report(Box<ClusterReport>),
+    Overview(Box<OverviewReport>),
     Section(Outline),
+    Line(Box<FleetLine>),
     Row(Box<ClusterResult>),
 }
 
@@ -43,6 +47,16 @@ impl Finished {
                 ClusterOutput::Section(assessed.outline(arguments.details))
             }
             (Format::Text, Err(_)) if !is_table => ClusterOutput::Section(Outline::default()),
+            (Format::Text, _) => ClusterOutput::Line(Box::new(match &assessed {
+                Ok(assessed) => FleetLine::new(&cluster.display_label(), &assessed.analysis, false),
+                Err(problem) => {
+                    FleetLine::unanswered(&cluster.display_label(), problem.cause.clone())
+                }
+            })),
+            (Format::Overview, _) => ClusterOutput::Overview(Box::new(match &assessed {
+                Ok(assessed) => OverviewReport::new(&cluster.label, &assessed.analysis),
+                Err(problem) => OverviewReport::unanswered(&cluster.label, problem),
+            })),
             (_, Ok(assessed)) => {
                 ClusterOutput::Row(Box::new(assessed.cluster_result(&cluster.display_label())))
             }
@@ -75,6 +89,7 @@ impl Finished {
 pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
     let (mut reports, mut failing, mut unassessed) = (Vec::new(), Vec::new(), Vec::new());
     let (mut cluster_results, mut labeled_messages) = (Vec::new(), Vec::new());
+    let (mut overviews, mut lines) = (Vec::new(), Vec::new());
     let mut sections = Outline::new(arguments.details);
     let (mut status, mut has_vms) = (0, false);
     let (format, cluster_count) = (arguments.format(), imported.clusters.len());
@@ -97,6 +112,8 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
         match finished.output {
             ClusterOutput::Report(report) => reports.push(*report),
             ClusterOutput::Section(outline) => add_section(&mut sections, &cluster, outline),
+            ClusterOutput::Overview(overview) => overviews.push(*overview),
+            ClusterOutput::Line(line) => lines.push(*line),
             ClusterOutput::Row(result) => cluster_results.push(*result),
         }
     }
@@ -106,7 +123,10 @@ pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
     let output = match format {
         Format::Json => Output::Json(Clusters::new(&imported.problems, reports).to_json()),
         Format::Text if !is_table => Output::Text(sections),
-        Format::Text => Output::Text(fleet_table(&fleet(cluster_results))),
+        Format::Text => Output::Text(fleet_table(&mut lines)),
+        Format::Overview => {
+            Output::Json(OverviewReports::new(&imported.problems, overviews).to_json())
+        }
         Format::Markdown => Output::File(fleet_markdown(&fleet(cluster_results), &[])),
         _ => Output::File(formats::render(format, &cluster_results)),
     };

@@ -20,9 +20,9 @@ pub(super) fn proposed(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.target_answers()?);
     let has_capacity =
         |answers: &Answers| answers.capacity_in(&answers.levels).0 == Verdict::Survives;
-    match analysis.placement_change(PlacementGoal::Rebalance)? {
+    match analysis.overview()?.placement_for(PlacementGoal::Rebalance) {
         Ok(change) => {
-            let is_optional = analysis.placement_change(PlacementGoal::Fewest)?.is_err();
+            let is_optional = analysis.overview()?.placement().is_err();
             let need = if is_optional { "optional" } else { "required" };
             has_capacity(change.answers())
                 .then(|| write(plan, change.before(), change.answers(), need))

@@ -20,7 +20,7 @@ use headroom_text::report::proposal::{ProposalText, UNKNOWN_HOSTS, rejection, st
 pub(super) fn for_placement(analysis: &Analysis, goal: PlacementGoal) -> Option<Runbook> {
     let (answers, purpose) =
         (analysis.target_answers()?, ProposalText::new(analysis, goal)?.text());
-    let Ok(change) = analysis.placement_change(goal)? else {
+    let Ok(change) = analysis.overview()?.placement_for(goal) else {
         let summary = answers.summary();
         return Some(empty_runbook(
             analysis.plan(),

@@ -14,7 +14,7 @@
 //! plan.vms.push(VmGroup { count: 20, ..VmGroup::new("web1", Memory::from_gib(4), 2) });
 //! let report = report::assess(&plan, &Options::default());
 //! let answers = report.answers.expect("the plan has no errors");
-//! assert_eq!(answers.failover_capacity.tolerated, Some(1));
+//! assert_eq!(answers.summary.failures_tolerated, Some(1));
 //! ```
 
 #![allow(missing_docs)] // A field has a comment only if its name and type do not explain it.
@@ -34,6 +34,7 @@ mod opened;
 mod options;
 pub mod outage;
 mod outcome;
+pub mod overview;
 mod part;
 pub mod placement;
 mod pretty;
@@ -70,7 +71,7 @@ pub use opened::{Opened, OpenedCluster, OpenedClusters, opened, opened_clusters}
 pub use options::{Effort, Options};
 pub use outage::{Outages, Year};
 pub use outcome::{Live, RoundLimit, StallCause};
-pub use part::{Part, failover_capacity, migration_times, placement};
+pub use part::{CheckedFailoverCapacity, Part, failover_capacity, migration_times, placement};
 pub use placement::Placement;
 pub use prices::{PriceRow, PricedHosts, PricedSize};
 pub use problems::{Problem, ProblemPlace, problems};
@@ -79,7 +80,7 @@ pub use reason::{Impossible, Reason, Shortage};
 pub use rolling_update::PatchNight;
 pub use rules::Rules;
 #[cfg(feature = "schema")]
-pub use schema::{clusters_schema, schema};
+pub use schema::{clusters_schema, overview_schema, schema};
 pub use settings::{
     Decided, EffectiveValue, Network, Operations, Platform, Policy, PoolSettings, Storage,
 };
@@ -201,18 +202,19 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
 /// Builds the result sections, or returns `None` if the plan could not be assessed.
 fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     let (plan, effort) = (analysis.plan(), analysis.effort());
-    let answers = analysis.full_answers()?;
+    let (answers, overview) = (analysis.full_answers()?, analysis.overview()?.with_exact_count());
     Some(Sections {
         summary: Summary {
-            headline: analysis.summary()?.headline,
-            headroom: Some(SummaryHeadroom::new(analysis)),
-            after_fix: summary::AfterFix::new(analysis),
-            ..Summary::with_tolerance(plan, answers, analysis.tolerance()?)
+            headline: overview.summary().headline,
+            headroom: Some(SummaryHeadroom::new(overview)),
+            after_fix: summary::AfterFix::new(overview),
+            ..Summary::with_tolerance(plan, answers, overview.tolerance())
         },
         failover_capacity: FailoverCapacity::from_answers(answers, options, effort),
         migration: Migration::from_answers(plan, answers),
         placement: placement_section(analysis)?,
-        checked_moves: options.moves.then(|| CheckedMoves::new(analysis)).flatten(),
+        checked_moves: options.moves.then(|| CheckedMoves::new(overview)),
+        #[allow(clippy::disallowed_methods, reason = "this released field counts capacity alone")]
         moves: options
             .moves
             .then(|| analysis.moves())
@@ -240,6 +242,7 @@ fn placement_section(analysis: &Analysis) -> Option<Placement> {
     );
     if answers.restart.state == RestartState::Pass {
         placement.headroom.with_restart_check = analysis
+            .overview()?
             .headroom()
             .map(|headroom| headroom.vms.min(answers.headroom.at_least))
             .or_else(|| analysis.restart_headroom().map(|headroom| headroom.vms));

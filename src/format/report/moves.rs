@@ -5,11 +5,10 @@ use serde::Serialize;
 use super::number::Number;
 use super::reason::Impossible;
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves as Found, Proof, fewest_moves};
-use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::cluster::Cluster;
+use crate::overview::{Overview, ProposedMove};
 use crate::settings::Effort;
-use headroom_analysis::analysis::PlacementGoal;
 
 /// The moves that make the cluster safe.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -183,22 +182,11 @@ pub struct CheckedMoves {
 }
 
 impl CheckedMoves {
-    pub(super) fn new(analysis: &Analysis) -> Option<CheckedMoves> {
-        let mut result = CheckedMoves {
-            status: analysis.target_answers()?.summary().status.key(),
-            steps: Vec::new(),
-        };
-        if let Ok(change) = analysis.placement_change(PlacementGoal::Fewest)?
-            && let Some(route) = change.route()
-        {
-            result.status = change.after().status.key();
-            result.steps = route
-                .moves
-                .steps
-                .iter()
-                .map(|step| Step::new(&route.answers.cluster, step))
-                .collect();
-        }
-        Some(result)
+    pub(super) fn new(overview: Overview) -> CheckedMoves {
+        let moves = overview.moves().into_iter().map(ProposedMove::step);
+        let steps: Vec<Step> = moves.map(|(cluster, step)| Step::new(cluster, step)).collect();
+        let status =
+            if steps.is_empty() { overview.status() } else { overview.status_after_moves() };
+        CheckedMoves { status: status.key(), steps }
     }
 }

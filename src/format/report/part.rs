@@ -3,7 +3,9 @@
 use serde::Serialize;
 
 use super::{FailoverCapacity, Migration, Options, Placement, Problem, problems};
+use crate::analysis::Analysis;
 use crate::model::Plan;
+use crate::overview::Overview;
 
 /// The answer to one of the questions.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -17,9 +19,42 @@ pub struct Part<T> {
     pub answer: Option<T>,
 }
 
-/// The failover capacity.
+/// The failover capacity, with the result of all checks.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct CheckedFailoverCapacity {
+    /// The errors, followed by the warnings.
+    problems: Vec<Problem>,
+    /// The result by capacity, quorum and storage alone. `None` if there is an error.
+    answer: Option<FailoverCapacity>,
+    /// As `summary.status` in a report.
+    status: Option<&'static str>,
+    /// The most failures with which every check passes, as `summary.failuresTolerated`.
+    failures_tolerated: Option<u32>,
+}
+
+impl CheckedFailoverCapacity {
+    /// Assesses a plan.
+    pub fn new(plan: &Plan, options: &Options) -> CheckedFailoverCapacity {
+        let analysis = super::analysis(plan, options);
+        let Part { problems, answer } = capacity_part(&analysis, options);
+        let overview = analysis.overview().map(Overview::with_exact_count);
+        CheckedFailoverCapacity {
+            problems,
+            answer,
+            status: overview.map(|overview| overview.status().key()),
+            failures_tolerated: overview.and_then(|overview| overview.failures().count()),
+        }
+    }
+}
+
+/// The failover capacity by capacity, quorum and storage alone.
 pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacity> {
-    let analysis = super::analysis(plan, options);
+    capacity_part(&super::analysis(plan, options), options)
+}
+
+fn capacity_part(analysis: &Analysis, options: &Options) -> Part<FailoverCapacity> {
     Part {
         problems: problems(&analysis.target_assessment().problems, Some(analysis.plan())),
         answer: analysis

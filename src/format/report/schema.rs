@@ -9,6 +9,7 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::Value;
 
+use super::overview::{OverviewReport, OverviewReports};
 use super::{Clusters, Number, Report};
 use headroom_document::document::add_integer_bounds;
 
@@ -36,6 +37,19 @@ pub fn schema() -> Value {
 /// validator needs only one file.
 pub fn clusters_schema() -> Value {
     root_schema::<Clusters>("clusters", "Headroom reports of several clusters, version 1")
+}
+
+/// The published schema of `assess --format overview`.
+pub fn overview_schema() -> Value {
+    /// The overview of one cluster, or of several.
+    #[derive(JsonSchema)]
+    #[serde(untagged)]
+    #[allow(dead_code, reason = "only its schema is read")]
+    enum Output {
+        One(Box<OverviewReport>),
+        Several(OverviewReports),
+    }
+    root_schema::<Output>("overview", "Headroom overview, version 1")
 }
 
 fn root_schema<Root: JsonSchema>(name: &str, title: &str) -> Value {

@@ -5,10 +5,10 @@ use serde::Serialize;
 use super::change::ClusterChange;
 use super::number::Number;
 use crate::advice::headroom::VerifiedHeadroom;
-use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::{self, CheckState};
 use crate::model::MemoryBasis;
+use crate::overview::Overview;
 use crate::report::probe;
 use crate::report::utilization::Utilization;
 use crate::settings::choices::Choice;
@@ -17,7 +17,7 @@ use crate::units::Memory;
 use headroom_assess::assess::addition::HeadroomLimit;
 use headroom_assess::assess::tolerance::{Tolerance, ToleranceRow};
 use headroom_text::report::advice::action_sentences;
-use headroom_text::report::brief::fix_condition;
+use headroom_text::report::advice::condition;
 
 /// The verdict for the plan's target.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -99,15 +99,16 @@ pub struct AfterFix {
 }
 
 impl AfterFix {
-    pub(super) fn new(analysis: &Analysis) -> Option<AfterFix> {
-        let (fix, after) = analysis.after_fix()?;
+    pub(super) fn new(overview: Overview) -> Option<AfterFix> {
+        let second = overview.second_plan().filter(|second| !second.gives_up())?;
+        let (fix, after) = (second.fix(), second.overview());
         let headroom = after.headroom()?;
         Some(AfterFix {
             fix: action_sentences(fix).join(" "),
             changes: ClusterChange::list(&fix.changes),
-            condition: fix_condition(fix),
-            status: after.target_answers()?.summary().status.key(),
-            failures_tolerated: after.tolerance()?.count()?,
+            condition: second.condition().map(condition::clause),
+            status: after.status().key(),
+            failures_tolerated: after.failures().count()?,
             vms: headroom.vms,
             over_budget: headroom.is_over_budget,
         })
@@ -161,8 +162,8 @@ pub struct NewVmsOnHost {
 }
 
 impl ChosenHeadroom {
-    fn new(analysis: &Analysis) -> Option<ChosenHeadroom> {
-        let (chosen, cluster) = (analysis.chosen_hosts()?, &analysis.target_answers()?.cluster);
+    fn new(overview: Overview) -> Option<ChosenHeadroom> {
+        let (chosen, cluster) = (overview.chosen_hosts()?, &overview.answers().cluster);
         let hosts = chosen.hosts().iter();
         Some(ChosenHeadroom {
             vms: chosen.vms(),
@@ -182,7 +183,7 @@ pub struct RaisedHeadroom {
     pub changes: Vec<ClusterChange>,
 }
 
-fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
+pub(super) fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
     match headroom.cause()? {
         HeadroomLimit::MemoryTarget(_) => Some("memory-target"),
         HeadroomLimit::DiskSpace => Some("disk-space"),
@@ -191,23 +192,22 @@ fn limit_key(headroom: &VerifiedHeadroom) -> Option<&'static str> {
 }
 
 impl SummaryHeadroom {
-    pub(super) fn new(analysis: &Analysis) -> SummaryHeadroom {
+    pub(super) fn new(overview: Overview) -> SummaryHeadroom {
+        let analysis = overview.analysis();
         let (headroom, size) =
-            (analysis.headroom(), probe(analysis.plan(), &analysis.target_assessment().policy));
+            (overview.headroom(), probe(analysis.plan(), &analysis.target_assessment().policy));
         SummaryHeadroom {
             vms: headroom.map_or(0, |headroom| headroom.vms),
             memory_mib: Number::mib(size.memory),
             vcpus: size.vcpus,
             limited_by: headroom.and_then(limit_key),
-            disk_space_checked: analysis
-                .target_answers()
-                .is_some_and(|answers| answers.checks_disk_space()),
+            disk_space_checked: overview.answers().checks_disk_space(),
             vms_when_settled: analysis.headroom_when_settled(),
-            on_chosen_hosts: ChosenHeadroom::new(analysis),
+            on_chosen_hosts: ChosenHeadroom::new(overview),
             memory_full_percent: headroom
                 .and_then(|headroom| headroom.memory_percent)
                 .map(Number::count),
-            raised: analysis.headroom_gain().map(|gain| RaisedHeadroom {
+            raised: overview.headroom_gain().map(|gain| RaisedHeadroom {
                 vms: gain.vms,
                 changes: ClusterChange::list(&gain.action.changes),
             }),
@@ -229,6 +229,12 @@ pub struct SummaryCheck {
     #[cfg_attr(feature = "schema", schemars(extend("enum" = CheckState::ALL.map(CheckState::key))))]
     pub state: &'static str,
     pub reason: String,
+}
+
+impl SummaryCheck {
+    pub(super) fn new(check: &checks::Check) -> SummaryCheck {
+        SummaryCheck { check: check.key(), state: check.state.key(), reason: check.reason() }
+    }
 }
 
 /// Whether the VMs fit after the target failures, by configured and by consumed memory.
@@ -290,14 +296,9 @@ impl Summary {
     /// The verdict alone. Counting failures needs the plan, so only the target counts here.
     pub fn new(answers: &Answers) -> Summary {
         let summary = answers.summary();
-        let check = |check: &checks::Check| SummaryCheck {
-            check: check.key(),
-            state: check.state.key(),
-            reason: check.reason(),
-        };
         Summary {
             status: summary.status.key(),
-            checks: summary.checks.iter().map(check).collect(),
+            checks: summary.checks.iter().map(SummaryCheck::new).collect(),
             failures_tolerated: summary.status.recovers().then(|| answers.target()),
             highest_requirement_met: None,
             by_failures: Vec::new(),

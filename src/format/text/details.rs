@@ -6,32 +6,28 @@ use super::{load, overview};
 use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::Summary;
+use crate::overview::Overview;
 use crate::report::blocks::{Cell, Table};
 use crate::report::migration::times::times_with_ranges;
 use crate::report::{
     self, MAX_PROOF_ROWS, VerdictText, levels, migration, placement, restart_proof, summary,
 };
 use headroom_analysis::analysis::{PlacementGoal, Unchanged};
-use headroom_text::report::brief::{Brief, memory_sentences};
+use headroom_text::report::brief::{AdviceName, Brief, memory_sentences};
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::tolerance::ToleranceText;
 use headroom_text::report::{best_case_sentence, headroom_answer, headroom_evidence};
 
 /// Adds everything that follows the status.
-pub(super) fn add(
-    outline: &mut Outline,
-    analysis: &Analysis,
-    answers: &Answers,
-    summary: &Summary,
-) {
+pub(super) fn add(outline: &mut Outline, overview: Overview, summary: &Summary) {
+    let (analysis, answers) = (overview.analysis(), overview.answers());
+    let brief = Brief::new(overview, AdviceName::Option);
     checks(outline, answers, summary);
-    if let Some(brief) = Brief::new(analysis) {
-        outline.blank();
-        overview::next_step(outline, answers, &brief);
-        overview::comparison(outline, &brief);
-    }
+    outline.blank();
+    overview::next_step(outline, answers, &brief);
+    overview::comparison(outline, &brief);
     if !answers.cluster.vms.is_empty() {
-        sections(outline, analysis);
+        sections(outline, overview, &brief);
         load::host_load(outline, analysis, answers);
     }
 }
@@ -63,13 +59,15 @@ fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
 }
 
 /// Adds the sections on failover capacity, headroom, placement and migration.
-fn sections(outline: &mut Outline, analysis: &Analysis) {
+fn sections(outline: &mut Outline, overview: Overview, brief: &Brief) {
+    let analysis = overview.analysis();
     let (plan, Some(answers)) = (analysis.plan(), analysis.full_answers()) else {
         return;
     };
     outline.heading("Failover capacity");
     tolerance(outline, analysis);
-    outline.paragraphs(1, [memory_sentences(answers, true)]);
+    outline.paragraphs(1, [memory_sentences(overview, true)]);
+    outline.paragraphs(1, brief.domains.iter().map(|(_, text)| text));
     failover_capacity(outline, answers, &report::verdict(answers, &answers.levels));
 
     outline.heading("Headroom");
@@ -77,8 +75,9 @@ fn sections(outline: &mut Outline, analysis: &Analysis) {
         (headroom_answer(analysis), report::probe(plan, &analysis.target_assessment().policy));
     let sentences = [
         Some(text.text()),
-        analysis.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, probe, analysis.headroom()),
+        brief.larger_headroom.clone().filter(|_| overview.headroom().is_some()),
+        overview.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
+        best_case_sentence(answers, probe, overview.headroom()),
         report::headroom(answers, probe).limit,
     ];
     outline.paragraphs(1, sentences.into_iter().flatten());
@@ -138,7 +137,7 @@ fn proposed_placement(outline: &mut Outline, analysis: &Analysis, answers: &Answ
         outline.paragraphs(1, [crate::report::placement::placement(answers).sentence]);
     }
     outline.blocks(1, &summary::proof_of_no_placement(answers));
-    let shown = match analysis.placement_change(PlacementGoal::Fewest) {
+    let shown = match analysis.overview().map(Overview::placement) {
         Some(Ok(change)) => Some(("Proposed placement", change.answers())),
         Some(Err(Unchanged::NotNeeded)) => Some(("Current placement", answers)),
         _ => None,

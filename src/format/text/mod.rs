@@ -39,27 +39,27 @@ pub fn outline(
     details: bool,
 ) -> Outline {
     let mut outline = Outline::new(details);
-    let Some(answers) = analysis.target_answers() else {
+    let Some(overview) = analysis.overview() else {
         if let Some(text) = advice::describe_needed(analysis) {
             outline.heading("Hosts needed");
             outline.text(1, &text);
         }
         return outline;
     };
-    let mut selected = sections::selected(analysis, answers, options, details);
+    let mut selected = sections::selected(analysis, overview.answers(), options, details);
     if let Some(analysis) = platforms {
         sections::platforms(&mut selected, analysis);
     }
     outline.heading(&overview::heading(analysis.plan()));
     if !details && selected.items().is_empty() {
-        overview::add(&mut outline, analysis, answers);
+        overview::add(&mut outline, overview);
         return outline;
     }
-    if let Some(summary) = analysis.summary() {
-        overview::status(&mut outline, &summary, &summary.headline);
-        if details {
-            details::add(&mut outline, analysis, answers, &summary);
-        }
+    let overview = if details { overview.with_exact_count() } else { overview };
+    let summary = overview.summary();
+    overview::status(&mut outline, &summary, &summary.headline);
+    if details {
+        details::add(&mut outline, overview, &summary);
     }
     if !selected.items().is_empty() {
         outline.append(selected);

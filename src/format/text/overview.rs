@@ -2,15 +2,15 @@
 
 use super::load::load_bar;
 use super::outline::Outline;
-use crate::advice::fixes::{Action, Step};
-use crate::analysis::Analysis;
+use crate::advice::fixes::Action;
 use crate::assess::Answers;
 use crate::assess::checks::Summary;
 use crate::base::words::{counted, vms};
 use crate::model::Plan;
+use crate::overview::Overview;
 use crate::report::blocks::Cell;
 use headroom_text::report;
-use headroom_text::report::brief::{Brief, FailureLoad, hosts_by_size, placement_only_fix};
+use headroom_text::report::brief::{AdviceName, Brief, FailureLoad, hosts_by_size, placed_plan};
 
 /// The most rows of a proposed placement.
 const MAX_PLACEMENT_ROWS: usize = 16;
@@ -29,55 +29,55 @@ pub(super) fn status(outline: &mut Outline, summary: &Summary, headline: &str) {
 }
 
 /// Adds the overview.
-pub(super) fn add(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
-    let Some(brief) = Brief::new(analysis) else {
-        return;
-    };
-    status(outline, &answers.summary(), &brief.headline);
+pub(super) fn add(outline: &mut Outline, overview: Overview) {
+    let (answers, brief) = (overview.answers(), Brief::new(overview, AdviceName::Option));
+    status(outline, &answers.summary(), &brief.headline.text());
     let concerns = brief
         .concerns
         .iter()
         .map(|(check, text)| vec![Cell::from(check.label()), text.clone().into()]);
     add_rows(outline, 1, concerns.collect());
     add_rows(outline, 1, brief.loads.iter().map(load_row).collect());
-    if placement_only_fix(analysis).is_none() {
+    if placed_plan(overview).is_none() {
         next_step(outline, answers, &brief);
     }
     if answers.cluster.vms.is_empty() {
         return;
     }
     comparison(outline, &brief);
-    let has_advice = analysis.headroom().is_some_and(|headroom| headroom.limiting_vm().is_some());
-    let headroom =
-        brief.headroom.map(|text| if has_advice { text + " See --advice." } else { text });
-    let lines = [
-        ("Failures", brief.failures),
-        ("Memory", Some(brief.memory)),
-        ("Headroom", headroom),
-        ("Migration", Some(brief.migration)),
-        ("Placement", Some(for_terminal(&brief.placement))),
-    ];
     outline.blank();
-    add_rows(
-        outline,
-        0,
-        lines
-            .into_iter()
-            .filter_map(|(name, text)| Some(vec![name.into(), text?.into()]))
-            .collect(),
-    );
-    if let Some(fix) = analysis.free_fix().filter(|_| !answers.is_placement_known()) {
-        proposed_hosts(outline, fix);
+    add_rows(outline, 0, answer_rows(&brief));
+    if let Some(second) = overview.second_plan().filter(|_| !answers.is_placement_known()) {
+        proposed_hosts(outline, second.fix());
     }
     outline.blank();
     let footer = format!("{} Add --details for all checks and ranges.", brief.assumptions);
     outline.paragraphs(0, [footer.trim_start()]);
 }
 
+/// A row for each paragraph. The first of each answer has its label.
+fn answer_rows(brief: &Brief) -> Vec<Vec<Cell>> {
+    let mut answers = vec![
+        ("Failures", Vec::from_iter(&brief.failures)),
+        ("Memory", vec![&brief.memory]),
+        ("Headroom", brief.headroom.iter().chain(&brief.larger_headroom).collect()),
+    ];
+    answers.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), vec![text])));
+    answers.push(("Migration", Vec::from_iter(&brief.migration)));
+    answers.push(("Placement", vec![&brief.placement]));
+    let mut rows = Vec::new();
+    for (mut label, paragraphs) in answers {
+        for text in paragraphs {
+            rows.push(vec![std::mem::take(&mut label).into(), text.as_str().into()]);
+        }
+    }
+    rows
+}
+
 /// Adds the free fix, or what else to do.
 pub(super) fn next_step(outline: &mut Outline, answers: &Answers, brief: &Brief) {
     if let Some((label, text)) = &brief.next_step {
-        outline.labeled(format!("{label}:").into(), &for_terminal(text));
+        outline.labeled(format!("{label}:").into(), text);
     }
     if answers.fits_only_by_consumed_memory() {
         outline.paragraphs(
@@ -98,7 +98,7 @@ pub(super) fn comparison(outline: &mut Outline, brief: &Brief) {
 
 /// Lists the VMs of each host, if the fix gives hosts to VMs that have none.
 fn proposed_hosts(outline: &mut Outline, fix: &Action) {
-    if !fix.steps.iter().any(|step| matches!(step, Step::Move(_))) {
+    if !fix.moves_vms() {
         return;
     }
     let mut rows = hosts_by_size(fix);
@@ -120,9 +120,4 @@ fn add_rows(outline: &mut Outline, depth: usize, rows: Vec<Vec<Cell>>) {
     if !rows.is_empty() {
         outline.columns(depth, &[], &rows);
     }
-}
-
-/// Refers to the advice by its option.
-fn for_terminal(text: &str) -> String {
-    text.replace("The advice lists", "--advice lists").replace("See the advice", "See --advice")
 }

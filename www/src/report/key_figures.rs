@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
-use headroom::assess::Answers;
+use headroom::Overview;
 use headroom::migration::VmTimes;
 use headroom::model::Plan;
 use headroom::report::migration::rounded_time;
-use headroom::report::utilization::Utilization;
 use serde::{Deserialize, Serialize};
 
 /// The key figures that are calculated with the verdict.
@@ -21,13 +20,14 @@ pub struct KeyFigures {
 }
 
 impl KeyFigures {
-    pub(super) fn new(plan: &Plan, answers: &Answers) -> KeyFigures {
+    pub(super) fn new(overview: Overview) -> KeyFigures {
         KeyFigures {
-            utilization: Utilization::new(&answers.cluster).percent(),
-            longest_outage: longest_time(plan, &answers.migration, outage_time),
-            longest_migration: longest_time(plan, &answers.migration, |vm| {
-                Some(vm.live?.times()?.total)
-            }),
+            utilization: overview.memory().percent(),
+            longest_outage: longest_outage(overview.plan(), &overview.answers().migration),
+            longest_migration: overview
+                .migration()
+                .slowest()
+                .map(|live| rounded_time(live.total())),
         }
     }
 }
@@ -36,12 +36,8 @@ fn outage_time(vm: &VmTimes) -> Option<Duration> {
     Some(vm.unplanned.as_ref().ok()?.total())
 }
 
-/// The formatted maximum of `time` over all nonempty VM groups.
-fn longest_time(
-    plan: &Plan,
-    times: &[VmTimes],
-    time: fn(&VmTimes) -> Option<Duration>,
-) -> Option<String> {
+/// The formatted maximum over all nonempty VM groups.
+fn longest_outage(plan: &Plan, times: &[VmTimes]) -> Option<String> {
     let groups = plan.vms.iter().zip(times).filter(|(group, _)| group.count > 0);
-    groups.filter_map(|(_, vm)| time(vm)).max().map(rounded_time)
+    groups.filter_map(|(_, vm)| outage_time(vm)).max().map(rounded_time)
 }

@@ -29,7 +29,6 @@ pub mod topic;
 pub mod what_if;
 mod worst_failure;
 
-use headroom::Analysis;
 use headroom::assess::{Answers, Basis};
 use headroom::base::problem::{Problem, Severity};
 use headroom::model::{MemoryBasis, ProbeVm};
@@ -42,6 +41,7 @@ use headroom::report::{
 };
 use headroom::settings::choices::Choice;
 use headroom::survival::Level;
+use headroom::{Analysis, Overview};
 use headroom_analysis::capacity::load::Loads;
 use serde::{Deserialize, Serialize};
 
@@ -133,7 +133,9 @@ impl Report {
     /// The report of an analysis, with its answers at the target or with further levels.
     pub fn new(analysis: &Analysis, answers: Option<&Answers>) -> Report {
         let mut report = Report::for_target(analysis, answers);
-        if let (Some(answers), Some(summary)) = (&mut report.answers, analysis.summary()) {
+        if let (Some(answers), Some(summary)) =
+            (&mut report.answers, analysis.overview().map(Overview::summary))
+        {
             let verdict = &mut answers.verdict;
             (verdict.headline, verdict.short_headline) =
                 (summary.headline.clone(), summary.short_headline.clone());
@@ -160,7 +162,10 @@ impl Report {
     pub fn for_target(analysis: &Analysis, answers: Option<&Answers>) -> Report {
         Report {
             problems: analysis.target_assessment().problems.iter().map(ProblemText::from).collect(),
-            answers: answers.map(|answers| ReportAnswers::new(analysis, answers)),
+            answers: analysis
+                .overview()
+                .zip(answers)
+                .map(|(overview, answers)| ReportAnswers::new(overview, answers)),
             is_provisional: false,
             is_streamed: false,
         }
@@ -168,8 +173,8 @@ impl Report {
 }
 
 impl ReportAnswers {
-    fn new(analysis: &Analysis, answers: &Answers) -> ReportAnswers {
-        let (plan, policy) = (analysis.plan(), &analysis.target_assessment().policy);
+    fn new(overview: Overview, answers: &Answers) -> ReportAnswers {
+        let (plan, policy) = (overview.plan(), &overview.analysis().target_assessment().policy);
         let levels = &answers.levels;
         let cluster = &answers.cluster;
         let worst = answers.capacity_in(levels).1.and_then(|level| level.worst.as_ref());
@@ -188,7 +193,7 @@ impl ReportAnswers {
         });
         ReportAnswers {
             overview: None,
-            key_figures: key_figures::KeyFigures::new(plan, answers),
+            key_figures: key_figures::KeyFigures::new(overview),
             checks: Shared::new(checks_table(&verdict.summary)),
             other_memory_basis: other_basis.map(|basis| basis.word().key.to_owned()),
             verdict,
@@ -199,7 +204,7 @@ impl ReportAnswers {
             extent: drawing(answers, levels).caption,
             downtime: migration::slowest_vm::DowntimeAnswer::new(
                 plan,
-                &analysis.migration_answer().unwrap_or_default(),
+                overview.migration(),
                 &answers.migration,
             ),
             probe_vm,

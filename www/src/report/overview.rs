@@ -1,7 +1,7 @@
 //! The overview's answers that follow the verdict.
 
 use headroom::Analysis;
-use headroom_text::report::brief::{self, Brief, FailureLoad};
+use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
 use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
 
@@ -11,8 +11,10 @@ use super::placement_answer::PlacementAnswer;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Overview {
     pub brief: Brief,
-    /// Whether the answers hold only for the shown placement, because the even spread fails.
+    /// Whether the answers hold only for the placement or the scheduler that the headline names.
     pub is_conditional: bool,
+    /// Whether the shown placement is the only condition.
+    pub is_placed: bool,
     /// The status in a few words, with the count of failures.
     pub short_status: String,
     /// The memory that the VMs need, and what the target failures leave.
@@ -21,7 +23,7 @@ pub struct Overview {
     /// The number of VMs that can be added.
     pub more_vms: u32,
     pub headroom: HeadroomText,
-    /// The headroom of the shown placement. `None` if no VM can be added before a fix.
+    /// The headroom, its limit and the larger headroom, as far as the comparison lacks them.
     pub headroom_line: Option<String>,
     pub placement: PlacementAnswer,
 }
@@ -29,27 +31,37 @@ pub struct Overview {
 impl Overview {
     /// Returns `None` if the plan has errors.
     pub fn new(analysis: &Analysis) -> Option<Overview> {
-        let answers = analysis.target_answers()?;
-        let placed = brief::placement_only_fix(analysis).and(analysis.second_plan());
-        let shown = placed.unwrap_or(analysis);
-        let recovers = shown.target_answers()?.summary().status.recovers();
-        let failures = shown.failure_count().and_then(|counted| counted.count());
+        let overview = analysis.overview()?;
+        let (answers, leading) = (overview.answers(), brief::leading_plan(overview));
+        let shown = leading.map_or(overview, |second| second.overview());
+        let (recovers, is_placed) =
+            (shown.status().recovers(), brief::placed_plan(overview).is_some());
         let model = headroom_text::report::FailureModel::from_cluster(&answers.cluster);
-        let (label, failures) = (answers.summary().label, failures.filter(|_| recovers));
+        let (label, failures) =
+            (answers.summary().label, shown.failures().count().filter(|_| recovers));
+        let brief = Brief::new(overview, AdviceName::Section);
+        let headroom = if recovers {
+            Some(headroom_answer(shown.analysis()).text())
+        } else {
+            overview.second_plan().and(brief.headroom.clone())
+        };
+        let sentences = Vec::from_iter(headroom.into_iter().chain(brief.larger_headroom.clone()));
         Some(Overview {
-            brief: Brief::new(analysis)?,
-            is_conditional: placed.is_some(),
+            brief,
+            is_conditional: leading.is_some(),
+            is_placed,
             short_status: match failures.map(|failures| model.counted(failures.into())) {
-                Some(failures) if placed.is_some() => format!("{failures}, if placed"),
+                Some(failures) if is_placed => format!("{failures}, if placed"),
+                Some(failures) if leading.is_some() => format!("{failures}, if set"),
                 Some(failures) => format!("{label}: {failures}"),
                 None => label,
             },
-            memory: brief::memory_sentences(answers, false),
-            loads: brief::drawn_loads(analysis),
-            more_vms: analysis.headroom().map_or(0, |headroom| headroom.vms),
+            memory: brief::memory_sentences(overview, false),
+            loads: brief::drawn_loads(overview),
+            more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
-            headroom_line: recovers.then(|| headroom_answer(shown).text()),
-            placement: PlacementAnswer::new(analysis)?,
+            headroom_line: (!sentences.is_empty()).then(|| sentences.join(" ")),
+            placement: PlacementAnswer::new(overview),
         })
     }
 }

@@ -84,7 +84,7 @@ pub struct MoveList {
 impl Recommendation {
     fn new(analysis: &Analysis) -> Option<Recommendation> {
         let text = ProposalText::new(analysis, PlacementGoal::Fewest)?;
-        let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
+        let change = analysis.overview()?.placement().ok();
         let after = change.map_or(analysis.target_answers()?, |change| change.answers()).summary();
         Some(Recommendation {
             title: text.title,
@@ -103,12 +103,12 @@ impl PlacementReport {
     pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<PlacementReport> {
         let answers = analysis.target_answers()?;
         let has_current = answers.basis != Basis::Planned;
-        let fewest = analysis.placement_change(PlacementGoal::Fewest)?;
+        let fewest = analysis.overview()?.placement();
         let needs_no_move = matches!(fewest, Err(Unchanged::NotNeeded));
         let has_choice =
-            needs_no_move && analysis.placement_change(PlacementGoal::Rebalance)?.is_ok();
+            needs_no_move && analysis.overview()?.placement_for(PlacementGoal::Rebalance).is_ok();
         let method = if has_choice { goal } else { PlacementGoal::Fewest };
-        let change = analysis.placement_change(method)?.ok();
+        let change = analysis.overview()?.placement_for(method).ok();
         let shown = change.map_or_else(
             || answers.assumed_placement().clone(),
             |change| change.placement_in(&answers.cluster),

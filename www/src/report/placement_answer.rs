@@ -4,13 +4,11 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use headroom::Analysis;
+use headroom::Overview;
 use headroom::advice::fixes::{Action, Step};
-use headroom::assess::Answers;
 use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{list, vms};
-use headroom_analysis::analysis::PlacementGoal;
-use headroom_text::report::proposal::ProposalText;
+use headroom::base::words::list;
+use headroom_text::report::brief::{AdviceName, alternative_moves, placement_title};
 use serde::{Deserialize, Serialize};
 
 use super::board::{Board, Layout};
@@ -26,6 +24,8 @@ const MAX_NAMES: usize = 8;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PlacementAnswer {
     pub title: String,
+    /// The moves that would replace the setting of the fix.
+    pub alternative: Option<String>,
     /// The drawn hosts and their VMs.
     pub board: Shared<Board>,
     pub hosts: Vec<HostContent>,
@@ -44,28 +44,33 @@ pub struct HostContent {
 }
 
 impl PlacementAnswer {
-    /// Returns `None` if the plan has errors.
-    pub fn new(analysis: &Analysis) -> Option<PlacementAnswer> {
-        let answers = analysis.target_answers()?;
+    pub fn new(overview: Overview) -> PlacementAnswer {
+        let (answers, mut title) = (overview.answers(), placement_title(overview));
         let is_known = answers.is_placement_known();
-        if let Some(fix) = analysis.free_fix() {
+        if let Some(fix) = overview.second_plan().map(|second| second.fix()) {
+            if fix.moves_vms() && !is_known {
+                title = "Run the VMs like this".to_owned();
+            }
             let after = &fix.then.answers;
-            let (title, moved) = moves_of(fix, answers);
+            let moved = if is_known { moved_by(fix) } else { BTreeSet::new() };
             let board = Board::new(&fix.plan, &after.cluster);
             let layout = Layout::new(after.assumed_placement());
-            return Some(PlacementAnswer::from_board(title, &board, &layout, &moved, is_known));
+            let alternative = alternative_moves(overview, AdviceName::Section);
+            return PlacementAnswer {
+                alternative,
+                ..PlacementAnswer::from_board(title, &board, &layout, &moved, is_known)
+            };
         }
 
-        let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
+        let change = overview.placement().ok();
         let current = Layout::new(answers.assumed_placement());
         let layout = change
             .map_or(current.clone(), |change| Layout::new(&change.placement_in(&answers.cluster)));
-        let board = Board::new(analysis.plan(), &answers.cluster);
+        let board = Board::new(overview.plan(), &answers.cluster);
         let moved = (0..board.blocks.len())
             .filter(|block| is_known && layout.0[*block] != current.0[*block])
             .map(|block| board.blocks[block].name.clone());
-        let title = ProposalText::new(analysis, PlacementGoal::Fewest)?.title;
-        Some(PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known))
+        PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
     }
 
     /// `moved` has the names of the blocks that move.
@@ -100,35 +105,27 @@ impl PlacementAnswer {
             hosts.push(HostContent { blocks, arrivals });
         }
         let lines = if is_known { Vec::new() } else { lines(whole, &by_host) };
-        PlacementAnswer { title, board: Shared::new(board), hosts, selection, lines }
+        PlacementAnswer {
+            title,
+            alternative: None,
+            board: Shared::new(board),
+            hosts,
+            selection,
+            lines,
+        }
     }
 }
 
-/// The title for the placement of a fix, and the names of the blocks that it moves.
-fn moves_of(fix: &Action, before: &Answers) -> (String, BTreeSet<String>) {
-    let (mut moved, mut last_target) = (BTreeSet::new(), String::new());
-    let mut is_placed_anew = false;
+/// The names of the blocks that a fix moves.
+fn moved_by(fix: &Action) -> BTreeSet<String> {
+    let mut moved = BTreeSet::new();
     for step in &fix.steps {
-        let Step::Move(relocation) = step else {
-            continue;
-        };
-        is_placed_anew |= relocation.moves.is_none() || !before.is_placement_known();
-        for step in relocation.moves.iter().flat_map(|moves| &moves.steps) {
-            moved.insert(relocation.cluster.unit_name(step.unit));
-            last_target = relocation.cluster.host_label(step.to);
+        if let Step::Move(relocation) = step {
+            let moves = relocation.moves.iter().flat_map(|moves| &moves.steps);
+            moved.extend(moves.map(|step| relocation.cluster.unit_name(step.unit)));
         }
     }
-    if is_placed_anew {
-        return ("Run the VMs like this".to_owned(), BTreeSet::new());
-    }
-    let title = match moved.first() {
-        Some(only) if moved.len() == 1 => format!("Move {only} to {last_target}"),
-        Some(_) => format!("Move {}", vms(moved.len() as u64)),
-        None if !before.is_placement_known() => "Spread the VMs evenly".to_owned(),
-        None if before.placement_passes() => "No VM needs to move".to_owned(),
-        None => "With the fix, no VM needs to move".to_owned(),
-    };
-    (title, moved)
+    moved
 }
 
 /// A line for each set of hosts with the same VM sizes.

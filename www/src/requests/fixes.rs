@@ -73,8 +73,10 @@ impl WorkerRequest for AssessProposal {
                 .collect(),
             change: ChangeSummary::between(&self.0, plan),
             vms: Shared::new(changed_vms_table(&self.0, plan)),
-            headroom: [&current, analysis]
-                .map(|analysis| verified_headroom(analysis.headroom()).number),
+            headroom: [&current, analysis].map(|analysis| {
+                verified_headroom(analysis.overview().and_then(|overview| overview.headroom()))
+                    .number
+            }),
             report: Report::new(analysis, analysis.target_answers()),
         }
     }

@@ -14,7 +14,6 @@ use headroom::format::report::fleet::row;
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::fleet::{Fleet, FleetCluster};
-use headroom::report::utilization::Utilization;
 use headroom::validate::check;
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_document::plans::{Collection, StoredCluster};
@@ -189,9 +188,10 @@ impl WorkerRequest for RateCluster {
         let plan = cache.plan();
         let cluster = check(&plan).cluster;
         let cluster = cluster.as_ref();
+        let row = row(&plan.name, &plan);
         Rating {
-            row: row(&plan.name, &plan),
-            utilization: cluster.and_then(|cluster| Utilization::new(cluster).percent()),
+            utilization: row.memory_percent,
+            row,
             target: cluster.map_or(1, |cluster| cluster.failures),
             assumed_placement: cluster
                 .filter(|cluster| {

@@ -103,7 +103,7 @@ impl Routes<'_> {
         self.assert_printed(&format!("{}: ", summary.label));
         self.assert_printed(&summary.headline);
         assert!(
-            self.texts[0].contains(&self.web.1.brief.headline)
+            self.texts[0].contains(&self.web.1.brief.headline.text())
                 && self.texts[0].contains(&self.web.1.brief.memory)
         );
         self.what_follows_the_free_fix();
@@ -139,7 +139,7 @@ impl Routes<'_> {
         assert_eq!(self.fleet.survives.unwrap_or(0), count);
         let [before, _] = what_if(self.plan, &[], Effort::THOROUGH).expect("a result").tolerances();
         assert_eq!(before.count().unwrap_or(0), count);
-        let (headline, exact) = (&self.web.1.brief.headline, &self.web.2);
+        let (headline, exact) = (&self.web.1.brief.headline.text(), &self.web.2);
         assert!(
             exact.count.starts_with(&format!("{count} host"))
                 && self.texts[1].contains(&exact.sentence)

@@ -145,7 +145,8 @@ impl<'a> Analysis<'a> {
         self.full_assessment()
     }
 
-    /// Failover capacity, placement, headroom and migration times.
+    /// Failover capacity, placement and headroom by capacity, quorum and storage alone, and the
+    /// migration times. For the answers by all checks, use [`Analysis::overview`].
     pub fn answers(&self) -> Option<&Answers> {
         self.full_answers()
     }

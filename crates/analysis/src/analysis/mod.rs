@@ -11,6 +11,7 @@ mod assessment;
 pub mod chosen_failure;
 mod maintenance;
 pub mod migration_answer;
+pub mod overview;
 mod placement_change;
 mod placements;
 mod second_plan;
@@ -58,8 +59,8 @@ use assessment::{CachedAssessment, Source};
 
 /// A plan with its assessment and all further results, each computed on first use.
 ///
-/// Methods return `None`, or an empty list, if the plan has errors. [`Analysis::assessment`] lists
-/// those errors.
+/// Start with [`Analysis::overview`]. Methods return `None`, or an empty list, if the plan has
+/// errors. [`Analysis::assessment`] lists those errors.
 ///
 /// ```
 /// use headroom::{Analysis, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
@@ -69,7 +70,7 @@ use assessment::{CachedAssessment, Source};
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 ///
 /// let analysis = Analysis::new(&plan, Effort::INTERACTIVE);
-/// assert_eq!(analysis.answers().and_then(|answers| answers.tolerated()), Some(1));
+/// assert_eq!(analysis.overview().and_then(|overview| overview.failures().count()), Some(1));
 /// assert_eq!(analysis.timelines().len(), 3); // One for the failure of each host.
 /// ```
 pub struct Analysis<'a> {
@@ -110,6 +111,8 @@ struct Results {
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
     failure_count: OnceLock<FailureCount>,
     tolerance: OnceLock<Tolerance>,
+    migration: OnceLock<migration_answer::MigrationAnswer>,
+    domain_failures: OnceLock<Vec<Analysis<'static>>>,
     fewest_moves: OnceLock<Result<Advised, Unchanged>>,
     rebalance: OnceLock<Result<Advised, Unchanged>>,
     placement_choices: OnceLock<PlacementChoices>,
@@ -254,7 +257,7 @@ impl<'a> Analysis<'a> {
     }
 
     /// The fewest moves after which all VMs fit if the target failures happen. Moves that make another check worse
-    /// count as not found.
+    /// count as not found. For the moves that pass every check, use [`overview::Overview::moves`].
     pub fn moves(&self) -> Option<&moves::Advice> {
         self.verified_moves().map(|(moves, _)| moves)
     }
@@ -313,7 +316,7 @@ impl<'a> Analysis<'a> {
         let baseline =
             Baseline::new(&self.plan, self.target_answers()?, Effort::thorough(&self.plan));
         let headroom = self.headroom()?;
-        let find = || more_vms::find(baseline, headroom, self.chosen_hosts().is_none());
+        let find = || more_vms::find(baseline, headroom, &|| self.chosen_hosts().is_none());
         self.results.headroom_gain.get_or_init(find).as_ref()
     }
 
@@ -330,16 +333,22 @@ impl<'a> Analysis<'a> {
     /// The failures that the cluster tolerates by all checks. Far beyond the target, it is a lower bound.
     #[doc(hidden)]
     pub fn failure_count(&self) -> Option<&FailureCount> {
-        let answers = self.target_answers()?;
-        Some(self.results.failure_count.get_or_init(|| FailureCount::new(&self.plan, answers)))
+        Some(self.count_failures(self.target_answers()?))
+    }
+
+    fn count_failures(&self, answers: &Answers) -> &FailureCount {
+        self.results.failure_count.get_or_init(|| FailureCount::new(&self.plan, answers))
     }
 
     /// The exact count, with the verdict for each number of failures.
     #[doc(hidden)]
     pub fn tolerance(&self) -> Option<&Tolerance> {
-        let answers = self.target_answers()?;
+        Some(self.count_exactly(self.target_answers()?))
+    }
+
+    fn count_exactly(&self, answers: &Answers) -> &Tolerance {
         let compute = || Tolerance::reusing(&self.plan, answers, self.known_levels());
-        Some(self.results.tolerance.get_or_init(compute))
+        self.results.tolerance.get_or_init(compute)
     }
 
     /// Applies changes to a copy of the plan, and runs all checks on the result. `names` has a name
@@ -417,7 +426,7 @@ impl<'a> Analysis<'a> {
     /// Planned and unplanned downtime in a year.
     pub fn year(&self) -> Option<&Year> {
         let answers = self.target_answers()?;
-        let tolerated = self.tolerance()?.count();
+        let tolerated = self.count_exactly(answers).count();
         let compute =
             || availability::year_tolerating(&self.plan, answers, self.timelines(), tolerated);
         Some(self.cached("year", &self.results.year, compute))

@@ -41,19 +41,7 @@ impl Analysis<'_> {
     /// The verdict. If the cluster recovers, the headline states how many failures it tolerates.
     #[doc(hidden)]
     pub fn summary(&self) -> Option<Summary> {
-        let answers = self.target_answers()?;
-        let summary = answers.summary();
-        if !summary.status.recovers() {
-            return Some(summary);
-        }
-        let counted = self.failure_count()?;
-        let failures = counted.count().unwrap_or(answers.target());
-        Some(
-            answers.summary_with_count(
-                failures,
-                counted.is_lower_bound() && failures > answers.target(),
-            ),
-        )
+        Some(self.overview()?.summary())
     }
 
     pub(super) fn recovery(&self) -> &Recovery {

@@ -5,18 +5,19 @@
 
 use std::collections::BTreeMap;
 
+use super::advice::action_title;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::fleet::{FleetCluster, verdict_change};
 use super::headroom_answer;
-use super::moves::{MovesText, moves};
+use super::moves::MovesText;
+use super::proposal::moves_with_status;
 use super::words::exact_memory;
 use crate::analysis::Analysis;
-use crate::assess::Assessment;
-use crate::assess::tolerance::Tolerance;
+use crate::analysis::overview::Overview;
 use crate::base::Status;
 use crate::cluster::sizing::running_memory;
 use crate::model::{HostGroup, ImportNote, Plan, VmGroup};
-use crate::report::{settings, verdict};
+use crate::report::settings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::{Effort, HasSettings};
@@ -85,7 +86,16 @@ struct Side<'a> {
 impl Side<'_> {
     /// The moves that make the plan safe, or `None` if it could not be assessed.
     fn moves(&self) -> Option<MovesText> {
-        Some(moves(&self.analysis.target_answers()?.cluster, self.analysis.moves()?))
+        moves_with_status(self.analysis)
+    }
+
+    fn overview(&self) -> Option<Overview<'_>> {
+        Some(self.analysis.overview()?.with_exact_count())
+    }
+
+    /// The steps to the second plan, which moves alone may not reach.
+    fn fix(&self) -> Option<String> {
+        Some(format!("{}.", action_title(self.overview()?.second_plan()?.fix())))
     }
 }
 
@@ -143,22 +153,25 @@ impl Value {
 fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
     type Extract = fn(&Side) -> Value;
     const VERDICT: &str = "Verdict";
-    let rows: [(&str, Extract); 12] = [
-        (VERDICT, |side| Value::Text(verdict_cell(side.analysis.target_assessment()))),
+    let rows: [(&str, Extract); 13] = [
+        (VERDICT, |side| Value::Text(verdict_cell(side.overview()))),
         ("Name", |side| Value::Text(side.plan.name.clone().into())),
         ("Platform", |side| Value::Text(side.plan.platform_facts().name.into())),
         ("Failures to tolerate", |side| {
             Value::Count(side.analysis.target_assessment().policy.tolerate.value.into())
         }),
-        ("Failures tolerated", |side| match side.analysis.tolerance().and_then(Tolerance::count) {
-            Some(tolerated) => Value::Count(tolerated.into()),
-            None => Value::Text("none".into()),
+        ("Failures tolerated", |side| {
+            match side.overview().and_then(|overview| overview.failures().count()) {
+                Some(tolerated) => Value::Count(tolerated.into()),
+                None => Value::Text("none".into()),
+            }
         }),
         ("Headroom", |side| {
             let sentence =
                 side.analysis.target_answers().map(|_| headroom_answer(side.analysis).sentence);
             Value::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
+        ("Fix", |side| Value::Text(side.fix().unwrap_or("–".to_owned()).into())),
         ("Hosts", |side| Value::Count(side.plan.host_count())),
         ("Memory installed", |side| {
             let hosts = side.plan.hosts.iter();
@@ -283,12 +296,12 @@ fn field_text<T>(field: &Field<T>, item: &T) -> String {
     field.entered(item).map_or("default".to_owned(), |value| field.phrase(value))
 }
 
-fn verdict_cell(assessment: &Assessment) -> Cell {
-    match &assessment.answers {
-        Some(answers) => {
-            let text = verdict(answers, &answers.levels);
-            Cell::with_status(format!("{}: {}", text.summary.label, text.headline), text.status)
-        }
+fn verdict_cell(overview: Option<Overview>) -> Cell {
+    match overview.map(Overview::summary) {
+        Some(summary) => Cell::with_status(
+            format!("{}: {}", summary.label, summary.headline),
+            summary.status.tone(),
+        ),
         None => Cell::with_status("No answer: the plan has errors.", Status::Broken),
     }
 }

@@ -10,16 +10,17 @@ use serde::{Deserialize, Serialize};
 
 use super::advice::action_title;
 use super::blocks::{Block, Cell, Row, Table, TextSection};
+use super::brief::at_least;
 use super::verdict::concerns;
 use super::{headroom, probe};
 use crate::analysis::Analysis;
+use crate::analysis::overview::{Overview, SecondPlan};
 use crate::assess::Assessment;
 use crate::assess::checks::{Summary, SummaryStatus};
 use crate::base::Status;
 use crate::base::problem::Severity;
 use crate::base::sorting::sort_by_key;
-use crate::base::words::{capitalized, counted, list};
-use crate::capacity::utilization::Utilization;
+use crate::base::words::{counted, list};
 use crate::cluster::sizing::running_memory;
 use crate::model::Plan;
 use crate::model::ProbeVm;
@@ -94,12 +95,11 @@ pub struct AfterFix {
 }
 
 impl AfterFix {
-    fn new(analysis: &Analysis) -> Option<AfterFix> {
-        let (fix, after) = analysis.after_fix()?;
-        let headroom = after.headroom()?;
+    pub(super) fn new(second: SecondPlan) -> Option<AfterFix> {
+        let headroom = second.overview().headroom()?;
         Some(AfterFix {
-            fix: action_title(fix),
-            survives: after.tolerance()?.count()?,
+            fix: action_title(second.fix()),
+            survives: second.overview().failures().count()?,
             more_vms: headroom.vms,
             size: headroom.size,
         })
@@ -118,6 +118,26 @@ impl FleetCluster {
     /// The row of an analysis.
     #[doc(hidden)]
     pub fn new(name: &str, analysis: &Analysis) -> FleetCluster {
+        let (plan, overview) =
+            (analysis.plan(), analysis.overview().map(Overview::with_exact_count));
+        let mut row = FleetCluster::from_overview(name, analysis, overview);
+        if let Some(overview) = overview {
+            let (answers, size) =
+                (overview.answers(), probe(plan, &analysis.target_assessment().policy));
+            row.highest_requirement_met =
+                overview.tolerance().highest_requirement_met(plan, answers);
+            row.headroom =
+                headroom(analysis.answers_with_best_case().unwrap_or(answers), size).number;
+        }
+        row
+    }
+
+    /// The row without the two fields that the overview lacks: the best case and the highest requirement.
+    pub(super) fn from_overview(
+        name: &str,
+        analysis: &Analysis,
+        overview: Option<Overview>,
+    ) -> FleetCluster {
         let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
         let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
         let vms = plan.vms.iter();
@@ -140,27 +160,21 @@ impl FleetCluster {
             vm_count: plan.vm_count(),
             ..FleetCluster::unanswered(name, unassessed_reason(assessment))
         };
-        let (Some(answers), Some(tolerance)) = (&assessment.answers, analysis.tolerance()) else {
+        let Some(overview) = overview else {
             return row;
         };
-        let summary = analysis.summary().unwrap_or_else(|| answers.summary());
-        row.memory_percent =
-            Utilization::new(&answers.cluster).percent().filter(|_| row.vm_count > 0);
-        row.after_fix = AfterFix::new(analysis);
+        let (answers, summary) = (overview.answers(), overview.summary());
+        row.memory_percent = overview.memory().percent().filter(|_| row.vm_count > 0);
+        row.after_fix =
+            overview.second_plan().filter(|second| !second.gives_up()).and_then(AfterFix::new);
         row.status = summary.status.tone();
         row.verdict.clone_from(&summary.headline);
         if summary.status != SummaryStatus::NotApplicable {
             row.reason = concerns(&summary);
         }
-        row.survives = tolerance.count();
-        row.highest_requirement_met = tolerance.highest_requirement_met(plan, answers);
+        row.survives = overview.failures().count();
         row.summary = Some(summary);
-        row.headroom = headroom(
-            analysis.answers_with_best_case().unwrap_or(answers),
-            probe(plan, &assessment.policy),
-        )
-        .number;
-        row.verified_headroom = analysis.headroom().map(|verified| (verified.vms, verified.size));
+        row.verified_headroom = overview.headroom().map(|verified| (verified.vms, verified.size));
         let quorum = &answers.ground.quorum;
         row.votes = quorum.votes_now().and(quorum.tolerated_failures());
         row.data = answers.ground.data.as_ref().and_then(StorageModel::tolerated_failures);
@@ -231,16 +245,25 @@ impl FleetCluster {
     /// The cells of a short row, in the order of [`BRIEF_HEADERS`].
     #[doc(hidden)]
     pub fn brief_cells(&self) -> Vec<Cell> {
-        let [name, label, mut failures, mut more_vms, ..] = self.texts();
+        self.cells_with(self.after_fix.as_ref(), false)
+    }
+
+    /// The same for any second plan. `is_lower_bound` applies to the last count of failures.
+    pub(super) fn cells_with(&self, after: Option<&AfterFix>, is_lower_bound: bool) -> Vec<Cell> {
+        let [name, label, _, mut more_vms, ..] = self.texts();
+        let mut failures =
+            self.survives.map_or("–".to_owned(), |count| at_least(count, is_lower_bound));
         let mut note = self.verdict.clone();
-        if let Some(after) = &self.after_fix {
-            failures = format!("{} → {}", self.survives.unwrap_or(0), after.survives);
+        if let Some(after) = after {
+            failures = format!(
+                "{} → {}",
+                self.survives.unwrap_or(0),
+                at_least(after.survives, is_lower_bound)
+            );
             more_vms = format!("0 → {} × {}", count(after.more_vms.into()), after.size.memory);
             note = format!("{}.", after.fix);
-        } else if let Some(summary) = &self.summary {
-            note = summary
-                .leading_concern()
-                .map_or_else(|| caveat(summary), |check| check.finding.clone());
+        } else if let Some(success) = self.summary.as_ref().and_then(Summary::success) {
+            note = success.caveats();
         }
         let memory = self.memory_percent.map_or("–".to_owned(), |percent| format!("{percent}%"));
         vec![
@@ -261,7 +284,7 @@ impl FleetCluster {
     }
 
     /// The sort key that puts the highest risk first.
-    fn risk_key(&self) -> (u8, Option<u32>, String) {
+    pub(super) fn risk_key(&self) -> (u8, Option<u32>, String) {
         let rank = match self.status {
             _ if self.summary_status() == Some(SummaryStatus::NotApplicable) => 4,
             Status::Broken => 0,
@@ -303,16 +326,6 @@ pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
 #[doc(hidden)]
 pub const BRIEF_HEADERS: [&str; 6] =
     ["Cluster", "Status", "Can fail", "More VMs", "Full", "Fix or finding"];
-
-/// What the headline of a cluster that recovers says beyond its count of failures.
-fn caveat(summary: &Summary) -> String {
-    let headline = summary.short_headline.as_ref().unwrap_or(&summary.headline);
-    let Some((_, rest)) = headline.split_once(" can fail") else {
-        return headline.clone();
-    };
-    let rest = rest.trim_start_matches([',', ' ', '.']);
-    capitalized(rest.strip_prefix("but ").unwrap_or(rest))
-}
 
 fn unassessed_reason(assessment: &Assessment) -> String {
     let mut problems = assessment.problems.iter();

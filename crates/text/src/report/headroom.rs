@@ -8,7 +8,8 @@ use super::failure_model::noun;
 use super::reason::{refutation, refutation_reason as certificate};
 use crate::advice::headroom::VerifiedHeadroom;
 use crate::assess::addition::HeadroomLimit;
-use crate::assess::checks::SummaryStatus;
+use crate::assess::checks::words::memory_rounded_up;
+use crate::assess::checks::{Check, RestartEffect, SummaryStatus};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{counted, verb};
 use crate::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
@@ -81,12 +82,12 @@ pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
         number: count(verified.vms.into()),
         exact: !verified.is_over_budget,
         sentence: match (verified.vms, verified.is_over_budget) {
-            _ if let Some(host) = verified.first_host() => {
-                format!("1 more VM of {size} can be added{keeping}, if you put it on {host}.")
+            _ if verified.first_host().is_some() => {
+                format!("No VM of {size} can be added to the emptiest host{keeping}.")
             }
             _ if verified.needs_spreading() => {
                 format!(
-                    "1 more VM of {size} can be added{keeping}, if you spread all VMs evenly again."
+                    "No VM of {size} can be added{keeping}, unless you spread all VMs evenly again."
                 )
             }
             (0, true) => format!("It is unconfirmed whether a VM of {size} can be added{keeping}."),
@@ -234,22 +235,47 @@ fn range_text(
     }
 }
 
+/// From this share of memory in use, a better choice of hosts would gain little.
+const NEARLY_FULL_PERCENT: u64 = 90;
+
+/// States what limits the headroom, unless the memory sum shows it.
+pub(super) fn unexpected_limit(verified: &VerifiedHeadroom) -> Option<String> {
+    limit_sentence(verified).filter(|_| verified.memory_percent < Some(NEARLY_FULL_PERCENT))
+}
+
+/// States why a check does not pass with one more VM.
+fn check_limit(check: &Check, is_nearly_full: bool) -> String {
+    let Some(vm) = &check.vm else {
+        return match check.kind {
+            CheckKind::Cpu => "CPU is the limit.".to_owned(),
+            _ => format!("With one more: {}", check.finding),
+        };
+    };
+    let hosts = if vm.is_restricted { "a host that may run it" } else { "one host" };
+    match vm.lacks {
+        None => format!("The limit is {}, which only some hosts may run.", vm.name),
+        Some(Dimension::Vcpus | Dimension::Megahertz) => "CPU is the limit.".to_owned(),
+        Some(Dimension::Vms) => "The number of VMs per host is the limit.".to_owned(),
+        Some(Dimension::GpuParts) => "GPUs are the limit.".to_owned(),
+        _ if is_nearly_full => "Memory is the limit.".to_owned(),
+        _ if vm.is_large && check.effect != Some(RestartEffect::HostOverloaded) => format!(
+            "The limit is {}, which needs {} free on {hosts}.",
+            vm.name,
+            memory_rounded_up(vm.memory_kib)
+        ),
+        _ if check.kind == CheckKind::Restart => {
+            "The scheduler's choice of hosts is the limit.".to_owned()
+        }
+        _ => "The free memory of each host is the limit.".to_owned(),
+    }
+}
+
 /// States what limits the headroom, if that is known.
 fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
-    /// From this share of memory in use, a better choice of hosts would gain little.
-    const NEARLY_FULL_PERCENT: u64 = 90;
     Some(match verified.cause()? {
-        HeadroomLimit::Check(check) => match (check.kind, verified.limiting_vm()) {
-            (_, Some(vm)) => format!("With one more, {vm} may find no host after a failure."),
-            (CheckKind::Restart, _)
-                if check.vm.is_some() && verified.memory_percent < Some(NEARLY_FULL_PERCENT) =>
-            {
-                "The scheduler's choice of hosts is the limit.".to_owned()
-            }
-            _ if check.vm.is_some() => "Host capacity is the limit.".to_owned(),
-            (CheckKind::Cpu, _) => "CPU is the limit.".to_owned(),
-            _ => format!("With one more: {}", check.finding),
-        },
+        HeadroomLimit::Check(check) => {
+            check_limit(check, verified.memory_percent >= Some(NEARLY_FULL_PERCENT))
+        }
         HeadroomLimit::MemoryTarget(target) => {
             format!("The plan's memory target of {target} is the limit.")
         }

@@ -7,29 +7,36 @@ use super::moves::moves;
 use super::words::host_counts;
 use crate::advice::fixes::{Action, Step};
 use crate::advice::moves::Advice;
-use crate::analysis::{Analysis, ConditionalPlan};
+use crate::analysis::Analysis;
+use crate::analysis::overview::Overview;
 use crate::assess::checks::SummaryStatus;
 use crate::settings::EffectivePolicy;
 use crate::units::count;
 
 /// Describes the headroom and its limit.
 pub fn headroom_answer(analysis: &Analysis) -> HeadroomText {
-    let status = analysis.target_answers().map(|answers| answers.summary().status);
+    let status = analysis.overview().map(Overview::status);
     if status == Some(SummaryStatus::NotApplicable)
         && let Some(answers) = analysis.answers_with_best_case()
     {
         let size = probe(analysis.plan(), &EffectivePolicy::from_plan(analysis.plan()));
         return HeadroomText { limit: None, ..headroom(answers, size) };
     }
-    verified_headroom(analysis.headroom())
+    verified_headroom(analysis.overview().and_then(Overview::headroom))
 }
 
 /// The headroom, followed by the ways to raise it.
 pub fn headroom_advice(analysis: &Analysis) -> TextSection {
-    let conditional = analysis.conditional_plan().map(ConditionalPlan::analysis);
-    if let Some(after) = analysis.second_plan().or(conditional) {
-        let text = headroom_answer(after);
-        return TextSection::new(format!("After fix 1: {}", text.text()), []);
+    if let Some(second) = analysis.overview().and_then(Overview::second_plan) {
+        let after = second.overview();
+        let mut section = TextSection::new(
+            format!("After fix 1: {}", headroom_answer(after.analysis()).text()),
+            [],
+        );
+        if after.larger_headroom().is_some() {
+            section.blocks = ways_to_raise_headroom(after.analysis());
+        }
+        return section;
     }
     let mut section = TextSection::new(headroom_answer(analysis).text(), []);
     section.blocks.extend(ways_to_raise_headroom(analysis));
@@ -38,8 +45,11 @@ pub fn headroom_advice(analysis: &Analysis) -> TextSection {
 
 /// Chosen hosts and a free change with which more VMs fit, each with its steps.
 pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
-    let mut blocks = Vec::new();
-    if let (Some(chosen), Some(answers)) = (analysis.chosen_hosts(), analysis.target_answers()) {
+    let Some(overview) = analysis.overview() else {
+        return Vec::new();
+    };
+    let (answers, mut blocks) = (overview.answers(), Vec::new());
+    if let Some(chosen) = overview.chosen_hosts() {
         let hosts =
             chosen.hosts().iter().map(|(host, vms)| (answers.cluster.host_label(*host), *vms));
         blocks.push(Block::Note(format!(
@@ -48,7 +58,7 @@ pub fn ways_to_raise_headroom(analysis: &Analysis) -> Vec<Block> {
             host_counts(hosts, usize::MAX)
         )));
     }
-    if let Some(gain) = analysis.headroom_gain() {
+    if let Some(gain) = overview.headroom_gain() {
         blocks.push(Block::Note(format!(
             "A free change raises the headroom to {}. {}",
             count(gain.vms.into()),

@@ -35,6 +35,7 @@ pub mod explain;
 pub mod failure;
 mod failure_model;
 pub mod fleet;
+pub mod fleet_line;
 mod headroom;
 mod headroom_answer;
 pub mod hosts;

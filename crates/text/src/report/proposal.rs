@@ -7,6 +7,7 @@ use super::words::vm_name;
 use crate::advice::change::emptied_hosts;
 use crate::advice::moves::Advice;
 use crate::advice::recommendation::{Checked, Rejection};
+use crate::analysis::overview::Overview;
 use crate::analysis::{Analysis, PlacementGoal, Unchanged};
 use crate::assess::checks::Summary;
 use crate::assess::{Answers, Basis};
@@ -26,16 +27,23 @@ pub struct ProposalText {
 }
 
 impl ProposalText {
-    /// Describes [`Analysis::placement_change`]. `None` if the plan has errors.
+    /// Describes the placement for a goal. `None` if the plan has errors.
     pub fn new(analysis: &Analysis, goal: PlacementGoal) -> Option<ProposalText> {
-        let answers = analysis.target_answers()?;
-        Some(match analysis.placement_change(goal)? {
+        Some(ProposalText::for_goal(analysis.overview()?, goal))
+    }
+
+    /// Describes the fewest moves.
+    pub fn from_overview(overview: Overview) -> ProposalText {
+        ProposalText::for_goal(overview, PlacementGoal::Fewest)
+    }
+
+    fn for_goal(overview: Overview, goal: PlacementGoal) -> ProposalText {
+        match overview.placement_for(goal) {
             Ok(change) => {
-                let is_optional = analysis.placement_change(PlacementGoal::Fewest)?.is_err();
-                ProposalText::changed(answers, change, is_optional)
+                ProposalText::changed(overview.answers(), change, overview.placement().is_err())
             }
-            Err(cause) => ProposalText::unchanged(answers, cause),
-        })
+            Err(cause) => ProposalText::unchanged(overview.answers(), cause),
+        }
     }
 
     /// The title and the explanation as one paragraph.
@@ -170,7 +178,7 @@ pub fn empty_hosts_note(before: &Answers, after: &Answers) -> Option<String> {
 /// Describes the moves to the proposed placement, with the status that they lead to.
 pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
     let headline = ProposalText::new(analysis, PlacementGoal::Fewest)?.text();
-    let change = analysis.placement_change(PlacementGoal::Fewest)?.ok();
+    let change = analysis.overview()?.placement().ok();
     let status = change
         .map_or(analysis.target_answers()?.summary().status, |change| change.after().status)
         .tone();

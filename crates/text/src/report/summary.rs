@@ -2,12 +2,13 @@
 
 use super::advice::action_notes;
 use super::blocks::{Block, Cell, Row, Table};
-use super::brief::{Brief, memory_sentences};
+use super::brief::{AdviceName, Brief, memory_sentences};
 use super::proposal::moves_with_status;
 use super::tolerance::ToleranceText;
 use super::{best_case_sentence, headroom_answer, headroom_evidence};
 use crate::analysis::Analysis;
 use crate::analysis::chosen_failure::TABLE_EFFORT;
+use crate::analysis::overview::Overview;
 use crate::assess::{Answers, Assessment};
 use crate::base::Status;
 use crate::base::problem::Severity;
@@ -80,13 +81,20 @@ fn notes(sentences: impl IntoIterator<Item = String>) -> Vec<Block> {
 fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let text = verdict(answers, &answers.levels);
     let basis = placement::basis(&answers.cluster, answers.basis);
-    let summary = analysis.summary().unwrap_or_else(|| text.summary.clone());
+    let overview = analysis.overview().map(Overview::with_exact_count);
+    let summary = overview.map_or_else(|| text.summary.clone(), Overview::summary);
     let mut blocks = notes([format!("{}: {}", summary.label, summary.headline)]);
-    if let Some(brief) = Brief::new(analysis).filter(|_| !answers.cluster.vms.is_empty()) {
+    if let Some(overview) = overview.filter(|_| !answers.cluster.vms.is_empty()) {
+        let brief = Brief::new(overview, AdviceName::Section);
         blocks.extend(notes(brief.next_step.map(|(label, text)| format!("{label}: {text}"))));
         blocks.extend(brief.comparison.map(Block::Table));
-        blocks.extend(notes([memory_sentences(answers, true)]));
-        blocks.extend(notes(analysis.free_fix().into_iter().flat_map(action_notes)));
+        blocks.extend(notes([memory_sentences(overview, true)]));
+        if let Some(larger) = brief.larger_headroom {
+            blocks.extend(notes(brief.headroom.into_iter().chain([larger])));
+        }
+        blocks.extend(notes(brief.domains.into_iter().map(|(_, text)| text)));
+        let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());
+        blocks.extend(notes(fix.into_iter().flat_map(action_notes)));
     }
     blocks.push(Block::Table(checks_table(&text.summary)));
     let has_proof = text.why.is_some();
@@ -138,10 +146,11 @@ fn failure_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
 fn headroom_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let (plan, text) = (analysis.plan(), headroom_answer(analysis));
     let probe_size = probe(plan, &analysis.target_assessment().policy);
+    let verified = analysis.overview().and_then(Overview::headroom);
     let sentences = [
         Some(text.text()),
-        analysis.headroom().map(|headroom| headroom_evidence(headroom).join(" ")),
-        best_case_sentence(answers, probe_size, analysis.headroom()),
+        verified.map(|headroom| headroom_evidence(headroom).join(" ")),
+        best_case_sentence(answers, probe_size, verified),
     ];
     let reserve_note = super::hosts::reserve_sentences(plan);
     let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);

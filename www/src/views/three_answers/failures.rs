@@ -1,8 +1,8 @@
 //! The first card: the verdict, the memory sum, the headroom and the free fix.
 
-use headroom::Check;
 use headroom::report::blocks::{Row, Table};
-use headroom_text::report::brief::FailureLoad;
+use headroom::{Check, CheckState};
+use headroom_text::report::brief::{FailureLoad, Headline};
 use yew::prelude::*;
 
 use super::shown::{Shown, keep_units};
@@ -33,12 +33,21 @@ fn heading(shown: Shown<'_>) -> Html {
     let verdict = &shown.answers.verdict;
     let (label, tone) = (&verdict.summary.label, verdict.status.key());
     let conditional = shown.overview().filter(|overview| overview.is_conditional);
-    let headline = conditional.map_or(&verdict.headline, |overview| &overview.brief.headline);
-    let (result, condition) = split_condition(headline);
+    let headline = shown.overview().map_or_else(
+        || Headline::from_summary(&verdict.summary),
+        |overview| overview.brief.headline.clone(),
+    );
+    // A period alone stays with the result.
+    let (result, condition) = if headline.ending.len() > 1 {
+        (headline.result.clone(), headline.ending.clone())
+    } else {
+        (headline.text(), String::new())
+    };
+    let is_long = result.len() > MAX_LARGE_HEADLINE;
     let note = shown.page.filter(|_| shown.age == Some("stale"));
     html! {
         // A live region gives its heading no accessible name, so set one explicitly.
-        <h2 class={classes!("big", (result.len() > MAX_LARGE_HEADLINE).then_some("is-long"))} aria-label={format!("{label}: {headline}")}>
+        <h2 class={classes!("big", is_long.then_some("is-long"))} aria-label={format!("{label}: {}", headline.text())}>
             <output class="verdict" aria-live="polite">
                 <span class={classes!(tone, conditional.map(|_| "hidden"))}><span class="word">{ label }</span>{ ": " }</span>
                 { result }<span class={classes!("condition", conditional.map(|_| tone))}>{ condition }</span>
@@ -46,13 +55,6 @@ fn heading(shown: Shown<'_>) -> Html {
             </output>
         </h2>
     }
-}
-
-/// Separates a count of failures from its condition, such as the placement.
-fn split_condition(headline: &str) -> (&str, &str) {
-    const VERB: &str = " can fail";
-    let end = headline.find(VERB).map(|start| start + VERB.len());
-    end.filter(|end| end + 1 < headline.len()).map_or((headline, ""), |end| headline.split_at(end))
 }
 
 /// Reports that the overview of a large plan is still to come, or that its worker has failed.
@@ -65,7 +67,7 @@ fn Progress() -> Html {
 fn body(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
     let comparison = brief.comparison.as_ref().filter(|_| !overview.is_conditional);
-    let next_step = brief.next_step.as_ref().filter(|_| !overview.is_conditional);
+    let next_step = brief.next_step.as_ref().filter(|_| !overview.is_placed);
     let target =
         shown.page.map(|page| verdict::target_control(page, shown.answers, shown.has_form));
     html! {
@@ -77,6 +79,8 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
             <ul class="verdict-lines">
                 { for overview.headroom_line.iter().map(|text| html! { <li class="headroom-line">{ text }</li> }) }
                 { for overview.loads.iter().filter_map(obstacle_line) }
+                { for brief.domains.iter().map(|(_, text)| html! { <li class="domain-line">{ text }</li> }) }
+                { for headline_link(shown, overview) }
                 { for brief.concerns.iter().map(|(check, text)| concern(shown, check, text)) }
                 { for brief.failures.iter().filter(|_| shown.answers.target_and_max_failures.0 > 1).map(|text| html! { <li>{ text }</li> }) }
                 if let Some((label, text)) = next_step {
@@ -97,6 +101,15 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
 fn obstacle_line(load: &FailureLoad) -> Option<Html> {
     let obstacle = load.obstacle.as_ref()?;
     Some(html! { <li class="soft">{ format!("If {}, {obstacle}.", load.failed) }</li> })
+}
+
+/// The link to the input that decides an unconfirmed check which only the headline describes.
+fn headline_link(shown: Shown<'_>, overview: &Overview) -> Option<Html> {
+    let check = shown.answers.verdict.summary.leading_concern()?;
+    resolution_link(shown.page?.model.plan(), check)?;
+    let is_listed = overview.brief.concerns.iter().any(|(listed, _)| listed.kind == check.kind);
+    (check.state == CheckState::Unconfirmed && check.effect.is_none() && !is_listed)
+        .then(|| concern(shown, check, ""))
 }
 
 /// A check that needs attention, with a link to the input that decides it.
@@ -129,11 +142,11 @@ fn comparison_table(table: &Table) -> Html {
 
 /// A bar for each number of failures, with the memory that the VMs need and that remains.
 fn bars(loads: &[FailureLoad]) -> Html {
-    let amounts = loads.iter().map(|load| load.usage.available_kib.max(load.usage.needed_kib));
-    let scale = amounts.fold(1, i64::max) as f64;
+    let amounts = loads.iter().map(|load| load.sum.remaining().kib().max(load.sum.needed().kib()));
+    let scale = amounts.fold(1, u64::max) as f64;
     let bar = |load: &FailureLoad| {
-        let [needed, available] =
-            [load.usage.needed_kib, load.usage.available_kib].map(|kib| 100.0 * kib as f64 / scale);
+        let [needed, available] = [load.sum.needed().kib(), load.sum.remaining().kib()]
+            .map(|kib| 100.0 * kib as f64 / scale);
         let percent = |value: f64| format!("{value:.2}%");
         let (used, label) = (needed.min(available), format!("{}% full", load.percent));
         // An overload has no free part, and its margin says more than its percentage.

@@ -49,7 +49,7 @@ fn FailureSentences() -> Html {
     html! {
         <>
             if let Some(overview) = overview.filter(|overview| overview.is_conditional) {
-                { &overview.brief.headline }
+                { overview.brief.headline.text() }
             } else {
                 <ToleranceSentence />
             }

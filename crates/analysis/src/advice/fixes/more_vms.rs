@@ -41,7 +41,7 @@ pub struct HeadroomGain {
 pub(crate) fn find(
     baseline: Baseline,
     headroom: &VerifiedHeadroom,
-    may_move: bool,
+    may_move: &dyn Fn() -> bool,
 ) -> Option<HeadroomGain> {
     let vms = headroom.vms;
     if !is_gain(vms, baseline.answers.max_additions(baseline.plan)) {
@@ -52,7 +52,9 @@ pub(crate) fn find(
         let by_setting = (limit == Some(CheckKind::Restart)).then(|| best_setting(baseline, vms));
         let by_setting = with_drs(baseline, vms, by_setting.flatten());
         // Without current hosts, moves can only be exported from a fix, which a full cluster gets.
-        let may_move = may_move && (vms == 0 || baseline.answers.is_placement_known());
+        let may_move = by_setting.is_none()
+            && (vms == 0 || baseline.answers.is_placement_known())
+            && may_move();
         by_setting
             .or_else(|| may_move.then(|| gain(baseline, moves(baseline, vms + 1).ok()?, vms))?)
     };

@@ -42,6 +42,7 @@ pub use growth::growth;
 #[doc(hidden)]
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
+pub(super) use steps::raised_vms;
 #[doc(hidden)]
 pub use steps::{
     fix as fix_sentence, free_steps_title, notes as action_notes, sentences as action_sentences,

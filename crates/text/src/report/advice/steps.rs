@@ -53,12 +53,20 @@ fn parts(action: &Action) -> Vec<Part> {
 /// The instruction for a fix, in the terms of the changed plan.
 fn fix_in_plan(plan: &Plan, part: &Fix) -> String {
     match part {
-        Fix::RaisePriority(names) => priority_by_size(plan, names).unwrap_or_else(|| fix(part)),
+        Fix::RaisePriority(names) => {
+            format!("Give {} a high restart priority.", raised_vms(plan, names))
+        }
         Fix::ProtectVms if plan.platform.is_same_product(PlatformId::Vsphere8) => {
             "Set the VM restart priority to a value other than Disabled.".to_owned()
         }
         _ => fix(part),
     }
+}
+
+/// The VMs that get a high priority in `plan`, by size or by name.
+pub(in crate::report) fn raised_vms(plan: &Plan, names: &[String]) -> String {
+    priority_by_size(plan, names)
+        .unwrap_or_else(|| list(names.iter().map(|name| excerpt(name)), usize::MAX))
 }
 
 /// Describes raised priorities by size instead of many or generated names. A raised VM is still
@@ -84,7 +92,7 @@ fn priority_by_size(plan: &Plan, names: &[String]) -> Option<String> {
     let large = members(plan).filter(|(vm, _)| size_of(vm) >= size).count();
     let scope = if large > sizes.len() { " with HA and the default priority" } else { "" };
     smaller.push(format!("the {} of {size} or more{scope}", vms(sizes.len() as u64)));
-    Some(format!("Give {} a high restart priority.", list(smaller, usize::MAX)))
+    Some(list(smaller, usize::MAX))
 }
 
 /// Returns the instruction for each part of an action in order, with its effect on running VMs.

@@ -9,6 +9,9 @@ mod tables;
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
 use super::blocks::Table;
+use crate::analysis::Analysis;
+use crate::analysis::overview::Overview;
+use crate::assess::checks::Summary;
 use crate::assess::checks::words::memory_rounded_up;
 use crate::base::words::{counted, list, vms};
 use crate::settings::choices::Choice;
@@ -114,13 +117,24 @@ pub fn title(option: &SizingOption) -> String {
     format!("{} on {}", option.platform_facts().name, host_description(option))
 }
 
+/// The verdict that the overview gives for the design's weakest cluster.
+pub fn verdict(design: &Design) -> Summary {
+    if !design.summary.status.recovers() {
+        return design.summary.clone();
+    }
+    let analyses = Vec::from_iter(design.clusters.iter().map(Analysis::for_plan));
+    let overviews = analyses.iter().filter_map(Analysis::overview);
+    let weakest = overviews.min_by_key(|overview| (overview.status(), overview.failures().count()));
+    weakest.map_or_else(|| design.summary.clone(), Overview::summary)
+}
+
 /// Explains an option's verdict, host count and requirements, or why it has no result.
 pub fn explanation(option: &SizingOption) -> Vec<String> {
     let design = match &option.design {
         Ok(design) => design,
         Err(problem) => return vec![format!("{} {}", problem.cause, problem.action)],
     };
-    let summary = &design.summary;
+    let summary = verdict(design);
     let mut sentences =
         vec![format!("{} with the VMs spread evenly. {}", summary.label, summary.headline)];
     if design.is_undecided {

@@ -1,0 +1,85 @@
+//! The headroom after a free change, for a cluster whose own is far below its spare memory.
+
+use super::Overview;
+use crate::advice::fixes::{Action, HeadroomGain, is_much_larger};
+use crate::advice::headroom::ChosenHosts;
+use crate::cluster::{Dimension, HostIndex};
+
+/// A higher number of VMs that can be added after a free change, or on certain hosts.
+#[derive(Clone, Copy)]
+pub struct LargerHeadroom<'a> {
+    overview: Overview<'a>,
+    vms: u32,
+    change: Option<&'a Action>,
+    hosts: &'a [(HostIndex, u32)],
+}
+
+impl<'a> LargerHeadroom<'a> {
+    /// The number of VMs, which have the size of [`Overview::headroom`].
+    pub fn vms(self) -> u32 {
+        self.vms
+    }
+
+    /// The change that comes first. `None` if the VMs need certain [hosts](Self::hosts) instead.
+    pub fn change(self) -> Option<&'a Action> {
+        self.change
+    }
+
+    /// The name of each host that gets VMs, with their number. Empty if there is a change.
+    pub fn hosts(self) -> Vec<(String, u32)> {
+        let cluster = &self.overview.answers.cluster;
+        self.hosts.iter().map(|(host, vms)| (cluster.host_name(*host), *vms)).collect()
+    }
+}
+
+impl<'a> Overview<'a> {
+    /// A way to add at least twice the headroom, and three more. It is sought only if the headroom
+    /// is under half of what the spare memory holds. A setting or priority takes precedence over
+    /// chosen hosts, unless it gives under half as many VMs.
+    pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
+        let (vms, spare) = (self.headroom()?.vms, self.spare_vms());
+        let max_vms = self.answers.max_additions(self.plan()).min(spare);
+        if 2 * vms >= spare || !is_much_larger(max_vms, vms) {
+            return None;
+        }
+        let gain = self.headroom_gain().filter(|gain| is_much_larger(gain.vms, vms));
+        let to_beat = gain.map_or(0, |gain| 2 * gain.vms);
+        if max_vms > to_beat
+            && let Some(chosen) = self.chosen_hosts()
+            && chosen.vms() > to_beat
+            && is_much_larger(chosen.vms(), vms)
+        {
+            return Some(LargerHeadroom {
+                overview: self,
+                vms: chosen.vms(),
+                change: None,
+                hosts: chosen.hosts(),
+            });
+        }
+        gain.map(|gain| LargerHeadroom {
+            overview: self,
+            vms: gain.vms,
+            change: Some(&gain.action),
+            hosts: &[],
+        })
+    }
+
+    /// The typical VMs that the spare memory holds.
+    fn spare_vms(self) -> u32 {
+        let cluster = &self.answers.cluster;
+        let each = cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(1);
+        u32::try_from(self.memory().spare().kib() / each as u64).unwrap_or(u32::MAX)
+    }
+
+    /// A free change that raises the headroom by any amount, for the advice.
+    #[doc(hidden)]
+    pub fn headroom_gain(self) -> Option<&'a HeadroomGain> {
+        self.analysis.headroom_gain()
+    }
+
+    /// The hosts on which any higher number of VMs can be added, for the advice.
+    #[doc(hidden)]
+    pub fn chosen_hosts(self) -> Option<&'a ChosenHosts> {
+        self.analysis.chosen_hosts()
+    }
+}

@@ -1,0 +1,182 @@
+//! [`Overview`], the one value from which every output takes its answers.
+//!
+//! Invariant: it only reads the caches of its [`Analysis`], so each answer is computed on first use,
+//! and once.
+
+#![allow(clippy::disallowed_methods, reason = "the overview is the route to these results")]
+
+mod domains;
+mod larger_headroom;
+mod moves;
+mod second_plan;
+
+pub use domains::DomainFailure;
+pub use larger_headroom::LargerHeadroom;
+pub use moves::ProposedMove;
+pub use second_plan::SecondPlan;
+
+use super::Analysis;
+use super::migration_answer::MigrationAnswer;
+use crate::advice::headroom::VerifiedHeadroom;
+use crate::assess::Answers;
+use crate::assess::checks::{Check, Summary, SummaryStatus};
+use crate::assess::tolerance::Tolerance;
+use crate::capacity::memory_sum::MemorySum;
+use crate::model::Plan;
+
+/// The answers for one plan: the hosts that can fail, the memory sum, the headroom, the migration
+/// times and the moves. The CLI and the web app show these same values.
+///
+/// A cluster that is Not safe or Unconfirmed may have a [second plan](Overview::second_plan), with
+/// an overview of its own.
+///
+/// ```
+/// use headroom::{HostGroup, Memory, Plan, PlatformId, SummaryStatus, VmGroup};
+///
+/// let mut plan = Plan::empty("Branch office", PlatformId::Vsphere8);
+/// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("esx", Memory::from_gib(128), 16) });
+/// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(16), 2) });
+/// plan.policy.ha_enabled = Some(false);
+///
+/// let analysis = headroom::analyze(&plan);
+/// let now = analysis.overview().expect("the plan has no errors");
+/// assert_eq!((now.status(), now.failures().count()), (SummaryStatus::NotSafe, Some(0)));
+///
+/// let after = now.second_plan().expect("turning on HA is free").overview();
+/// assert_eq!((after.status(), after.failures().count()), (SummaryStatus::Safe, Some(1)));
+/// ```
+#[derive(Clone, Copy)]
+pub struct Overview<'a> {
+    analysis: &'a Analysis<'a>,
+    answers: &'a Answers,
+    is_exact: bool,
+}
+
+/// How many hosts can fail, or how many fault domains or sites if the plan counts those.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ToleratedFailures<'a> {
+    count: Option<u32>,
+    is_lower_bound: bool,
+    limit: Option<&'a Check>,
+}
+
+impl<'a> ToleratedFailures<'a> {
+    /// The highest number with which the plan is Safe or Tight. `None` if there are no VMs, or if
+    /// they do not all run even without a failure.
+    pub fn count(self) -> Option<u32> {
+        self.count
+    }
+
+    /// Whether one failure more was left undecided. See [`Overview::with_exact_count`].
+    pub fn is_lower_bound(self) -> bool {
+        self.is_lower_bound
+    }
+
+    /// The check that does not pass with one failure more.
+    pub fn limit(self) -> Option<&'a Check> {
+        self.limit
+    }
+}
+
+impl Analysis<'_> {
+    /// The answers that the CLI and the web app show. `None` if the plan has errors, or no host is
+    /// in service.
+    pub fn overview(&self) -> Option<Overview<'_>> {
+        Some(Overview { analysis: self, answers: self.target_answers()?, is_exact: false })
+    }
+}
+
+impl<'a> Overview<'a> {
+    /// The same overview, which counts failures to the end. That can take seconds for a large
+    /// cluster. Otherwise, a count above the target plus one may be a lower bound.
+    pub fn with_exact_count(self) -> Overview<'a> {
+        Overview { is_exact: true, ..self }
+    }
+
+    /// The plan that these answers are for.
+    pub fn plan(self) -> &'a Plan {
+        self.analysis.plan()
+    }
+
+    /// The result of all checks for the plan's target.
+    pub fn status(self) -> SummaryStatus {
+        self.answers.summary().status
+    }
+
+    /// The number of failures that the cluster should tolerate.
+    pub fn target(self) -> u32 {
+        self.answers.target()
+    }
+
+    /// How many hosts can fail while every check passes.
+    pub fn failures(self) -> ToleratedFailures<'a> {
+        if self.is_exact {
+            let tolerance = self.tolerance();
+            let decided = tolerance.next().filter(|row| !row.is_over_budget);
+            return ToleratedFailures {
+                count: tolerance.count(),
+                is_lower_bound: tolerance.next().is_some() && decided.is_none(),
+                limit: decided.and_then(|row| row.summary.leading_concern()),
+            };
+        }
+        let counted = self.analysis.count_failures(self.answers);
+        ToleratedFailures {
+            count: counted.count(),
+            is_lower_bound: counted.is_lower_bound(),
+            limit: counted.limit(),
+        }
+    }
+
+    /// The memory that the VMs need after the target failures, and what remains.
+    pub fn memory(self) -> MemorySum {
+        MemorySum::new(self.answers)
+    }
+
+    /// The same for any number of failures.
+    pub fn memory_after(self, failures: u32) -> MemorySum {
+        MemorySum::after_failures(self.answers, failures)
+    }
+
+    /// How many typical VMs can be added, each to the host with the most free memory. `None` unless
+    /// the cluster is Safe or Tight.
+    pub fn headroom(self) -> Option<&'a VerifiedHeadroom> {
+        self.analysis.headroom()
+    }
+
+    /// The slowest live migration, and the longest outage of a guest that cannot migrate live.
+    pub fn migration(self) -> &'a MigrationAnswer {
+        let compute = || MigrationAnswer::new(self.plan(), &self.answers.migration);
+        self.analysis.results.migration.get_or_init(compute)
+    }
+
+    /// The assessment behind the answers, which has the names of hosts and VMs.
+    #[doc(hidden)]
+    pub fn answers(self) -> &'a Answers {
+        self.answers
+    }
+
+    /// The analysis, for results beyond the overview.
+    #[doc(hidden)]
+    pub fn analysis(self) -> &'a Analysis<'a> {
+        self.analysis
+    }
+
+    /// The verdict for each number of failures.
+    #[doc(hidden)]
+    pub fn tolerance(self) -> &'a Tolerance {
+        self.analysis.count_exactly(self.answers)
+    }
+
+    /// The checks. If the cluster recovers, the headline states [`Overview::failures`].
+    #[doc(hidden)]
+    pub fn summary(self) -> Summary {
+        let summary = self.answers.summary();
+        if !summary.status.recovers() {
+            return summary;
+        }
+        let failures = self.failures();
+        let count = failures.count.unwrap_or(self.target());
+        let is_lower_bound = failures.is_lower_bound && count > self.target() && !self.is_exact;
+        self.answers.summary_with_count(count, is_lower_bound)
+    }
+}

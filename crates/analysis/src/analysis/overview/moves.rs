@@ -1,0 +1,86 @@
+//! The answer to where the VMs should run.
+
+use super::Overview;
+use crate::advice::moves::{Move, MoveTime};
+use crate::advice::recommendation::Advised;
+use crate::analysis::{PlacementGoal, Unchanged};
+use crate::assess::checks::SummaryStatus;
+use crate::cluster::{Cluster, VmIndex};
+
+/// One move of a VM, or of VMs that must share a host.
+#[derive(Clone, Copy)]
+pub struct ProposedMove<'a> {
+    cluster: &'a Cluster,
+    step: &'a Move,
+}
+
+impl<'a> ProposedMove<'a> {
+    /// The names of the VMs.
+    pub fn vms(self) -> Vec<String> {
+        self.cluster.unit(self.step.unit).vms.iter().map(|vm| self.cluster.vm_name(*vm)).collect()
+    }
+
+    /// The host that they leave.
+    pub fn source(self) -> String {
+        self.cluster.host_name(self.step.from)
+    }
+
+    /// The host that they move to.
+    pub fn target(self) -> String {
+        self.cluster.host_name(self.step.to)
+    }
+
+    /// The method, the duration and the downtime.
+    pub fn time(self) -> MoveTime {
+        self.step.time
+    }
+
+    /// The move, with the cluster that its indices refer to.
+    #[doc(hidden)]
+    pub fn step(self) -> (&'a Cluster, &'a Move) {
+        (self.cluster, self.step)
+    }
+}
+
+impl<'a> Overview<'a> {
+    /// The fewest moves found, in order. Empty if none is needed, none helps, or the current hosts
+    /// are unknown. Moves that are safe only with the other steps of a fix are part of that fix.
+    pub fn moves(self) -> Vec<ProposedMove<'a>> {
+        let Some(route) = self.placement().ok().and_then(|change| change.route()) else {
+            return Vec::new();
+        };
+        let cluster = &route.answers.cluster;
+        route.moves.steps.iter().map(|step| ProposedMove { cluster, step }).collect()
+    }
+
+    /// The name and the proposed host of each VM whose current host is unknown.
+    pub fn proposed_hosts(self) -> Vec<(String, String)> {
+        let (cluster, Ok(change)) = (&self.answers.cluster, self.placement()) else {
+            return Vec::new();
+        };
+        let (placement, mut hosts) = (change.placement_in(cluster), Vec::new());
+        for (index, vm) in (0..).zip(&cluster.vms).filter(|(_, vm)| vm.current_host().is_none()) {
+            if let Some(host) = vm.unit.and_then(|unit| placement.host_of(unit)) {
+                hosts.push((cluster.vm_name(VmIndex(index)), cluster.host_name(host)));
+            }
+        }
+        hosts
+    }
+
+    /// The status with [`Overview::moves`] and [`Overview::proposed_hosts`], and no other change.
+    pub fn status_after_moves(self) -> SummaryStatus {
+        self.placement().map_or_else(|_| self.status(), |change| change.after().status)
+    }
+
+    /// The checked change behind the moves, or why there is none.
+    #[doc(hidden)]
+    pub fn placement(self) -> Result<&'a Advised, &'a Unchanged> {
+        self.placement_for(PlacementGoal::Fewest)
+    }
+
+    /// The same for any goal.
+    #[doc(hidden)]
+    pub fn placement_for(self, goal: PlacementGoal) -> Result<&'a Advised, &'a Unchanged> {
+        self.analysis.placement_change(goal).unwrap_or(Err(&Unchanged::NotFound))
+    }
+}

@@ -1,0 +1,65 @@
+//! Words a free change as the condition of a figure.
+
+use super::AdviceName;
+use crate::advice::fixes::{Action, Fix};
+use crate::analysis::overview::{LargerHeadroom, Overview};
+use crate::model::Scheduler;
+use crate::report::advice::{action_notes, raised_vms};
+use crate::report::words::host_counts;
+use crate::settings::choices::Choice;
+use crate::units::count;
+
+/// The most hosts that a condition names.
+const MAX_NAMED_HOSTS: usize = 4;
+
+/// The larger headroom with its condition. `follows_fix` is set for a second plan.
+pub(super) fn larger_headroom(
+    overview: Overview,
+    follows_fix: bool,
+    advice: AdviceName,
+) -> Option<String> {
+    let larger = overview.larger_headroom()?;
+    let condition = match larger.change() {
+        Some(change) => change_clause(change, advice),
+        None => hosts_clause(overview, larger, advice),
+    };
+    let caution = match larger.change() {
+        Some(change) if change.steps.is_empty() && !action_notes(change).is_empty() => {
+            format!(" See {} first.", advice.phrase())
+        }
+        _ => String::new(),
+    };
+    let then = if follows_fix { " then" } else { "" };
+    Some(format!("{}{then} fit if {condition}.{caution}", count(larger.vms().into())))
+}
+
+fn hosts_clause(overview: Overview, larger: LargerHeadroom, advice: AdviceName) -> String {
+    let hosts = larger.hosts();
+    if hosts.len() > MAX_NAMED_HOSTS {
+        return format!("you put them on the hosts that {} lists", advice.phrase());
+    }
+    let labeled =
+        hosts.iter().map(|(host, vms)| (overview.plan().host_label(host).to_owned(), *vms));
+    format!("you put {}", host_counts(labeled, MAX_NAMED_HOSTS))
+}
+
+fn change_clause(change: &Action, advice: AdviceName) -> String {
+    match (change.fixes.as_slice(), change.steps.is_empty()) {
+        ([Fix::SetScheduler(mode)], true) => scheduler_clause(*mode),
+        ([Fix::AutomateDrs], true) => "DRS is fully automated".to_owned(),
+        ([Fix::RaisePriority(names)], true) => {
+            format!("you give {} a high restart priority", raised_vms(&change.plan, names))
+        }
+        _ => format!("you make the moves that {} lists", advice.phrase()),
+    }
+}
+
+/// For example, `the HA scheduler is set to static`.
+pub(super) fn scheduler_clause(mode: Scheduler) -> String {
+    // The key starts with the product, and the rest is that product's own name for the mode.
+    match mode.word().key.split_once('-') {
+        Some(("pacemaker", strategy)) => format!("placement-strategy is set to {strategy}"),
+        Some(("proxmox", name)) => format!("the HA scheduler is set to {name}"),
+        _ => format!("the cluster uses {}", mode.word().phrase),
+    }
+}

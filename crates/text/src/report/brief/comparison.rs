@@ -1,0 +1,72 @@
+//! The figures of a cluster that misses its target, now and in its second plan.
+
+use super::headline::placed_plan;
+use crate::analysis::overview::{Overview, SecondPlan};
+use crate::assess::Basis;
+use crate::assess::checks::{SummaryStatus, words};
+use crate::base::words::capitalized;
+use crate::report::FailureModel;
+use crate::report::advice::{condition, free_steps_title};
+use crate::report::blocks::Table;
+use crate::report::headroom::keeping_target;
+use crate::units::count;
+
+pub(super) fn table(now: Overview, second: SecondPlan) -> Option<Table> {
+    let (after, headroom) = (second.overview(), second.overview().headroom()?);
+    let heading = match second.condition() {
+        _ if placed_plan(now).is_some() => "Placed as below".to_owned(),
+        Some(condition) if free_steps_title(second.fix()).is_none() => {
+            condition::column_title(condition)
+        }
+        Some(condition) => format!("After the fix, {}", condition::clause(condition)),
+        None => "After the fix".to_owned(),
+    };
+    let noun = FailureModel::from_cluster(&now.answers().cluster).noun(2);
+    let rows = [
+        vec![
+            format!("{} that can fail", capitalized(noun)),
+            failure_figure(now),
+            failure_figure(after),
+        ],
+        vec![
+            format!("More VMs of {}{}", headroom.size.memory, keeping_target(headroom)),
+            "0".to_owned(),
+            at_least(headroom.vms, headroom.is_over_budget),
+        ],
+    ];
+    let is_spread = now.answers().basis == Basis::Planned && second.fix().moves_vms();
+    let caption = if second.gives_up() {
+        "Now and under the condition"
+    } else {
+        "Now and after the free fix"
+    };
+    Some(Table::new(caption, ["", if is_spread { "Spread evenly" } else { "Now" }, &heading], rows))
+}
+
+fn failure_figure(overview: Overview) -> String {
+    let failures = overview.failures();
+    at_least(failures.count().unwrap_or(0), failures.is_lower_bound())
+}
+
+/// The count of tolerated failures, for a cluster without a second plan.
+pub(super) fn failure_sentence(overview: Overview) -> String {
+    let cluster = &overview.answers().cluster;
+    let noun = FailureModel::from_cluster(cluster).noun(1);
+    match overview.failures().count().unwrap_or(0) {
+        0 if overview.status() == SummaryStatus::Unconfirmed => {
+            format!("No {noun} failure is confirmed to be safe.")
+        }
+        0 => format!("No {noun} can safely fail."),
+        failures => format!(
+            "{} can fail, but the target is {}.",
+            capitalized(&words::any_of(cluster, failures)),
+            overview.target()
+        ),
+    }
+}
+
+/// A figure that may be a lower bound.
+pub(in crate::report) fn at_least(number: u32, is_lower_bound: bool) -> String {
+    let prefix = if is_lower_bound && number > 0 { "at least " } else { "" };
+    format!("{prefix}{}", count(number.into()))
+}

@@ -1,0 +1,144 @@
+//! The headline, and the lines on the checks that it does not explain.
+
+use serde::{Deserialize, Serialize};
+
+use super::clauses::scheduler_clause;
+use crate::advice::fixes::{Fix, Step};
+use crate::analysis::overview::{Overview, SecondPlan};
+use crate::assess::Basis;
+use crate::assess::checks::{Check, CheckState, RestartEffect, Summary};
+use crate::base::words::list;
+use crate::model::CheckKind;
+use crate::report::advice::condition;
+
+/// The result in one sentence.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Headline {
+    /// The count of failures, or else the whole sentence.
+    pub result: String,
+    /// What follows a count, such as its condition.
+    pub ending: String,
+}
+
+impl Headline {
+    /// A typed plan may lead with its second plan, and tied VMs are named as the cause.
+    pub fn new(overview: Overview) -> Headline {
+        if let Some(second) = leading_plan(overview)
+            && let Some(success) = second.overview().summary().success()
+        {
+            let ending = success.ending_with(&leading_condition(second));
+            return Headline { result: success.result().to_owned(), ending };
+        }
+        let summary = overview.summary();
+        match tie(overview).filter(|_| is_led_by_tie(overview, &summary)) {
+            Some(result) => Headline { result, ending: String::new() },
+            None => Headline::from_summary(&summary),
+        }
+    }
+
+    /// The headline of the checks alone.
+    pub fn from_summary(summary: &Summary) -> Headline {
+        match summary.success() {
+            Some(success) => {
+                Headline { result: success.result().to_owned(), ending: success.ending() }
+            }
+            None => Headline { result: summary.headline.clone(), ending: String::new() },
+        }
+    }
+
+    /// The whole sentence.
+    pub fn text(&self) -> String {
+        format!("{}{}", self.result, self.ending)
+    }
+}
+
+/// The second plan of a typed plan, if it only chooses a placement or a scheduler.
+pub fn leading_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
+    let second = overview.second_plan()?;
+    let fix = second.fix();
+    let leads = overview.answers().basis == Basis::Planned
+        && fix.fixes.iter().all(|part| matches!(part, Fix::SetScheduler(_)))
+        && fix.steps.iter().all(|step| matches!(step, Step::Move(_)));
+    leads.then_some(second)
+}
+
+/// The [`leading_plan`], if it only gives hosts to the VMs.
+pub fn placed_plan(overview: Overview<'_>) -> Option<SecondPlan<'_>> {
+    leading_plan(overview).filter(|second| second.fix().fixes.is_empty())
+}
+
+fn leading_condition(second: SecondPlan) -> String {
+    let mut clauses = Vec::new();
+    for part in &second.fix().fixes {
+        if let Fix::SetScheduler(mode) = part {
+            clauses.push(scheduler_clause(*mode));
+        }
+    }
+    clauses.extend(second.fix().moves_vms().then(|| "the VMs are placed as below".to_owned()));
+    format!(" if {}", list(clauses, usize::MAX))
+}
+
+/// The sentence on the VMs that the second plan leaves down.
+fn tie(overview: Overview) -> Option<String> {
+    condition::cause(overview.second_plan()?.condition()?)
+}
+
+fn is_led_by_tie(overview: Overview, summary: &Summary) -> bool {
+    summary.leading_concern().is_some_and(|check| is_caused_by_tie(overview, check))
+}
+
+/// Whether a check fails only because of the VMs that the second plan leaves down.
+fn is_caused_by_tie(overview: Overview, check: &Check) -> bool {
+    let Some(second) = overview.second_plan().filter(|second| second.gives_up()) else {
+        return false;
+    };
+    let fix = second.fix();
+    let is_only_cause = fix.steps.is_empty() && fix.fixes.iter().all(Fix::is_condition);
+    check.state == CheckState::Fail && is_only_cause
+}
+
+/// A line for each cause, apart from what the headline states.
+pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, String)> {
+    let soft_rule = summary
+        .check(CheckKind::Rules)
+        .filter(|_| summary.status.recovers() && overview.answers().breaks_soft_rule());
+    let headlined = summary.leading_concern().filter(|_| leading_plan(overview).is_none());
+    let mut lines: Vec<(Check, String)> = Vec::new();
+    for check in summary.concerns().chain(soft_rule) {
+        let text = match headlined {
+            _ if is_caused_by_tie(overview, check) => continue,
+            Some(leading) if leading.finding == check.finding => evidence(overview, check),
+            _ if follows_from_capacity(summary, check) => continue,
+            _ => &check.finding,
+        };
+        if !text.is_empty() && lines.iter().all(|(_, other)| other != text) {
+            lines.push((check.clone(), text.to_owned()));
+        }
+    }
+    lines
+}
+
+/// What the headline's check lacks, unless a fix or the memory line is the answer.
+fn evidence<'a>(overview: Overview, check: &'a Check) -> &'a str {
+    let is_in_sum = check.vm.is_some() && overview.memory().shortfall().is_some();
+    let is_repaired = overview
+        .free_steps()
+        .is_some_and(|steps| steps.then.summary.state(check.kind).is_acceptable());
+    if overview.second_plan().is_some() || is_in_sum || is_repaired {
+        ""
+    } else {
+        check.brief_detail()
+    }
+}
+
+/// Whether this is a restart check that cannot pass because the VMs do not fit.
+fn follows_from_capacity(summary: &Summary, check: &Check) -> bool {
+    let capacity =
+        summary.check(CheckKind::Capacity).filter(|capacity| capacity.state == CheckState::Fail);
+    check.kind == CheckKind::Restart
+        && capacity.is_some_and(|capacity| {
+            capacity.effect == Some(RestartEffect::VmsDown)
+                || capacity.vm.is_some() && check.vm.is_some()
+        })
+}

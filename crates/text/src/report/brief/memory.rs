@@ -1,0 +1,237 @@
+//! The memory sum as bars and sentences, with every amount that a check by hand needs.
+
+use serde::{Deserialize, Serialize};
+
+use crate::analysis::overview::{DomainFailure, Overview};
+use crate::assess::checks::{Check, CheckState, SummaryStatus, words};
+use crate::base::words::{are, capitalized, list};
+use crate::capacity::memory_sum::MemorySum;
+use crate::cluster::sizing::{memory_breakdown, vm_overhead};
+use crate::cluster::{Cluster, Dimension};
+use crate::model::{CheckKind, FailureUnit, HostState, MemoryBasis};
+use crate::report::FailureModel;
+use crate::settings::EffectivePolicy;
+use crate::settings::choices::Choice;
+use crate::units::{Memory, Percent, count};
+
+/// The memory use after some hosts have failed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FailureLoad {
+    /// For example, `2 hosts fail`.
+    pub failed: String,
+    /// The share of the remaining memory that the VMs need.
+    pub percent: u64,
+    /// Whether every check passes.
+    pub is_tolerated: bool,
+    /// The share in words, with the reason if it is not tolerated.
+    pub text: String,
+    /// The memory that is needed and that remains.
+    pub sum: MemorySum,
+    /// Their difference, such as `120 GiB free`.
+    pub margin: String,
+    /// Why it is not tolerated although the memory adds up, as a clause.
+    pub obstacle: Option<String>,
+}
+
+/// The load at the target, at the tolerated count, and with one failure more. If the cluster has a
+/// second plan, that decides the numbers of failures.
+pub fn drawn_loads(overview: Overview) -> Vec<FailureLoad> {
+    let passing = overview.second_plan().map_or(overview, |second| second.overview());
+    if !passing.status().recovers() {
+        return Vec::from_iter(FailureLoad::new(overview, overview.target(), false, None));
+    }
+    let counted = passing.failures();
+    let tolerated = counted.count().unwrap_or(0);
+    let mut numbers = vec![overview.target(), tolerated];
+    numbers.extend(counted.limit().map(|_| tolerated + 1));
+    numbers.dedup();
+    let load = |failures: u32| {
+        let limit = counted.limit().filter(|_| failures > tolerated);
+        // The bar at the target belongs to the sentence beside it.
+        let summed = if failures == overview.target() { overview } else { passing };
+        FailureLoad::new(summed, failures, failures <= tolerated, limit)
+    };
+    numbers.into_iter().filter_map(load).collect()
+}
+
+impl FailureLoad {
+    /// `limit` is the check that does not pass. Returns `None` if no host remains.
+    fn new(
+        overview: Overview,
+        failures: u32,
+        is_tolerated: bool,
+        limit: Option<&Check>,
+    ) -> Option<FailureLoad> {
+        let sum = overview.memory_after(failures);
+        let percent = sum.percent()?;
+        let obstacle = limit.filter(|_| percent <= 100).map(obstacle);
+        Some(FailureLoad {
+            failed: words::failures_clause(&overview.answers().cluster, failures),
+            percent,
+            is_tolerated,
+            text: match &obstacle {
+                Some(obstacle) => format!("{percent}% full, but {obstacle}"),
+                None if is_tolerated => format!("{percent}% full"),
+                None => format!("{percent}% full, so not safe"),
+            },
+            margin: shortfall(&sum).unwrap_or_else(|| format!("{} free", sum.spare())),
+            sum,
+            obstacle,
+        })
+    }
+}
+
+/// For example, `12 GiB short`.
+fn shortfall(sum: &MemorySum) -> Option<String> {
+    Some(format!("{} short", words::memory_rounded_up(sum.shortfall()?.kib() as i64)))
+}
+
+/// Why a failure is not tolerated although the memory adds up, as a clause.
+fn obstacle(check: &Check) -> String {
+    let fails = check.state == CheckState::Fail;
+    match (check.kind, &check.vm) {
+        (_, Some(vm)) if vm.lacks.is_none() => format!("no remaining host may run {}", vm.name),
+        (_, Some(vm)) if vm.is_restricted => format!("too few hosts may run {}", vm.name),
+        (_, Some(vm)) if fails => format!("no host has capacity for {}", vm.name),
+        (_, Some(vm)) if vm.lacks == Some(Dimension::Memory) => {
+            format!("{} may find no host with enough memory", vm.name)
+        }
+        (_, Some(vm)) => format!("{} may find no host", vm.name),
+        (CheckKind::Quorum, _) if fails => "quorum is lost".to_owned(),
+        (CheckKind::Storage, _) if fails => "data becomes unavailable".to_owned(),
+        (CheckKind::Cpu, _) => "CPU is short".to_owned(),
+        _ if fails => format!("the {} check fails", check.kind.word().phrase),
+        _ => format!("the {} check is unconfirmed", check.kind.word().phrase),
+    }
+}
+
+/// The memory that the VMs need, and what the target failures leave.
+pub fn memory_sentences(overview: Overview, has_percent: bool) -> String {
+    let (sum, policy) = (overview.memory(), EffectivePolicy::from_plan(overview.plan()));
+    let [needed, remaining] = amounts(&sum);
+    let remains = match overview.target() {
+        0 => format!("The hosts have {remaining}"),
+        _ => format!(
+            "Without {}, {remaining} remain",
+            failed_phrase(&overview.answers().cluster, &sum)
+        ),
+    };
+    let result = match (shortfall(&sum), sum.percent()) {
+        (Some(shortfall), _) => format!(", which is {shortfall}"),
+        (None, Some(percent)) if has_percent => format!(" ({percent}% full)"),
+        _ => String::new(),
+    };
+    let mut sentences = vec![
+        format!("The VMs need {needed}{}.", demand_notes(overview, &policy, &sum)),
+        format!("{remains}{}{result}.", capacity_notes(overview, &policy, &sum)),
+    ];
+    sentences.extend(absent_hosts(overview));
+    sentences.join(" ")
+}
+
+/// The need and the remainder. With a shortfall, they are rounded so that it is their difference.
+fn amounts(sum: &MemorySum) -> [String; 2] {
+    let Some(missing) = sum.shortfall() else {
+        return [sum.needed(), sum.remaining()].map(|memory| memory.to_string());
+    };
+    let (unit_kib, unit) =
+        if missing >= Memory::from_gib(1) { (1 << 20, "GiB") } else { (1 << 10, "MiB") };
+    let remaining = sum.remaining().kib() / unit_kib;
+    [remaining + missing.kib().div_ceil(unit_kib), remaining]
+        .map(|amount| format!("{} {unit}", count(amount)))
+}
+
+/// Why the need differs from the sum of the VMs' sizes.
+fn demand_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> String {
+    let (plan, mut notes) = (overview.plan(), String::new());
+    if policy.memory_basis.value == MemoryBasis::Consumed {
+        notes += " by consumed memory";
+    }
+    if plan.vms.iter().any(|vm| vm_overhead(plan, policy, vm) > Memory::ZERO) {
+        notes += " with overhead";
+    }
+    if sum.not_restarted() > Memory::ZERO {
+        notes += &format!(", apart from {} that may stay down", sum.not_restarted());
+    }
+    notes
+}
+
+/// Why the remainder differs from the installed memory of the remaining hosts.
+fn capacity_notes(overview: Overview, policy: &EffectivePolicy, sum: &MemorySum) -> String {
+    let (plan, cluster, failed) = (overview.plan(), &overview.answers().cluster, sum.failed());
+    let (mut reserve, mut notes) = (Memory::ZERO, String::new());
+    for host in cluster.hosts_in_service().filter(|host| !failed.contains(host)) {
+        let parts = memory_breakdown(plan, policy, &plan.hosts[cluster.host(host).group]);
+        reserve = reserve.plus(parts.reserve).plus(parts.kept_free);
+    }
+    if reserve > Memory::ZERO {
+        notes += &format!(" after {reserve} of reserve");
+    }
+    if policy.memory_overcommit.value != Percent::HUNDRED {
+        notes += &format!(" at {} overcommit", policy.memory_overcommit.value);
+    }
+    notes
+}
+
+/// The failed hosts: by name if their VMs change the sum, and otherwise by size.
+fn failed_phrase(cluster: &Cluster, sum: &MemorySum) -> String {
+    let model = FailureModel::from_cluster(cluster);
+    match cluster.target() {
+        _ if !sum.is_largest() || sum.not_restarted() > Memory::ZERO => {
+            words::host_names(cluster, &sum.failed())
+        }
+        1 => format!("the largest {}", model.noun(1)),
+        failures => format!("the {} largest {}", count(failures.into()), model.noun(2)),
+    }
+}
+
+/// The sentence on the hosts that the sum omits.
+fn absent_hosts(overview: Overview) -> Option<String> {
+    let (plan, cluster) = (overview.plan(), &overview.answers().cluster);
+    let mut clauses = Vec::new();
+    for (is_in_maintenance, state) in [(true, "in maintenance"), (false, "offline")] {
+        let mut hosts = Vec::from_iter(cluster.host_indices());
+        hosts.retain(|host| {
+            let host = cluster.host(*host);
+            !host.in_service
+                && (plan.hosts[host.group].state == HostState::Maintenance) == is_in_maintenance
+        });
+        if !hosts.is_empty() {
+            clauses.push(format!(
+                "{} {} {state}",
+                words::host_names(cluster, &hosts),
+                are(hosts.len() as u64)
+            ));
+        }
+    }
+    (!clauses.is_empty()).then(|| format!("{}, and not counted.", list(clauses, usize::MAX)))
+}
+
+/// The label and the result for the loss of a rack, and of a site. `follows_fix` is set for a second plan.
+pub(super) fn domain_lines(overview: Overview, follows_fix: bool) -> Vec<(String, String)> {
+    let failures = overview.domain_failures().into_iter();
+    failures.map(|failure| domain_line(overview, failure, follows_fix)).collect()
+}
+
+fn domain_line(overview: Overview, failure: DomainFailure, follows_fix: bool) -> (String, String) {
+    let noun = if failure.unit() == FailureUnit::Site { "site" } else { "rack" };
+    let (answers, sum) = (failure.overview().answers(), failure.overview().memory());
+    let (summary, total) = (answers.summary(), answers.cluster.failure_units.len());
+    let then = if follows_fix { " then" } else { "" };
+    let result = match summary.status {
+        status if status.recovers() => format!("Any 1 of {total} {noun}s can{then} fail."),
+        SummaryStatus::Unconfirmed => format!("The loss of a {noun} is unconfirmed."),
+        _ => format!("The cluster cannot lose a {noun}."),
+    };
+    let text = match shortfall(&sum) {
+        Some(shortfall) => format!(
+            "{result} If {}, memory is {shortfall}.",
+            words::failed_clause(&answers.cluster, &sum.failed())
+        ),
+        // The cause of a cluster that cannot lose a host is already on the screen.
+        None if summary.status.recovers() || !overview.status().recovers() => result,
+        None => format!("{result} {}", summary.headline),
+    };
+    (format!("{}s", capitalized(noun)), text)
+}

@@ -1,0 +1,103 @@
+//! Words an [`Overview`] in a few lines: for the plan as it is, and for its second plan.
+//!
+//! Each fact appears once. Checks that pass, step limits and ranges belong to the details.
+
+mod assumptions;
+mod clauses;
+mod comparison;
+mod headline;
+mod memory;
+mod next_step;
+mod placement;
+
+use serde::{Deserialize, Serialize};
+
+pub use assumptions::assumptions;
+pub(super) use comparison::at_least;
+pub use headline::{Headline, leading_plan, placed_plan};
+pub use memory::{FailureLoad, drawn_loads, memory_sentences};
+pub use placement::{alternative_moves, hosts_by_size, placement_title};
+
+use super::blocks::Table;
+use super::{headroom_answer, migration};
+use crate::analysis::overview::Overview;
+use crate::assess::checks::{Check, SummaryStatus};
+
+/// How an output refers to the advice.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum AdviceName {
+    /// As the CLI's option.
+    Option,
+    /// As a part of the page or the report.
+    Section,
+}
+
+impl AdviceName {
+    fn phrase(self) -> &'static str {
+        match self {
+            AdviceName::Option => "--advice",
+            AdviceName::Section => "the advice",
+        }
+    }
+}
+
+/// The answers of one plan.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Brief {
+    /// The result in one sentence, which follows the status.
+    pub headline: Headline,
+    /// The checks that need attention, each with what the headline does not say about it.
+    pub concerns: Vec<(Check, String)>,
+    /// The label and the text of what to do next.
+    pub next_step: Option<(String, String)>,
+    /// The figures now and in the second plan.
+    pub comparison: Option<Table>,
+    /// The memory use after some numbers of failures, if the cluster recovers.
+    pub loads: Vec<FailureLoad>,
+    /// The memory that the VMs need, and what remains after the target failures.
+    pub memory: String,
+    /// How many hosts can fail. `None` if the headline or the comparison has that.
+    pub failures: Option<String>,
+    /// How many VMs can be added. If the comparison has that number, only an unexpected limit.
+    pub headroom: Option<String>,
+    /// The higher number of VMs that fit under a condition.
+    pub larger_headroom: Option<String>,
+    /// The label and the result for the loss of a rack, and of a site.
+    pub domains: Vec<(String, String)>,
+    /// The paragraphs on migration times.
+    pub migration: Vec<String>,
+    /// The moves that the cluster needs.
+    pub placement: String,
+    /// What the answers assume, as a sentence. It may be empty.
+    pub assumptions: String,
+}
+
+impl Brief {
+    /// Words all answers of an overview.
+    pub fn new(overview: Overview, advice: AdviceName) -> Brief {
+        let (summary, second) = (overview.summary(), overview.second_plan());
+        let passing = second.map_or(overview, |second| second.overview());
+        let loads = if summary.status.recovers() { drawn_loads(overview) } else { Vec::new() };
+        let is_unanswered = summary.status <= SummaryStatus::Unconfirmed && second.is_none();
+        Brief {
+            headline: Headline::new(overview),
+            concerns: headline::concerns(overview, &summary),
+            next_step: next_step::next_step(overview, advice),
+            comparison: second.and_then(|second| comparison::table(overview, second)),
+            memory: memory_sentences(overview, loads.is_empty()),
+            loads,
+            failures: is_unanswered.then(|| comparison::failure_sentence(overview)),
+            headroom: match second {
+                Some(_) => passing.headroom().and_then(super::headroom::unexpected_limit),
+                None => Some(headroom_answer(overview.analysis()).text()),
+            },
+            larger_headroom: clauses::larger_headroom(passing, second.is_some(), advice),
+            domains: memory::domain_lines(passing, second.is_some()),
+            migration: migration::answer::lines(overview.plan(), overview.migration()),
+            placement: placement::sentence(overview, advice),
+            assumptions: assumptions(overview.plan(), overview.answers(), &summary),
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! The free fix, the condition, or what else to do.
+
+use super::AdviceName;
+use crate::advice::fixes::Action;
+use crate::analysis::overview::{Overview, SecondPlan};
+use crate::assess::checks::SummaryStatus;
+use crate::model::{ImportNote, Plan, Witness};
+use crate::report::advice::fix_summary::purchase_caution;
+use crate::report::advice::{action_notes, action_title, condition, free_steps_title};
+
+const NEXT_STEP: &str = "Next step";
+
+/// The label and the text.
+pub(super) fn next_step(overview: Overview, advice: AdviceName) -> Option<(String, String)> {
+    let (label, text) = match overview.second_plan() {
+        Some(second) => second_plan_step(second, advice),
+        None => (NEXT_STEP, other_step(overview, advice)?),
+    };
+    Some((label.to_owned(), text))
+}
+
+fn second_plan_step(second: SecondPlan, advice: AdviceName) -> (&'static str, String) {
+    let fix = second.fix();
+    let (label, title) = match (free_steps_title(fix), second.condition()) {
+        (None, Some(condition)) if second.gives_up() => {
+            return (
+                "Condition",
+                format!("The cluster recovers {}.", condition::clause(condition)),
+            );
+        }
+        (Some(steps), _) if second.gives_up() => ("Free fix", steps),
+        (Some(_), _) => ("Free fix", action_title(fix)),
+        (None, _) => (NEXT_STEP, action_title(fix)),
+    };
+    (label, with_caution(&title, fix, advice))
+}
+
+fn with_caution(title: &str, action: &Action, advice: AdviceName) -> String {
+    if action_notes(action).is_empty() {
+        format!("{title}.")
+    } else {
+        format!("{title}. See {} for its side effects.", advice.phrase())
+    }
+}
+
+fn other_step(overview: Overview, advice: AdviceName) -> Option<String> {
+    let text = match overview.status() {
+        _ if overview.answers().cluster.vms.is_empty() => {
+            "Add VMs to the plan, or assess an inventory that lists them."
+        }
+        SummaryStatus::NotApplicable => "Add a host so that VMs can fail over.",
+        SummaryStatus::NotSafe | SummaryStatus::Unconfirmed => {
+            return Some(partial_steps(overview, advice));
+        }
+        _ if has_failed_witness(overview.plan()) => {
+            "Repair the cluster's witness, which is not online."
+        }
+        _ => return None,
+    };
+    Some(text.to_owned())
+}
+
+/// The steps for a cluster that no free fix or condition makes Safe or Tight.
+fn partial_steps(overview: Overview, advice: AdviceName) -> String {
+    let (steps, problems) = (overview.free_steps(), overview.fix_problems());
+    let mut sentences =
+        Vec::from_iter(steps.map(|steps| with_caution(&action_title(steps), steps, advice)));
+    sentences.extend(problems.iter().map(ToString::to_string));
+    if overview.may_lack_inventory() {
+        sentences.push("Complete or correct the inventory, then assess it again.".to_owned());
+        return sentences.join(" ");
+    }
+    if steps.is_some() {
+        sentences.push("That alone is not enough.".to_owned());
+    } else if problems.is_empty() {
+        sentences.push("No free fix was found.".to_owned());
+    }
+    sentences
+        .extend(purchase_caution(steps.map_or(overview.answers(), |steps| &steps.then.answers)));
+    sentences.push(format!("See {} for what to buy or give up.", advice.phrase()));
+    sentences.join(" ")
+}
+
+fn has_failed_witness(plan: &Plan) -> bool {
+    plan.policy.witness == Some(Witness::None)
+        && plan.import_notes.iter().any(ImportNote::is_about_failed_witness)
+}

@@ -1,0 +1,108 @@
+//! The line on where the VMs should run.
+
+use super::AdviceName;
+use crate::advice::fixes::Action;
+use crate::advice::moves::MoveMethod;
+use crate::analysis::overview::{Overview, ProposedMove};
+use crate::assess::Basis;
+use crate::base::words::{counted, list};
+use crate::report::blocks::Cell;
+use crate::report::proposal::{ProposalText, balancer_instruction};
+use crate::report::words::{size_counts, unit_name};
+
+/// The most moves that a fix names itself.
+const MAX_MOVES_IN_FIX: usize = 2;
+
+/// The most moves that the placement line names.
+const MAX_NAMED_MOVES: usize = 4;
+
+/// The placement in a few words, without a period.
+pub fn placement_title(overview: Overview) -> String {
+    let answers = overview.answers();
+    let title = match overview.second_plan() {
+        Some(second) if !second.fix().moves_vms() => match answers.basis {
+            Basis::Planned => "Spread the VMs evenly",
+            _ if answers.placement_passes() || second.gives_up() => "No VM needs to move",
+            _ => "With the fix, no VM needs to move",
+        },
+        _ => return ProposalText::from_overview(overview).title,
+    };
+    title.to_owned()
+}
+
+/// The moves of the fix, or those that would replace it.
+pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
+    let title = placement_title(overview);
+    let is_typed = overview.answers().basis == Basis::Planned;
+    match overview.second_plan() {
+        None if is_typed && overview.status().recovers() => {
+            format!("{title}. To check today's placement, enter the host of each VM.")
+        }
+        Some(second) if second.fix().moves_vms() => match overview.moves().as_slice() {
+            [] => format!("{title}."),
+            moves if moves.len() <= MAX_MOVES_IN_FIX => "No other VM needs to move.".to_owned(),
+            moves => match named_moves(moves) {
+                Some(named) => format!("In this order, move {named}."),
+                None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
+            },
+        },
+        _ if let Some(moves) = alternative_moves(overview, advice) => format!("{title}. {moves}"),
+        _ => format!("{title}."),
+    }
+}
+
+/// The moves for a cluster whose license or policy rules out the setting of its fix.
+pub fn alternative_moves(overview: Overview, advice: AdviceName) -> Option<String> {
+    let second = overview.second_plan()?;
+    if second.fix().moves_vms() || !overview.status_after_moves().recovers() {
+        return None;
+    }
+    let moves = overview.moves();
+    let named = named_moves(&moves).filter(|_| balancer_instruction(overview.plan()).is_none());
+    let source = if advice == AdviceName::Option { "--moves" } else { "Placement" };
+    Some(match named {
+        _ if moves.is_empty() => format!("Without the fix, see {source}."),
+        Some(named) => format!("Without the fix, move {named}."),
+        None => format!("Without the fix, see {source} for {}.", move_count(&moves)),
+    })
+}
+
+/// Lists the moves if they are few. One that interrupts a VM needs the full list with its warning.
+fn named_moves(moves: &[ProposedMove]) -> Option<String> {
+    let is_live = moves.iter().all(|step| step.time().way == MoveMethod::Live);
+    (is_live && moves.len() <= MAX_NAMED_MOVES)
+        .then(|| list(moves.iter().map(move_phrase), MAX_NAMED_MOVES))
+}
+
+fn move_phrase(proposed: &ProposedMove) -> String {
+    let (cluster, step) = proposed.step();
+    format!("{} to {}", unit_name(cluster, step.unit), cluster.host_label(step.to))
+}
+
+fn move_count(moves: &[ProposedMove]) -> String {
+    counted(moves.len() as u64, "move", "moves")
+}
+
+/// The sizes of the VMs on each host in the placement of a fix. Hosts with the same VMs share a row.
+pub fn hosts_by_size(fix: &Action) -> Vec<Vec<Cell>> {
+    let (cluster, placement) = (&fix.then.answers.cluster, &fix.then.answers.placement);
+    let mut sizes = vec![Vec::new(); cluster.hosts.len()];
+    for vm in &cluster.vms {
+        if let Some(host) = vm.unit.and_then(|unit| placement.host_of(unit)) {
+            sizes[host].push(fix.plan.vms[vm.group].memory.assigned());
+        }
+    }
+    let mut rows: Vec<(Vec<String>, String)> = Vec::new();
+    for host in cluster.hosts_in_service() {
+        let (label, vms) = (cluster.host_label(host), size_counts(sizes[host].clone(), usize::MAX));
+        match rows.iter_mut().find(|(_, other)| *other == vms) {
+            Some((hosts, _)) => hosts.push(label),
+            None => rows.push((vec![label], vms)),
+        }
+    }
+    let row = |(hosts, vms): (Vec<String>, String)| {
+        let each = if hosts.len() > 1 { "each " } else { "" };
+        vec![Cell::from(hosts.join(", ")), Cell::from(format!("{each}{vms}"))]
+    };
+    rows.into_iter().map(row).collect()
+}

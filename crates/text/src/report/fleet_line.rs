@@ -1,0 +1,70 @@
+//! One line for each cluster of a fleet, with the figures of its overview.
+
+use super::advice::{condition, free_steps_title};
+use super::blocks::Cell;
+use super::fleet::{AfterFix, Fleet, FleetCluster};
+use crate::analysis::Analysis;
+use crate::analysis::overview::{Overview, SecondPlan};
+use crate::base::sorting::sort_by_key;
+use crate::base::words::capitalized;
+
+/// The short row of one cluster.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FleetLine {
+    cluster: FleetCluster,
+    second_plan: Option<AfterFix>,
+    is_lower_bound: bool,
+}
+
+impl FleetLine {
+    /// Unless `is_exact`, a count of failures far above the target may be a lower bound.
+    pub fn new(name: &str, analysis: &Analysis, is_exact: bool) -> FleetLine {
+        let overview = analysis.overview();
+        let overview = if is_exact { overview.map(Overview::with_exact_count) } else { overview };
+        let second = overview.and_then(Overview::second_plan);
+        let last = second.map(SecondPlan::overview).or(overview);
+        FleetLine {
+            cluster: FleetCluster::from_overview(name, analysis, overview),
+            second_plan: second.and_then(figures),
+            is_lower_bound: last.is_some_and(|last| last.failures().is_lower_bound()),
+        }
+    }
+
+    /// The line of a cluster that could not be assessed.
+    pub fn unanswered(name: &str, reason: String) -> FleetLine {
+        FleetLine {
+            cluster: FleetCluster::unanswered(name, reason),
+            second_plan: None,
+            is_lower_bound: false,
+        }
+    }
+
+    /// The cells, in the order of [`super::fleet::BRIEF_HEADERS`].
+    pub fn cells(&self) -> Vec<Cell> {
+        self.cluster.cells_with(self.second_plan.as_ref(), self.is_lower_bound)
+    }
+
+    /// Whether it also has the figures after a fix or under a condition.
+    pub fn has_second_plan(&self) -> bool {
+        self.second_plan.is_some()
+    }
+}
+
+/// Sorts lines by risk, and returns their clusters for a headline or a comparison.
+pub fn rank(lines: &mut [FleetLine]) -> Fleet {
+    sort_by_key(lines, |line| line.cluster.risk_key());
+    Fleet { clusters: lines.iter().map(|line| line.cluster.clone()).collect() }
+}
+
+fn figures(second: SecondPlan) -> Option<AfterFix> {
+    let mut figures = AfterFix::new(second)?;
+    if let Some(condition) = second.condition() {
+        // The condition comes first, because a narrow screen cuts the end.
+        let clause = capitalized(&condition::clause(condition));
+        figures.fix = match free_steps_title(second.fix()) {
+            Some(steps) => format!("{clause}: {steps}"),
+            None => clause,
+        };
+    }
+    Some(figures)
+}
