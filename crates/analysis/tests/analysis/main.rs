@@ -3,7 +3,9 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod advice;
+mod conditions;
 mod internals;
+mod lasting_fix;
 mod one_assessment;
 mod outage;
 mod proof;

@@ -60,7 +60,7 @@ fn applying_the_free_fix_gives_exactly_the_second_answers() {
             continue;
         }
         let advice = analysis.fixes(&mut |_| {}).unwrap();
-        let Some(fix) = analysis.free_fix() else {
+        let Some((fix, _)) = analysis.after_fix() else {
             let is_free =
                 |action: &&std::rc::Rc<_>| headroom::advice::fixes::Action::is_free(action);
             assert!(
@@ -119,7 +119,7 @@ fn ordinary_clusters_get_a_count_and_a_headroom() {
             add_side_fault(&mut plan, random.below(3));
         }
         let now = analyze(&plan);
-        let answered = now.second_plan().unwrap_or(&now);
+        let answered = now.after_fix().map_or(&now, |(_, after)| after);
         let has_count = answered.failure_count().unwrap().count() >= Some(1);
         if !has_count
             || answered
@@ -160,7 +160,7 @@ fn a_gap_in_the_export_is_a_condition_and_missing_vms_give_no_second_plan() {
         NoteResult::Unread,
         "A row was skipped.",
     ));
-    assert!(analyze(&plan).second_plan().is_none());
+    assert!(analyze(&plan).after_fix().is_none());
 }
 
 #[test]
@@ -169,12 +169,12 @@ fn the_free_fix_covers_a_failed_and_an_unconfirmed_check() {
     add_side_fault(&mut plan, 2);
     let analysis = analyze(&plan);
     assert_eq!(status(&analysis), SummaryStatus::NotSafe);
-    let fix = analysis.free_fix().unwrap();
+    let (fix, after) = analysis.after_fix().unwrap();
     assert!(
         matches!(fix.steps[..], [Step::Move(_)])
             && fix.fixes.contains(&Fix::SupplyInput(CheckKind::Rules))
     );
-    assert!(status(analysis.second_plan().unwrap()).recovers());
+    assert!(status(after).recovers());
 }
 
 #[test]

@@ -1,0 +1,173 @@
+//! A cluster without a free fix gets its answers under a condition, or else its free steps.
+
+use headroom::advice::fixes::{Fix, Step};
+use headroom::model::{
+    AccessKind, CheckKind, ImportNote, NoteResult, PlatformId, Protection, StorageKind,
+};
+use headroom::units::{CpuRatio, DiskSpace, Megahertz};
+use headroom::{CheckState, Memory, Plan, SummaryStatus, analyze};
+use headroom_text::report::advice::condition::{cause, clause};
+use headroom_text::report::advice::{action_title, free_steps_title};
+use test_support::simple::simple_plan;
+
+/// vSphere hosts of 128 GiB, each with three VMs of 8 GiB. The first VMs are on different hosts.
+fn roomy(hosts: usize) -> Plan {
+    let vms: Vec<_> = (0..3 * hosts).map(|vm| (8, vm % hosts)).collect();
+    Plan { platform: PlatformId::Vsphere8, ..simple_plan(&vec![128; hosts], &vms) }
+}
+
+fn separate(plan: &mut Plan, members: usize) {
+    plan.policy.anti_affinity_is_hard = Some(true);
+    for vm in &mut plan.vms[..members] {
+        vm.anti_affinity = Some("quorum".to_owned());
+    }
+}
+
+fn condition_of(plan: &Plan) -> Option<String> {
+    analyze(plan).conditional_plan().map(|second| clause(second.condition()))
+}
+
+fn overload_cpu(plan: &mut Plan) {
+    for host in &mut plan.hosts {
+        host.clock = Megahertz::new(2_000);
+    }
+    plan.set_cpu_load(Megahertz::new(80_000), false);
+}
+
+#[test]
+fn a_rule_with_one_vm_per_host_keeps_the_status_and_gets_figures() {
+    let mut plan = roomy(2);
+    separate(&mut plan, 2);
+    let analysis = analyze(&plan);
+    assert_eq!(analysis.summary().unwrap().status, SummaryStatus::NotSafe);
+    assert!(analysis.free_fix().is_none() && analysis.after_fix().is_none());
+
+    let second = analysis.conditional_plan().unwrap();
+    assert_eq!(clause(second.condition()), "if v0 or v1 may stay down with its host");
+    assert!(cause(second.condition()).unwrap().starts_with("The rule “quorum” keeps 2 VMs"));
+    assert!(second.condition().gives_up() && !second.has_free_steps());
+    // The remaining host runs five VMs.
+    assert_eq!(second.analysis().headroom().unwrap().vms, 128 / 8 - 5);
+    assert_eq!(analysis.fixes(&mut |_| {}).unwrap().actions[0].changes, second.action().changes);
+}
+
+#[test]
+fn a_rule_ties_its_vms_only_if_the_failures_leave_too_few_hosts() {
+    let mut plan = roomy(4);
+    separate(&mut plan, 3);
+    assert_eq!(condition_of(&plan), None);
+    plan.policy.tolerate = Some(2);
+    assert_eq!(condition_of(&plan).unwrap(), "if v0, v1 or v2 may stay down with its host");
+}
+
+#[test]
+fn a_condition_includes_assumptions_and_free_steps() {
+    let mut plan = roomy(2);
+    separate(&mut plan, 2);
+    plan.policy.ha_enabled = Some(false);
+    plan.import_notes.push(ImportNote::new(CheckKind::Rules, NoteResult::NotExported, "No rules."));
+    let analysis = analyze(&plan);
+    let second = analysis.conditional_plan().unwrap();
+    assert!(clause(second.condition()).ends_with("host and there are no further placement rules"));
+    assert_eq!(free_steps_title(second.action()).unwrap(), "Enable HA for the cluster");
+}
+
+#[test]
+fn a_device_is_kept_while_an_image_is_ejected() {
+    let mut plan = roomy(3);
+    for (vm, kind) in plan.vms.iter_mut().zip([AccessKind::Device, AccessKind::Image]) {
+        vm.limit_access(kind, "local", vm.current_hosts.clone());
+        vm.bind_by_access();
+    }
+    let analysis = analyze(&plan);
+    let second = analysis.conditional_plan().unwrap();
+    assert_eq!(second.condition().tied_vms(), ["v0"]);
+    assert_eq!(free_steps_title(second.action()).unwrap(), "Eject the ISO image on local from v1");
+    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    assert!(actions.len() > 1 && actions.iter().all(|action| action.gives_up()));
+}
+
+#[test]
+fn only_a_few_pinned_vms_make_a_condition() {
+    for (pinned, has_condition) in [(1, true), (3, true), (7, false)] {
+        let mut plan = roomy(3);
+        for vm in &mut plan.vms[..pinned] {
+            vm.possible_owners.clone_from(&vm.current_hosts);
+        }
+        assert_eq!(condition_of(&plan).is_some(), has_condition, "{pinned}");
+    }
+}
+
+#[test]
+fn only_the_default_cpu_ratio_is_assumed_away() {
+    let mut plan = roomy(2);
+    plan.vms = simple_plan(&[], &[(4, 0), (4, 1)].repeat(5)).vms;
+    plan.vms.iter_mut().for_each(|vm| vm.vcpus = 16);
+    assert_eq!(condition_of(&plan).unwrap(), "if the CPU suffices");
+    assert_eq!(analyze(&plan).after_fix().unwrap().1.headroom().unwrap().vms, 128 / 4 - 10);
+
+    let mut with_target = plan.clone();
+    with_target.policy.vcpu_target = Some(CpuRatio::new(4));
+    assert_eq!(condition_of(&with_target), None);
+    overload_cpu(&mut plan);
+    assert_eq!(condition_of(&plan), None);
+}
+
+#[test]
+fn turning_on_ha_is_named_whatever_else_is_wrong() {
+    let faults: [fn(&mut Plan); 3] = [
+        overload_cpu,
+        |plan| plan.hosts.iter_mut().for_each(|host| host.memory = Memory::from_gib(30)),
+        |plan| {
+            plan.import_notes.push(ImportNote::new(
+                CheckKind::Inventory,
+                NoteResult::Unread,
+                "A row was skipped.",
+            ))
+        },
+    ];
+    for add_fault in faults {
+        let mut plan = roomy(3);
+        plan.policy.ha_enabled = Some(false);
+        add_fault(&mut plan);
+        let analysis = analyze(&plan);
+        assert!(analysis.second_plan().is_none() && analysis.conditional_plan().is_none());
+        assert_eq!(action_title(analysis.free_steps().unwrap()), "Enable HA for the cluster");
+    }
+}
+
+#[test]
+fn a_witness_is_named_although_memory_is_short() {
+    let mut plan = simple_plan(&[64; 2], &[(40, 0), (40, 1)]);
+    plan.platform = PlatformId::Proxmox;
+    assert!(matches!(analyze(&plan).free_steps().unwrap().steps[..], [Step::Witness { .. }]));
+}
+
+#[test]
+fn a_measured_overload_is_fixed_by_hosts_and_not_by_a_ratio() {
+    let mut plan = roomy(3);
+    plan.vms.iter_mut().for_each(|vm| vm.vcpus = 8);
+    overload_cpu(&mut plan);
+    let analysis = analyze(&plan);
+    let best = &analysis.fixes(&mut |_| {}).unwrap().actions[0];
+    assert!(matches!(best.steps[0], Step::Buy(_)));
+    assert!(!best.fixes.iter().any(|fix| matches!(fix, Fix::LimitCpuByLoad(_))));
+    assert_eq!(best.plan.policy.vcpus_per_core, None);
+    assert_eq!(best.then.summary.state(CheckKind::Cpu), CheckState::Pass);
+}
+
+#[test]
+fn dropping_a_copy_of_data_is_not_free() {
+    let mut plan = Plan { platform: PlatformId::Proxmox, ..roomy(4) };
+    plan.storage.kind = Some(StorageKind::Ceph);
+    plan.storage.protection = Some(Protection::ThreeCopies);
+    plan.storage.raw = Some(DiskSpace::from_gigabytes(3_000));
+    for vm in &mut plan.vms {
+        vm.disk = Some(DiskSpace::from_gigabytes(95));
+        vm.disk_used = vm.disk;
+    }
+    let analysis = analyze(&plan);
+    assert!(analysis.free_fix().is_none() && analysis.free_steps().is_none());
+    let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
+    assert!(actions.last().unwrap().weakens_protection());
+}
