@@ -56,7 +56,7 @@ fn manual_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Task> {
             "The next steps save or restart {}. Make sure that this interruption is acceptable now.",
             list(vms.iter().cloned(), usize::MAX)
         ),
-        Prerequisite::ShutDown(..) => {
+        Prerequisite::ShutDown(..) | Prerequisite::ShutDownForRule(_) => {
             let text = first_step(result, prerequisite)?.text();
             format!("{text} Use the cluster manager for a VM that it protects.")
         }

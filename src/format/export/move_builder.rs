@@ -37,15 +37,18 @@ impl<'a> MoveBuilder<'a> {
     }
 
     /// Builds the move of one VM of a step's unit.
-    pub(super) fn build(&mut self, vm: VmIndex, step: &Move) -> ScriptedMove {
+    pub(super) fn build(&mut self, vm: VmIndex, kind: MoveKind, step: &Move) -> ScriptedMove {
         let (cluster, from, to) = (&self.answers.cluster, step.from, step.to);
         let member = &cluster.vms[vm];
         let group = &self.plan.vms[member.group];
-        let (mode, time) = self.mode_and_time(vm, step);
+        let mode = mode(kind);
         let method = self.method(member.group, mode);
         let time = match method {
             Method::Paused => self.paused_time(group),
-            _ => time,
+            _ if mode == Mode::StartedAnew => step.time.total,
+            _ => kind
+                .total_and_downtime(&self.answers.migration[member.group])
+                .map(|(total, _)| total),
         };
         let longest_times = self.longest_times.as_mut().filter(|_| mode == Mode::Live);
         let concurrent = member.unit.map_or(1, |unit| cluster.unit(unit).vms.len());
@@ -66,21 +69,6 @@ impl<'a> MoveBuilder<'a> {
             }),
             max_duration: longest_times.map(|times| times.of_vm(group, concurrent as u32)),
             method,
-        }
-    }
-
-    /// The mode of a VM's move, and its likely duration if there is an estimate.
-    fn mode_and_time(&self, vm: VmIndex, step: &Move) -> (Mode, Option<Duration>) {
-        let times = &self.answers.migration[self.answers.cluster.vms[vm].group];
-        let quick = times.quick.ok().map(|quick| quick.downtime());
-        match step.passage(self.plan, self.answers, vm).kind {
-            MoveKind::Stopped => (Mode::Stopped, None),
-            MoveKind::Live => {
-                (Mode::Live, times.live.and_then(|live| live.times()).map(|live| live.total))
-            }
-            MoveKind::Quick(QuickReason::Restart) => (Mode::Restarted, quick),
-            MoveKind::ShutDown(ShutdownReason::Unlike) => (Mode::StartedAnew, step.time.total),
-            MoveKind::Quick(_) | MoveKind::ShutDown(_) => (Mode::Quick, quick),
         }
     }
 
@@ -143,5 +131,15 @@ impl<'a> MoveBuilder<'a> {
             ..self.environment.live(&VmInputs::from_group(group, self.plan.platform))?
         };
         Some(outcome(&paused).times()?.total)
+    }
+}
+
+fn mode(kind: MoveKind) -> Mode {
+    match kind {
+        MoveKind::Stopped => Mode::Stopped,
+        MoveKind::Live => Mode::Live,
+        MoveKind::Quick(QuickReason::Restart) => Mode::Restarted,
+        MoveKind::ShutDown(ShutdownReason::Unlike) => Mode::StartedAnew,
+        MoveKind::Quick(_) | MoveKind::ShutDown(_) => Mode::Quick,
     }
 }

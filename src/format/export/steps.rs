@@ -2,8 +2,7 @@
 
 use super::commands::{Runbook, ScriptedMove, Task, VmName};
 use super::move_builder::MoveBuilder;
-use crate::advice::moves::{Advice, Move, MoveMethod, MoveTime, Moves};
-use crate::assess::Answers;
+use crate::advice::moves::{Advice, Move, MoveMethod, MoveTime};
 use crate::base::words::list;
 use crate::cluster::Cluster;
 use crate::model::Plan;
@@ -59,7 +58,7 @@ pub(super) fn runbook(change: &Checked, purpose: Vec<String>, automatic_count: u
         change.plan(),
         purpose.into_iter().chain(status_lines(change.before(), change.after())),
     );
-    if let Some(Route { plan, answers, moves, .. }) = change.route() {
+    if let Some(route @ Route { answers, moves, .. }) = change.route() {
         let mut single = moves.clone();
         single.steps.truncate(moves.steps.len() - automatic_count);
         // A script makes its own moves one at a time.
@@ -67,7 +66,7 @@ pub(super) fn runbook(change: &Checked, purpose: Vec<String>, automatic_count: u
         let preparations = preparation_steps(&answers.cluster, &moves.steps, usize::MAX);
         runbook.tasks.extend(preparations.into_iter().map(Task::Manual));
         runbook.tasks.extend(pacemaker_prerequisite(change, &answers.cluster, &single.steps));
-        runbook.tasks.extend(ordered_tasks(plan, answers, moves, single.steps.len()));
+        runbook.tasks.extend(ordered_tasks(route, single.steps.len()));
         let mut text = report::moves::moves(&answers.cluster, &Advice::Moves(single));
         // The preparations are steps of their own.
         let prepared = preparation_steps(
@@ -113,11 +112,12 @@ fn pacemaker_prerequisite(change: &Checked, cluster: &Cluster, moves: &[Move]) -
 
 /// Converts ordered moves to tasks. Those after the first `single_count` are left to the platform.
 /// Moves without a feasible order become manual steps at the end.
-fn ordered_tasks(plan: &Plan, answers: &Answers, moves: &Moves, single_count: usize) -> Vec<Task> {
+fn ordered_tasks(route: &Route, single_count: usize) -> Vec<Task> {
+    let Route { plan, answers, moves, passages, .. } = route;
     let cluster = &answers.cluster;
     let (mut tasks, mut builder) = (Vec::new(), MoveBuilder::new(plan, answers));
     for (position, step) in moves.steps.iter().chain(&moves.stuck).enumerate() {
-        for vm in &cluster.unit(step.unit).vms {
+        for (vm, passage) in passages.vms(step) {
             if is_start(step.time) {
                 let [from, to] = [step.from, step.to].map(|host| cluster.host_name(host));
                 let instruction =
@@ -125,7 +125,7 @@ fn ordered_tasks(plan: &Plan, answers: &Answers, moves: &Moves, single_count: us
                 tasks.push(Task::Start(VmName::new(plan, cluster, *vm), instruction));
                 continue;
             }
-            let vm_move = builder.build(*vm, step);
+            let vm_move = builder.build(*vm, passage.kind, step);
             tasks.push(if position >= moves.steps.len() {
                 Task::stuck(&vm_move.step)
             } else if position >= single_count {

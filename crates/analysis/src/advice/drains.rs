@@ -42,6 +42,7 @@ pub(crate) fn parallel(
 }
 
 /// The drain of some hosts at once, in ascending order, with the concurrency of the rolling update.
+/// Unlike that unattended update, it saves no VM that can migrate live.
 pub(crate) fn drain(
     plan: &Plan,
     answers: &Answers,
@@ -49,6 +50,7 @@ pub(crate) fn drain(
     effort: Effort,
 ) -> HostSchedule {
     with_platform(plan, answers, effort, |platform, check| {
+        platform.prefer_live();
         let max_hosts = EffectiveOperations::from_plan(plan).hosts_at_once.value;
         if hosts.len() > 1 && max_hosts.is_none_or(|max| max as usize >= hosts.len()) {
             let update = platform_update(platform, max_hosts, check);
@@ -63,7 +65,7 @@ fn with_platform<T>(
     plan: &Plan,
     answers: &Answers,
     effort: Effort,
-    run: impl FnOnce(&DrainPlatform, WaveCheck) -> T,
+    run: impl FnOnce(&mut DrainPlatform, WaveCheck) -> T,
 ) -> T {
     let released = released_from_images(plan, answers, effort);
     let (plan, answers) = match &released {
@@ -71,7 +73,7 @@ fn with_platform<T>(
         None => (plan, answers),
     };
     let make_space = |host| moves_with_others(plan, answers, host, effort);
-    let platform = DrainPlatform::new(
+    let mut platform = DrainPlatform::new(
         plan,
         &answers.cluster,
         &answers.placement,
@@ -79,7 +81,7 @@ fn with_platform<T>(
         &make_space,
         effort,
     );
-    run(&platform, &checker(plan, answers, effort))
+    run(&mut platform, &checker(plan, answers, effort))
 }
 
 /// The same cluster in which no VM is held by an ISO image, which a drain ejects. `None` if none is.

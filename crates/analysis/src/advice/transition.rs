@@ -62,7 +62,7 @@ pub(crate) fn route(start: Plan, proposed: &Plan) -> Option<Route> {
         }
     }
     let moves = moves_towards(cluster, &target, &answers.migration)?;
-    Some(Route { plan: start, answers, moves })
+    Some(Route::new(start, answers, moves))
 }
 
 /// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.

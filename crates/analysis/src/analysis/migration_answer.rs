@@ -17,6 +17,7 @@ use crate::units::Memory;
 pub struct MigrationAnswer {
     slowest: Option<SlowestMigration>,
     longest_outage: Option<MoveOutage>,
+    first_immovable: Option<MovedVm>,
     offline_vms: u64,
     immovable_vms: u64,
     diverging_vms: u64,
@@ -102,7 +103,10 @@ impl MigrationAnswer {
                         Some(MoveOutage { vm: MovedVm::new(plan, position), method, downtime });
                 }
             }
-            _ => self.immovable_vms += count,
+            _ => {
+                self.immovable_vms += count;
+                self.first_immovable.get_or_insert_with(|| MovedVm::new(plan, position));
+            }
         }
     }
 
@@ -124,6 +128,11 @@ impl MigrationAnswer {
     /// The number of guests that cannot move, and so are down while their host is.
     pub fn immovable_vms(&self) -> u64 {
         self.immovable_vms
+    }
+
+    /// The first of those guests.
+    pub fn first_immovable(&self) -> Option<&MovedVm> {
+        self.first_immovable.as_ref()
     }
 
     /// The number of VMs whose live migration does not converge.

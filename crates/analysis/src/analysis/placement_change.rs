@@ -198,7 +198,7 @@ fn advise(
         .check(moves_to(plan, cluster, placement))
         .map_err(|error| Unchanged::Invalid(Box::new(not_applied(&error))))?;
     let route = match moves {
-        Some(moves) => Some(Route { plan: plan.clone(), answers: answers.clone(), moves }),
+        Some(moves) => Some(Route::new(plan.clone(), answers.clone(), moves)),
         None if answers.basis == Basis::Planned => None,
         // A VM without a known host counts as being on its proposed one.
         None => transition::route(

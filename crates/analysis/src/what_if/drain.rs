@@ -1,7 +1,6 @@
 //! Takes the steps and the time of a drain from the maintenance schedule.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
 use super::proposal::Proposal;
 use crate::advice::drains;
@@ -24,15 +23,13 @@ pub(super) struct ScheduledDrain {
 }
 
 impl ScheduledDrain {
-    /// Returns `None` if other VMs need a host too, or if a VM of a retired host cannot migrate. Every
+    /// Returns `None` if other existing VMs need a host too, or if a VM of a retired host cannot migrate. Every
     /// move is then a single move.
     pub(super) fn new(edited: &EditedPlan, effort: Effort) -> Option<ScheduledDrain> {
         let [drained, retired] =
             [Departure::Drain, Departure::Retire].map(|kind| edited.departing_hosts(kind));
         let names = [&drained[..], &retired].concat();
-        let has_other_changes = edited.departures.len() > names.len()
-            || !edited.targets.is_empty()
-            || !edited.new_vms.is_empty();
+        let has_other_changes = edited.departures.len() > names.len() || !edited.targets.is_empty();
         if names.is_empty() || has_other_changes {
             return None;
         }
@@ -118,6 +115,7 @@ impl ScheduledDrain {
         let is_complete = placement.0.iter().all(|target| target.is_some_and(has_left));
         is_complete.then(|| Proposal {
             placement,
+            scheduled: drain.schedule.steps.clone(),
             concurrency: drain.schedule.at_once,
             is_by_platform: drain.wave.drain.is_by_platform,
             automatic_count: Some(if drain.wave.drain.is_by_platform {
@@ -144,21 +142,13 @@ impl ScheduledDrain {
 
 /// The method and the time of a unit's move in a schedule. They are unknown if it cannot migrate.
 fn move_time(schedule: &Schedule, unit: UnitIndex, to: HostIndex) -> MoveTime {
-    let steps: Vec<&Step> =
-        schedule.steps.iter().filter(|step| step.unit == unit && step.to == to).collect();
-    let way = match steps.iter().any(|step| matches!(step.way, MoveKind::Quick(_))) {
-        _ if steps.is_empty() => MoveMethod::Unknown,
-        true => MoveMethod::Quick,
-        false => MoveMethod::Live,
-    };
-    MoveTime {
-        way,
-        total: steps
-            .iter()
-            .map(|step| step.end.saturating_sub(step.start))
-            .reduce(Duration::saturating_add),
-        downtime: steps.iter().map(|step| step.downtime).max(),
-    }
+    let steps = schedule.steps.iter().filter(|step| step.unit == unit && step.to == to);
+    let total = steps.map(step_time).reduce(MoveTime::followed_by);
+    total.unwrap_or(MoveTime { way: MoveMethod::Unknown, total: None, downtime: None })
+}
+
+fn step_time(step: &Step) -> MoveTime {
+    MoveTime::from_kind(step.way, Some((step.end.saturating_sub(step.start), step.downtime)))
 }
 
 /// The VMs that Pacemaker reboots when these hosts are emptied by single moves.

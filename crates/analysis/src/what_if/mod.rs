@@ -17,6 +17,7 @@ mod proposal;
 mod relocate;
 mod request;
 mod search;
+mod separated;
 pub mod step_times;
 mod storage_minimum;
 
@@ -26,6 +27,7 @@ use crate::advice::change::is_in_service;
 use crate::advice::fixes::Action;
 use crate::advice::fixes::no_fix::UnappliedFixes;
 use crate::advice::fixes::restart::Method;
+use crate::advice::moves::passages::Passages;
 use crate::advice::moves::{Move, Moves};
 use crate::advice::recommendation::answers_or_error;
 use crate::advice::recommendation::assess_current;
@@ -85,6 +87,8 @@ pub struct WhatIf {
     down: Vec<String>,
     /// Those of `shut_down` that another host may run, with the reason why they cannot migrate.
     immovable: Vec<(String, ShutdownReason)>,
+    /// Those of `shut_down` for which an anti-affinity rule leaves no host.
+    separated: Vec<String>,
     request: Request,
     failure: Option<Box<FailureResult>>,
     remedy: Option<Box<Action>>,
@@ -137,6 +141,9 @@ pub struct Steps {
     pub is_by_platform: bool,
     /// For a scheduled drain, the number of moves at the end that the maintenance command makes.
     automatic_count: Option<usize>,
+    /// The method of each moved VM.
+    #[doc(hidden)]
+    pub passages: Passages,
     /// How many VMs leave a host at once.
     #[doc(hidden)]
     pub concurrency: u32,
@@ -309,14 +316,19 @@ impl WhatIf {
             original: baseline.plan.clone(),
             down: Vec::new(),
             immovable: Vec::new(),
+            separated: Vec::new(),
             remedy: None,
             new_vm_hosts: NewVmHosts::Emptiest,
         })
     }
 
     fn with_steps(self, steps: Option<Steps>) -> WhatIf {
-        let route =
-            steps.clone().map(|Steps { plan, answers, moves, .. }| Route { plan, answers, moves });
+        let route = steps.clone().map(|Steps { plan, answers, moves, passages, .. }| Route {
+            plan,
+            answers,
+            moves,
+            passages,
+        });
         WhatIf { steps, checked: self.checked.with_route(route), ..self }
     }
 }
@@ -386,10 +398,22 @@ pub(crate) fn from_baseline(
         }
     }
 
-    // Build the state from which moves start, with restarts done and departing hosts out of service.
-    let mut edited = EditedPlan::new(relocate::with_provisional_hosts(plan, before), changes)?
+    let edited = EditedPlan::new(relocate::with_provisional_hosts(plan, before), changes)?
         .with_names(names)?;
+    from_known_placement(baseline, request, edited, exact_plan)
+}
+
+/// Applies the changes in stages: failures, then drains, then other moves and new VMs.
+fn from_known_placement(
+    baseline: Baseline,
+    request: Request,
+    mut edited: EditedPlan,
+    exact_plan: Option<Plan>,
+) -> Result<WhatIf, Problem> {
+    let Baseline { plan, effort, .. } = baseline;
+    // Build the state from which moves start, with restarts done and departing hosts out of service.
     edited.release_from_images();
+    let separated = separated::stop_separated_vms(baseline, &mut edited)?;
     let mut start = edited.plan.clone();
     let failed = edited.departing_hosts(Departure::Fail);
     if !failed.is_empty() {
@@ -415,6 +439,8 @@ pub(crate) fn from_baseline(
     let mut result = search.best_result(drain.as_ref(), exact_plan.as_ref())?;
     result.immovable = stopped.unwrap_or_default();
     result.shut_down.extend(result.immovable.iter().map(|(vm, _)| vm.clone()));
+    result.shut_down.extend_from_slice(&separated);
+    result.separated = separated;
     result.down = search.down_vms();
     if let Some(Restarts { failure, hosts }) = restarts {
         result.rebooted = failure

@@ -43,6 +43,8 @@ pub enum Prerequisite {
     ReplaceMonitors(Vec<String>),
     /// Shut the VMs down until their hosts are back.
     ShutDown(ShutdownReason, Vec<String>),
+    /// The same, because an anti-affinity rule leaves no other host.
+    ShutDownForRule(Vec<String>),
     /// Shut down the Nutanix controller VM of each emptied host, after the moves.
     ShutDownController,
     /// Move these powered-off VMs off the retired hosts.
@@ -154,9 +156,11 @@ impl WhatIf {
         for reason in [ShutdownReason::Bound, ShutdownReason::Unlike, ShutdownReason::CannotMove] {
             let mut vms = self.shut_down.clone();
             vms.retain(|vm| *immovable.get(vm).unwrap_or(&ShutdownReason::Bound) == reason);
+            vms.retain(|vm| !self.separated.contains(vm));
             vms.retain(|vm| !(has_controller && is_controller(vm)));
             all.extend(unless_empty(vms, |vms| Prerequisite::ShutDown(reason, vms)));
         }
+        all.extend(unless_empty(self.separated.clone(), Prerequisite::ShutDownForRule));
         if has_controller {
             all.push(Prerequisite::ShutDownController);
         }

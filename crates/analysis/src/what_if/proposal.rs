@@ -2,6 +2,7 @@
 
 use crate::advice::moves::Moves;
 use crate::cluster::Placement;
+use crate::migration::schedule::Step;
 
 /// A placement that includes the new VMs, and the moves of the existing ones.
 pub(super) struct Proposal {
@@ -13,11 +14,20 @@ pub(super) struct Proposal {
     pub(super) is_by_platform: bool,
     /// See `Steps::concurrency`.
     pub(super) concurrency: u32,
+    /// The steps of the schedule from which the moves come, if there is one.
+    pub(super) scheduled: Vec<Step>,
 }
 
 impl Proposal {
     /// A proposal whose moves the administrator makes one at a time.
     pub(super) fn of_single_moves(placement: Placement, moves: Moves) -> Proposal {
-        Proposal { placement, moves, automatic_count: None, is_by_platform: false, concurrency: 1 }
+        Proposal {
+            placement,
+            moves,
+            automatic_count: None,
+            is_by_platform: false,
+            concurrency: 1,
+            scheduled: Vec::new(),
+        }
     }
 }

@@ -11,6 +11,7 @@ use super::proposal::Proposal;
 use super::relocate::requested_placement;
 use super::{NewVmHosts, Obstacle, Request, Steps, WhatIf, assess_briefly, new_vm_hosts};
 use crate::advice::change::placed;
+use crate::advice::moves::passages::Passages;
 use crate::advice::moves::{Move, MoveMethod, MoveTime};
 use crate::advice::recommendation::Baseline;
 use crate::advice::recommendation::edit::{Departure, EditedPlan};
@@ -82,19 +83,21 @@ impl<'a> ChangeSearch<'a> {
         exact_plan: Option<&Plan>,
     ) -> Result<WhatIf, Problem> {
         let (effort, has_targets) = (self.baseline.effort, !self.edited.targets.is_empty());
-        if let Some(drain) = drain
-            && let Some(proposal) = drain.proposal(&self.answers.cluster)
-        {
-            let result = self.evaluate(Some(proposal), None)?;
-            // After a retirement the VMs stay where they are, so the platform's choice must pass.
-            if result.is_possible() && !result.needs_remedy() {
-                return Ok(WhatIf { rebooted: drain.rebooted(), ..result });
-            }
+        let mut drained = drain.map_or(Ok(None), |drain| self.after_drain(drain))?;
+        if let Some(result) = drained.take_if(|result| self.extended.is_none() || result.passes()) {
+            return Ok(result);
         }
         let direct = self.direct_proposal();
         // A requested move may take other VMs along.
         let exact_plan = exact_plan.filter(|_| direct.is_none() || !has_targets);
         let mut best = self.evaluate(direct, exact_plan)?;
+        // Single moves replace the drain only if the new VMs then leave a better status.
+        if let Some(drained) = drained
+            && (!best.is_possible()
+                || best.checked.after().status <= drained.checked.after().status)
+        {
+            return Ok(drained);
+        }
         if has_targets {
             return Ok(best);
         }
@@ -123,6 +126,28 @@ impl<'a> ChangeSearch<'a> {
                 Ok(moved.filter(|moved| moved.remedy.is_some()).unwrap_or(best))
             }
         }
+    }
+
+    /// The result of the scheduled drain, after which any new VMs are added. `None` if that fails.
+    fn after_drain(&self, drain: &ScheduledDrain) -> Result<Option<WhatIf>, Problem> {
+        let Some(mut proposal) = drain.proposal(&self.answers.cluster) else {
+            return Ok(None);
+        };
+        if let Some((_, extended)) = &self.extended {
+            let drained = placed(&self.start, &self.answers.cluster, &proposal.placement);
+            let next = ChangeSearch::new(self.baseline, self.request, self.edited, drained)?;
+            let Some(added) = next.direct_proposal().filter(|added| added.moves.steps.is_empty())
+            else {
+                return Ok(None);
+            };
+            let (_, next_answers) = next.with_new_vms();
+            proposal.placement =
+                existing_part(&extended.cluster, &next_answers.cluster, &added.placement);
+        }
+        let result = self.evaluate(Some(proposal), None)?;
+        // After a retirement the VMs stay where they are, so the platform's choice must pass.
+        let is_usable = result.is_possible() && !result.needs_remedy();
+        Ok(is_usable.then(|| WhatIf { rebooted: drain.rebooted(), ..result }))
     }
 
     /// The result if only the new VMs get a host.
@@ -344,6 +369,7 @@ impl<'a> ChangeSearch<'a> {
             automatic_count,
             is_by_platform: proposal.is_by_platform,
             concurrency: proposal.concurrency,
+            passages: Passages::new(&self.start, &self.answers, &moves, &proposal.scheduled),
             held: Vec::new(),
             follow_other_changes: self.edited.changes_capacity,
             moves_others: moves_others && self.edited.targets.is_empty(),

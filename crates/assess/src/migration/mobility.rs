@@ -6,6 +6,8 @@
 //! Invariant: a VM is saved or shut down only if it cannot migrate live, or if the platform's own
 //! drain saves it.
 
+use std::time::Duration;
+
 use super::{Obstacle, VmTimes};
 use crate::cluster::{Cluster, CpuFit, HostIndex, VmIndex};
 use crate::model::{Plan, PlatformId, Power, Priority, VmGroup};
@@ -22,6 +24,20 @@ pub enum MoveKind {
     Stopped,
     /// It does not move, and is shut down instead.
     ShutDown(ShutdownReason),
+}
+
+impl MoveKind {
+    /// The total time and the downtime of such a migration on its own. `None` if it is no migration.
+    #[doc(hidden)]
+    pub fn total_and_downtime(self, times: &VmTimes) -> Option<(Duration, Duration)> {
+        match self {
+            MoveKind::Live => times.live?.times().map(|live| (live.total, live.downtime)),
+            MoveKind::Quick(_) => {
+                times.quick.ok().map(|quick| (quick.downtime(), quick.downtime()))
+            }
+            MoveKind::Stopped | MoveKind::ShutDown(_) => None,
+        }
+    }
 }
 
 /// Why a VM is saved and restored.
@@ -74,6 +90,11 @@ impl Mobility {
         let saves_low = platform.failover().drains_low_by_quick.value;
         let is_saved_by_drain = saves_low && group.priority >= Priority::Low;
         Mobility { is_saved_by_drain, ..Mobility::new(group) }
+    }
+
+    /// The same VM if an administrator moves it before the drain.
+    pub(super) fn before_drain(self) -> Mobility {
+        Mobility { is_saved_by_drain: false, ..self }
     }
 
     /// Whether the VM is powered off.
@@ -152,16 +173,13 @@ pub fn passage(
     cluster: &Cluster,
     times: &[VmTimes],
     (vm, from, to): (VmIndex, HostIndex, HostIndex),
-    is_in_drain: bool,
 ) -> Passage {
     let position = cluster.vms[vm].group;
     let group = &plan.vms[position];
-    let mobility =
-        if is_in_drain { Mobility::in_drain(group, plan.platform) } else { Mobility::new(group) };
     Passage {
         kind: match cluster.cpu_fit(vm, from, to) {
             CpuFit::Incompatible => MoveKind::ShutDown(ShutdownReason::Unlike),
-            _ => mobility.kind(&times[position]),
+            _ => Mobility::new(group).kind(&times[position]),
         },
         copies_disks: group.has_only_local_disks(),
         preparations: preparations(cluster, vm, from, to),

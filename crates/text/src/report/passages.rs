@@ -1,16 +1,15 @@
 //! Words the way in which a VM gets to another host, and the steps that come first.
 
 use super::words::vm_name;
+use crate::advice::moves::passages::Passages;
 use crate::advice::moves::{Move, MoveMethod, prepared_vms};
-use crate::assess::Answers;
 use crate::base::words::{capitalized, list};
 use crate::cluster::Cluster;
 use crate::migration::mobility::Preparation;
 use crate::migration::schedule::{MoveKind, QuickReason};
-use crate::model::Plan;
 
 /// The method of a move, as an imperative. That of the unit's most disturbed VM counts.
-pub(crate) fn method(plan: &Plan, answers: &Answers, step: &Move) -> &'static str {
+pub(crate) fn method(passages: &Passages, step: &Move) -> &'static str {
     const METHODS: [&str; 5] = [
         "Move while off",
         "Migrate live",
@@ -21,17 +20,11 @@ pub(crate) fn method(plan: &Plan, answers: &Answers, step: &Move) -> &'static st
     if step.time.way == MoveMethod::Start {
         return "Start";
     }
-    let vms = answers.cluster.unit(step.unit).vms.iter();
-    let ranks = vms.map(|vm| {
-        let passage = step.passage(plan, answers, *vm);
-        match passage.kind {
-            MoveKind::Stopped => 0,
-            MoveKind::Quick(QuickReason::Restart) | MoveKind::ShutDown(_) => 4,
-            // A migration that finishes alone may not finish beside the others of a drain.
-            _ if step.time.way == MoveMethod::Quick => 3,
-            MoveKind::Quick(_) => 3,
-            MoveKind::Live => 1 + usize::from(passage.copies_disks),
-        }
+    let ranks = passages.vms(step).iter().map(|(_, passage)| match passage.kind {
+        MoveKind::Stopped => 0,
+        MoveKind::Quick(QuickReason::Restart) | MoveKind::ShutDown(_) => 4,
+        MoveKind::Quick(_) => 3,
+        MoveKind::Live => 1 + usize::from(passage.copies_disks),
     });
     METHODS[ranks.max().unwrap_or(0)]
 }

@@ -5,6 +5,7 @@ pub mod instructions;
 pub mod maintenance_mode;
 
 use super::blocks::{Block, Table, TextSection};
+use super::migration::answer::slowest_move;
 use super::passages::{method, preparation_clause};
 use super::words::{host_counts, unit_name};
 use crate::advice::moves::{Move, MoveMethod};
@@ -58,7 +59,9 @@ fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
         Prerequisite::ReplaceMonitors(hosts) => {
             format!("first replace the Ceph monitor on {}", names(hosts))
         }
-        Prerequisite::ShutDown(_, vms) => format!("shut down {}", names(vms)),
+        Prerequisite::ShutDown(_, vms) | Prerequisite::ShutDownForRule(vms) => {
+            format!("shut down {}", names(vms))
+        }
         Prerequisite::ShutDownController => "shut down the controller VM last".to_owned(),
         Prerequisite::RelocateStopped(vms) => format!("relocate the powered-off {}", names(vms)),
         Prerequisite::RelocateTemplates(_) => "relocate the templates".to_owned(),
@@ -147,7 +150,16 @@ pub fn what_if(result: &WhatIf) -> TextSection {
             .push(Block::Note(format!("All {added} that {} gains count as in use.", excerpt(vm))));
     }
     blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
+    blocks.extend(result.steps.as_ref().and_then(migration_limit));
     TextSection { headline: headline(result), blocks }
+}
+
+/// What limits the slowest live migration among the steps, as details.
+fn migration_limit(steps: &Steps) -> Option<Block> {
+    let cluster = &steps.answers.cluster;
+    let live = steps.moves.steps.iter().filter(|step| step.time.way == MoveMethod::Live);
+    let vms = live.flat_map(|step| &cluster.unit(step.unit).vms);
+    slowest_move(&steps.plan, vms.map(|vm| cluster.vms[*vm].group).collect())
 }
 
 fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
@@ -159,7 +171,7 @@ fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
 fn step_table(caption: &str, steps: &Steps, moves: &[Move]) -> Table {
     let cluster = &steps.answers.cluster;
     let rows = moves.iter().map(|step| {
-        let action = method(&steps.plan, &steps.answers, step);
+        let action = method(&steps.passages, step);
         let from = match step.time.way {
             MoveMethod::Start => "–".to_owned(),
             _ => cluster.host_label(step.from),

@@ -22,6 +22,7 @@ mod destinations;
 mod exact;
 mod goal;
 mod local;
+pub mod passages;
 mod reduce;
 mod sequence;
 mod state;
@@ -43,8 +44,7 @@ use crate::assess::{Answers, tested_placement};
 use crate::audit;
 use crate::cluster::{Cluster, HostIndex, Placement, Unit, UnitIndex, VmIndex};
 use crate::migration::VmTimes;
-use crate::migration::mobility::{Passage, Preparation, passage, preparations};
-use crate::model::Plan;
+use crate::migration::mobility::{Preparation, preparations};
 use crate::placement::{self, Answer, Refutation};
 use crate::settings::Effort;
 use crate::survival::Verdict;
@@ -107,16 +107,6 @@ pub struct Move {
     pub to: HostIndex,
     /// How long it takes.
     pub time: MoveTime,
-}
-
-impl Move {
-    /// How one VM of the unit makes this move.
-    #[doc(hidden)]
-    pub fn passage(&self, plan: &Plan, answers: &Answers, vm: VmIndex) -> Passage {
-        // Only a drain saves a VM that could migrate live.
-        let is_in_drain = self.time.way == MoveMethod::Quick;
-        passage(plan, &answers.cluster, &answers.migration, (vm, self.from, self.to), is_in_drain)
-    }
 }
 
 /// The VMs that need each preparation before these moves.

@@ -57,7 +57,18 @@ impl MoveTime {
         }
     }
 
-    fn followed_by(self, vm: MoveTime) -> MoveTime {
+    /// The move of one VM, with its total time and its downtime.
+    pub(crate) fn from_kind(kind: MoveKind, times: Option<(Duration, Duration)>) -> MoveTime {
+        let way = match kind {
+            MoveKind::Live | MoveKind::Stopped => MoveMethod::Live,
+            MoveKind::Quick(_) => MoveMethod::Quick,
+            MoveKind::ShutDown(_) => MoveMethod::Unknown,
+        };
+        let (total, downtime) = times.unzip();
+        MoveTime { way, total, downtime }
+    }
+
+    pub(crate) fn followed_by(self, vm: MoveTime) -> MoveTime {
         let method = match (self.way, vm.way) {
             (MoveMethod::Unknown, _) | (_, MoveMethod::Unknown) => MoveMethod::Unknown,
             (MoveMethod::Start, _) | (_, MoveMethod::Start) => MoveMethod::Start,
@@ -122,18 +133,6 @@ fn startup_time(times: &VmTimes) -> MoveTime {
 
 /// The time of the migration that `mobility` chooses for a running VM.
 fn migration_time(times: &VmTimes) -> MoveTime {
-    let live = times.live.and_then(|live| live.times());
-    match (Mobility::default().kind(times), live, times.quick) {
-        (MoveKind::Live, Some(live), _) => MoveTime {
-            way: MoveMethod::Live,
-            total: Some(live.total),
-            downtime: Some(live.downtime),
-        },
-        (MoveKind::Quick(_), _, Ok(quick)) => MoveTime {
-            way: MoveMethod::Quick,
-            total: Some(quick.downtime()),
-            downtime: Some(quick.downtime()),
-        },
-        _ => MoveTime { way: MoveMethod::Unknown, total: None, downtime: None },
-    }
+    let kind = Mobility::default().kind(times);
+    MoveTime::from_kind(kind, kind.total_and_downtime(times))
 }

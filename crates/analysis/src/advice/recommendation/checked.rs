@@ -7,6 +7,7 @@ use super::acceptance::{Rejection, rejection};
 use super::assessed::{Assessed, assess_current};
 use super::change::Change;
 use crate::advice::moves::Moves;
+use crate::advice::moves::passages::Passages;
 use crate::advice::relocation::existing_part;
 use crate::assess::Answers;
 use crate::assess::checks::Summary;
@@ -74,9 +75,16 @@ pub struct Route {
     pub answers: Answers,
     /// The moves.
     pub moves: Moves,
+    /// The method of each moved VM.
+    pub passages: Passages,
 }
 
 impl Route {
+    /// A route whose moves are made one at a time.
+    pub(crate) fn new(plan: Plan, answers: Answers, moves: Moves) -> Route {
+        Route { passages: Passages::new(&plan, &answers, &moves, &[]), plan, answers, moves }
+    }
+
     /// Whether each moved VM ends on the host that it has in `after`. The clusters may differ, so
     /// VMs and hosts are compared by name.
     fn ends_in(&self, after: &Answers) -> bool {

@@ -80,6 +80,18 @@ impl<'a> MoveModel<'a> {
         MoveModel { cluster, environment, shape_by_group, shapes: shapes.into_iter().collect() }
     }
 
+    /// Lets the VMs that the platform's drain would save migrate live.
+    pub(super) fn prefer_live(&mut self) {
+        for shape in &mut self.shapes {
+            shape.mobility = shape.mobility.before_drain();
+        }
+    }
+
+    /// How a VM of each shape moves when it is alone.
+    pub(super) fn kinds(&self) -> Vec<Option<MoveKind>> {
+        self.shapes.iter().map(|shape| Some(self.choose_move(shape, 1)?.kind)).collect()
+    }
+
     /// The number of distinct shapes.
     pub(super) fn shape_count(&self) -> usize {
         self.shapes.len()

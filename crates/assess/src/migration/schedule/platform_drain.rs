@@ -20,6 +20,7 @@ use super::{
 use crate::audit;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
+use crate::migration::mobility::Mobility;
 use crate::migration::timeout::LongestTimes;
 use crate::model::platform::MoveTool;
 use crate::model::{Plan, Priority, StorageKind};
@@ -80,8 +81,7 @@ impl<'a> DrainPlatform<'a> {
         effort: Effort,
     ) -> DrainPlatform<'a> {
         let moves = MoveModel::from_plan(plan, cluster, &Case::LIKELY);
-        let kinds =
-            (0..moves.shape_count()).map(|shape| Some(moves.staged_move(shape, 1)?.kind)).collect();
+        let kinds = moves.kinds();
         let timeouts = Vec::new();
         let mut platform = DrainPlatform {
             plan,
@@ -100,6 +100,12 @@ impl<'a> DrainPlatform<'a> {
                 units.map(|unit| platform.time_and_timeout(unit, &mut times)).collect();
         }
         platform
+    }
+
+    /// Moves the VMs that the maintenance command would save by single live migrations instead.
+    pub fn prefer_live(&mut self) {
+        self.moves.prefer_live();
+        self.kinds = self.moves.kinds();
     }
 
     fn time_and_timeout(&self, unit: UnitIndex, times: &mut LongestTimes) -> [Duration; 2] {
@@ -229,7 +235,14 @@ impl<'a> DrainPlatform<'a> {
             _ => true,
         };
         let has_method = match self.kinds[self.moves.shape(index)] {
-            Some(MoveKind::Live | MoveKind::Quick(QuickReason::LowPriority)) => true,
+            Some(MoveKind::Live) => {
+                !Mobility::in_drain(group, self.plan.platform).is_saved_by_drain()
+            }
+            Some(MoveKind::Quick(QuickReason::LowPriority)) => true,
+            // Proxmox VE restarts only containers. For a VM, it attempts a live migration.
+            Some(MoveKind::Quick(QuickReason::Restart)) if tool == MoveTool::Proxmox => {
+                !group.id(vm.member).is_some_and(|id| id.starts_with("vm:"))
+            }
             Some(MoveKind::Quick(QuickReason::Restart)) => is_by_ha,
             Some(MoveKind::Stopped) => tool == MoveTool::PowerShell,
             _ => false,

@@ -102,6 +102,7 @@ fn outage_clause(plan: &Plan, outage: &MoveOutage) -> String {
         None => sized_subject(plan, vm),
     };
     let method = match outage.method() {
+        OutageMethod::Restart if has_device(plan, vm) => "restarts to move because of its device",
         OutageMethod::Restart => "restarts to move",
         _ if plan.platform.is_windows() => "moves by quick migration",
         _ => "is suspended to move",
@@ -142,14 +143,22 @@ fn outage_sentences(plan: &Plan, answer: &MigrationAnswer) -> Vec<String> {
         let others = counted(answer.offline_vms() - 1, "other guest", "other guests");
         sentences.push(format!("{others} cannot migrate live."));
     }
-    match answer.immovable_vms() {
-        0 => {}
-        1 => sentences.push("1 VM is bound to its host and cannot migrate.".to_owned()),
-        count => {
-            sentences.push(format!("{} are bound to their hosts and cannot migrate.", vms(count)))
-        }
-    }
+    sentences.extend(immovable_sentence(plan, answer));
     sentences
+}
+
+fn immovable_sentence(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {
+    let (vm, count) = (answer.first_immovable()?, answer.immovable_vms());
+    if count > 1 {
+        return Some(format!("{} are bound to their hosts and cannot migrate.", vms(count)));
+    }
+    let cause =
+        if has_device(plan, vm) { "has a passthrough device" } else { "is bound to its host" };
+    Some(format!("{} {cause} and cannot migrate.", real_name(plan, vm).unwrap_or("1 VM")))
+}
+
+fn has_device(plan: &Plan, vm: &MovedVm) -> bool {
+    !plan.vms[vm.position()].limited_by.devices.is_empty()
 }
 
 /// A VM at the start of a sentence, such as `db1 (48 GiB)` or `A 48 GiB VM`.

@@ -59,7 +59,7 @@ impl Instruction {
             || "The downtime is unknown.".to_owned(),
             |time| format!("The downtime is about {}.", rounded_time(time)),
         );
-        let method = method(&steps.plan, &steps.answers, step);
+        let method = method(&steps.passages, step);
         let title = format!("{method}: {vm} from {from} to {to}");
         Instruction {
             time: step.time.total.map(rounded_time),
@@ -93,6 +93,10 @@ pub fn first_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Instru
         Prerequisite::ShutDown(reason, vms) => Instruction::new(
             format!("Shut down {}", all(vms)),
             shutdown_reason(result, *reason, vms),
+        ),
+        Prerequisite::ShutDownForRule(vms) => Instruction::new(
+            format!("Shut down {}", all(vms)),
+            "An anti-affinity rule leaves no other host until the maintenance ends.",
         ),
         Prerequisite::RelocateStopped(vms) => Instruction::new(
             format!("Move the powered-off {} to another host", all(vms)),

@@ -3,12 +3,13 @@
 use super::instructions::{Instruction, after_moves, before_moves, move_instructions};
 use crate::advice::moves::MoveMethod;
 use crate::base::words::list;
+use crate::migration::mobility::{Mobility, MoveKind};
 use crate::model::platform::MoveTool;
 use crate::model::{Plan, StorageKind};
 use crate::report::change::ChangeLine;
 use crate::report::passages::method;
-use crate::report::words::unit_name;
-use crate::what_if::WhatIf;
+use crate::report::words::{unit_name, vm_name};
+use crate::what_if::{Steps, WhatIf};
 
 /// The templates of the commands that start and end the maintenance of one host.
 fn templates(tool: MoveTool, saves_vms: bool) -> [&'static str; 2] {
@@ -153,11 +154,28 @@ pub fn instruction(result: &WhatIf) -> Option<Instruction> {
         ),
         _ => {}
     }
+    sentences.extend(result.steps.as_ref().and_then(low_priority_note));
     sentences.extend(removal(result));
     let labels = list(hosts.iter().map(|host| result.original().host_label(host)), usize::MAX);
     let together = if hosts.len() > 1 { " together" } else { "" };
     let title = format!("Put {labels} into maintenance{together}");
     Some(Instruction { lines, ..Instruction::new(title, &sentences.join(" ")) })
+}
+
+/// Explains the single moves of the VMs that the maintenance command would save.
+fn low_priority_note(steps: &Steps) -> Option<String> {
+    let (plan, cluster, mut names) = (&steps.plan, &steps.answers.cluster, Vec::new());
+    for (vm, passage) in steps.moves.steps.iter().flat_map(|step| steps.passages.vms(step)) {
+        let member = &cluster.vms[*vm];
+        let is_saved =
+            Mobility::in_drain(&plan.vms[member.group], plan.platform).is_saved_by_drain();
+        if is_saved && passage.kind == MoveKind::Live && member.leaves.is_some() {
+            names.push(vm_name(cluster, *vm));
+        }
+    }
+    (steps.is_by_platform && !names.is_empty()).then(|| {
+        format!("The drain suspends VMs of low priority, so move {} first.", list(names, 3))
+    })
 }
 
 fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
@@ -166,7 +184,7 @@ fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
     };
     let cluster = &steps.answers.cluster;
     let lines = steps.single_and_automatic().1.iter().map(|step| {
-        let method = method(&steps.plan, &steps.answers, step);
+        let method = method(&steps.passages, step);
         ChangeLine::new(
             unit_name(cluster, step.unit),
             format!("{method}, probably to {}", cluster.host_label(step.to)),
