@@ -10,6 +10,29 @@
     # The display name of a resource type can be translated.
     function Get-TypeName($Type) { if ($Type.Name) { $Type.Name } else { "$Type" } }
     function Get-Owner($Object) { ($Object | Get-ClusterOwnerNode).OwnerNodes | ForEach-Object { $_.Name } }
+    # The adapters of a node that live migration may use. Without them, Headroom assumes a link.
+    function Get-MigrationAdapter([string] $Node) {
+        try {
+            $type = Get-ClusterResourceType -Name 'Virtual Machine'
+            $order = "$(($type | Get-ClusterParameter MigrationNetworkOrder).Value)".ToLower() -split ';'
+            $excluded = "$(($type | Get-ClusterParameter MigrationExcludeNetworks).Value)" -split ';'
+            $adapters = Get-SmbClientNetworkInterface -CimSession $Node
+            # A team may report the sum of its links.
+            $fastest = ((Get-NetAdapter -Physical -CimSession $Node).Speed | Measure-Object -Maximum).Maximum
+            foreach ($interface in Get-ClusterNetworkInterface -Node $Node) {
+                $id = "$($interface.Network.Id)".ToLower()
+                $adapter = $adapters | Where-Object { $_.IpAddresses -contains $interface.Address } | Select-Object -First 1
+                if (-not $adapter -or $excluded -contains $id -or "$($interface.Network.Role)" -in 'None', '0') { continue }
+                @{ megabits = [long] ([math]::Min([double] $adapter.LinkSpeed, [double] $fastest) / 1e6)
+                    rdma = $adapter.RdmaCapable; rank = [array]::IndexOf($order, $id) }
+            }
+        } catch { Write-Verbose "Cannot read the adapters of $Node. $_" }
+    }
+    # The SMB limit for live migration in bytes per second. It is 0 without a limit, and null if it is unknown.
+    function Get-MigrationLimit([string] $Node) {
+        try { [long] (Get-SmbBandwidthLimit -Category LiveMigration -CimSession $Node -ErrorAction Stop).BytesPerSecond }
+        catch { if ($_.FullyQualifiedErrorId -like 'CmdletizationQuery_NotFound*') { 0 } else { $null } }
+    }
 
     $help = 'On a node, run as an administrator: powershell.exe -ExecutionPolicy Bypass -File .\hyper-v.ps1'
     try { $nodes = @(Get-ClusterNode) } catch { throw "Cannot read the cluster. $help $_" }
@@ -45,6 +68,7 @@
                 availableMiB = ($balancers | Where-Object { $_.Name -eq 'System Balancer' }).AvailableMemory
                 processor = $processors[0].Description; migrations = $vmHost.MaximumVirtualMachineMigrations
                 transport = "$($vmHost.VirtualMachineMigrationPerformanceOption)"
+                adapters = @(Get-MigrationAdapter $vmHost.Name); smbLimit = Get-MigrationLimit $vmHost.Name
                 freeKiB = $system.FreePhysicalMemory; system = $system.Caption }
         })
         vms = @(foreach ($vm in Get-VM -ComputerName $reachable) {

@@ -101,6 +101,31 @@ scheduler() {
     printf '%s\n' "$options" | tr -d ' \n' | sed -nE 's/.*"crs":(\{[^}]*\}|"[^"]*").*/\1/p'
 }
 
+# Prints the speed in Mbit/s of each connected adapter below a bridge, VLAN or bond.
+speeds() {
+    if [ -e "$1/device" ]; then grep -x '[0-9][0-9]*' "$1/speed" 2>/dev/null || true; fi
+    for lower in "$1"/lower_*; do
+        if [ -e "$lower" ]; then speeds "$lower"; fi
+    done
+}
+
+# Prints the migration type, and the speeds of this node's adapters in the migration network.
+migration() {
+    options=$(api /cluster/options migration) || return
+    case $options in *insecure*) type=insecure ;; *) type=secure ;; esac
+    network=$(printf '%s\n' "$options" | sed -nE 's/.*network(=|":")([^",]*).*/\2/p')
+    [ -n "$network" ] || network=$(api /cluster/status ip local 2>/dev/null | sed -nE 's/.*"ip":"([^"]*)","local":1.*/\1/p')
+    interface='' megabits=''
+    [ -z "$network" ] || interface=$(ip -o address show to "$network" 2>/dev/null | awk '{ print $2; exit }')
+    [ -z "$interface" ] || megabits=$(speeds "${HEADROOM_NET_DIR:-/sys/class/net}/$interface" | paste -s -d , -)
+    printf '{"type":"%s","megabits":[%s]}\n' "$type" "$megabits"
+}
+
+# Without the mappings, no PCI device counts as able to migrate live.
+pci_mappings() {
+    api /cluster/mapping/pci id live-migration-capable 2>/dev/null || true
+}
+
 pve=${HEADROOM_PVE_DIR:-/etc/pve}
 section revision echo 2
 section resources api /cluster/resources \
@@ -110,6 +135,8 @@ section ha-status api /cluster/ha/status/current type node status quorate armed-
 section ha-rules unless "no 'get' handler" api /cluster/ha/rules rule type resources nodes strict affinity disable errors
 section ha-groups unless 'migrated to rules' api /cluster/ha/groups group nodes restricted nofailback
 section scheduler scheduler
+section migration migration
+section pci-mappings pci_mappings
 section versions versions
 section replication api /cluster/replication id target disable remove_job
 if [ -e "$pve/corosync.conf" ]; then

@@ -34,6 +34,7 @@ collect() {
             split(pair, parts, "\"")
             key = tolower(parts[2])
             needed = key ~ /^(name|val|type|key|state|version|cpumodel|hostmonitoring|restartpriority|defaultvmbehavior|.*groupname|dependsonvmgroup)$/ ||
+                key ~ /^(selectedvnic|portgroup|switchuuid|dvsuuid)$/ ||
                 key == "value" && previous == "type" || tolower(parts[4]) ~ /^(true|false)$/
             printf "%s%s", substr(rest, 1, RSTART - 1), (needed ? pair : "\"" parts[2] "\":\"\"")
             rest = substr(rest, RSTART + RLENGTH)
@@ -46,6 +47,11 @@ collect() {
 # Without the names of networks, messages show their ids.
 networks() {
     collect n name || true
+}
+
+# Without the vMotion adapters and their uplinks, Headroom assumes a link.
+vmotion() {
+    collect h config.vmotion.netConfig config.network.pnic config.network.vswitch config.network.proxySwitch || true
 }
 
 # The JSON does not tell affinity from anti-affinity, so this prints each rule's name and type.
@@ -85,6 +91,7 @@ section vms collect m name datastore network summary.config.memorySizeMB summary
     summary.config.memoryReservation summary.config.cpuReservation summary.config.ftInfo summary.storage \
     summary.quickStats.hostMemoryUsage runtime.host runtime.powerState runtime.dasVmProtection
 section datastores collect s name summary.freeSpace summary.type host
+section vmotion vmotion
 section rule-types rule_types
 section passthrough passthrough
 

@@ -11,6 +11,18 @@
             if ($id) { (Get-VCenter $Object) + '/' + ("$id" -creplace '^(VirtualMachine|HostSystem|Datastore)-') }
         }
     }
+    function Get-VMotionAdapter($Config) {
+        $vmotion = $Config.VirtualNicManagerInfo.NetConfig | Where-Object { $_.NicType -eq 'vmotion' }
+        $vmotion.CandidateVnic | Where-Object { $_ -and $vmotion.SelectedVnic -contains $_.Key }
+    }
+    # The speeds in Mbit/s of the uplinks of the switches that have these adapters.
+    function Get-UplinkSpeed($Network, $Adapters) {
+        $switches = foreach ($adapter in $Adapters) {
+            $Network.Vswitch | Where-Object { $_.Portgroup -contains "key-vim.host.PortGroup-$($adapter.Portgroup)" }
+            $Network.ProxySwitch | Where-Object { $_.DvsUuid -eq $adapter.Spec.DistributedVirtualPort.SwitchUuid }
+        }
+        $Network.Pnic | Where-Object { $_.LinkSpeed -and $switches.Pnic -contains $_.Key } | ForEach-Object { $_.LinkSpeed.SpeedMb }
+    }
 
     $networkNames = @{}
     if (Get-Command Get-View -ErrorAction SilentlyContinue) {
@@ -48,6 +60,7 @@
         hosts = @(foreach ($vmHost in Get-VMHost) {
             $summary = $vmHost.ExtensionData.Summary
             $datacenter = (Get-Datacenter -VMHost $vmHost).Name
+            $vmotion = @(Get-VMotionAdapter $vmHost.ExtensionData.Config)
             @{ id = Get-Key $vmHost $vmHost.Id; name = $vmHost.Name; version = $vmHost.Version
                 cluster = $(if (-not $vmHost.IsStandalone) { "$(Get-VCenter $vmHost)/$datacenter/$($vmHost.Parent.Name)" })
                 vCenter = Get-VCenter $vmHost; datacenter = $datacenter
@@ -59,6 +72,7 @@
                     $name = $networkNames["$(Get-Key $vmHost $id)"]
                     if ($name) { @{ id = $id; name = $name } }
                 })
+                vmotionAdapters = $vmotion.Count; vmotionMegabits = @(Get-UplinkSpeed $vmHost.ExtensionData.Config.Network $vmotion)
                 processor = $vmHost.ProcessorType; maxEvc = $vmHost.MaxEVCMode; evc = $summary.CurrentEVCModeKey }
         })
         vms = @(foreach ($vm in Get-VM) {

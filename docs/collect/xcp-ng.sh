@@ -37,13 +37,14 @@ section pool xe pool-list params=uuid,name-label,ha-enabled,ha-overcommitted
 section hosts xe host-list \
     params=uuid,name-label,enabled,host-metrics-live,memory-total,memory-overhead,cpu_info,software-version
 section vms xe vm-list is-a-template=false \
-    params=uuid,name-label,is-control-domain,is-a-snapshot,power-state,resident-on,affinity,ha-restart-priority,VCPUs-max,memory-static-max,memory-actual,memory-overhead
+    params=uuid,name-label,is-control-domain,is-a-snapshot,power-state,resident-on,affinity,ha-restart-priority,VCPUs-max,memory-static-max,memory-actual,memory-overhead,allowed-operations
 section groups unless 'unknown command' xe vm-group-list params=uuid,name-label,placement,vm-uuids
 # A VM's possible-hosts depends on the free memory of the moment, so its disks are traced instead.
 section vbds xe vbd-list params=uuid,vm-uuid,vdi-uuid,empty,type
 section vdis xe vdi-list params=uuid,sr-uuid,is-tools-iso,virtual-size
 section srs xe sr-list params=uuid,type,name-label,physical-size,physical-utilisation
 section pbds xe pbd-list params=uuid,sr-uuid,host-uuid,currently-attached
+section pifs unless 'unknown command' xe pif-list params=uuid,management,physical,speed
 section vgpus xe vgpu-list params=uuid,vm-uuid
 
 inventory="$inventory

@@ -2,17 +2,28 @@
 
 use headroom::advice::moves::MoveMethod;
 use headroom::analysis::Analysis;
-use headroom::migration::schedule::MoveKind;
+use headroom::migration::schedule::{MoveKind, QuickReason};
 use headroom::model::{AccessKind, FailureUnit, Priority, Witness};
 use headroom::what_if::{Change, what_if};
 use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 
+/// An unattended update saves Hyper-V's VMs of low priority, whereas a what-if migrates them first.
+fn plan_without_saved_vms(seed: u64) -> Plan {
+    let mut plan = varied_plan(seed);
+    if plan.platform.is_windows() {
+        for vm in &mut plan.vms {
+            vm.priority = vm.priority.min(Priority::Medium);
+        }
+    }
+    plan
+}
+
 #[test]
 fn a_drain_has_the_moves_and_the_time_of_its_wave() {
     for seed in seeds(&[], 24) {
-        let plan = varied_plan(seed);
+        let plan = plan_without_saved_vms(seed);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
         let answers = analysis.answers().unwrap();
         let update = analysis.rolling_update().unwrap();
@@ -36,7 +47,7 @@ fn a_drain_has_the_moves_and_the_time_of_its_wave() {
 fn draining_several_hosts_equals_their_wave() {
     let mut compared = 0;
     for seed in seeds(&[1, 2, 3, 4, 849], 12) {
-        let mut plan = varied_plan(seed);
+        let mut plan = plan_without_saved_vms(seed);
         plan.vms.truncate(plan.vms.len() / 2);
         plan.operations.hosts_at_once = Some(2);
         let analysis = Analysis::new(&plan, Effort::THOROUGH);
@@ -124,7 +135,7 @@ fn every_output_gives_a_vm_the_same_way_to_move() {
                 script.lines().find(|line| !line.starts_with('#') && line.contains(&quoted));
             let is_live_in_script = in_script.is_some_and(|line| line.contains("'live"));
             match in_window.unwrap().way {
-                MoveKind::Live => {
+                MoveKind::Live | MoveKind::Quick(QuickReason::LowPriority) => {
                     assert_eq!(in_drain.unwrap().1.time.way, MoveMethod::Live, "{context}");
                     assert!(is_live_in_script, "{context}: {in_script:?}");
                     assert!(answers.migration[index].live.is_some(), "{context}");

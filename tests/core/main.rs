@@ -4,6 +4,7 @@
 
 mod collected;
 mod consistency;
+mod drain_stages;
 mod drains;
 mod edge_cases;
 mod followed_exports;
@@ -11,6 +12,7 @@ mod format;
 mod layers;
 mod learning;
 #[cfg(unix)]
+mod migration_answer;
 mod pacemaker;
 mod placement_search;
 mod problems;

@@ -32,7 +32,7 @@ test('the calculator leads with the effect, and takes the memory in use and the 
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash });
   const effect = page.locator('.migration-effect');
   await effect.getByText('Connections may drop').waitFor();
-  for (const edit of [() => page.getByLabel('Memory in use').fill('20'), () => page.getByLabel('RDMA').check()]) {
+  for (const edit of [() => page.getByLabel('Memory in use').fill('20'), () => page.getByLabel('SMB Direct').check()]) {
     const before = await effect.textContent();
     await edit();
     await effect.filter({ hasNotText: before }).waitFor();
@@ -91,5 +91,23 @@ test('the migration times of a cluster', async (t) => {
     await page.getByRole('button', { name: 'Undo', exact: true }).click();
     await slowest.getByRole('cell', { name: assumed.replace(/\s+/g, ' ') }).first().waitFor();
   });
+  assert.deepEqual(problems, []);
+});
+
+test('the transport that the overview recommends can be chosen for the cluster', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
+  const buffer = Buffer.from(JSON.stringify({
+    format: 'headroom-plan', version: 1, platform: 'proxmox-ve',
+    hosts: [{ name: 'pve1', count: 3, memoryMib: 262144, cores: 32 }],
+    vms: [{ name: 'db', memoryMib: 65536, vcpus: 4, currentHosts: ['pve1'] }],
+  }));
+  await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  const card = page.locator('[aria-label="Migration downtime"]');
+  const [, seconds] = /would take (\d+)/.exec(await card.getByText('insecure mode').textContent());
+  await openView(page, 'migration');
+  await page.getByLabel('Insecure (unencrypted)').click();
+  await page.locator('.migration-effect').getByText(`takes ${seconds} s`).waitFor();
+  await openView(page, 'overview');
+  await card.getByText(`moves in ${seconds}`).waitFor();
   assert.deepEqual(problems, []);
 });

@@ -164,7 +164,7 @@ test('one link field edits the plan in every view, and imported names stay out o
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
   const field = page.getByLabel('Migration link', { exact: true });
   await page.getByPlaceholder('10 (assumed)', { exact: true }).fill('2.5');
-  await page.getByText('The 2.5 Gbit/s link is the limit.').waitFor();
+  await page.getByText(/At 10\sGbit\/s it would take/).waitFor();
 
   await openView(page, 'migration');
   assert.equal(await field.inputValue(), '2.5');

@@ -114,6 +114,7 @@ fn the_effect_follows_the_upper_end_of_the_pause() {
             "hyper-v-2022",
             "--workload",
             "busy",
+            "--details",
         ]);
         assert!(output.stdout.replace('\n', " ").contains(effect), "{}", output.stdout);
     }

@@ -139,13 +139,13 @@ fn script_for_a_fix_contains_its_moves() {
 }
 
 #[test]
-fn hyper_v_fails_back_only_if_no_vm_is_saved() {
-    for (priority, failback) in [("low", "NoFailback"), ("high", "Immediate")] {
+fn hyper_v_moves_vms_of_low_priority_before_the_drain() {
+    for (priority, answer) in [("low", "Yes, if you move"), ("high", "Yes, you can")] {
         let mut plan = plan();
         plan["platform"] = json!("hyper-v-2022");
         plan["vms"][0]["priority"] = json!(priority);
         let output = run("what-if", &["--drain", "h4", "-"], &plan.to_string()).stdout;
-        assert!(output.contains(failback), "{output}");
+        assert!(output.contains(answer) && !output.contains("Suspend and resume"), "{output}");
     }
 }
 

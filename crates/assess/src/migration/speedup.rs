@@ -16,6 +16,8 @@ use crate::units::{BitRate, Percent};
 
 /// A change helps if it leaves at most this share of the time.
 const MAX_REMAINING_SHARE: f64 = 0.9;
+/// A smaller gain is no reason to give up encryption.
+const MIN_UNENCRYPTED_GAIN: Duration = Duration::from_secs(10);
 /// A remedy replaces an earlier one only if it takes less than this share of its time.
 const TIE_SHARE: f64 = 0.98;
 /// The speeds in Gbit/s that are tried only for links of at least a quarter of them.
@@ -129,8 +131,10 @@ impl Speedups {
             ..environment
         };
         let attempt = |improvement| {
-            let total = shorter_time(&current, &outcome(&after(improvement).live(&vm)?))?;
-            Some(MigrationRemedy { improvement, total })
+            let shorter = shorter_time(&current, &outcome(&after(improvement).live(&vm)?))?;
+            let is_worthwhile = improvement != Improvement::Transport(TransportOption::Insecure)
+                || total.saturating_sub(shorter) >= MIN_UNENCRYPTED_GAIN;
+            is_worthwhile.then_some(MigrationRemedy { improvement, total: shorter })
         };
 
         let links = faster_links(environment.network.link_speed.value);

@@ -44,6 +44,11 @@ const DEVICES: &str = "\
     vgpu sriov gpulist gpusassigned attachedpcis vgpus spectemplatespecdomaindevicesgpus \
     spectemplatespecdomaindeviceshostdevices devicenode";
 
+/// Those of them that rule out a live migration. A vGPU or a USB device of vSphere may allow one.
+const PASSTHROUGH: &str = "\
+    usbpassthrough usbdongle dongle passthrough pcipassthrough passthroughdevices pcidevices sriov \
+    attachedpcis spectemplatespecdomaindeviceshostdevices";
+
 /// Substrings of headers that indicate placement rules.
 const RULES: &str = "\
     affinit afinidad drsgroup drsvmgroup drsgruppe groupedrs grupodrs gruppodrs keeptogether keepwith keepapart mustrun mustnot shouldrun notwith notonsame pinned \
@@ -293,12 +298,16 @@ pub(crate) fn flag(
                 });
             }
         }
+        let passthrough = passthrough_lines(table, warning);
         let matching_tables =
             mapped_tables.iter().filter(|mapped| std::ptr::eq(mapped.header, &table.header));
         for entry in matching_tables.flat_map(MappedTable::entries) {
             let Some(values) = values_by_line.remove(&entry.line()) else {
                 continue;
             };
+            if passthrough.contains(&entry.line()) {
+                forbid_live_migration(inventory, &mut vm_index, &entry);
+            }
             // A stopped VM whose row was left out has been reported already.
             let is_off = entry
                 .text(Column::Power)
@@ -365,6 +374,29 @@ fn flag_row(
     let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
     let vm = index.and_then(|index| inventory.vms.get_mut(index as usize));
     vm.map(|vm| values.iter().for_each(|value| vm.flag(issue, value))).is_some()
+}
+
+/// The lines with a passthrough device, if this is the warning about devices.
+fn passthrough_lines(table: &Table<'_>, warning: &ColumnWarning) -> BTreeSet<usize> {
+    let mut lines = BTreeSet::new();
+    for index in
+        table.unread_columns(|header| warning.keys == DEVICES && header.is_one_of(PASSTHROUGH))
+    {
+        let rows = table.rows.iter().filter(|row| (warning.applies)(row.cell(index).trim()));
+        lines.extend(rows.map(|row| row.line()));
+    }
+    lines
+}
+
+fn forbid_live_migration(
+    inventory: &mut Inventory,
+    vm_index: &mut Option<VmLookup>,
+    entry: &Entry<'_>,
+) {
+    let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
+    if let Some(record) = index.and_then(|index| inventory.vms.get_mut(index as usize)) {
+        record.vm.forbid_live_migration("passthrough");
+    }
 }
 
 /// Whether the rows are hosts. Their devices do not restrict placement.

@@ -19,6 +19,8 @@ pub(crate) const SWITCHES: &str = "RVTools dvSwitch";
 pub(crate) const HOST_PERFORMANCE: &str = "Live Optics ESX Performance";
 pub(crate) const VM_PERFORMANCE: &str = "Live Optics VM Performance";
 pub(crate) const VCPUS: &str = "RVTools vCPU";
+pub(crate) const KERNEL_PORTS: &str = "RVTools vSC_VMK";
+pub(crate) const DISTRIBUTED_PORTS: &str = "RVTools dvPort";
 pub(crate) const NICS: &str = "RVTools vNIC";
 
 /// The column that identifies the vCenter server, with its possible headers.
@@ -166,7 +168,21 @@ pub(crate) const FORMATS: &[Format] = &[
         name: NICS,
         rows: RowKind::Devices,
         required: "host; speed; networkdevice",
-        reads: &[(CurrentHost, "host"), VCENTER, (Detail, "speed")],
+        reads: &[(CurrentHost, "host"), VCENTER, (Detail, "speed, switch")],
+        ..VSPHERE
+    },
+    Format {
+        name: KERNEL_PORTS,
+        rows: RowKind::Devices,
+        required: "host; portgroup; device; ipaddress",
+        reads: &[(CurrentHost, "host"), VCENTER, (Detail, "portgroup")],
+        ..VSPHERE
+    },
+    Format {
+        name: DISTRIBUTED_PORTS,
+        rows: RowKind::Devices,
+        required: "port; switch; activeuplink",
+        reads: &[VCENTER, (Detail, "port, switch")],
         ..VSPHERE
     },
     Format {

@@ -26,6 +26,7 @@ mod languages;
 mod local_resources;
 mod malformed_input;
 mod merging;
+mod migration_facts;
 mod missing_data;
 mod multiple_files;
 mod options;

@@ -293,6 +293,16 @@ impl VmGroup {
         self.limited_by = AccessLimits { processor_compatibility, ..AccessLimits::default() };
     }
 
+    /// Records a device with which the VM cannot migrate live. Its name is empty if it is unknown.
+    ///
+    /// A protected VM then moves by a restart. Nothing shows that any other can run elsewhere.
+    #[doc(hidden)]
+    pub fn forbid_live_migration(&mut self, device: &str) {
+        self.limited_by.add(AccessKind::Device, device);
+        self.restarts_to_move = true;
+        self.host_bound |= !self.highly_available && !self.current_hosts.is_empty();
+    }
+
     /// Whether an attached ISO image is all that keeps the VM on its host.
     #[doc(hidden)]
     pub fn is_held_by_image(&self) -> bool {

@@ -3,7 +3,9 @@
 use super::fields::Fields;
 use super::stated::Stated;
 use crate::edit::conversion;
-use crate::model::{CheckKind, ImportNote, Plan, SharedStorage, StorageKind, Transport};
+use crate::model::{
+    CheckKind, ImportNote, Plan, PlatformId, SharedStorage, StorageKind, Transport,
+};
 
 pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     if stated.has_field("name") || stated.has_name && !plan.has_own_name() {
@@ -11,13 +13,7 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     }
     update_platform(plan, input, stated);
     clear_outdated(plan, input, stated);
-    let mut excluded = Vec::new();
-    // An inventory does not show whether SMB uses RDMA.
-    if (input.network.transport, plan.network.transport)
-        == (Some(Transport::Smb), Some(Transport::Rdma))
-    {
-        excluded.push("network.transport");
-    }
+    let mut excluded = Vec::from_iter(update_transport(plan, input));
     // Storage on the hosts can appear to them as external.
     if input.storage.kind == Some(StorageKind::External)
         && plan.storage.kind.is_some_and(StorageKind::is_on_hosts)
@@ -26,6 +22,27 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, stated: &Stated) {
     }
     update_pools(plan, input, stated);
     Fields::new(stated, &excluded).copy(input, plan);
+}
+
+/// Clears what belongs to a transport that the input replaces. Returns a field that the plan keeps.
+fn update_transport(plan: &mut Plan, input: &Plan) -> Option<&'static str> {
+    match (plan.network.transport, input.network.transport?) {
+        // A measured connection limit stays as long as the migration type does.
+        _ if input.platform == PlatformId::Proxmox => {
+            plan.set_insecure_migration(input.has_insecure_migration());
+            Some("network.streamLimitGigabitsPerSecond")
+        }
+        // Only an inventory with the adapters shows whether SMB uses RDMA.
+        (Some(Transport::Rdma), Transport::Smb) if input.network.links.is_none() => {
+            Some("network.transport")
+        }
+        (Some(Transport::Smb | Transport::Rdma), Transport::Tcp) => {
+            // The SMB limit does not apply to other transports.
+            plan.network.share = None;
+            None
+        }
+        _ => None,
+    }
 }
 
 fn update_platform(plan: &mut Plan, input: &Plan, stated: &Stated) {

@@ -101,6 +101,11 @@ pub(super) fn update_access(vm: &mut VmGroup, stated: &Stated) {
     if (has_cause || is_stated(AccessKind::Datastore))
         && vm.limited_by.objects().all(|(kind, _)| is_stated(kind))
     {
+        // The input states these again while the VM has its device.
+        if !vm.limited_by.devices.is_empty() && stated.is_collected {
+            vm.restarts_to_move = false;
+            vm.host_bound &= vm.highly_available;
+        }
         vm.remove_access_limits();
     }
 }

@@ -224,7 +224,7 @@ fn powershell_scripts_enter_verify_and_end_maintenance() {
     );
 
     cases.add_cluster();
-    plan.vms[0].priority = Priority::Low;
+    plan.vms[0].restarts_to_move = true;
     cases.run(&drain_script(&plan, "h1"), "", Stopped("save or restart web", 0));
     plan.vms[0].host_bound = true;
     cases.run(&drain_script(&plan, "h1"), "", Stopped("Shut down web", 0));

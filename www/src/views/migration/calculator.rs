@@ -36,7 +36,8 @@ pub fn calculator(page: Page<'_>) -> Html {
     let link_field = (cluster_params.is_some() && model.view_state.param("link").is_none()).then(
         || html! { <LinkField plan={Shared(model.plan().clone())} dispatch={page.dispatch} /> },
     );
-    let cluster_transport = vm.map(|_| (TransportOption::from_plan(plan), transport_editor(page)));
+    let cluster_transport =
+        vm.map(|_| (TransportOption::from_plan(model.plan()), transport_editor(page)));
     html! {
         <>
             <Calculator view_state={model.view_state.clone()} {platform} {cluster_params} {link_field} {cluster_transport} dispatch={page.dispatch.clone()} />

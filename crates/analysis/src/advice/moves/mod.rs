@@ -40,7 +40,7 @@ pub use towards::moves_towards;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::assess::{Answers, tested_placement};
+use crate::assess::tested_placement;
 use crate::audit;
 use crate::cluster::{Cluster, HostIndex, Placement, Unit, UnitIndex, VmIndex};
 use crate::migration::VmTimes;

@@ -241,7 +241,10 @@ impl<'a> DrainPlatform<'a> {
             Some(MoveKind::Quick(QuickReason::LowPriority)) => true,
             // Proxmox VE restarts only containers. For a VM, it attempts a live migration.
             Some(MoveKind::Quick(QuickReason::Restart)) if tool == MoveTool::Proxmox => {
-                !group.id(vm.member).is_some_and(|id| id.starts_with("vm:"))
+                match group.id(vm.member) {
+                    Some(id) => !id.starts_with("vm:"),
+                    None => group.limited_by.devices.is_empty(),
+                }
             }
             Some(MoveKind::Quick(QuickReason::Restart)) => is_by_ha,
             Some(MoveKind::Stopped) => tool == MoveTool::PowerShell,

@@ -73,10 +73,6 @@ pub(crate) const UNKNOWN_DISKS: Finding = Finding::unconfirmed(
     CheckKind::Storage,
     "The inventory does not show which hosts can reach the disks of these VMs: {}.",
 );
-pub(crate) const POOLED_DEVICE: Finding = Finding::blocking(
-    CheckKind::Rules,
-    "These VMs need a passthrough device that other hosts may lack: {}. Enter their possible owners.",
-);
 pub(crate) const VM_IS_DOWN: Finding = Finding::failed(
     CheckKind::Ha,
     "HA cannot start these VMs: {}. Repair them, then collect the inventory again.",
@@ -278,6 +274,10 @@ impl CollectedCluster {
             // An image can be ejected, so it does not bind the VM.
             match kind {
                 AccessKind::Image if !name.is_empty() => vm.limited_by.add(kind, name),
+                AccessKind::Device => {
+                    vm.host_bound = true;
+                    vm.limited_by.add(kind, name);
+                }
                 _ => vm.host_bound = true,
             }
             return;

@@ -128,6 +128,11 @@ impl<'a> Envelope<'a> {
         Ok(records)
     }
 
+    /// The same for a section that earlier collectors lack.
+    pub(super) fn optional_records(&self, name: &str) -> Result<Vec<Value>, Problem> {
+        if self.optional(name).is_some() { self.records(name) } else { Ok(Vec::new()) }
+    }
+
     /// The first JSON value of a section, or null if the section is empty.
     pub(super) fn object(&self, name: &str) -> Result<Value, Problem> {
         Ok(self.records(name)?.into_iter().next().unwrap_or_default())

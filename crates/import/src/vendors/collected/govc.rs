@@ -4,7 +4,7 @@
 //!
 //! In the vSphere API, `das` is the name for HA. A missing text field is read as `""`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value, json};
 
@@ -65,9 +65,17 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         if envelope.optional("networks").is_some() { objects("networks")? } else { Vec::new() };
     let networks: BTreeMap<&str, &Value> =
         networks.iter().map(|record| (record.text("id"), record)).collect();
+    let vmotion =
+        Vec::from_iter(envelope.optional_records("vmotion")?.into_iter().map(flatten_update));
+    let uplinks: BTreeMap<&str, Vec<u64>> =
+        vmotion.iter().filter_map(|host| Some((host.text("id"), vmotion_uplinks(host)?))).collect();
     let hosts: Vec<Value> = objects("hosts")?
         .iter()
-        .map(|record| convert_host(record, &datacenter_of(record), &networks))
+        .map(|record| {
+            let mut host = convert_host(record, &datacenter_of(record), &networks);
+            host["vmotionMegabits"] = json!(uplinks.get(record.text("id")));
+            host
+        })
         .collect();
     let vms = objects("vms")?.into_iter().map(|record| {
         let priority = priorities.get(record.text("id")).copied().unwrap_or_default();
@@ -90,6 +98,28 @@ fn flatten_update(update: Value) -> Value {
         .collect();
     fields.insert("id".to_owned(), reference(&update, "obj").into());
     Value::Object(fields)
+}
+
+/// The speeds in Mbit/s of the uplinks of the switch that has the host's vMotion adapter.
+fn vmotion_uplinks(host: &Value) -> Option<Vec<u64>> {
+    let config = host.field("config.vmotion.netConfig");
+    let mut adapters = config.list("candidateVnic").iter();
+    let adapter = adapters.find(|adapter| adapter.text("key") == config.text("selectedVnic"))?;
+    let switch = match adapter.field("spec").field("distributedVirtualPort").text("switchUuid") {
+        "" => {
+            let key = format!("key-vim.host.PortGroup-{}", adapter.text("portgroup"));
+            let mut switches = host.list("config.network.vswitch").iter();
+            switches.find(|switch| switch.texts("portgroup").contains(&key.as_str()))?
+        }
+        uuid => {
+            let mut switches = host.list("config.network.proxySwitch").iter();
+            switches.find(|switch| switch.text("dvsUuid") == uuid)?
+        }
+    };
+    let keys = BTreeSet::from_iter(switch.texts("pnic"));
+    let uplinks =
+        host.list("config.network.pnic").iter().filter(|nic| keys.contains(nic.text("key")));
+    Some(uplinks.filter_map(|nic| nic.field("linkSpeed").number("speedMb")).collect())
 }
 
 /// The id in a managed object reference.

@@ -13,7 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
+use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
+use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::Fields;
 use super::networks::Networks;
@@ -375,7 +376,8 @@ fn apply_storage(
         cluster.flag_local_image(index, path.get(..2).unwrap_or(path));
     }
     if record.is_true("devices") {
-        cluster.flag_vm(POOLED_DEVICE, index);
+        // Source: Microsoft, "Plan for deploying devices using Discrete Device Assignment".
+        cluster.add_pooled_device(index, PooledDevice::Blocking("Discrete Device Assignment"));
     }
 }
 

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::CollectedCluster;
 use super::fields::Fields;
+use super::migration_links;
 use crate::model::{Resiliency, Transport};
 use crate::units::Percent;
 
@@ -26,6 +27,7 @@ pub(super) fn read(cluster: &mut CollectedCluster, inventory: &Value) {
     // Where the cluster has this setting, it overrides those of the hosts.
     network.concurrent =
         migration_limit(settings).or(hosts.iter().filter_map(migration_limit).min());
+    migration_links::read_hyper_v(cluster, hosts);
 
     let operations = &mut cluster.plan.operations;
     if let Some((milliseconds, missed)) =

@@ -5,6 +5,7 @@
 
 mod cluster;
 mod corosync;
+mod devices;
 mod envelope;
 pub(crate) mod fields;
 mod govc;
@@ -12,6 +13,7 @@ mod hyperv;
 mod hyperv_settings;
 mod hyperv_volumes;
 mod merge;
+mod migration_links;
 mod networks;
 mod pacemaker;
 pub(crate) mod proxmox;

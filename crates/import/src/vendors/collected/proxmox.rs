@@ -15,6 +15,7 @@ use super::cluster::{AWAITS_RESTART, Finding, UNREAD_RULE, VM_IS_DOWN};
 use super::corosync::Corosync;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type, split_list};
+use super::migration_links;
 use super::{CollectedCluster, proxmox_storage};
 use crate::base::problem::Problem;
 use crate::cells::cpu_load::set_vm_share;
@@ -82,6 +83,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         ),
         None => {}
     }
+    migration_links::read_proxmox(&mut cluster, envelope)?;
     note_templates(&mut cluster, &resources);
     Ok(cluster)
 }

@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS};
+use super::cluster::{Finding, UNKNOWN_DISKS};
+use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
 use crate::base::problem::Problem;
@@ -95,12 +96,20 @@ pub(super) fn read(
             replicas.entry(index).or_default().extend(cluster.host_names([job.text("target")]));
         }
     }
+    let live_mappings = live_mappings(envelope)?;
     let mut shared_plugins = BTreeSet::new();
     for index in 0..cluster.plan.vms.len() {
         match configs.get(&index) {
             Some(config) => {
                 let replicas = replicas.get(&index).map_or(&[][..], Vec::as_slice);
-                shared_plugins.extend(apply_config(cluster, index, config, &storages, replicas));
+                shared_plugins.extend(apply_config(
+                    cluster,
+                    index,
+                    config,
+                    &storages,
+                    replicas,
+                    &live_mappings,
+                ));
             }
             None => cluster.flag_vm(UNKNOWN_DISKS, index),
         }
@@ -141,6 +150,13 @@ pub(super) fn read(
     Ok(())
 }
 
+/// The names of the PCI mappings whose devices can migrate live.
+fn live_mappings(envelope: &Envelope<'_>) -> Result<BTreeSet<String>, Problem> {
+    let mappings = envelope.optional_records("pci-mappings")?;
+    let capable = mappings.iter().filter(|mapping| mapping.is_true("live-migration-capable"));
+    Ok(capable.map(|mapping| mapping.text("id").to_owned()).collect())
+}
+
 /// Adds the default limit of the ZFS cache to the reserve. Source: pve-docs, `local-zfs.adoc`.
 fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) {
     const ASSUMED_CACHE: Finding = Finding::informational(
@@ -172,6 +188,7 @@ fn apply_config<'a>(
     config: &[(&str, &str)],
     storages: &BTreeMap<&str, Storage<'a>>,
     replicas: &[String],
+    live_mappings: &BTreeSet<String>,
 ) -> Vec<&'a str> {
     let (mut plugins, mut total) = (Vec::new(), DiskSpace::from_bytes(0));
     for &(key, value) in config {
@@ -192,7 +209,12 @@ fn apply_config<'a>(
             continue;
         }
         if option("mapping").is_some() || key.starts_with("virtiofs") {
-            cluster.flag_vm(POOLED_DEVICE, index);
+            // Source: `check_local_resources` in qemu-server.
+            let is_live = key.starts_with("hostpci")
+                && option("mapping").is_some_and(|name| live_mappings.contains(name));
+            let device =
+                if is_live { PooledDevice::Migratable } else { PooledDevice::Blocking(key) };
+            cluster.add_pooled_device(index, device);
             continue;
         }
         let storage_and_image =

@@ -7,7 +7,7 @@ use super::merge::merge;
 use crate::facts::Origin;
 use crate::host_evidence::HostPlatform;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
-use crate::model::{CheckKind, NoteResult, PlacementRule, Plan, Transport};
+use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
 use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::units::excerpt;
@@ -165,10 +165,12 @@ fn copy_settings(from: &Plan, plan: &mut Plan) {
 
 fn copy_timing(from: &Plan, plan: &mut Plan) {
     let (imported, network) = (&from.network, &mut plan.network);
-    // An inventory does not show whether SMB uses RDMA.
-    if (imported.transport, network.transport) != (Some(Transport::Smb), Some(Transport::Rdma)) {
-        network.transport = imported.transport.or(network.transport);
-    }
+    network.transport = imported.transport.or(network.transport);
+    network.link_speed = imported.link_speed.into_iter().chain(network.link_speed).min();
+    network.links = imported.links.or(network.links);
+    network.share = imported.share.or(network.share);
+    network.bandwidth_cap = imported.bandwidth_cap.or(network.bandwidth_cap);
+    network.stream_limit = imported.stream_limit.or(network.stream_limit);
     network.compression_ratio = imported.compression_ratio.or(network.compression_ratio);
     network.concurrent = imported.concurrent.or(network.concurrent);
     let (imported, operations) = (&from.operations, &mut plan.operations);

@@ -13,8 +13,10 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::CollectedCluster;
-use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
+use super::cluster::{Finding, UNKNOWN_DISKS, UNREAD_RULE};
+use super::devices::PooledDevice;
 use super::fields::Fields;
+use super::migration_links;
 use super::networks::Networks;
 use crate::base::problem::Problem;
 use crate::facts::{
@@ -120,6 +122,7 @@ fn read_cluster(
         cluster.add_host(record.text("id"), host)?;
         networks.add_host(&cluster, record.text("id"), record);
     }
+    migration_links::read_vsphere(&mut cluster, &resource.hosts);
     let mut has_vsan = false;
     for record in &resource.vms {
         let Some(index) =
@@ -266,13 +269,13 @@ fn apply_storage(
     if record.is_true("fixedDevice") {
         cluster.require_access(index, AccessKind::Device, "DirectPath I/O", &[]);
     } else if record.is_true("pooledDevice") {
-        cluster.flag_vm(POOLED_DEVICE, index);
         // vMotion supports a vGPU, but not Dynamic DirectPath I/O.
-        if !record.is_true("onlyVgpu") {
-            let vm = &mut cluster.plan.vms[index];
-            vm.restarts_to_move = true;
-            vm.host_bound |= !vm.highly_available && !vm.current_hosts.is_empty();
-        }
+        let device = if record.is_true("onlyVgpu") {
+            PooledDevice::Migratable
+        } else {
+            PooledDevice::Blocking("Dynamic DirectPath I/O")
+        };
+        cluster.add_pooled_device(index, device);
     }
     if record.number("ftRole").is_some() {
         const FAULT_TOLERANT: &str =

@@ -7,14 +7,16 @@
 //! Sources in xen-api: `ocaml/xapi-cli-server/records.ml` for the fields, and
 //! `ocaml/xapi/agility.ml` for the conditions under which a VM can restart on another host.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
 
 use super::CollectedCluster;
-use super::cluster::{Finding, POOLED_DEVICE, UNKNOWN_DISKS};
+use super::cluster::{Finding, UNKNOWN_DISKS};
+use super::devices::PooledDevice;
 use super::envelope::Envelope;
 use super::fields::{Fields, split_list};
+use super::migration_links;
 use crate::base::problem::Problem;
 use crate::decode::csv::too_many_rows;
 use crate::model::{
@@ -78,12 +80,30 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem>
         cluster.add_rule(rule, members);
     }
     apply_storage(&mut cluster, envelope)?;
-    for vgpu in section("vgpus")? {
-        if let Some(index) = cluster.vm_index(vgpu.text("vm-uuid")) {
-            cluster.flag_vm(POOLED_DEVICE, index);
+    apply_devices(&mut cluster, &vms, &section("vgpus")?);
+    let interfaces = parse_records(envelope.optional("pifs").unwrap_or_default())?;
+    migration_links::read_xapi(&mut cluster, &interfaces);
+    Ok(cluster)
+}
+
+/// xapi refuses to migrate a VM with a PCI or USB device, or with most vGPUs, and lists that in the
+/// VM's allowed operations. Source: `check_operation_error` in `xapi_vm_lifecycle.ml`.
+fn apply_devices(cluster: &mut CollectedCluster, vms: &[Value], vgpus: &[Value]) {
+    let with_vgpu: BTreeSet<&str> = vgpus.iter().map(|vgpu| vgpu.text("vm-uuid")).collect();
+    for record in vms {
+        let Some(index) = cluster.vm_index(record.text("uuid")) else {
+            continue;
+        };
+        let allows =
+            |name| split_list(record.text("allowed-operations")).any(|other| other == name);
+        match (with_vgpu.contains(record.text("uuid")), allows("pool_migrate")) {
+            (true, true) => cluster.add_pooled_device(index, PooledDevice::Migratable),
+            (true, false) => cluster.add_pooled_device(index, PooledDevice::Blocking("vGPU")),
+            // A VM that is off, or busy with another operation, cannot be paused either.
+            (false, false) if allows("pause") => cluster.plan.vms[index].forbid_live_migration(""),
+            (false, _) => {}
         }
     }
-    Ok(cluster)
 }
 
 /// Parses lines such as `name-label ( RW): web`. Each record starts with its `uuid`.

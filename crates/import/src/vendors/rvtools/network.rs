@@ -5,7 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::access::{ClusterHosts, HostAccess, is_connected};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::Issue;
-use crate::formats::rvtools::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
+use crate::formats::rvtools::{
+    ADAPTERS, DISTRIBUTED_PORTS, KERNEL_PORTS, NICS, PORT_GROUPS, SWITCHES,
+};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
 use crate::model::AccessKind;
@@ -82,20 +84,49 @@ pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable
     });
 }
 
-/// Guesses the migration link from each host's fastest connected NIC. The export does not show which one vMotion uses.
+/// The vCenter, host and switch of each VMkernel port whose name mentions vMotion.
+fn vmotion_switches<'a>(tables: &'a [MappedTable<'a>]) -> BTreeSet<(&'a str, String, &'a str)> {
+    // The switches by vCenter, host and port group. A distributed port group has no host.
+    let mut switches = BTreeMap::new();
+    for (format, column) in [(PORT_GROUPS, "portgroup"), (DISTRIBUTED_PORTS, "port")] {
+        for entry in rows(tables, format) {
+            if let Some((name, switch)) = entry.field(column).zip(entry.field("switch"))
+                && name.to_ascii_lowercase().contains("motion")
+            {
+                switches.insert((vcenter(&entry), host(&entry), name), switch);
+            }
+        }
+    }
+    let mut found = BTreeSet::new();
+    for entry in rows(tables, KERNEL_PORTS) {
+        let name = entry.field("portgroup").unwrap_or_default();
+        let on_host = |host| switches.get(&(vcenter(&entry), host, name));
+        if let Some(switch) = on_host(host(&entry)).or(on_host(String::new())) {
+            found.insert((vcenter(&entry), host(&entry), *switch));
+        }
+    }
+    found
+}
+
+/// Guesses the migration link from each host's fastest connected NIC, preferring the switch of its
+/// vMotion port. Only the name of a port suggests that vMotion uses it.
 pub(super) fn guess_link_speed(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    // The speed in Mbit/s, by host name and then by vCenter.
-    let mut fastest_nics: BTreeMap<String, BTreeMap<&str, u32>> = BTreeMap::new();
+    let vmotion = vmotion_switches(tables);
+    // Whether the NIC is on such a switch and its speed in Mbit/s, by host name and then by vCenter.
+    let mut best_nics: BTreeMap<String, BTreeMap<&str, (bool, u32)>> = BTreeMap::new();
     for entry in rows(tables, NICS) {
-        let megabits = entry.field("speed").and_then(|cell| entry.parse_integer(cell));
-        let max_megabits =
-            fastest_nics.entry(host(&entry)).or_default().entry(vcenter(&entry)).or_default();
-        *max_megabits = megabits.unwrap_or(0).max(*max_megabits);
+        let Some(megabits @ 1..) = entry.field("speed").and_then(|cell| entry.parse_integer(cell))
+        else {
+            continue;
+        };
+        let switch = (vcenter(&entry), host(&entry), entry.field("switch").unwrap_or_default());
+        let best = best_nics.entry(host(&entry)).or_default().entry(vcenter(&entry)).or_default();
+        *best = (vmotion.contains(&switch), megabits).max(*best);
     }
     let limits = inventory.hosts.iter().filter_map(|row| {
-        let by_vcenter = fastest_nics.get(&short_name(&row.host.name))?;
-        let &megabits = by_vcenter.get(row.cluster.source.as_str()).or(by_vcenter.get(""))?;
-        (megabits > 0).then(|| (row.origin(), BitRate::from_megabits(megabits.into())))
+        let by_vcenter = best_nics.get(&short_name(&row.host.name))?;
+        let &(_, megabits) = by_vcenter.get(row.cluster.source.as_str()).or(by_vcenter.get(""))?;
+        Some((row.origin(), BitRate::from_megabits(megabits.into())))
     });
     for (origin, limit) in limits.collect::<Vec<_>>() {
         inventory.add_guesses(origin, move |_| vec![Guess::LinkSpeed(limit)]);

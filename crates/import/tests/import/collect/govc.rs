@@ -205,3 +205,18 @@ fn one_liner_leaves_uncollected_checks_unconfirmed() {
 ]);
     vcenter.check_failures(line, &["find", "host.info", "vm.info"]);
 }
+
+#[test]
+fn the_link_is_the_uplink_of_the_vmotion_adapter() {
+    let properties = r#",{"name":"config.vmotion.netConfig","val":{"selectedVnic":"k1","candidateVnic":[{"key":"k1","portgroup":"move"}]}}
+,{"name":"config.network.vswitch","val":[{"portgroup":["key-vim.host.PortGroup-move"],"pnic":["p1"]}]}
+,{"name":"config.network.pnic","val":[{"key":"p0","linkSpeed":{"speedMb":25000}},{"key":"p1","linkSpeed":{"speedMb":1000}}]}
+,{"name":"summary.hardware""#;
+    let vcenter = MockTool::new("govc-vmotion", "govc", GOVC, &fixture());
+    let plan = vcenter.collect_plan(
+        &script("vsphere-govc.sh"),
+        &[(r#",{"name":"summary.hardware""#, properties)],
+    );
+    assert_eq!(plan.network.link_speed.unwrap().to_string(), "1 Gbit/s");
+    assert!(!plan.has_guessed_link());
+}

@@ -55,7 +55,21 @@ function Get-ClusterResource {
         }
     }
 }
-function Get-ClusterParameter { process { @{ Value = "0000000A-0000-0000-0000-00000000000$($_.Number)" } } }
+function Get-ClusterParameter($Name) {
+    process {
+        $networks = @{ MigrationNetworkOrder = 'N1;N2;N3'; MigrationExcludeNetworks = 'N3' }
+        @{ Value = $(if ($networks["$Name"]) { $networks[$Name] } else { "0000000A-0000-0000-0000-00000000000$($_.Number)" }) }
+    }
+}
+function Get-ClusterResourceType($Name) { if ($case -like 'links*') { @{ Name = $Name } } else { Write-Error 'Access denied' } }
+function Get-ClusterNetworkInterface($Node) { 0..3 | ForEach-Object { @{ Address = "192.0.2.$_"; Network = @{ Id = "n$_"; Role = 'Cluster' } } } }
+function Get-NetAdapter([switch] $Physical, $CimSession) { [pscustomobject]@{ Speed = 25e9 } }
+function Get-SmbClientNetworkInterface($CimSession) {
+    0..3 | ForEach-Object { @{ IpAddresses = @("192.0.2.$_"); LinkSpeed = $(if ($_) { 25e9 } else { 1e9 }); RdmaCapable = $_ -gt 0 } }
+}
+function Get-SmbBandwidthLimit($Category, $CimSession) {
+    if ($case -eq 'links') { @{ BytesPerSecond = 1250000000 } } else { Write-Error 'No limit' -ErrorId CmdletizationQuery_NotFound_Category }
+}
 function Get-ClusterOwnerNode { process { Assert-Call owners; @{ OwnerNodes = @($_.Owners | ForEach-Object { @{ Name = $_ } }) } } }
 function Get-ClusterAffinityRule {
     [pscustomobject]@{ Name = 'apart'; RuleType = 'DifferentNode'; Groups = 'Role 1', 'Role 2'; Enabled = [int] ($case -eq 'rule') }

@@ -11,12 +11,22 @@ function Get-Cluster {
             ExtensionData = @{ Summary = @{ EffectiveMemory = 118784 }; ConfigurationEx = @{ DasConfig = @{ Option = @(@{ Key = 'das.token'; Value = 'S3CRET' }) } } } }
     }
 }
+$vmotionConfig = @{
+    VirtualNicManagerInfo = @{ NetConfig = @(@{ NicType = 'vmotion'; SelectedVnic = @('k1', 'k2'); CandidateVnic = @(
+        @{ Key = 'k0'; Portgroup = 'iscsi' }, @{ Key = 'k1'; Portgroup = 'move' }, @{ Key = 'k2'; Spec = @{ DistributedVirtualPort = @{ SwitchUuid = 'u' } } }) }) }
+    Network = @{
+        Vswitch = @{ Portgroup = @('key-vim.host.PortGroup-iscsi'); Pnic = @('p0') }, @{ Portgroup = @('key-vim.host.PortGroup-move'); Pnic = @('p1') }
+        ProxySwitch = @(@{ DvsUuid = 'u'; Pnic = @('p2') })
+        Pnic = 0..2 | ForEach-Object { @{ Key = "p$_"; LinkSpeed = @{ SpeedMb = $(if ($_) { 1000 } else { 25000 }) } } }
+    }
+}
 function Get-VMHost {
     foreach ($number in $numbers) {
         [pscustomobject]@{ Name = "esx$number"; Id = "HostSystem-host-$number"; Uid = $uid; Version = '8.0.2'; NumCpu = 16
             CpuUsageMhz = $(if ($case -eq 'busy') { 25000 } else { 900 })
             CpuTotalMhz = 32000; MemoryTotalGB = 64; Parent = @{ Name = $names[[math]::Floor(($number - 1) / 2)] }
-            ExtensionData = @{ Network = @([pscustomobject]@{ Value = $(if ($case -eq 'network') { "edge-$number" } else { 'edge-1' }) }) }
+            ExtensionData = @{ Config = $(if ($case -eq 'links') { $vmotionConfig })
+                Network = @([pscustomobject]@{ Value = $(if ($case -eq 'network') { "edge-$number" } else { 'edge-1' }) }) }
             ConnectionState = $(if ($case -eq 'maintenance' -and $number -eq 2) { 'Maintenance' } else { 'Connected' }) }
     }
 }

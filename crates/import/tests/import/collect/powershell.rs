@@ -222,3 +222,29 @@ fn released_powercli_output_applies_no_rule_to_an_ambiguous_name() {
         assert_unsafe(&plan, Rules, Unconfirmed, &plan.name);
     }
 }
+
+#[test]
+fn hyper_v_has_its_adapters_its_smb_limit_and_its_devices() {
+    let Some(links) =
+        run("hyper-v.ps1", "hyper-v.ps1", "", &["links", "links-unlimited", "device"])
+    else {
+        return;
+    };
+    for (case, share) in [("links", "20%"), ("links-unlimited", "100%")] {
+        let network = open(&links[case]).network;
+        assert_eq!((network.transport, network.links), (Some(Transport::Rdma), Some(2)));
+        assert_eq!(network.link_speed.unwrap().to_string(), "25 Gbit/s");
+        assert_eq!(network.share.unwrap().to_string(), share);
+    }
+    assert!(vm(&open(&links["device"]), "vm1").restarts_to_move);
+}
+
+#[test]
+fn vsphere_has_the_uplinks_of_its_vmotion_adapters() {
+    let Some(links) = run("powercli.ps1", "vsphere-powercli.ps1", "", &["links"]) else {
+        return;
+    };
+    let network = open(&links["links"]).network;
+    assert_eq!(network.link_speed.unwrap().to_string(), "1 Gbit/s");
+    assert_eq!(network.links, Some(2));
+}

@@ -394,3 +394,35 @@ fn a_guest_of_a_dead_node_is_down_with_or_without_its_configuration() {
     assert_eq!(vm(&plan, "erp").memory.assigned(), Memory::from_gib(6));
     assert!(answer(&plan, fail()).starts_with("erp is down"), "{}", answer(&plan, fail()));
 }
+
+#[test]
+fn only_a_capable_pci_mapping_migrates_live() {
+    let (cluster, script) = (mock_pvesh("pve-devices"), script("proxmox-ve.sh"));
+    let mappings = "@@ cluster/mapping/pci\n[{\"id\":\"a\",\"live-migration-capable\":1},{\"id\":\"b\"}]\n@@ cluster/options";
+    for (device, is_live) in [
+        ("hostpci0: mapping=a", true),
+        ("hostpci0: mapping=b", false),
+        ("usb0: mapping=a", false),
+        ("virtiofs0: a", false),
+    ] {
+        let line = format!("{device}\nscsihw:");
+        let plan =
+            cluster.collect_plan(&script, &[("@@ cluster/options", mappings), ("scsihw:", &line)]);
+        let guest = plan.vms.iter().find(|vm| vm.id(0) == Some("vm:100")).unwrap();
+        assert_eq!(guest.restarts_to_move, !is_live, "{device}");
+    }
+}
+
+#[test]
+fn the_migration_type_and_the_adapter_below_a_bond_are_read() {
+    let ip = "ip() { [ \"$5\" = 192.0.2.0/24 ] && echo '7: bond0 inet'; }";
+    let script = format!("{ip}\nHEADROOM_NET_DIR=files/net\n{}", script("proxmox-ve.sh"));
+    let files = "@@ net/bond0/speed\n50000\n@@ net/bond0/lower_eth0/device\n\n@@ net/bond0/lower_eth0/speed\n25000\n@@ cluster/options";
+    let option = r#"{"migration":{"network":"192.0.2.0/24","type":"insecure"},"crs""#;
+    let cluster = mock_pvesh("pve-migration");
+    let plan =
+        cluster.collect_plan(&script, &[("@@ cluster/options", files), (r#"{"crs""#, option)]);
+    assert!(plan.has_insecure_migration() && plan.has_guessed_link());
+    assert_eq!(plan.network.link_speed.unwrap().to_string(), "25 Gbit/s");
+    assert!(!cluster.collect_plan(&script, &[]).has_insecure_migration());
+}

@@ -136,3 +136,19 @@ fn the_product_version_selects_xenserver_9() {
         );
     }
 }
+
+#[test]
+fn a_vgpu_migrates_live_only_if_xapi_allows_it() {
+    let pool = MockTool::new("xe-migration", "xe", XE, FIXTURE);
+    let sections = "@@ pif-list\nuuid ( RO): n1\n management ( RO): true\n physical ( RO): true\n \
+                    speed ( RO): 1000 Mbit/s\n@@ vgpu-list\nuuid ( RO): g1\n vm-uuid ( RO): v1";
+    for (operations, is_live) in [("pause; pool_migrate", true), ("pause", false)] {
+        let name = format!("( RW): db\n allowed-operations (SRO): {operations}");
+        let plan = pool.collect_plan(
+            &script("xcp-ng.sh"),
+            &[("@@ vgpu-list", sections), ("( RW): db", &name)],
+        );
+        assert_eq!(super::vm(&plan, "db").restarts_to_move, !is_live);
+        assert_eq!(plan.network.link_speed.unwrap().to_string(), "1 Gbit/s");
+    }
+}

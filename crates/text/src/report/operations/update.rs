@@ -25,12 +25,12 @@ use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
 use crate::cluster::{Cluster, VmIndex};
-use crate::migration::schedule::MoveKind;
 use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
 use crate::migration::schedule::{
     Lane, RollingUpdate, Schedule, ServiceOutage, ShutdownReason, StuckDrain, Wave, WaveObstacle,
     explain,
 };
+use crate::migration::schedule::{MoveKind, QuickReason};
 use crate::model::Plan;
 use crate::report::advice::method_note;
 use crate::report::migration::answer::slowest_move;
@@ -118,6 +118,16 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     )));
     blocks.push(ranges::update_inputs(plan));
     blocks.extend(method_change_notes(cluster, update_ranges).map(Block::Note));
+    if update
+        .schedule
+        .steps
+        .iter()
+        .any(|step| step.way == MoveKind::Quick(QuickReason::LowPriority))
+    {
+        let note = "The drain saves VMs of low priority. To keep them running, migrate them live \
+                    first, as a what-if for the drain does.";
+        blocks.push(Block::Note(note.to_owned()));
+    }
     blocks.extend(mixed_cpu_note(plan).map(Block::Note));
     let live = update.schedule.steps.iter().filter(|step| step.way == MoveKind::Live);
     blocks.extend(slowest_move(plan, live.map(|step| cluster.vms[step.vm].group).collect()));

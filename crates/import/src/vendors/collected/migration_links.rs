@@ -1,0 +1,152 @@
+//! Reads the links and the transport of live migrations from a collector's output.
+//!
+//! The slowest host counts. Invariant: a speed is stated only if the output shows, for each host,
+//! the adapters that migrations use. Any other speed is a guess.
+
+use serde_json::Value;
+
+use super::CollectedCluster;
+use super::envelope::Envelope;
+use super::fields::Fields;
+use crate::base::problem::Problem;
+use crate::model::Transport;
+use crate::units::{BitRate, ByteRate, Percent};
+use headroom_model::update::Guess;
+
+/// Drivers report higher values for an unknown speed.
+const MAX_MEGABITS: u64 = 3_200_000;
+
+/// The migration links of a host, or the least that several hosts have.
+#[derive(Clone, Copy)]
+struct Links {
+    speed: BitRate,
+    count: u32,
+    has_rdma: bool,
+    is_certain: bool,
+}
+
+impl Links {
+    fn least(self, other: Links) -> Links {
+        Links {
+            speed: self.speed.min(other.speed),
+            count: self.count.min(other.count),
+            has_rdma: self.has_rdma && other.has_rdma,
+            is_certain: self.is_certain && other.is_certain,
+        }
+    }
+}
+
+/// Enters the speed that all hosts have, and returns their links if those are certain.
+fn enter_speed(cluster: &mut CollectedCluster, hosts: &[Option<Links>]) -> Option<Links> {
+    let links = hosts.iter().flatten().copied().reduce(Links::least)?;
+    if !links.is_certain || hosts.iter().any(Option::is_none) {
+        cluster.guesses.push(Guess::LinkSpeed(links.speed));
+        return None;
+    }
+    cluster.plan.network.link_speed = Some(links.speed);
+    Some(links)
+}
+
+fn speed(megabits: u64) -> Option<BitRate> {
+    (1..=MAX_MEGABITS).contains(&megabits).then(|| BitRate::from_megabits(megabits))
+}
+
+/// Reads the adapters and the SMB limit. The plan must already have the hosts' transport.
+pub(super) fn read_hyper_v(cluster: &mut CollectedCluster, hosts: &[Value]) {
+    let uses_smb = cluster.plan.network.transport == Some(Transport::Smb);
+    let by_host: Vec<_> = hosts.iter().map(|host| hyper_v_links(host, uses_smb)).collect();
+    let links = enter_speed(cluster, &by_host);
+    if !uses_smb {
+        return;
+    }
+    // A limit of zero means that the host has none.
+    let limits: Vec<u64> = hosts.iter().filter_map(|host| host.number("smbLimit")).collect();
+    let limit = limits.iter().copied().filter(|bytes| *bytes > 0).min();
+    let network = &mut cluster.plan.network;
+    let Some(links) = links else {
+        network.bandwidth_cap = limit.map(ByteRate::from_bytes_per_second);
+        return;
+    };
+    network.links = Some(links.count);
+    if links.has_rdma {
+        network.transport = Some(Transport::Rdma);
+    }
+    network.share = match limit {
+        Some(bytes) => Some(share_of(links, bytes)),
+        None => (limits.len() == hosts.len()).then_some(Percent::HUNDRED),
+    };
+}
+
+/// The SMB limit as a share of the links, because all migrations of a host divide it.
+fn share_of(links: Links, bytes_per_second: u64) -> Percent {
+    let all_bits = links.speed.bits_per_second().saturating_mul(links.count.into());
+    let hundredths = bytes_per_second.saturating_mul(8 * 10_000) / all_bits.max(1);
+    Percent::from_hundredths(hundredths.clamp(1, 10_000))
+}
+
+/// SMB Multichannel uses all of the best adapters. TCP uses the first network of the cluster's order.
+fn hyper_v_links(host: &Value, uses_smb: bool) -> Option<Links> {
+    let class = |adapter: &Value| {
+        Some((uses_smb && adapter.is_true("rdma"), speed(adapter.number("megabits")?)?))
+    };
+    let adapters = host.list("adapters");
+    let classes: Vec<(bool, BitRate)> = adapters.iter().filter_map(class).collect();
+    let ranked = adapters.iter().filter(|adapter| !uses_smb && adapter.number("rank").is_some());
+    let first = ranked.min_by_key(|adapter| adapter.number("rank")).and_then(class);
+    let (has_rdma, speed) = first.or(classes.iter().copied().max())?;
+    let count = classes.iter().filter(|class| **class == (has_rdma, speed)).count();
+    let is_certain = uses_smb || first.is_some() || count == classes.len();
+    Some(Links { speed, count: count as u32, has_rdma, is_certain })
+}
+
+/// Reads the uplinks of the switches that have a vMotion adapter.
+pub(super) fn read_vsphere(cluster: &mut CollectedCluster, hosts: &[&Value]) {
+    let by_host: Vec<_> = hosts.iter().map(|host| vmotion_links(host)).collect();
+    let has_count = hosts.iter().all(|host| host.count("vmotionAdapters").is_some());
+    if let Some(links) = enter_speed(cluster, &by_host)
+        && has_count
+    {
+        cluster.plan.network.links = Some(links.count);
+    }
+}
+
+fn vmotion_links(host: &Value) -> Option<Links> {
+    let megabits = host.list("vmotionMegabits").iter().filter_map(Value::as_u64);
+    let uplinks: Vec<BitRate> = megabits.filter_map(speed).collect();
+    let slowest = *uplinks.iter().min()?;
+    Some(Links {
+        speed: slowest,
+        count: host.count("vmotionAdapters").unwrap_or(1).clamp(1, uplinks.len() as u32),
+        has_rdma: false,
+        is_certain: uplinks.iter().all(|speed| *speed == slowest),
+    })
+}
+
+/// Reads the migration type, and the adapters of the one node on which the collector ran.
+pub(super) fn read_proxmox(
+    cluster: &mut CollectedCluster,
+    envelope: &Envelope<'_>,
+) -> Result<(), Problem> {
+    let Some(migration) = envelope.optional_records("migration")?.pop() else {
+        return Ok(());
+    };
+    cluster.plan.network.transport = Some(Transport::Tcp);
+    cluster.plan.set_insecure_migration(migration.text("type") == "insecure");
+    let speeds = migration.list("megabits").iter().filter_map(Value::as_u64).filter_map(speed);
+    cluster.guesses.extend(speeds.min().map(Guess::LinkSpeed));
+    Ok(())
+}
+
+/// Guesses the link from the management interfaces, which a pool migrates over by default.
+pub(super) fn read_xapi(cluster: &mut CollectedCluster, interfaces: &[Value]) {
+    let speeds =
+        |kind| interfaces.iter().filter(move |pif| pif.is_true(kind)).filter_map(pif_speed);
+    if let Some((management, fastest)) = speeds("management").min().zip(speeds("physical").max()) {
+        // A connection uses only one link of a bond.
+        cluster.guesses.push(Guess::LinkSpeed(management.min(fastest)));
+    }
+}
+
+fn pif_speed(interface: &Value) -> Option<BitRate> {
+    speed(interface.text("speed").strip_suffix(" Mbit/s")?.parse().ok()?)
+}
