@@ -15,6 +15,7 @@ mod learning;
 mod migration_answer;
 mod pacemaker;
 mod placement_search;
+mod printed_screen;
 mod problems;
 mod recommendations;
 mod row_order;

@@ -57,13 +57,14 @@ test('plans and reports have the fields of their types, no more and no less', as
   const opened = [core.openText(ganetiText), core.openText('VM,Memory (GiB)\nweb,4\nweb,x\n'), core.openText(core.encodeLink(all[0]))];
   const newest = { ...all[0], version: 2, hosts: all[0].hosts.map((host, at) => ({ ...host, state: at ? 'in-service' : 'offline' })) };
   const source = [
-    "import type { ExportedFile, FailoverCapacityAnswer, HeadroomError, MigrationAnswer, OpenedClusters, OpenedText, PlacementAnswer, PlanDocument, Report } from 'headroom';",
+    "import type { CheckedFailoverCapacity, ExportedFile, OverviewReport, HeadroomError, MigrationAnswer, OpenedClusters, OpenedText, PlacementAnswer, PlanDocument, Report } from 'headroom';",
     constants('PlanDocument', [...all, newest, ...[...all, newest].map((plan) => core.decodeLink(core.encodeLink(plan)))]),
     constants('Report', [
       ...all.map((plan) => core.assess(plan, { restartPlans: true, moves: true, rules: true })),
       ...all.map((plan) => core.assess(plan, { failures: 3, advice: true, schedule: true, outage: true, year: true })),
     ]),
-    constants('FailoverCapacityAnswer', all.map((plan) => core.failoverCapacity(plan))),
+    constants('OverviewReport', all.map((plan) => core.overview(plan))),
+    constants('CheckedFailoverCapacity', all.map((plan) => core.failoverCapacity(plan))),
     constants('MigrationAnswer', all.map((plan) => core.migrationTimes(plan))),
     constants('PlacementAnswer', all.map((plan) => core.placement(plan))),
     constants('OpenedText', opened),

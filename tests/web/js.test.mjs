@@ -64,7 +64,9 @@ test('the loss of the first of two hosts leaves a VM over, with the missing amou
 test('the three answers on their own are those of the whole', () => {
   for (const plan of plans()) {
     const { answers } = core.assess(plan);
-    assert.deepEqual(core.failoverCapacity(plan).answer, answers?.failoverCapacity ?? null);
+    const { answer, status, failuresTolerated } = core.failoverCapacity(plan);
+    assert.deepEqual(answer, answers?.failoverCapacity ?? null);
+    assert.deepEqual([status, failuresTolerated], [answers?.summary.status ?? null, answers?.summary.failuresTolerated ?? null]);
     assert.deepEqual(core.migrationTimes(plan).answer, answers?.migration ?? null);
     assert.deepEqual(core.placement(plan).answer, answers?.placement ?? null);
   }

@@ -203,3 +203,10 @@ test('damaged inventories and links give the same plan or error', () => {
   }
   for (const opening of ['[', '{"a":', '<a>']) assert.ok(!compareOpened(opening.repeat(20_000)), opening);
 });
+
+test('the overview has the same figures and moves as in the CLI', () => {
+  const compared = [...scenarios, ...spread(generated, 12)].filter(([name, plan]) =>
+    compare(name, ['assess', '--format', 'overview', '-'], JSON.stringify(plan), () => json(core.overview(plan))),
+  );
+  assert.ok(compared.length >= scenarios.length);
+});

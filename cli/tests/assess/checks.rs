@@ -142,15 +142,41 @@ fn a_short_link_warns_if_it_changes_the_verdict() {
     assert_eq!(json(&assess(&shared, &["--json"]))["answers"]["summary"]["status"], "not-safe");
 }
 
-#[test]
-fn the_reports_of_several_clusters_follow_their_schema() {
-    let path = format!("{}/docs/schema/clusters-v1.schema.json", test_support::ROOT);
-    let schema = report::clusters_schema();
-    let text = serde_json::to_string_pretty(&schema).unwrap() + "\n";
+fn assert_published(name: &str, schema: &serde_json::Value) {
+    let path = format!("{}/docs/schema/{name}-v1.schema.json", test_support::ROOT);
+    let text = serde_json::to_string_pretty(schema).unwrap() + "\n";
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
         std::fs::write(&path, &text).unwrap();
     }
     assert!(std::fs::read_to_string(&path).unwrap() == text, "HEADROOM_BLESS=1 rewrites {path}");
+}
+
+#[test]
+fn the_overview_follows_its_schema_and_counts_by_all_checks() {
+    let schema = report::overview_schema();
+    assert_published("overview", &schema);
+    let mut plan = healthy_plan();
+    plan.policy.ha_enabled = Some(false);
+    let mut overview = json(&assess(&plan, &["--format", "overview"]));
+    assert_eq!(schema_violations(&schema, &overview), Vec::<String>::new());
+    assert_eq!(overview["now"]["failuresTolerated"], 0);
+    plan.policy.ha_enabled = Some(true);
+    assert_eq!(
+        overview["secondPlan"]["answers"],
+        json(&assess(&plan, &["--format", "overview"]))["now"]
+    );
+    overview["now"]["status"] = "other".into();
+    assert_ne!(schema_violations(&schema, &overview), Vec::<String>::new());
+    let inventory = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,8\nA,a2,64,8\nB,b1,64,8\n";
+    let several = json(&run_assess(&["--format", "overview", "-"], inventory));
+    assert_eq!(schema_violations(&schema, &several), Vec::<String>::new());
+    assert_eq!(several["clusters"][1]["name"], "B");
+}
+
+#[test]
+fn the_reports_of_several_clusters_follow_their_schema() {
+    let schema = report::clusters_schema();
+    assert_published("clusters", &schema);
     let inventory = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,8\nA,a2,64,8\nB,b1,64,8\n\n\
                      Cluster,VM,Memory (GiB),vCPUs,Host\nA,web,8,2,a1\n";
     let mut reports = json(&run_assess(&["--json", "-"], inventory));

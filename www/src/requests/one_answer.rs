@@ -4,12 +4,15 @@ use crate::report::Report;
 use crate::report::overview::Overview;
 use headroom::advice::fixes::Step;
 use headroom::cluster::HostIndex;
+use headroom::format::report::overview::OverviewReport;
 use headroom::format::report::{self, Options};
 use headroom::format::{export, text};
+use headroom::report::compare::compare;
 use headroom::report::fleet::FleetCluster;
 use headroom::what_if::{Change, what_if};
 use headroom::{Analysis, Effort, Plan, SummaryStatus};
 use headroom_analysis::analysis::PlacementGoal;
+use headroom_text::report::fleet_line::FleetLine;
 use headroom_text::report::proposal::ProposalText;
 use headroom_text::report::tolerance::ToleranceText;
 use headroom_text::report::what_if::{conditions, headline};
@@ -52,6 +55,78 @@ impl Routes<'_> {
         }
     }
 
+    fn overview(&self) -> headroom::Overview<'_> {
+        self.analysis.overview().expect("a valid plan")
+    }
+
+    /// The document of `--format overview`, which the JavaScript module returns too.
+    fn overview_json(&self) -> Value {
+        serde_json::to_value(OverviewReport::new("", &self.analysis)).expect("an overview")
+    }
+
+    fn what_the_overview_has(&self) {
+        let (overview, json, web) = (self.overview(), self.overview_json(), &self.web.1);
+        let (now, after) = (&json["now"], &json["secondPlan"]["answers"]);
+        let cells = FleetLine::new("", &self.analysis, false).cells();
+        let percent = overview.memory().percent().expect("a remaining host");
+        assert_eq!(now["status"], self.summary["status"]);
+        assert_eq!(now["headroom"]["vms"].as_u64().unwrap_or(0), u64::from(web.more_vms));
+        assert!(now["memory"]["fullPercent"] == percent && web.loads[0].percent == percent);
+        assert_eq!(
+            (self.fleet.memory_percent, &cells[4].text),
+            (Some(percent), &format!("{percent}%"))
+        );
+        let [count, exact] =
+            [now, &self.summary].map(|answers| answers["failuresTolerated"].as_u64());
+        assert!(count == exact || count < exact && now["failuresAreLowerBound"] == true);
+        if let Some(row) = &self.fleet.after_fix {
+            assert_eq!(after["headroom"]["vms"], row.more_vms);
+            assert_eq!(json["secondPlan"]["fix"]["changes"], self.summary["afterFix"]["changes"]);
+            assert!(cells[2].text.ends_with(&format!(" {}", after["failuresTolerated"])));
+        }
+        let larger = &if after.is_null() { now } else { after }["headroom"]["larger"]["vms"];
+        assert_eq!(larger.is_null(), web.brief.larger_headroom.is_none());
+        if let Some((figure, _)) =
+            web.brief.larger_headroom.as_ref().and_then(|text| text.split_once(" fit if"))
+        {
+            assert!(figure.replace(',', "").starts_with(&larger.to_string()));
+            self.assert_printed(&format!("{figure} fit if"));
+        }
+        let card = self.web.0.answers.as_ref().and_then(|answers| answers.downtime.as_ref());
+        assert!(self.texts[0].contains(&card.expect("running VMs").title));
+    }
+
+    /// Compares the moves of the overview, the report, `--moves` and `compare`, and follows them.
+    fn which_vms_move(&self) {
+        let (overview, options) = (self.overview(), Options { moves: true, ..Options::default() });
+        let report = serde_json::to_value(report::from_analysis(&self.analysis, &options))
+            .expect("a report");
+        assert_eq!(
+            report["answers"]["checkedMoves"]["steps"],
+            self.overview_json()["placement"]["moves"]
+        );
+        let earlier = Plan { vms: self.plan.vms[..1].to_vec(), ..self.plan.clone() };
+        let compared = compare([("Before", &earlier), ("After", self.plan)], Effort::THOROUGH);
+        let texts = [
+            text::section_lines(compared).join("\n"),
+            text::from_analysis(&self.analysis, &options, true),
+        ];
+        assert!(texts[0].contains(self.summary["headline"].as_str().expect("a headline")));
+        let mut moved = self.plan.clone();
+        for step in overview.moves() {
+            let row = [step.vms().join(" + "), step.source(), step.target()];
+            let is_row = |line: &str| {
+                Vec::from_iter(line.split_whitespace()).windows(3).any(|cells| cells == row)
+            };
+            assert!(texts.iter().all(|text| text.lines().any(is_row)), "{row:?} in {}", texts[0]);
+            let vm = moved.vms.iter_mut().find(|vm| vm.name == row[0]).expect("a single VM");
+            vm.current_hosts = vec![step.target()];
+        }
+        if overview.proposed_hosts().is_empty() {
+            assert_eq!(reassess(&moved).status, overview.status_after_moves());
+        }
+    }
+
     fn assert_printed(&self, sentence: &str) {
         for text in &self.texts {
             assert!(text.contains(sentence), "“{sentence}” is missing");
@@ -71,7 +146,7 @@ impl Routes<'_> {
             "“{sentence}” is missing"
         );
         assert!(
-            self.analysis.free_fix().is_some() || self.texts[0].contains(title),
+            self.overview().second_plan().is_some() || self.texts[0].contains(title),
             "“{title}” is missing"
         );
     }
@@ -79,37 +154,42 @@ impl Routes<'_> {
     fn what_follows_the_free_fix(&self) {
         let (json, brief) = (&self.summary["afterFix"], &self.web.1.brief);
         let (Some(row), Some(table)) = (&self.fleet.after_fix, &brief.comparison) else {
+            let gives_up = self.overview().second_plan().is_some_and(|second| second.gives_up());
             return assert!(
-                json.is_null() && self.fleet.after_fix.is_none() && brief.comparison.is_none()
+                json.is_null()
+                    && self.fleet.after_fix.is_none()
+                    && brief.comparison.is_some() == gives_up
             );
         };
         assert!(json["failuresTolerated"] == row.survives && json["vms"] == row.more_vms);
         assert!(self.texts[1].contains(&row.fix));
         let [failures, more_vms] = [0, 1].map(|index| table.rows[index].cells[2].text.as_str());
         assert!(failures == row.survives.to_string() || failures.starts_with("at least"));
-        assert!(
-            more_vms.replace(',', "").ends_with(&row.more_vms.to_string())
-                || more_vms.starts_with("1, on")
-        );
+        assert!(more_vms.replace(',', "").ends_with(&row.more_vms.to_string()));
         self.assert_printed(&table.rows[1].cells[0].text);
     }
 
     fn what_is_the_status(&self) {
-        let summary = self.analysis.summary().expect("a valid plan");
+        let summary = self.overview().with_exact_count().summary();
         assert_eq!(self.summary["status"], summary.status.key());
         assert_eq!(self.summary["headline"], summary.headline);
         assert_eq!(self.fleet.summary.as_ref(), Some(&summary));
-        assert_eq!(self.web.0.answers.as_ref().expect("a valid plan").verdict.summary, summary);
+        assert_eq!(
+            self.web.0.answers.as_ref().expect("a valid plan").verdict.summary,
+            self.overview().summary()
+        );
         self.assert_printed(&format!("{}: ", summary.label));
-        self.assert_printed(&summary.headline);
+        assert!(self.texts[1].contains(&summary.headline));
         assert!(
             self.texts[0].contains(&self.web.1.brief.headline.text())
                 && self.texts[0].contains(&self.web.1.brief.memory)
         );
         self.what_follows_the_free_fix();
+        self.what_the_overview_has();
         let placement = ProposalText::new(&self.analysis, PlacementGoal::Fewest).expect("a text");
         assert!(
-            self.analysis.free_fix().is_some() || self.web.1.placement.title == placement.title
+            self.overview().second_plan().is_some()
+                || self.web.1.placement.title == placement.title
         );
         self.assert_proposed(&placement.title, &placement.explanation);
 
@@ -274,6 +354,7 @@ fn every_route_gives_the_same_answer() {
         routes.how_many_hosts_can_fail();
         routes.how_many_vms_fit();
         routes.where_should_vms_run();
+        routes.which_vms_move();
         routes.what_happens_if_a_host_fails();
     };
     let mut failed = seeds(&FAILED_SEEDS, 30);

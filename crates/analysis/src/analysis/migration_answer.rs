@@ -3,7 +3,6 @@
 
 use std::time::Duration;
 
-use super::Analysis;
 use crate::base::sorting::sort_by;
 use crate::migration::mobility::{Mobility, MoveKind, QuickReason};
 use crate::migration::speedup::Speedups;
@@ -57,14 +56,6 @@ pub enum OutageMethod {
     Restart,
     /// Its state is saved, and restored on the target.
     SavedState,
-}
-
-impl Analysis<'_> {
-    /// The answer on migration downtime. It needs no search beyond the assessment.
-    #[doc(hidden)]
-    pub fn migration_answer(&self) -> Option<MigrationAnswer> {
-        Some(MigrationAnswer::new(self.plan(), &self.target_answers()?.migration))
-    }
 }
 
 impl MigrationAnswer {

@@ -89,8 +89,8 @@ fn verdict_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
         blocks.extend(notes(brief.next_step.map(|(label, text)| format!("{label}: {text}"))));
         blocks.extend(brief.comparison.map(Block::Table));
         blocks.extend(notes([memory_sentences(overview, true)]));
-        if let Some(larger) = brief.larger_headroom {
-            blocks.extend(notes(brief.headroom.into_iter().chain([larger])));
+        if brief.larger_headroom.is_some() || overview.second_plan().is_some() {
+            blocks.extend(notes(brief.headroom.into_iter().chain(brief.larger_headroom)));
         }
         blocks.extend(notes(brief.domains.into_iter().map(|(_, text)| text)));
         let fix = overview.second_plan().map(|second| second.fix()).or(overview.free_steps());

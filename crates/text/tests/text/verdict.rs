@@ -119,10 +119,7 @@ fn a_site_failure_without_storage_is_unconfirmed() {
     plan.hosts[1].site = Some("B".to_owned());
     let results = answers(&plan);
     let text = verdict(&results, &results.levels);
-    assert_eq!(
-        text.headline,
-        "The capacity and restart checks pass, but the storage check is unconfirmed."
-    );
+    assert_eq!(text.headline, text.summary.check(CheckKind::Storage).unwrap().finding);
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Unconfirmed);
     let levels =
         FailoverCapacity::from_answers(&results, &Options::default(), Effort::INTERACTIVE).levels;

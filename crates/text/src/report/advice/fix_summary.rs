@@ -118,12 +118,9 @@ pub fn purchase_caution(answers: &Answers) -> Option<String> {
     }
     MemorySum::new(answers).percent().filter(|percent| *percent <= MAX_PERCENT)?;
     let summary = answers.summary();
-    let vm = summary
-        .leading_concern()
-        .filter(|_| summary.state(CheckKind::Rules) != CheckState::Fail)?
-        .vm
-        .as_ref()
-        .filter(|vm| vm.is_large)?;
+    let vm = summary.concerns().find_map(|check| check.vm.as_ref()).filter(|vm| {
+        vm.is_large && vm.lacks.is_some() && summary.state(CheckKind::Rules) != CheckState::Fail
+    })?;
     Some(format!(
         "The total memory is enough, so a purchase would only serve {}. Check whether it can be smaller.",
         vm.name

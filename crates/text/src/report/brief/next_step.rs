@@ -30,6 +30,11 @@ fn second_plan_step(second: SecondPlan, advice: AdviceName) -> (&'static str, St
         }
         (Some(steps), _) if second.gives_up() => ("Free fix", steps),
         (Some(_), _) => ("Free fix", action_title(fix)),
+        // The title of a column has no space for several assumptions.
+        (None, Some(condition)) if condition.assumptions().len() > 1 => {
+            let clause = condition::clause(condition);
+            ("Condition", format!("The cluster recovers {clause}. {}", action_title(fix)))
+        }
         (None, _) => (NEXT_STEP, action_title(fix)),
     };
     (label, with_caution(&title, fix, advice))

@@ -1,0 +1,300 @@
+//! Reads the screen of `assess`, and checks it with sums over the plan's rows, as an administrator
+//! would. The sums use no code of the solver. The clusters are model-written.
+
+use headroom::format::report::overview::OverviewReport;
+use headroom::model::{AfterFailure, HostState, Priority, Scheduler, VmOverhead, member_name};
+use headroom::{HostGroup, Memory, Plan, VmGroup, analyze, to_text};
+use headroom_solver::packing::budget::count_steps;
+use test_support::clusters::{reassess, seeds};
+use test_support::oracle::Random;
+
+const PLATFORMS: [&str; 6] =
+    ["hyper-v-2022", "vsphere-8", "proxmox-ve", "kvm-pacemaker", "xcp-ng", "nutanix-ahv"];
+const RESERVE_GIB: u64 = 8;
+const OVERHEAD_GIB: f64 = 0.125;
+
+fn cluster(seed: u64) -> Plan {
+    let random = &mut Random::new(seed + 1).fork();
+    let platform = headroom::format::document::platform(PLATFORMS[seed as usize % 6]).unwrap();
+    let mut plan = Plan::empty("", platform);
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::from_kib(128 << 10)));
+    let (hosts, gib) = (3 + random.below(7), [384, 512, 768][random.below(3) as usize]);
+    for host in 0..hosts {
+        let gib = if host == 1 && random.chance(25) { gib + 256 } else { gib };
+        plan.hosts.push(HostGroup {
+            reserve: Some(Memory::from_gib(RESERVE_GIB)),
+            ..HostGroup::new(&format!("h{host}"), Memory::from_gib(gib), 64)
+        });
+    }
+    let in_maintenance = u64::from(hosts > 3 && random.chance(15));
+    if in_maintenance > 0 {
+        plan.hosts.last_mut().unwrap().state = HostState::Maintenance;
+    }
+    let total = (hosts - in_maintenance - 1) * (gib - RESERVE_GIB) * (40 + random.below(66)) / 100;
+    let large = if random.chance(85) { 1 + random.below(hosts.min(4)) } else { 0 };
+    let mut sizes: Vec<u64> =
+        (0..large).map(|_| [64, 96, 128, 192, 256][random.below(5) as usize]).collect();
+    while sizes.iter().sum::<u64>() < total {
+        sizes.push([4, 8, 8, 8, 8, 16, 16, 32][random.below(8) as usize]);
+    }
+    let [is_typed, has_unprotected, has_rule] = [35, 30, 25].map(|percent| random.chance(percent));
+    for (index, gib) in sizes.into_iter().enumerate() {
+        let mut vm = VmGroup::new(&format!("vm{index:03}"), Memory::from_gib(gib), 2);
+        if !is_typed {
+            vm.current_hosts = vec![emptiest_host(&plan)];
+            vm.highly_available = !(has_unprotected && random.chance(30));
+        }
+        plan.vms.push(vm);
+    }
+    let last = plan.vms.len() - 1;
+    let is_elsewhere = |vm: &VmGroup| is_typed || vm.current_hosts != plan.vms[last].current_hosts;
+    if let Some(other) = plan.vms[..last].iter().rposition(is_elsewhere).filter(|_| has_rule) {
+        for vm in [other, last] {
+            plan.vms[vm].anti_affinity = Some("pair".to_owned());
+        }
+    }
+    plan
+}
+
+fn demand<'a>(vms: impl Iterator<Item = &'a VmGroup>) -> f64 {
+    vms.map(|vm| f64::from(vm.count) * (vm.memory.assigned().gib() + OVERHEAD_GIB)).sum()
+}
+
+fn in_service(plan: &Plan) -> impl Iterator<Item = &HostGroup> {
+    plan.hosts.iter().filter(|host| host.state == HostState::InService)
+}
+
+fn emptiest_host(plan: &Plan) -> String {
+    let used = |host: &HostGroup| {
+        demand(plan.vms.iter().filter(|vm| vm.current_hosts.contains(&host.name)))
+            - host.memory.gib()
+    };
+    in_service(plan).min_by(|a, b| used(a).total_cmp(&used(b))).unwrap().name.clone()
+}
+
+/// The GiB that are needed, that remain and that are reserved, after the failure with the highest percentage.
+fn sum_by_hand(plan: &Plan) -> [f64; 3] {
+    let reserve = RESERVE_GIB as f64 + plan.platform_facts().least_free.value.gib();
+    let reserve = reserve * (in_service(plan).count() - 1) as f64;
+    let installed: f64 = in_service(plan).map(|host| host.memory.gib()).sum();
+    let sums = in_service(plan).map(|failed| {
+        let runs = |vm: &&VmGroup| vm.highly_available || !vm.current_hosts.contains(&failed.name);
+        [demand(plan.vms.iter().filter(runs)), installed - failed.memory.gib() - reserve, reserve]
+    });
+    sums.max_by(|a, b| (a[0] / a[1]).total_cmp(&(b[0] / b[1]))).unwrap()
+}
+
+fn number(word: &str) -> Option<f64> {
+    word.replace([',', '(', '%'], "").parse().ok()
+}
+
+/// The number before a phrase, in GiB if it has a unit.
+fn before(text: &str, phrase: &str) -> Option<f64> {
+    let mut words = text.split_once(phrase)?.0.split_whitespace().rev();
+    match words.next()? {
+        "GiB" | "then" => number(words.next()?),
+        "MiB" => Some(number(words.next()?)? / 1024.0),
+        word => number(word),
+    }
+}
+
+fn line<'a>(screen: &'a str, phrase: &str) -> Option<&'a str> {
+    screen.lines().find(|line| line.contains(phrase))
+}
+
+fn check_memory(plan: &Plan, screen: &str) {
+    let [needed, remaining, reserve] = sum_by_hand(plan);
+    let memory = line(screen, "The VMs need").unwrap();
+    let printed =
+        [" with overhead", " remain", " of reserve"].map(|phrase| before(memory, phrase).unwrap());
+    let rounding = if needed > remaining { 1.0 } else { 0.5 };
+    for (printed, expected) in printed.iter().zip([needed, remaining, reserve]) {
+        assert!((printed - expected).abs() <= rounding, "{printed} instead of {expected}");
+    }
+    if needed > remaining {
+        let shortfall = before(memory, " short").unwrap();
+        assert_eq!(shortfall, printed[0] - printed[1]);
+        assert!((0.0..1.0).contains(&(shortfall - (needed - remaining))));
+    } else {
+        assert_eq!(before(screen, "% full"), Some((100.0 * needed / remaining).ceil()));
+    }
+    for host in plan.hosts.iter().filter(|host| host.state == HostState::Maintenance) {
+        assert!(memory.contains(&format!("{} is in maintenance", host.name)));
+    }
+}
+
+/// The number and the GiB of the VMs that can be added, now or in the second plan.
+fn printed_headroom(screen: &str) -> Option<(u32, u64)> {
+    if let Some(row) = line(screen, "More VMs of") {
+        return Some((
+            number(row.split_whitespace().last()?)? as u32,
+            before(row, ", keeping")? as u64,
+        ));
+    }
+    let row = line(screen, "GiB can be added")?;
+    Some((before(row, " more VM").unwrap_or(0.0) as u32, before(row, " can be added")? as u64))
+}
+
+/// Gives the VMs of a typed plan their proposed hosts.
+fn placed(mut plan: Plan) -> Plan {
+    for (name, host) in analyze(&plan.clone()).overview().unwrap().proposed_hosts() {
+        plan.vms.iter_mut().find(|vm| vm.name == name).unwrap().current_hosts = vec![host];
+    }
+    plan
+}
+
+fn add_vm(plan: &mut Plan, gib: u64, host: String) {
+    let name = member_name("znew", 9999, plan.vms.len() as u32);
+    plan.vms.push(VmGroup {
+        current_hosts: vec![host],
+        ..VmGroup::new(&name, Memory::from_gib(gib), 2)
+    });
+}
+
+fn with_vms(plan: Plan, count: u32, gib: u64) -> Plan {
+    let mut plan = placed(plan);
+    for _ in 0..count {
+        let host = emptiest_host(&plan);
+        add_vm(&mut plan, gib, host);
+    }
+    plan
+}
+
+/// Does what a printed condition states, and adds the VMs.
+fn follow(mut plan: Plan, condition: &str, count: u32, gib: u64) -> Plan {
+    if condition.starts_with("you put") {
+        let advice = headroom_text::report::headroom_advice(&analyze(&plan));
+        let advice = headroom::format::text::section_lines(advice).join("\n");
+        let hosts = if condition.contains("--advice") {
+            line(&advice, "If you choose").unwrap()
+        } else {
+            condition
+        };
+        let (mut plan, words) = (placed(plan), Vec::from_iter(hosts.split(' ')));
+        let expected = plan.vms.len() + count as usize;
+        for words in words.windows(3).filter(|words| words[1] == "on") {
+            for _ in 0..number(words[0]).unwrap() as u32 {
+                add_vm(&mut plan, gib, words[2].trim_end_matches([',', '.']).to_owned());
+            }
+        }
+        assert_eq!(plan.vms.len(), expected);
+        return plan;
+    }
+    match condition.split('.').next().unwrap() {
+        "DRS is fully automated" => plan.policy.after_failure = Some(AfterFailure::Rearrange),
+        "the HA scheduler is set to static" => {
+            plan.policy.scheduler = Some(Scheduler::ProxmoxStatic)
+        }
+        "placement-strategy is set to balanced" => {
+            plan.policy.scheduler = Some(Scheduler::PacemakerBalanced)
+        }
+        "placement-strategy is set to utilization" => {
+            plan.policy.scheduler = Some(Scheduler::PacemakerUtilization)
+        }
+        "you make the moves that --advice lists" => {
+            let moved = analyze(&plan).headroom_gain().unwrap().action.plan.clone();
+            plan = moved;
+        }
+        priorities => {
+            assert!(priorities.ends_with("a high restart priority"));
+            let size = before(priorities, " or more").unwrap_or(f64::MAX);
+            for vm in &mut plan.vms {
+                if priorities.contains(&vm.name)
+                    || vm.highly_available && vm.memory.assigned().gib() >= size
+                {
+                    vm.priority = Priority::High;
+                }
+            }
+        }
+    }
+    with_vms(plan, count, gib)
+}
+
+/// Checks one screen. If the spare memory holds ten VMs, returns whether it shows half as many.
+fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
+    check_memory(plan, screen);
+    let [needed, remaining, _] = sum_by_hand(plan);
+    let (mut vms, gib) = printed_headroom(screen).unwrap_or((0, 8));
+    let mut filled = Vec::from_iter((vms > 0).then(|| with_vms(passing.clone(), vms, gib)));
+    if let Some(row) = line(screen, " fit if ").filter(|row| before(row, " fit if ").is_some()) {
+        let larger = before(row, " fit if ").unwrap() as u32;
+        assert!(larger >= 2 * vms && larger >= vms + 3);
+        vms = larger;
+        filled.push(follow(passing.clone(), row.split_once(" fit if ").unwrap().1, vms, gib));
+    }
+    for plan in filled {
+        let (summary, [needed, remaining, _]) = (reassess(&plan), sum_by_hand(&plan));
+        assert!(
+            summary.status.recovers() && needed <= remaining,
+            "{} VMs: {}",
+            plan.vms.len(),
+            summary.headline
+        );
+    }
+    let spare = ((remaining - needed) / (gib as f64 + OVERHEAD_GIB)) as u32;
+    let names_limit = ["is the limit.", "The limit is", "No free fix"];
+    let answer = screen.split("\nMigration").next().unwrap();
+    assert!(
+        spare < 10 || 2 * vms >= spare || names_limit.iter().any(|phrase| answer.contains(phrase)),
+        "no limit"
+    );
+    (spare >= 10).then_some(2 * vms >= spare)
+}
+
+#[test]
+fn the_figures_on_the_screen_survive_a_check_by_hand() {
+    let (mut useful, mut words, mut failed) = (Vec::new(), Vec::new(), Vec::new());
+    for seed in seeds(&[], 200) {
+        let plan = cluster(seed);
+        let analysis = analyze(&plan);
+        let screen = to_text(&analysis, &[]);
+        let second = analysis.overview().unwrap().second_plan();
+        let passing = second.map_or(&plan, |second| second.overview().plan());
+        words.push(screen.split_whitespace().count());
+        match std::panic::catch_unwind(|| check_screen(&plan, passing, &screen)) {
+            Ok(is_useful) => useful.extend(is_useful),
+            Err(_) => failed.push(format!("seed {seed}:\n{screen}")),
+        }
+    }
+    words.sort_unstable();
+    let (median, shown) = (words[words.len() / 2], useful.iter().filter(|is| **is).count());
+    println!(
+        "{shown} of {} show half of their spare memory. The median has {median} words.",
+        useful.len()
+    );
+    assert!(failed.is_empty(), "{}", failed.join("\n"));
+    if words.len() >= 200 {
+        assert!(100 * shown >= 80 * useful.len() && median <= 140);
+    }
+}
+
+#[test]
+fn the_loss_of_a_rack_has_a_line_and_changes_no_status() {
+    let mut plan = Plan::empty("", headroom::PlatformId::Vsphere8);
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    for rack in ["east", "west"] {
+        plan.hosts.push(HostGroup {
+            count: 3,
+            reserve: Some(Memory::from_gib(8)),
+            fault_domain: Some(rack.to_owned()),
+            ..HostGroup::new(rack, Memory::from_gib(108), 32)
+        });
+    }
+    plan.vms.push(VmGroup { count: 36, ..VmGroup::new("web", Memory::from_gib(10), 2) });
+    let screen = to_text(&analyze(&plan), &[]);
+    assert!(screen.contains("Safe: Any 2 of 6 hosts"), "{screen}");
+    assert_eq!(before(line(&screen, "Racks").unwrap(), " short"), Some(60.0));
+    plan.vms[0].count = 24;
+    assert!(to_text(&analyze(&plan), &[]).contains("Any 1 of 2 racks can fail."));
+    plan.hosts[0].fault_domain = None;
+    assert_eq!(line(&to_text(&analyze(&plan), &[]), "Racks"), None);
+}
+
+#[test]
+fn the_overview_as_json_takes_no_more_steps_than_the_text() {
+    for plan in (0..12).map(cluster) {
+        let (_, text) = count_steps(|| to_text(&analyze(&plan), &[]));
+        let (_, json) = count_steps(|| OverviewReport::new("", &analyze(&plan)));
+        assert!(json <= text, "{json} against {text}");
+    }
+}
