@@ -6,6 +6,7 @@ use headroom::base::code;
 use headroom::base::problem::{Place, Problem, Severity};
 use headroom::format::import::is_informational;
 use headroom::format::text::Outline;
+use headroom::model::Plan;
 
 use crate::output_files::Request;
 
@@ -176,6 +177,29 @@ pub fn messages(problems: &[Problem]) -> Vec<Message> {
         messages[..=position].rotate_right(1);
     }
     messages
+}
+
+/// Like [`messages`], for an assessment. A standalone host has no failover, so warnings about that are
+/// details.
+pub fn assessment_messages(plan: &Plan, problems: &[Problem]) -> Vec<Message> {
+    const FAILOVER_CODES: [u16; 7] = [
+        code::NO_VMS,
+        code::TARGET_LEAVES_NO_HOST,
+        code::ASSUMED_HA,
+        code::HA_IS_OFF,
+        code::LOCAL_STORAGE,
+        code::RESTART_DISABLED,
+        code::HOST_MONITORING_OFF,
+    ];
+    let is_moot = |problem: &Problem| {
+        plan.host_count() == 1
+            && problem.severity == Severity::Warning
+            && FAILOVER_CODES.contains(&problem.code.0)
+    };
+    let (moot, others): (Vec<_>, Vec<_>) = problems.iter().cloned().partition(is_moot);
+    let details =
+        moot.iter().map(|problem| Message { is_detail: true, ..Message::problem(problem) });
+    messages(&others).into_iter().chain(details).collect()
 }
 
 /// Converts a problem to the error type of a subcommand.

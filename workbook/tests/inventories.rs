@@ -163,3 +163,13 @@ fn each_cluster_becomes_a_separate_plan() {
     let expected = ["Bonn/Prod", "vc1/Kiel/Prod", "vc2/Kiel/Prod"];
     assert_eq!(actual, expected.map(|label| (label.to_owned(), 1, 1)));
 }
+
+#[test]
+fn a_decimal_comma_applies_to_text_cells_but_not_to_numbers() {
+    let text = "<c t=\"inlineStr\"><is><t>1.200</t></is></c>";
+    let rows: &[&[&str]] = &[&["VM", "Memory (GB)"], &["a", "16,5"], &["b", text], &["c", "1.125"]];
+    let opened = import_workbook(&workbook(&[("VMs", rows)]));
+    let sizes = Vec::from_iter(opened.plan.vms.iter().map(|vm| vm.memory.assigned().gib()));
+    assert_eq!(sizes, [16.5, 1200.0, 1.125]);
+    assert!(opened.problems.iter().any(|problem| problem.code.0 == 3408));
+}

@@ -20,7 +20,7 @@ use headroom::model::MemoryBasis;
 use headroom::report::fleet::FleetCluster;
 use headroom::report::{summary, title};
 
-use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
+use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
@@ -294,7 +294,10 @@ impl AssessedPlan {
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {
-            messages: messages(&assessment.problems).into_iter().chain(caveat).collect(),
+            messages: assessment_messages(plan, &assessment.problems)
+                .into_iter()
+                .chain(caveat)
+                .collect(),
             requirement,
             unmet: None,
             status: if assessment.answers.is_some() { 0 } else { ERROR_STATUS },

@@ -1,6 +1,6 @@
 //! Model-written inventories with rows and columns that are easy to misread.
 
-use super::support::{json, run, write_file};
+use super::support::{json, run, run_assess, write_file};
 
 const HOSTS: &str = "Host,Memory (GiB),Cores\ne1,128,16\ne2,128,16\n\n";
 
@@ -68,4 +68,11 @@ fn each_kind_of_warning_appears_once_unless_details_are_requested() {
             "{warnings}"
         );
     }
+}
+
+#[test]
+fn a_standalone_host_has_warnings_about_failover_only_in_the_details() {
+    let inventory = "Host,Memory (GiB),Cores\nh1,64,8\n\nVM,Memory (GiB),vCPUs,HA\na,8,2,no";
+    assert_eq!(run_assess(&["-", "--platform", "vsphere-8"], inventory).stderr, "");
+    assert!(run_assess(&["-", "--details"], inventory).stderr.contains("E3431"));
 }

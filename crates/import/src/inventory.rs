@@ -189,6 +189,8 @@ pub(crate) struct Inventory {
     /// The names of other hosts that VMs or a cluster refer to, but that no table describes.
     pub(crate) unlisted_hosts: Vec<String>,
     pub(crate) vms: Vec<VmRecord>,
+    /// The names of the VMs whose rows were skipped with a warning.
+    pub(crate) unread_vms: BTreeSet<String>,
     /// The rows of cluster tables.
     pub(crate) cluster_records: Vec<ClusterRecord>,
     /// The clusters and their members.

@@ -4,20 +4,34 @@ use crate::assemble::selection::Selection;
 use crate::base::problem::Problem;
 use crate::base::words::counted;
 use crate::facts::{Finding, Issue, Origin};
-use crate::model::{CheckKind, Power};
+use crate::inventory::{RestartSetting, VmRecord};
+use crate::model::{CheckKind, Plan, Power, VmGroup};
 use crate::problems::{PlanPart, Problems, unconfirmed_check};
 use crate::report::{first_few, list_names};
 use crate::units::excerpt;
 
 /// Reports each issue of the selected hosts and VMs once, with their names.
-pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems) {
+pub(crate) fn report_findings(plan: &Plan, selection: &Selection<'_>, problems: &mut Problems) {
     let hosts = selection.hosts.iter();
-    let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings, false));
+    let hosts = hosts.map(|(record, _)| (&record.host.name, record.findings.clone(), false));
     report_by_issue(hosts, PlanPart::Hosts, problems);
-    let vms = selection.vms.iter();
-    let vms = vms
-        .map(|(record, _)| (&record.vm.name, &record.findings, record.vm.power == Power::Stopped));
+    let vms = selection.vms.iter().zip(&plan.vms).map(|((record, _), vm)| {
+        (&record.vm.name, relevant_findings(record, vm), record.vm.power == Power::Stopped)
+    });
     report_by_issue(vms, PlanPart::Vms, problems);
+}
+
+/// A VM whose restart is disabled needs no storage on other hosts.
+fn relevant_findings(record: &VmRecord, vm: &VmGroup) -> Vec<Finding> {
+    let mut findings = record.findings.clone();
+    if record.restart == RestartSetting::Disabled && !vm.highly_available {
+        findings.retain(|finding| affected_check(finding.issue) != Some(CheckKind::Storage));
+    }
+    findings
+}
+
+fn affected_check(issue: &Issue) -> Option<CheckKind> {
+    issue.note.map(|(check, _)| check).or(unconfirmed_check(issue.code))
 }
 
 /// The hosts or VMs that have one issue.
@@ -32,17 +46,17 @@ struct IssueGroup {
 
 /// Reports one warning per issue. Each record is a name, its findings and whether it is powered off.
 fn report_by_issue<'a>(
-    records: impl Iterator<Item = (&'a String, &'a Vec<Finding>, bool)>,
+    records: impl Iterator<Item = (&'a String, Vec<Finding>, bool)>,
     half: PlanPart,
     problems: &mut Problems,
 ) {
     let mut groups: Vec<IssueGroup> = Vec::new();
     for (name, findings, is_stopped) in records {
-        for issue in distinct_issues(findings) {
-            let check = issue.note.map(|(check, _)| check).or(unconfirmed_check(issue.code));
+        for issue in distinct_issues(&findings) {
+            let check = affected_check(issue);
             let group = find_or_add(&mut groups, issue, check.filter(|_| is_stopped));
             group.names.push(name.clone());
-            group.labels.push(label(name, findings, issue));
+            group.labels.push(label(name, &findings, issue));
         }
     }
     for IssueGroup { issue, check_if_counted, names, labels } in groups {

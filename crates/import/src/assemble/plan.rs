@@ -86,7 +86,7 @@ pub(crate) fn assemble(
     let vms_mark = problems.mark();
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
     problems.attribute_to_part(vms_mark, PlanPart::Vms);
-    findings::report_findings(&selection, &mut problems);
+    findings::report_findings(&plan, &selection, &mut problems);
     // An unrecognized table may contain the missing VMs.
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
         return Err(refusal.clone());

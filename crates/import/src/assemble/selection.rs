@@ -20,8 +20,8 @@ pub(crate) struct Selection<'a> {
     pub(crate) clusters: Vec<&'a Cluster>,
     /// The indexes of these clusters.
     pub(crate) cluster_indexes: Vec<u32>,
-    /// Whether a cluster table shows that HA is enabled.
-    pub(crate) is_ha_enabled: bool,
+    /// Whether HA is enabled, if a cluster table shows that.
+    pub(crate) is_ha_enabled: Option<bool>,
     pub(crate) skipped_templates: usize,
     /// The number of secondaries of fault-tolerant VMs.
     pub(crate) skipped_secondaries: usize,
@@ -49,7 +49,7 @@ impl<'a> Selection<'a> {
                 .map(|(_, cluster)| cluster)
                 .collect(),
             cluster_indexes: (0..clusters.all.len() as u32).filter(is_selected).collect(),
-            is_ha_enabled: false,
+            is_ha_enabled: None,
             skipped_templates: 0,
             skipped_secondaries: 0,
             skipped_stopped: 0,
@@ -63,9 +63,9 @@ impl<'a> Selection<'a> {
                 _ => selection.vms.push((record, cluster)),
             }
         }
-        let mut records =
+        let records =
             selection.cluster_indexes.iter().flat_map(|index| inventory.records_of(*index));
-        selection.is_ha_enabled = records.any(|record| record.is_ha_enabled == Some(true));
+        selection.is_ha_enabled = records.filter_map(|record| record.is_ha_enabled).min();
         Ok(selection)
     }
 

@@ -98,7 +98,7 @@ pub(crate) fn report_vms_without_ha(names: &[&str], problems: &mut Problems) {
 /// Warns about VMs that vSphere HA does not protect. If it protects none, the HA check fails.
 pub(crate) fn report_unprotected_vms(
     vms: &[&VmRecord],
-    is_ha_enabled: bool,
+    is_ha_enabled: Option<bool>,
     problems: &mut Problems,
 ) {
     let any_protected = vms.iter().any(|record| record.is_protected == Some(true));
@@ -117,7 +117,9 @@ pub(crate) fn report_unprotected_vms(
             ),
             "Mark a VM as highly available if it must restart.",
         ),
-        (_, false) if is_ha_enabled => return report_idle_ha(problems),
+        (_, false) if is_ha_enabled == Some(true) => return report_idle_ha(problems),
+        // The cluster table has the cause, which is reported separately.
+        (_, false) if is_ha_enabled == Some(false) => return,
         (_, false) => (
             code::HA_IS_OFF,
             "HA currently protects no VM (DAS protection). Capacity is calculated as if it \

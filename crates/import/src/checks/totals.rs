@@ -129,9 +129,12 @@ impl ClusterMembers<'_> {
         let allowance = Memory::from_kib(listed.kib() / DRIFT_DIVISOR).plus(Memory::from_gib(1));
         // Allow a quarter of the hosts' memory for the hypervisor and its storage services.
         let host_overhead = Memory::from_kib(sum(|row| row.host.memory).kib() / 4);
+        // A vSAN witness is a small standalone host that reports no VMs, and uses its memory itself.
+        let may_be_witness =
+            self.vms.is_empty() && matches!(self.hosts[..], [host] if host.totals.running_only);
         let reported = if assigned > listed.plus(allowance) {
             format!("{assigned} of VM memory")
-        } else if used > listed.times(2).plus(host_overhead) {
+        } else if used > listed.times(2).plus(host_overhead) && !may_be_witness {
             format!("{used} of memory in use")
         } else {
             return None;

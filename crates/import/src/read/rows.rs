@@ -177,6 +177,8 @@ impl Inventory {
         let kind = entry.table().kind;
         if kind == RowKind::Hosts {
             self.unread_hosts.extend(named_hosts::skipped_host_placeholder(entry, cluster));
+        } else if kind == RowKind::Vms {
+            self.unread_vms.extend(entry.name());
         }
         if kind == RowKind::Vms && matches!(state_codes::read_power(entry), Ok((Power::Stopped, _)))
         {

@@ -123,6 +123,7 @@ impl Inventory {
             let is_vm = !table.has(Column::HaState)
                 || kind.is_some_and(|kind| VM_GROUP_TYPES.contains(&kind));
             match record {
+                None if self.unread_vms.contains(&entry.text_or_empty(Column::Name)) => {}
                 None if is_vm => {
                     let names = unlisted.entry(records::cluster_name(&entry)).or_default();
                     names.push(entry.text_or_empty(Column::Name));

@@ -16,7 +16,8 @@ use crate::assess::Answers;
 use crate::assess::checks::cpu::{
     MAX_VCPUS_PER_CORE, uses_default_ratio, vcpus_and_cores, vcpus_by_load,
 };
-use crate::assess::checks::{CheckState, Summary, decisive_guess, impossible_overcommit};
+use crate::assess::checks::{CheckState, Summary, decisive_guess, impossible_overcommit, tiering};
+use crate::base::code;
 use crate::cluster::PlanRules;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
 use crate::model::Scheduler;
@@ -108,6 +109,7 @@ pub(super) fn for_unconfirmed(
     if is_unconfirmed(CheckKind::Restart) {
         fixes.extend(harden_rules(plan, &current.answers));
     }
+    fixes.extend(confirm_active_memory(plan, &current.answers.cluster));
     fixes.extend(inspect_findings(plan));
     let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
@@ -197,6 +199,14 @@ fn add_disk_space(plan: &mut Plan) -> Option<Fix> {
     Some(Fix::AddDiskSpace(added))
 }
 
+/// Resolves the note about memory tiering, if the VMs do not fit in DRAM.
+fn confirm_active_memory(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
+    tiering::check(plan, cluster)?;
+    let note = plan.import_notes.iter_mut().find(|note| note.limits_to_dram())?;
+    *note = ImportNote::read(note.check);
+    Some(Fix::ConfirmActiveMemory)
+}
+
 /// Marks the notes that a new import would repeat as read.
 fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
     let mut fixes = Vec::new();
@@ -221,6 +231,18 @@ pub(super) fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
         plan.policy.ha_enabled = Some(true);
         fixes.push(Fix::EnableHa);
     }
+    for (code, fix) in [
+        (code::HOST_MONITORING_OFF, Fix::EnableHostMonitoring),
+        (code::RESTART_DISABLED, Fix::ProtectVms),
+    ] {
+        let is_open = |note: &&mut ImportNote| {
+            note.code == Some(code.into()) && note.result == NoteResult::Failed
+        };
+        if let Some(note) = plan.import_notes.iter_mut().find(is_open) {
+            *note = ImportNote::read(note.check);
+            fixes.push(fix);
+        }
+    }
     let running = plan.vms.iter().filter(|vm| vm.count > 0 && vm.power == Power::Running);
     if running.clone().any(|vm| vm.could_restart()) && !running.clone().any(|vm| vm.restarts()) {
         for vm in plan.vms.iter_mut().filter(|vm| vm.could_restart()) {
@@ -231,6 +253,7 @@ pub(super) fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
         }
         fixes.push(Fix::ProtectVms);
     }
+    fixes.dedup();
     fixes
 }
 
@@ -302,7 +325,11 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
 /// Marks the import notes with these results as read, and returns their checks.
 fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind> {
     let mut kinds = BTreeSet::new();
-    for note in plan.import_notes.iter_mut().filter(|note| results.contains(&note.result)) {
+    for note in plan
+        .import_notes
+        .iter_mut()
+        .filter(|note| results.contains(&note.result) && !note.limits_to_dram())
+    {
         kinds.insert(if note.is_about_vcpus() { CheckKind::Cpu } else { note.check });
         *note = ImportNote::read(note.check);
     }

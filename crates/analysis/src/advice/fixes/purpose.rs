@@ -94,6 +94,10 @@ pub enum Fix {
     },
     /// Measure the peak CPU load. The resulting status assumes that it fits.
     MeasureCpu,
+    /// Enable host monitoring, without which vSphere HA restarts nothing.
+    EnableHostMonitoring,
+    /// Verify that the active memory fits in the DRAM of hosts with memory tiering.
+    ConfirmActiveMemory,
 }
 
 /// What binds a VM to its hosts.
@@ -116,6 +120,8 @@ pub enum Assumption {
     NoFurtherRules,
     /// The peak CPU load fits after the failures.
     EnoughCpu,
+    /// The active memory fits in DRAM after the failures.
+    EnoughDram,
     /// Nothing that the import could not read blocks a restart.
     NoOtherObstacle,
     /// All data has this protection.
@@ -130,6 +136,7 @@ impl Assumption {
         match self {
             Assumption::NoFurtherRules => "no-further-rules",
             Assumption::EnoughCpu => "enough-cpu",
+            Assumption::EnoughDram => "enough-dram",
             Assumption::NoOtherObstacle => "no-other-obstacle",
             Assumption::Protection(_) => "data-protection",
             Assumption::SiteStorage => "site-storage",
@@ -150,6 +157,7 @@ impl Fix {
         match self {
             Fix::EnableHa
             | Fix::AutomateDrs
+            | Fix::EnableHostMonitoring
             | Fix::ProtectVms
             | Fix::RestoreHosts { .. }
             | Fix::AwaitRebuild(_)
@@ -165,6 +173,7 @@ impl Fix {
             | Fix::ReplaceTwoNode => setting,
             Fix::CorrectFinding(_)
             | Fix::SupplyInput(_)
+            | Fix::ConfirmActiveMemory
             | Fix::MeasureCpu
             | Fix::Inspect { .. } => Traits { needs_import: true, ..setting },
             Fix::SetScheduler(_)
@@ -194,6 +203,7 @@ impl Fix {
             Fix::SupplyInput(CheckKind::Cpu) | Fix::MeasureCpu => Some(Assumption::EnoughCpu),
             Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
             Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
+            Fix::ConfirmActiveMemory => Some(Assumption::EnoughDram),
             Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
             _ => None,
         }
@@ -216,6 +226,12 @@ impl Fix {
         match self {
             Fix::AutomateDrs => "Set DRS to fully automated.".to_owned(),
             Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
+            Fix::EnableHostMonitoring => "Enable host monitoring.".to_owned(),
+            Fix::ConfirmActiveMemory => {
+                "Check that the active memory fits in DRAM after a failure, and mark the import \
+                 note as resolved."
+                    .to_owned()
+            }
             Fix::ProtectVms => "Enable HA for the VMs.".to_owned(),
             Fix::RestoreHosts { hosts, vms } => {
                 format!("Return {} to service and start {}.", names(hosts), names(vms))

@@ -42,11 +42,20 @@ pub(super) fn release_bound_vms(plan: &mut Plan, goal: Goal) -> Vec<Fix> {
         .filter(|vm| !vm.limited_by.networks.is_empty())
         .map(|vm| &vm.name)
         .collect();
+    // A finding about other VMs, such as those on an inaccessible datastore, outlasts the fix.
+    let unbound: BTreeSet<&String> = plan
+        .vms
+        .iter()
+        .filter(|vm| vm.restarts() && !needs_its_host(vm))
+        .map(|vm| &vm.name)
+        .collect();
     for note in &mut plan.import_notes {
+        let is_about_disks =
+            note.is_about_local_storage() && !note.vms.iter().any(|vm| unbound.contains(vm));
         let is_about_networks = note.check == CheckKind::Rules
             && !note.vms.is_empty()
             && note.vms.iter().all(|vm| lacks_network.contains(vm));
-        if note.is_about_local_storage() || is_about_networks {
+        if is_about_disks || is_about_networks {
             *note = ImportNote::read(note.check);
         }
     }

@@ -8,7 +8,7 @@ use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{FreeSpace, Issue, LOCAL_DISKS, Origin, remove_vsan_copies};
 use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
-use crate::inventory::{Inventory, VmRecord, short_name};
+use crate::inventory::{Inventory, RestartSetting, VmRecord, short_name};
 use crate::model::{AccessKind, CheckKind, NoteResult, StorageKind};
 use crate::units::DiskSpace;
 use crate::values::{self, states};
@@ -170,7 +170,7 @@ pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
         if let Some(name) = values::datastore(path).filter(|name| *name != record.datastore) {
             require(record, &name, issues);
         }
-        if record.vm.highly_available
+        if (record.vm.highly_available || record.restart == RestartSetting::Disabled)
             && entry.field("raw").map(states::parse_bool) == Some(Ok(true))
         {
             record.flag(&RAW_DISK, "");

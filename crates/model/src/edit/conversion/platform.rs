@@ -245,11 +245,14 @@ fn convert_operations(operations: &mut Operations) {
 
 /// Whether a finding concerns the hardware, the VMs or their rules, and not the former platform.
 fn still_applies(note: &ImportNote, vms: &[VmGroup], released: &Interner<String>) -> bool {
+    const HA_SETTINGS: [u16; 3] =
+        [code::HA_IS_OFF, code::RESTART_DISABLED, code::HOST_MONITORING_OFF];
     let is_released = !note.vms.is_empty() && note.vms.iter().all(|vm| released.contains(vm));
     match note.check {
         _ if note.code == Some(code::AWAITS_RESTART.into()) => true,
         _ if note.code == Some(code::RULE_NOT_TAKEN.into()) => true,
         _ if note.is_about_network() => true,
+        _ if HA_SETTINGS.iter().any(|code| note.code == Some((*code).into())) => false,
         CheckKind::Restart | CheckKind::Quorum => false,
         // Without its finding, a VM that HA does not protect would go unnoticed.
         CheckKind::Ha => vms.iter().any(|vm| {

@@ -74,6 +74,7 @@ fn assumed_clause(assumption: Assumption) -> String {
     match assumption {
         Assumption::NoFurtherRules => "there are no further placement rules".to_owned(),
         Assumption::EnoughCpu => "the CPU suffices".to_owned(),
+        Assumption::EnoughDram => "the active memory fits in DRAM".to_owned(),
         Assumption::NoOtherObstacle => "nothing else blocks a restart".to_owned(),
         Assumption::Protection(protection) => {
             format!("the data is stored with {}", protection.word().phrase)
