@@ -7,6 +7,7 @@ use headroom::format::export::what_if_script_file;
 use headroom::format::text::Outline;
 use headroom::report;
 use headroom::what_if::{Change, WhatIf};
+use headroom_text::report::what_if::migration_limit;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
@@ -76,6 +77,9 @@ pub struct Arguments {
     script: Option<PathBuf>,
     #[arg(long, help = save::FORCE_HELP)]
     force: bool,
+    /// Also show what limits the slowest migration
+    #[arg(long)]
+    details: bool,
     /// Print the changed plan as a link
     #[arg(long)]
     link: bool,
@@ -233,6 +237,12 @@ fn files_to_save(
 fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
     let mut outline = Outline::new(true);
     outline.text(0, &report::what_if::what_if(result));
+    if arguments.details
+        && let Some(limit) = migration_limit(result)
+    {
+        outline.blank();
+        outline.paragraphs(0, [limit]);
+    }
     if result.steps.is_some() && result.is_placement_known() && arguments.script.is_none() {
         outline.blank();
         outline.paragraphs(0, ["Add --script FILE to save the steps as a script."]);

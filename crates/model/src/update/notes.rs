@@ -91,7 +91,7 @@ fn is_superseded(note: &ImportNote, earlier: &[ImportNote], adds_vms: bool) -> b
 
 /// Whether a note of the plan outlives the update.
 fn still_holds(old: &ImportNote, incoming: &[ImportNote], stated: &Stated) -> bool {
-    if old.is_platform_guess() {
+    if old.is_platform_guess() || old.is_about_network() {
         return true;
     }
     let is_outdated = is_decided(old, stated) || incoming.iter().any(|new| replaces(new, old));

@@ -150,12 +150,12 @@ pub fn what_if(result: &WhatIf) -> TextSection {
             .push(Block::Note(format!("All {added} that {} gains count as in use.", excerpt(vm))));
     }
     blocks.extend(instructions::assumed_placement_note(result).map(Block::Note));
-    blocks.extend(result.steps.as_ref().and_then(migration_limit));
     TextSection { headline: headline(result), blocks }
 }
 
-/// What limits the slowest live migration among the steps, as details.
-fn migration_limit(steps: &Steps) -> Option<Block> {
+/// What limits the slowest live migration among the steps.
+pub fn migration_limit(result: &WhatIf) -> Option<String> {
+    let steps = result.steps.as_ref()?;
     let cluster = &steps.answers.cluster;
     let live = steps.moves.steps.iter().filter(|step| step.time.way == MoveMethod::Live);
     let vms = live.flat_map(|step| &cluster.unit(step.unit).vms);

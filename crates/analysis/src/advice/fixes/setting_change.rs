@@ -83,7 +83,7 @@ impl SettingChange {
     pub(super) fn apply(&self, plan: &mut Plan) {
         match self {
             SettingChange::HostsVote => plan.policy.quorum = None,
-            SettingChange::LinkSpeed(speed) => plan.set_link_speed(Some(*speed)),
+            SettingChange::LinkSpeed(speed) => plan.network.link_speed = Some(*speed),
             SettingChange::SharedDisk(disk, services) => {
                 for index in services {
                     if let Some(service) = plan.services.get_mut(*index) {

@@ -115,7 +115,7 @@ fn the_link_speed_for_a_goodput_is_its_inverse() {
     assert_eq!(speed, Some(BitRate::from_gigabits(10)));
 }
 
-/// A stream reaches 5.5 Gbit/s on links of up to 10 Gbit/s, and 11 Gbit/s on faster links, whose
+/// A stream reaches 5.5 Gbit/s on links of up to 10 Gbit/s, and 11 Gbit/s from 25 Gbit/s, whose
 /// hosts are assumed to be faster. So 1 GB/s needs a 25 Gbit/s link, although 8.5 Gbit/s of raw
 /// bandwidth would do.
 #[test]

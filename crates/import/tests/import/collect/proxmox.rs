@@ -424,5 +424,11 @@ fn the_migration_type_and_the_adapter_below_a_bond_are_read() {
         cluster.collect_plan(&script, &[("@@ cluster/options", files), (r#"{"crs""#, option)]);
     assert!(plan.has_insecure_migration() && plan.has_guessed_link());
     assert_eq!(plan.network.link_speed.unwrap().to_string(), "25 Gbit/s");
-    assert!(!cluster.collect_plan(&script, &[]).has_insecure_migration());
+    let secure = cluster.collect_plan(&script, &[]);
+    assert!(!secure.has_insecure_migration());
+
+    let mut stated = headroom_model::update::Stated::default();
+    stated.checks.insert(headroom::model::CheckKind::Capacity);
+    let updated = headroom_model::update::update(&plan, &secure, &stated).plan;
+    assert!(updated.has_guessed_link() && updated.network.stream_limit.is_none());
 }

@@ -12,7 +12,6 @@ use crate::assess::checks::words::generated_size;
 use crate::base::words::{counted, vms};
 use crate::migration::{Environment, migration_times, ranges};
 use crate::model::{Plan, VmGroup};
-use crate::report::blocks::{Block, Details};
 use crate::settings::EffectiveNetwork;
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
@@ -68,21 +67,14 @@ pub fn assumed_link(plan: &Plan) -> Option<String> {
     (network.is_link_assumed() || is_count_assumed).then(|| format!("{} links", links(plan, speed)))
 }
 
-/// The slowest live migration among these VM groups, with its limit and remedy, as details.
-pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> Option<Block> {
+/// The slowest live migration among these VM groups, with its limit and remedy.
+pub(in crate::report) fn slowest_move(plan: &Plan, groups: BTreeSet<usize>) -> Option<String> {
     let vms = groups.into_iter().map(|group| plan.vms[group].clone()).collect();
     let plan = Plan { vms, ..plan.clone() };
     let answer = MigrationAnswer::new(&plan, &migration_times(&plan));
     let (live, limit) = (answer.slowest()?, limit(&plan, &answer)?);
-    let text = format!(
-        "{} moves in {} on its own. {limit}",
-        sized_subject(&plan, live.vm()),
-        time(live.total())
-    );
-    Some(Block::Details(Details {
-        summary: "Slowest migration".to_owned(),
-        blocks: vec![Block::Note(text)],
-    }))
+    let subject = sized_subject(&plan, live.vm());
+    Some(format!("{subject} moves in {} on its own. {limit}", time(live.total())))
 }
 
 fn limit(plan: &Plan, answer: &MigrationAnswer) -> Option<String> {

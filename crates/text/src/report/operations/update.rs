@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use super::super::blocks::{Block, Cell, Row, Table, TextSection};
+use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::migration::{effects, time_cell, with_range};
 use super::super::reason::refutation_reason;
 use super::drains::{drain_table, longest_downtime_table};
@@ -130,7 +130,10 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     }
     blocks.extend(mixed_cpu_note(plan).map(Block::Note));
     let live = update.schedule.steps.iter().filter(|step| step.way == MoveKind::Live);
-    blocks.extend(slowest_move(plan, live.map(|step| cluster.vms[step.vm].group).collect()));
+    if let Some(text) = slowest_move(plan, live.map(|step| cluster.vms[step.vm].group).collect()) {
+        let summary = "Slowest migration".to_owned();
+        blocks.push(Block::Details(Details { summary, blocks: vec![Block::Note(text)] }));
+    }
     let outages = service_outages.iter();
     blocks.extend(outages.map(|outage| Block::Note(service_outage_note(plan, cluster, outage))));
     blocks.extend(notes(cluster, update).into_iter().map(Block::Note));
