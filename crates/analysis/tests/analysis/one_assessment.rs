@@ -51,6 +51,23 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
 }
 
 #[test]
+fn a_large_pacemaker_cluster_with_many_rules_stays_within_its_step_limit() {
+    let shape =
+        Shape { platform: "kvm-pacemaker", hosts: 32, vms: 2_000, is_typed: false, percent: 88 };
+    let mut plan = ordinary_plan(shape, &mut Random::new(1).fork());
+    (plan.policy.scheduler, plan.policy.anti_affinity_is_hard) = (None, Some(true));
+    for (index, vm) in plan.vms.iter_mut().enumerate() {
+        vm.current_hosts.clear();
+        vm.anti_affinity = (index < 1_600).then(|| format!("group{}", index % 200));
+    }
+    let analysis = analyze(&plan);
+    let steps = overview_steps(&analysis);
+    let vms = analysis.second_plan().unwrap().headroom().unwrap().vms;
+    println!("{steps} steps for {vms} VMs");
+    assert!(steps <= 40_000_000 && vms >= 13);
+}
+
+#[test]
 fn extras_change_neither_the_summary_nor_the_placement() {
     for seed in seeds(&[], 400) {
         let plan = varied_plan(seed);

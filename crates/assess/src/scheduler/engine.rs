@@ -9,6 +9,7 @@
 //! Invariant: a recovery counts as successful only if it succeeds in every model.
 
 mod orders;
+mod sample;
 
 use std::cell::OnceCell;
 
@@ -37,6 +38,8 @@ const SAMPLED_DIRECTIONS: [u64; 8] = [
     0x0f0f_0f0f_0f0f_0f0f,
     !0x0f0f_0f0f_0f0f_0f0f,
 ];
+/// Only this many of them are simulated for a failure that [`Engine::slack_bound`] clears.
+const DIRECTIONS_WITH_SLACK: usize = 2;
 
 /// A scheduler with one interpretation of the facts that the plan omits.
 enum SchedulerModel {
@@ -106,6 +109,8 @@ pub struct Bounds {
     any_order: Option<Bound>,
     /// Proves that every simulated model succeeds.
     simulated: Option<Bound>,
+    /// See [`Engine::slack_bound`].
+    with_slack: Option<Bound>,
     is_covered_by_guarantee: bool,
     is_unknown_scheduler: bool,
 }
@@ -276,9 +281,20 @@ impl<'a> Engine<'a> {
         Bounds {
             any_order: uses_guarantee.then(|| guarantee::bound(&self.layout, max_failed)).flatten(),
             simulated: self.bound(max_failed),
+            with_slack: self.slack_bound(max_failed),
             is_covered_by_guarantee,
             is_unknown_scheduler,
         }
+    }
+
+    /// The guarantee's bound, for a Pacemaker cluster with too many rules to try all their directions.
+    /// A VM that makes way for its partner breaks the proof, so the bound only reduces the sample.
+    pub(super) fn slack_bound(&self, max_failed: usize) -> Option<Bound> {
+        let (cib, layout) = (self.cib.as_ref()?, &self.layout);
+        let applies = layout.simulator.effective.scheduler == Scheduler::PacemakerBalanced
+            && cib.rule_count() > MAX_EXHAUSTIVE_RULES
+            && cib.has_only_simple_sets(layout.hard.open_hosts().count().checked_sub(max_failed)?);
+        applies.then(|| guarantee::bound(layout, max_failed))?
     }
 
     /// Whether the bounds, where they hold, also hold with fewer VMs. Those that compare the loads of hosts do not.
@@ -412,14 +428,29 @@ impl<'a> Engine<'a> {
         }
     }
 
-    /// The worst result in the simulator's start orders.
+    /// The worst result in a sample of start orders.
     fn judge_sample(
         &self,
         failed: &[HostIndex],
         is_sequence: bool,
         budget: &mut Budget,
     ) -> Judgment {
-        let mut judgment = self.judge_by(&self.models, 0, failed, is_sequence, budget);
+        let simulator = self.layout.simulator;
+        if simulator.assumes_start_order() && !simulator.counts_vms() {
+            return self.judge_weighing(failed, budget);
+        }
+        let by_name = self.judge_by(&self.models, 0, failed, is_sequence, budget);
+        self.judge_further_orders(by_name, failed, is_sequence, budget)
+    }
+
+    /// Combines the judgment for the simulator's first start order with those for its others.
+    fn judge_further_orders(
+        &self,
+        mut judgment: Judgment,
+        failed: &[HostIndex],
+        is_sequence: bool,
+        budget: &mut Budget,
+    ) -> Judgment {
         for order in 1..self.order_count() {
             if let Some(SchedulerModel::FewestGroups) = self.models.first() {
                 judgment = judgment.agreed_with(self.judge_by(
@@ -464,6 +495,11 @@ impl<'a> Engine<'a> {
             Judgment::proved(budget, self.layout.cluster.hosts.len())
         } else if bounds.clear_simulations(failed) {
             self.judge_by(&[SchedulerModel::Any], 0, failed, is_sequence, budget)
+        } else if bounds.with_slack.as_ref().is_some_and(|bound| bound.clears(failed))
+            && let Judgment::Succeeds =
+                self.judge_by(&self.models[..DIRECTIONS_WITH_SLACK], 0, failed, is_sequence, budget)
+        {
+            Judgment::Succeeds
         } else {
             self.judge(failed, is_sequence, budget)
         }
@@ -515,6 +551,19 @@ impl<'a> Engine<'a> {
         is_sequence: bool,
         budget: &mut Budget,
     ) -> Judgment {
+        self.judge_observing(models, order, failed, is_sequence, budget, &mut |_| {})
+    }
+
+    /// Like [`Engine::judge_by`], and shows each simulated outcome to `observe`.
+    fn judge_observing(
+        &self,
+        models: &[SchedulerModel],
+        order: usize,
+        failed: &[HostIndex],
+        is_sequence: bool,
+        budget: &mut Budget,
+        observe: &mut dyn FnMut(&Prediction),
+    ) -> Judgment {
         let mut failure: Option<Box<Prediction>> = None;
         let (mut some_succeed, mut is_exact) = (false, true);
         for model in self.distinct_models(models, order, failed) {
@@ -537,6 +586,7 @@ impl<'a> Engine<'a> {
             let Some(prediction) = self.run(model, order, failed, budget) else {
                 return failure.map_or(Judgment::OverBudget, Judgment::MayFail);
             };
+            observe(&prediction);
             is_exact &= prediction.is_exact || prediction.holds_for_all_ties;
             if prediction.succeeds() {
                 some_succeed = true;

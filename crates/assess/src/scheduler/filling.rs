@@ -6,6 +6,7 @@
 //! their limits. In a large cluster whose scheduler balances memory, one more VM changes a recovery
 //! only slightly. There, only some of the numbers that leave a wide margin on each host are checked.
 //! If bounds or samples show that a large cluster can double its VMs, that lower bound is the result.
+//! So is the highest number that leaves Pacemaker slack, if the budget does not reach it one by one.
 //!
 //! Invariant: the checks pass for the resulting number.
 
@@ -17,6 +18,7 @@ use super::layout::Layout;
 use super::simulator::Simulator;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex};
 use crate::settings::Effort;
+use crate::survival::slack::max_failed_hosts;
 use crate::survival::{self, PlacementState, TestBudget, Verdict};
 
 /// The steps for the restart checks of all numbers together.
@@ -94,6 +96,11 @@ impl<'a> Filling<'a> {
         if steps > MAX_UNSAMPLED_STEPS && state.engine.balances_memory() {
             passing = state.count_with_margin();
         }
+        if steps > MAX_UNSAMPLED_STEPS
+            && let Some(count) = state.distant_count_with_slack(passing)
+        {
+            return count;
+        }
         let can_double = passing >= self.start.0.iter().flatten().count();
         if steps > MAX_UNSAMPLED_STEPS && can_double && !is_monotonic && factor == 1 {
             return passing;
@@ -166,6 +173,29 @@ impl FillingState<'_> {
         }
         self.engine.layout.withhold_memory(-margin);
         passing
+    }
+
+    /// The highest number that leaves slack after every failure, if it passes, and the steps do not
+    /// suffice for all numbers from `passing` up to it.
+    fn distant_count_with_slack(&mut self, passing: usize) -> Option<usize> {
+        (self.engine.layout.simulator.is_pacemaker && self.has_slack(passing + 1)).then_some(())?;
+        let count =
+            last_passing(passing + 1, self.additions.len() + 1, |count| self.has_slack(count));
+        let steps_before = self.steps_left;
+        self.passes(count).then_some(())?;
+        let steps_for_all = (steps_before - self.steps_left) * (count - passing) as u64;
+        (steps_for_all > self.steps_left).then_some(count)
+    }
+
+    fn has_slack(&mut self, count: usize) -> bool {
+        if count > self.additions.len() {
+            return false;
+        }
+        self.set_count(count);
+        let cluster = self.engine.layout.cluster;
+        let failures = cluster.target() as usize;
+        let bound = self.engine.slack_bound(max_failed_hosts(cluster, failures));
+        bound.is_some_and(|bound| bound.clears_all(&cluster.failure_units, failures))
     }
 
     fn passes(&mut self, count: usize) -> bool {

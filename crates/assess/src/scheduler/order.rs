@@ -9,6 +9,7 @@
 
 use std::cmp::Reverse;
 
+use crate::base::random::Xorshift;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, HostIndex, UnitIndex, VmIndex};
 use crate::model::{NameKey, Plan, PlatformId, Scheduler, host_key};
@@ -63,6 +64,26 @@ impl StartOrder {
     }
 }
 
+/// Pseudorandom orders of some VMs, which are the same in every run.
+pub(super) struct Shuffler {
+    vms: Vec<VmIndex>,
+    random: Xorshift,
+}
+
+impl Shuffler {
+    pub(super) fn new(vms: Vec<VmIndex>) -> Shuffler {
+        Shuffler { vms, random: Xorshift::new(0x9e37_79b9_7f4a_7c15) }
+    }
+
+    /// The next order.
+    pub(super) fn shuffle(&mut self) -> &[VmIndex] {
+        for end in 1..self.vms.len() {
+            self.vms.swap(end, self.random.below(end + 1));
+        }
+        &self.vms
+    }
+}
+
 /// The distinct start orders to simulate, and the number of VMs with a known turn, which lead each.
 /// The first order is shown in predictions.
 pub(super) fn start_orders(
@@ -96,5 +117,7 @@ pub(super) fn start_orders(
 fn service_id<'a>(plan: &'a Plan, cluster: &Cluster, vm: VmIndex) -> Option<(&'a str, &'a str)> {
     let vm = &cluster.vms[vm];
     let id = plan.vms[vm.group].id(vm.member).filter(|_| plan.platform == PlatformId::Proxmox)?;
-    Some(id.split_once(':').unwrap_or(("vm", id)))
+    let (kind, number) = id.split_once(':').unwrap_or(("vm", id));
+    // The ID of another platform does not become the VMID.
+    number.bytes().all(|byte| byte.is_ascii_digit()).then_some((kind, number))
 }

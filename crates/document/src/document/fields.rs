@@ -435,7 +435,8 @@ pub struct Policy {
     /// Proxmox VE and KVM, and counts at least the reservation. Default: configured.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub memory_basis: Option<MemoryBasis>,
-    /// Corosync's `two_node` option, with which one of two votes is a quorum. Default: false.
+    /// Corosync's `two_node` option, with which one of two votes is a quorum. Default: false, except for
+    /// two Pacemaker nodes without `witness`.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub two_node: Option<bool>,
     /// The software that manages a cluster of the platform `kvm-pacemaker`. Default: pacemaker.

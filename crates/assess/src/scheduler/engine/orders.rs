@@ -1,17 +1,16 @@
 //! Judges a failure whose start order the plan does not specify.
 //!
 //! For a scheduler that counts VMs, `counting` bounds every order and constructs the worst. Other
-//! schedulers are simulated in the sample orders.
+//! schedulers are left to `sample`.
 //!
 //! Invariant: a reported failure comes from a simulation. It is certain only if no order that was
 //! tried succeeds.
 
 use super::{Engine, Judgment, SchedulerModel};
-use crate::base::random::Xorshift;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
 use crate::scheduler::budget::Budget;
-use crate::scheduler::order::StartOrder;
+use crate::scheduler::order::{Shuffler, StartOrder};
 use crate::scheduler::pacemaker::{self, Cib, Settings};
 use crate::scheduler::prediction::Prediction;
 
@@ -103,19 +102,19 @@ impl Engine<'_> {
         let Some(model) = self.undirected_models().next() else {
             return false;
         };
-        let (mut order, mut random) =
-            (self.unordered_vms(model, failed), Xorshift::new(0x9e37_79b9_7f4a_7c15));
+        let mut shuffler = Shuffler::new(self.unordered_vms(model, failed));
         (0..SHUFFLED_ORDERS).any(|_| {
-            for end in 1..order.len() {
-                order.swap(end, random.below(end + 1));
-            }
-            self.run_in(model, &order, failed, budget)
+            self.run_in(model, shuffler.shuffle(), failed, budget)
                 .is_none_or(|prediction| prediction.succeeds())
         })
     }
 
     /// The VMs whose unknown turn can change this recovery, by name.
-    fn unordered_vms(&self, model: &SchedulerModel, failed: &[HostIndex]) -> Vec<VmIndex> {
+    pub(super) fn unordered_vms(
+        &self,
+        model: &SchedulerModel,
+        failed: &[HostIndex],
+    ) -> Vec<VmIndex> {
         let layout = &self.layout;
         let mut vms = match model {
             SchedulerModel::Proxmox(manager) => manager.recovery_order(layout, failed, 0).collect(),
@@ -155,7 +154,7 @@ impl Engine<'_> {
     }
 
     /// The outcome with the [`Engine::unordered_vms`] in this order. `None` if the budget runs out.
-    fn run_in(
+    pub(super) fn run_in(
         &self,
         model: &SchedulerModel,
         order: &[VmIndex],

@@ -611,6 +611,14 @@ impl<'a> Cib<'a> {
         })
     }
 
+    /// Whether all VMs have one priority, and no constraints but simple sets for this many nodes.
+    pub(in crate::scheduler) fn has_only_simple_sets(&self, nodes: usize) -> bool {
+        self.sets.iter().all(|set| set.has_closed_form(nodes))
+            && self.profiles.iter().all(|profile| {
+                profile.priority == self.profiles[0].priority && !profile.has_owners()
+            })
+    }
+
     /// Whether every resource runs on a node that is in service and permitted for it.
     pub(super) fn may_all_stay(&self, layout: &Layout) -> bool {
         self.profiles.iter().all(|profile| {

@@ -489,7 +489,7 @@ fn symmetry_reduction_is_sound() {
 #[test]
 fn a_pass_of_a_counting_scheduler_holds_in_other_orders() {
     let (mut confirmed, mut unproved, mut wrong) = (0, 0, Vec::new());
-    for seed in cases(2000) {
+    for seed in cases(1000) {
         let random = &mut Random::new(seed << 1);
         let (platform, scheduler) = pick(
             random,

@@ -5,6 +5,7 @@ use headroom::assess::checks::{Check, CheckState};
 use headroom::model::{CheckKind, FailureOrder, Priority, Scheduler};
 use headroom::scheduler::{Evidence, RestartState};
 use headroom::{Effort, Memory, Plan, PlatformId};
+use test_support::start_order::with_ids;
 
 use super::{Case, plan};
 
@@ -25,7 +26,7 @@ fn assert_mentions(check: &Check, parts: &[&str]) {
 
 #[test]
 fn a_stated_scheduler_fails_and_an_assumed_one_is_unconfirmed() {
-    let mut plan = plan(PlatformId::Proxmox, None, &[&[8, 24], &[48], &[]]);
+    let mut plan = with_ids(plan(PlatformId::Proxmox, None, &[&[8, 24], &[48], &[]]));
     assert_eq!(Case::new(&plan).restarts(0), "vm1:h3 vm2:h2");
     let assumed = restart_check(&plan);
     assert_eq!(assumed.state, CheckState::Unconfirmed);
@@ -78,8 +79,8 @@ fn pacemaker_strands_the_large_vm_with_every_strategy_that_checks_capacity() {
         let plan = plan(PlatformId::KvmPacemaker, Some(scheduler), &SMALL_FIRST);
         assert_eq!(Case::new(&plan).restarts(1), "vm2:h1 vm3:down");
         let check = restart_check(&plan);
-        assert_eq!(check.state, CheckState::Fail);
-        assert_mentions(&check, &["h2", "vm3", "48 GiB", "8 GiB"]);
+        assert_eq!(check.state, CheckState::Unconfirmed);
+        assert_mentions(&check, &["in some start orders", "h2", "vm3", "48 GiB", "8 GiB"]);
     }
 }
 

@@ -1,0 +1,138 @@
+//! Samples the unknown start order of a scheduler that weighs memory.
+//!
+//! Such a scheduler levels the hosts, so the hardest order levels them best and then starts the
+//! largest VM. The less memory a recovery leaves, the more orders are simulated.
+//!
+//! Invariant: the order by name is always simulated, and only it counts against the check's budget.
+
+use super::{Engine, Judgment, SchedulerModel};
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Dimension, HostIndex, VmIndex};
+use crate::scheduler::budget::Budget;
+use crate::scheduler::layout::RestartBatch;
+use crate::scheduler::order::Shuffler;
+use crate::scheduler::pacemaker::Strategy;
+use crate::scheduler::prediction::Prediction;
+
+/// If every host keeps this percentage of the largest restarting VM free, one order suffices.
+const WIDE_MARGIN_PERCENT: i64 = 150;
+/// Below this percentage, shuffled orders are simulated too.
+const NARROW_MARGIN_PERCENT: i64 = 12;
+const SHUFFLED_ORDERS: usize = 6;
+
+impl Engine<'_> {
+    /// The worst result in the sampled orders.
+    pub(super) fn judge_weighing(&self, failed: &[HostIndex], budget: &mut Budget) -> Judgment {
+        let largest = self.restarting(failed).map(RestartBatch::memory).max().unwrap_or(0);
+        let mut is_wide = self.balances_memory() && self.has_loose_rules(failed);
+        let by_name =
+            self.judge_observing(&self.models, 0, failed, false, budget, &mut |prediction| {
+                is_wide = is_wide && self.margin(prediction) >= largest * WIDE_MARGIN_PERCENT / 100;
+            });
+        if is_wide {
+            return by_name;
+        }
+        let judgment = self.judge_further_orders(by_name, failed, false, budget);
+        if !matches!(judgment, Judgment::Succeeds | Judgment::NotModeled)
+            || self.layout.simulator.checks_capacity() && !self.may_fill_all_hosts(failed, largest)
+        {
+            return judgment;
+        }
+        let found = self
+            .undirected_models()
+            .find_map(|model| self.fault_with_largest_last(model, failed, largest));
+        found.map_or(judgment, |found| Judgment::in_some_order(Box::new(found)))
+    }
+
+    fn restarting(&self, failed: &[HostIndex]) -> impl Iterator<Item = &RestartBatch<'_>> {
+        failed.iter().flat_map(|host| &self.layout.batches[*host])
+    }
+
+    /// Whether each restarting VM can use most of the surviving hosts.
+    fn has_loose_rules(&self, failed: &[HostIndex]) -> bool {
+        let survivors = self.layout.hard.open_hosts().count().saturating_sub(failed.len());
+        self.restarting(failed).all(|RestartBatch { claim, preferred, .. }| {
+            let blocked: usize = claim
+                .exclusions
+                .iter()
+                .map(|rule| self.layout.blocked_by_group[*rule as usize])
+                .sum();
+            claim.allowed.is_none()
+                && claim.demand[Dimension::GpuParts] == 0
+                && preferred.is_empty()
+                && 2 * blocked < survivors
+        })
+    }
+
+    /// Whether the other restarting VMs have the memory to leave no host for the largest.
+    fn may_fill_all_hosts(&self, failed: &[HostIndex], largest: i64) -> bool {
+        let free = &self.layout.hard;
+        let survivors = free.open_hosts().filter(|host| !failed.contains(host));
+        let slack: i64 =
+            survivors.map(|host| (free.on_host(host)[Dimension::Memory] - largest).max(0)).sum();
+        self.restarting(failed).map(RestartBatch::memory).sum::<i64>() - largest > slack
+    }
+
+    /// The least memory that the restarts leave on a surviving host.
+    fn margin(&self, prediction: &Prediction) -> i64 {
+        let layout = &self.layout;
+        let hosts = layout.cluster.host_indices();
+        let mut free: Vec<i64> =
+            hosts.map(|host| layout.hard.on_host(host)[Dimension::Memory]).collect();
+        for &(vm, host) in &prediction.restarts {
+            if let Some(host) = host {
+                free[host] -= layout.restart_demand(vm)[Dimension::Memory];
+            }
+        }
+        let survivors = layout.hard.open_hosts().filter(|host| !prediction.failed.contains(host));
+        survivors.map(|host| free[host]).min().unwrap_or(0)
+    }
+
+    /// An unsuccessful recovery in which the largest VM of each priority starts after the others.
+    fn fault_with_largest_last(
+        &self,
+        model: &SchedulerModel,
+        failed: &[HostIndex],
+        largest: i64,
+    ) -> Option<Prediction> {
+        let (layout, budget) = (&self.layout, &mut Budget::new(true));
+        let memory = |vm: &VmIndex| layout.restart_demand(*vm)[Dimension::Memory];
+        let restarts =
+            |vm: &VmIndex| layout.host_of(*vm).is_some_and(|host| failed.contains(&host));
+        let (mut starts, others): (Vec<_>, Vec<_>) =
+            self.unordered_vms(model, failed).into_iter().partition(restarts);
+        sort_by_key(&mut starts, |vm| -memory(vm));
+        if memory(starts.first()?) == memory(starts.last()?) {
+            return None;
+        }
+        let last = self.take_first_of_each_priority(&mut starts);
+        let mut run = |starts: &[VmIndex]| {
+            self.run_in(model, &[&others[..], starts, &last].concat(), failed, budget)
+        };
+        let leveled = run(&starts)?;
+        if !leveled.succeeds() {
+            return Some(leveled);
+        }
+        let is_narrow = match model {
+            SchedulerModel::Pacemaker(settings) => settings.strategy != Strategy::Balanced,
+            _ => self.margin(&leveled) < largest * NARROW_MARGIN_PERCENT / 100,
+        };
+        is_narrow.then_some(())?;
+        let mut shuffler = Shuffler::new(starts);
+        (0..SHUFFLED_ORDERS)
+            .filter_map(|_| run(shuffler.shuffle()))
+            .find(|prediction| !prediction.succeeds())
+    }
+
+    /// Proxmox VE has no priorities, so only the very first VM is taken there.
+    fn take_first_of_each_priority(&self, vms: &mut Vec<VmIndex>) -> Vec<VmIndex> {
+        let mut seen = Vec::new();
+        let is_first = |vm: &mut VmIndex| {
+            let priority = self.cib.is_some().then_some(self.layout.cluster.vms[*vm].priority);
+            let is_new = !seen.contains(&priority);
+            seen.extend(is_new.then_some(priority));
+            is_new
+        };
+        vms.extract_if(.., is_first).collect()
+    }
+}
