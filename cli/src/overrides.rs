@@ -1,7 +1,10 @@
 //! The options `--platform`, `--tolerate`, `--set` and `--confirm-update`, which supply what an inventory does not specify.
 
+use std::collections::BTreeSet;
+
 use headroom::base::code;
 use headroom::base::problem::Place;
+use headroom::model::NoteResult;
 pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan};
 use headroom_model::edit::conversion::{self, STORAGE_PATHS};
@@ -72,6 +75,7 @@ impl Overrides {
                 }
                 let before =
                     STORAGE_PATHS.contains(&&*assignment.path).then(|| opened.plan.clone());
+                let open_before = open_findings(&opened.plan);
                 matches += assignment.apply(&mut opened.plan).map_err(error)?;
                 let is_ha_on = assignment.path == "policy.haEnabled"
                     && opened.plan.policy.ha_enabled == Some(true);
@@ -81,6 +85,10 @@ impl Overrides {
                     !(is_resolved || is_ha_on && problem.code.0 == code::HA_IS_OFF)
                 });
                 report_conversion(before, opened);
+                if assignment.path == "importNotes[].result" {
+                    let ended = &open_before - &open_findings(&opened.plan);
+                    opened.problems.retain(|problem| !ended.contains(&problem.code.0.into()));
+                }
             }
             assignment.require_match(matches).map_err(error)?;
         }
@@ -105,6 +113,12 @@ impl Overrides {
     }
 }
 
+/// The codes of the findings that affect a check.
+fn open_findings(plan: &Plan) -> BTreeSet<u32> {
+    let open = plan.import_notes.iter().filter(|note| note.result != NoteResult::Read);
+    open.filter_map(|note| note.code).collect()
+}
+
 fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
     if let Some(before) = before {
         opened.problems.extend(conversion::warnings(&before, &opened.plan));
@@ -116,13 +130,14 @@ fn name_options(opened: &mut Opened) {
     if opened.plan.hosts.iter().all(|host| host.memory > Memory::ZERO && host.cores > 0) {
         opened.problems.retain(|problem| problem.code.0 != code::UNKNOWN_SIZE);
     }
+    let lacks_capacity = open_findings(&opened.plan).contains(&code::NEW_STORAGE.into());
     for problem in &mut opened.problems {
         match problem.code.0 {
             code::ASSUMED_PLATFORM => {
                 problem.action = "Choose your platform with --platform.".into()
             }
             code::UNKNOWN_SIZE => problem.action = UNKNOWN_SIZE_ACTION.into(),
-            code::CONVERTED if problem.place == Place::Field("storage.kind") => {
+            code::CONVERTED if lacks_capacity && problem.place == Place::Field("storage.kind") => {
                 problem.action =
                     "Enter its capacity per host with --set storage.rawGigabytes=SIZE, \
                                   or add --set storage.kind=external."

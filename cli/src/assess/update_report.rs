@@ -57,7 +57,8 @@ impl UpdateReport {
         for position in &history.removed {
             lines.push(format!("Removed the cluster {}.", history.stored.clusters[*position].name));
         }
-        if lines.is_empty() && !warnings.is_empty() {
+        let has_doubt = history.origins.iter().any(|origin| origin.doubt.is_some());
+        if lines.is_empty() && !has_doubt && !warnings.is_empty() {
             lines.push("The update changed nothing.".to_owned());
         }
         UpdateReport { lines, warnings }

@@ -24,6 +24,14 @@ enum Existing {
     Unknown,
 }
 
+/// What saving would destroy.
+enum Loss {
+    /// These settings of the same cluster.
+    Settings(String),
+    /// The whole file, described by the predicate of a sentence about it.
+    File(String),
+}
+
 /// Fails if replacing the file at `path` with `content` would lose data.
 pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Result<(), Message> {
     let Some(bytes) = path.is_file().then(|| input::read_bytes(path).ok()) else { return Ok(()) };
@@ -31,22 +39,23 @@ pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Resul
     let loss = match bytes {
         Some(bytes) if bytes == content.text().as_bytes() => None,
         Some(bytes) => loss(bytes, content, is_input),
-        None => Some("cannot be read".to_owned()),
+        None => Some(Loss::File("cannot be read".to_owned())),
     };
     let Some(loss) = loss else { return Ok(()) };
-    let action = match content {
-        Content::Plans(_) if !is_input && loss.contains(LOST_SETTINGS) => {
+    let action = match loss {
+        Loss::Settings(_) if !is_input => {
             "To update it, name it as an input too. To replace it, add --force."
         }
         _ => "Choose another file, or add --force to replace it.",
     };
+    let loss = match loss {
+        Loss::Settings(settings) => format!("has settings that the result lacks: {settings}"),
+        Loss::File(predicate) => predicate,
+    };
     Err(Message::error(format!("Nothing was saved, because “{}” {loss}. {action}", path.display())))
 }
 
-const LOST_SETTINGS: &str = "has settings that the result lacks";
-
-/// The predicate of a sentence about the file that says what would be lost.
-fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<String> {
+fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
     // A file with the same first line is an earlier version of this one.
     if let Content::Script(text) | Content::Export(text) = content
         && !is_input
@@ -58,17 +67,17 @@ fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<String> {
         (Existing::Plans(plans, report), Content::Plans(saved)) => {
             let loses_report = !report.is_empty() && !saved.reports.contains(&report);
             lost_plans(&plans, saved)
-                .or_else(|| loses_report.then(|| format!("{LOST_SETTINGS}: a client report")))
+                .or_else(|| loses_report.then(|| Loss::Settings("a client report".to_owned())))
         }
-        _ if is_input => Some("is an input".to_owned()),
-        (Existing::Plans(..), _) => Some("is a plan".to_owned()),
-        (Existing::Data(noun), _) => Some(format!("is {noun}")),
+        _ if is_input => Some(Loss::File("is an input".to_owned())),
+        (Existing::Plans(..), _) => Some(Loss::File("is a plan".to_owned())),
+        (Existing::Data(noun), _) => Some(Loss::File(format!("is {noun}"))),
         (Existing::Unknown, _) => None,
     }
 }
 
 /// Describes the first of the `old` plans that `saved` does not continue.
-fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<String> {
+fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<Loss> {
     let mut unclaimed: Vec<_> = saved.plans.iter().map(|(plan, stated)| (plan, stated)).collect();
     let mut replaced = Vec::new();
     for plan in old.iter().filter(|plan| !saved.predecessors.contains(plan)) {
@@ -87,11 +96,11 @@ fn lost_plans(old: &[Plan], saved: &SavedPlans) -> Option<String> {
         let Some((new, stated)) = successor.or_else(redesign).map(|input| unclaimed[input]) else {
             let name =
                 if plan.has_own_name() { format!(" ({})", plan.name) } else { String::new() };
-            return Some(format!("has the plan of another cluster{name}"));
+            return Some(Loss::File(format!("has the plan of another cluster{name}")));
         };
         let lost = KeptSettings::list(&lost_settings(plan, new, stated));
         if !lost.is_empty() {
-            return Some(format!("{LOST_SETTINGS}: {lost}"));
+            return Some(Loss::Settings(lost));
         }
     }
     None

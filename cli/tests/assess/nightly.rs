@@ -143,6 +143,17 @@ fn an_empty_table_or_an_unknown_host_fails_until_the_next_good_export() {
 }
 
 #[test]
+fn a_failed_query_keeps_the_vms_and_their_hosts() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let job = Job::new("query", &full, &[]);
+    let before = job.text();
+    job.update(&full.replace(",a1,", ",,").replace(",a2,", ",,").replace(",a3,", ",,"), &[]);
+    assert_eq!(job.text(), before);
+    let no_vms = write_file("job-no-vms.json", "[]");
+    assert_eq!(job.update(&without(HOSTS, &["Beta"]), &[&no_vms]).status, 1);
+}
+
+#[test]
 fn a_stale_cluster_shows_in_the_metrics_until_it_is_removed() {
     let full = export(SMALL, BETA);
     let (job, alpha) = (Job::new("stale", &full, &[]), without(&full, &["Beta"]));

@@ -9,14 +9,23 @@ use crate::model::{CheckKind, Plan, Power, VmGroup};
 use crate::problems::{PlanPart, Problems, unconfirmed_check};
 use crate::report::{first_few, list_names};
 use crate::units::excerpt;
+use crate::vendors::rvtools::PLATFORM_ISSUES;
 
-/// Reports each issue of the selected hosts and VMs once, with their names.
-pub(crate) fn report_findings(plan: &Plan, selection: &Selection<'_>, problems: &mut Problems) {
+/// Reports each issue of the selected hosts and VMs once, with their names. `is_converted` is set if
+/// the plan moves to another platform afterward.
+pub(crate) fn report_findings(
+    plan: &Plan,
+    selection: &Selection<'_>,
+    is_converted: bool,
+    problems: &mut Problems,
+) {
     let hosts = selection.hosts.iter();
     let hosts = hosts.map(|(record, _)| (&record.host.name, record.findings.clone(), false));
     report_by_issue(hosts, PlanPart::Hosts, problems);
     let vms = selection.vms.iter().zip(&plan.vms).map(|((record, _), vm)| {
-        (&record.vm.name, relevant_findings(record, vm), record.vm.power == Power::Stopped)
+        let mut findings = relevant_findings(record, vm);
+        findings.retain(|finding| !(is_converted && PLATFORM_ISSUES.contains(finding.issue)));
+        (&record.vm.name, findings, record.vm.power == Power::Stopped)
     });
     report_by_issue(vms, PlanPart::Vms, problems);
 }

@@ -1,11 +1,13 @@
 //! Builds a separate plan for each cluster of an inventory.
 
 use crate::assemble::plan::assemble;
+use crate::assemble::platform::is_about_platform;
 use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::inventory::Inventory;
 use crate::options::Options;
 use crate::report::Opened;
+use headroom_document::code;
 use headroom_document::plans::check_count;
 use headroom_model::update::Stated;
 
@@ -36,7 +38,7 @@ pub(crate) fn assemble_each(
         return Err(refusal.clone());
     }
     check_count(inventory.clusters.all.len())?;
-    let problems = if inventory.clusters.all.is_empty() {
+    let mut problems = if inventory.clusters.all.is_empty() {
         // No cluster was found, so report the error of a plain import.
         assemble(&inventory, options, true, &[])?.0.problems
     } else {
@@ -51,6 +53,10 @@ pub(crate) fn assemble_each(
             };
         clusters.push(ClusterOpened { cluster, opened });
         extents.push(stated);
+    }
+    let plans = clusters.iter().flat_map(|entry| &entry.opened);
+    if plans.flat_map(|opened| &opened.problems).any(|problem| problem.code.0 == code::CONVERTED) {
+        problems.retain(|problem| !is_about_platform(problem));
     }
     Ok((ImportedClusters { problems, clusters }, extents))
 }

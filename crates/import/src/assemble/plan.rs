@@ -27,6 +27,7 @@ use crate::base::problem::{Place, Problem};
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
 use crate::checks::row_states;
+use crate::edit::conversion::is_other_product;
 use crate::facts::{Effect, Origin};
 use crate::inventory::{Inventory, RestartSetting, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
@@ -86,7 +87,9 @@ pub(crate) fn assemble(
     let vms_mark = problems.mark();
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
     problems.attribute_to_part(vms_mark, PlanPart::Vms);
-    findings::report_findings(&plan, &selection, &mut problems);
+    let is_converted =
+        options.platform.is_some_and(|chosen| is_other_product(plan.platform, chosen));
+    findings::report_findings(&plan, &selection, is_converted, &mut problems);
     // An unrecognized table may contain the missing VMs.
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
         return Err(refusal.clone());
@@ -104,7 +107,9 @@ pub(crate) fn assemble(
         // Every VM then counts as highly available, whatever its row contains.
         stated.fields.remove("vms[].highlyAvailable");
     }
-    stated.has_empty_table = problems.has(code::NO_ROWS);
+    stated.has_empty_table = [code::NO_ROWS, code::UNKNOWN_KIND, code::FOREIGN_JSON]
+        .into_iter()
+        .any(|code| problems.has(code));
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
     stated::apply_findings(&mut stated, &plan);

@@ -4,7 +4,7 @@
 //! converted. [`crate::layout::platform`] describes the order of the other evidence.
 
 use crate::assemble::selection::Selection;
-use crate::base::problem::Place;
+use crate::base::problem::{Place, Problem};
 use crate::edit::conversion::{self, is_other_product};
 use crate::host_evidence::HostPlatform;
 use crate::inventory::Inventory;
@@ -128,13 +128,14 @@ pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: 
         let has_note = |plan: &Plan| {
             plan.import_notes.iter().any(|note| note.code == Some(problem.code.0.into()))
         };
-        match problem.code.0 {
-            code::CLUSTER_SAYS | code::HA_IS_OFF => false,
-            _ if problem.place == Place::Field("storage.kind") => {
-                plan.storage.kind == before.storage.kind
-            }
-            _ => has_note(plan) || !has_note(&before),
-        }
+        !is_about_platform(problem) && (has_note(plan) || !has_note(&before))
     });
     problems.extend(conversion::warnings(&before, plan));
+}
+
+/// Whether a warning concerns the HA settings or the storage type of the inventory's own platform.
+pub(super) fn is_about_platform(problem: &Problem) -> bool {
+    [code::CLUSTER_SAYS, code::HA_IS_OFF, code::HOST_MONITORING_OFF, code::RESTART_DISABLED]
+        .contains(&problem.code.0)
+        || problem.place == Place::Field("storage.kind")
 }

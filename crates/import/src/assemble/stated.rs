@@ -102,6 +102,10 @@ pub(super) fn describe(
         vms().filter(|vm| !vm.has_vcpus).map(|record| record.vm.name.clone()).collect();
 
     let mut fields = table_fields(inventory, vms().any(|vm| !vm.datastore.is_empty()));
+    // An entirely blank column does not show that the VMs have left their hosts.
+    if vms().all(|record| record.vm.current_host(0).is_none()) {
+        fields.retain(|path| *path != "vms[].currentHosts");
+    }
     fields.extend((!options.name.is_empty()).then_some("name"));
     if inventory.is_ganeti() {
         fields.extend([COLLECTED, "vms[].possibleOwners vms[].copiesOn vms[].localDisks vms[].hostBound vms[].antiAffinity"]);

@@ -22,7 +22,7 @@ mod powercli;
 mod proxmox;
 mod proxmox_cluster;
 pub(crate) mod proxmox_config;
-mod rvtools;
+pub(crate) mod rvtools;
 mod vcenter;
 mod xen;
 

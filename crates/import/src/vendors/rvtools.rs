@@ -11,11 +11,16 @@ use std::collections::BTreeMap;
 use super::Vendor;
 use crate::cells::cpu_load;
 use crate::cells::mapped_table::MappedTable;
+use crate::facts::Issue;
 use crate::formats::rvtools::{FORMATS, HOST_PERFORMANCE, VCPUS, VM_PERFORMANCE};
 use crate::headers::columns::Column::*;
 use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote};
+
+/// The issues of port groups and ISO images, which no other platform inherits.
+pub(crate) const PLATFORM_ISSUES: [Issue; 3] =
+    [network::ON_ONE_HOST, network::ON_SOME_HOSTS, storage::LOCAL_IMAGE];
 
 pub(super) const VENDOR: Vendor = Vendor { on_host: hosts::read, finish, ..Vendor::new(FORMATS) };
 

@@ -180,7 +180,7 @@ impl ImportNote {
     /// Whether importing the same cluster again would give the same note.
     #[doc(hidden)]
     pub fn needs_inspection(&self) -> bool {
-        self.code == Some(NEEDS_INSPECTION) || self.is_about_new_storage()
+        self.code == Some(NEEDS_INSPECTION)
     }
 
     /// Whether the note asks for the capacity of storage that has replaced the imported one.

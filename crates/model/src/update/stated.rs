@@ -20,7 +20,7 @@ pub struct Stated {
     pub has_hosts: bool,
     /// Whether it has a table of VMs.
     pub has_vms: bool,
-    /// Whether one of its tables has headers, but no rows.
+    /// Whether one of its tables or JSON files has no readable rows.
     pub has_empty_table: bool,
     /// Whether it names its cluster.
     pub has_name: bool,

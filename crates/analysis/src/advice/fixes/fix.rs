@@ -211,7 +211,10 @@ fn confirm_active_memory(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
 fn inspect_findings(plan: &mut Plan) -> Vec<Fix> {
     let mut fixes = Vec::new();
     for note in &mut plan.import_notes {
-        if note.needs_inspection()
+        if note.is_about_new_storage() && note.result != NoteResult::Read {
+            fixes.push(Fix::ConfirmDiskSpace);
+            *note = ImportNote::read(note.check);
+        } else if note.needs_inspection()
             && matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
         {
             fixes.push(Fix::Inspect {

@@ -54,6 +54,8 @@ pub enum Fix {
     HardenRules(Vec<String>),
     /// Specify that the disks are on storage that survives the failure of any site.
     ConfirmSiteStorage,
+    /// Enter the capacity of the storage that replaces the imported one.
+    ConfirmDiskSpace,
     /// Replace Corosync's `two_node` option with a quorum device.
     ReplaceTwoNode,
     /// Give the other hosts the storage, networks and devices of the VMs with these names.
@@ -128,6 +130,8 @@ pub enum Assumption {
     Protection(Protection),
     /// The storage survives the failure of any site.
     SiteStorage,
+    /// The disks fit in the storage that replaces the imported one.
+    DisksFit,
 }
 
 impl Assumption {
@@ -139,6 +143,7 @@ impl Assumption {
             Assumption::EnoughDram => "enough-dram",
             Assumption::NoOtherObstacle => "no-other-obstacle",
             Assumption::Protection(_) => "data-protection",
+            Assumption::DisksFit => "disks-fit",
             Assumption::SiteStorage => "site-storage",
         }
     }
@@ -175,6 +180,7 @@ impl Fix {
             | Fix::SupplyInput(_)
             | Fix::ConfirmActiveMemory
             | Fix::MeasureCpu
+            | Fix::ConfirmDiskSpace
             | Fix::Inspect { .. } => Traits { needs_import: true, ..setting },
             Fix::SetScheduler(_)
             | Fix::InstallPreferences(_)
@@ -204,6 +210,7 @@ impl Fix {
             Fix::SupplyInput(_) | Fix::Inspect { .. } => Some(Assumption::NoOtherObstacle),
             Fix::ConfirmProtection(protection) => Some(Assumption::Protection(*protection)),
             Fix::ConfirmActiveMemory => Some(Assumption::EnoughDram),
+            Fix::ConfirmDiskSpace => Some(Assumption::DisksFit),
             Fix::ConfirmSiteStorage => Some(Assumption::SiteStorage),
             _ => None,
         }
@@ -265,6 +272,7 @@ impl Fix {
                 "Check that all data is stored with {}, and enter that as the data protection.",
                 protection.word().phrase
             ),
+            Fix::ConfirmDiskSpace => "Enter the type and the drives of the new storage.".to_owned(),
             Fix::Inspect { check, finding } if finding.is_empty() => format!(
                 "Check the import note about the {} check on the cluster, and remove it if it \
                  blocks no restart.",

@@ -10,6 +10,7 @@ use super::super::relocation::Relocation;
 use super::setting_change::SettingChange;
 use crate::assess::blocking_rules::VmRule;
 use crate::cluster::Cluster;
+use crate::edit::conversion::edit_field;
 use crate::edit::move_to;
 use crate::model::{FailureUnit, HostGroup, HostState, Plan, Protection, Witness, WitnessPlace};
 use crate::scheduler::even_spread;
@@ -199,7 +200,9 @@ impl Step {
                     move_to(group, hosts);
                 }
             }
-            Step::Protect(protection) => plan.storage.protection = Some(*protection),
+            Step::Protect(protection) => edit_field(plan, "storage.protection", |plan| {
+                plan.storage.protection = Some(*protection)
+            }),
             Step::KeepCopiesApart(unit) => {
                 plan.storage.apart = Some(*unit);
                 for pool in plan.pools.iter_mut().filter(|pool| pool.apart.is_some()) {

@@ -17,7 +17,7 @@ use crate::vendors::rows;
 use headroom_document::code;
 use headroom_model::update::Guess;
 
-const ON_ONE_HOST: Issue = Issue {
+pub(super) const ON_ONE_HOST: Issue = Issue {
     code: code::RULE_NOT_TAKEN,
     note: None,
     text: (
@@ -27,7 +27,7 @@ const ON_ONE_HOST: Issue = Issue {
     action: "Add the port group or switch to all hosts of the cluster.",
 };
 
-const ON_SOME_HOSTS: Issue = Issue {
+pub(super) const ON_SOME_HOSTS: Issue = Issue {
     code: code::LOST_MEANING,
     note: None,
     text: (

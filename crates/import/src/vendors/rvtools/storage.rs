@@ -43,7 +43,7 @@ const INACCESSIBLE: Issue = Issue {
     action: "Restore access to the datastore, then export again.",
 };
 
-const LOCAL_IMAGE: Issue = Issue {
+pub(super) const LOCAL_IMAGE: Issue = Issue {
     code: code::LOCAL_STORAGE,
     note: None,
     text: (

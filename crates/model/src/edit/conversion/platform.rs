@@ -35,7 +35,9 @@ pub(super) fn convert(plan: &mut Plan, is_imported: bool) {
     hosts.iter_mut().for_each(convert_host);
     let mut released = Interner::default();
     for vm in vms.iter_mut() {
-        if release(vm) {
+        // Only these limits have a finding.
+        let has_finding = vm.is_bound_by_access() || !vm.limited_by.images.is_empty();
+        if release(vm) && has_finding {
             released.insert(vm.name.clone());
         }
         convert_vm(vm);
@@ -250,7 +252,6 @@ fn still_applies(note: &ImportNote, vms: &[VmGroup], released: &Interner<String>
     let is_released = !note.vms.is_empty() && note.vms.iter().all(|vm| released.contains(vm));
     match note.check {
         _ if note.code == Some(code::AWAITS_RESTART.into()) => true,
-        _ if note.code == Some(code::RULE_NOT_TAKEN.into()) => true,
         _ if note.is_about_network() => true,
         _ if HA_SETTINGS.iter().any(|code| note.code == Some((*code).into())) => false,
         CheckKind::Restart | CheckKind::Quorum => false,

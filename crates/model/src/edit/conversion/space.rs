@@ -88,7 +88,7 @@ fn is_settled(plan: &Plan) -> bool {
 fn finding(plan: &Plan) -> String {
     let (kind, scheme) = (plan.storage_kind(), protection(plan));
     if kind == StorageKind::NotTold {
-        return "The storage on the hosts needs a replacement. Enter the storage type.".to_owned();
+        return "The storage on the hosts needs a replacement.".to_owned();
     }
     let used = plan.vms.iter().filter_map(|vm| Some(vm.used_disk_space()?.times(vm.count.into())));
     let need = match (used.reduce(DiskSpace::plus), copies(scheme)) {
@@ -100,10 +100,7 @@ fn finding(plan: &Plan) -> String {
         (Some(used), None) => format!(" The disks use {used} without parity."),
         (None, _) => String::new(),
     };
-    format!(
-        "The capacity of {} is unknown.{need} Enter the drives of the hosts.",
-        kind.word().label
-    )
+    format!("The capacity of {} is unknown.{need}", kind.word().label)
 }
 
 fn protection(plan: &Plan) -> Protection {

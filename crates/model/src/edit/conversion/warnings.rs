@@ -5,12 +5,13 @@ use std::slice::from_ref;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{counted, list};
-use crate::model::{ImportNote, NoteResult, Plan};
+use crate::model::{AfterFailure, ImportNote, NoteResult, Plan};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 
-/// The fields that the user has changed, or that only accompany another one.
-const UNLISTED: [&str; 3] = ["storage.kind", "storage.spaceHosts", "vms[].storageHosts"];
+/// The fields that have their own phrase, or that only accompany another one.
+const UNLISTED: [&str; 4] =
+    ["policy.afterFailure", "storage.kind", "storage.spaceHosts", "vms[].storageHosts"];
 
 /// The warnings about a converted plan. There are none unless its platform or its storage has changed.
 pub fn warnings(before: &Plan, plan: &Plan) -> Vec<Problem> {
@@ -73,6 +74,10 @@ fn dropped(before: &Plan, plan: &Plan) -> Vec<String> {
         if !phrases.contains(&phrase) {
             phrases.push(phrase);
         }
+    }
+    let rearranges = |plan: &Plan| plan.policy.after_failure == Some(AfterFailure::Rearrange);
+    if rearranges(before) && !rearranges(plan) {
+        phrases.push("the automatic moves after a failure (DRS)".to_owned());
     }
     if before.pacemaker.is_some() && plan.pacemaker.is_none() {
         phrases.push("the Pacemaker configuration".to_owned());

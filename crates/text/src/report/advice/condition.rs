@@ -79,6 +79,7 @@ fn assumed_clause(assumption: Assumption) -> String {
         Assumption::Protection(protection) => {
             format!("the data is stored with {}", protection.word().phrase)
         }
+        Assumption::DisksFit => "the disks fit".to_owned(),
         Assumption::SiteStorage => "the storage survives the loss of any site".to_owned(),
     }
 }
