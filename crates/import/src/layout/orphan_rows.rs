@@ -3,6 +3,7 @@
 use crate::base::problem::Place;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
+use crate::headers::column_header::ColumnHeader;
 use crate::layout::source::Source;
 use crate::problems::Problems;
 use crate::report::first_few;
@@ -52,9 +53,16 @@ pub(crate) fn warn_about_orphan_rows(
         orphan_rows.iter().map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt));
     let descriptions = first_few(descriptions);
     let location = source.message_prefix();
+    // Captions such as “Hosts” were understood, so the warning only informs.
+    let is_caption =
+        |orphan: &OrphanRow| ColumnHeader::new(&orphan.excerpt).matches("host count, vm count");
+    let place = match orphan_rows.first() {
+        Some(first) if !orphan_rows.iter().all(is_caption) => Place::Row(first.line),
+        _ => Place::Plan,
+    };
     problems.warn(
         code::LEFT_OUT_ROWS,
-        Place::Row(orphan_rows.first().map_or(0, |orphan| orphan.line)),
+        place,
         format!(
             "{location}{}: {descriptions}.",
             counted(

@@ -48,6 +48,14 @@ fn filled_cells<'a>(row: &Row<'a>) -> Vec<&'a str> {
     row.cells().filter(|cell| !cell.trim().is_empty()).collect()
 }
 
+/// Whether a column such as “Type” marks some rows as hosts, and others as VMs.
+fn mixes_hosts_and_vms(rows: &[&Row<'_>]) -> bool {
+    let has = |phrases| {
+        rows.iter().flat_map(|row| row.cells()).any(|cell| ColumnHeader::new(cell).matches(phrases))
+    };
+    has("host, host count") && has("vm, vm count")
+}
+
 /// A table that is being rewritten.
 struct SizeTable {
     columns: SizeColumns,
@@ -60,11 +68,19 @@ impl SizeTable {
     /// The table under a header row, if it has counts and sizes, and its kind of rows is clear.
     fn new(row: &Row<'_>, below: &[Row<'_>], caption: Option<RowKind>) -> Option<SizeTable> {
         let rows = Vec::from_iter(below.iter().take_while(|row| !has_no_amount(row)));
-        let first_row = Vec::from_iter(rows.first()?.cells());
+        if rows.is_empty() {
+            return None;
+        }
         let header = Some(HeaderRow::new(row)).filter(is_header)?;
         let headers = Vec::from_iter(header.columns());
         let roles = Vec::from_iter(header.columns().map(role));
-        let mut columns = SizeColumns::from_roles(&roles, &first_row)?;
+        // A row with an unreadable cell does not show all columns. It is reported later.
+        let candidates = rows
+            .iter()
+            .rev()
+            .filter_map(|row| SizeColumns::from_roles(&roles, &Vec::from_iter(row.cells())));
+        let mut columns =
+            candidates.max_by_key(|columns| (columns.count.is_some(), columns.cpus.is_some()))?;
         // A column such as “Cluster” keeps its meaning.
         let is_model =
             |header: &ColumnHeader| header.matches("model, type, type vm, host type, host model");
@@ -72,12 +88,7 @@ impl SizeTable {
             headers.get(*index).is_some_and(|header| !header.has_meaning() || is_model(header))
         });
         let names_models = columns.name.is_some_and(|index| is_model(headers[index]));
-        let has_named = |name: &str| {
-            columns.name.is_some_and(|index| {
-                rows.iter().any(|row| ColumnHeader::new(row.cell(index)).matches(name))
-            })
-        };
-        if has_named("host, host count") && has_named("vm, vm count") {
+        if mixes_hosts_and_vms(&rows) {
             return None;
         }
         let has_cores = header.find_phrase("core, core host, core host per, socket").is_some();

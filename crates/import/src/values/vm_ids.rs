@@ -18,7 +18,9 @@ pub(crate) fn parse(cell: &str, is_container: bool) -> Option<String> {
         "" | "vm" | "qemu" => "vm",
         _ => return None,
     };
-    let number = parse_count_cell(number).ok().filter(|number| *number >= MIN_PROXMOX_ID)?;
+    let number = parse_count_cell(&number.replace('.', ","))
+        .ok()
+        .filter(|number| *number >= MIN_PROXMOX_ID)?;
     Some(format!("{kind}:{number}"))
 }
 

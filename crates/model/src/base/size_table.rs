@@ -59,7 +59,7 @@ pub struct SizeColumns {
 }
 
 impl SizeColumns {
-    /// The columns under headers with these roles. The name is the first text in `first_row`.
+    /// The columns under headers with these roles. The name is the first text before the memory.
     ///
     /// Returns `None` without memory, or if the memory or the count is ambiguous.
     pub fn from_roles(roles: &[Option<Role>], first_row: &[&str]) -> Option<SizeColumns> {
@@ -74,14 +74,11 @@ impl SizeColumns {
             return None;
         };
         let is_name = |index: &usize| {
-            *index != memory
-                && !counts.contains(index)
-                && !cpus.contains(index)
-                && is_text(first_row[*index])
+            !counts.contains(index) && !cpus.contains(index) && is_text(first_row[*index])
         };
         // In “CPUs, Cores”, the first column has the sockets.
         Some(SizeColumns {
-            name: (0..first_row.len()).find(is_name),
+            name: (0..memory).find(is_name),
             count: counts.first().copied(),
             memory,
             cpus: cpus.last().copied(),
@@ -127,7 +124,8 @@ pub fn starts_with_digit(cell: &str) -> bool {
 /// Whether a cell is more than a number with a unit, as “web” and “8 x RDS” are.
 fn is_text(cell: &str) -> bool {
     let rest = cell.trim().trim_start_matches(|c: char| !c.is_alphabetic());
-    let is_unit = starts_with_digit(cell) && is_one_of(rest, "x m g t mib mb gib gb tib tb");
+    let is_unit = starts_with_digit(cell)
+        && (is_one_of(rest, "x m g t mib mb gib gb tib tb") || rest.starts_with("E+"));
     !rest.is_empty() && !is_unit
 }
 

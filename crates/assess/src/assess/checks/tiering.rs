@@ -5,7 +5,7 @@
 //! the worst failure and its largest VM, and not the load of each host.
 
 use super::cpu::min_remaining;
-use super::words::{failures_clause, memory_rounded_up};
+use super::words::failures_clause;
 use super::{Check, CheckState};
 use crate::cluster::sizing::memory_breakdown;
 use crate::cluster::{Cluster, Dimension};
@@ -16,13 +16,15 @@ use crate::units::Memory;
 /// A demand for memory, and the DRAM that is available for it.
 #[derive(Clone, Copy)]
 struct Dram {
-    needed_kib: i64,
+    needed: Memory,
     available: Memory,
 }
 
 impl Dram {
     fn margin_kib(self) -> i64 {
-        i64::try_from(self.available.kib()).unwrap_or(i64::MAX) - self.needed_kib
+        let [available, needed] = [self.available, self.needed]
+            .map(|memory| i64::try_from(memory.kib()).unwrap_or(i64::MAX));
+        available - needed
     }
 }
 
@@ -41,11 +43,14 @@ fn measure(plan: &Plan, cluster: &Cluster) -> Option<(Dram, Dram)> {
     let in_service = cluster.hosts_in_service().map(|host| &plan.hosts[cluster.host(host).group]);
     let smallest = in_service.filter(|host| has_tiering(host)).map(dram_kib).min()?;
     let demands = || {
-        cluster.unit_indices().map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory])
+        cluster
+            .unit_indices()
+            .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory].unsigned_abs())
     };
     let remaining = Memory::from_kib(min_remaining(plan, cluster, dram_kib));
-    let total = Dram { needed_kib: demands().sum(), available: remaining };
-    let largest = Dram { needed_kib: demands().max()?, available: Memory::from_kib(smallest) };
+    let total = Dram { needed: Memory::from_kib(demands().sum()), available: remaining };
+    let largest =
+        Dram { needed: Memory::from_kib(demands().max()?), available: Memory::from_kib(smallest) };
     Some((total, largest))
 }
 
@@ -60,15 +65,14 @@ pub fn check(plan: &Plan, cluster: &Cluster) -> Option<Check> {
     let finding = if total.margin_kib() < 0 {
         format!(
             "The VMs need {}, but memory tiering leaves {} of DRAM if {}.",
-            memory_rounded_up(total.needed_kib),
+            total.needed,
             total.available,
             failures_clause(cluster, cluster.failures)
         )
     } else if largest.margin_kib() < 0 {
         format!(
             "The largest VM needs {}, but memory tiering leaves {} of DRAM on a host.",
-            memory_rounded_up(largest.needed_kib),
-            largest.available
+            largest.needed, largest.available
         )
     } else {
         return None;
