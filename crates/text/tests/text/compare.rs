@@ -90,7 +90,7 @@ fn reports_required_moves_and_vm_contacts() {
     let answers = rows(&text, "Verdicts and changed results");
     let moves = answers.iter().find(|row| row[0] == "Moves").unwrap();
     assert!(moves[1].starts_with("No VM needs to move"), "{moves:?}");
-    assert!(moves[2].starts_with("After 1 move"), "{moves:?}");
+    assert!(moves[2].starts_with("Move "), "{moves:?}");
     assert_eq!(rows(&text, "Moves, in order").len(), 1);
     let differences = rows(&text, "Hosts and VMs that differ");
     let contacts: Vec<_> =

@@ -37,7 +37,9 @@ impl<'a> Overview<'a> {
     /// is under half of what the spare memory holds. A setting or priority takes precedence over
     /// chosen hosts, unless it gives under half as many VMs.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
-        let (vms, spare) = (self.headroom()?.vms, self.spare_vms());
+        // A count that ran out of steps has no known limit to remove.
+        let headroom = self.headroom().filter(|headroom| !headroom.is_over_budget)?;
+        let (vms, spare) = (headroom.vms, self.spare_vms());
         let max_vms = self.answers.max_additions(self.plan()).min(spare);
         if 2 * vms >= spare || !is_much_larger(max_vms, vms) {
             return None;
