@@ -149,6 +149,7 @@ fn a_failed_query_keeps_the_vms_and_their_hosts() {
     let before = job.text();
     job.update(&full.replace(",a1,", ",,").replace(",a2,", ",,").replace(",a3,", ",,"), &[]);
     assert_eq!(job.text(), before);
+    assert_eq!(run_assess(&[&job.0, "-", "--require", "1"], "[]").status, 1);
     let no_vms = write_file("job-no-vms.json", "[]");
     assert_eq!(job.update(&without(HOSTS, &["Beta"]), &[&no_vms]).status, 1);
 }
@@ -203,6 +204,7 @@ fn a_finding_has_one_current_copy() {
     let job = Job::new("findings", &resources(45), &["--platform", "proxmox-ve"]);
     let notes = |text: String| headroom::read_plan(text).unwrap().plan.import_notes;
     assert!(notes(job.text()).iter().any(|note| !note.vms.is_empty()));
+    assert!(job.update(&resources(0), &[]).stderr.contains("[inventory: unconfirmed]"));
     for guests in 46..56 {
         job.update(&resources(guests), &[]);
         assert_eq!(notes(job.text()), notes(resources(guests)));

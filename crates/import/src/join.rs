@@ -10,6 +10,7 @@ use headroom_model::update::{ClusterUpdate, Pairing, Stated, Update, find_matche
 
 use crate::assemble::per_cluster::{ClusterOpened, ImportedClusters, assemble_each};
 use crate::assemble::selection::multiple_clusters_error;
+use crate::assemble::stated::NO_DATA_CODES;
 use crate::base::problem::{Place, Problem};
 use crate::cluster::Cluster;
 use crate::input::Sources;
@@ -71,10 +72,14 @@ pub struct MergedCluster {
 pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
     let mut stored = from_stored(sources.stored.clusters.clone());
     let from_plan = |position| ClusterOrigin { stored: Some(position), ..ClusterOrigin::default() };
-    let origins = (0..stored.clusters.len()).map(from_plan).collect();
+    let mut origins: Vec<_> = (0..stored.clusters.len()).map(from_plan).collect();
     let report = sources.stored.report.clone();
     if !sources.has_inventory() && sources.has_plans() {
         stored.problems.clone_from(&sources.problems);
+        // A failed query leaves an empty list or an error object in place of the inventory.
+        if sources.problems.iter().any(|problem| NO_DATA_CODES.contains(&problem.code.0)) {
+            origins.iter_mut().for_each(|origin| origin.doubt = Some(Doubt::NotDescribed));
+        }
         return Ok(Joined { imported: stored, origins, merged: Vec::new(), report });
     }
     let inventory = Inventory::from_sources(sources, options, &mut Progress::new(&mut |_| {}));

@@ -15,4 +15,4 @@ mod platform;
 pub(crate) mod processors;
 pub(crate) mod rules;
 pub(crate) mod selection;
-mod stated;
+pub(crate) mod stated;

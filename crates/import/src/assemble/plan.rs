@@ -107,9 +107,7 @@ pub(crate) fn assemble(
         // Every VM then counts as highly available, whatever its row contains.
         stated.fields.remove("vms[].highlyAvailable");
     }
-    stated.has_empty_table = [code::NO_ROWS, code::UNKNOWN_KIND, code::FOREIGN_JSON]
-        .into_iter()
-        .any(|code| problems.has(code));
+    stated.has_empty_table |= stated::NO_DATA_CODES.into_iter().any(|code| problems.has(code));
     stated.has_product = evidence.has_product() || inventory.is_ganeti();
     add_notes(&mut plan, import_kind(inventory), &problems);
     stated::apply_findings(&mut stated, &plan);

@@ -4,13 +4,16 @@ use headroom_document::code;
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
-use crate::formats::{nutanix, rvtools};
+use crate::formats::{nutanix, proxmox, rvtools};
 use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId};
 use crate::options::Options;
 use crate::settings::choices::Choice;
+
+/// The problems of a table or a JSON file that has no readable rows.
+pub(crate) const NO_DATA_CODES: [u16; 3] = [code::NO_ROWS, code::UNKNOWN_KIND, code::FOREIGN_JSON];
 
 /// The fields that a column of a VM table states even with their default values.
 const VM_COLUMNS: [(&str, &[Column]); 13] = [
@@ -92,6 +95,9 @@ pub(super) fn describe(
         !inventory.is_ganeti() && hosts().any(|host| host.table_number == 0 && !host.is_name_only);
     stated.has_hosts = hosts().any(|host| !host.is_name_only) || !options.host_memory.is_empty();
     stated.has_vms = !inventory.vms.is_empty() || stated.is_collected;
+    // Proxmox VE has one list for nodes and guests, so no empty table shows that the guests are missing.
+    stated.has_empty_table =
+        !stated.has_vms && inventory.mappings.iter().any(|table| table.format == proxmox::NODES);
     stated.has_name = !selection.named_clusters().is_empty();
     stated.is_incomplete = options.keeps_present;
     stated.assumed_cores = hosts()

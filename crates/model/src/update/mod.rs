@@ -79,7 +79,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
     cluster::keep_peak(&mut plan, before, &singles);
-    let gaps = notes::outdated_parts(&plan, stated, &unlisted_hosts);
+    let gaps = notes::outdated_parts(before, stated, &unlisted_hosts);
     singles.import_notes.splice(0..0, gaps);
     let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
     rules::record_imported(&mut plan, before, &singles, &replaced_rules);

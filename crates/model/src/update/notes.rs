@@ -42,11 +42,13 @@ pub(super) fn outdated_parts(
     unlisted_hosts: &[String],
 ) -> Vec<ImportNote> {
     let mut notes = Vec::new();
-    if stated.has_empty_table && !stated.has_hosts && !plan.hosts.is_empty() {
+    // Any other plan is still being put together from separate files.
+    let is_complete = !plan.vms.is_empty() && plan.hosts.iter().any(|host| host.memory.kib() > 0);
+    if stated.has_empty_table && is_complete && !stated.has_hosts {
         let text = "The last update had no rows, so the hosts may be out of date.";
         notes.push(unread(PlanPart::Hosts, code::NO_ROWS, text));
     }
-    if stated.has_empty_table && !stated.has_vms && !plan.vms.is_empty() {
+    if stated.has_empty_table && is_complete && !stated.has_vms {
         let text = "The last update had no rows, so the VMs may be out of date.";
         notes.push(unread(PlanPart::Vms, code::NO_ROWS, text));
     }
