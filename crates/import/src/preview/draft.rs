@@ -23,6 +23,7 @@ use crate::problems::is_informational;
 use crate::progress::Progress;
 use crate::report::Opened;
 use crate::units::{Memory, excerpt};
+use headroom_document::code;
 use headroom_model::presentation::blocks::{Block, Table, TextSection};
 
 /// The result that an import would have, and the form that adjusts it.
@@ -335,8 +336,10 @@ fn headline(plan: &Plan) -> String {
 /// Appends a note for each problem, and collapses all but the first few.
 fn push_warnings(blocks: &mut Vec<Block>, problems: &[Problem]) {
     const MAX_VISIBLE: usize = 4;
-    let (minor, urgent): (Vec<&Problem>, Vec<&Problem>) =
-        problems.iter().partition(|problem| is_informational(problem));
+    // Skipped rows stay visible, because the options can include them.
+    let (minor, urgent): (Vec<&Problem>, Vec<&Problem>) = problems
+        .iter()
+        .partition(|problem| is_informational(problem) && problem.code.0 != code::LEFT_OUT_ROWS);
     let sentences: Vec<String> = urgent
         .iter()
         .chain(&minor)

@@ -44,6 +44,7 @@ pub struct Export {
     pub cluster: Table,
     pub hosts: Table,
     pub vms: Table,
+    pub memory: Table,
     pub datastores: Table,
     pub drives: Table,
     pub adapters: Table,
@@ -57,6 +58,7 @@ impl Export {
             cluster: Table::new("Name|NumHosts|HA enabled|Failover Level|DRS enabled"),
             hosts: Table::new("Host|Cluster|# Cores|Cores per CPU|# Memory|ESX Version"),
             vms: Table::new("VM|Powerstate|Template|CPUs|Memory|Path|Cluster|Host|Cluster rule(s)"),
+            memory: Table::new("VM|Size MiB|Overhead|Consumed|Reservation"),
             datastores: Table::new("Name|Accessible|Capacity MiB|Hosts"),
             drives: Table::new("VM|Connected|Starts Connected|Device Type"),
             adapters: Table::new("VM|Network|Switch|Connected"),
@@ -85,8 +87,9 @@ impl Export {
 
     #[track_caller]
     pub fn import(&self) -> Opened {
-        let Export { cluster, hosts, vms, datastores, drives, adapters, ports } = self;
-        let sheets = [cluster, hosts, vms, datastores, drives, adapters, ports].map(Table::text);
+        let Export { cluster, hosts, vms, memory, datastores, drives, adapters, ports } = self;
+        let sheets =
+            [cluster, hosts, vms, memory, datastores, drives, adapters, ports].map(Table::text);
         open_with_form(&sheets.each_ref().map(|text| ("export", text.as_str())), "")
     }
 }

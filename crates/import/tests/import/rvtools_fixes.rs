@@ -24,7 +24,8 @@ fn follow(export: &mut Export, instruction: &str, moves: &[(String, String)]) {
         ["Enable", "HA", "for", "the", "cluster"] => export.cluster.set("A", "HA enabled", "True"),
         ["Enable", "host", "monitoring"] => export.cluster.set("A", "Host monitoring", "enabled"),
         ["Set", "the", "VM", "restart", "priority", ..] => export.vms.set("*", PRIORITY, "medium"),
-        ["Set", "DRS", "to", "fully", "automated"] => {
+        ["Set", "DRS", "to", "fully", "automated", "and", "turn", "it", "on", ..] => {
+            export.cluster.set("A", "DRS enabled", "True");
             export.cluster.set("A", "DRS default VM behavior", "fullyAutomated")
         }
         ["Give", .., "high", "restart", "priority"] => set_vms(PRIORITY, "high"),
@@ -141,12 +142,22 @@ fn a_host_in_maintenance() {
 
 #[test]
 fn automatic_drs() {
-    check(Export::new([&[170], &[8; 12], &[8; 12]]), &["DRS"]);
+    let mut export = Export::new([&[170], &[8; 12], &[8; 12]]);
+    check(export.clone(), &["DRS"]);
+    export.cluster.set("A", "DRS enabled", "False");
+    export.cluster.set("A", "DRS default VM behavior", "fullyAutomated");
+    check(export, &["DRS"]);
 }
 
 #[test]
 fn a_high_priority() {
-    check(Export::new([&[100, 40, 40], &[60, 60], &[60, 60]]), &["high restart priority"]);
+    let sizes: [&[u64]; 3] = [&[96, 16], &[16, 48, 64], &[16, 120, 48, 16]];
+    let mut export = Export::new(sizes);
+    // Only reservations make the restart order matter on vSphere.
+    for (number, gib) in (1..).zip(sizes.concat()) {
+        export.memory.add(&format!("v{number}|{mib}|0|0|{mib}", mib = gib * 1024));
+    }
+    check(export, &["high restart priority"]);
 }
 
 #[test]

@@ -231,7 +231,9 @@ impl Fix {
         let all_names = |names: &[String]| list(names.iter().map(label), usize::MAX);
         let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
         match self {
-            Fix::AutomateDrs => "Set DRS to fully automated.".to_owned(),
+            Fix::AutomateDrs => {
+                "Set DRS to fully automated, and turn it on if it is off.".to_owned()
+            }
             Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
             Fix::EnableHostMonitoring => "Enable host monitoring.".to_owned(),
             Fix::ConfirmActiveMemory => {
