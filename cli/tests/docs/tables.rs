@@ -28,6 +28,18 @@ fn the_report_tables_are_current() {
 }
 
 #[test]
+fn the_overview_tables_are_current() {
+    let tables = Tables::new(schema("module-v1"));
+    let mut text = tables.definition("OverviewReport");
+    for name in tables.schema["$defs"].as_object().unwrap().keys() {
+        if name.starts_with("Overview") && name != "OverviewReport" {
+            text += &tables.definition(name);
+        }
+    }
+    check_page("overview", &text);
+}
+
+#[test]
 fn the_change_tables_are_current() {
     let mut text = Tables::new(schema("report-v1")).definition("ClusterChange");
     let module = Tables::new(schema("module-v1"));

@@ -35,6 +35,7 @@ pub struct VerifiedHeadroom {
     disk_budget: Option<DiskBudget>,
     first_host: Option<String>,
     needs_spreading: bool,
+    spare_vms: u32,
     target: u32,
     failure_unit: FailureUnit,
 }
@@ -47,8 +48,10 @@ impl VerifiedHeadroom {
         }
         let (vms, cause) = answers.count_additions(plan, u32::MAX);
         let cluster = &answers.cluster;
-        let added_kib =
-            cluster.kind(cluster.probe).least.demand[Dimension::Memory] * i64::from(vms);
+        let (sum, each_kib) = (
+            MemorySum::new(answers),
+            cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(1),
+        );
         // The plan's own margins hold on any host.
         let is_by_host = matches!(&cause, Some(HeadroomLimit::Check(check) | HeadroomLimit::OverBudget(check))
             if matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
@@ -71,7 +74,8 @@ impl VerifiedHeadroom {
                 _ => None,
             },
             is_over_budget: matches!(cause, None | Some(HeadroomLimit::OverBudget(_))),
-            memory_percent: MemorySum::new(answers).percent_with(added_kib),
+            memory_percent: sum.percent_with(each_kib * i64::from(vms)),
+            spare_vms: u32::try_from(sum.spare().kib() / each_kib as u64).unwrap_or(u32::MAX),
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
             cause,
@@ -88,6 +92,18 @@ impl VerifiedHeadroom {
     #[doc(hidden)]
     pub fn target(&self) -> (u32, FailureUnit) {
         (self.target, self.failure_unit)
+    }
+
+    /// The VMs that the spare memory holds, as one sum.
+    #[doc(hidden)]
+    pub fn spare_vms(&self) -> u32 {
+        self.spare_vms
+    }
+
+    /// Whether the spare memory holds over twice as many VMs, and at least three more.
+    #[doc(hidden)]
+    pub fn is_far_below_spare(&self) -> bool {
+        self.spare_vms > (2 * self.vms).max(self.vms + 2)
     }
 
     /// The large VM that would find no host with one more.

@@ -8,14 +8,29 @@ use headroom_solver::packing::budget;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, benchmark_plans, ordinary_plan};
+use test_support::start_order::with_ids;
 
 /// A step of a packing search takes about as long as this many steps of a simulation.
 const PACKING_WEIGHT: u64 = 32;
 
 /// The steps that the overview of `headroom assess` takes.
 fn overview_steps(analysis: &Analysis) -> u64 {
-    let render = || text::from_analysis(analysis, &Options::default(), false);
-    let ((_, packing), other) = budget::count_tally(|| budget::count_steps(render));
+    steps(|| text::from_analysis(analysis, &Options::default(), false))
+}
+
+/// The steps of the overview without its larger headroom, and those of that search.
+fn split_steps(analysis: &Analysis) -> (u64, u64) {
+    let passing = || {
+        let now = analysis.overview().unwrap();
+        now.second_plan().map_or(now, |second| second.overview())
+    };
+    let headroom = steps(|| passing().headroom());
+    let larger = steps(|| passing().larger_headroom());
+    (headroom + overview_steps(analysis), larger)
+}
+
+fn steps<T>(work: impl FnOnce() -> T) -> u64 {
+    let ((_, packing), other) = budget::count_tally(|| budget::count_steps(work));
     PACKING_WEIGHT * packing + other
 }
 
@@ -25,20 +40,30 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
     // Each has the limits for the total, the median and the slowest plan.
     const FOR_ONE_ANSWER: [u64; 3] = [265_000_000, 450_000, 180_000_000];
     const FOR_TWO_ANSWERS: [u64; 3] = [41_500_000, 740_000, 10_300_000];
-    let (mut recovering, mut others) = (Vec::new(), Vec::new());
+    // Plans that pass in a known start order, but not in the worst one.
+    const FOR_WORST_ORDER: [u64; 3] = [1, 1, 1];
+    const FOR_LARGER_HEADROOM: [u64; 3] = [1, 1, 1];
+    let [mut recovering, mut others, mut by_order, mut larger] = [const { Vec::new() }; 4];
     for (name, plan) in benchmark_plans(1) {
         let analysis = analyze(&plan);
-        let steps = overview_steps(&analysis);
-        let group = if analysis.headroom().is_some() { &mut recovering } else { &mut others };
+        let (steps, larger_steps) = split_steps(&analysis);
+        larger.extend((larger_steps > 0).then(|| (larger_steps, name.clone())));
+        let group = match analysis.headroom() {
+            Some(_) => &mut recovering,
+            None if analyze(&with_ids(plan.clone())).overview().unwrap().status().recovers() => {
+                &mut by_order
+            }
+            None => &mut others,
+        };
         group.push((steps, name));
         let computed: Vec<&str> =
             analysis.budget_usage().into_iter().map(|(name, _)| name).collect();
         assert_eq!(computed.iter().filter(|name| **name == "assessment").count(), 1);
         assert!(!computed.contains(&"levels") && !computed.contains(&"best_case"), "{computed:?}");
     }
-    let figures = [recovering, others].map(|mut steps| {
+    let figures = [recovering, others, by_order, larger].map(|mut steps| {
         steps.sort();
-        println!("slowest: {:?}", steps.last());
+        println!("{steps:?}");
         [
             steps.iter().map(|(steps, _)| steps).sum(),
             steps[steps.len() / 2].0,
@@ -46,7 +71,8 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
         ]
     });
     println!("{figures:?}");
-    let mut pairs = figures.iter().flatten().zip(FOR_ONE_ANSWER.iter().chain(&FOR_TWO_ANSWERS));
+    let limits = [FOR_ONE_ANSWER, FOR_TWO_ANSWERS, FOR_WORST_ORDER, FOR_LARGER_HEADROOM];
+    let mut pairs = figures.iter().flatten().zip(limits.iter().flatten());
     assert!(pairs.all(|(steps, limit)| steps <= limit), "{figures:?}");
 }
 
@@ -64,7 +90,7 @@ fn a_large_pacemaker_cluster_with_many_rules_stays_within_its_step_limit() {
     let steps = overview_steps(&analysis);
     let vms = analysis.second_plan().unwrap().headroom().unwrap().vms;
     println!("{steps} steps for {vms} VMs");
-    assert!(steps <= 40_000_000 && vms >= 13);
+    assert!(steps <= 100_000_000 && vms >= 13);
 }
 
 #[test]

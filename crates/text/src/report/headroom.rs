@@ -16,6 +16,7 @@ use crate::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
 use crate::model::{CheckKind, FailureUnit, Plan, ProbeVm};
 use crate::placement::{Answer, Headroom};
 use crate::settings::EffectivePolicy;
+use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::units::count;
 
@@ -240,7 +241,12 @@ const NEARLY_FULL_PERCENT: u64 = 90;
 
 /// States what limits the headroom, unless the memory sum shows it.
 pub(super) fn unexpected_limit(verified: &VerifiedHeadroom) -> Option<String> {
-    limit_sentence(verified).filter(|_| verified.memory_percent < Some(NEARLY_FULL_PERCENT))
+    limit_sentence(verified).filter(|_| !is_nearly_full(verified))
+}
+
+fn is_nearly_full(verified: &VerifiedHeadroom) -> bool {
+    verified.vms >= verified.spare_vms()
+        || verified.memory_percent >= Some(NEARLY_FULL_PERCENT) && !verified.is_far_below_spare()
 }
 
 /// States why a check does not pass with one more VM.
@@ -248,6 +254,7 @@ fn check_limit(check: &Check, is_nearly_full: bool) -> String {
     let Some(vm) = &check.vm else {
         return match check.kind {
             CheckKind::Cpu => "CPU is the limit.".to_owned(),
+            CheckKind::Restart => "The scheduler's choice of hosts is the limit.".to_owned(),
             _ => format!("With one more: {}", check.finding),
         };
     };
@@ -273,9 +280,11 @@ fn check_limit(check: &Check, is_nearly_full: bool) -> String {
 /// States what limits the headroom, if that is known.
 fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
     Some(match verified.cause()? {
-        HeadroomLimit::Check(check) => {
-            check_limit(check, verified.memory_percent >= Some(NEARLY_FULL_PERCENT))
-        }
+        HeadroomLimit::Check(check) => check_limit(check, is_nearly_full(verified)),
+        HeadroomLimit::OverBudget(check) if verified.is_far_below_spare() => format!(
+            "The limit is the {} check, which could not confirm more.",
+            check.kind.word().phrase
+        ),
         HeadroomLimit::MemoryTarget(target) => {
             format!("The plan's memory target of {target} is the limit.")
         }

@@ -163,6 +163,7 @@ fn each_field_is_documented() {
         include_str!("../../../../docs/reference/migration.md"),
         include_str!("../../../../docs/reference/sizing.md"),
         include_str!("../../../../docs/reference/changes.md"),
+        include_str!("../../../../docs/reference/overview.md"),
     ];
     let pages = calculator_pages.concat() + DOCUMENTATION;
     let mut names = BTreeSet::new();

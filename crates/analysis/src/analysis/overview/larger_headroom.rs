@@ -3,7 +3,10 @@
 use super::Overview;
 use crate::advice::fixes::{Action, HeadroomGain, is_much_larger};
 use crate::advice::headroom::ChosenHosts;
-use crate::cluster::{Dimension, HostIndex};
+use crate::cluster::HostIndex;
+
+/// In a larger cluster whose headroom ran out of steps, the searches for more would do so too.
+const MAX_VMS_OVER_BUDGET: usize = 1_000;
 
 /// A higher number of VMs that can be added after a free change, or on certain hosts.
 #[derive(Clone, Copy)]
@@ -37,11 +40,11 @@ impl<'a> Overview<'a> {
     /// is under half of what the spare memory holds. A setting or priority takes precedence over
     /// chosen hosts, unless it gives under half as many VMs.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
-        // A count that ran out of steps has no known limit to remove.
-        let headroom = self.headroom().filter(|headroom| !headroom.is_over_budget)?;
-        let (vms, spare) = (headroom.vms, self.spare_vms());
-        let max_vms = self.answers.max_additions(self.plan()).min(spare);
-        if 2 * vms >= spare || !is_much_larger(max_vms, vms) {
+        let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
+        let (vms, cluster) = (headroom.vms, &self.answers.cluster);
+        let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
+        let is_too_large = headroom.is_over_budget && cluster.vms.len() > MAX_VMS_OVER_BUDGET;
+        if is_too_large || !is_much_larger(max_vms, vms) {
             return None;
         }
         let gain = self.headroom_gain().filter(|gain| is_much_larger(gain.vms, vms));
@@ -64,13 +67,6 @@ impl<'a> Overview<'a> {
             change: Some(&gain.action),
             hosts: &[],
         })
-    }
-
-    /// The typical VMs that the spare memory holds.
-    fn spare_vms(self) -> u32 {
-        let cluster = &self.answers.cluster;
-        let each = cluster.kind(cluster.probe).running.demand[Dimension::Memory].max(1);
-        u32::try_from(self.memory().spare().kib() / each as u64).unwrap_or(u32::MAX)
     }
 
     /// A free change that raises the headroom by any amount, for the advice.

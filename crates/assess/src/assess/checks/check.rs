@@ -81,10 +81,8 @@ pub struct Check {
     #[doc(hidden)]
     pub vm: Option<LimitingVm>,
     /// The sentence of the detail that states what is missing.
-    #[serde(default)]
     pub(super) shortage: Option<String>,
     /// The reasons of the results that this one combines.
-    #[serde(default)]
     pub(super) merged: Vec<String>,
 }
 

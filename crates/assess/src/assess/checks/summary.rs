@@ -78,7 +78,6 @@ pub struct Summary {
     pub short_headline: Option<String>,
     /// All checks, in the order of [`CheckKind`].
     pub checks: Vec<Check>,
-    #[serde(default)]
     success: Option<Box<Success>>,
 }
 
@@ -130,7 +129,7 @@ impl Success {
         let sentences = [
             self.tight_reason.as_ref().map(|reason| format!("{}.", capitalized(reason))),
             self.protection().map(|clause| format!("{clause}.")),
-            self.platform.as_ref().map(|name| format!("Assumes {name}.")),
+            self.platform.as_ref().map(|name| format!("The platform is assumed to be {name}.")),
         ];
         Vec::from_iter(sentences.into_iter().flatten()).join(" ")
     }

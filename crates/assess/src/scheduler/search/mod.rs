@@ -117,6 +117,14 @@ impl<'a> Search<'a> {
                 }
                 starts.push(start);
             }
+            for is_even in [true, false] {
+                if let Some(start) =
+                    space.around_large_vms(is_even).filter(|start| !starts.contains(start))
+                    && let Some(found) = run.with_steps(steps, |run| run.test(&start))
+                {
+                    return Some(found);
+                }
+            }
             run.repair(&starts, true)
         })
     }

@@ -34,6 +34,37 @@ impl Space<'_> {
         placement
     }
 
+    /// Completes the origin so that the largest VMs can still restart. The emptiest host is filled
+    /// last, because they restart there. Their own hosts come just before it, because the VMs that
+    /// fail with them compete for that memory. `is_even` spreads the units within each of these classes.
+    pub(super) fn around_large_vms(&self, is_even: bool) -> Option<Placement> {
+        let (mut placement, mut largest) = (self.origin.clone(), vec![0; self.cluster.hosts.len()]);
+        for unit in self.cluster.unit_indices() {
+            if let Some(host) = placement.host_of(unit) {
+                largest[host] =
+                    self.cluster.kind_of(unit).restart.demand[Dimension::Memory].max(largest[host]);
+            }
+        }
+        let (mut free, max) = (self.free(&placement, true), *largest.iter().max()?);
+        let spare = *self
+            .hosts
+            .iter()
+            .max_by_key(|host| (largest[**host] < max, free_memory(&free, **host)))?;
+        for &unit in self.units.iter().filter(|unit| self.origin.host_of(**unit).is_none()) {
+            let claim = self.claim(unit);
+            let hosts = self.hosts.iter().copied().filter(|host| free.accepts(claim, *host));
+            let host = hosts.min_by_key(|host| {
+                let (size, left) = (largest[*host], free_memory(&free, *host));
+                let (class, order) =
+                    if is_even { (i64::from(2 * size > max), -left) } else { (size, left) };
+                (*host == spare, class, order)
+            })?;
+            free.put(claim, host, 1);
+            placement.0[unit] = Some(host);
+        }
+        Some(placement)
+    }
+
     /// Places all of the search's units from scratch.
     pub(super) fn refilled(&self, fill: Fill) -> Placement {
         let mut fixed = self.origin.clone();

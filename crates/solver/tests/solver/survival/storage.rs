@@ -153,7 +153,7 @@ fn a_san_fails_with_its_site() {
         let answers = answers(plan);
         crate::survival::explanation(&verdict(&answers, &answers.levels))
     };
-    wording::check(&headline(&plan), &["unconfirmed", "location"]);
+    wording::check(&headline(&plan), &["only if", "location"]);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     wording::check(&headline(&plan), &["unavailable", "1"]);
     plan.storage.place = Some(WitnessPlace::Elsewhere);

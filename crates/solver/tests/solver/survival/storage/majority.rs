@@ -55,7 +55,7 @@ fn witness_breaks_tie_between_two_locations() {
     let result = answers(&plan);
     wording::check(
         &crate::survival::explanation(&verdict(&result, &result.levels)),
-        &["unconfirmed", "witness"],
+        &["only if", "witness"],
     );
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     assert_eq!(first_pool(&plan).survives(&[], 1), Health::Lost);

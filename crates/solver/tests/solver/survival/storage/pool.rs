@@ -116,7 +116,7 @@ fn additional_san_pool_fails_with_its_site() {
         let answers = answers(plan);
         crate::survival::explanation(&verdict(&answers, &answers.levels))
     };
-    wording::check(&headline(&plan), &["unconfirmed", "SAN"]);
+    wording::check(&headline(&plan), &["only if", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     wording::check(&headline(&plan), &["unavailable", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::Elsewhere);
