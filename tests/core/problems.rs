@@ -90,6 +90,13 @@ fn severities_in_source() -> Severities {
     // Settings only name the code of a bound. Validation creates the problem.
     let mut sources = sources();
     sources.retain(|(path, _)| !path.starts_with("crates/model/src/settings/"));
+    // The model is below the catalog, so it repeats the codes of the notes that it creates.
+    let notes = include_str!("../../crates/model/src/model/network_notes.rs");
+    for (name, code) in &constants {
+        if notes.contains(&format!("const {name}: u32 = {code};")) {
+            direct.entry(*code).or_default().insert(Severity::Warning);
+        }
+    }
     for (_, text) in &sources {
         for function in text.split("fn ") {
             let tokens = tokens(function);

@@ -36,7 +36,7 @@ fn reports_skipped_device_sheets_in_one_warning() {
     let with_devices = open_with_form(&all_files, MERGE_CLUSTERS);
     assert_eq!(plan_lines(&with_devices.plan), plan_lines(&baseline.plan));
     assert_eq!(with_devices.problems.len(), baseline.problems.len() + 1);
-    assert_problem(&with_devices, 3422, &["3"]);
+    assert_problem(&with_devices, 3422, &["2 sheets"]);
 }
 
 #[test]

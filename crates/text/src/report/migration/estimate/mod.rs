@@ -195,9 +195,12 @@ fn times_table(estimate: &Estimate) -> Table {
 }
 
 fn link_speed_table(scenario: &Scenario) -> Table {
+    // The headline has a risk that no link removes.
+    let is_avoidable = scenario.finishing.is_none()
+        || scenario.links.iter().filter_map(|link| link.live).any(|live| live.total.high.is_some());
     let rows = scenario.links.iter().map(|link| {
         let [pause, total] = match link.live {
-            Some(live) if live.total.high.is_none() => [
+            Some(live) if live.total.high.is_none() && is_avoidable => [
                 time(live.downtime.likely),
                 format!("{}, but may not finish", time(live.total.likely)),
             ],
