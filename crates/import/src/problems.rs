@@ -103,7 +103,7 @@ impl Problems {
     }
 
     /// A warning about something that keeps HA from restarting VMs, even if it is enabled.
-    pub(crate) fn fail_ha(&mut self, code: u16, cause: &str, action: &str) {
+    pub(crate) fn warn_ha_fault(&mut self, code: u16, cause: &str, action: &str) {
         let problem = Problem::warning(code, Place::Text, cause.to_owned(), action);
         self.push_for(Origin::default(), problem, Some((CheckKind::Ha, NoteResult::Failed)));
     }

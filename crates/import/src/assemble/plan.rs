@@ -359,7 +359,7 @@ fn assume_ha(
         vm.highly_available = true;
     }
     if is_by_priority {
-        return problems.fail_ha(
+        return problems.warn_ha_fault(
             code::RESTART_DISABLED,
             "The restart priority of every VM is Disabled, so none restarts after a host failure.",
             "Set it to Medium, for the cluster and in its VM overrides. Capacity is calculated as \

@@ -12,7 +12,7 @@
 
 use std::cell::Cell;
 
-use crate::base::problem::{Place, Problem, Severity};
+use crate::base::problem::{Place, Problem};
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
@@ -452,8 +452,9 @@ impl<'a> Entry<'a> {
         parsed
             .unwrap_or_else(|cause| {
                 let finding = format!("the count cannot be read. {cause}");
-                let problem = self.problem(code::UNREADABLE_CELL, finding, FIX_CELL);
-                problems.refuse(Problem { severity: Severity::Error, ..problem.into() });
+                let Problem { place, cause, .. } =
+                    self.problem(code::UNREADABLE_CELL, finding, FIX_CELL).into();
+                problems.refuse(Problem::error(code::UNREADABLE_CELL, place, cause, FIX_CELL));
                 None
             })
             .unwrap_or(1)

@@ -134,7 +134,7 @@ pub(crate) fn report_unprotected_vms(
 /// Reports that HA is enabled but protects nothing, unless another warning has the cause.
 fn report_idle_ha(problems: &mut Problems) {
     if !problems.has(code::RESTART_DISABLED) && !problems.has(code::HOST_MONITORING_OFF) {
-        problems.fail_ha(
+        problems.warn_ha_fault(
             code::HA_IS_OFF,
             "HA is enabled, but currently protects no VM (DAS protection).",
             "Check the HA state of the hosts in vCenter, and export again.",

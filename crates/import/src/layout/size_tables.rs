@@ -6,9 +6,10 @@
 use crate::base::size_table::{Role, SizeColumns, memory_unit};
 use crate::decode::sheet::{Row, Sheet};
 use crate::formats;
-use crate::headers::column_header::ColumnHeader;
+use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::layout::captions::parse_row_kind;
+use crate::model::member_index;
 use crate::values::{has_no_amount, is_amount, parse_count_cell};
 
 /// A longer sheet is an inventory.
@@ -56,12 +57,22 @@ fn mixes_hosts_and_vms(rows: &[&Row<'_>]) -> bool {
     has("host, host count") && has("vm, vm count")
 }
 
+/// Whether a row has the name of another, or of one of its numbered members.
+fn names_overlap(columns: SizeColumns, rows: &[&Row<'_>]) -> bool {
+    let rows = Vec::from_iter(rows.iter().map(|row| columns.read(&Vec::from_iter(row.cells()))));
+    rows.iter().any(|[group, count, ..]| {
+        let count = parse_count_cell(count).unwrap_or(1);
+        let is_taken = |name: &str| name == *group || member_index(group, count, name).is_some();
+        !group.is_empty() && rows.iter().filter(|[name, ..]| is_taken(name)).count() > 1
+    })
+}
+
 /// A table that is being rewritten.
 struct SizeTable {
     columns: SizeColumns,
     kind: RowKind,
-    /// Whether the names are models, such as “R650”, whose digits must not be counted up.
-    names_models: bool,
+    /// Whether counting up the names, such as “R640” and “R650”, would give duplicates.
+    needs_suffix: bool,
 }
 
 impl SizeTable {
@@ -105,7 +116,7 @@ impl SizeTable {
             let suggests_hosts = has_cores && (names_models || columns.name.is_none());
             caption.or(suggests_hosts.then_some(RowKind::Hosts))?
         };
-        Some(SizeTable { columns, kind, names_models })
+        Some(SizeTable { columns, kind, needs_suffix: names_overlap(columns, &rows) })
     }
 
     fn write_header(&self, cells: &[&str], line: usize, sheet: &mut Sheet) {
@@ -131,11 +142,10 @@ impl SizeTable {
     fn write_row(&self, row: &Row<'_>, numbered: &mut u64, sheet: &mut Sheet) {
         let cells = Vec::from_iter(row.cells());
         let [name, count, memory, cpus] = self.columns.read(&cells);
-        let is_model = self.names_models && name.ends_with(|c: char| c.is_ascii_digit());
         let mut name = name.to_owned();
-        if self.columns.name.is_none() || is_model {
+        if self.columns.name.is_none() || self.needs_suffix && !name.is_empty() {
             let stem = match self.kind {
-                _ if is_model => format!("{name}-"),
+                _ if !name.is_empty() => format!("{name}-"),
                 RowKind::Hosts => "host".to_owned(),
                 _ => "vm".to_owned(),
             };
@@ -157,6 +167,14 @@ impl SizeTable {
     }
 }
 
+fn follows_header(rows: &[Row<'_>]) -> bool {
+    let [.., above, row] = rows else { return false };
+    above.line() + 1 == row.line()
+        && row.cells().any(is_unit)
+        && has_no_amount(above)
+        && HeaderRow::new(above).has_memory()
+}
+
 /// Returns the sheet with a name and a kind for the rows of each table of counts and sizes.
 pub(crate) fn normalize(sheet: Sheet) -> Sheet {
     if sheet.is_unread || sheet.row_count() > MAX_ROWS {
@@ -170,7 +188,21 @@ pub(crate) fn normalize(sheet: Sheet) -> Sheet {
         let (cells, is_data) = (Vec::from_iter(row.cells()), !has_no_amount(row));
         match filled_cells(row)[..] {
             [] => {}
-            [text] if !is_data => caption = parse_row_kind(text).or(caption),
+            [text] if !is_data => {
+                caption = parse_row_kind(text).or(caption);
+                // Without a gap, the caption would be a row of the table above.
+                let starts_table = |next: &Row<'_>| {
+                    is_header(&HeaderRow::new(next)) || !has_header && is_bare_row(next)
+                };
+                if index > 0
+                    && parse_row_kind(text).is_some()
+                    && rows.get(index + 1).is_some_and(starts_table)
+                {
+                    result.end_row(row.line());
+                }
+            }
+            // A row of units, such as “GiB, count”, belongs to the header above it.
+            _ if !is_data && follows_header(&rows[..=index]) => {}
             _ if !is_data => {
                 let below = &rows[index + 1..];
                 let blank_rows = below.iter().take_while(|row| row.is_blank()).count();
@@ -187,7 +219,7 @@ pub(crate) fn normalize(sheet: Sheet) -> Sheet {
                     && let Some((kind, columns)) =
                         caption.take().zip(SizeColumns::from_values(&cells))
                 {
-                    let table = table.insert(SizeTable { columns, kind, names_models: false });
+                    let table = table.insert(SizeTable { columns, kind, needs_suffix: false });
                     table.write_header(&DEFAULT_HEADER, row.line(), &mut result);
                 }
                 if let Some(table) = &table {

@@ -203,6 +203,7 @@ impl RowRole {
         // After a gap or a caption, weaker evidence is enough. Even unknown text, such as “Updated in
         // May”, cannot be data of a table whose rows have numbers.
         let starts_table = is_certain_header(&header)
+            || !table_above.rows.is_empty() && size_tables::is_header(&header)
             || may_start_table && (is_known(&header) || table_above.rows_have_amounts());
         if starts_table { RowRole::Header(header) } else { RowRole::Data }
     }
@@ -212,9 +213,7 @@ impl RowRole {
 /// could be a VM's name.
 fn is_certain_header(header: &HeaderRow) -> bool {
     let is_generic_table = matches!(header.recognize(), Recognized::As(_)) && header.has_memory();
-    is_generic_table
-        || size_tables::is_header(header)
-        || !formats::matching_formats(header).is_empty()
+    is_generic_table || !formats::matching_formats(header).is_empty()
 }
 
 impl<'a> Table<'a> {

@@ -197,7 +197,7 @@ impl Inventory {
             self.set_ha(entry.origin(), is_enabled);
         }
         if entry.field("hostmonitoring").is_some_and(|cell| cell.eq_ignore_ascii_case("disabled")) {
-            self.problems.fail_ha(
+            self.problems.warn_ha_fault(
                 code::HOST_MONITORING_OFF,
                 HOST_MONITORING_OFF,
                 "Enable host monitoring. Capacity is calculated as if it were on.",
