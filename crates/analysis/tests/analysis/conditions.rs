@@ -2,10 +2,11 @@
 
 use headroom::advice::fixes::{Fix, Step};
 use headroom::model::{
-    AccessKind, CheckKind, ImportNote, NoteResult, PlatformId, Protection, StorageKind,
+    AccessKind, CheckKind, HostState, ImportNote, NoteResult, PlatformId, Protection, StorageKind,
 };
 use headroom::units::{CpuRatio, DiskSpace, Megahertz};
 use headroom::{CheckState, Memory, Plan, SummaryStatus, analyze};
+use headroom_model::base::code;
 use headroom_text::report::advice::condition::{cause, clause};
 use headroom_text::report::advice::{action_title, free_steps_title};
 use test_support::simple::simple_plan;
@@ -88,6 +89,27 @@ fn a_device_is_kept_while_an_image_is_ejected() {
 }
 
 #[test]
+fn the_finding_about_a_device_needs_no_step_if_its_vm_may_stay_down() {
+    let mut plan = roomy(3);
+    plan.vms[0].limit_access(AccessKind::Device, "gpu", vec!["h0".to_owned()]);
+    plan.import_notes.push(ImportNote {
+        code: Some(code::LOCAL_STORAGE.into()),
+        vms: vec!["v0".to_owned()],
+        ..ImportNote::new(CheckKind::Storage, NoteResult::Failed, "v0 uses a device.")
+    });
+    assert!(!analyze(&plan).conditional_plan().unwrap().has_free_steps());
+}
+
+#[test]
+fn a_list_without_vcpus_is_answered_by_memory() {
+    let hosts = "Host,Memory (GiB),Cores\na,64,8\nb,64,8\nc,64,8\n";
+    let vms = "VM,Memory (GiB),Host\nmail,8,a\nwiki,8,b\n";
+    let plan = headroom::read_plan([hosts, vms].join("\n")).unwrap().plan;
+    assert_eq!(analyze(&plan).summary().unwrap().status, SummaryStatus::Unconfirmed);
+    assert_eq!(condition_of(&plan).unwrap(), "if the CPU suffices");
+}
+
+#[test]
 fn only_a_few_pinned_vms_make_a_condition() {
     for (pinned, has_condition) in [(1, true), (3, true), (7, false)] {
         let mut plan = roomy(3);
@@ -161,7 +183,7 @@ fn dropping_a_copy_of_data_is_not_free() {
     let mut plan = Plan { platform: PlatformId::Proxmox, ..roomy(4) };
     plan.storage.kind = Some(StorageKind::Ceph);
     plan.storage.protection = Some(Protection::ThreeCopies);
-    plan.storage.raw = Some(DiskSpace::from_gigabytes(3_000));
+    plan.storage.raw = Some(DiskSpace::from_gigabytes(750));
     for vm in &mut plan.vms {
         vm.disk = Some(DiskSpace::from_gigabytes(95));
         vm.disk_used = vm.disk;
@@ -170,4 +192,23 @@ fn dropping_a_copy_of_data_is_not_free() {
     assert!(analysis.free_fix().is_none() && analysis.free_steps().is_none());
     let actions = &analysis.fixes(&mut |_| {}).unwrap().actions;
     assert!(actions.last().unwrap().weakens_protection());
+}
+
+#[test]
+fn a_change_to_a_vm_without_a_name_leaves_the_others_alone() {
+    let mut plan = roomy(3);
+    (plan.vms[0].name, plan.vms[0].host_bound) = (String::new(), true);
+    assert_eq!(condition_of(&plan).unwrap(), "if Unnamed VM may stay down with its host");
+    assert!(!analyze(&plan).conditional_plan().unwrap().has_free_steps());
+}
+
+#[test]
+fn a_fix_that_cannot_be_applied_is_reported() {
+    let mut plan = simple_plan(&[64; 3], &[(40, 0), (40, 1)]);
+    (plan.hosts[2].state, plan.hosts[2].cores) = (HostState::Maintenance, 0);
+    let analysis = analyze(&plan);
+    for problems in [analysis.fix_problems(), analysis.advice_problems()] {
+        assert_eq!(problems[0].code.0, code::FIX_NOT_APPLIED);
+        assert!(problems[0].cause.contains("cores of host “h2”"), "{problems:?}");
+    }
 }

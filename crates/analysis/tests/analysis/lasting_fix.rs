@@ -129,7 +129,7 @@ fn assert_same_moves(analysis: &Analysis, fix: &Action, seed: u64) {
 #[test]
 fn no_listed_setting_outlasts_the_free_fix_and_its_moves_are_the_only_ones() {
     let (mut fixed, mut by_moves) = (0, 0);
-    for seed in seeds(&[], 200) {
+    for seed in seeds(&[610], 200) {
         let plan = with_large_vms(seed);
         let analysis = analyze(&plan);
         assert_eq!(analysis.fix_problems(), [], "seed {seed}");

@@ -390,7 +390,7 @@ problems! {
             "Report this as a bug, and attach the plan.";
         FIX_NOT_APPLIED = 2091, [Warning],
             "A possible fix could not be applied to the plan, so it is not listed.",
-            "Report this as a bug, and attach the plan.";
+            "Correct the value that the message names. If it names none, report this as a bug.";
     }
 
     "Files and links" {

@@ -175,9 +175,14 @@ impl Action {
             first.places.clone_from(&second.places);
             steps.pop();
         }
+        let mut fixes = [self.fixes.clone(), next.fixes].concat();
+        if let [.., Fix::RaisePriority(first), Fix::RaisePriority(second)] = fixes.as_mut_slice() {
+            first.append(second);
+            fixes.pop();
+        }
         Action {
             steps,
-            fixes: [self.fixes.clone(), next.fixes].concat(),
+            fixes,
             changes: [self.changes.clone(), next.changes].concat(),
             sacrifice: self.sacrifice.max(next.sacrifice),
             ..next

@@ -9,6 +9,7 @@ use super::purpose::{Assumption, Binding, Fix};
 pub struct Condition {
     assumptions: Vec<Assumption>,
     ties: Vec<(Tie, Vec<String>)>,
+    hosts: usize,
 }
 
 /// What keeps some VMs from restarting on another host.
@@ -34,6 +35,11 @@ impl Condition {
     /// Each tie, with the names of its VMs.
     pub fn ties(&self) -> &[(Tie, Vec<String>)] {
         &self.ties
+    }
+
+    /// The number of hosts in service.
+    pub fn hosts(&self) -> usize {
+        self.hosts
     }
 
     /// The names of the VMs that may stay down.
@@ -69,6 +75,11 @@ impl Action {
             }
         }
         let ties: Vec<_> = self.fixes.iter().filter_map(Fix::tie).collect();
-        (!assumptions.is_empty() || !ties.is_empty()).then_some(Condition { assumptions, ties })
+        let hosts = self.then.answers.cluster.hosts_in_service().count();
+        (!assumptions.is_empty() || !ties.is_empty()).then_some(Condition {
+            assumptions,
+            ties,
+            hosts,
+        })
     }
 }

@@ -57,7 +57,13 @@ pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation, goal: Goal) 
     if current.summary.state(CheckKind::Ha) == CheckState::Fail {
         fixes.extend(share_disks(plan, goal));
     }
-    let failed = resolve_notes(plan, &[NoteResult::Failed]).into_iter();
+    // A finding about a device can only be corrected by removing the device.
+    let keeps_device = goal == Goal::Free
+        && plan.vms.iter().any(|vm| may_need_device(vm) && expects_restart(plan, vm));
+    let is_correctable = |note: &ImportNote| {
+        note.result == NoteResult::Failed && !(keeps_device && note.is_about_local_storage())
+    };
+    let failed = resolve_notes(plan, &is_correctable).into_iter();
     // Enabling HA already corrects the import's finding about HA.
     let is_fixed = |kind: &CheckKind| *kind == CheckKind::Ha && fixes.contains(&Fix::EnableHa);
     let failed: Vec<CheckKind> = failed.filter(|kind| !is_fixed(kind)).collect();
@@ -111,7 +117,9 @@ pub(super) fn for_unconfirmed(
     }
     fixes.extend(confirm_active_memory(plan, &current.answers.cluster));
     fixes.extend(inspect_findings(plan));
-    let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
+    let unread = resolve_notes(plan, &|note| {
+        matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
+    });
     fixes.extend(unread.into_iter().map(Fix::SupplyInput));
     fixes.extend(limit_cpu(plan, current, accepts_ratio));
     fixes
@@ -325,13 +333,14 @@ fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
     (!absent.is_empty()).then(|| Fix::AwaitRebuild(names.collect()))
 }
 
-/// Marks the import notes with these results as read, and returns their checks.
-fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind> {
+/// Marks the selected import notes as read, and returns their checks.
+fn resolve_notes(
+    plan: &mut Plan,
+    is_selected: &dyn Fn(&ImportNote) -> bool,
+) -> BTreeSet<CheckKind> {
     let mut kinds = BTreeSet::new();
-    for note in plan
-        .import_notes
-        .iter_mut()
-        .filter(|note| results.contains(&note.result) && !note.limits_to_dram())
+    for note in
+        plan.import_notes.iter_mut().filter(|note| is_selected(note) && !note.limits_to_dram())
     {
         kinds.insert(if note.is_about_vcpus() { CheckKind::Cpu } else { note.check });
         *note = ImportNote::read(note.check);

@@ -17,7 +17,7 @@ use super::step::Step;
 use crate::advice::moves::MoveMethod;
 use crate::assess::addition::with_probes;
 use crate::cluster::Dimension;
-use crate::model::{CheckKind, Scheduler};
+use crate::model::{CheckKind, Priority, Scheduler};
 use crate::packing::budget;
 use crate::settings::Effort;
 
@@ -78,6 +78,7 @@ pub(super) fn make_room(
         let larger = Baseline::new(larger.plan(), larger.answers(), effort);
         for method in [Method::Mode, Method::Priorities] {
             if let Some(fix) = unapplied.check(method.fix(larger, None))
+                && !raises_new_vm(&fix)
                 && let Some(action) =
                     unapplied.check(Action::new(baseline, Vec::new(), fix.fixes, fix.changes))
                 && has_room(&action)
@@ -91,6 +92,11 @@ pub(super) fn make_room(
         unapplied.check(moves(baseline, 1)).filter(has_room)
     };
     budget::separate(budget::limit(effort), search).0
+}
+
+/// Whether a fix of the plan with one more VM gives that VM a high priority.
+fn raises_new_vm(fix: &Action) -> bool {
+    fix.plan.vms.last().is_some_and(|vm| vm.priority == Priority::High)
 }
 
 fn is_gain(before: u32, after: u32) -> bool {

@@ -22,11 +22,15 @@ impl From<Problem> for NoFix {
 
 /// The warning about a fix that failed with this error.
 pub(crate) fn not_applied(error: &Problem) -> Problem {
+    let action = match error.code.0 {
+        code::INVALID_CHANGE => "Report this as a bug in Headroom, and attach the plan.",
+        _ => &error.action,
+    };
     Problem::warning(
         code::FIX_NOT_APPLIED,
         Place::Plan,
         format!("A possible fix could not be applied to the plan. {}", error.cause),
-        "Other fixes may exist. Report this as a bug in Headroom, and attach the plan.",
+        action,
     )
 }
 

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::purpose::{Binding, Fix};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, PlanRules};
-use crate::model::{FailureUnit, ImportNote, NoteResult, Plan, Power, Priority, RuleKind, VmGroup};
+use crate::model::{FailureUnit, ImportNote, Plan, Power, Priority, RuleKind, VmGroup};
 
 /// Tied VMs are few if there is at most one for each host, or one in this many.
 const FEW_DIVISOR: u64 = 4;
@@ -100,12 +100,8 @@ pub(super) fn leave_bound_down(plan: &mut Plan, cluster: &Cluster) -> Vec<Fix> {
 
     let left_down: BTreeSet<&String> = by_binding.values().flatten().collect();
     for note in &mut plan.import_notes {
-        let is_settled = note.vms.iter().all(|vm| left_down.contains(vm));
-        if note.is_about_local_storage()
-            && note.result != NoteResult::Read
-            && !note.vms.is_empty()
-            && is_settled
-        {
+        let is_settled = !left_down.is_empty() && note.vms.iter().all(|vm| left_down.contains(vm));
+        if note.is_about_local_storage() && is_settled {
             *note = ImportNote::read(note.check);
         }
     }

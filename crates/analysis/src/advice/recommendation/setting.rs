@@ -40,7 +40,12 @@ impl Entry for ImportNote {
 
 /// The names that select one entry each.
 pub(super) fn labels<T: Entry>(entries: &[T]) -> Vec<String> {
-    unique_labels(entries.iter().map(|entry| entry.name().to_owned()))
+    let mut labels = unique_labels(entries.iter().map(|entry| entry.name().to_owned()));
+    // An empty name would select every entry.
+    for label in labels.iter_mut().filter(|label| label.is_empty()) {
+        label.push_str("#1");
+    }
+    labels
 }
 
 /// A value for a field, such as `hosts[node1].reserveMib=8GiB`. Errors are messages for the user.

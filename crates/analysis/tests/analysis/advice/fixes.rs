@@ -91,9 +91,9 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
     plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("h1", Memory::from_gib(256), 4) });
     plan.vms.push(VmGroup { count: 48, ..VmGroup::new("vm1", Memory::from_gib(2), 2) });
-    let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["8:1"]);
+    let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["peak CPU load"]);
     // 96 vCPUs need three hosts of 32, and one may fail.
-    assert_eq!(next.actions[0].plan.host_count(), 4);
+    assert_eq!(next.actions[1].plan.host_count(), 4);
     let accept = [Fix::AcceptCpuRatio(CpuRatio::new(13))];
     assert!(next.actions.iter().any(|action| action.fixes == accept));
 

@@ -29,12 +29,15 @@ pub fn column_title(condition: &Condition) -> String {
 pub fn cause(condition: &Condition) -> Option<String> {
     Some(match condition.ties() {
         [] => return None,
-        [(Tie::AntiAffinity(rule), members)] => format!(
-            "The rule “{}” keeps {} on separate hosts and leaves no spare, so one stays down \
-             when its host fails.",
-            excerpt(rule),
-            vms(members.len() as u64)
-        ),
+        [(Tie::AntiAffinity(rule), members)] => {
+            let (rule, number) = (excerpt(rule), members.len());
+            let effect = if number == condition.hosts() {
+                format!(" on {number} hosts, so one stays down when its host fails")
+            } else {
+                ", and the failures can leave no host for one of them".to_owned()
+            };
+            format!("The rule “{rule}” keeps {} apart{effect}.", vms(number as u64))
+        }
         [(Tie::Host(binding), _)] => bound_sentence(&labels(condition), *binding),
         _ => bound_sentence(&labels(condition), Binding::Other),
     })
@@ -67,7 +70,8 @@ fn tied_clause(condition: &Condition) -> String {
 }
 
 fn labels(condition: &Condition) -> Vec<String> {
-    condition.tied_vms().into_iter().map(excerpt).collect()
+    let label = |name: &str| excerpt(if name.trim().is_empty() { "Unnamed VM" } else { name });
+    condition.tied_vms().into_iter().map(label).collect()
 }
 
 fn assumed_clause(assumption: Assumption) -> String {
