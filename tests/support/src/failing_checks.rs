@@ -1,7 +1,7 @@
 //! For each check of the verdict, a plan that fails only that check.
 
 use headroom::model::{
-    CheckKind, ImportNote, NoteResult, Plan, PlatformId, Scheduler, StorageKind, Witness,
+    CheckKind, ImportNote, NoteResult, Plan, PlatformId, Priority, Scheduler, StorageKind, Witness,
     WitnessPlace,
 };
 
@@ -39,6 +39,8 @@ fn failing_check(kind: CheckKind) -> FailingCheck {
             plan = simple_plan(&[64; 3], &[(8, 0), (16, 1), (48, 1), (24, 2)]);
             plan.platform = PlatformId::KvmPacemaker;
             plan.policy.scheduler = Some(Scheduler::PacemakerBalanced);
+            // The priority decides the order, so the failure is certain.
+            plan.vms[1].priority = Priority::High;
             (worst, restarted, problem) = ("h1", &["v1"], Some("v2 stays down"));
         }
         CheckKind::Quorum => {

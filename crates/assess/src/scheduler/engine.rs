@@ -38,8 +38,6 @@ const SAMPLED_DIRECTIONS: [u64; 8] = [
     0x0f0f_0f0f_0f0f_0f0f,
     !0x0f0f_0f0f_0f0f_0f0f,
 ];
-/// Only this many of them are simulated for a failure that [`Engine::slack_bound`] clears.
-const DIRECTIONS_WITH_SLACK: usize = 2;
 
 /// A scheduler with one interpretation of the facts that the plan omits.
 enum SchedulerModel {
@@ -497,12 +495,18 @@ impl<'a> Engine<'a> {
             self.judge_by(&[SchedulerModel::Any], 0, failed, is_sequence, budget)
         } else if bounds.with_slack.as_ref().is_some_and(|bound| bound.clears(failed))
             && let Judgment::Succeeds =
-                self.judge_by(&self.models[..DIRECTIONS_WITH_SLACK], 0, failed, is_sequence, budget)
+                self.judge_by(self.models_with_slack(failed), 0, failed, is_sequence, budget)
         {
             Judgment::Succeeds
         } else {
             self.judge(failed, is_sequence, budget)
         }
+    }
+
+    /// The models for a failure that [`Engine::slack_bound`] clears. A single host gets both
+    /// directions of the rules.
+    fn models_with_slack(&self, failed: &[HostIndex]) -> &[SchedulerModel] {
+        &self.models[..if failed.len() == 1 { 2 } else { 1 }]
     }
 
     /// Pacemaker's configuration with the VMs in a start order.

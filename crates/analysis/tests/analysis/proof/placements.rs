@@ -41,6 +41,7 @@ fn plan_variants() -> Vec<(&'static str, Plan)> {
     let mut racks = explicit_plan();
     racks.policy.failure_unit = Some(FailureUnit::FaultDomain);
     racks.policy.quorum = Some(QuorumRule::NotNeeded);
+    racks.policy.scheduler = Some(headroom::model::Scheduler::PacemakerBalanced);
     // Rack a has only one possible owner for the two DNS VMs, so they must be able to share it.
     racks.vms[1].anti_affinity = None;
     let mut rearranging = explicit_plan();

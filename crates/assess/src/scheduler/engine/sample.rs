@@ -19,6 +19,9 @@ const WIDE_MARGIN_PERCENT: i64 = 150;
 /// Below this percentage, shuffled orders are simulated too.
 const NARROW_MARGIN_PERCENT: i64 = 12;
 const SHUFFLED_ORDERS: usize = 6;
+/// A failure of several hosts with more VMs than this is one of very many. On Proxmox VE, it gets
+/// only the order by name and the hardest one.
+const MAX_FULLY_SAMPLED_VMS: usize = 64;
 
 impl Engine<'_> {
     /// The worst result in the sampled orders.
@@ -32,7 +35,11 @@ impl Engine<'_> {
         if is_wide {
             return by_name;
         }
-        let judgment = self.judge_further_orders(by_name, failed, false, budget);
+        let judgment = if self.has_short_sample(failed) {
+            by_name
+        } else {
+            self.judge_further_orders(by_name, failed, false, budget)
+        };
         if !matches!(judgment, Judgment::Succeeds | Judgment::NotModeled)
             || self.layout.simulator.checks_capacity() && !self.may_fill_all_hosts(failed, largest)
         {
@@ -46,6 +53,13 @@ impl Engine<'_> {
 
     fn restarting(&self, failed: &[HostIndex]) -> impl Iterator<Item = &RestartBatch<'_>> {
         failed.iter().flat_map(|host| &self.layout.batches[*host])
+    }
+
+    fn has_short_sample(&self, failed: &[HostIndex]) -> bool {
+        self.balances_memory()
+            && failed.len() > 1
+            && self.restarting(failed).count() > MAX_FULLY_SAMPLED_VMS
+            && self.has_loose_rules(failed)
     }
 
     /// Whether each restarting VM can use most of the surviving hosts.
@@ -117,7 +131,7 @@ impl Engine<'_> {
             SchedulerModel::Pacemaker(settings) => settings.strategy != Strategy::Balanced,
             _ => self.margin(&leveled) < largest * NARROW_MARGIN_PERCENT / 100,
         };
-        is_narrow.then_some(())?;
+        (is_narrow && !self.has_short_sample(failed)).then_some(())?;
         let mut shuffler = Shuffler::new(starts);
         (0..SHUFFLED_ORDERS)
             .filter_map(|_| run(shuffler.shuffle()))
