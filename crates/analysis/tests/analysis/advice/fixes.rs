@@ -12,7 +12,6 @@ use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::{CpuRatio, Memory, Percent};
 use test_support::simple::simple_plan;
-use test_support::start_order::with_ids;
 use test_support::wording;
 
 /// Four hosts of 64 GiB with three VMs of 4 GiB.
@@ -109,7 +108,7 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
 fn restart_fixes_are_listed_cheapest_first() {
     let _wording = wording::snapshot!();
     // The first VM goes to the host with the fewest guests, which is nearly full.
-    let mut plan = with_ids(simple_plan(&[32; 3], &[(10, 0), (26, 1), (2, 2), (2, 2)]));
+    let mut plan = simple_plan(&[32; 3], &[(10, 0), (26, 1), (2, 2), (2, 2)]);
     plan.platform = PlatformId::Proxmox;
     plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);

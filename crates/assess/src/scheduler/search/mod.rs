@@ -49,6 +49,8 @@ const GROWING_STEPS: u64 = 4_000_000;
 const IMPROVING_STEPS: u64 = 1_500_000;
 /// All steps together, if a scheduler setting passes without any move.
 const ALTERNATIVE_STEPS: u64 = 500_000;
+/// That limit applies from this many VMs. The full search of a smaller cluster is quick.
+const MIN_VMS_FOR_ALTERNATIVE: usize = 16;
 const FEW_MOVES: usize = 4;
 
 /// The further steps for shortening a list of moves. Only a long list that keeps shrinking takes them all.
@@ -172,6 +174,7 @@ impl<'a> Search<'a> {
         };
         simulator.takes_worst_order()
             && !simulator.has_long_budget
+            && self.cluster.vms.len() >= MIN_VMS_FOR_ALTERNATIVE
             && !placement.0.contains(&None)
             && !passes()
             && simulator.with_scheduler(mode).passes(self.cluster, placement)
