@@ -28,7 +28,7 @@ use super::even_spread::{FULL, Fill};
 use super::simulator::Simulator;
 use crate::base::Interner;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
-use crate::model::Scheduler;
+use crate::model::{PlatformId, Scheduler, schedulers_of};
 use crate::packing::budget as request;
 use crate::settings::Effort;
 use faults::Tester;
@@ -163,11 +163,11 @@ impl<'a> Search<'a> {
     /// that weighs memory. Other placements then rarely pass, so only a long search budget pursues them.
     fn has_setting_for(self, placement: &Placement) -> bool {
         let simulator = self.simulator;
-        let mode = if simulator.is_pacemaker {
-            Scheduler::PacemakerBalanced
-        } else {
-            Scheduler::ProxmoxStatic
-        };
+        let platform =
+            if simulator.is_pacemaker { PlatformId::KvmPacemaker } else { PlatformId::Proxmox };
+        let mut modes = schedulers_of(platform)
+            .iter()
+            .filter(|mode| !mode.counts_vms() && **mode != Scheduler::Any);
         let passes = || match CheckedPlacement::find(self.checked, placement) {
             Some(check) => check.state == RestartState::Pass,
             None => simulator.passes(self.cluster, placement),
@@ -177,7 +177,7 @@ impl<'a> Search<'a> {
             && self.cluster.vms.len() >= MIN_VMS_FOR_ALTERNATIVE
             && !placement.0.contains(&None)
             && !passes()
-            && simulator.with_scheduler(mode).passes(self.cluster, placement)
+            && modes.any(|mode| simulator.with_scheduler(*mode).passes(self.cluster, placement))
     }
 
     /// The moves that even out the load of a passing placement, the most effective first.
