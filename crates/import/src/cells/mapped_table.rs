@@ -18,6 +18,7 @@ use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::inventory::TableColumns;
+use crate::layout::size_tables::GENERATED_NAME;
 use crate::layout::split::TableBody;
 use crate::problems::{Problems, RowProblem};
 use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
@@ -137,6 +138,13 @@ impl<'a> MappedTable<'a> {
 
     pub(crate) fn has(&self, column: Column) -> bool {
         self.columns.iter().any(|mapped| mapped.column == column)
+    }
+
+    /// Whether the rows have no host or VM names, and so are groups with a count.
+    fn lists_groups(&self) -> bool {
+        self.has(Column::Count)
+            && self.header.has_key("hosts, vms")
+            && self.header.raw().next() == Some(GENERATED_NAME)
     }
 
     /// Whether the rows are cluster nodes with a state. Rows for racks and sites have none.
@@ -448,6 +456,10 @@ impl<'a> Entry<'a> {
     /// The number of machines in the row. An unreadable count refuses the whole table, because any
     /// number of machines could be missing.
     pub(crate) fn machine_count(&self, problems: &mut Problems) -> u32 {
+        if self.text(Column::Count).is_none() && self.table.lists_groups() {
+            let finding = "the count is empty, so the row counts as one machine.".to_owned();
+            problems.push_row(self.problem(code::EMPTY_CELL, finding, FILL_CELL), None);
+        }
         let parsed = self.text(Column::Count).map(values::parse_count_cell).transpose();
         parsed
             .unwrap_or_else(|cause| {

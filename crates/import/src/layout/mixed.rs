@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
+use crate::base::size_table::starts_with_digit;
 use crate::base::words::counted;
 use crate::decode::sheet::Row;
 use crate::formats;
@@ -141,7 +142,8 @@ impl Table<'_> {
         let contains_names = |index: &usize| {
             let cells = self.rows.iter().map(|row| row.cell(*index).trim());
             let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
-            cells.peek().is_some() && !cells.any(is_amount)
+            cells.peek().is_some()
+                && !cells.any(|cell| is_amount(cell) || lacks_names && starts_with_digit(cell))
         };
         let vms = self.header.indexes_where(is_name_or_count).into_iter().find(contains_names);
         let hosts = self

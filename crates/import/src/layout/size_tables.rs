@@ -15,6 +15,9 @@ use crate::values::{has_no_amount, is_amount, parse_count_cell};
 /// A longer sheet is an inventory.
 const MAX_ROWS: usize = 1_000;
 
+/// The header of the names that are generated.
+pub(crate) const GENERATED_NAME: &str = "Group";
+
 /// The header of rows that have only a caption above them.
 const DEFAULT_HEADER: [&str; 3] = ["Count", "Memory", "CPUs"];
 
@@ -131,7 +134,7 @@ impl SizeTable {
             _ => ("VMs", if cpus.is_empty() { "" } else { "vCPUs" }),
         };
         self.write(
-            [if name.is_empty() { "Group" } else { name }, count, &memory, cpus],
+            [if name.is_empty() { GENERATED_NAME } else { name }, count, &memory, cpus],
             cells,
             line,
             sheet,
@@ -142,6 +145,7 @@ impl SizeTable {
     fn write_row(&self, row: &Row<'_>, numbered: &mut u64, sheet: &mut Sheet) {
         let cells = Vec::from_iter(row.cells());
         let [name, count, memory, cpus] = self.columns.read(&cells);
+
         let mut name = name.to_owned();
         if self.columns.name.is_none() || self.needs_suffix && !name.is_empty() {
             let stem = match self.kind {

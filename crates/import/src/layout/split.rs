@@ -202,8 +202,9 @@ impl RowRole {
         }
         // After a gap or a caption, weaker evidence is enough. Even unknown text, such as “Updated in
         // May”, cannot be data of a table whose rows have numbers.
+        let may_be_units = table_above.rows.is_empty() && table_above.header.has_memory();
         let starts_table = is_certain_header(&header)
-            || !table_above.rows.is_empty() && size_tables::is_header(&header)
+            || !may_be_units && size_tables::is_header(&header)
             || may_start_table && (is_known(&header) || table_above.rows_have_amounts());
         if starts_table { RowRole::Header(header) } else { RowRole::Data }
     }

@@ -86,3 +86,11 @@ fn other_numbers_in_names_are_not_counts() {
         assert!(!is_incomplete(&open(&format!("VM,RAM (GB),vCPU\ndc,8,2\n{name},64,8"))), "{name}");
     }
 }
+
+#[test]
+fn a_missing_or_unreadable_count_is_not_taken_for_one() {
+    assert!(is_incomplete(&open("Count,RAM (GB),vCPU\n,8,2\n5,16,4")));
+    let refused =
+        headroom::format::import::detect_and_open_text("Count,RAM (GB),vCPU\n10-15,8,2", None);
+    assert_eq!(refused.unwrap_err().code.0, code::UNREADABLE_CELL);
+}
