@@ -30,8 +30,8 @@
     }
     # The SMB limit for live migration in bytes per second. It is 0 without a limit, and null if it is unknown.
     function Get-MigrationLimit([string] $Node) {
-        try { [long] (Get-SmbBandwidthLimit -Category LiveMigration -CimSession $Node -ErrorAction Stop).BytesPerSecond }
-        catch { if ($_.FullyQualifiedErrorId -like 'CmdletizationQuery_NotFound*') { 0 } else { $null } }
+        try { $limits = @(Get-SmbBandwidthLimit -CimSession $Node -ErrorAction Stop) } catch { return $null }
+        [long] ($limits | Where-Object { "$($_.Category)" -in 'LiveMigration', '2' }).BytesPerSecond
     }
 
     $help = 'On a node, run as an administrator: powershell.exe -ExecutionPolicy Bypass -File .\hyper-v.ps1'

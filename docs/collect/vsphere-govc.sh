@@ -34,7 +34,7 @@ collect() {
             split(pair, parts, "\"")
             key = tolower(parts[2])
             needed = key ~ /^(name|val|type|key|state|version|cpumodel|hostmonitoring|restartpriority|defaultvmbehavior|.*groupname|dependsonvmgroup)$/ ||
-                key ~ /^(selectedvnic|portgroup|switchuuid|dvsuuid)$/ ||
+                key ~ /^(nictype|portgroup|switchuuid|dvsuuid)$/ ||
                 key == "value" && previous == "type" || tolower(parts[4]) ~ /^(true|false)$/
             printf "%s%s", substr(rest, 1, RSTART - 1), (needed ? pair : "\"" parts[2] "\":\"\"")
             rest = substr(rest, RSTART + RLENGTH)
@@ -51,7 +51,8 @@ networks() {
 
 # Without the vMotion adapters and their uplinks, Headroom assumes a link.
 vmotion() {
-    collect h config.vmotion.netConfig config.network.pnic config.network.vswitch config.network.proxySwitch || true
+    collect h config.virtualNicManagerInfo.netConfig config.network.pnic \
+        config.network.vswitch config.network.proxySwitch || true
 }
 
 # The JSON does not tell affinity from anti-affinity, so this prints each rule's name and type.

@@ -1,7 +1,9 @@
 //! A drain keeps as many VMs running as it can, with or without other changes.
 
 use headroom::advice::moves::MoveMethod;
+use headroom::analysis::Analysis;
 use headroom::format::export::what_if_script;
+use headroom::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
 use headroom::model::Priority;
 use headroom::what_if::{Change, WhatIf, what_if};
 use headroom::{Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
@@ -48,6 +50,38 @@ fn a_rule_with_one_vm_per_host_needs_one_shutdown() {
         assert!(run(&plan, &[drain("h2")]).shut_down.is_empty());
         assert_eq!(run(&plan, &[drain("h1"), drain("h2")]).shut_down, ["dc1"]);
     }
+}
+
+/// How a rolling update first moves the VM `dc1`.
+fn method_in_update(plan: &Plan) -> MoveKind {
+    let analysis = Analysis::new(plan, Effort::THOROUGH);
+    let cluster = &analysis.answers().unwrap().cluster;
+    let steps = &analysis.rolling_update().unwrap().schedule.steps;
+    steps.iter().find(|step| cluster.vm_name(step.vm) == "dc1").unwrap().way
+}
+
+#[test]
+fn an_update_tells_a_rule_from_a_lack_of_capacity() {
+    let mut plan = plan(PlatformId::Vsphere8, 2);
+    plan.vms[0].anti_affinity = Some("dc".to_owned());
+    assert_eq!(method_in_update(&plan), MoveKind::ShutDown(ShutdownReason::Bound));
+
+    plan.hosts.push(HostGroup::new("small", Memory::from_gib(128), 32));
+    let mut large = VmGroup::new("dc1", Memory::from_gib(200), 2);
+    (large.count, large.anti_affinity) = (2, Some("dc".to_owned()));
+    plan.hosts[0] = HostGroup { count: 2, ..HostGroup::new("h1", Memory::from_gib(512), 32) };
+    plan.vms = vec![large];
+    assert_eq!(method_in_update(&plan), MoveKind::ShutDown(ShutdownReason::NoRoom));
+}
+
+#[test]
+fn only_an_update_saves_a_vm_of_low_priority() {
+    let mut plan = plan(PlatformId::HyperV2022, 4);
+    plan.vms[0].priority = Priority::Low;
+    assert_eq!(method_in_update(&plan), MoveKind::Quick(QuickReason::LowPriority));
+    let steps = run(&plan, &[drain("h1")]).steps.unwrap();
+    let methods = Vec::from_iter(steps.moves.steps.iter().map(|step| step.time.way));
+    assert_eq!(methods, [MoveMethod::Live; 2]);
 }
 
 #[test]

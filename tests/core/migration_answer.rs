@@ -166,6 +166,12 @@ fn azure_local_assumes_the_smallest_smb_example() {
 }
 
 #[test]
+fn no_remedy_bypasses_the_smb_limit() {
+    let text = text(&plan(&request(PlatformId::AzureLocal, Some(TransportOption::Rdma))));
+    assert!(text.contains("40 Gbit/s it would take"), "{text}");
+}
+
+#[test]
 fn a_measured_smb_rate_is_not_multiplied_by_the_connections() {
     let mut plan = plan(&request(PlatformId::HyperV2022, None));
     plan.network.transport = Some(Transport::Smb);

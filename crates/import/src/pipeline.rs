@@ -84,7 +84,9 @@ const TRANSFORMS: &[Transform] = &[
     // No record from a table is added or removed by the next five steps.
     |inventory, input| rules::apply_tables(inventory, input.of_kind(RowKind::Rules).collect()),
     |inventory, input| kubernetes::apply_selectors(inventory, input.tables),
-    |inventory, input| unread_columns::flag(inventory, input.tables, input.mapped_tables),
+    |inventory, input| {
+        unread_columns::flag(inventory, input.tables, input.mapped_tables, input.options.platform)
+    },
     |inventory, _| nutanix::record_controllers(inventory),
     |inventory, input| vendors::finish(inventory, input.mapped_tables),
     |inventory, input| inventory.read_empty_ha_states(input.of_kind(RowKind::Vms)),

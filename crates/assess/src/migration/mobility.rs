@@ -56,7 +56,8 @@ pub enum QuickReason {
 /// Why a VM is shut down.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ShutdownReason {
-    /// No other host may run it, because it is bound to its host or its possible owners are down.
+    /// No other host may run it, because it is bound to its host, its possible owners are down, or
+    /// an anti-affinity rule excludes the others.
     Bound,
     /// Other hosts may run it, but their CPUs are incompatible with the running VM.
     Unlike,

@@ -96,12 +96,22 @@ impl TransportOption {
     /// The other options to try, with RDMA first because its rate rests on no assumed limit.
     /// There are none after a measurement, which does not carry over to another transport.
     pub(super) fn alternatives(plan: &Plan) -> Vec<TransportOption> {
-        if !EffectiveNetwork::from_plan(plan).stream_limit.is_default() {
+        let network = EffectiveNetwork::from_plan(plan);
+        if !network.stream_limit.is_default() {
             return Vec::new();
         }
         let current = TransportOption::from_plan(plan);
         let offered = TransportOption::offered(plan.platform).iter().copied();
-        offered.rev().filter(|option| *option != current).collect()
+        let mut others = Vec::from_iter(offered.rev().filter(|option| *option != current));
+        // An SMB limit protects storage traffic, and TCP would bypass it.
+        let uses_smb = |option: &TransportOption| matches!(option, Smb | Rdma);
+        if plan.platform.is_windows()
+            && uses_smb(&current)
+            && network.share.value < Percent::HUNDRED
+        {
+            others.retain(uses_smb);
+        }
+        others
     }
 
     /// Selects this option in a plan.

@@ -19,8 +19,9 @@ use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmLookup};
+use crate::layout::platform::is_vsphere;
 use crate::layout::split::Table;
-use crate::model::{CheckKind, NoteResult};
+use crate::model::{CheckKind, NoteResult, PlatformId};
 use crate::problems::Problems;
 use headroom_document::code;
 
@@ -43,11 +44,6 @@ const DEVICES: &str = "\
     usbpassthrough usbdongle usb usbdevice usbdevices dongle passthrough pcipassthrough passthroughdevices pcidevices gpu \
     vgpu sriov gpulist gpusassigned attachedpcis vgpus spectemplatespecdomaindevicesgpus \
     spectemplatespecdomaindeviceshostdevices devicenode";
-
-/// Those of them that rule out a live migration. A vGPU or a USB device of vSphere may allow one.
-const PASSTHROUGH: &str = "\
-    usbpassthrough usbdongle dongle passthrough pcipassthrough passthroughdevices pcidevices sriov \
-    attachedpcis spectemplatespecdomaindeviceshostdevices";
 
 /// Substrings of headers that indicate placement rules.
 const RULES: &str = "\
@@ -249,7 +245,9 @@ pub(crate) fn flag(
     inventory: &mut Inventory,
     tables: &[Table<'_>],
     mapped_tables: &[MappedTable<'_>],
+    chosen_platform: Option<PlatformId>,
 ) {
+    let platform = chosen_platform.or(inventory.named_platform).or(inventory.platform);
     let rule_tables = mapped_tables.iter().filter(|mapped| mapped.kind == RowKind::Rules);
     let described_rules = rule_tables.flat_map(MappedTable::entries);
     let described_rules: BTreeSet<String> =
@@ -298,7 +296,7 @@ pub(crate) fn flag(
                 });
             }
         }
-        let passthrough = passthrough_lines(table, warning);
+        let passthrough = passthrough_lines(table, warning, platform);
         let matching_tables =
             mapped_tables.iter().filter(|mapped| std::ptr::eq(mapped.header, &table.header));
         for entry in matching_tables.flat_map(MappedTable::entries) {
@@ -377,15 +375,38 @@ fn flag_row(
 }
 
 /// The lines with a passthrough device, if this is the warning about devices.
-fn passthrough_lines(table: &Table<'_>, warning: &ColumnWarning) -> BTreeSet<usize> {
+fn passthrough_lines(
+    table: &Table<'_>,
+    warning: &ColumnWarning,
+    platform: Option<PlatformId>,
+) -> BTreeSet<usize> {
     let mut lines = BTreeSet::new();
-    for index in
-        table.unread_columns(|header| warning.keys == DEVICES && header.is_one_of(PASSTHROUGH))
-    {
+    if warning.keys != DEVICES {
+        return lines;
+    }
+    let connected = table.unread_columns(|header| header.key == "connected");
+    for index in table.unread_columns(|header| prevents_live_migration(table, header, platform)) {
         let rows = table.rows.iter().filter(|row| (warning.applies)(row.cell(index).trim()));
+        let rows = rows.filter(|row| !connected.iter().any(|index| is_no(row.cell(*index).trim())));
         lines.extend(rows.map(|row| row.line()));
     }
     lines
+}
+
+/// Some GPUs and USB devices can be set up for live migration, but a table does not show that.
+fn prevents_live_migration(
+    table: &Table<'_>,
+    header: &ColumnHeader,
+    platform: Option<PlatformId>,
+) -> bool {
+    if header.is_one_of("vgpu vgpus") {
+        !platform.is_some_and(is_vsphere)
+    } else if header.is_one_of("devicenode") {
+        // RVTools has this column for drives too, but only USB devices have a family.
+        table.header.has_key("family")
+    } else {
+        header.is_one_of(DEVICES)
+    }
 }
 
 fn forbid_live_migration(

@@ -155,7 +155,7 @@ fn likely_platform_in_cell(cell: &str) -> Option<PlatformId> {
     if is_product(cell) { likely_platform(cell) } else { None }
 }
 
-fn is_vsphere(platform: PlatformId) -> bool {
+pub(crate) fn is_vsphere(platform: PlatformId) -> bool {
     platform.facts().key.starts_with("vsphere")
 }
 

@@ -28,7 +28,24 @@ fn rvtools_assumes_the_uplink_of_the_vmotion_port() {
 #[test]
 fn a_passthrough_column_rules_out_live_migration() {
     let hosts = "Host,Memory GiB,Cores\nh1,128,16\nh2,128,16";
-    let vms = "VM,Memory GiB,vCPUs,Host,PCI passthrough\ncad,8,2,h1,yes\nweb,4,2,h2,no";
-    let plan = open_with_form(&[("hosts", hosts), ("vms", vms)], "").plan;
-    assert_eq!(Vec::from_iter(plan.vms.iter().map(|vm| vm.restarts_to_move)), [true, false]);
+    for column in ["PCI passthrough", "GPU", "vGPU", "USB"] {
+        let vms = format!("VM,Memory GiB,vCPUs,Host,{column}\ncad,8,2,h1,yes\nweb,4,2,h2,no");
+        let plan = open_with_form(&[("hosts", hosts), ("vms", &vms)], "").plan;
+        assert_eq!(
+            Vec::from_iter(plan.vms.iter().map(|vm| vm.restarts_to_move)),
+            [true, false],
+            "{column}"
+        );
+    }
+}
+
+#[test]
+fn vsphere_migrates_a_vgpu_but_no_connected_usb_device() {
+    let vms = VMS.replace("Host\n", "Host,vGPU\n") + ",yes";
+    for is_connected in [true, false] {
+        let usb =
+            format!("VM,Device Node,Connected,Family,Speed\ndb,USB 1,{is_connected},storage,high");
+        let plan = open_with_form(&[("vms", &vms), ("hosts", HOSTS), ("usb", &usb)], "").plan;
+        assert_eq!(plan.vms[0].restarts_to_move, is_connected);
+    }
 }

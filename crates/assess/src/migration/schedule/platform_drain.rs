@@ -14,8 +14,8 @@ use super::crossing::crossing_units;
 use super::move_model::MoveModel;
 use super::wave::{Attempt, WavePlanner};
 use super::{
-    HostSchedule, Limits, MoveKind, QuickReason, ShutdownReason, UnitMove, Wave, WaveCheck,
-    WaveConcern, WaveDrain, WaveObstacle, drain,
+    HostSchedule, Limits, MoveKind, QuickReason, UnitMove, Wave, WaveCheck, WaveConcern, WaveDrain,
+    WaveObstacle, drain,
 };
 use crate::audit;
 use crate::base::sorting::sort_by_key;
@@ -275,10 +275,10 @@ impl DrainSearch<'_> {
     /// The placement after the drain, and its steps. `None` if some VM fits nowhere, or if the
     /// command cannot empty several hosts without help.
     fn run(&self, wave: &Wave) -> Option<(Placement, WaveDrain)> {
-        let lacks_capacity = wave.down.iter().any(|(_, reason)| *reason == ShutdownReason::NoRoom);
+        let has_unplaced = wave.down.iter().any(|(unit, _)| !self.down.contains(unit));
         let is_by_platform = self.platform.has_drain_command();
         let assumed = self.assumed_placement().filter(|_| is_by_platform);
-        let moves = if lacks_capacity {
+        let moves = if has_unplaced {
             let [host] = self.hosts else { return None };
             (self.platform.make_space)(*host)?
         } else {

@@ -13,6 +13,7 @@
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::down_sets::possible_down_sets;
@@ -379,6 +380,43 @@ impl<'a> WavePlanner<'a> {
         down.iter().map(with_reason).collect()
     }
 
+    /// Whether an anti-affinity rule or a lack of capacity leaves a unit without a host.
+    fn unplaced_reason(
+        &self,
+        hosts: &[HostIndex],
+        attempt: &Attempt,
+        unit: UnitIndex,
+    ) -> ShutdownReason {
+        let mut groups = self.original.kind_of(unit).running.exclusions.iter();
+        if groups.any(|group| self.original.is_hard(*group) && self.is_full(hosts, attempt, *group))
+        {
+            ShutdownReason::Bound
+        } else {
+            ShutdownReason::NoRoom
+        }
+    }
+
+    /// Whether an anti-affinity group has a member in each remaining location that it may use.
+    fn is_full(&self, hosts: &[HostIndex], attempt: &Attempt, group: u32) -> bool {
+        let cluster = &self.original;
+        let (mut allowed, mut occupied) = (BTreeSet::new(), BTreeSet::new());
+        for unit in cluster.unit_indices() {
+            let claim = &cluster.kind_of(unit).running;
+            if !claim.exclusions.contains(&group) {
+                continue;
+            }
+            for host in cluster.hosts_in_service().filter(|host| !hosts.contains(host)) {
+                if cluster.is_allowed(claim, host) {
+                    allowed.insert(cluster.group_location(group, host));
+                }
+                if attempt.placement.host_of(unit) == Some(host) {
+                    occupied.insert(cluster.group_location(group, host));
+                }
+            }
+        }
+        allowed.is_subset(&occupied)
+    }
+
     /// Builds a wave that misses the target, with its obstacle. It uses the `best` attempt, or else
     /// the one with the fewest unplaced units.
     fn best_effort_wave(
@@ -406,7 +444,7 @@ impl<'a> WavePlanner<'a> {
         };
         let unplaced = attempt.unplaced.iter();
         let mut all_down = self.shutdown_reasons(hosts, down);
-        all_down.extend(unplaced.map(|unit| (*unit, ShutdownReason::NoRoom)));
+        all_down.extend(unplaced.map(|unit| (*unit, self.unplaced_reason(hosts, attempt, *unit))));
         let mut wave = Wave {
             hosts: hosts.to_vec(),
             placement: attempt.placement.clone(),

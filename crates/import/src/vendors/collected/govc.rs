@@ -67,13 +67,17 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
         networks.iter().map(|record| (record.text("id"), record)).collect();
     let vmotion =
         Vec::from_iter(envelope.optional_records("vmotion")?.into_iter().map(flatten_update));
-    let uplinks: BTreeMap<&str, Vec<u64>> =
-        vmotion.iter().filter_map(|host| Some((host.text("id"), vmotion_uplinks(host)?))).collect();
+    let vmotion: BTreeMap<&str, &Value> =
+        vmotion.iter().map(|host| (host.text("id"), host)).collect();
     let hosts: Vec<Value> = objects("hosts")?
         .iter()
         .map(|record| {
             let mut host = convert_host(record, &datacenter_of(record), &networks);
-            host["vmotionMegabits"] = json!(uplinks.get(record.text("id")));
+            if let Some(config) = vmotion.get(record.text("id")) {
+                let adapters = vmotion_adapters(config);
+                host["vmotionAdapters"] = json!(adapters.len());
+                host["vmotionMegabits"] = json!(uplink_speeds(config, &adapters));
+            }
             host
         })
         .collect();
@@ -100,26 +104,39 @@ fn flatten_update(update: Value) -> Value {
     Value::Object(fields)
 }
 
-/// The speeds in Mbit/s of the uplinks of the switch that has the host's vMotion adapter.
-fn vmotion_uplinks(host: &Value) -> Option<Vec<u64>> {
-    let config = host.field("config.vmotion.netConfig");
-    let mut adapters = config.list("candidateVnic").iter();
-    let adapter = adapters.find(|adapter| adapter.text("key") == config.text("selectedVnic"))?;
-    let switch = match adapter.field("spec").field("distributedVirtualPort").text("switchUuid") {
+/// The VMkernel adapters that are selected for vMotion.
+fn vmotion_adapters(host: &Value) -> Vec<&Value> {
+    let mut services = host.list("config.virtualNicManagerInfo.netConfig").iter();
+    let Some(vmotion) = services.find(|service| service.text("nicType") == "vmotion") else {
+        return Vec::new();
+    };
+    let selected = BTreeSet::from_iter(vmotion.texts("selectedVnic"));
+    let candidates = vmotion.list("candidateVnic").iter();
+    candidates.filter(|adapter| selected.contains(adapter.text("key"))).collect()
+}
+
+/// The standard or distributed switch of a VMkernel adapter.
+fn switch_of<'a>(host: &'a Value, adapter: &Value) -> Option<&'a Value> {
+    match adapter.field("spec").field("distributedVirtualPort").text("switchUuid") {
         "" => {
             let key = format!("key-vim.host.PortGroup-{}", adapter.text("portgroup"));
             let mut switches = host.list("config.network.vswitch").iter();
-            switches.find(|switch| switch.texts("portgroup").contains(&key.as_str()))?
+            switches.find(|switch| switch.texts("portgroup").contains(&key.as_str()))
         }
         uuid => {
             let mut switches = host.list("config.network.proxySwitch").iter();
-            switches.find(|switch| switch.text("dvsUuid") == uuid)?
+            switches.find(|switch| switch.text("dvsUuid") == uuid)
         }
-    };
-    let keys = BTreeSet::from_iter(switch.texts("pnic"));
+    }
+}
+
+/// The speeds in Mbit/s of the uplinks of the switches that have these adapters.
+fn uplink_speeds(host: &Value, adapters: &[&Value]) -> Vec<u64> {
+    let switches = adapters.iter().filter_map(|adapter| switch_of(host, adapter));
+    let keys: BTreeSet<&str> = switches.flat_map(|switch| switch.texts("pnic")).collect();
     let uplinks =
         host.list("config.network.pnic").iter().filter(|nic| keys.contains(nic.text("key")));
-    Some(uplinks.filter_map(|nic| nic.field("linkSpeed").number("speedMb")).collect())
+    uplinks.filter_map(|nic| nic.field("linkSpeed").number("speedMb")).collect()
 }
 
 /// The id in a managed object reference.

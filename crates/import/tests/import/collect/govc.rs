@@ -208,7 +208,7 @@ fn one_liner_leaves_uncollected_checks_unconfirmed() {
 
 #[test]
 fn the_link_is_the_uplink_of_the_vmotion_adapter() {
-    let properties = r#",{"name":"config.vmotion.netConfig","val":{"selectedVnic":"k1","candidateVnic":[{"key":"k1","portgroup":"move"}]}}
+    let properties = r#",{"name":"config.virtualNicManagerInfo.netConfig","val":{"_value":[{"nicType":"management"},{"nicType":"vmotion","selectedVnic":["k1"],"candidateVnic":[{"key":"k0"},{"key":"k1","portgroup":"move"}]}]}}
 ,{"name":"config.network.vswitch","val":[{"portgroup":["key-vim.host.PortGroup-move"],"pnic":["p1"]}]}
 ,{"name":"config.network.pnic","val":[{"key":"p0","linkSpeed":{"speedMb":25000}},{"key":"p1","linkSpeed":{"speedMb":1000}}]}
 ,{"name":"summary.hardware""#;
@@ -218,5 +218,6 @@ fn the_link_is_the_uplink_of_the_vmotion_adapter() {
         &[(r#",{"name":"summary.hardware""#, properties)],
     );
     assert_eq!(plan.network.link_speed.unwrap().to_string(), "1 Gbit/s");
+    assert_eq!(plan.network.links, Some(1));
     assert!(!plan.has_guessed_link());
 }

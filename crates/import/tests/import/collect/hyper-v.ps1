@@ -67,8 +67,9 @@ function Get-NetAdapter([switch] $Physical, $CimSession) { [pscustomobject]@{ Sp
 function Get-SmbClientNetworkInterface($CimSession) {
     0..3 | ForEach-Object { @{ IpAddresses = @("192.0.2.$_"); LinkSpeed = $(if ($_) { 25e9 } else { 1e9 }); RdmaCapable = $_ -gt 0 } }
 }
-function Get-SmbBandwidthLimit($Category, $CimSession) {
-    if ($case -eq 'links') { @{ BytesPerSecond = 1250000000 } } else { Write-Error 'No limit' -ErrorId CmdletizationQuery_NotFound_Category }
+function Get-SmbBandwidthLimit($CimSession) {
+    @{ Category = 'Default'; BytesPerSecond = 2000000 }
+    if ($case -eq 'links') { @{ Category = 'LiveMigration'; BytesPerSecond = 1250000000 } }
 }
 function Get-ClusterOwnerNode { process { Assert-Call owners; @{ OwnerNodes = @($_.Owners | ForEach-Object { @{ Name = $_ } }) } } }
 function Get-ClusterAffinityRule {

@@ -88,7 +88,7 @@ pub(super) fn longest_downtime_table(
         let mut steps = update.schedule.steps.iter();
         let first_step = steps.find(|step| step.vm.position() == vm);
         let method = match first_step {
-            Some(step) if !cluster_stops || is_shutdown(step) => method_label(step.way),
+            Some(step) if !cluster_stops || is_shutdown(step) => method_label(cluster, step),
             _ => "the cluster stops",
         };
         Row::from(vec![

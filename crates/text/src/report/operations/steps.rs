@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::chart::bars::Span;
 use crate::chart::drawing::Tone;
+use crate::cluster::Cluster;
 use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason, Step};
 
 /// A chart bar whose tooltip shows its start and end.
@@ -23,14 +24,17 @@ pub(super) fn clock(time: Duration) -> String {
 }
 
 /// Names a step's migration method, with the reason if it is not live.
-pub(super) fn method_label(method: MoveKind) -> &'static str {
-    match method {
+pub(super) fn method_label(cluster: &Cluster, step: &Step) -> &'static str {
+    match step.way {
         MoveKind::Live => "live",
         MoveKind::Stopped => "stopped: only its owner changes",
         MoveKind::Quick(QuickReason::Platform) => "saved: the platform has no live migration",
         MoveKind::Quick(QuickReason::LowPriority) => "saved: low priority",
         MoveKind::Quick(QuickReason::NeverEnds) => "saved: live migration does not converge",
         MoveKind::Quick(QuickReason::Restart) => "restarted: cannot migrate live",
+        MoveKind::ShutDown(ShutdownReason::Bound) if has_only_anti_affinity(cluster, step) => {
+            "shut down: an anti-affinity rule leaves no other host"
+        }
         MoveKind::ShutDown(ShutdownReason::Bound) => "shut down: no other host may run it",
         MoveKind::ShutDown(ShutdownReason::Unlike) => {
             "shut down: no other host has a compatible CPU"
@@ -40,6 +44,14 @@ pub(super) fn method_label(method: MoveKind) -> &'static str {
             "shut down: cannot migrate live or be saved"
         }
     }
+}
+
+/// Whether hard anti-affinity is all that can keep a step's VM off the other hosts.
+fn has_only_anti_affinity(cluster: &Cluster, step: &Step) -> bool {
+    let claim = &cluster.kind_of(step.unit).running;
+    claim.allowed.is_none()
+        && claim.exclusions.iter().any(|group| cluster.is_hard(*group))
+        && cluster.hosts_in_service().any(|host| host != step.from)
 }
 
 /// Maximum number of moves that are drawn individually.

@@ -589,7 +589,7 @@ pub fn rows<'a>(
             cluster.vm_name(step.vm),
             cluster.host_label(step.from),
             to,
-            method_label(step.way).to_owned(),
+            method_label(cluster, step).to_owned(),
             clock(step.start),
             clock(step.end),
             duration(step.downtime),
