@@ -215,10 +215,11 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
     check_memory(plan, screen);
     let [needed, remaining, _] = sum_by_hand(plan);
     let (mut vms, gib) = printed_headroom(screen).unwrap_or((0, 8));
+    let spare = ((remaining - needed) / (gib as f64 + OVERHEAD_GIB)) as u32;
     let mut filled = Vec::from_iter((vms > 0).then(|| with_vms(passing.clone(), vms, gib)));
     if let Some(row) = line(screen, " fit if ").filter(|row| before(row, " fit if ").is_some()) {
         let larger = before(row, " fit if ").unwrap() as u32;
-        assert!(larger >= 2 * vms && larger >= vms + 3);
+        assert!(2 * larger >= 3 * vms && larger >= vms + 3);
         vms = larger;
         filled.push(follow(passing.clone(), row.split_once(" fit if ").unwrap().1, vms, gib));
     }
@@ -231,7 +232,7 @@ fn check_screen(plan: &Plan, passing: &Plan, screen: &str) -> Option<bool> {
             summary.headline
         );
     }
-    let spare = ((remaining - needed) / (gib as f64 + OVERHEAD_GIB)) as u32;
+
     let names_limit = ["is the limit.", "The limit is", "No free fix"];
     let answer = screen.split("\nMigration").next().unwrap();
     assert!(

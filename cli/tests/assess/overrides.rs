@@ -49,3 +49,13 @@ fn invalid_assignment_is_rejected_with_a_hint() {
         assert!(output.status == 2 && output.stderr.contains(hint), "{}", output.stderr);
     }
 }
+
+#[test]
+fn a_script_ignores_the_ids_of_a_platform_that_was_only_guessed() {
+    let tables = "Host,Memory (GiB),Cores\nh1,64,16\nh2,64,16\nh3,64,16\n\n\
+                  VM,VMID,Memory (GiB),vCPUs,Host\ndb,100,40,2,h1\nweb,101,40,2,h1\n";
+    let saved = run("export", &["plan", "-"], tables).stdout;
+    assert!(saved.contains("vm:100"));
+    let script = run("export", &["moves", "--platform", "hyper-v-2022", "-"], &saved).stdout;
+    assert!(script.contains("Move-Cluster") && !script.contains("vm:10"), "{script}");
+}

@@ -13,6 +13,7 @@ mod move_builder;
 mod placement;
 mod steps;
 pub(crate) mod svg;
+mod vm_id;
 pub(crate) mod writer;
 
 pub use change::{

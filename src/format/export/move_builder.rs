@@ -6,6 +6,7 @@ use super::commands::{Method, Mode, ScriptedMove, VmMove};
 use crate::advice::moves::Move;
 use crate::assess::Answers;
 use crate::cluster::VmIndex;
+use crate::format::export::vm_id::script_id;
 use crate::migration::precopy::{Migration, outcome};
 use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason};
 use crate::migration::{Environment, VmInputs};
@@ -60,7 +61,7 @@ impl<'a> MoveBuilder<'a> {
                 way: mode,
                 time: time.map_or_else(String::new, duration),
             },
-            id: group.id(member.member).map(str::to_owned),
+            id: script_id(self.plan, member).map(str::to_owned),
             is_automatic: false,
             option: cluster.fails_back(vm, from, to).then_some(if group.failback.is_some() {
                 "failback"

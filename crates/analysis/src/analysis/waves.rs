@@ -7,7 +7,6 @@
 use std::time::Duration;
 
 use super::Analysis;
-use super::PlacementGoal;
 use crate::advice::moves::{MoveMethod, Moves};
 use crate::migration::schedule::{RollingUpdate, ShutdownReason, rolling_update};
 use crate::model::Plan;
@@ -66,7 +65,7 @@ pub(super) fn preparation(analysis: &Analysis, update: &RollingUpdate) -> Option
     if !lacks_capacity(update) || !analysis.target_answers()?.is_placement_known() {
         return None;
     }
-    let moves = &analysis.placement_change(PlacementGoal::Fewest)?.ok()?.route()?.moves;
+    let moves = &analysis.overview()?.placement().ok()?.route()?.moves;
     let cluster = &analysis.target_answers()?.cluster;
     let is_live =
         moves.stuck.is_empty() && moves.steps.iter().all(|step| step.time.way == MoveMethod::Live);

@@ -8,7 +8,6 @@ use headroom_solver::packing::budget;
 use test_support::clusters::{seeds, varied_plan};
 use test_support::oracle::Random;
 use test_support::ordinary::{Shape, benchmark_plans, ordinary_plan};
-use test_support::start_order::with_ids;
 
 /// A step of a packing search takes about as long as this many steps of a simulation.
 const PACKING_WEIGHT: u64 = 32;
@@ -27,6 +26,14 @@ fn split_steps(analysis: &Analysis) -> (u64, u64) {
     let headroom = steps(|| passing().headroom());
     let larger = steps(|| passing().larger_headroom());
     (headroom + overview_steps(analysis), larger)
+}
+
+/// Whether the start order is unknown, and every restart succeeds in the order by name.
+fn fails_only_by_order(answers: &headroom::Answers) -> bool {
+    let (simulator, cluster) = (&answers.simulator, &answers.cluster);
+    let recovers =
+        |host| simulator.predict(cluster, answers.assumed_placement(), &[host]).succeeds();
+    simulator.start_order_assumption().is_some() && cluster.hosts_in_service().all(recovers)
 }
 
 fn steps<T>(work: impl FnOnce() -> T) -> u64 {
@@ -50,9 +57,7 @@ fn overviews_of_ordinary_plans_stay_within_their_step_limits() {
         larger.extend((larger_steps > 0).then(|| (larger_steps, name.clone())));
         let group = match analysis.headroom() {
             Some(_) => &mut recovering,
-            None if analyze(&with_ids(plan.clone())).overview().unwrap().status().recovers() => {
-                &mut by_order
-            }
+            None if fails_only_by_order(analysis.target_answers().unwrap()) => &mut by_order,
             None => &mut others,
         };
         group.push((steps, name));

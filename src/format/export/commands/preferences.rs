@@ -7,6 +7,7 @@ use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::words::counted;
 use crate::cluster::VmIndex;
+use crate::format::export::vm_id::script_id;
 use crate::model::platform::MoveTool;
 use crate::model::{Plan, Scheduler};
 use crate::report;
@@ -46,7 +47,7 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
     let templates = dialect.preference_templates()?;
     let vm_id = |vm: VmIndex| {
         let vm = cluster.vms.get(vm.position())?;
-        plan.vms.get(vm.group)?.id(vm.member)
+        script_id(plan, vm)
     };
     let (mut steps, mut notes) =
         (String::new(), header_notes(analysis, answers, &preferences, &schedulers));
@@ -99,7 +100,7 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
         let is_restricted = dialect.0 == MoveTool::Proxmox && !group.possible_owners.is_empty();
         if is_restricted || !group.preferred_owners.is_empty() {
             let name = cluster.vm_name(VmIndex(index as u32));
-            let id = group.id(vm.member);
+            let id = script_id(plan, vm);
             steps += &dialect.step("keep", &[("Id", id.as_slice()), ("Name", &[&name])]);
         }
     }

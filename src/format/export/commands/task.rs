@@ -5,6 +5,7 @@ use std::time::Duration;
 use super::dialect::Dialect;
 use super::{Method, VmMove};
 use crate::cluster::{Cluster, VmIndex};
+use crate::format::export::vm_id::script_id;
 use crate::model::Plan;
 
 /// For how long an emptied host leaves.
@@ -37,10 +38,7 @@ pub(in crate::format::export) struct VmName {
 impl VmName {
     pub(in crate::format::export) fn new(plan: &Plan, cluster: &Cluster, index: VmIndex) -> VmName {
         let vm = &cluster.vms[index];
-        VmName {
-            id: plan.vms[vm.group].id(vm.member).map(str::to_owned),
-            name: cluster.vm_name(index),
-        }
+        VmName { id: script_id(plan, vm).map(str::to_owned), name: cluster.vm_name(index) }
     }
 
     pub(super) fn script_line(&self, dialect: Dialect, verb: &str, text: &[&str]) -> String {

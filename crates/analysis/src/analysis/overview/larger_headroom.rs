@@ -2,7 +2,7 @@
 
 use super::Overview;
 use crate::advice::fixes::{Action, HeadroomGain, is_much_larger};
-use crate::advice::headroom::ChosenHosts;
+use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::cluster::HostIndex;
 
 /// In a larger cluster whose headroom ran out of steps, the searches for more would do so too.
@@ -36,23 +36,23 @@ impl<'a> LargerHeadroom<'a> {
 }
 
 impl<'a> Overview<'a> {
-    /// A way to add at least twice the headroom, and three more. It is sought only if the headroom
-    /// is under half of what the spare memory holds. A setting or priority takes precedence over
-    /// chosen hosts, unless it gives under half as many VMs.
+    /// A way to add many more VMs. It is sought only if the headroom is under half of what the spare
+    /// memory holds. A setting or priority takes precedence over chosen hosts, unless it gives under
+    /// half as many VMs.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
         let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
-        let (vms, cluster) = (headroom.vms, &self.answers.cluster);
+        let cluster = &self.answers.cluster;
         let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
         let is_too_large = headroom.is_over_budget && cluster.vms.len() > MAX_VMS_OVER_BUDGET;
-        if is_too_large || !is_much_larger(max_vms, vms) {
+        if is_too_large || !is_worth_showing(max_vms, headroom) {
             return None;
         }
-        let gain = self.headroom_gain().filter(|gain| is_much_larger(gain.vms, vms));
+        let gain = self.headroom_gain().filter(|gain| is_worth_showing(gain.vms, headroom));
         let to_beat = gain.map_or(0, |gain| 2 * gain.vms);
         if max_vms > to_beat
             && let Some(chosen) = self.chosen_hosts()
             && chosen.vms() > to_beat
-            && is_much_larger(chosen.vms(), vms)
+            && is_worth_showing(chosen.vms(), headroom)
         {
             return Some(LargerHeadroom {
                 overview: self,
@@ -80,4 +80,12 @@ impl<'a> Overview<'a> {
     pub fn chosen_hosts(self) -> Option<&'a ChosenHosts> {
         self.analysis.chosen_hosts()
     }
+}
+
+/// Whether a count is at least twice the headroom, and three more. A headroom just under half of the
+/// spare memory can hardly double, so one and a half times suffices for a count that reaches that half.
+fn is_worth_showing(vms: u32, headroom: &VerifiedHeadroom) -> bool {
+    let gain = vms.saturating_sub(headroom.vms);
+    is_much_larger(vms, headroom.vms)
+        || 2 * vms >= headroom.spare_vms() && gain >= headroom.vms.div_ceil(2).max(3)
 }

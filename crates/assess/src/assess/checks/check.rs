@@ -80,10 +80,16 @@ pub struct Check {
     /// The VM that finds no host, if the finding is about one.
     #[doc(hidden)]
     pub vm: Option<LimitingVm>,
-    /// The sentence of the detail that states what is missing.
-    pub(super) shortage: Option<String>,
+    pub(super) parts: Box<DetailParts>,
+}
+
+/// What the detail of a check was made of.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub(super) struct DetailParts {
+    /// The sentence that states what is missing.
+    shortage: Option<String>,
     /// The reasons of the results that this one combines.
-    pub(super) merged: Vec<String>,
+    merged: Vec<String>,
 }
 
 /// A VM that finds no host after a failure.
@@ -147,8 +153,7 @@ impl Check {
             blocks_requirement: state == CheckState::Fail,
             effect: None,
             vm: None,
-            shortage: None,
-            merged: Vec::new(),
+            parts: Box::default(),
         }
     }
 
@@ -181,14 +186,15 @@ impl Check {
 
     /// Appends the sentence that states what is missing.
     pub(super) fn with_shortage(self, sentence: String) -> Check {
-        let check = self.and(&sentence);
-        Check { shortage: Some(sentence), ..check }
+        let mut check = self.and(&sentence);
+        check.parts.shortage = Some(sentence);
+        check
     }
 
     /// What is missing, or else the whole detail.
     #[doc(hidden)]
     pub fn brief_detail(&self) -> &str {
-        self.shortage.as_ref().unwrap_or(&self.detail)
+        self.parts.shortage.as_ref().unwrap_or(&self.detail)
     }
 
     /// Makes an unconfirmed check block a requirement, as an undecided search does.
@@ -234,12 +240,12 @@ impl Check {
         if better.severity() == 0
             || reason == worse.finding
             || reason == worse.reason()
-            || worse.merged.contains(&reason)
+            || worse.parts.merged.contains(&reason)
         {
             return worse;
         }
-        worse.merged.extend([worse.reason(), reason.clone()]);
-        worse.merged.extend(better.merged);
+        worse.parts.merged.extend([worse.reason(), reason.clone()]);
+        worse.parts.merged.extend(better.parts.merged);
         worse.and(reason)
     }
 
