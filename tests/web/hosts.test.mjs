@@ -44,8 +44,9 @@ test('the overview draws the predicted restarts of a scheduler that overcommits'
   await context.addInitScript((plan) => localStorage.setItem('headroom.plan.v1', plan), JSON.stringify(clusterAtRisk('proxmox-ve')));
   const { page, problems } = await openPage(context, await servePage(t));
   const card = page.locator('#worst-failure');
-  await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but memory is overcommitted').waitFor();
-  await page.locator('[data-check="restart"]').waitFor();
+  await page.locator('.verdict').getByText('If pve-01 fails, HA restarts db, but pve-02 is overcommitted by 8 GiB').waitFor();
+  await page.locator('.next-step-line').waitFor();
+  assert.equal(await page.locator('[data-check="restart"]').count(), 0, 'one cause has one line');
   await card.getByText('pve-02 is also at risk').waitFor();
   await card.getByRole('button', { name: /^pve-02: May overcommit/ }).click();
   await heading(page, 'What happens if pve-02 fails');

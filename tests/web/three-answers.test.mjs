@@ -176,7 +176,7 @@ test('one link field edits the plan in every view, and imported names stay out o
   await field.fill('fast');
   await page.getByRole('alert').getByText('is not a number').waitFor();
   await openView(page, 'maintenance');
-  await page.getByText('25 Gbit/s link').waitFor();
+  await page.getByText(`moves in ${total} on its own`).waitFor({ state: 'attached' });
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"links":2'));
   assert.match(page.url(), /#id=\w+&\/maintenance$/);
   assert.deepEqual(problems, []);

@@ -432,3 +432,16 @@ fn the_migration_type_and_the_adapter_below_a_bond_are_read() {
     let updated = headroom_model::update::update(&plan, &secure, &stated).plan;
     assert!(updated.has_guessed_link() && updated.network.stream_limit.is_none());
 }
+
+#[test]
+fn a_rule_that_avoids_a_node_leaves_the_others() {
+    let (cluster, script) = (mock_pvesh("pve-avoid"), script("proxmox-ve.sh"));
+    let soft =
+        r#""type":"node-affinity","affinity":"negative","resources":"vm:100","nodes":"pve2""#;
+    let plan = cluster.collect_plan(&script, &[(DISABLED_PIN_RULE, soft)]);
+    assert!(vm(&plan, "db").possible_owners.is_empty());
+    assert_eq!(vm(&plan, "db").preferred_owners, ["pve1", "pve3"]);
+    let strict = format!(r#"{soft},"strict":1"#);
+    let plan = cluster.collect_plan(&script, &[(DISABLED_PIN_RULE, &strict)]);
+    assert_eq!(vm(&plan, "db").possible_owners, ["pve1", "pve3"]);
+}

@@ -1,7 +1,7 @@
 //! The free fix, the condition, or what else to do.
 
 use super::AdviceName;
-use crate::advice::fixes::Action;
+use crate::advice::fixes::{Action, Fix};
 use crate::analysis::overview::{Overview, SecondPlan};
 use crate::assess::checks::SummaryStatus;
 use crate::model::{ImportNote, Plan, Witness};
@@ -13,6 +13,17 @@ const NEXT_STEP: &str = "Next step";
 /// The label and the text.
 pub(super) fn next_step(overview: Overview, advice: AdviceName) -> Option<(String, String)> {
     let (label, text) = match overview.second_plan() {
+        // The finding is already on the screen.
+        Some(second)
+            if second.fix().steps.is_empty()
+                && matches!(second.fix().fixes[..], [Fix::Inspect { .. }]) =>
+        {
+            (
+                NEXT_STEP,
+                "Check this on the cluster, and remove its import note if it blocks no restart."
+                    .to_owned(),
+            )
+        }
         Some(second) => second_plan_step(second, advice),
         None => (NEXT_STEP, other_step(overview, advice)?),
     };
