@@ -225,3 +225,16 @@ fn a_proposal_takes_no_more_moves_than_a_known_repair() {
     }
     assert!(repaired > 0 && longer.is_empty(), "{longer:?} of {repaired}");
 }
+
+#[test]
+fn a_cluster_with_very_many_failure_sets_leaves_the_larger_headroom_to_the_advice() {
+    use headroom::{HostGroup, Memory, PlatformId, VmGroup};
+    let mut plan = Plan::empty("", PlatformId::Vsphere8);
+    plan.policy.tolerate = Some(3);
+    plan.hosts.push(HostGroup { count: 40, ..HostGroup::new("esx", Memory::from_gib(256), 32) });
+    plan.vms.push(VmGroup { count: 100, ..VmGroup::new("web", Memory::from_gib(16), 2) });
+    plan.vms.push(VmGroup::new("db", Memory::from_gib(160), 8));
+    let analysis = analyze(&plan);
+    assert!(analysis.headroom().unwrap().is_far_below_spare());
+    assert_eq!(split_steps(&analysis).1, 0);
+}

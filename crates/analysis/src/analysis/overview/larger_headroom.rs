@@ -6,7 +6,10 @@ use crate::advice::headroom::{ChosenHosts, VerifiedHeadroom};
 use crate::cluster::HostIndex;
 
 /// In a larger cluster whose headroom ran out of steps, the searches for more would do so too.
-const MAX_VMS_OVER_BUDGET: usize = 1_000;
+const MAX_VMS_OVER_BUDGET: u64 = 1_000;
+
+/// Above this number of failure sets times VMs, each candidate takes seconds to check.
+const MAX_SEARCH_SIZE: u64 = 500_000;
 
 /// A higher number of VMs that can be added after a free change, or on certain hosts.
 #[derive(Clone, Copy)]
@@ -41,10 +44,8 @@ impl<'a> Overview<'a> {
     /// half as many VMs.
     pub fn larger_headroom(self) -> Option<LargerHeadroom<'a>> {
         let headroom = self.headroom().filter(|headroom| headroom.is_far_below_spare())?;
-        let cluster = &self.answers.cluster;
         let max_vms = self.answers.max_additions(self.plan()).min(headroom.spare_vms());
-        let is_too_large = headroom.is_over_budget && cluster.vms.len() > MAX_VMS_OVER_BUDGET;
-        if is_too_large || !is_worth_showing(max_vms, headroom) {
+        if self.is_too_large_to_search(headroom) || !is_worth_showing(max_vms, headroom) {
             return None;
         }
         let gain = self.headroom_gain().filter(|gain| is_worth_showing(gain.vms, headroom));
@@ -67,6 +68,14 @@ impl<'a> Overview<'a> {
             change: Some(&gain.action),
             hosts: &[],
         })
+    }
+
+    /// Whether the searches would delay the other answers. The advice still runs them.
+    fn is_too_large_to_search(self, headroom: &VerifiedHeadroom) -> bool {
+        let (vms, (_, level)) =
+            (self.plan().vm_count(), self.answers.capacity_in(&self.answers.levels));
+        level.is_some_and(|level| level.sets.saturating_mul(vms) > MAX_SEARCH_SIZE)
+            || headroom.is_over_budget && vms > MAX_VMS_OVER_BUDGET
     }
 
     /// A free change that raises the headroom by any amount, for the advice.
