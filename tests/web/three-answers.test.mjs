@@ -176,7 +176,9 @@ test('one link field edits the plan in every view, and imported names stay out o
   await field.fill('fast');
   await page.getByRole('alert').getByText('is not a number').waitFor();
   await openView(page, 'maintenance');
-  await page.getByText(`moves in ${total} on its own`).waitFor({ state: 'attached' });
+  await page.getByText('Schedule, drains and calculation').click();
+  await page.getByText('Slowest migration', { exact: true }).click();
+  await page.getByText(`moves in ${total} on its own`).waitFor();
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"links":2'));
   assert.match(page.url(), /#id=\w+&\/maintenance$/);
   assert.deepEqual(problems, []);

@@ -12,7 +12,7 @@ pub fn assumptions(plan: &Plan, answers: &Answers, summary: &Summary) -> String 
     let storage = match (is_assumed(CheckKind::Storage), answers.checks_disk_space()) {
         (true, _) if answers.ground.data.is_some() => Some("the default data protection"),
         (true, true) => Some("shared storage"),
-        (true, false) => Some("shared storage with enough space"),
+        (true, false) => Some("enough shared storage"),
         (false, false) => Some("enough disk space"),
         (false, true) => None,
     };
