@@ -175,8 +175,8 @@ test('a link is shown beside the plan of the user, never in its place', async (t
   assert.equal(await name(page).inputValue(), 'theirs');
   await name(page).fill('theirs, changed');
   await page.waitForTimeout(600);
+  await page.waitForFunction((before) => location.hash !== before, hash);
   assert.match(await saved(page), /mine/);
-  assert.notEqual(await page.evaluate(() => location.hash), hash);
   await page.getByRole('button', { name: 'Back to my plan' }).click();
   assert.equal(await name(page).inputValue(), 'mine');
   await page.waitForURL(own);
