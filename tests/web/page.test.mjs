@@ -6,6 +6,8 @@ import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPa
 const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
 const firstMemory = (page) => page.getByRole('group', { name: 'Host hv01' }).getByLabel('Memory', { exact: true });
+const waitForValue = async (input, value) =>
+  input.page().waitForFunction(([element, text]) => element.value === text, [await input.elementHandle(), value]);
 const saved = (page) => page.evaluate(() => storedPlan());
 
 /** Waits until the plan that is kept in this browser holds a text. */
@@ -204,19 +206,20 @@ test('a text that is no value stays beside its input, and the last answers stay'
   assert.match(await verdictOf(page).textContent(), /Any 1 of 12 hosts can fail/);
   await memory.fill('0,125 TiB');
   await memory.blur();
-  assert.equal(await memory.inputValue(), '128 GiB');
+  await waitForValue(memory, '128 GiB');
   assert.equal(await memory.getAttribute('aria-invalid'), null);
 
   // Undo and redo work by keys, in an input of the plan too.
   await memory.fill('64');
   await memory.blur();
+  await waitForValue(memory, '64 GiB');
   await page.keyboard.press('Control+z');
-  assert.equal(await memory.inputValue(), '128 GiB');
+  await waitForValue(memory, '128 GiB');
   await page.keyboard.press('Control+Shift+z');
-  assert.equal(await memory.inputValue(), '64 GiB');
+  await waitForValue(memory, '64 GiB');
   await memory.fill('32');
   await page.keyboard.press('Control+z');
-  assert.equal(await memory.inputValue(), '64 GiB');
+  await waitForValue(memory, '64 GiB');
   assert.ok(await memory.evaluate((input) => input === document.activeElement));
 });
 
@@ -230,7 +233,7 @@ test('a default is marked until a value is entered, and comes back with a reset'
   await tolerate.blur();
   assert.doesNotMatch(await policy.innerText(), /default/);
   await policy.getByRole('button', { name: /Reset/ }).click();
-  assert.equal(await tolerate.inputValue(), '1');
+  await waitForValue(tolerate, '1');
 
   // A choice has its explanation beside it, and is kept.
   const unit = page.getByRole('combobox', { name: 'Failure unit' });
