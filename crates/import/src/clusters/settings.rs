@@ -11,9 +11,15 @@ impl Inventory {
             return Vec::new();
         };
         let mut records = Vec::from_iter(&self.cluster_records);
-        let is_only_one =
-            cluster.name.is_empty() && !self.clusters.has_multiple() && records.len() == 1;
-        records.retain(|record| is_only_one || cluster.matches_reference(&record.cluster));
+        let is_only_one = cluster.name.is_empty() && !self.clusters.has_multiple();
+        // Without a name, only its number of hosts rules a row out.
+        let may_match = |record: &ClusterRecord| {
+            self.cluster_records.len() == 1
+                || record.host_count.is_none_or(|count| count as usize == self.hosts.len())
+        };
+        records.retain(|record| {
+            is_only_one && may_match(record) || cluster.matches_reference(&record.cluster)
+        });
         if records.len() > 1 {
             let hosts = self.hosts.iter().zip(&self.clusters.host_clusters);
             let members = hosts.filter(|(_, cluster)| **cluster == index);

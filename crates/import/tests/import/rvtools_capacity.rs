@@ -120,3 +120,14 @@ fn a_skipped_vm_is_reported_once() {
     let opened = test_support::inventories::open_with_form(&[("a", vms), ("b", memory)], "");
     assert_no_problem(&opened, code::LEFT_OUT_ROWS);
 }
+
+#[test]
+fn hosts_without_a_cluster_name_get_their_reserve_beside_other_rows() {
+    let mut export = Export::new([&[16], &[16], &[16]]);
+    export.hosts.remove_column("Cluster");
+    export.vms.remove_column("Cluster");
+    export.cluster.set("A", "Effective Memory", 3 * 244 * 1024);
+    assert_eq!(reserves_gib(&export), [Some(12); 3]);
+    export.cluster.add("Total|3|True|1|True|manual|749568");
+    assert_eq!(reserves_gib(&export), [Some(12); 3]);
+}

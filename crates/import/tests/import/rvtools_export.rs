@@ -8,6 +8,13 @@ use test_support::inventories::open_with_form;
 pub struct Table(Vec<Vec<String>>);
 
 impl Table {
+    pub fn remove_column(&mut self, header: &str) {
+        let column = self.0[0].iter().position(|cell| cell == header).unwrap();
+        for row in &mut self.0 {
+            row.remove(column);
+        }
+    }
+
     fn new(header: &str) -> Table {
         let mut table = Table(Vec::new());
         table.add(header);
