@@ -235,9 +235,9 @@ fn an_export_with_gaps_is_read() {
         &["vInfo", "vCPU", "vMemory", "vHost"],
     );
     // The optional corpus, which is not in the repository, has a real export like this.
-    if let Ok(corpus) = std::env::var("HEADROOM_CORPUS") {
+    if let Some(path) = test_support::corpus::require("rvtools/kubev2v-example1.xlsx") {
         check_export(
-            &std::fs::read(corpus + "/rvtools/kubev2v-example1.xlsx").unwrap(),
+            &std::fs::read(path).unwrap(),
             &["vInfo", "vCPU", "vMemory", "vDisk", "vHost"],
         );
     }

@@ -91,6 +91,7 @@ fn builtin_cases() -> Vec<(String, Case)> {
 }
 
 /// Every case by name.
+#[track_caller]
 pub fn cases() -> Vec<(String, Case)> {
     let mut cases = builtin_cases();
     for (name, text) in corpus::files("placement") {

@@ -50,7 +50,7 @@ pub struct Document {
     /// Identifies the file as a Headroom plan.
     #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     pub format: String,
-    /// The version of the file format.
+    /// The version of the file format. It must have every field and value that the file uses.
     #[cfg_attr(feature = "schema", schemars(extend("const" = super::VERSION)))]
     pub version: Whole,
     /// The name of the plan.
@@ -388,15 +388,16 @@ pub struct Policy {
     /// The quorum rule. `majority` counts the initial votes, `dynamic` recalculates them after each failure, and
     /// `dynamic-with-pool` adds a host majority for Storage Spaces Direct. Default: the platform's value.
     pub quorum: Option<QuorumRule>,
-    /// The quorum witness. With Storage Spaces Direct, a disk witness has no vote and none is assumed, except a cloud
-    /// witness on Azure Local. Two hosts or sites with vSAN or Nutanix have one by default. Default: the platform's
-    /// value.
+    /// The quorum witness. With Storage Spaces Direct, a disk witness has no vote, and only two hosts are assumed to
+    /// have a file share. Azure Local is assumed to have a cloud witness. Two hosts or sites with vSAN or Nutanix have
+    /// a witness by default. Default: the platform's value.
     pub witness: Option<Witness>,
     /// The location of the witness, with which it fails. `faultDomain` can name a site, a fault domain or a host.
     /// Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub witness_place: Option<WitnessPlace>,
-    /// The target for a host's memory use, in percent. It is shown with the hard limit.
+    /// The target for a host's memory use, in percent. It limits the headroom, and a cluster that exceeds it after
+    /// the failures is Tight.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub target_percent: Option<PercentNumber>,
     /// Whether a CPU compatibility mode such as EVC is enabled. It lets VMs migrate between one vendor's generations.

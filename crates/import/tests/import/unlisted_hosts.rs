@@ -188,12 +188,12 @@ fn keeps_offline_nodes_with_or_without_size() {
     assert!(text.contains("p4 32 GiB 8 cores 8 threads 2.5 GHz offline"), "{text}");
 }
 
-/// Imports the files and asserts that a line of the plan's text summary starts with `expected`.
+/// Imports the files and asserts that a line of the plan's text summary is `expected`.
 #[track_caller]
 fn assert_host_line(files: &[(&str, &str)], expected: &str) {
     let opened = open_with_form(files, "");
     let text = plan_lines(&opened.plan);
-    assert!(text.lines().any(|line| line.starts_with(expected)), "{expected}: {text}");
+    assert!(text.lines().any(|line| line == expected), "{expected}: {text}");
 }
 
 #[test]

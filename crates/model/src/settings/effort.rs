@@ -14,9 +14,9 @@ const SETS_FOR_PAIRS: u64 = 4_000;
 ///
 /// | Preset | Use |
 /// |---|---|
-/// | [`Effort::INTERACTIVE`] | An immediate result |
-/// | [`Effort::BRIEF`] | One cluster of a fleet, with more failure sets than `INTERACTIVE` |
-/// | [`Effort::QUICK`] | A first background pass, with a longer placement search than `INTERACTIVE` |
+/// | [`Effort::INTERACTIVE`] | A provisional result while the user types |
+/// | [`Effort::BRIEF`] | The trial plans of a what-if, with more failure sets than `INTERACTIVE` |
+/// | [`Effort::QUICK`] | Secondary searches, such as for a blocking rule, with a longer placement search than `INTERACTIVE` |
 /// | [`Effort::THOROUGH`] | The final result, with the highest limits |
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Effort {
@@ -61,10 +61,10 @@ impl Effort {
         explains: true,
     };
 
-    /// The budget for each cluster of a fleet. It covers all 2,016 pairs of 64 hosts.
+    /// The budget for the trial plans of a what-if. It covers all 2,016 pairs of 64 hosts.
     pub const BRIEF: Effort = Effort { sets: SETS_FOR_PAIRS, counts: false, ..Effort::INTERACTIVE };
 
-    /// The first pass of a background job, for cases that patterns decide quickly.
+    /// The budget for secondary searches, which decides the cases that patterns solve quickly.
     pub const QUICK: Effort = Effort {
         sets: 300,
         samples: false,
@@ -79,7 +79,7 @@ impl Effort {
         explains: true,
     };
 
-    /// The full budget of a background job. It covers all 41,664 triples of 64 hosts.
+    /// The budget for final results. It covers all 41,664 triples of 64 hosts.
     pub const THOROUGH: Effort = Effort {
         sets: 50_000,
         samples: true,

@@ -237,8 +237,8 @@ pub static POLICY: &[Field<Plan>] = &[
         .default(|plan, _| or_none(plan.policy.target).into_value())
         .report_label("Memory utilization target")
         .help(
-            "Headroom also reports how many failures the cluster survives with every host \
-               within this target.",
+            "The headroom stays within this target, and a cluster that exceeds it after a \
+             failure is Tight.",
         )
         .none_labels("none", "none")
         .null_meaning("no target")

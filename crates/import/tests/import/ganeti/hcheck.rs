@@ -45,6 +45,7 @@ const FILES: [Expected; 11] = [
 ];
 
 /// The text of each cluster, with its expected results.
+#[track_caller]
 fn test_cases() -> Vec<(String, Expected)> {
     let mut cases = vec![
         (n1_failure(), ("four full nodes", 5, 8, &[][..], Some(4))),
