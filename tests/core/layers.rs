@@ -74,9 +74,8 @@ const LAYERS: [(&str, &[&str]); 7] = [
     (
         "www/src",
         &[
-            "shared", "typed", "percent", "example", "routes", "report", "requests", "state",
-            "versions", "tabs", "library", "browser", "kit", "page", "dialogs", "plan", "views",
-            "app",
+            "shared", "percent", "example", "routes", "report", "requests", "state", "versions",
+            "tabs", "library", "browser", "kit", "page", "dialogs", "plan", "views", "app",
         ],
     ),
 ];

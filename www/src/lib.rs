@@ -41,7 +41,6 @@ mod routes;
 mod shared;
 pub mod state;
 mod tabs;
-mod typed;
 mod versions;
 mod views;
 

@@ -198,6 +198,8 @@ pub(crate) struct Inventory {
     pub(crate) tables: Vec<TableRecord>,
     /// The tables that were read.
     pub(crate) mappings: Vec<TableColumns>,
+    /// The names of the passthrough devices for which a table of VMs has a column.
+    pub(crate) device_columns: Vec<&'static str>,
     /// The platform that the export formats imply.
     pub(crate) platform: Option<PlatformId>,
     /// The platform that a column or caption names exactly.

@@ -1,9 +1,8 @@
 //! Text inputs and their parsers, for forms that do not edit the open plan.
 
-use std::ops::RangeInclusive;
-
-use headroom::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY};
-use headroom::units::{Memory, count, parse_count, parse_memory};
+use headroom::model::bounds::MAX_HOST_MEMORY;
+use headroom::units::Memory;
+pub use headroom_model::edit::typed::parse::{cpu_count, integer, memory};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -117,37 +116,6 @@ impl<'a> TextInput<'a> {
                 </div>
             </>
         }
-    }
-}
-
-/// Parses a whole number within a range.
-pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
-    let number = parse_count(text).ok().and_then(|number| u32::try_from(number).ok());
-    number.filter(|number| range.contains(number)).ok_or_else(|| {
-        let (min, max) = (range.start(), count((*range.end()).into()));
-        format!("Enter a whole number from {min} to {max}.")
-    })
-}
-
-/// Parses a number of cores or vCPUs, or sockets times cores, such as `2x16`.
-pub fn cpu_count(text: &str) -> Result<u32, String> {
-    let (sockets, cores) = text.split_once(['x', 'X', '×', '*']).unwrap_or(("1", text));
-    let [sockets, cores] = [sockets, cores].map(|part| integer(part.trim(), 1..=MAX_CPUS));
-    integer(&(u64::from(sockets?) * u64::from(cores?)).to_string(), 1..=MAX_CPUS)
-}
-
-/// Parses an amount of memory from 1 MiB to `max`. A number without a unit is in GiB.
-pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
-    if text.trim().is_empty() {
-        return Err("Enter the memory in GiB.".to_owned());
-    }
-    let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
-    if memory < Memory::from_mib(1) {
-        Err("Enter at least 1 MiB of memory.".to_owned())
-    } else if memory > max {
-        Err(format!("Enter at most {max} of memory."))
-    } else {
-        Ok(memory)
     }
 }
 

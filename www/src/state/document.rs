@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use headroom::model::Plan;
+use headroom_model::edit::typed;
 
 use super::history::History;
 use super::place::Id;
-use crate::typed;
 
 /// The source of a plan, which determines where it is saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

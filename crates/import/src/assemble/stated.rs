@@ -100,6 +100,7 @@ pub(super) fn describe(
         !stated.has_vms && inventory.mappings.iter().any(|table| table.format == proxmox::NODES);
     stated.has_name = !selection.named_clusters().is_empty();
     stated.is_incomplete = options.keeps_present;
+    stated.devices = inventory.device_columns.iter().map(|name| (*name).to_owned()).collect();
     stated.assumed_cores = hosts()
         .filter(|host| host.cores_assumed)
         .map(|record| short_name(&record.host.name))
@@ -170,7 +171,6 @@ fn table_fields(inventory: &Inventory, has_datastores: bool) -> Vec<&'static str
                 Some("vms[].power")
             }
             (_, rvtools::CD_DRIVES) => Some("vms[].limitedBy.images"),
-            (_, rvtools::USB_DEVICES) => Some("vms[].limitedBy.devices"),
             _ => None,
         });
     }

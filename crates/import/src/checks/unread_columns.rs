@@ -44,6 +44,7 @@ const DEVICES: &str = "\
     usbpassthrough usbdongle usb usbdevice usbdevices dongle passthrough pcipassthrough passthroughdevices pcidevices gpu \
     vgpu sriov gpulist gpusassigned attachedpcis vgpus spectemplatespecdomaindevicesgpus \
     spectemplatespecdomaindeviceshostdevices devicenode";
+const USB_DEVICES: &str = "usbpassthrough usbdongle usb usbdevice usbdevices dongle devicenode";
 
 /// Substrings of headers that indicate placement rules.
 const RULES: &str = "\
@@ -297,14 +298,17 @@ pub(crate) fn flag(
             }
         }
         let passthrough = passthrough_lines(table, warning, platform);
+        inventory.device_columns.extend(passthrough.keys());
         let matching_tables =
             mapped_tables.iter().filter(|mapped| std::ptr::eq(mapped.header, &table.header));
         for entry in matching_tables.flat_map(MappedTable::entries) {
             let Some(values) = values_by_line.remove(&entry.line()) else {
                 continue;
             };
-            if passthrough.contains(&entry.line()) {
-                forbid_live_migration(inventory, &mut vm_index, &entry);
+            for (device, lines) in &passthrough {
+                if lines.contains(&entry.line()) {
+                    forbid_live_migration(inventory, &mut vm_index, &entry, device);
+                }
             }
             // A stopped VM whose row was left out has been reported already.
             let is_off = entry
@@ -374,21 +378,28 @@ fn flag_row(
     vm.map(|vm| values.iter().for_each(|value| vm.flag(issue, value))).is_some()
 }
 
-/// The lines with a passthrough device, if this is the warning about devices.
+/// The lines with each kind of passthrough device, if this is the warning about devices.
 fn passthrough_lines(
     table: &Table<'_>,
     warning: &ColumnWarning,
     platform: Option<PlatformId>,
-) -> BTreeSet<usize> {
-    let mut lines = BTreeSet::new();
+) -> BTreeMap<&'static str, BTreeSet<usize>> {
+    let mut lines = BTreeMap::<_, BTreeSet<usize>>::new();
     if warning.keys != DEVICES {
         return lines;
     }
     let connected = table.unread_columns(|header| header.key == "connected");
+    let usb = table.unread_columns(|header| header.is_one_of(USB_DEVICES));
+    let gpus = table.unread_columns(|header| header.key.contains("gpu"));
     for index in table.unread_columns(|header| prevents_live_migration(table, header, platform)) {
         let rows = table.rows.iter().filter(|row| (warning.applies)(row.cell(index).trim()));
         let rows = rows.filter(|row| !connected.iter().any(|index| is_no(row.cell(*index).trim())));
-        lines.extend(rows.map(|row| row.line()));
+        let device = match (usb.contains(&index), gpus.contains(&index)) {
+            (true, _) => "USB passthrough",
+            (_, true) => "GPU passthrough",
+            _ => "passthrough",
+        };
+        lines.entry(device).or_default().extend(rows.map(|row| row.line()));
     }
     lines
 }
@@ -413,10 +424,11 @@ fn forbid_live_migration(
     inventory: &mut Inventory,
     vm_index: &mut Option<VmLookup>,
     entry: &Entry<'_>,
+    device: &str,
 ) {
     let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
     if let Some(record) = index.and_then(|index| inventory.vms.get_mut(index as usize)) {
-        record.vm.forbid_live_migration("passthrough");
+        record.vm.forbid_live_migration(device);
     }
 }
 

@@ -9,6 +9,7 @@ mod moves;
 pub mod names;
 mod notes;
 pub mod references;
+pub mod typed;
 mod vms;
 
 pub use defaults::BuiltStorage;

@@ -24,6 +24,32 @@ impl Plan {
         self.pin_cpu_load();
     }
 
+    /// The load of the running VMs, if it is a peak.
+    #[doc(hidden)]
+    pub fn cpu_peak(&self) -> Option<Megahertz> {
+        self.running_cpu_load().filter(|_| self.policy.cpu_load_is_peak == Some(true))
+    }
+
+    /// The load of the running VMs, if it was measured at one moment.
+    #[doc(hidden)]
+    pub fn cpu_snapshot(&self) -> Option<Megahertz> {
+        self.running_cpu_load().filter(|_| self.policy.cpu_load_is_peak != Some(true))
+    }
+
+    /// Records the peak load of the present VMs.
+    ///
+    /// # Errors
+    ///
+    /// Returns the plan's snapshot, and keeps it, if it is higher and so disproves the peak.
+    #[doc(hidden)]
+    pub fn set_cpu_peak(&mut self, peak: Megahertz) -> Result<(), Megahertz> {
+        if let Some(snapshot) = self.cpu_snapshot().filter(|snapshot| *snapshot > peak) {
+            return Err(snapshot);
+        }
+        self.set_cpu_load(peak, true);
+        Ok(())
+    }
+
     /// Ties the load to the present VMs, unless it is tied already. Call this before adding or removing VMs.
     #[doc(hidden)]
     pub fn pin_cpu_load(&mut self) {

@@ -11,6 +11,7 @@
 
 mod changes;
 mod cluster;
+mod devices;
 mod fields;
 mod fleet;
 pub mod groups;
@@ -75,6 +76,7 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     hosts::align_names(&mut plan, &mut singles, &pairs, stated);
     let replaced_rules = rules::prepare(&mut plan, &singles, &pairs, stated);
     cluster::update(&mut plan, &singles, stated);
+    devices::remove_outdated_finding(&mut plan, &singles, stated);
     vms::update(&mut plan, &singles, &pairs, stated);
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);

@@ -1,14 +1,14 @@
 //! Finds the removed VMs that an incomplete input may only have left out.
 //!
-//! These are all VMs of a host that is still listed, and VMs with settings that no later input can
-//! restore. Their removal is doubtful only if it makes the cluster pass.
+//! These are all VMs of a host, with or without that host, and VMs with settings that no later input
+//! can restore. Their removal is doubtful only if it makes the cluster pass.
 
 use serde::{Deserialize, Serialize};
 
 use super::changes::{KeptSettings, describe_field, name_list, setting_fields};
 use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
-use super::{rules, vms};
+use super::{devices, rules, vms};
 use crate::base::{Interner, Lookup};
 use crate::edit::names::members;
 use crate::model::bounds::MAX_VMS;
@@ -42,7 +42,7 @@ impl Omission {
         if removed.is_empty() {
             return None;
         }
-        let hosts = emptied_hosts(stored, after, &removed);
+        let hosts = emptied_hosts(stored, &removed);
         let (mut omitted, mut by_settings) = (Vec::new(), Lookup::<_, Vec<&String>>::default());
         for (vm, mut settings) in removed.iter().zip(entered_fields(&removed, input, stated)) {
             settings.extend(entered_memberships(vm, before, stated));
@@ -78,8 +78,8 @@ impl Omission {
     }
 }
 
-/// The remaining hosts whose VMs were all removed.
-fn emptied_hosts(stored: &Plan, after: &Plan, removed: &[&VmGroup]) -> Vec<String> {
+/// The hosts whose VMs were all removed.
+fn emptied_hosts(stored: &Plan, removed: &[&VmGroup]) -> Vec<String> {
     let mut balance: Lookup<&str, i64> = Lookup::default();
     for host in removed.iter().filter_map(|vm| vm.current_host(0)) {
         *balance.entry(host).or_default() += 1;
@@ -90,8 +90,7 @@ fn emptied_hosts(stored: &Plan, after: &Plan, removed: &[&VmGroup]) -> Vec<Strin
     {
         balance.entry(host).and_modify(|count| *count -= 1);
     }
-    let listed: Interner<String> = after.hosts.iter().map(|host| short_name(&host.name)).collect();
-    balance.retain(|host, count| *count == 0 && listed.contains(&short_name(host)));
+    balance.retain(|_, count| *count == 0);
     balance.into_keys().map(str::to_owned).collect()
 }
 
@@ -102,6 +101,7 @@ fn entered_fields(removed: &[&VmGroup], input: &Plan, stated: &Stated) -> Vec<Ve
     let mut rows = Vec::new();
     for vm in removed {
         let (mut vm, mut values) = ((*vm).clone(), Vec::new());
+        devices::update(&mut vm, &blank, stated);
         vms::update_access(&mut vm, stated);
         for field in fields.differing(&vm, &blank) {
             let has_values = || input.vms.iter().any(|other| !fields.is_blank(field, other));
@@ -133,10 +133,17 @@ fn entered_memberships(vm: &VmGroup, plan: &Plan, stated: &Stated) -> Vec<String
     memberships
 }
 
-/// The updated plan with these VMs of the earlier one, and with their rules, services and findings.
+/// The updated plan with these VMs of the earlier one, and their hosts, rules, services and findings.
 fn restore(omitted: &[&VmGroup], before: &Plan, after: &Plan) -> Plan {
     let mut plan = after.clone();
     plan.vms.extend(omitted.iter().copied().cloned());
+    let listed: Interner<String> = after.hosts.iter().map(|host| short_name(&host.name)).collect();
+    let needed: Interner<&String> = omitted.iter().flat_map(|vm| &vm.current_hosts).collect();
+    for host in before.hosts.iter().filter(|host| needed.contains(&host.name)) {
+        if !listed.contains(&short_name(&host.name)) {
+            plan.hosts.push(host.clone());
+        }
+    }
     let names: Interner<&String> = omitted.iter().map(|vm| &vm.name).collect();
     let rule_names: Interner<&String> = omitted.iter().flat_map(|vm| &vm.rules).collect();
     for rule in before.rules.iter().filter(|rule| rule_names.contains(&rule.name)) {

@@ -34,6 +34,8 @@ pub struct Stated {
     pub fields: BTreeSet<String>,
     /// The checks for which it has all the data that earlier findings could be about.
     pub checks: BTreeSet<CheckKind>,
+    /// The names of the passthrough devices for which its tables have a column.
+    pub devices: BTreeSet<String>,
     /// The hosts whose cores are assumed.
     pub assumed_cores: BTreeSet<String>,
     /// The VMs whose vCPUs are assumed.

@@ -1,5 +1,6 @@
 //! Updates the VMs.
 
+use super::devices;
 use super::fields::Fields;
 use super::matching::{Pairs, unpaired};
 use super::stated::Stated;
@@ -62,6 +63,7 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
 }
 
 fn update_vm(vm: &mut VmGroup, input: &VmGroup, fields: &Fields<VmGroup>, stated: &Stated) {
+    devices::update(vm, input, stated);
     if vm.limited_by.objects().count() > 0 || vm.is_bound_by_access() {
         update_access(vm, stated);
     }
@@ -102,7 +104,7 @@ pub(super) fn update_access(vm: &mut VmGroup, stated: &Stated) {
         && vm.limited_by.objects().all(|(kind, _)| is_stated(kind))
     {
         // The input states these again while the VM has its device.
-        if !vm.limited_by.devices.is_empty() && stated.is_collected {
+        if !vm.limited_by.devices.is_empty() {
             vm.restarts_to_move = false;
             vm.host_bound &= vm.highly_available;
         }

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use headroom::model::Plan;
+use headroom_model::edit::typed;
 
 use super::Model;
 use crate::routes::Section;
 use crate::state::place::{Id, id_from, split_cluster_id};
 use crate::state::{Document, Notice, Origin, ViewState};
-use crate::typed;
 
 impl Model {
     /// The open plan with its identity.

@@ -1,16 +1,13 @@
 //! The content of the cluster form, and the plan that it describes.
 
-use headroom::model::{
-    HostGroup, Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup, fresh_name,
-};
+use headroom::model::{Plan, PlatformId, PlatformVersion, Scheduler, StorageKind, VmGroup};
 use headroom::units::{DiskSpace, parse_disk_space};
-use headroom_model::edit::conversion;
 use headroom_model::edit::references;
+use headroom_model::edit::typed::{self, TypedCluster};
 
-use super::vm_rows::{self, HOSTS, MAX_ROWS, Row, Size, VMS};
+use super::vm_rows::{self, HOSTS, MAX_ROWS, Row, VMS};
 use crate::kit::inputs::{self, FormErrors};
 use crate::kit::link_field;
-use crate::typed;
 
 /// The ids of the inputs.
 pub mod id {
@@ -136,32 +133,13 @@ impl ClusterDescription {
 
     /// The storage types that suit the platform. The first one is the default.
     pub fn storage_choices(&self) -> Vec<StorageKind> {
-        let Some(platform) = self.platform else {
-            return Vec::new();
-        };
-        let facts = platform.facts();
-        if let Some(implied) = facts.implied_storage {
-            return vec![implied.value];
-        }
-        let replicates = matches!(
-            platform,
-            PlatformId::Proxmox | PlatformId::KvmPacemaker | PlatformId::XcpNg | PlatformId::Ganeti
-        );
-        let replicated = replicates.then_some(StorageKind::Replicated);
-        [
-            &[StorageKind::External],
-            facts.storages,
-            replicated.as_slice(),
-            self.chosen_storage.filter(|kind| *kind == StorageKind::NotTold).as_slice(),
-        ]
-        .concat()
+        let choices = |platform| typed::storage_choices(platform, self.chosen_storage);
+        self.platform.map(choices).unwrap_or_default()
     }
 
     /// The chosen storage type if it suits the platform, and otherwise the default.
     pub fn storage(&self) -> Option<StorageKind> {
-        let choices = self.storage_choices();
-        let chosen = self.chosen_storage.filter(|kind| choices.contains(kind));
-        chosen.or(choices.first().copied())
+        typed::storage(self.platform?, self.chosen_storage)
     }
 
     /// Whether the storage pools the drives of the hosts.
@@ -172,29 +150,19 @@ impl ClusterDescription {
     /// The plan, or the errors of all inputs. Whatever the form does not show comes from `base`.
     pub fn plan(&self, base: Option<&Plan>) -> Result<Plan, FormErrors> {
         let mut errors = FormErrors::default();
-        let mut plan =
-            base.cloned().unwrap_or_else(|| Plan::empty("My cluster", PlatformId::HyperV2022));
-        match self.platform_key() {
-            None => errors.add(id::PLATFORM, "Select a platform."),
-            Some(key) if key == plan.platform_key() => {}
-            Some(key) => drop(conversion::move_to_platform(&mut plan, key)),
+        if self.platform.is_none() {
+            errors.add(id::PLATFORM, "Select a platform.");
         }
-
-        plan.hosts = host_groups(&self.hosts, &plan.hosts, &mut errors);
-        plan.vms = vm_rows::parse(&self.vms, &plan.vms, &mut errors);
-        if base.is_some_and(|base| !has_same_members(base, &plan)) {
-            plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-        }
+        let cluster = TypedCluster {
+            platform: self.platform_key(),
+            hosts: HOSTS.parse(&self.hosts, &mut errors),
+            vms: VMS.parse(&self.vms, &mut errors),
+            storage: self.chosen_storage,
+        };
+        let mut plan = cluster.plan(base);
         errors.check(link_field::ID, link_field::apply(&mut plan, &self.link));
         plan.policy.tolerate = self.tolerate;
         plan.policy.scheduler = self.scheduler.filter(|mode| plan.schedulers().contains(mode));
-        if base.map(Plan::storage_kind) != self.storage()
-            || Some(plan.storage_kind()) != self.storage()
-        {
-            conversion::edit_field(&mut plan, "storage.kind", |plan| {
-                plan.storage.kind = self.storage()
-            });
-        }
         if self.has_drives() {
             plan.storage.drives = entered(&self.drives)
                 .and_then(|text| errors.check(id::DRIVES, inputs::integer(text, 1..=MAX_DRIVES)));
@@ -209,14 +177,6 @@ impl ClusterDescription {
     }
 }
 
-/// Whether two plans have the same hosts and numbers of VMs, so that a placement applies to both.
-fn has_same_members(left: &Plan, right: &Plan) -> bool {
-    let hosts =
-        |plan: &Plan| Vec::from_iter(plan.hosts.iter().map(|host| (host.name.clone(), host.count)));
-    let counts = |plan: &Plan| Vec::from_iter(plan.vms.iter().map(|vm| vm.count));
-    hosts(left) == hosts(right) && counts(left) == counts(right)
-}
-
 fn parse_drive_size(text: &str) -> Result<DiskSpace, String> {
     let sizes = DiskSpace::from_gigabytes(1)..=MAX_DRIVE_SIZE;
     let size = parse_disk_space(text, TERABYTE).ok().filter(|size| sizes.contains(size));
@@ -225,27 +185,6 @@ fn parse_drive_size(text: &str) -> Result<DiskSpace, String> {
 
 fn entered(text: &str) -> Option<&str> {
     Some(text.trim()).filter(|text| !text.is_empty())
-}
-
-/// Converts the rows to host groups. Each keeps the other settings of the `existing` group at its position.
-fn host_groups(rows: &[Row], existing: &[HostGroup], errors: &mut FormErrors) -> Vec<HostGroup> {
-    let mut groups: Vec<HostGroup> = Vec::new();
-    for Size { row, count, memory, cpus } in HOSTS.parse(rows, errors) {
-        let mut group = existing
-            .get(row)
-            .cloned()
-            .unwrap_or_else(|| HostGroup::new(typed::FIRST_HOST, memory, cpus));
-        // An earlier row may have grown into this row's numbers.
-        if group.name.ends_with(|c: char| c.is_ascii_digit()) {
-            group.name = fresh_name(
-                groups.iter().map(|host| (host.name.as_str(), host.count)),
-                &group.name,
-                count,
-            );
-        }
-        groups.push(HostGroup { count, memory, cores: cpus, ..group });
-    }
-    groups
 }
 
 #[cfg(test)]

@@ -1,10 +1,11 @@
 //! Rows of VM or host sizes, each with a count, memory and CPUs.
 
-use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
+use headroom::base::form_text::MemoryOwner;
 use headroom::base::words::capitalized;
-use headroom::model::bounds::{MAX_HOST_MEMORY, MAX_HOSTS, MAX_VM_MEMORY, MAX_VMS};
-use headroom::model::{VmGroup, VmMemory, fresh_name};
+use headroom::model::VmGroup;
 use headroom::units::Memory;
+use headroom_model::edit::typed::parse::{check_total, max_count, row_memory};
+use headroom_model::edit::typed::{self, Size};
 use yew::prelude::*;
 
 use super::pasting;
@@ -12,7 +13,6 @@ use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
 use crate::kit::Icon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
-use crate::typed;
 
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
@@ -28,8 +28,6 @@ pub struct SizeTable {
     cpus: &'static str,
     new_row: [&'static str; 3],
     owner: MemoryOwner,
-    max_count: u64,
-    max_memory: Memory,
 }
 
 pub const VMS: SizeTable = SizeTable {
@@ -38,8 +36,6 @@ pub const VMS: SizeTable = SizeTable {
     cpus: "vCPUs",
     new_row: ["", "8", "2"],
     owner: MemoryOwner::Vm,
-    max_count: MAX_VMS,
-    max_memory: MAX_VM_MEMORY,
 };
 
 pub const HOSTS: SizeTable = SizeTable {
@@ -48,17 +44,7 @@ pub const HOSTS: SizeTable = SizeTable {
     cpus: "Cores",
     new_row: ["", "512", "32"],
     owner: MemoryOwner::Host,
-    max_count: MAX_HOSTS,
-    max_memory: MAX_HOST_MEMORY,
 };
-
-/// A valid row with a count.
-pub struct Size {
-    pub row: usize,
-    pub count: u32,
-    pub memory: Memory,
-    pub cpus: u32,
-}
 
 /// The id for errors that concern the table as a whole.
 pub const TABLE_ID: &str = "vm-rows";
@@ -71,22 +57,7 @@ pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
 
 /// Converts the rows to VM groups. Each keeps the other settings of the `existing` group at its position.
 pub fn parse(rows: &[Row], existing: &[VmGroup], errors: &mut FormErrors) -> Vec<VmGroup> {
-    let mut groups: Vec<VmGroup> = Vec::new();
-    for Size { row, count, memory, cpus } in VMS.parse(rows, errors) {
-        let mut group = existing
-            .get(row)
-            .cloned()
-            .unwrap_or_else(|| VmGroup::new(&typed::vm_name(memory), memory, cpus));
-        if group.name == typed::vm_name(group.memory.assigned()) {
-            let used_names = groups.iter().map(|vm| (vm.name.as_str(), vm.count));
-            group.name = fresh_name(used_names, &typed::vm_name(memory), count);
-        }
-        if group.memory.assigned() != memory {
-            group.memory_in_use = group.memory_in_use.map(|in_use| in_use.min(memory));
-        }
-        groups.push(VmGroup { count, memory: VmMemory::Static(memory), vcpus: cpus, ..group });
-    }
-    groups
+    typed::vm_groups(&VMS.parse(rows, errors), existing)
 }
 
 impl SizeTable {
@@ -98,17 +69,9 @@ impl SizeTable {
     /// The texts of a row. Memory has a unit only if a bare number would be inexact or ambiguous.
     pub fn row(self, count: u32, memory: Memory, cpus: u32) -> Row {
         let bare = memory.gib().round().to_string();
-        let memory = if self.parse_memory(&bare) == Ok(memory) { bare } else { memory.exact() };
+        let memory =
+            if row_memory(&bare, self.owner) == Ok(memory) { bare } else { memory.exact() };
         [count.to_string(), memory, cpus.to_string()]
-    }
-
-    fn parse_memory(self, text: &str) -> Result<Memory, String> {
-        // A VM that is larger than any host is reported by the result.
-        match ambiguous_memory_warning(text, self.owner).filter(|_| self.owner == MemoryOwner::Host)
-        {
-            Some(warning) => Err(warning),
-            None => inputs::memory(text, self.max_memory),
-        }
     }
 
     /// Parses the rows that have a count.
@@ -118,8 +81,8 @@ impl SizeTable {
             rows.iter().enumerate().filter(|(_, row)| has_count(row))
         {
             let count =
-                errors.check(&self.id(row, 0), inputs::integer(count, 0..=self.max_count as u32));
-            let memory = errors.check(&self.id(row, 1), self.parse_memory(memory));
+                errors.check(&self.id(row, 0), inputs::integer(count, 0..=max_count(self.owner)));
+            let memory = errors.check(&self.id(row, 1), row_memory(memory, self.owner));
             let cpus = errors.check(&self.id(row, 2), inputs::cpu_count(cpus));
             if let (Some(count), Some(memory), Some(cpus)) = (count, memory, cpus) {
                 sizes.push(Size { row, count, memory, cpus });
@@ -131,16 +94,8 @@ impl SizeTable {
                 &self.id(0, 0),
                 format!("Enter the number of {}s for at least one size.", self.noun),
             );
-        } else if sizes.iter().map(|size| u64::from(size.count)).sum::<u64>() > self.max_count {
-            errors.add(
-                &self.id(0, 0),
-                format!(
-                    "Enter at most {} {}s in total.",
-                    headroom::units::count(self.max_count),
-                    self.noun
-                ),
-            );
         }
+        errors.check(&self.id(0, 0), check_total(sizes.iter().map(|size| size.count), self.owner));
         sizes
     }
 

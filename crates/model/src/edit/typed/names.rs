@@ -1,23 +1,23 @@
-//! The names that the cluster form generates. A plan with only such names reveals no inventory.
+//! The generated names of a typed cluster. A plan with only such names reveals no inventory.
 
-use headroom::model::Plan;
-use headroom::units::Memory;
+use crate::model::Plan;
+use crate::units::Memory;
 
 /// The name of the first host.
-pub const FIRST_HOST: &str = "host01";
+pub(super) const FIRST_HOST: &str = "host01";
 
 /// The name of the first VM of this size.
-pub fn vm_name(memory: Memory) -> String {
+pub(super) fn vm_name(memory: Memory) -> String {
     format!("vm-{}g-01", memory.gib().ceil() as u64)
 }
 
-/// Whether a name has the form of [`vm_name`].
+/// Whether a name has the form of a generated one, such as `vm-8g-01`.
 pub fn is_generated_vm_name(name: &str) -> bool {
     let parts = name.strip_prefix("vm-").and_then(|rest| rest.split_once("g-"));
     parts.is_some_and(|(size, number)| is_number(size) && is_number(number))
 }
 
-/// Whether the plan was typed into the form, and has got no names from elsewhere.
+/// Whether the plan was typed, and has got no names from elsewhere.
 pub fn is_typed(plan: &Plan) -> bool {
     let is_generated_host = |name: &str| name.strip_prefix("host").is_some_and(is_number);
     !plan.hosts.is_empty()

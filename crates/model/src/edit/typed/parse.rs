@@ -1,0 +1,66 @@
+//! Parses the counts and sizes of a typed cluster. Each error is a message for the user.
+
+use std::ops::RangeInclusive;
+
+use crate::base::form_text::{MemoryOwner, ambiguous_memory_warning};
+use crate::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_HOSTS, MAX_VM_MEMORY, MAX_VMS};
+use crate::units::{Memory, count, parse_count, parse_memory};
+
+/// Parses a whole number within a range.
+pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
+    let number = parse_count(text).ok().and_then(|number| u32::try_from(number).ok());
+    number.filter(|number| range.contains(number)).ok_or_else(|| {
+        let (min, max) = (range.start(), count((*range.end()).into()));
+        format!("Enter a whole number from {min} to {max}.")
+    })
+}
+
+/// Parses a number of cores or vCPUs, or sockets times cores, such as `2x16`.
+pub fn cpu_count(text: &str) -> Result<u32, String> {
+    let (sockets, cores) = text.split_once(['x', 'X', '×', '*']).unwrap_or(("1", text));
+    let [sockets, cores] = [sockets, cores].map(|part| integer(part.trim(), 1..=MAX_CPUS));
+    integer(&(u64::from(sockets?) * u64::from(cores?)).to_string(), 1..=MAX_CPUS)
+}
+
+/// Parses an amount of memory from 1 MiB to `max`. A number without a unit is in GiB.
+pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
+    if text.trim().is_empty() {
+        return Err("Enter the memory in GiB.".to_owned());
+    }
+    let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
+    if memory < Memory::from_mib(1) {
+        Err("Enter at least 1 MiB of memory.".to_owned())
+    } else if memory > max {
+        Err(format!("Enter at most {max} of memory."))
+    } else {
+        Ok(memory)
+    }
+}
+
+/// Parses the memory in a row of hosts or VMs.
+pub fn row_memory(text: &str, owner: MemoryOwner) -> Result<Memory, String> {
+    match (owner, ambiguous_memory_warning(text, owner)) {
+        (MemoryOwner::Host, Some(warning)) => Err(warning),
+        (MemoryOwner::Host, None) => memory(text, MAX_HOST_MEMORY),
+        // A VM that is larger than any host is reported by the result.
+        (MemoryOwner::Vm, _) => memory(text, MAX_VM_MEMORY),
+    }
+}
+
+/// The most hosts or VMs in all rows together.
+pub fn max_count(owner: MemoryOwner) -> u32 {
+    match owner {
+        MemoryOwner::Host => MAX_HOSTS as u32,
+        MemoryOwner::Vm => MAX_VMS as u32,
+    }
+}
+
+/// Checks the sum of the rows' counts.
+pub fn check_total(counts: impl Iterator<Item = u32>, owner: MemoryOwner) -> Result<(), String> {
+    let max = u64::from(max_count(owner));
+    if counts.map(u64::from).sum::<u64>() <= max {
+        return Ok(());
+    }
+    let noun = if owner == MemoryOwner::Host { "hosts" } else { "VMs" };
+    Err(format!("Enter at most {} {noun} in total.", count(max)))
+}
