@@ -223,7 +223,7 @@ export const settled = (page) =>
 /** The section and tab of each route. */
 export const ROUTES = {
   overview: ['Overview'],
-  down: ['Failover', 'A host is down'],
+  down: ['Failover', 'Host down or drained'],
   add: ['Failover', 'Add VMs'],
   size: ['Sizing'],
   checks: ['Failover', 'Checks'],

@@ -1,4 +1,4 @@
-// The views "Add VMs" and "A host is down", and the overview that leads to them.
+// The views "Add VMs" and "Host down or drained", and the overview that leads to them.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, copyCommands, journey, launchBrowser, openPage, openView, partOf, servePage, settled, verdictOf } from './harness.mjs';
@@ -147,7 +147,7 @@ test('everyday tasks', async (t) => {
     await open('Outage', misplaced());
     const user = journey();
     await user.click(link(page, 'Failover Can I lose a host?'));
-    await user.click(link(page, 'A host is down'));
+    await user.click(link(page, 'Host down or drained'));
     await user.click(button(page, 'h0'));
     await answer(page, 'v0 is down. Make 1 move, then start it.');
     assert.equal(user.steps, 3);
@@ -169,10 +169,17 @@ test('everyday tasks', async (t) => {
     await answer(page, 'HA restarts every VM.');
     await page.getByLabel('Location of v0').selectOption('Down');
     await answer(page, 'v0 is down. Start it.');
-    for (const [action, text, risk] of [['Drain it', 'drain', 'During the reboot'], ['Retire it', 'retire', 'Without h0']]) {
+    for (const [action, text, risk, last] of [
+      ['Drain it', 'drain', 'During the reboot', 'Afterward, return h0 to service'],
+      ['Retire it', 'retire', 'Without h0', 'Then remove h0 from the cluster'],
+    ]) {
       await button(page, action).click();
       await answer(page, `Yes, you can ${text} h0.`);
-      assert.deepEqual(await steps(page), ['Put h0 into maintenance']);
+      assert.deepEqual(await steps(page), ['Put h0 into maintenance', last]);
+      await page.evaluate(() => { navigator.clipboard.writeText = async (command) => { globalThis.command = command; }; });
+      await page.locator('.command button').first().click();
+      await button(page, 'Copied').waitFor();
+      assert.equal(await page.evaluate(() => globalThis.command), await page.locator('.command code').first().innerText());
       await partOf(page, risk).waitFor();
     }
     assert.match(await receive(await share(page), (other) => other.locator('#answer h2').innerText()), /^Yes, you can retire/);

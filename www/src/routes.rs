@@ -150,8 +150,8 @@ pub static ROUTES: &[Route] = {
     };
     &[
         Route::new("overview", Overview, "Overview").letter('o'),
-        Route::new("down", Failover, "A host is down")
-            .heading("A host is down. What now?", "Nothing here changes your inventory.")
+        Route::new("down", Failover, "Host down or drained")
+            .heading("What if a host fails or is drained?", "Nothing here changes your inventory.")
             .letter('x'),
         Route::new("add", Failover, "Add VMs")
             .heading("Can I add these VMs?", "Nothing changes until you add them to the inventory.")
@@ -160,7 +160,7 @@ pub static ROUTES: &[Route] = {
         Route::new("size", Section::Sizing, "Size new hosts")
             .heading(
                 "How many hosts do I need?",
-                "Try any host size on any platform. Nothing here changes your cluster.",
+                "Try new hosts, or those that you have, on any platform. Nothing here changes your cluster.",
             )
             .letter('n')
             .standalone(),

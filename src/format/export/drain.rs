@@ -42,7 +42,7 @@ pub(super) fn runbook(result: &WhatIf) -> Runbook {
 fn purpose(result: &WhatIf) -> Vec<String> {
     let emptied = list(result.request().emptied.iter().cloned(), usize::MAX);
     match removal(result) {
-        Some(removal) => vec![format!("This script empties {emptied}."), removal],
+        Some(removal) => vec![format!("This script empties {emptied}."), removal.text()],
         None => vec![format!("This script empties {emptied} for maintenance.")],
     }
 }

@@ -45,6 +45,11 @@ impl VmBlock {
     pub fn memory(&self) -> Memory {
         self.sizes.iter().copied().fold(Memory::ZERO, Memory::plus)
     }
+
+    /// The name and the memory, as in "db1 (64 GiB)".
+    pub fn label(&self) -> String {
+        format!("{} ({})", self.name, self.memory())
+    }
 }
 
 /// The host of each block.
@@ -108,6 +113,11 @@ impl Board {
             sort_by_key(blocks, |block| Reverse(self.blocks[*block].kib));
         }
         lists
+    }
+
+    /// Whether VMs are told apart by name, and not counted by size.
+    pub fn has_names(&self) -> bool {
+        self.columns.is_empty()
     }
 
     pub fn used_kib(&self, blocks: &[usize]) -> i64 {

@@ -34,7 +34,7 @@ const MAX_NAMES: usize = 3;
 const CHANGE_SETTINGS: &str = "change settings";
 /// Host and VM fields that the generic field comparison skips, because they are identifiers or are
 /// described separately.
-const DESCRIBED_FIELDS: [&str; 9] = [
+const DESCRIBED_FIELDS: [&str; 18] = [
     "hosts[].memoryMib",
     "hosts[].name",
     "hosts[].count",
@@ -44,6 +44,15 @@ const DESCRIBED_FIELDS: [&str; 9] = [
     "vms[].currentHosts",
     "vms[].copiesOn",
     "vms[].preferredOwners",
+    "vms[].possibleOwners",
+    "vms[].highlyAvailable",
+    "vms[].hostBound",
+    "vms[].localDisks",
+    "vms[].storageHosts",
+    "vms[].limitedBy.networks",
+    "vms[].limitedBy.datastores",
+    "vms[].limitedBy.images",
+    "vms[].limitedBy.devices",
 ];
 
 /// A readable summary of a proposed change.
@@ -399,7 +408,40 @@ impl SummaryBuilder<'_> {
                 self.add_line(excerpt(&rule.name), "Remove this rule");
             }
         }
+        let mut effects: BTreeMap<String, Vec<String>> = BTreeMap::new();
+        for vm in matched {
+            for effect in self.failover_effects(vm.groups) {
+                self.add_action(CHANGE_SETTINGS.to_owned());
+                effects.entry(effect).or_default().push(vm.name.clone());
+            }
+        }
+        self.add_grouped_lines(effects, ["more change", "more changes"]);
         self.describe_fields(matched.iter().map(|vm| (vm.name.clone(), vm.groups)));
+    }
+
+    /// Whether and where a VM restarts after the change. Several fields store each of these facts.
+    fn failover_effects(&self, [before, after]: [&VmGroup; 2]) -> Vec<String> {
+        let mut effects = Vec::new();
+        match (before.highly_available, after.highly_available) {
+            (false, true) => effects.push("Will restart after a failure".to_owned()),
+            (true, false) => effects.push("Will stay down after a failure".to_owned()),
+            _ => {}
+        }
+        match (before.local_disks, after.local_disks) {
+            (false, true) => effects.push("Will use local disks".to_owned()),
+            (true, false) => effects.push("Will use shared storage".to_owned()),
+            _ => {}
+        }
+        let hosts = after.usable_hosts();
+        if before.host_bound != after.host_bound || before.usable_hosts() != hosts {
+            let labels = Vec::from_iter(hosts.iter().map(|host| self.host_label(host)));
+            effects.push(match labels[..] {
+                _ if after.host_bound => "Cannot run on another host".to_owned(),
+                [] => "Can then run on every host".to_owned(),
+                _ => format!("Can then run on {}", names(&labels)),
+            });
+        }
+        effects
     }
 
     /// Describes the fields that differ in each `(name, [before, after])` pair.
@@ -417,9 +459,12 @@ impl SummaryBuilder<'_> {
                     continue;
                 }
                 self.add_action(CHANGE_SETTINGS.to_owned());
-                let value = value.map_or("not set".to_owned(), |value| field.phrase(value));
-                let value = if value.is_empty() { "none" } else { &value };
-                let detail = format!("{}: {value}", field.label);
+                let value = value.map(|value| field.phrase(value)).unwrap_or_default();
+                let detail = if value.is_empty() {
+                    format!("Clear “{}”", field.label)
+                } else {
+                    format!("Set “{}” to {value}", field.label)
+                };
                 changes.entry(detail).or_default().push(name.clone());
             }
         }
@@ -559,7 +604,23 @@ mod tests {
         proposed.vms[0].highly_available = false;
         let change = ChangeSummary::between(&current, &proposed);
         assert_eq!(change.title, "Change settings");
-        assert!(lines(&change)[0].ends_with("Restart after a failure: no"), "{:?}", change.lines);
+        assert!(
+            lines(&change)[0].ends_with("Will stay down after a failure"),
+            "{:?}",
+            change.lines
+        );
+    }
+
+    #[test]
+    fn a_provided_network_is_described_by_its_effect() {
+        let mut current = cluster();
+        let vm = &mut current.vms[0];
+        vm.host_bound = true;
+        vm.storage_hosts = vec!["pve1.example.org".to_owned()];
+        vm.limited_by.networks = vec!["Lab".to_owned()];
+        let change = ChangeSummary::between(&current, &cluster());
+        let details = Vec::from_iter(change.lines.iter().map(|line| &line.detail));
+        assert_eq!(details, ["Can then run on every host"]);
     }
 
     #[test]

@@ -133,7 +133,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
         single_moves,
     ));
     blocks.extend(instructions::after_moves(result).into_iter().map(note));
-    blocks.extend(maintenance_mode::instruction(result).map(note));
+    blocks.extend(maintenance_mode::instructions(result).into_iter().map(note));
     blocks.extend(table("Expected moves of the maintenance command", automatic));
     blocks.extend(new_vms_table(result));
     let mut rows = vec![verdict_row("Before", &result.before.summary())];

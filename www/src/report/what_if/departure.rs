@@ -85,9 +85,7 @@ impl Departure {
         let mut lines = vec![format!("{lead} {rest}"), reason.clone()];
         lines.extend(self.cautions.iter().cloned());
         lines.extend(
-            (1..)
-                .zip(&self.steps)
-                .map(|(number, step)| format!("{number}. {}. {}", step.title, step.note)),
+            (1..).zip(&self.steps).map(|(number, step)| format!("{number}. {}", step.text())),
         );
         lines.extend(
             self.risks.iter().map(|(title, summary)| {

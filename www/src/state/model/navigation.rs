@@ -85,7 +85,7 @@ impl Model {
 
     /// Restores the last inputs of a view that was opened without any, and otherwise records them.
     pub(super) fn sync_view_inputs(&mut self, before: &Model) {
-        // The inputs of “A host is down” describe one incident, so they are not remembered.
+        // The inputs of “Host down or drained” describe one incident, so they are not remembered.
         if self.is_unknown_address() || self.view_state.view == "down" {
             return;
         }

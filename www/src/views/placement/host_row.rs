@@ -2,6 +2,7 @@
 //!
 //! The board handles the events of all rows, and finds their targets by the `data-` attributes.
 
+use headroom::base::words::list;
 use headroom::units::significant;
 use yew::prelude::*;
 
@@ -16,6 +17,12 @@ const MAX_SIZES: usize = 4;
 
 /// The narrowest block with a label, in percent of the bar.
 const MIN_LABELED_WIDTH: f64 = 3.5;
+
+/// The most VMs that are named below a bar.
+const MAX_NAMES: usize = 5;
+
+/// The width of a letter on a wide screen, in percent of the bar.
+const LETTER_WIDTH: f64 = 1.0;
 
 #[derive(Properties, PartialEq)]
 pub struct HostRowProps {
@@ -61,6 +68,9 @@ pub fn HostRow(props: &HostRowProps) -> Html {
                     { blocks(props) }
                     <rect class="limit" x={percent(props.width(usable))} width="2" height="100%" />
                 </svg>
+                if board.has_names() {
+                    <small>{ list(props.blocks.iter().map(|block| board.blocks[*block].label()), MAX_NAMES) }</small>
+                }
             </div>
             <span>{ board.usage(props.host, &props.blocks) }</span>
         </div>
@@ -95,9 +105,17 @@ fn blocks(props: &HostRowProps) -> Html {
             MIN_LABELED_WIDTH.. => "is-large",
             _ => "is-small",
         };
-        marks.push(html! { <rect class={classes!("vm", tone)} data-block={index.to_string()} x={percent(start)} width={percent(width)} height="100%" rx="3" /> });
+        marks.push(html! { <rect class={classes!("vm", tone)} data-block={index.to_string()} x={percent(start)} width={percent(width)} height="100%" rx="3"><title>{ block.label() }</title></rect> });
         if width >= MIN_LABELED_WIDTH {
-            marks.push(html! { <text x={percent(start + width / 2.0)} y="50%">{ significant(block.memory().gib()) }</text> });
+            let name_width = block.name.chars().count() as f64 * LETTER_WIDTH;
+            marks.push(html! {
+                <text x={percent(start + width / 2.0)} y="50%">
+                    if props.board.has_names() && name_width <= width {
+                        <tspan class="vm-name">{ &block.name }</tspan>
+                    }
+                    <tspan>{ significant(block.memory().gib()) }</tspan>
+                </text>
+            });
         }
         start += width;
     }

@@ -1,4 +1,4 @@
-//! The view “A host is down”, which also drains or retires hosts.
+//! The view “Host down or drained”, which also retires hosts.
 
 use crate::views::failure::{Revision, ScenarioTable};
 use crate::views::tolerance::ToleranceTable;
@@ -77,10 +77,10 @@ fn DepartureResult(props: &DepartureResultProps) -> Html {
         let has_steps = !result.steps.is_empty();
         let title = if result.event == DepartureKind::Fail { "Do this now" } else { "Steps" };
         let instructions = html! {
-            <>
+            <fieldset disabled={request.is_stale}>
                 { steps(&result.cautions, &result.steps) }
-                <fieldset class="row-buttons no-print" disabled={request.is_stale}>{ buttons(props, result) }</fieldset>
-            </>
+                <div class="row-buttons no-print">{ buttons(props, result) }</div>
+            </fieldset>
         };
         let chart_title =
             if has_steps { "Memory after these steps" } else { "Memory on the remaining hosts" };

@@ -7,6 +7,7 @@
 //! | [`parts`] | The headline, the steps and the chart of both views |
 
 mod add_vms;
+mod command;
 mod host_choice;
 mod host_down;
 mod parts;

@@ -6,6 +6,7 @@ use headroom_text::report::what_if::headlines::Headline;
 use headroom_text::report::what_if::instructions::Instruction;
 use yew::prelude::*;
 
+use super::command::Command;
 use crate::kit::{Card, RequestState, note};
 use crate::report::LoadChart;
 use crate::views::failure::{load_chart, load_legend};
@@ -48,7 +49,8 @@ pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
             <li>
                 <div>
                     <b>{ &step.title }</b>
-                    if !step.note.is_empty() { <small>{ &step.note }</small> }
+                    if !step.note.is_empty() { <p>{ &step.note }</p> }
+                    if let Some(text) = &step.command { <Command key={text.clone()} text={text.clone()} /> }
                     if !step.lines.is_empty() { <dl>{ for step.lines.iter().map(line) }</dl> }
                 </div>
                 <span class="soft">{ for step.time.iter() }</span>

@@ -26,6 +26,8 @@ pub struct Instruction {
     pub title: String,
     /// A precaution or consequence to read first.
     pub note: String,
+    /// The command line that performs it.
+    pub command: Option<String>,
     /// The hosts or VMs that it concerns.
     pub lines: Vec<ChangeLine>,
     /// The estimated duration.
@@ -38,9 +40,17 @@ impl Instruction {
         Instruction { title, note: note.to_owned(), ..Instruction::default() }
     }
 
-    /// The title and the note as one paragraph.
+    /// The same step with its command line.
+    pub(super) fn with_command(self, command: String) -> Instruction {
+        Instruction { command: Some(command), ..self }
+    }
+
+    /// The title, the note and the command as one paragraph.
     pub fn text(&self) -> String {
-        format!("{}. {}", self.title, self.note).trim_end().to_owned()
+        let mut sentences = vec![format!("{}.", self.title)];
+        sentences.extend((!self.note.is_empty()).then(|| self.note.clone()));
+        sentences.extend(self.command.iter().map(|command| format!("Run “{command}”.")));
+        sentences.join(" ")
     }
 
     /// The step that moves or starts a VM.
@@ -84,12 +94,13 @@ pub fn first_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Instru
         ),
         Prerequisite::LowerPoolTarget(failures) => Instruction::new(
             "Lower the failures that the pool tolerates".to_owned(),
-            &format!(
-                "Otherwise it refuses to disable a host. Note the current value, and run “xe \
-                 pool-param-set uuid=$(xe pool-list --minimal) \
-                 ha-host-failures-to-tolerate={failures}”. Restore it once the pool has the capacity again."
-            ),
-        ),
+            "Otherwise it refuses to disable a host. Note the current value, and restore it once \
+             the pool has the capacity again.",
+        )
+        .with_command(format!(
+            "xe pool-param-set uuid=$(xe pool-list --minimal) \
+             ha-host-failures-to-tolerate={failures}"
+        )),
         Prerequisite::ShutDown(reason, vms) => Instruction::new(
             format!("Shut down {}", all(vms)),
             shutdown_reason(result, *reason, vms),
@@ -131,10 +142,13 @@ pub fn after_moves(result: &WhatIf) -> Vec<Instruction> {
     let mut instructions = Vec::new();
     for prerequisite in result.prerequisites().iter().filter(|_| result.is_possible()) {
         match prerequisite {
-            Prerequisite::ShutDownController => instructions.push(Instruction::new(
-                "Shut down the controller VM".to_owned(),
-                "Check in Prism that the data is resilient, and run “cvm_shutdown -P now” on it.",
-            )),
+            Prerequisite::ShutDownController => instructions.push(
+                Instruction::new(
+                    "Shut down the controller VM".to_owned(),
+                    "Check in Prism that the data is resilient, and log in to that VM.",
+                )
+                .with_command("cvm_shutdown -P now".to_owned()),
+            ),
             Prerequisite::Ban(bans) => instructions.extend(bans.iter().map(|(vm, host)| {
                 let note = format!(
                     "It prefers that node, so Pacemaker would move it back. The script adds the \

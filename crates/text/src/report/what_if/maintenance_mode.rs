@@ -1,5 +1,7 @@
 //! The commands with which each platform starts and ends the maintenance of hosts.
 
+use std::collections::BTreeMap;
+
 use super::instructions::{Instruction, after_moves, before_moves, move_instructions};
 use crate::advice::moves::MoveMethod;
 use crate::base::words::list;
@@ -86,80 +88,93 @@ pub fn start_command(result: &WhatIf) -> Option<String> {
     Some(commands.join("; "))
 }
 
-/// The command line that returns the drained hosts to service. Empty if all hosts are retired.
-fn end_command(result: &WhatIf) -> String {
+fn host_labels<'a>(result: &WhatIf, hosts: impl IntoIterator<Item = &'a String>) -> String {
+    list(hosts.into_iter().map(|host| result.original().host_label(host)), usize::MAX)
+}
+
+/// The step that returns the drained hosts to service. `None` if all hosts are retired.
+fn return_to_service(result: &WhatIf) -> Option<Instruction> {
     let mut automatic = result.steps.iter().flat_map(|steps| steps.single_and_automatic().1);
     let saves_vms = automatic.any(|step| step.time.way == MoveMethod::Quick);
     let [_, template] = templates(result.plan.platform_facts().move_tool, saves_vms);
     let request = result.request();
     let drained = request.emptied.iter().filter(|host| !request.emptied_for_good.contains(host));
-    Vec::from_iter(drained.map(|host| for_host(template, host))).join("; ")
+    let commands = Vec::from_iter(drained.clone().map(|host| for_host(template, host)));
+    let title = format!("Afterward, return {} to service", host_labels(result, drained));
+    (!commands.is_empty()).then(|| Instruction {
+        command: result.plan.foreign_manager().is_none().then(|| commands.join("; ")),
+        ..Instruction::new(title, "")
+    })
 }
 
 /// The last step of a retirement, with what becomes of the data on the hosts.
-pub fn removal(result: &WhatIf) -> Option<String> {
+pub fn removal(result: &WhatIf) -> Option<Instruction> {
     let retired = &result.request().emptied_for_good;
-    if retired.is_empty() {
-        return None;
-    }
-    let hosts = list(retired.iter().map(|host| result.original().host_label(host)), usize::MAX);
-    let mut text = format!("Then remove {hosts} from the cluster.");
+    let host = match &retired[..] {
+        [] => return None,
+        [only] => only.as_str(),
+        _ => "HOST",
+    };
     let mut kinds: Vec<StorageKind> = result.plan.storage_kinds().collect();
     kinds.dedup();
-    for kind in kinds {
-        text += match kind {
-            StorageKind::Ceph => " First mark its OSDs out, and wait until Ceph is healthy.",
-            StorageKind::StorageSpacesDirect => {
-                " Use “Remove-ClusterNode -CleanUpDisks”, which moves the data off its drives."
-            }
-            StorageKind::Nutanix => " Remove it in Prism, which moves the data off its drives.",
-            StorageKind::Replicated => " First give the replicas that it stores another host.",
-            _ => "",
-        };
-    }
-    Some(text)
+    let notes = Vec::from_iter(kinds.iter().copied().filter_map(removal_note));
+    let title = format!("Then remove {} from the cluster", host_labels(result, retired));
+    let has_command = kinds.contains(&StorageKind::StorageSpacesDirect);
+    Some(Instruction {
+        command: has_command.then(|| for_host("Remove-ClusterNode HOST -CleanUpDisks", host)),
+        ..Instruction::new(title, &notes.join(" "))
+    })
+}
+
+fn removal_note(kind: StorageKind) -> Option<&'static str> {
+    Some(match kind {
+        StorageKind::Ceph => "First mark its OSDs out, and wait until Ceph is healthy.",
+        StorageKind::StorageSpacesDirect => "The command moves the data off one host's drives.",
+        StorageKind::Nutanix => "Remove it in Prism, which moves the data off its drives.",
+        StorageKind::Replicated => "First give the replicas that it stores another host.",
+        _ => return None,
+    })
 }
 
 /// The steps to take when hosts leave the cluster.
 pub fn departure_instructions(result: &WhatIf) -> Vec<Instruction> {
-    let mut instructions =
-        [before_moves(result), move_instructions(result), after_moves(result)].concat();
-    instructions.extend(instruction(result));
-    instructions
+    [before_moves(result), move_instructions(result), after_moves(result), instructions(result)]
+        .concat()
 }
 
-/// The step that puts the drained and retired hosts into maintenance, with the moves that it causes.
-pub fn instruction(result: &WhatIf) -> Option<Instruction> {
-    let hosts = &result.request().emptied;
-    if hosts.is_empty() || !result.is_possible() {
-        return None;
+/// The steps that put the emptied hosts into maintenance, and then return or remove them.
+pub fn instructions(result: &WhatIf) -> Vec<Instruction> {
+    if result.request().emptied.is_empty() || !result.is_possible() {
+        return Vec::new();
     }
-    let (lines, tool) = (automatic_moves(result), result.plan.platform_facts().move_tool);
+    let steps =
+        [master_failover(result), Some(start(result)), return_to_service(result), removal(result)];
+    steps.into_iter().flatten().collect()
+}
+
+fn master_failover(result: &WhatIf) -> Option<Instruction> {
+    (result.plan.platform_facts().move_tool == MoveTool::Ganeti).then(|| {
+        let title = "If you empty the master, make another node the master".to_owned();
+        Instruction::new(title, "Ganeti refuses to drain its master. Log in to the other node.")
+            .with_command("gnt-cluster master-failover".to_owned())
+    })
+}
+
+/// The step that starts the maintenance, with the moves that it causes.
+fn start(result: &WhatIf) -> Instruction {
+    let (lines, command) = (automatic_moves(result), start_command(result));
     let mut sentences = Vec::new();
-    match (start_command(result), end_command(result)) {
-        (None, _) => sentences.push("Use the cluster manager's maintenance mode.".to_owned()),
-        (Some(start), end) if end.is_empty() => sentences.push(format!("Run “{start}”.")),
-        (Some(start), end) => {
-            sentences.push(format!("Run “{start}”. For the return to service, run “{end}”."));
-        }
+    if command.is_none() {
+        sentences.push("Use the cluster manager's maintenance mode.".to_owned());
     }
-    match tool {
-        MoveTool::PowerCli if !lines.is_empty() => {
-            sentences.push("Without fully automated DRS, make the moves yourself.".to_owned());
-        }
-        MoveTool::Ganeti => sentences.push(
-            "Ganeti refuses this for the master, so run “gnt-cluster master-failover” on another \
-             node first."
-                .to_owned(),
-        ),
-        _ => {}
+    if result.plan.platform_facts().move_tool == MoveTool::PowerCli && !lines.is_empty() {
+        sentences.push("Without fully automated DRS, make the moves yourself.".to_owned());
     }
     sentences.extend(result.steps.as_ref().and_then(low_priority_note));
-    sentences.extend(removal(result));
-    let labels = list(hosts.iter().map(|host| result.original().host_label(host)), usize::MAX);
+    let hosts = &result.request().emptied;
     let together = if hosts.len() > 1 { " together" } else { "" };
-    let title = format!("Put {labels} into maintenance{together}");
-    Some(Instruction { lines, ..Instruction::new(title, &sentences.join(" ")) })
+    let title = format!("Put {} into maintenance{together}", host_labels(result, hosts));
+    Instruction { lines, command, ..Instruction::new(title, &sentences.join(" ")) }
 }
 
 /// Explains the single moves of the VMs that the maintenance command would save.
@@ -178,17 +193,17 @@ fn low_priority_note(steps: &Steps) -> Option<String> {
     })
 }
 
+/// A line for each method and destination, with its VMs.
 fn automatic_moves(result: &WhatIf) -> Vec<ChangeLine> {
     let Some(steps) = &result.steps else {
         return Vec::new();
     };
     let cluster = &steps.answers.cluster;
-    let lines = steps.single_and_automatic().1.iter().map(|step| {
-        let method = method(&steps.passages, step);
-        ChangeLine::new(
-            unit_name(cluster, step.unit),
-            format!("{method}, probably to {}", cluster.host_label(step.to)),
-        )
-    });
-    lines.collect()
+    let mut routes: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for step in steps.single_and_automatic().1 {
+        let (method, host) = (method(&steps.passages, step), cluster.host_label(step.to));
+        let vms = routes.entry(format!("{method}, probably to {host}")).or_default();
+        vms.push(unit_name(cluster, step.unit));
+    }
+    routes.into_iter().map(|(route, vms)| ChangeLine::new(route, vms.join(", "))).collect()
 }
