@@ -96,9 +96,7 @@ fn completeness_sentence(notes: &[ImportNote]) -> String {
 /// Extracts the action from a warning of the form “code: cause action”. Returns `None` unless the
 /// warning has the same cause as `note`.
 fn advice_for_note<'a>(warning: &'a str, note: &ImportNote) -> Option<&'a str> {
-    let text = note.text.as_deref()?;
-    let cause = ["Host list: ", "VM list: "].iter().find_map(|label| text.strip_prefix(label));
-    let (_, action) = warning.split_once(cause.unwrap_or(text))?;
+    let (_, action) = warning.split_once(note.finding()?)?;
     Some(action.trim())
 }
 

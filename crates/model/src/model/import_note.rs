@@ -113,7 +113,8 @@ impl ImportNote {
     }
 
     /// The text without the prefix for its part.
-    pub(crate) fn finding(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn finding(&self) -> Option<&str> {
         let prefix = self.part().map_or("", PlanPart::note_prefix);
         self.text.as_deref()?.strip_prefix(prefix)
     }

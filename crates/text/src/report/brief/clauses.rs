@@ -12,19 +12,20 @@ use crate::units::count;
 /// The most hosts that a condition names.
 const MAX_NAMED_HOSTS: usize = 4;
 
-/// The larger headroom with its condition. `follows_fix` is set for a second plan.
-pub(super) fn larger_headroom(
+/// The larger headroom with its condition. `follows_fix` is set for a second plan. Without `advice`,
+/// the caller supplies the steps and their side effects.
+pub fn larger_headroom(
     overview: Overview,
     follows_fix: bool,
-    advice: AdviceName,
+    advice: Option<AdviceName>,
 ) -> Option<String> {
     let larger = overview.larger_headroom()?;
     let condition = match larger.change() {
         Some(change) => change_clause(change, advice),
         None => hosts_clause(overview, larger, advice),
     };
-    let caution = match larger.change() {
-        Some(change) if change.steps.is_empty() && !action_notes(change).is_empty() => {
+    let caution = match larger.change().zip(advice) {
+        Some((change, advice)) if change.steps.is_empty() && !action_notes(change).is_empty() => {
             format!(" See {} first.", advice.phrase())
         }
         _ => String::new(),
@@ -33,24 +34,30 @@ pub(super) fn larger_headroom(
     Some(format!("{}{then} fit if {condition}.{caution}", count(larger.vms().into())))
 }
 
-fn hosts_clause(overview: Overview, larger: LargerHeadroom, advice: AdviceName) -> String {
+fn hosts_clause(overview: Overview, larger: LargerHeadroom, advice: Option<AdviceName>) -> String {
     let hosts = larger.hosts();
     if hosts.len() > MAX_NAMED_HOSTS {
-        return format!("you put them on the hosts that {} lists", advice.phrase());
+        return match advice {
+            Some(advice) => format!("you put them on the hosts that {} lists", advice.phrase()),
+            None => "you choose their hosts".to_owned(),
+        };
     }
     let labeled =
         hosts.iter().map(|(host, vms)| (overview.plan().host_label(host).to_owned(), *vms));
     format!("you put {}", host_counts(labeled, MAX_NAMED_HOSTS))
 }
 
-fn change_clause(change: &Action, advice: AdviceName) -> String {
+fn change_clause(change: &Action, advice: Option<AdviceName>) -> String {
     match (change.fixes.as_slice(), change.steps.is_empty()) {
         ([Fix::SetScheduler(mode)], true) => scheduler_clause(*mode),
         ([Fix::AutomateDrs], true) => "DRS is fully automated".to_owned(),
         ([Fix::RaisePriority(names)], true) => {
             format!("you give {} a high restart priority", raised_vms(&change.plan, names))
         }
-        _ => format!("you make the moves that {} lists", advice.phrase()),
+        _ => match advice {
+            Some(advice) => format!("you make the moves that {} lists", advice.phrase()),
+            None => "you first move some VMs".to_owned(),
+        },
     }
 }
 

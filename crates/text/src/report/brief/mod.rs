@@ -13,6 +13,7 @@ mod placement;
 use serde::{Deserialize, Serialize};
 
 pub use assumptions::assumptions;
+pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
 pub use headline::{Headline, leading_plan, placed_plan};
 pub use memory::{FailureLoad, drawn_loads, memory_sentences};
@@ -93,7 +94,7 @@ impl Brief {
                 Some(_) => passing.headroom().and_then(super::headroom::unexpected_limit),
                 None => Some(headroom_answer(overview.analysis()).text()),
             },
-            larger_headroom: clauses::larger_headroom(passing, second.is_some(), advice),
+            larger_headroom: clauses::larger_headroom(passing, second.is_some(), Some(advice)),
             domains: memory::domain_lines(passing, second.is_some()),
             migration: migration::answer::lines(overview.plan(), overview.migration()),
             placement: placement::sentence(overview, advice),

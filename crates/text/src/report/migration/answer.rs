@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::cautions::cautions;
-use super::limit::{limit_and_remedy, links};
+use super::limit::{limit_and_remedy, limit_beside_speed, links};
 use super::rounded::{time, with_range};
 use crate::analysis::migration_answer::{
     MigrationAnswer, MoveOutage, MovedVm, OutageMethod, SlowestMigration,
@@ -13,6 +13,7 @@ use crate::base::words::{counted, vms};
 use crate::migration::{Environment, migration_times, ranges};
 use crate::model::{Plan, VmGroup};
 use crate::settings::EffectiveNetwork;
+use crate::units::BitRate;
 
 /// The answer as paragraphs: the slowest live migration, the guests that cannot migrate live, and
 /// cautions. There is at least one.
@@ -54,6 +55,12 @@ pub fn title(plan: &Plan, answer: &MigrationAnswer) -> String {
 /// The sentences of [`lines`] that follow the [`title`].
 pub fn notes(plan: &Plan, answer: &MigrationAnswer) -> String {
     Vec::from_iter(limit(plan, answer).into_iter().chain(exceptions(plan, answer))).join(" ")
+}
+
+/// The [`notes`] for an output that already has the time at the link speed `shown`.
+pub fn notes_beside_speed(plan: &Plan, answer: &MigrationAnswer, shown: BitRate) -> String {
+    let limit = answer.slowest().map(|live| limit_beside_speed(plan, live.speedups(), shown));
+    Vec::from_iter(limit.into_iter().chain(exceptions(plan, answer))).join(" ")
 }
 
 /// The links as a phrase, if their speed is assumed, or a number of them above one.
