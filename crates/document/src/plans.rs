@@ -158,11 +158,15 @@ pub fn remove_from_report(report: &mut Vec<(String, String)>, position: usize) {
     report.retain_mut(|(name, option)| name != "option" || renumber_sizing(option, &new_position));
 }
 
-/// Returns false if the sizing has lost all its clusters.
+/// Returns false if the sizing has lost all its clusters, or the one whose hosts it uses.
 fn renumber_sizing(option: &mut String, new_position: &dyn Fn(usize) -> Option<usize>) -> bool {
     let mut inputs: Vec<String> = option.split(';').map(str::to_owned).collect();
     for input in &mut inputs {
-        let Some(list) = input.strip_prefix("clusters=") else { continue };
+        let Some((name, list)) = input.split_once('=') else { continue };
+        let has_positions = name == "clusters" || name == "onto" && list.parse::<usize>().is_ok();
+        if !has_positions {
+            continue;
+        }
         let positions =
             list.split(',').filter_map(|number| number.parse::<usize>().ok()?.checked_sub(1));
         let positions: BTreeSet<usize> = positions.filter_map(new_position).collect();
@@ -171,7 +175,7 @@ fn renumber_sizing(option: &mut String, new_position: &dyn Fn(usize) -> Option<u
         }
         let numbers: Vec<String> =
             positions.iter().map(|position| (position + 1).to_string()).collect();
-        *input = format!("clusters={}", numbers.join(","));
+        *input = format!("{name}={}", numbers.join(","));
     }
     *option = inputs.join(";");
     true

@@ -19,6 +19,8 @@ use crate::sizing::{Constraint, Design, Item, Sizing, SizingOption};
 use crate::units::{Percent, count};
 use tables::{NONE, without_empty_columns};
 
+const CANNOT_REBUILD: &str = "Rebuilding the data of a failed host would take another host.";
+
 /// The VMs and their total demand, as a noun phrase.
 pub fn demand(sizing: &Sizing) -> String {
     let amounts =
@@ -27,16 +29,18 @@ pub fn demand(sizing: &Sizing) -> String {
     format!("{} with {}", vms(sizing.vms), list(amounts.into_iter().chain(disks), usize::MAX))
 }
 
+/// The host counts of some options, as in "11 to 12 hosts".
+pub fn host_range(totals: &[u64]) -> String {
+    match (totals.iter().min(), totals.iter().max()) {
+        (Some(min), Some(max)) if min != max => format!("{} to {} hosts", count(*min), count(*max)),
+        (min, _) => counted(min.copied().unwrap_or_default(), "host", "hosts"),
+    }
+}
+
 /// The result, and the bare minimum if there is a single option.
 pub fn headline(sizing: &Sizing) -> String {
     let designs: Vec<&Design> = sizing.options.iter().flat_map(|option| &option.design).collect();
-    let totals = || designs.iter().map(|design| design.hosts());
-    let hosts = match (totals().min(), totals().max()) {
-        (Some(min), Some(max)) if min != max => {
-            format!("{} to {} hosts", count(min), count(max))
-        }
-        (min, _) => counted(min.unwrap_or_default(), "host", "hosts"),
-    };
+    let hosts = host_range(&Vec::from_iter(designs.iter().map(|design| design.hosts())));
     let target = match sizing.tolerate {
         0 => "with no spare host".to_owned(),
         failures => {
@@ -143,19 +147,46 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
     sentences.push(one_fewer(design));
     sentences.extend(large_vm_advice(design));
     sentences.push(utilization(design));
-    if design.clusters.len() > 1 {
-        let sizes = design.clusters.iter().map(|cluster| count(cluster.host_count()));
-        sentences.push(format!(
-            "One cluster would exceed the platform's limits. The clusters have {} hosts.",
-            list(sizes, 12)
-        ));
-    }
+    sentences.extend(cluster_sizes(design));
     sentences.extend(storage(design));
-    sentences.extend(design.scheduler.map(|mode| format!("This needs {}.", mode.word().phrase)));
-    sentences
-        .extend(design.needs_witness.then(|| "This needs a witness outside the hosts.".to_owned()));
+    sentences.extend(requirements(design));
     sentences.extend(design.notes.iter().cloned());
     sentences
+}
+
+/// The parts of the [`explanation`] that a table of figures lacks, as labeled sentences. They omit
+/// the host count, so that options can share them.
+pub fn reasons(design: &Design) -> Vec<(&'static str, String)> {
+    let mut lines = Vec::new();
+    if design.is_undecided {
+        lines.extend(design.summary.concerns().map(|check| ("Unconfirmed", check.reason())));
+    }
+    if design.limit.hosts > 0 {
+        let result = format!("A smaller cluster {}.", smaller_result(design));
+        lines.extend([result, design.limit.reason.clone()].map(|text| ("Why not fewer", text)));
+    }
+    lines.extend(margin_sources(design).map(|text| ("Margin", text)));
+    lines.extend(large_vm_advice(design).map(|text| ("Large VMs", text)));
+    let rebuild = design.storage.cannot_rebuild.then(|| CANNOT_REBUILD.to_owned());
+    let setup = cluster_sizes(design).into_iter().chain(requirements(design)).chain(rebuild);
+    lines.extend(setup.map(|text| ("Set up", text)));
+    lines
+}
+
+fn cluster_sizes(design: &Design) -> Option<String> {
+    let sizes = design.clusters.iter().map(|cluster| count(cluster.host_count()));
+    (design.clusters.len() > 1).then(|| {
+        format!(
+            "One cluster would exceed the platform's limits. The clusters have {} hosts.",
+            list(sizes, 12)
+        )
+    })
+}
+
+fn requirements(design: &Design) -> impl Iterator<Item = String> {
+    let scheduler = design.scheduler.map(|mode| mode.word().phrase);
+    let witness = design.needs_witness.then_some("a witness outside the hosts");
+    scheduler.into_iter().chain(witness).map(|need| format!("This needs {need}."))
 }
 
 /// Advice for a design in which the largest VMs need at least two more hosts than any other
@@ -202,33 +233,44 @@ fn storage(design: &Design) -> Option<String> {
         ),
         None => format!("{kind} uses {protection}."),
     };
-    let rebuild = if storage.cannot_rebuild {
-        " Rebuilding the data of a failed host would take another host."
-    } else {
-        ""
-    };
-    Some(layout + rebuild)
+    Some(if storage.cannot_rebuild { format!("{layout} {CANNOT_REBUILD}") } else { layout })
 }
 
 /// Explains why the largest cluster cannot be one host smaller.
 pub fn one_fewer(design: &Design) -> String {
     let limit = &design.limit;
+    // The cluster has one host, so there is no smaller one to describe.
+    if limit.hosts == 0 {
+        return limit.reason.clone();
+    }
     let hosts = counted(limit.hosts.into(), "host", "hosts");
-    let lacks_only_margin = design.bare_minimum.is_none_or(|min| min < design.hosts());
-    let result = match limit.hosts {
-        // The cluster has one host, so there is no smaller one to describe.
-        0 => return limit.reason.clone(),
-        _ if limit.is_undecided => "may be enough, but could not be confirmed",
-        _ if !limit.is_proved => "does not pass with the VMs spread evenly",
-        _ if lacks_only_margin => "has too little margin",
-        _ => "is not enough",
-    };
-    let sentences = [format!("A cluster of {hosts} {result}."), limit.reason.clone()];
-    Vec::from_iter(sentences.into_iter().chain(margin_sentence(design))).join(" ")
+    let text = format!("A cluster of {hosts} {}. {}", smaller_result(design), limit.reason);
+    match design.bare_minimum.zip(margin_sources(design)) {
+        Some((minimum, sources)) => {
+            format!(
+                "{text} Every check passes with {}. {sources}",
+                counted(minimum, "host", "hosts")
+            )
+        }
+        None => text,
+    }
+}
+
+/// The result of a cluster with one host fewer, as a predicate.
+fn smaller_result(design: &Design) -> &'static str {
+    if design.limit.is_undecided {
+        "may be enough, but could not be confirmed"
+    } else if !design.limit.is_proved {
+        "does not pass with the VMs spread evenly"
+    } else if design.bare_minimum.is_none_or(|min| min < design.hosts()) {
+        "has too little margin"
+    } else {
+        "is not enough"
+    }
 }
 
 /// Names the margins that raise the host count above the bare minimum.
-fn margin_sentence(design: &Design) -> Option<String> {
+fn margin_sources(design: &Design) -> Option<String> {
     let minimum = design.bare_minimum.filter(|minimum| *minimum < design.hosts())?;
     let policy = &design.clusters.first()?.policy;
     let reserved = match policy.reserved_cores {
@@ -260,10 +302,5 @@ fn margin_sentence(design: &Design) -> Option<String> {
         })
     });
     let margins = list(margins, usize::MAX);
-    (!margins.is_empty()).then(|| {
-        format!(
-            "Every check passes with {}. The margin comes from {margins}.",
-            counted(minimum, "host", "hosts")
-        )
-    })
+    (!margins.is_empty()).then(|| format!("The margin comes from {margins}."))
 }
