@@ -7,6 +7,7 @@ mod consistency;
 mod drain_stages;
 mod drains;
 mod edge_cases;
+mod fleet_steps;
 mod followed_exports;
 mod format;
 mod layers;

@@ -17,6 +17,7 @@ use super::verify::verify;
 use super::workload::Workload;
 use crate::advice::recommendation::Assessed;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
+use crate::assess::Answers;
 use crate::assess::blocking_rules::VmRule;
 use crate::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
@@ -73,6 +74,8 @@ pub struct Design {
     pub parameters: Vec<Parameter>,
     /// Sentences about the inputs that this option changes or ignores.
     pub notes: Vec<String>,
+    /// The results for each of `clusters`.
+    answers: Vec<Answers>,
 }
 
 /// The hosts that one resource needs, including those that may fail.
@@ -113,6 +116,12 @@ impl Design {
         } else {
             self.limit.resource.label()
         }
+    }
+
+    /// Each cluster's plan, with the results of its checks.
+    #[doc(hidden)]
+    pub fn assessed_clusters(&self) -> impl Iterator<Item = (&Plan, &Answers)> {
+        self.clusters.iter().zip(&self.answers)
     }
 
     /// The total number of hosts.
@@ -174,6 +183,7 @@ impl Design {
             parameters: template.parameters,
             notes: template.notes.into_iter().chain(without_rules).collect(),
             clusters: verdicts.iter().map(|cluster| cluster.plan().clone()).collect(),
+            answers: verdicts.into_iter().map(|cluster| cluster.answers).collect(),
         })
     }
 }

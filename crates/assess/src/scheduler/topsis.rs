@@ -11,6 +11,8 @@
 //! for the maximum. In the closures, `resource` is 0 for CPU and 1 for memory, and `ideal` is 0 for
 //! the best costs and 1 for the worst.
 
+mod equal_nodes;
+
 /// Memory counts five times as much as CPU.
 const MEAN_WEIGHTS: Pair = [1.0, 5.0];
 /// A peak counts twice as much as a mean.
@@ -52,7 +54,7 @@ impl Alternative {
         }
     }
 
-    pub(super) fn add(&mut self, vm: Pair) {
+    fn add(&mut self, vm: Pair) {
         *self = Alternative::new(
             self.size,
             pair_from_fn(|resource| self.used[resource] + vm[resource]),
@@ -75,16 +77,41 @@ impl Criteria {
     #[inline(always)]
     fn include(&mut self, cost: Pair) {
         self.norm = pair_from_fn(|resource| self.norm[resource] + cost[resource] * cost[resource]);
-        self.best = pair_from_fn(|resource| {
-            if cost[resource] < self.best[resource] { cost[resource] } else { self.best[resource] }
-        });
+        self.best = pair_from_fn(|resource| fast_min(self.best[resource], cost[resource]));
         self.worst = pair_from_fn(|resource| fast_max(self.worst[resource], cost[resource]));
+    }
+}
+
+/// The online nodes during a recovery.
+pub(super) struct Ranking {
+    nodes: Vec<Alternative>,
+    has_many_equal_nodes: bool,
+}
+
+impl Ranking {
+    pub(super) fn new(nodes: Vec<Alternative>) -> Ranking {
+        Ranking { has_many_equal_nodes: equal_nodes::applies(&nodes), nodes }
+    }
+
+    /// Adds a VM to the best of the nodes at these positions, and returns its position.
+    pub(super) fn assign(
+        &mut self,
+        vm: Pair,
+        candidates: impl Iterator<Item = usize> + Clone,
+    ) -> Option<usize> {
+        let mut winner = None;
+        if self.has_many_equal_nodes {
+            winner = equal_nodes::clear_winner(&self.nodes, vm, candidates.clone());
+        }
+        let winner = winner.or_else(|| best(&mut self.nodes, vm, candidates))?;
+        self.nodes[winner].add(vm);
+        Some(winner)
     }
 }
 
 /// The candidate with the highest score. Ties go to the first name. Candidates are positions in
 /// `nodes`.
-pub(super) fn best(
+fn best(
     nodes: &mut [Alternative],
     vm: Pair,
     candidates: impl Iterator<Item = usize> + Clone,
@@ -175,4 +202,10 @@ fn pair_from_fn(value: impl Fn(usize) -> f64) -> Pair {
 #[inline(always)]
 fn fast_max(a: f64, b: f64) -> f64 {
     if b > a { b } else { a }
+}
+
+/// The same for the minimum.
+#[inline(always)]
+fn fast_min(a: f64, b: f64) -> f64 {
+    if b < a { b } else { a }
 }

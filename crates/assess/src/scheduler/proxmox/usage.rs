@@ -6,7 +6,7 @@
 //! size.
 
 use crate::scheduler::simulator::{Guest, Node};
-use crate::scheduler::topsis::{self, Alternative};
+use crate::scheduler::topsis::{Alternative, Ranking};
 
 /// The usage of one node. Memory is in KiB.
 #[derive(Debug, Clone, Copy, Default)]
@@ -43,7 +43,7 @@ pub(super) enum Loads {
     /// Keys that order the nodes by their number of guests, and then by name.
     Guests(Vec<u64>),
     /// The CPU and memory shares, for ranking by TOPSIS.
-    Shares(Vec<Alternative>),
+    Shares(Ranking),
 }
 
 impl Loads {
@@ -59,7 +59,7 @@ impl Loads {
             let size = [node.cpus.into(), node.installed as f64];
             Alternative::new(size, [usage.cpus as f64, usage.memory as f64], node.name_rank)
         });
-        Loads::Shares(alternatives.collect())
+        Loads::Shares(Ranking::new(alternatives.collect()))
     }
 
     /// Adds a guest to the best of the nodes at these positions, and returns its position.
@@ -74,7 +74,7 @@ impl Loads {
                 .inspect(|index| keys[*index] += GUEST_INCREMENT),
             Loads::Shares(nodes) => {
                 let size = [guest.vcpus.into(), guest.configured as f64];
-                topsis::best(nodes, size, candidates).inspect(|index| nodes[*index].add(size))
+                nodes.assign(size, candidates)
             }
         }
     }

@@ -9,6 +9,7 @@ mod pacemaker;
 mod platforms;
 mod remedies;
 mod start_order;
+mod static_scores;
 
 use headroom::cluster::{Cluster, HostIndex, Placement};
 use headroom::model::{Scheduler, VmOverhead};

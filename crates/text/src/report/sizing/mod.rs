@@ -126,7 +126,12 @@ pub fn verdict(design: &Design) -> Summary {
     if !design.summary.status.recovers() {
         return design.summary.clone();
     }
-    let analyses = Vec::from_iter(design.clusters.iter().map(Analysis::for_plan));
+    let analyses: Vec<Analysis> = design
+        .assessed_clusters()
+        .map(|(plan, answers)| {
+            Analysis::from_answers(plan, answers, crate::settings::Effort::thorough(plan))
+        })
+        .collect();
     let overviews = analyses.iter().filter_map(Analysis::overview);
     let weakest = overviews.min_by_key(|overview| (overview.status(), overview.failures().count()));
     weakest.map_or_else(|| design.summary.clone(), Overview::summary)
