@@ -9,9 +9,10 @@ const ready = init().then(() => postMessage([0, true]));
 
 addEventListener('message', async ({ data: [number, question, plan, files] }) => {
   await ready;
-  for (const text of files ?? []) {
-    const file = typeof text === 'string' ? new File([text], '') : text;
-    addFile(file.name, new Uint8Array(await file.slice(0, MOST_BYTES).arrayBuffer()));
+  for (const file of files ?? []) {
+    if (typeof file === 'string') addFile('', new TextEncoder().encode(file).subarray(0, MOST_BYTES));
+    // The single file's loader has read the content already.
+    else addFile(file.name, new Uint8Array(file.content ?? (await file.slice(0, MOST_BYTES).arrayBuffer())));
   }
   const tell = (part) => postMessage([number, false, part]);
   postMessage([number, true, answer(question, plan, tell)]);

@@ -23,13 +23,14 @@ addEventListener('activate', (event) => {
 
 addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method !== 'GET' || new URL(request.url).origin !== location.origin) return;
-  // The single file is a download of its own.
-  if (new URL(request.url).pathname.endsWith('/headroom.html')) return;
+  const { origin, pathname } = new URL(request.url);
+  const isRequested = (file) => new URL(file, location.href).pathname === pathname;
+  const name = isRequested('./') ? './index.html' : FILES.find(isRequested);
+  // Everything else in this folder, such as the single file or another page, comes from the server.
+  if (request.method !== 'GET' || origin !== location.origin || !name) return;
   const answer = async () => {
     const cache = await caches.open(VERSION);
-    const name = request.mode === 'navigate' ? './index.html' : request;
-    return (await cache.match(name, { ignoreSearch: true })) ?? fetch(request);
+    return (await cache.match(name)) ?? fetch(request);
   };
   event.respondWith(answer());
 });

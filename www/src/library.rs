@@ -1,8 +1,10 @@
-//! The saved plans and fleets in browser storage (layout version 2), each under its own ID.
+//! The saved plans and fleets in browser storage, each under its own ID. A key has the storage
+//! version that introduced it, and earlier releases ignore newer keys.
 //!
 //! | Key | Content |
 //! |---|---|
 //! | `headroom.plan.v2.ID` | A plan, or the edited plan of a cluster |
+//! | `headroom.proposal.v4.ID` | The proposed change of a plan or a cluster, if it has one |
 //! | `headroom.fleet.v2.ID` | A fleet file with the clusters as imported |
 //! | `headroom.report.v2.ID` | The latest inputs of a fleet's client report |
 //! | `headroom.saved.v2.ID` | The time of the last save |
@@ -30,6 +32,8 @@ pub use listing::{LibraryEntry, SavedItem};
 pub const FLEET_PREFIX: &str = "headroom.fleet.v2.";
 /// The storage key of a fleet's report inputs is this prefix and its ID.
 pub const REPORT_PREFIX: &str = "headroom.report.v2.";
+/// The storage key of a proposal is this prefix and the ID of its plan.
+pub const PROPOSAL_PREFIX: &str = "headroom.proposal.v4.";
 const SAVED_AT_PREFIX: &str = "headroom.saved.v2.";
 const LAST_OPENED_KEY: &str = "headroom.last.v2";
 
@@ -125,7 +129,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
     /// Reads the document of a plan, even a damaged one, and starts an edit session for it.
     pub fn open_plan(&mut self, id: &Id) -> Option<String> {
         let text = self.read(PLAN_PREFIX, id)?;
-        if !self.unsaved.iter().any(|staged| staged.id == *id) {
+        if !self.unsaved.iter().any(|staged| staged.prefix == PLAN_PREFIX && staged.id == *id) {
             let writer = self.read(WRITER_PREFIX, id).unwrap_or_default();
             let merge_state =
                 MergeState::new(&self.tab_id, &text, versions::timestamps_for(&text, &writer));
@@ -158,8 +162,33 @@ impl<S: KeyValueStore + Clone> Library<S> {
         serde_json::from_str(&self.read(REPORT_PREFIX, fleet)?).ok()
     }
 
-    fn stage(&mut self, prefix: &'static str, id: &Id, text: String) {
+    /// The saved proposal of a plan.
+    pub fn proposal(&self, id: &str) -> Option<String> {
+        self.read(PROPOSAL_PREFIX, id)
+    }
+
+    /// Stages the proposal of a plan.
+    pub fn stage_proposal(&mut self, id: &Id, text: String) {
+        self.stage(PROPOSAL_PREFIX, id, text);
+    }
+
+    /// Deletes the proposal of a plan.
+    pub fn delete_proposal(&mut self, id: &Id) {
+        self.unstage(PROPOSAL_PREFIX, id);
+        self.storage.write(&key(PROPOSAL_PREFIX, id), None);
+    }
+
+    /// Whether a proposal exists only in memory.
+    pub fn has_unsaved_proposal(&self) -> bool {
+        self.unsaved.iter().any(|staged| staged.prefix == PROPOSAL_PREFIX)
+    }
+
+    fn unstage(&mut self, prefix: &str, id: &Id) {
         self.unsaved.retain(|staged| staged.prefix != prefix || staged.id != *id);
+    }
+
+    fn stage(&mut self, prefix: &'static str, id: &Id, text: String) {
+        self.unstage(prefix, id);
         let id = id.clone();
         self.unsaved.push(StagedWrite { prefix, id, text });
     }
@@ -259,7 +288,7 @@ impl<S: KeyValueStore + Clone> Library<S> {
         let result = tabs::merge_remote_write(store, merge_state, Some(mine), theirs, now)?;
         if matches!(result, MergeResult::Merged(_)) {
             // The merged plan supersedes a staged write that has failed.
-            self.unsaved.retain(|staged| staged.id != *id);
+            self.unstage(PLAN_PREFIX, id);
         }
         Ok(result)
     }

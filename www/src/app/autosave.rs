@@ -24,7 +24,9 @@ use crate::requests::plan_io::ToDocument;
 use crate::requests::proposal_link::ToSharedLink;
 use crate::shared::ByIdentity;
 use crate::state::place::Id;
-use crate::state::{Action, Document, FleetAction, FleetState, Model, Notice, Origin};
+use crate::state::{
+    Action, Document, FleetAction, FleetState, Model, Notice, Origin, ProposalAction,
+};
 use crate::tabs::{ConflictWinner, MergeResult, RemoteWrite};
 
 /// The delay between an edit and its save. The main worker handles requests in order, so this is
@@ -77,6 +79,7 @@ impl Autosaver {
         let has_new_clusters =
             |fleet: &FleetState| self.first_unsaved_cluster(fleet) < fleet.entries.len();
         model.documents().any(|document| self.is_changed(document))
+            || model.documents().any(Document::has_unsaved_proposal)
             || model.clusters.as_ref().is_some_and(has_new_clusters)
             || self.pending_fleet_writes.get() > 0
             || with_library(|library| library.unsaved_count()) > 0
@@ -188,7 +191,7 @@ impl Autosaver {
 
     /// Writes staged changes to storage. A failure is reported once for each plan, and the notice
     /// is withdrawn after a successful write.
-    fn flush(&self) {
+    pub fn flush(&self) {
         let result = storage::flush();
         let unsaved = with_library(|library| library.unsaved_count());
         match (result, self.reported_unsaved.replace(unsaved)) {
@@ -219,6 +222,9 @@ impl Autosaver {
                 let report = with_library(|library| library.report_inputs(&id));
                 self.received_report.replace(report.clone());
                 dispatch.emit(FleetAction::Report(report.unwrap_or_default()));
+            }
+            StorageChange::Proposal => {
+                self.dispatch.emit(Action::Proposal(ProposalAction::StorageChanged(id)))
             }
             StorageChange::Deleted => {
                 if is_open_fleet || model.document().id == id {
@@ -266,7 +272,8 @@ impl Autosaver {
         }
     }
 
-    fn report_failed_worker(&self) {
+    /// Reports that a worker could not serialize a change.
+    pub fn report_failed_worker(&self) {
         self.notify(Notice::failure(
             "Changes are not being saved. Save the plan as a file, then reload the page.",
         ));

@@ -5,7 +5,7 @@
 //! | [`opening`] | Loads the plan and the fleet that the URL refers to |
 //! | [`assessment`] | Schedules the assessment of each plan |
 //! | [`fleet_assessment`] | Assesses the clusters of an export |
-//! | [`proposal`] | Assesses the proposal and keeps it in the URL |
+//! | [`proposal`] | Assesses the proposal, and keeps it in the URL and in browser storage |
 //! | [`autosave`] | Saves plans and fleets |
 //! | [`location`] | Writes the URL |
 //! | [`deferred`] | Loads the other views and the dialogs |
@@ -83,11 +83,12 @@ pub fn App(props: &AppProps) -> Html {
     let dispatch = use_callback((), move |action: Action, ()| dispatcher.dispatch(action));
     let autosaver = autosave::use_autosave(&model, &dispatch);
     let streamed = assessment::use_answers(&model, &dispatch);
-    proposal::use_proposal(&model, &dispatch);
     fleet_assessment::use_fleet_assessment(&model, &dispatch);
     import_warnings::use_stored_warnings(&model, &dispatch);
     notices::use_auto_dismiss(&model.notices, &dispatch);
     location::use_location(&model);
+    // This follows the location, so that a proposal goes into the history entry of its own plan.
+    proposal::use_proposal(&model, &autosaver, &dispatch);
     use_effect_with(model.route().screen(), |_| {
         dom::reset_scroll();
         dom::restore_focus();

@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use headroom::base::Status;
 use yew::prelude::*;
 
+use crate::browser::address::{self, Address};
 use crate::browser::dom::activate_new_version;
 use crate::dialogs::unsaved::download_unsaved;
 use crate::example;
@@ -138,8 +139,27 @@ pub fn address_warning(page: Page<'_>) -> Html {
     }
 }
 
+/// The banner of the user's own earlier address, whose plan has changed since.
+fn earlier_version_banner(page: Page<'_>) -> Html {
+    let (place, view_state) = (page.model.place(), page.model.view_state.clone());
+    let newer = Address { place, view_state, ..Address::default() }.fragment();
+    html! {
+        <section class="notice shared" aria-label="Earlier version">
+            { Icon::Link.html() }
+            <p class="notice-text">
+                { "This address has an earlier version of your plan. Edits here leave the newer one unchanged." }
+            </p>
+            <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the newer plan" }</button>
+            <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>{ "Save a copy" }</button>
+        </section>
+    }
+}
+
 /// The banner of a plan that was opened from a link.
 fn shared_banner(page: Page<'_>) -> Html {
+    if page.model.document().newer.is_some() {
+        return earlier_version_banner(page);
+    }
     let own_plan = page.model.own_plan();
     // The example does not count as a plan of the user.
     let has_own_plan = own_plan.is_some_and(|own_plan| **own_plan != example::plan());

@@ -6,8 +6,9 @@
 //! The *payload* is data encoded in the URL itself. A *place* has the IDs of a plan and a fleet (a
 //! set of imported clusters). A *proposal* is a change that is previewed but not yet applied.
 //!
-//! The plan ID comes from the first of these that has one: the URL, the history entry, the open
-//! plan if it has the same link, and at startup the last session.
+//! A URL with a link opens the plan in that link, and its ID only if the saved plan is the same. The
+//! exception is a URL that this tab wrote, which opens the latest state of its plan. Without a link,
+//! the plan ID comes from the URL, the history entry, or at startup the last session.
 
 use std::rc::Rc;
 
@@ -15,6 +16,7 @@ use crate::dialogs::import::matching::UpdateSearch;
 use crate::requests::fleet::Export;
 use crate::state::update::UpdateInput;
 use headroom::format::link::inventory;
+use headroom::model::Plan;
 use headroom_document::link::FLEET_PREFIX;
 use yew::Callback;
 
@@ -40,8 +42,10 @@ struct Loader {
     actions_after: Vec<Action>,
     /// The link payload that has yet to be decoded.
     link: Option<String>,
-    /// Whether the plan is in memory already.
-    has_plan: bool,
+    /// The plan with the ID to open, if it is in memory already.
+    plan_in_memory: Option<Rc<Plan>>,
+    /// Whether the URL was typed, pasted or loaded, and not written by the running app.
+    is_external: bool,
     /// Whether the app has no state yet.
     is_startup: bool,
     /// The fleet that was open before the URL changed.
@@ -124,9 +128,10 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
     let history_plan_id =
         history_plan_id.filter(|id| in_memory(id) || with_library(|library| library.has_plan(id)));
     let mut link = address.payload.clone();
-    let linked_document = model.map(Model::document);
-    let linked_document = linked_document
-        .filter(|document| link.is_some() && document.link.as_deref() == link.as_deref());
+    // The user may have edited only the view of the URL, whose link lags behind the latest edit.
+    let keeps_link = link.is_some() && !address::has_other_plan();
+    let linked_document =
+        model.map(Model::document).filter(|document| keeps_link && document.link.is_some());
     let known_plan_id =
         history_plan_id.or_else(|| linked_document.map(|document| document.id.clone()));
     let mut place = address.place.clone();
@@ -135,9 +140,9 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
         place.plan.take_if(|id| !in_memory(id) && !with_library(|library| library.has_plan(id)));
     }
     // A plan that is already known does not need its link decoded.
-    link.take_if(|_| known_plan_id.is_some() || place.plan.is_some());
-    place.plan = place.plan.or(known_plan_id);
-    // A URL is external if it was typed, pasted or loaded, not written by the running app.
+    if link.take_if(|_| known_plan_id.is_some()).is_some() || place.plan.is_none() {
+        place.plan = known_plan_id;
+    }
     let is_external = model.is_none() || history_state.is_none();
     let lacks_plan = is_external && place.plan.is_none();
     let lacks_fleet = is_external && place.fleet_id().is_none();
@@ -156,7 +161,8 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
     let open_fleet = model.and_then(|model| Some(&model.clusters.as_ref()?.id));
     let fleet_to_load = place.fleet_id().filter(|id| Some(id) != open_fleet);
     let mut loader = Box::new(Loader {
-        has_plan: place.plan.as_ref().is_some_and(in_memory),
+        plan_in_memory: place.plan.as_ref().and_then(|id| model?.find_plan(id).cloned()),
+        is_external,
         visit: Visit {
             place,
             view_state: address.view_state.clone(),
@@ -190,7 +196,7 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
 impl Loader {
     /// Reads the saved plan unless it is in memory, then continues with the link.
     fn read_plan(mut self: Box<Self>) {
-        let id = self.visit.place.plan.as_ref().filter(|_| !self.has_plan);
+        let id = self.visit.place.plan.as_ref().filter(|_| self.plan_in_memory.is_none());
         let Some(text) = id.and_then(|id| with_library(|library| library.open_plan(id))) else {
             return self.read_link();
         };
@@ -224,26 +230,33 @@ impl Loader {
                 }
             });
         } else {
-            worker::send(OpenPlan::Link(text.clone()), None, move |response| {
-                match flatten_response(response) {
-                    Ok(plan) => {
-                        if self.is_startup {
-                            // The user's own plan stays available behind the shared one.
-                            let own_visit = Visit {
-                                view_state: state::ViewState::default(),
-                                ..self.visit.clone()
-                            };
-                            self.actions_before.push(Action::Visit(Box::new(own_visit)));
-                        }
-                        (self.visit.plan, self.visit.link) =
-                            (Some(Rc::new(plan)), Some(text.into()));
-                        self.visit.lacks_plan = false;
-                        self.finish(true);
-                    }
+            worker::send(
+                OpenPlan::Link(text.clone()),
+                None,
+                move |response| match flatten_response(response) {
+                    Ok(plan) => self.open_linked_plan(plan, &text),
                     Err(refusal) => self.fail(&refusal),
-                }
-            });
+                },
+            );
         }
+    }
+
+    /// Opens the plan of a link as a shared plan, unless it equals the saved plan with the URL's ID.
+    fn open_linked_plan(mut self: Box<Self>, plan: Plan, link: &str) {
+        let saved = self.visit.plan.as_ref().or(self.plan_in_memory.as_ref());
+        let saved = saved.filter(|_| self.visit.place.plan == self.address.place.plan);
+        if saved.is_some_and(|saved| **saved == plan) {
+            return self.finish(true);
+        }
+        self.visit.newer = saved.and(self.visit.place.plan.clone());
+        if self.is_startup {
+            // The user's own plan stays available behind the shared one.
+            let own_visit = Visit { view_state: state::ViewState::default(), ..self.visit.clone() };
+            self.actions_before.push(Action::Visit(Box::new(own_visit)));
+        }
+        (self.visit.plan, self.visit.link) = (Some(Rc::new(plan)), Some(link.into()));
+        self.visit.lacks_plan = false;
+        self.finish(true);
     }
 
     /// Offers to update the user's clusters from a link, or else opens a copy of its fleet.
@@ -285,9 +298,12 @@ impl Loader {
             // The URL has changed again, and another loader is handling it.
             return;
         }
+        // Back and Forward never change a proposal, unless they open its plan from a link.
+        let is_new = self.visit.link.is_some()
+            || self.is_external && (address::has_other_plan() || address::has_other_proposal());
+        let proposal = Address::current().proposal.filter(|_| allow_proposal && is_new);
+        let proposal = proposal.map(ProposalAction::FromUrl);
         address::set_handled(self.address);
-        let proposal = address::new_proposal(self.is_startup || self.visit.plan.is_some());
-        let proposal = proposal.filter(|_| allow_proposal).map(ProposalAction::FromUrl);
         let mut actions = self.actions_before;
         actions.push(Action::Visit(Box::new(self.visit)));
         actions.extend(self.actions_after);

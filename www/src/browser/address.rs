@@ -63,10 +63,8 @@ fn history() -> Option<web_sys::History> {
 thread_local! {
     /// The address that the app last opened or wrote.
     static LAST_HANDLED: RefCell<Address> = RefCell::default();
-    /// The proposal that belongs in the address.
+    /// The proposal that the app last opened or wrote.
     static PROPOSAL: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// Every proposal that was in the address. The Back button must not reopen one of them.
-    static PAST_PROPOSALS: RefCell<Vec<String>> = RefCell::default();
 }
 
 impl Address {
@@ -177,27 +175,22 @@ pub fn navigate(fragment: &str) {
     }
 }
 
-/// Returns the encoded proposal in the URL if it is new or comes with a new plan.
-///
-/// Otherwise, the open proposal is written back to the URL, or cleared if the plan is new.
-pub fn new_proposal(has_new_plan: bool) -> Option<String> {
-    let is_new = |text: &String| PAST_PROPOSALS.with_borrow(|past| !past.contains(text));
-    let text = Address::current().proposal;
-    let text = text.filter(|text| has_new_plan || is_new(text));
-    let open_proposal = || PROPOSAL.with_borrow(Clone::clone).filter(|_| !has_new_plan);
-    set_proposal(text.clone().or_else(open_proposal));
-    text
+/// Whether the URL has another link or other IDs than the app last opened or wrote.
+pub fn has_other_plan() -> bool {
+    let Address { payload, place, .. } = Address::current();
+    LAST_HANDLED.with_borrow(|handled| handled.payload != payload || handled.place != place)
 }
 
-/// Sets or removes the proposal in the URL, unless the user has just entered another link.
+/// Whether the URL has another proposal than the app last opened or wrote.
+pub fn has_other_proposal() -> bool {
+    PROPOSAL.with_borrow(|written| *written != Address::current().proposal)
+}
+
+/// Sets or removes the proposal in the URL, unless the user has just entered that of another plan.
 pub fn set_proposal(proposal: Option<String>) {
-    if LAST_HANDLED.with_borrow(|handled| handled.payload != link_payload()) {
+    if has_other_plan() {
         return;
     }
-    PAST_PROPOSALS.with_borrow_mut(|past| {
-        let new = proposal.as_ref().filter(|text| !past.contains(text));
-        past.extend(new.cloned());
-    });
     PROPOSAL.set(proposal.clone());
     let current = Address::current();
     if current.proposal != proposal {
@@ -212,11 +205,7 @@ pub fn link_payload() -> Option<String> {
 
 /// Whether the address differs from the one that the app last opened or wrote.
 pub fn has_changed() -> bool {
-    let current = Address::current();
-    LAST_HANDLED.with_borrow(|handled| {
-        (&handled.payload, &handled.place, &handled.view_state)
-            != (&current.payload, &current.place, &current.view_state)
-    })
+    has_other_plan() || LAST_HANDLED.with_borrow(|handled| handled.view_state != view_state())
 }
 
 /// The view state in the current URL.
@@ -226,6 +215,7 @@ pub fn view_state() -> ViewState {
 
 /// Records that the app has opened this address.
 pub fn set_handled(address: Address) {
+    PROPOSAL.set(Address::current().proposal);
     LAST_HANDLED.set(address);
 }
 

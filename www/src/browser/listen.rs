@@ -9,7 +9,7 @@ use web_sys::{
     HtmlInputElement, KeyboardEvent, StorageEvent,
 };
 
-use crate::library::{FLEET_PREFIX, REPORT_PREFIX};
+use crate::library::{FLEET_PREFIX, PROPOSAL_PREFIX, REPORT_PREFIX};
 use crate::state::place::Id;
 use crate::tabs::RemoteWrite;
 use crate::versions::{PLAN_PREFIX, WRITER_PREFIX};
@@ -46,6 +46,8 @@ pub enum WindowEvent {
 pub enum StorageChange {
     /// It has saved this plan.
     Plan(RemoteWrite),
+    /// It has saved or discarded the plan's proposal.
+    Proposal,
     /// It has added clusters.
     Fleet,
     /// It has changed the inputs of the client report.
@@ -171,6 +173,7 @@ fn storage_event(event: &Event) -> Option<WindowEvent> {
             let writer = writer.map(|(_, text)| text.clone()).unwrap_or_default();
             StorageChange::Plan(RemoteWrite { text, writer })
         }),
+        (PROPOSAL_PREFIX, _) => StorageChange::Proposal,
         (FLEET_PREFIX, Some(_)) => StorageChange::Fleet,
         (REPORT_PREFIX, Some(_)) => StorageChange::Report,
         (PLAN_PREFIX | FLEET_PREFIX, None) => StorageChange::Deleted,

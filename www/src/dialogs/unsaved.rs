@@ -11,6 +11,15 @@ use crate::versions::{MAX_PROTECTED, SaveError};
 
 /// The message for a failed save.
 pub fn save_failure_notice(cause: SaveError) -> Notice {
+    let mut notice = download_notice(cause);
+    if with_library(|library| library.has_unsaved_proposal()) {
+        let advice = "The download omits your proposed change. Use Share to keep it in a link.";
+        notice.details.push(advice.to_owned());
+    }
+    notice
+}
+
+fn download_notice(cause: SaveError) -> Notice {
     if address::is_local_file() && !storage::is_available() {
         return Notice {
             details: vec!["Download your plan before you close this tab.".to_owned()],

@@ -4,8 +4,8 @@ use headroom::base::sorting::sort_by;
 use headroom::base::words::counted;
 use serde::de::IgnoredAny;
 
-use super::{FLEET_PREFIX, Library, REPORT_PREFIX, SAVED_AT_PREFIX, migration};
-use crate::state::place::{Id, cluster_id, id_from};
+use super::{FLEET_PREFIX, Library, PROPOSAL_PREFIX, REPORT_PREFIX, SAVED_AT_PREFIX, migration};
+use crate::state::place::{Id, cluster_id, id_from, split_cluster_id};
 use crate::versions::{
     KeyValueStore, PLAN_PREFIX, WRITER_PREFIX, all_versions, extract_plan_name, key,
 };
@@ -126,6 +126,11 @@ impl<S: KeyValueStore + Clone> Library<S> {
         };
         for index in self.edited_clusters(id) {
             self.delete(&SavedItem::Plan(cluster_id(id, index)));
+        }
+        for plan in self.ids(PROPOSAL_PREFIX) {
+            if plan == *id || split_cluster_id(&plan).is_some_and(|(fleet, _)| fleet == &**id) {
+                self.delete_proposal(&plan);
+            }
         }
         if self.unmigrated.take_if(|old| old == id).is_some() {
             self.storage.write(migration::V1_PLAN_KEY, None);

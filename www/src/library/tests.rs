@@ -178,3 +178,19 @@ fn a_backup_restores_plans_and_fleets_once() {
     assert_eq!([100, 200].map(|seed| library.restore(&backup, seed)), [5, 0]);
     assert_eq!((library.flush(30), contents(&library)), (Ok(()), before));
 }
+
+#[test]
+fn a_proposal_outlasts_a_failed_write_and_is_deleted_with_its_plan_or_fleet() {
+    let storage = Default::default();
+    let mut library = load(&storage, 0);
+    let ids = ["1", "2-0", "22-0"];
+    for id in ids {
+        library.stage_proposal(&id.into(), "moves".to_owned());
+    }
+    assert!(library.flush(20).is_err() && library.has_unsaved_proposal());
+    storage[0].writes_left.set(usize::MAX);
+    assert_eq!(library.flush(30), Ok(()));
+    library.delete(&SavedItem::Plan("1".into()));
+    library.delete(&SavedItem::Fleet("2".into()));
+    assert_eq!(ids.map(|id| load(&storage, 0).proposal(id).is_some()), [false, false, true]);
+}

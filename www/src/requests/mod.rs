@@ -188,6 +188,8 @@ request_set! {
     fleet_file::ReadFleetLink,
     share::WriteLink,
     proposal_link::ReadProposal,
+    proposal_link::ResumeProposal,
+    proposal_link::StoreProposal,
     proposal_link::ToSharedLink,
     proposal_link::WriteProposal,
     plan_io::OpenPlan,

@@ -9,6 +9,7 @@ use crate::shared::Shared;
 use headroom::Plan;
 use headroom::advice::change::placed;
 use headroom_analysis::analysis::PlacementGoal;
+use headroom_model::update::groups::split;
 
 /// Compares the current placement with one proposed by this method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +54,7 @@ impl WorkerRequest for ProposedLayout {
         });
         let layout = Layout(hosts.collect());
         let moved = placed(plan, cluster, &layout.placement());
-        (Plan { host_labels: proposed.host_labels, ..moved } == *proposed)
-            .then(|| Shared::new(layout))
+        // A group on one host may name it once, or once for each member.
+        (split(&moved) == split(&proposed)).then(|| Shared::new(layout))
     }
 }

@@ -8,10 +8,13 @@
 //! | `BASE` | The first characters of the link to the current plan, which contain its checksum |
 //! | `RUNS` | Numbers joined by `-`, in threes: keep this many of the current VM groups, skip this many, and take this many from `PLAN` |
 //! | `PLAN` | The link payload of the proposed plan, without the kept groups. Its remaining groups follow the runs |
+//!
+//! Browser storage has the whole fragment, with the plan that the change was made for. Plans that no
+//! link can contain are stored as two plan files, one on each line.
 
 use std::collections::BTreeSet;
 
-use headroom::format::link;
+use headroom::format::{document, link};
 use headroom::model::{HostGroup, PlacementRule, Plan, VmGroup};
 use headroom::units::Memory;
 use headroom_text::report::change::hosts_of;
@@ -76,9 +79,54 @@ impl WorkerRequest for ToSharedLink {
             return link::encode(&prepare(&current, &current));
         };
         let (current, proposed) = (prepare(&current, proposed), prepare(proposed, &current));
-        let payload = link::encode(&current);
-        format!("{payload}&proposal={}", encode(&current, &payload, &proposed))
+        to_fragment(&current, &proposed)
     }
+}
+
+/// Encodes the plans before and after a change for browser storage.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct StoreProposal(pub [Shared<Plan>; 2]);
+
+impl WorkerRequest for StoreProposal {
+    type Response = String;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
+        let fragment = to_fragment(&self.0[0], &self.0[1]);
+        if from_fragment(&fragment).is_some() {
+            return fragment;
+        }
+        self.0.map(|plan| document::encode_compact(&plan)).join("\n")
+    }
+}
+
+/// Decodes the text of [`StoreProposal`].
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ResumeProposal(pub String);
+
+impl WorkerRequest for ResumeProposal {
+    type Response = Option<[Shared<Plan>; 2]>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (before, after) = match self.0.split_once('\n') {
+            Some((before, after)) => {
+                (document::decode(before).ok()?, document::decode(after).ok()?)
+            }
+            None => from_fragment(&self.0)?,
+        };
+        Some([before, after].map(Shared::new))
+    }
+}
+
+fn to_fragment(current: &Plan, proposed: &Plan) -> String {
+    let payload = link::encode(current);
+    format!("{payload}&proposal={}", encode(current, &payload, proposed))
+}
+
+fn from_fragment(fragment: &str) -> Option<(Plan, Plan)> {
+    let (payload, text) = fragment.split_once("&proposal=")?;
+    let current = link::decode(payload).ok()?;
+    let proposed = decode(&current, Some(payload), text).ok()?;
+    Some((current, proposed))
 }
 
 /// Hides the names of a plan, and numbers them as if it also had the hosts, VMs and rules of
@@ -239,6 +287,19 @@ mod tests {
             ["a", "b", "c", "x", "y"].map(|name| VmGroup::new(name, Memory::ZERO, 1));
         let groups = apply_runs(&[a.clone(), b, c.clone()], "1-1-1-1-0-0", &[x.clone(), y.clone()]);
         assert_eq!(groups, Some(vec![a, x, c, y]));
+    }
+
+    #[test]
+    fn a_stored_proposal_opens_even_if_no_link_can_contain_it() {
+        for length in [10, 10_000] {
+            let mut plans = [cluster(), enlarged()];
+            plans[1].vms[0].contact = Some("x".repeat(length));
+            let plans = plans.map(Shared::new);
+            let text = run_sync(StoreProposal(plans.clone()), &cluster());
+            let truncated = text[..text.len() - 5].to_owned();
+            assert_eq!(run_sync(ResumeProposal(truncated), &cluster()), None);
+            assert_eq!(run_sync(ResumeProposal(text), &cluster()), Some(plans));
+        }
     }
 
     #[test]

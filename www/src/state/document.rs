@@ -7,6 +7,7 @@ use headroom_model::edit::typed;
 
 use super::history::History;
 use super::place::Id;
+use super::proposal_slot::ProposalSlot;
 
 /// The source of a plan, which determines where it is saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,6 +33,10 @@ pub struct Document {
     pub loaded: Option<Rc<Plan>>,
     /// The latest link of a shared or typed plan.
     pub link: Option<Rc<str>>,
+    /// For a plan from the user's own earlier address, the ID of its newer saved state.
+    pub newer: Option<Id>,
+    /// The proposed change of the plan.
+    pub proposal: ProposalSlot,
     pub(super) history: History,
     /// The plan that was open when this one was created. Undo returns to it.
     pub(super) previous: Option<Id>,
@@ -47,6 +52,8 @@ impl Document {
             origin,
             loaded: None,
             link: None,
+            newer: None,
+            proposal: ProposalSlot::new(plan.clone()),
             history: History::new(plan),
             previous: None,
             next: None,
@@ -55,7 +62,20 @@ impl Document {
 
     /// A plan that needs no saving until it is edited.
     pub(super) fn from_storage(id: Id, plan: Rc<Plan>) -> Document {
-        Document { loaded: Some(plan.clone()), ..Document::new(id, Origin::Own, plan) }
+        let mut document = Document::new(id, Origin::Own, plan.clone());
+        document.loaded = Some(plan);
+        document.proposal.unread_count = 1;
+        document
+    }
+
+    /// Whether the proposal has yet to be passed to browser storage.
+    pub fn has_unsaved_proposal(&self) -> bool {
+        self.origin == Origin::Own && !self.proposal.is_stored()
+    }
+
+    /// Applies the proposed change to the current plan.
+    pub(super) fn sync_proposal(&mut self) {
+        self.proposal.follow(self.history.plan(), self.history.step_count());
     }
 
     /// Whether it is the user's own plan, and was typed into the form.

@@ -83,8 +83,14 @@ fn apply_json_diff(before: &Value, after: &Value, target: &Value) -> Value {
     if target == before || target.is_null() {
         return after.clone();
     }
-    let [Some(before), Some(after), Some(target_children)] =
-        [before, after, target].map(NamedChildren::from_value)
+    // A document omits empty objects and lists. A missing row, which has a name, is not an empty one.
+    let empty = match target {
+        Value::Array(_) => Value::Array(Vec::new()),
+        Value::Object(fields) if !fields.contains_key("name") => Value::Object(Default::default()),
+        _ => Value::Null,
+    };
+    let values = [before, after, target].map(|value| if value.is_null() { &empty } else { value });
+    let [Some(before), Some(after), Some(target_children)] = values.map(NamedChildren::from_value)
     else {
         return target.clone();
     };

@@ -5,7 +5,7 @@
 //! it is valid, `displayed`. They are compared by `Rc` pointer. A report without `answers` means
 //! that the plan has errors.
 //!
-//! A *document* is a plan with its ID, origin and undo history. A *fleet* is a set of imported
+//! A *document* is a plan with its ID, proposal and undo history. A *fleet* is a set of imported
 //! clusters. Text that cannot be parsed stays in `invalid_inputs` and never enters the plan.
 
 mod documents;
@@ -27,11 +27,10 @@ use super::history::History;
 use super::import_warnings::ImportWarnings;
 use super::messages::{InputWarning, InvalidInput, Messages};
 use super::place::id_from;
-use super::proposal::ProposalHistory;
 use super::rows::remap_field;
 use super::{
     AddressWarning, Document, Edit, Field, FleetState, LastInputs, Notice, NoticeButton, Origin,
-    Proposal, Tone, ViewState, ViewSubject,
+    Tone, ViewState, ViewSubject,
 };
 use crate::report::{Report, ReportAnswers};
 use crate::routes;
@@ -81,10 +80,6 @@ pub struct Model {
     pub update: Option<Rc<PendingUpdate>>,
     /// The open fleet, from the last export with multiple clusters.
     pub clusters: Option<FleetState>,
-    /// The last proposed change, which may belong to an earlier plan.
-    proposal: Option<Proposal>,
-    /// The steps by which the user has edited the proposal.
-    proposal_history: ProposalHistory,
     /// The text of a proposal from the URL, until a worker has decoded it.
     pub encoded_proposal: Option<String>,
     /// The notifications, newest last.
@@ -149,8 +144,6 @@ impl Model {
             importing: None,
             update: None,
             clusters: None,
-            proposal: None,
-            proposal_history: ProposalHistory::default(),
             encoded_proposal: None,
             notices: Rc::default(),
             has_unreadable: false,
@@ -265,9 +258,7 @@ impl Model {
     fn retry(&mut self) {
         self.retry_count += 1;
         self.failed_plan = None;
-        if let Some(proposal) = &mut self.proposal {
-            proposal.has_failed = false;
-        }
+        self.document.proposal.clear_failure();
         for plan in std::mem::take(&mut self.failed_clusters) {
             if let Some(entry) =
                 self.clusters.as_mut().and_then(|fleet| fleet.entry_for_plan_mut(&plan))
@@ -319,7 +310,7 @@ impl Model {
     /// Whether there is a step to undo.
     pub fn can_undo(&self) -> bool {
         self.document.history.can_undo()
-            || self.proposal_history.can_undo(self.plan())
+            || self.document.proposal.can_undo()
             || !self.invalid_inputs.is_empty()
             || self.document.previous.is_some()
     }
@@ -327,7 +318,7 @@ impl Model {
     /// Whether there is a step to redo.
     pub fn can_redo(&self) -> bool {
         self.document.history.can_redo()
-            || self.proposal_history.can_redo(self.plan())
+            || self.document.proposal.can_redo()
             || self.document.next.is_some()
     }
 
@@ -357,6 +348,7 @@ impl Model {
                     self.mark_edited();
                     // After an edit, Redo no longer switches to the plan that Undo left.
                     self.document.next = None;
+                    self.document.proposal.clear_redo();
                     if edit.typed_field().is_some()
                         && let Some(notice) = Notice::converted(&before, self.plan())
                     {
@@ -475,8 +467,9 @@ impl Model {
                 self.document.history.discard_step();
                 self.mark_edited();
             }
-        } else if self.proposal_history.can_undo(self.plan()) {
-            self.move_in_proposal_history(ProposalHistory::undo);
+        } else if self.document.proposal.can_undo() {
+            self.document.proposal.undo();
+            self.expire_notices();
         } else if self.document.history.can_undo() {
             self.move_in_history(History::undo);
         } else {
@@ -486,8 +479,8 @@ impl Model {
     }
 
     fn redo(&mut self) {
-        if self.proposal_history.can_redo(self.plan()) {
-            self.move_in_proposal_history(ProposalHistory::redo);
+        if self.document.proposal.can_redo() {
+            self.document.proposal.redo();
         } else if self.document.history.can_redo() {
             self.move_in_history(History::redo);
         } else if let Some(next) = self.document.next.take() {

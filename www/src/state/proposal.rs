@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use headroom::model::Plan;
 
+use super::place::Id;
 use crate::report::ReportAnswers;
 use crate::requests::fixes::ProposalPreview;
 use crate::requests::open::PlanReadResult;
@@ -20,10 +21,10 @@ pub struct ProposedChange {
     pub after: Rc<Plan>,
 }
 
-/// A proposed change of one plan.
+/// A proposed change, applied to the current state of its plan.
 #[derive(Debug, Clone)]
 pub struct Proposal {
-    /// The plan before the change. The proposal is shown only while this plan is open.
+    /// The plan before the change.
     pub base_plan: Rc<Plan>,
     /// The plan after the change.
     pub plan: Rc<Plan>,
@@ -40,52 +41,8 @@ impl Proposal {
     }
 }
 
-/// A proposed plan, or `None` for no proposal.
-pub type ProposalState = Option<Rc<Plan>>;
-
-/// The undo and redo stacks of a proposal. They apply only while its base plan is open, and are then
-/// more recent than the plan's own steps.
-#[derive(Debug, Clone, Default)]
-pub struct ProposalHistory {
-    base_plan: Option<Rc<Plan>>,
-    past: Vec<ProposalState>,
-    future: Vec<ProposalState>,
-}
-
-impl ProposalHistory {
-    fn belongs_to(&self, plan: &Rc<Plan>) -> bool {
-        self.base_plan.as_ref().is_some_and(|base_plan| Rc::ptr_eq(base_plan, plan))
-    }
-
-    pub fn can_undo(&self, plan: &Rc<Plan>) -> bool {
-        self.belongs_to(plan) && !self.past.is_empty()
-    }
-
-    pub fn can_redo(&self, plan: &Rc<Plan>) -> bool {
-        self.belongs_to(plan) && !self.future.is_empty()
-    }
-
-    /// Records the state before an edit.
-    pub fn push(&mut self, plan: &Rc<Plan>, before: ProposalState) {
-        if !self.belongs_to(plan) {
-            *self = ProposalHistory { base_plan: Some(plan.clone()), ..ProposalHistory::default() };
-        }
-        self.past.push(before);
-        self.future.clear();
-    }
-
-    /// Returns the state before `present`.
-    pub fn undo(&mut self, present: ProposalState) -> ProposalState {
-        self.future.push(present);
-        self.past.pop().flatten()
-    }
-
-    /// Returns the state after `present`.
-    pub fn redo(&mut self, present: ProposalState) -> ProposalState {
-        self.past.push(present);
-        self.future.pop().flatten()
-    }
-}
+/// A change as the user proposed it, or `None` for no proposal.
+pub type ProposalState = Option<Rc<ProposedChange>>;
 
 /// An action that updates the proposal.
 #[derive(Debug, Clone, PartialEq)]
@@ -104,4 +61,12 @@ pub enum ProposalAction {
     Discard,
     /// The change has been made in the real cluster, so the proposed plan becomes the plan.
     Complete,
+    /// Another change has been made in the real cluster. The proposal stays.
+    Apply(ProposedChange),
+    /// This proposal was read from browser storage for the plan with this ID.
+    Restored(Id, ProposalState),
+    /// This proposal was passed to browser storage for the plan with this ID.
+    Stored(Id, ProposalState),
+    /// Another tab has changed the stored proposal of the plan with this ID.
+    StorageChanged(Id),
 }

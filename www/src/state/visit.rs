@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use headroom::model::Plan;
 
-use super::place::Place;
+use super::place::{Id, Place};
 use super::{FleetState, Origin, ViewState};
 
 /// The plan, fleet and view that a URL opens.
@@ -16,6 +16,8 @@ pub struct Visit {
     pub plan: Option<Rc<Plan>>,
     /// The link that contains the plan.
     pub link: Option<Rc<str>>,
+    /// The ID of the saved plan that the link is an earlier state of.
+    pub newer: Option<Id>,
     /// The fleet, if it had to be read. One from a link has no ID yet.
     pub fleet: Option<FleetState>,
     /// The view.

@@ -68,7 +68,7 @@ impl Model {
         let mut previous = std::mem::replace(&mut self.document, document);
         previous.history.end_typing();
         self.other_documents.push(Rc::new(previous));
-        self.address_warning = None;
+        (self.address_warning, self.encoded_proposal) = (None, None);
         self.reset_plan_state();
     }
 
@@ -126,7 +126,7 @@ impl Model {
         if self.is_shared() {
             self.document.previous = self.own_document().map(|document| document.id.clone());
             self.document.origin = Origin::Own;
-            (self.document.loaded, self.document.link) = (None, None);
+            (self.document.loaded, self.document.link, self.document.newer) = (None, None, None);
         }
     }
 
@@ -170,6 +170,7 @@ impl Model {
             self.view_state = ViewState::default();
         }
         self.other_documents.retain(|document| !is_deleted(document));
+        self.document.newer.take_if(|newer| &**newer == id);
         self.clusters.take_if(|fleet| &*fleet.id == id);
     }
 

@@ -13,6 +13,7 @@ impl Model {
             return place.clone();
         }
         let plan = (self.document.origin == Origin::Own).then(|| self.document.id.clone());
+        let plan = plan.or_else(|| self.document.newer.clone());
         let includes_fleet = !self.is_shared() || self.subject() == ViewSubject::Fleet;
         let fleet = self.clusters.as_ref();
         let fleet = fleet.filter(|fleet| includes_fleet && fleet.open_index.is_none());
@@ -36,6 +37,7 @@ impl Model {
         let has_plan = match (&visit.place.plan, visit.plan) {
             (_, Some(plan)) if has_link => {
                 self.open_link(plan, visit.link);
+                self.document.newer = visit.newer;
                 true
             }
             (Some(id), Some(plan)) if self.find_plan(id).is_none() => {

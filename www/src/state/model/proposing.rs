@@ -2,17 +2,19 @@
 
 use std::rc::Rc;
 
+use headroom::model::Plan;
+
 use super::Model;
-use crate::state::proposal::{ProposalHistory, ProposalState};
+use crate::requests::open::PlanReadResult;
+use crate::state::proposal::ProposalState;
 use crate::state::{
     Edit, Notice, NoticeButton, PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange,
 };
 
 impl Model {
-    /// The proposed change of the plan. An edit hides it, and undoing that edit brings it back.
+    /// The proposed change of the open plan, if it applies to the plan's current state.
     pub fn proposal(&self) -> Option<&Proposal> {
-        let proposal = self.proposal.as_ref();
-        proposal.filter(|proposal| Rc::ptr_eq(&proposal.base_plan, self.plan()))
+        self.document.proposal.applied()?.ok()
     }
 
     /// Proposes a change and opens its preview.
@@ -26,99 +28,105 @@ impl Model {
         match action {
             ProposalAction::Propose(change) => drop(self.propose(change)),
             ProposalAction::Edit(change) if change.before == *self.plan() => {
-                self.record_proposal();
-                self.propose(change);
+                let hid_saved = self.document.proposal.hides_saved();
+                self.document.history.end_typing();
+                self.document.proposal.edit(proposal_state(change));
+                self.mark_edited();
+                if hid_saved {
+                    self.report_replaced_proposal();
+                }
             }
             ProposalAction::Edit(_) => {}
             ProposalAction::FromUrl(_) if self.is_unknown_address() => {}
-            ProposalAction::FromUrl(text) => {
-                self.proposal = None;
-                self.encoded_proposal = Some(text);
-            }
-            ProposalAction::Decoded(before, result) => {
-                self.encoded_proposal = None;
-                match result {
-                    Ok(after) => drop(self.propose(ProposedChange { before, after })),
-                    Err(error) => self.notify(Notice::open_failed(&error)),
-                }
-            }
+            ProposalAction::FromUrl(text) => self.encoded_proposal = Some(text),
+            ProposalAction::Decoded(before, result) => self.open_linked_proposal(before, result),
             ProposalAction::Assessed(plan, preview) => {
-                let proposal = self.proposal.as_mut();
-                if let Some(proposal) =
-                    proposal.filter(|proposal| Rc::ptr_eq(&proposal.plan, &plan))
-                {
-                    proposal.has_failed = preview.is_none();
-                    proposal.preview = preview;
-                }
+                self.document.proposal.set_preview(&plan, preview);
             }
             ProposalAction::Discard => {
-                if self.proposal_history.can_undo(self.plan()) {
-                    self.record_proposal();
+                self.document.proposal.discard();
+                if self.proposal().is_none() {
+                    self.leave_preview();
                 }
-                self.proposal = None;
-                self.leave_preview();
             }
             ProposalAction::Complete => {
-                let Some(plan) = self.proposal().map(|proposal| proposal.plan.clone()) else {
-                    return;
-                };
-                self.edit(&Edit::Replace(plan));
-                self.epoch += 1;
-                self.leave_preview();
-                self.notify(Notice::note("Updated the inventory.").with_button(NoticeButton::Undo));
+                if let Some(proposal) = self.proposal() {
+                    self.record_as_done(proposal.plan.clone());
+                }
+            }
+            ProposalAction::Apply(change) => {
+                if self.check_is_current(&change) {
+                    self.record_as_done(change.after);
+                    self.view_state = self.view_state.with_view("overview");
+                }
+            }
+            ProposalAction::Restored(id, change) => {
+                if let Some(document) = self.document_mut(&id) {
+                    document.proposal.restore(change);
+                }
+            }
+            ProposalAction::Stored(id, change) => {
+                if let Some(document) = self.document_mut(&id) {
+                    document.proposal.set_stored(change);
+                }
+            }
+            ProposalAction::StorageChanged(id) => {
+                if let Some(document) = self.document_mut(&id) {
+                    document.proposal.unread_count += 1;
+                }
             }
         }
     }
 
-    /// Notifies the user if an edit has just hidden the proposal.
-    pub(super) fn report_closed_preview(&mut self, before: &Model) {
-        let has_other_plan = !Rc::ptr_eq(before.plan(), self.plan());
-        let is_dropped = before.proposal().is_some_and(|proposal| proposal.plan != *self.plan());
-        if has_other_plan && is_dropped && self.proposal().is_none() {
-            self.notify(Notice::note("The preview was closed because the plan changed."));
+    fn open_linked_proposal(&mut self, before: Rc<Plan>, result: PlanReadResult) {
+        self.encoded_proposal = None;
+        match result {
+            Ok(after) if after == before => {}
+            Ok(after) => self.document.proposal.open_linked(ProposedChange { before, after }),
+            Err(_) if self.proposal().is_some() => self.notify(Notice::failure(
+                "The proposed change in the address does not match this plan. Your latest one is shown.",
+            )),
+            Err(error) => self.notify(Notice::open_failed(&error)),
         }
+    }
+
+    fn record_as_done(&mut self, plan: Rc<Plan>) {
+        self.edit(&Edit::Replace(plan));
+        self.epoch += 1;
+        self.leave_preview();
+        self.notify(Notice::note("Updated the inventory.").with_button(NoticeButton::Undo));
+    }
+
+    /// Returns whether a change was calculated for the open plan, and notifies the user if not.
+    fn check_is_current(&mut self, change: &ProposedChange) -> bool {
+        let is_current = change.before == *self.plan();
+        if !is_current {
+            self.notify(Notice::failure(
+                "The plan has changed since this advice was calculated. Wait for the updated list.",
+            ));
+        }
+        is_current
     }
 
     /// Makes `change` the proposal. Returns `false` if it is based on an outdated plan or changes
     /// nothing.
     fn propose(&mut self, change: ProposedChange) -> bool {
-        if change.before != *self.plan() {
-            self.notify(Notice::failure(
-                "The plan has changed since this advice was calculated. Wait for the updated list.",
-            ));
+        if !self.check_is_current(&change) {
             return false;
         }
         self.encoded_proposal = None;
-        if self.proposal().is_some_and(|proposal| Rc::ptr_eq(&proposal.plan, &change.after)) {
-            return true;
+        if !self.document.proposal.proposes(&change.after) {
+            if self.document.proposal.has_work() {
+                self.report_replaced_proposal();
+            }
+            self.document.proposal.preview(proposal_state(change));
         }
-        self.proposal = (change.after != change.before).then(|| Proposal {
-            base_plan: self.plan().clone(),
-            plan: change.after,
-            preview: None,
-            has_failed: false,
-        });
-        self.proposal.is_some()
+        self.proposal().is_some()
     }
 
-    fn proposal_state(&self) -> ProposalState {
-        self.proposal().map(|proposal| proposal.plan.clone())
-    }
-
-    /// Makes the present proposal the state that the next undo restores.
-    fn record_proposal(&mut self) {
-        let (plan, present) = (self.plan().clone(), self.proposal_state());
-        self.proposal_history.push(&plan, present);
-    }
-
-    /// Undoes or redoes an edit of the proposal.
-    pub(super) fn move_in_proposal_history(
-        &mut self,
-        undo_or_redo: fn(&mut ProposalHistory, ProposalState) -> ProposalState,
-    ) {
-        let (before, present) = (self.plan().clone(), self.proposal_state());
-        let after = undo_or_redo(&mut self.proposal_history, present).unwrap_or(before.clone());
-        self.propose(ProposedChange { before, after });
+    fn report_replaced_proposal(&mut self) {
+        let notice = Notice::note("This replaces your earlier proposed change.");
+        self.notify(notice.with_button(NoticeButton::Undo));
     }
 
     fn leave_preview(&mut self) {
@@ -126,6 +134,10 @@ impl Model {
             self.view_state = self.view_state.with_view("overview");
         }
     }
+}
+
+fn proposal_state(change: ProposedChange) -> ProposalState {
+    (change.after != change.before).then(|| Rc::new(change))
 }
 
 #[cfg(test)]
@@ -142,7 +154,7 @@ mod tests {
         model.reduce(Action::Preview(ProposedChange { before, after }))
     }
 
-    fn proposed(model: &Model) -> Option<&headroom::model::Plan> {
+    fn proposed(model: &Model) -> Option<&Plan> {
         model.proposal().map(|proposal| &*proposal.plan)
     }
 
@@ -175,14 +187,80 @@ mod tests {
         assert_eq!(**undone.reduce(Action::Undo).plan(), cluster());
     }
 
+    fn send(model: Rc<Model>, action: ProposalAction) -> Rc<Model> {
+        model.reduce(Action::Proposal(action))
+    }
+
+    /// Moves all VMs to the host at this index.
+    fn move_all(model: &Model, host: usize) -> ProposedChange {
+        let mut plan = Plan::clone(model.plan());
+        plan.vms[0].current_hosts = vec![plan.hosts[host].name.clone()];
+        ProposedChange { before: model.plan().clone(), after: Rc::new(plan) }
+    }
+
+    fn model_with_moves() -> Rc<Model> {
+        let model = Rc::new(Model::new(Rc::new(cluster()), Rc::default(), 0));
+        send(model.clone(), ProposalAction::Edit(move_all(&model, 1)))
+    }
+
     #[test]
-    fn edit_closes_the_preview_and_invalidates_earlier_advice() {
+    fn undo_restores_moves_after_anything_that_ends_them() {
+        let model = model_with_moves();
+        for action in [
+            Action::Edit(Edit::RemoveHost(1)),
+            Action::Preview(move_all(&model, 2)),
+            Action::Proposal(ProposalAction::Discard),
+            Action::Proposal(ProposalAction::Complete),
+            Action::open(enlarged(), "another plan"),
+        ] {
+            let ended = model.clone().reduce(action);
+            assert_ne!(proposed(&ended), proposed(&model));
+            let undone = ended.clone().reduce(Action::Undo);
+            assert_eq!(proposed(&undone), proposed(&model));
+            assert_eq!(proposed(&undone.reduce(Action::Redo)), proposed(&ended));
+        }
+    }
+
+    #[test]
+    fn added_vms_join_the_proposal() {
+        let (model, mut larger) = (model_with_moves(), cluster());
+        Edit::AddVm.apply(&mut larger).unwrap();
+        let change = ProposedChange { before: model.plan().clone(), after: Rc::new(larger) };
+        let model = send(model, ProposalAction::Apply(change));
+        assert_eq!(model.plan().vms.len(), 2);
+        assert_eq!(proposed(&model), Some(&*move_all(&model, 1).after));
+    }
+
+    #[test]
+    fn a_change_from_an_address_leaves_the_saved_one() {
+        let model = model_with_moves();
+        let ProposedChange { before, after } = move_all(&model, 2);
+        let linked = send(model.clone(), ProposalAction::Decoded(before, Ok(after.clone())));
+        assert_eq!(proposed(&linked), Some(&*after));
+        assert_eq!(linked.document.proposal.own(), model.document.proposal.own());
+        assert_eq!(proposed(&send(linked, ProposalAction::Discard)), proposed(&model));
+    }
+
+    #[test]
+    fn another_tab_replaces_only_saved_moves_and_undo_restores_them() {
+        let model = model_with_moves();
+        let (id, own) = (model.document.id.clone(), model.document.proposal.own().clone());
+        let removal = ProposalAction::Restored(id.clone(), None);
+        assert_eq!(proposed(&send(model.clone(), removal.clone())), proposed(&model));
+        let removed = send(send(model.clone(), ProposalAction::Stored(id, own)), removal);
+        assert!(proposed(&removed).is_none() && !removed.document.has_unsaved_proposal());
+        let undone = removed.reduce(Action::Undo);
+        assert!(proposed(&undone) == proposed(&model) && undone.document.has_unsaved_proposal());
+    }
+
+    #[test]
+    fn edit_keeps_the_preview_and_invalidates_earlier_advice() {
         let rename = Edit::Text(Field::Name, "Renamed".to_owned());
         let edited = model_with_preview().reduce(Action::Edit(rename));
-        assert_eq!((proposed(&edited), edited.notices.len()), (None, 1));
-        let (before, after) = (Rc::new(cluster()), Rc::new(enlarged()));
-        let refused = edited.reduce(Action::Preview(ProposedChange { before, after }));
-        assert_eq!(proposed(&refused), None);
+        let expected = Plan { name: "Renamed".to_owned(), ..enlarged() };
+        assert_eq!((proposed(&edited), edited.notices.len()), (Some(&expected), 0));
+        let refused = edited.reduce(Action::Preview(move_all(&model_with_preview(), 1)));
+        assert_eq!((proposed(&refused), refused.notices.len()), (Some(&expected), 1));
         assert_eq!(refused.plan().name, "Renamed");
     }
 }

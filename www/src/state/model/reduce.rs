@@ -26,7 +26,6 @@ impl Reducible for Model {
             model.is_typing = false;
             model.focus_target = None;
         }
-        let is_edit = matches!(action, Action::Edit(_) | Action::Merge(..) | Action::Undo);
         match action {
             Action::Edit(edit) => model.edit(&edit),
             Action::Preview(change) => model.preview(change),
@@ -106,9 +105,7 @@ impl Reducible for Model {
                 model.plan(),
             ));
         }
-        if is_edit {
-            model.report_closed_preview(&self);
-        }
+        model.document.sync_proposal();
         model.reveal_example();
         model.sync_fleet();
         model.sync_view_inputs(&self);

@@ -49,6 +49,7 @@ pub fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
     let own_layout = own.layout.as_ref().filter(|layout| {
         // The layout may be newer than the board.
         layout.0.0.len() == report.board.blocks.len()
+            && layout.0.0.iter().flatten().all(|host| *host < report.board.hosts.len())
             && (*chosen_tab == Tab::Today || Some(*layout) != recommended)
     });
     let mut tabs = Vec::from_iter(own_layout.map(|_| (Tab::Own, "Yours")));

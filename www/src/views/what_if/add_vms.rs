@@ -96,8 +96,7 @@ fn buttons(props: &AdditionResultProps, current: &ShownPlan, procedure: &Procedu
     let apply = Callback::from(move |_: MouseEvent| {
         // Clear the form, so that it does not offer the same VMs again.
         dispatch.emit(Action::Navigate(ViewState { params: Vec::new(), ..address::view_state() }));
-        dispatch.emit(Action::Preview(change.clone()));
-        dispatch.emit(Action::Proposal(ProposalAction::Complete));
+        dispatch.emit(Action::Proposal(ProposalAction::Apply(change.clone())));
     });
     let label =
         if procedure.steps.len() > 1 { "Mark all steps as done" } else { "Add to the inventory" };
