@@ -220,6 +220,11 @@ impl<S: KeyValueStore + Clone> Library<S> {
         self.stage(FLEET_PREFIX, id, text);
     }
 
+    /// Stages a fleet file in place of the saved one.
+    pub fn stage_fleet(&mut self, id: &Id, text: String) {
+        self.stage(FLEET_PREFIX, id, text);
+    }
+
     /// Stages the report inputs of a fleet.
     pub fn stage_report(&mut self, fleet: &Id, report: &[(String, String)]) {
         self.stage(REPORT_PREFIX, fleet, serde_json::to_string(report).unwrap_or_default());

@@ -140,6 +140,9 @@ pub const POLICY: &str = "plan/policy";
 /// The migration view for a VM outside any cluster. It has no tab.
 pub const CALCULATOR: &str = "calculator";
 
+/// The view “Add VMs”, opened at the ways to raise the headroom.
+pub const MORE_HEADROOM: &str = "add/more";
+
 /// The route of the fleet's printable report.
 pub const CLIENT_REPORT: &str = "clusters/report";
 

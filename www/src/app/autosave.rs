@@ -179,6 +179,26 @@ impl Autosaver {
         });
     }
 
+    /// Replaces the stored fleet, after an update has changed its source and its imported plans.
+    fn save_updated_fleet(self: &Rc<Self>) {
+        let Some(fleet) = self.model().clusters.filter(|fleet| fleet.update_count > 0) else {
+            return;
+        };
+        // Clusters that the update has added are appended first, so that none is stored twice.
+        self.save_now();
+        let request = ToFleetFile(fleet.export_as_imported(), fleet.source_name.to_string());
+        let autosaver = self.clone();
+        self.pending_fleet_writes.set(self.pending_fleet_writes.get() + 1);
+        worker::send(request, None, move |text| {
+            autosaver.pending_fleet_writes.set(autosaver.pending_fleet_writes.get() - 1);
+            let Some(text) = text else {
+                return autosaver.report_failed_worker();
+            };
+            with_library(|library| library.stage_fleet(&fleet.id, text));
+            autosaver.flush();
+        });
+    }
+
     fn save_report(&self, fleet: &Id, report: &[(String, String)]) {
         let is_local_edit = self.received_report.take().as_deref() != Some(report);
         if is_local_edit
@@ -328,6 +348,11 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
                 autosaver.save_report(id, report);
             }
         });
+    }
+    {
+        let autosaver = autosaver.clone();
+        let updates = fleet.map(|fleet| (fleet.id.clone(), fleet.update_count));
+        use_effect_with(updates, move |_| autosaver.save_updated_fleet());
     }
     autosaver
 }

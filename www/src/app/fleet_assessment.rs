@@ -1,4 +1,5 @@
-//! Assesses the clusters of an export in the worker pool, and then finds their next steps.
+//! Assesses the clusters of an export in the worker pool, and then finds their next steps. The
+//! client report also gets their overviews.
 //!
 //! The work pauses while another view is open, so that it never delays that view.
 
@@ -8,8 +9,9 @@ use headroom::model::Plan;
 use yew::prelude::*;
 
 use crate::browser::worker::{RequestHandle, WorkerResponse, send_pooled};
-use crate::requests::fleet::{FindNextStep, RateCluster};
+use crate::requests::fleet::{DescribeCluster, FindNextStep, RateCluster};
 use crate::requests::{MainModule, Routed, WorkerRequest};
+use crate::routes::CLIENT_REPORT;
 use crate::shared::{ByIdentity, Shared};
 use crate::state::{Action, FleetAction, FleetState, Model};
 
@@ -25,6 +27,13 @@ pub fn use_fleet_assessment(model: &Model, dispatch: &Callback<Action>) {
     let rated = clusters.filter(|_| unrated.is_empty());
     let mut unadvised = rated.map(FleetState::plans_awaiting_advice).unwrap_or_default();
     unadvised.truncate(MAX_SEARCHES);
+    let reported = rated.filter(|_| model.view_state.view == CLIENT_REPORT);
+    let mut undescribed = reported.map(FleetState::undescribed_plans).unwrap_or_default();
+    undescribed.truncate(MAX_SEARCHES);
+    use_requests(DescribeCluster, undescribed, dispatch, |plan, answers| match answers.flatten() {
+        Some(answers) => FleetAction::Described(plan, Shared::new(answers)),
+        None => FleetAction::Rated(plan, None),
+    });
     use_requests(RateCluster, unrated, dispatch, |plan, rating| {
         FleetAction::Rated(plan, rating.map(Shared::new))
     });

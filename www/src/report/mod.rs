@@ -25,6 +25,7 @@ pub mod overview;
 pub mod placement;
 pub mod placement_answer;
 mod scenarios;
+pub mod second_plan;
 pub mod topic;
 pub mod what_if;
 mod worst_failure;
@@ -34,7 +35,6 @@ use headroom::base::problem::{Problem, Severity};
 use headroom::model::{MemoryBasis, ProbeVm};
 use headroom::placement::Answer;
 use headroom::report::blocks::{Block, Table};
-use headroom::report::levels::drawing;
 use headroom::report::placement::basis;
 use headroom::report::{
     VerdictText, checks_table, probe, refutation_proof, restart_proof, verdict,
@@ -110,8 +110,6 @@ pub struct ReportAnswers {
     pub proof: Vec<Block>,
     /// The number of failures to tolerate, and the number of failure units in the cluster.
     pub target_and_max_failures: (u32, u32),
-    /// How many failure scenarios are survived, as a sentence.
-    pub extent: String,
     /// Indexed by the number of failures, the 1-based host numbers of the worst failure that leaves
     /// VMs down. An entry is empty if there is no such failure.
     pub worst_failures: Vec<Vec<u32>>,
@@ -173,6 +171,11 @@ impl Report {
 }
 
 impl ReportAnswers {
+    /// The overview's second plan, once it is known.
+    pub fn second_plan(&self) -> Option<&Shared<second_plan::SecondPlan>> {
+        self.overview.as_ref()?.second_plan.as_ref()
+    }
+
     fn new(overview: Overview, answers: &Answers) -> ReportAnswers {
         let (plan, policy) = (overview.plan(), &overview.analysis().target_assessment().policy);
         let levels = &answers.levels;
@@ -201,7 +204,6 @@ impl ReportAnswers {
                 .map_or_else(Vec::new, |reason| restart_proof(cluster, reason, usize::MAX)),
             target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
             worst_failures: levels.iter().map(worst_host_numbers).collect(),
-            extent: drawing(answers, levels).caption,
             downtime: migration::slowest_vm::DowntimeAnswer::new(
                 plan,
                 overview.migration(),

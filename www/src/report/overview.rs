@@ -1,11 +1,14 @@
 //! The overview's answers that follow the verdict.
 
 use headroom::Analysis;
+use headroom_text::report::advice::action_notes;
 use headroom_text::report::brief::{self, AdviceName, Brief, FailureLoad};
 use headroom_text::report::{HeadroomText, headroom_answer};
 use serde::{Deserialize, Serialize};
 
 use super::placement_answer::PlacementAnswer;
+use super::second_plan::SecondPlan;
+use crate::shared::Shared;
 
 /// The brief answers, the headroom and the placement of one plan.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -23,9 +26,14 @@ pub struct Overview {
     /// The number of VMs that can be added.
     pub more_vms: u32,
     pub headroom: HeadroomText,
-    /// The headroom, its limit and the larger headroom, as far as the comparison lacks them.
+    /// The headroom and its limit, as far as the comparison lacks them.
     pub headroom_line: Option<String>,
+    /// The larger headroom with its condition. With a second plan, it belongs to that plan.
+    pub larger_headroom: Option<String>,
+    /// The side effects of the change behind the larger headroom.
+    pub side_effects: Vec<String>,
     pub placement: PlacementAnswer,
+    pub second_plan: Option<Shared<SecondPlan>>,
 }
 
 impl Overview {
@@ -40,12 +48,14 @@ impl Overview {
         let (label, failures) =
             (answers.summary().label, shown.failures().count().filter(|_| recovers));
         let brief = Brief::new(overview, AdviceName::Section);
-        let headroom = if recovers {
+        let headroom_line = if recovers {
             Some(headroom_answer(shown.analysis()).text())
         } else {
             overview.second_plan().and(brief.headroom.clone())
         };
-        let sentences = Vec::from_iter(headroom.into_iter().chain(brief.larger_headroom.clone()));
+        let second = overview.second_plan();
+        let passing = second.map_or(overview, |second| second.overview());
+        let change = passing.larger_headroom().and_then(|larger| larger.change());
         Some(Overview {
             brief,
             is_conditional: leading.is_some(),
@@ -60,7 +70,10 @@ impl Overview {
             loads: brief::drawn_loads(overview),
             more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
-            headroom_line: (!sentences.is_empty()).then(|| sentences.join(" ")),
+            headroom_line,
+            larger_headroom: brief::larger_headroom(passing, second.is_some(), None),
+            side_effects: change.map(action_notes).unwrap_or_default(),
+            second_plan: SecondPlan::new(overview).map(Shared::new),
             placement: PlacementAnswer::new(overview),
         })
     }

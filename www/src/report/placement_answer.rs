@@ -26,6 +26,8 @@ pub struct PlacementAnswer {
     pub title: String,
     /// The moves that would replace the setting of the fix.
     pub alternative: Option<String>,
+    /// Whether it differs from the placement that the status describes.
+    pub is_proposed: bool,
     /// The drawn hosts and their VMs.
     pub board: Shared<Board>,
     pub hosts: Vec<HostContent>,
@@ -58,6 +60,7 @@ impl PlacementAnswer {
             let alternative = alternative_moves(overview, AdviceName::Section);
             return PlacementAnswer {
                 alternative,
+                is_proposed: fix.moves_vms(),
                 ..PlacementAnswer::from_board(title, &board, &layout, &moved, is_known)
             };
         }
@@ -70,7 +73,10 @@ impl PlacementAnswer {
         let moved = (0..board.blocks.len())
             .filter(|block| is_known && layout.0[*block] != current.0[*block])
             .map(|block| board.blocks[block].name.clone());
-        PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
+        PlacementAnswer {
+            is_proposed: layout.0 != current.0,
+            ..PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
+        }
     }
 
     /// `moved` has the names of the blocks that move.
@@ -108,6 +114,7 @@ impl PlacementAnswer {
         PlacementAnswer {
             title,
             alternative: None,
+            is_proposed: false,
             board: Shared::new(board),
             hosts,
             selection,

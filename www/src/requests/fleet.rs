@@ -2,8 +2,9 @@
 //!
 //! The inventory module turns the tables into plans ([`ImportEachCluster`],
 //! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
-//! [`FindNextStep`]), so that workers run in parallel.
+//! [`FindNextStep`], [`DescribeCluster`]), so that workers run in parallel.
 
+use headroom::Analysis;
 use headroom::advice::fixes::step::Cost;
 use headroom::base::problem::Problem;
 use headroom::format::export::ordered_moves;
@@ -11,19 +12,23 @@ use headroom::format::import::{
     ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files,
 };
 use headroom::format::report::fleet::row;
-use headroom::model::Plan;
+use headroom::model::{FailureUnit, Plan};
 use headroom::report::blocks::Table;
 use headroom::report::fleet::{Fleet, FleetCluster};
-use headroom::validate::check;
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_document::plans::{Collection, StoredCluster};
 use headroom_import::open_each;
 use headroom_model::update::Stated;
+use headroom_text::report::FailureModel;
+use headroom_text::report::brief::{Headline, leading_plan};
+use headroom_text::report::fleet_line::FleetLine;
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::fixes::Fixes;
+use crate::report::second_plan::Recovery;
+use crate::report::{Report, ReportAnswers};
 use crate::shared::Shared;
 
 /// An imported cluster.
@@ -153,10 +158,16 @@ impl WorkerRequest for ImportEarlierExport {
     }
 }
 
-/// The status of a cluster, and its utilization.
+/// The row of a cluster in the fleet table.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Rating {
     pub row: FleetCluster,
+    /// The headline of its overview, or why it has none.
+    pub headline: String,
+    /// The hosts that can fail and the headroom, as `headroom fleet` prints them.
+    pub figures: [String; 2],
+    /// What leads to its second plan.
+    pub recovery: Option<Recovery>,
     /// The percentage of memory in use after the target failures, if any capacity remains.
     pub utilization: Option<u64>,
     /// The number of failures to tolerate.
@@ -170,6 +181,9 @@ impl Rating {
     pub fn unassessed(name: &str, cause: &str) -> Rating {
         Rating {
             row: FleetCluster::unanswered(name, cause.to_owned()),
+            headline: cause.to_owned(),
+            figures: ["–"; 2].map(str::to_owned),
+            recovery: None,
             utilization: None,
             target: 1,
             assumed_placement: None,
@@ -186,10 +200,26 @@ impl WorkerRequest for RateCluster {
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Rating)) -> Rating {
         let plan = cache.plan();
-        let cluster = check(&plan).cluster;
-        let cluster = cluster.as_ref();
-        let row = row(&plan.name, &plan);
+        let analysis = Analysis::for_plan(&plan).with_brief_extras();
+        let overview = analysis.overview();
+        let cluster = overview.map(|overview| &overview.answers().cluster);
+        let cells = FleetLine::new(&plan.name, &analysis, false).cells();
+        let [mut failures, more_vms] = [2, 3].map(|column| cells[column].text.clone());
+        let counts_hosts = plan.policy.failure_unit.is_none_or(|unit| unit == FailureUnit::Host);
+        if let Some(cluster) = cluster.filter(|_| !counts_hosts) {
+            failures += &format!(" ({})", FailureModel::from_cluster(cluster).noun(2));
+        }
+        let row = FleetCluster::new(&plan.name, &analysis);
         Rating {
+            headline: match overview {
+                // A table has no placement for the headline to refer to.
+                Some(overview) if leading_plan(overview).is_none() => {
+                    Headline::new(overview).text()
+                }
+                _ => row.verdict.clone(),
+            },
+            figures: [failures, more_vms],
+            recovery: overview.and_then(|overview| overview.second_plan()).map(Recovery::new),
             utilization: row.memory_percent,
             row,
             target: cluster.map_or(1, |cluster| cluster.failures),
@@ -204,6 +234,20 @@ impl WorkerRequest for RateCluster {
     }
 }
 
+/// Requests all answers of a cluster's overview, for the client report.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct DescribeCluster;
+
+impl WorkerRequest for DescribeCluster {
+    /// `None` if the plan has errors.
+    type Response = Option<ReportAnswers>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis();
+        Report::with_overview(analysis, analysis.target_answers()).answers
+    }
+}
+
 /// The maximum number of fixes that a report lists for each cluster.
 const MAX_FIXES: usize = 3;
 
@@ -211,11 +255,9 @@ const MAX_FIXES: usize = 3;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct NextStep {
     pub title: String,
-    /// Whether it takes only settings and moves.
-    pub is_free: bool,
     /// Whether it takes a purchase.
     pub is_purchase: bool,
-    /// Whether every check passes afterward, without another import.
+    /// Whether every check passes afterward, without an assumption.
     pub is_complete: bool,
     /// The hosts and the installed memory that it adds.
     pub added: AddedHardware,
@@ -250,11 +292,12 @@ impl WorkerRequest for FindNextStep {
             let caption = format!("Moves in {}, in order", current.name);
             Shared::new(Table::new(caption, ["Step", "VM", "From", "To", "Downtime"], rows))
         });
+        let second = analysis.overview()?.second_plan();
+        let has_free_fix = second.is_some_and(|second| second.condition().is_none());
         (!best.is_optional).then(|| NextStep {
             title: best.change.title,
-            is_free: best.is_free,
             is_purchase: action.cost() == Some(Cost::Purchase),
-            is_complete: best.status.recovers() && best.plan.is_some(),
+            is_complete: best.status.recovers() && (best.plan.is_some() || has_free_fix),
             added: AddedHardware::between(current, &action.plan),
             fixes: Shared::new(fixes),
             moves,
@@ -343,7 +386,7 @@ mod tests {
     fn a_cluster_without_enough_memory_needs_a_purchase() {
         let plan = two_cluster_export().members[1].plan.clone().unwrap();
         let step = run_sync(FindNextStep, &plan).unwrap();
-        assert!(!step.is_free);
+        assert!(step.is_purchase);
         assert_eq!(step.title, run_sync(FindFixes, &plan).options[0].change.title);
     }
 }

@@ -201,6 +201,7 @@ request_set! {
     what_if::AddVms,
     what_if::RemoveHosts,
     growth::FindMoreHeadroom,
+    fleet::DescribeCluster,
     topics::Topic,
     placement::ComparePlacements,
     placement::PlaceVms,

@@ -13,6 +13,7 @@ use js_sys::Array;
 
 use super::ViewState;
 use super::place::{Id, split_cluster_id};
+use crate::report::ReportAnswers;
 use crate::requests::fleet::{Export, Member, NextStep, Rating};
 use crate::requests::open::OpenError;
 use crate::shared::Shared;
@@ -25,7 +26,7 @@ pub enum FleetAction {
     Import(FleetState),
     /// Adds clusters to the open fleet.
     Add(FleetState),
-    /// Another tab has added clusters to this fleet.
+    /// Another tab has added clusters to this fleet, or updated it.
     Reloaded(FleetState),
     /// Opens the cluster with this index, in this view.
     Open(usize, ViewState),
@@ -33,6 +34,8 @@ pub enum FleetAction {
     Rated(Rc<Plan>, Option<Shared<Rating>>),
     /// A worker has looked for the next step of a plan.
     Advised(Rc<Plan>, Option<NextStep>),
+    /// A worker has calculated the overview of a plan.
+    Described(Rc<Plan>, Shared<ReportAnswers>),
     /// Starts, updates or ends the comparison with an earlier export.
     Compare(Option<Shared<Baseline>>),
     /// Filters, sorts or searches the table.
@@ -50,6 +53,8 @@ pub struct FleetState {
     pub loaded_count: usize,
     /// The name of the source, for messages.
     pub source_name: Rc<str>,
+    /// How often this tab has updated the clusters from a later export.
+    pub update_count: u32,
     /// Clusters are only appended, because their indices identify them.
     pub entries: Vec<Rc<ClusterEntry>>,
     /// The import warnings that apply to all clusters.
@@ -81,6 +86,8 @@ pub struct ClusterEntry {
     pub rating: Option<Shared<Rating>>,
     /// The next step, if the status calls for one.
     pub advice: FixSearch,
+    /// The answers of its overview. They are calculated only for the client report.
+    pub answers: Option<Shared<ReportAnswers>>,
 }
 
 /// The search for a cluster's next step.
@@ -129,6 +136,7 @@ impl ClusterEntry {
             warnings: member.warnings,
             rating,
             advice: FixSearch::Pending,
+            answers: None,
         }
     }
 
@@ -140,6 +148,11 @@ impl ClusterEntry {
     /// Whether the plan differs from the imported one.
     pub fn is_edited(&self) -> bool {
         self.plan.is_some() && !self.imported.as_ref().is_some_and(|plan| self.has_plan(plan))
+    }
+
+    /// Replaces the plan without edits. An equal plan shares its pointer, for [`Self::is_edited`].
+    pub(super) fn set_imported(&mut self, imported: Option<Rc<Plan>>) {
+        self.imported = if imported == self.plan { self.plan.clone() } else { imported };
     }
 
     /// The result of the assessment.
@@ -182,6 +195,7 @@ impl FleetState {
             open_index: None,
             id: Id::default(),
             loaded_count: 0,
+            update_count: 0,
             baseline: None,
             table: TableState::default(),
             report_settings: export.report,
@@ -220,6 +234,15 @@ impl FleetState {
         plans.collect()
     }
 
+    /// The rated plans whose overview the client report still lacks.
+    pub fn undescribed_plans(&self) -> Vec<Rc<Plan>> {
+        let is_awaited = |entry: &&Rc<ClusterEntry>| {
+            entry.answers.is_none()
+                && entry.status().is_some_and(|status| status != SummaryStatus::NotApplicable)
+        };
+        self.entries.iter().filter(is_awaited).filter_map(|entry| entry.plan.clone()).collect()
+    }
+
     /// The cluster that is open as the user's own plan.
     pub fn open_entry(&self) -> Option<&ClusterEntry> {
         self.entries.get(self.open_index?).map(|entry| &**entry)
@@ -249,6 +272,17 @@ impl FleetState {
             report: self.report_settings.clone(),
             stated: Vec::new(),
         }
+    }
+
+    /// The clusters without their edits, as far as those can be told apart.
+    pub fn export_as_imported(&self) -> Export {
+        let mut export = self.export();
+        for (member, entry) in export.members.iter_mut().zip(&self.entries) {
+            if let Some(plan) = &entry.imported {
+                (member.plan, member.is_edited) = (Ok(Shared(plan.clone())), false);
+            }
+        }
+        export
     }
 
     /// Appends the clusters of another export, and numbers those whose name is taken.
@@ -302,7 +336,7 @@ impl FleetState {
                 entry.imported = Some(plan.clone());
             }
             entry.plan = Some(plan.clone());
-            (entry.rating, entry.advice) = (None, FixSearch::Pending);
+            (entry.rating, entry.advice, entry.answers) = (None, FixSearch::Pending, None);
         }
     }
 }

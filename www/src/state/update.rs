@@ -1,5 +1,8 @@
 //! An update that waits for the user's decision.
 
+use std::rc::Rc;
+
+use headroom::model::Plan;
 use headroom_document::plans::renumber_report;
 
 use super::FleetState;
@@ -70,6 +73,48 @@ impl PendingUpdate {
         (!export.members.is_empty()).then(|| FleetState::new(export, &self.source_name, None))
     }
 
+    /// Makes an inventory the source of the fleet that it has updated, so that its changes do not
+    /// count as edits. `before` is the fleet without the update.
+    pub fn record_source(&self, before: &FleetState, fleet: &mut FleetState) {
+        let (stated, updates) = (&self.request.input.stated, &self.updates);
+        let updated = Vec::from_iter(
+            updates
+                .clusters
+                .iter()
+                .filter_map(|cluster| Some((cluster, before.entry(&cluster.id)?))),
+        );
+        if updated.is_empty() || stated.iter().all(|stated| stated.is_whole_plan) {
+            return;
+        }
+        for (cluster, entry) in &updated {
+            record_import(
+                fleet,
+                &cluster.result.plan,
+                entry.is_edited(),
+                cluster.warnings.as_ref(),
+            );
+        }
+        let has_edits = updated.iter().any(|(_, entry)| entry.is_edited());
+        for (_, successor) in &updates.successors {
+            record_import(fleet, &successor.plan, has_edits, None);
+        }
+        let replaced =
+            updated.iter().filter(|(cluster, _)| cluster.member.or(cluster.merged_into).is_some());
+        let is_whole = replaced.count() == before.plans_by_id().count()
+            && stated.iter().all(|stated| stated.has_hosts && stated.has_vms);
+        fleet.source_name = if is_whole || *before.source_name == self.source_name {
+            self.source_name.as_str().into()
+        } else {
+            format!("{}, {}", before.source_name, self.source_name).into()
+        };
+        if is_whole {
+            fleet.warnings = Shared::default();
+        }
+        // Importing the earlier files again would undo the update.
+        fleet.source = None;
+        fleet.update_count += 1;
+    }
+
     /// The open fleet after a merger, without the [new clusters](Self::new_clusters). It is a new
     /// fleet, because a cluster is identified by its position.
     pub fn merged_fleet(&self, fleet: &FleetState) -> FleetState {
@@ -94,6 +139,23 @@ impl PendingUpdate {
         let mut indices = 0..;
         export.members.retain(|_| indices.next().and_then(merger).is_none());
         FleetState::new(export, &fleet.source_name, None)
+    }
+}
+
+/// Records that an update has given a cluster this plan. If it keeps earlier edits, the plan without
+/// them is unknown.
+fn record_import(
+    fleet: &mut FleetState,
+    plan: &Plan,
+    has_edits: bool,
+    warnings: Option<&Vec<String>>,
+) {
+    let entry = fleet.entries.iter_mut().find(|entry| entry.plan.as_deref() == Some(plan));
+    if let Some(entry) = entry.map(Rc::make_mut) {
+        entry.imported = entry.plan.clone().filter(|_| !has_edits);
+        if let Some(warnings) = warnings {
+            entry.warnings.clone_from(warnings);
+        }
     }
 }
 

@@ -2,16 +2,10 @@
 
 mod details;
 
-use super::failure::FailureChart;
-use super::report_layout::{PROVISIONAL, author_note, import_problems, is_import_problem};
-use super::three_answers;
+use super::cluster_page::{advice_card, cluster_page};
+use super::three_answers::Progress;
 use super::topic::Topic;
-use headroom::base::words::{counted, list};
-use headroom::model::{CheckKind, Plan};
-use headroom::report::levels::Survived;
-use headroom::settings::EffectiveNetwork;
-use headroom::{Check, CheckState};
-use headroom_text::report::words::size_counts;
+use headroom::base::words::counted;
 use yew::prelude::*;
 
 use super::checks::storage_results;
@@ -21,20 +15,15 @@ use super::readiness::readiness;
 use super::report_layout::{PrintButton, Printable, include_checkbox, letterhead, report_section};
 use super::{Page, sizing};
 use crate::kit::sends;
+use crate::kit::status_pill;
 use crate::page::Opened;
 use crate::report::ReportAnswers;
 use crate::routes::ROUTES;
 use crate::shared::Shared;
 use crate::state::{Action, ViewState};
 
-/// The maximum number of findings in the summary. The details list them all.
-const MAX_FINDINGS: usize = 4;
-
-/// The most sizes of hosts or VMs that the summary lists.
-const MAX_SIZES: usize = 6;
-
-/// The most hosts in the chart on the first page.
-const MAX_CHART_HOSTS: usize = 6;
+/// The most warnings in the summary. The details list them all.
+const MAX_WARNINGS: usize = 2;
 
 /// The appendices that no view shows, each with its key in the URL, its title and its topics.
 const TOPIC_APPENDICES: [(&str, &str, &[&str]); 6] = [
@@ -67,16 +56,14 @@ pub fn report(page: Page<'_>) -> Html {
             if selected.clone().any(|appendix| appendix.key == "frontier") {
                 <div class="card no-print">{ super::growth::second_size(page, answers) }</div>
             }
-            { author_note(import_problems(plan, &answers.verdict.summary)) }
             <article class="card one-pager">
-                { letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }
-                { comparison(page, answers) }
-                <p class="report-cluster">{ inventory(plan) }</p>
-                { three_answers::sentences(answers) }
-                <FailureChart plan={plan.clone()} max_hosts={MAX_CHART_HOSTS} />
-                <section><h2>{ "Risks" }</h2>{ risks(page, answers) }</section>
-                <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
-                <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
+                <div class="answer-title">{ letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }{ status_pill(&answers.verdict.summary) }</div>
+                if answers.overview.is_some() {
+                    { cluster_page(plan, answers, advice(page, answers)) }
+                    <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
+                } else {
+                    <Progress />
+                }
             </article>
             <div class="whole-report">
                 <>{ sizing::replacement(page) }</>
@@ -89,26 +76,10 @@ pub fn report(page: Page<'_>) -> Html {
     }
 }
 
-/// The sizes of the hosts and VMs, and the migration links.
-fn inventory(plan: &Plan) -> String {
-    let mut sizes: Vec<(u64, String)> = Vec::new();
-    for host in &plan.hosts {
-        let size = format!("{} with {}", host.memory, counted(host.cores.into(), "core", "cores"));
-        match sizes.iter_mut().find(|(_, other)| *other == size) {
-            Some((count, _)) => *count += u64::from(host.count),
-            None => sizes.push((host.count.into(), size)),
-        }
-    }
-    let hosts = list(sizes.iter().map(|(count, size)| format!("{count} × {size}")), MAX_SIZES);
-    let vms = plan.vms.iter().flat_map(|vm| vec![vm.memory.assigned(); vm.count as usize]);
-    let network = EffectiveNetwork::from_plan(plan);
-    format!(
-        "Hosts: {hosts}. VMs: {}. Migration link: {} × {}{}.",
-        size_counts(vms.collect(), MAX_SIZES),
-        network.links.value,
-        network.link_speed.value,
-        if network.link_speed.is_default() { " (assumed)" } else { "" }
-    )
+/// The best fix, or the user's proposal with its result.
+fn advice(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let result = page.model.proposal().map(|_| comparison(page, answers));
+    advice_card(html! { <>{ next_step(page, answers) }{ for result }</> })
 }
 
 /// An optional part. Its content is calculated only once it is shown.
@@ -138,72 +109,26 @@ fn appendices(page: Page<'_>) -> Vec<Appendix> {
         .collect()
 }
 
-/// Renders the assumptions behind the results, and a QR code that links to the plan.
+/// Renders the method, the warnings about the input, and a QR code that links to the plan.
 fn assumptions(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    let checks = answers.verdict.summary.checks.iter();
-    let assumed = checks.filter(|check| check.state == CheckState::Assumed);
+    let warnings = page.model.problems().iter().filter(|problem| !problem.is_error);
+    let omitted = warnings.clone().count().saturating_sub(MAX_WARNINGS) as u64;
     let proposed = page.model.proposal().map(|proposal| Shared(proposal.plan.clone()));
     html! {
         <div class="report-assumptions">
             <ul class="report-list">
                 <li>{ &answers.verdict.label }{ " " }{ &answers.basis }</li>
-                { for assumed.map(|check| html! { <li>{ &check.finding }</li> }) }
                 <li>
                     { "Capacity is calculated for each counted combination of failed hosts. Times are \
                        estimated from the plan's VM sizes, links and workloads." }
                 </li>
+                { for warnings.take(MAX_WARNINGS).map(|warning| html! { <li><b>{ "Warning: " }</b>{ &warning.cause }</li> }) }
+                if omitted > 0 {
+                    <li>{ "The report with details has " }{ counted(omitted, "more warning", "more warnings") }{ "." }</li>
+                }
             </ul>
             <LinkQrCode {proposed} />
         </div>
-    }
-}
-
-/// Lists the failed and unconfirmed checks, or else the outage time and the result beyond the
-/// target. Warnings about the input follow.
-fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    let verdict = &answers.verdict;
-    let fits_now = verdict.chips.first().is_none_or(|chip| chip.survived == Survived::All);
-    let extent = &answers.extent;
-    // The headline already states the finding of a failed capacity check, so give the extent of the
-    // problem instead.
-    let reason = |check: &Check| match (check.kind, check.state) {
-        (CheckKind::Capacity, CheckState::Fail) if fits_now => format!("{extent} {}", check.detail),
-        (CheckKind::Capacity, CheckState::Fail) => {
-            format!("Capacity is short even without a failure. {extent}")
-        }
-        _ if check.finding == verdict.headline && !check.detail.is_empty() => check.detail.clone(),
-        _ => check.reason(),
-    };
-    let (gaps, concerns): (Vec<_>, Vec<_>) = verdict
-        .summary
-        .concerns()
-        .partition(|check| is_import_problem(page.model.assessed_plan(), check));
-    let mut findings: Vec<String> = concerns.into_iter().map(reason).collect();
-    findings.extend((!gaps.is_empty()).then(|| PROVISIONAL.to_owned()));
-    if findings.is_empty() {
-        let outage =
-            answers.key_figures.longest_outage.iter().filter(|_| verdict.summary.status.recovers());
-        findings.extend(
-            outage.map(|time| {
-                format!("After a host failure, the slowest VM is down for about {time}.")
-            }),
-        );
-        findings.extend(verdict.besides.first().cloned());
-    }
-    let warnings = page.model.problems().iter().filter(|problem| !problem.is_error);
-    findings.extend(warnings.map(|warning| format!("Warning: {}", warning.cause)));
-    if findings.is_empty() {
-        findings.push(verdict.detail.clone());
-    }
-    let omitted = findings.len().saturating_sub(MAX_FINDINGS) as u64;
-    html! {
-        <ul class="report-list risks">
-            { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ finding.to_owned() }</li> }) }
-
-            if omitted > 0 {
-                <li>{ "The report with details has " }{ counted(omitted, "more finding", "more findings") }{ "." }</li>
-            }
-        </ul>
     }
 }
 

@@ -4,15 +4,16 @@
 //! [`topic`] or another worker request, calculated when its view opens.
 
 pub mod checks;
+mod cluster_page;
 mod cluster_report;
 mod clusters;
 mod failure;
 mod fixes;
 mod growth;
-mod headroom;
 mod migration;
 mod overview;
 mod placement;
+mod plan_choice;
 mod print_header;
 mod problems;
 mod qr_code;

@@ -4,10 +4,6 @@ use yew::prelude::*;
 
 use crate::browser::{dom, listen};
 use crate::kit::printing::{PrintMode, start_printing};
-use headroom::CheckState;
-use headroom::model::CheckKind;
-use headroom::model::{ImportNote, NoteResult, Plan};
-use headroom::{Check, Summary};
 
 /// The state of the print button.
 #[derive(Properties, PartialEq)]
@@ -92,35 +88,4 @@ pub fn report_section(title: &str, content: Html) -> Html {
 /// A list of sentences.
 pub fn bullets(sentences: impl IntoIterator<Item = String>) -> Html {
     html! { <ul class="report-list">{ for sentences.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul> }
-}
-
-/// What the reader of a report learns about problems of the import.
-pub const PROVISIONAL: &str = "The inventory is incomplete, so this result is provisional.";
-
-/// Whether the check is unconfirmed because the import lacked something.
-pub fn is_import_problem(plan: &Plan, check: &Check) -> bool {
-    let is_gap = |note: &ImportNote| {
-        note.check == check.kind
-            && matches!(note.result, NoteResult::Unread | NoteResult::NotExported)
-    };
-    check.kind == CheckKind::Inventory
-        || check.state == CheckState::Unconfirmed && plan.import_notes.iter().any(is_gap)
-}
-
-/// The findings that only a better import can resolve.
-pub fn import_problems(plan: &Plan, summary: &Summary) -> Vec<String> {
-    summary.concerns().filter(|check| is_import_problem(plan, check)).map(Check::reason).collect()
-}
-
-/// Shows the problems of an import to the author of a report. It is not printed.
-pub fn author_note(problems: Vec<String>) -> Html {
-    html! {
-        if !problems.is_empty() {
-            <section class="card author-note no-print">
-                <h2>{ "Before you print" }</h2>
-                <p>{ "The report calls these results provisional. Import a complete export to confirm them." }</p>
-                { bullets(problems) }
-            </section>
-        }
-    }
 }

@@ -6,7 +6,7 @@ use headroom::model::{Plan, Power, VmGroup};
 use headroom::report::migration::rounded_time;
 use headroom::units::BitRate;
 use headroom_analysis::analysis::migration_answer::MigrationAnswer;
-use headroom_text::report::migration::answer::{notes, title};
+use headroom_text::report::migration::answer::{notes, notes_beside_speed, title};
 use headroom_text::report::migration::limit::links;
 use headroom_text::report::migration::range_ends;
 use serde::{Deserialize, Serialize};
@@ -30,6 +30,8 @@ pub struct DowntimeAnswer {
     pub figures: Vec<[String; 2]>,
     /// What limits the time, and any cautions.
     pub notes: String,
+    /// The same without a time that `links` has.
+    pub notes_beside_links: String,
 }
 
 /// The position of the VM group that the answer leads with. `None` if no VM runs.
@@ -71,14 +73,18 @@ impl DowntimeAnswer {
             links: times.live.map(|_| link_figures(plan, vm)).unwrap_or_default(),
             figures,
             notes: notes(plan, answer),
+            notes_beside_links: notes_beside_speed(
+                plan,
+                answer,
+                faster_speed(plan).unwrap_or_default(),
+            ),
         })
     }
+}
 
-    /// The answer as a paragraph.
-    pub fn text(&self) -> String {
-        let figures = self.figures.iter().map(|[label, value]| format!("{label}: {value}."));
-        format!("{}. {} {}", self.title, self.notes, Vec::from_iter(figures).join(" "))
-    }
+fn faster_speed(plan: &Plan) -> Option<BitRate> {
+    let own_speed = Environment::from_plan(plan).network.link_speed.value;
+    SPEEDS.map(BitRate::from_gigabits).into_iter().find(|speed| *speed > own_speed)
 }
 
 fn live_ranges(plan: &Plan, vm: &VmGroup) -> Option<MigrationRanges> {
@@ -96,7 +102,7 @@ fn link_figures(plan: &Plan, vm: &VmGroup) -> Vec<[String; 2]> {
     };
     let speeds = SPEEDS.map(BitRate::from_gigabits);
     let mut own = figure(own_speed);
-    let faster = speeds.into_iter().find(|speed| *speed > own_speed).map(&mut figure);
+    let faster = faster_speed(plan).map(&mut figure);
     if let Some(faster) = faster.filter(|faster| faster[1] != own[1]) {
         return vec![own, faster];
     }

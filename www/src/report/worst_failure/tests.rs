@@ -197,7 +197,8 @@ fn the_views_agree_whichever_check_fails() {
         let has_times = headroom_analysis::outage::timeline::worst(analysis.timelines())
             .is_some_and(|timeline| timeline.recovery_milestones().is_some());
         assert_eq!([has_restarts, has_times], [!case.restarted.is_empty(); 2], "{kind:?}");
-        assert_eq!(answers.key_figures.longest_outage.is_some(), has_times, "{kind:?}");
+        let [_, outage] = answers.downtime.unwrap().figures.pop().unwrap();
+        assert!(has_times || outage == "May stay down", "{kind:?}");
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Freshness, Model};
+use super::Model;
 use crate::requests::fleet::Rating;
 use crate::shared::Shared;
 use crate::state::fleet::{FixSearch, FleetAction};
@@ -21,6 +21,9 @@ impl Model {
                 self.navigate(self.view_state.with_view("clusters"));
             }
             (FleetAction::Reloaded(stored), Some(clusters)) if stored.id == clusters.id => {
+                for (entry, stored) in clusters.entries.iter_mut().zip(&stored.entries) {
+                    Rc::make_mut(entry).set_imported(stored.imported.clone());
+                }
                 let existing_count = clusters.entries.len();
                 clusters.entries.extend(stored.entries.into_iter().skip(existing_count));
                 (clusters.source_name, clusters.loaded_count, clusters.source) =
@@ -44,6 +47,11 @@ impl Model {
             (FleetAction::Advised(plan, step), Some(clusters)) => {
                 if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
                     entry.advice = step.map_or(FixSearch::NoFix, FixSearch::Fix);
+                }
+            }
+            (FleetAction::Described(plan, answers), Some(clusters)) => {
+                if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
+                    entry.answers = Some(answers);
                 }
             }
             (FleetAction::Compare(baseline), Some(clusters)) => {
@@ -86,8 +94,7 @@ impl Model {
 
     /// Updates the fleet's rows from the plans that were opened in this tab.
     pub(super) fn sync_fleet(&mut self) {
-        let is_final = self.freshness() == Freshness::Current && !self.report().is_provisional;
-        let (plan, report) = (self.plan().clone(), self.report().clone());
+        let plan = self.plan().clone();
         let Some(clusters) = &mut self.clusters else {
             return;
         };
@@ -96,20 +103,6 @@ impl Model {
         }
         clusters.update(&self.document.id, &plan);
         clusters.open_index = clusters.index_of(&self.document.id);
-        // The overview searches longer than the table, so its result takes precedence.
-        let overview = report.answers.as_ref().filter(|_| is_final);
-        let overview = overview.map(|answers| &answers.verdict.summary);
-        let table_status = clusters.open_entry().and_then(|entry| entry.status());
-        if let Some(summary) =
-            overview.filter(|overview| table_status.is_some_and(|status| status != overview.status))
-            && let Some(entry) = clusters.entry_for_plan_mut(&plan)
-            && let Some(Shared(rating)) = &mut entry.rating
-        {
-            let row = &mut Rc::make_mut(rating).row;
-            row.status = summary.status.tone();
-            row.verdict.clone_from(&summary.headline);
-            row.summary = Some(summary.clone());
-        }
     }
 }
 

@@ -60,6 +60,7 @@ impl Model {
                 "The plan has changed in the meantime. Open the file or the link again.",
             ));
         }
+        let fleet_before = self.clusters.clone();
         let fleet = self.clusters.as_ref().filter(|_| pending.has_merger());
         let merged_fleet = fleet.map(|fleet| pending.merged_fleet(fleet));
         // The cluster that the input describes comes last, so that it stays open.
@@ -82,6 +83,10 @@ impl Model {
             if split_cluster_id(&self.document.id).is_none() {
                 self.close();
             }
+        }
+        self.sync_fleet();
+        if let Some((before, fleet)) = fleet_before.zip(self.clusters.as_mut()) {
+            pending.record_source(&before, fleet);
         }
         let shows_fleet = matches!(pending.input, UpdateInput::Fleet(_))
             || clusters.iter().any(|cluster| cluster.member.is_none());

@@ -1,4 +1,5 @@
-//! The details of a cluster's report: every check and warning, patching, and the load of each host.
+//! The details of a cluster's report: every check and warning, the worst failure, patching, and the
+//! load of each host.
 
 use yew::prelude::*;
 
@@ -7,7 +8,10 @@ use crate::kit::{Card, use_request};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::requests::migration::PatchWindow;
+use crate::shared::ShownPlan;
+use crate::views::failure::FailureChart;
 use crate::views::fixes::{changed_vms, failure_after_change};
+use crate::views::plan_choice::{PlanChoice, offered};
 use crate::views::report_layout::bullets;
 
 /// Renders the Details section of the report.
@@ -27,10 +31,19 @@ pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
                 { bullets(findings) }
                 <DataTable table={answers.checks.clone()} />
             </Card>
-            <Card title="Patching"><Patching /></Card>
             <div class="card"><DataTable table={answers.hosts.clone()} /></div>
+            <PlanChoice offered={offered(page.model)}>
+                <WorstFailure />
+                <Card title="Patching"><Patching /></Card>
+            </PlanChoice>
         </ContextProvider<PrintMode>>
     }
+}
+
+#[component]
+fn WorstFailure() -> Html {
+    let plan = use_context::<ShownPlan>();
+    html! { if let Some(ShownPlan(plan)) = plan { <div class="card"><FailureChart {plan} /></div> } }
 }
 
 #[component]

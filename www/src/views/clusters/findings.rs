@@ -5,10 +5,9 @@
 //! for a fix.
 
 use headroom::base::sorting::sort_by_key;
-use headroom::base::words::{counted, list, verb};
-use headroom::model::CheckKind;
+use headroom::base::words::{counted, list, verb, vms};
+use headroom::model::{CheckKind, Plan};
 use headroom::report::blocks::{Cell, Table};
-use headroom::units::count;
 use headroom::{Check, CheckState, SummaryStatus};
 use headroom_analysis::advice::transition::AddedHardware;
 use headroom_text::report::advice::fix_summary::added_hardware_sentence;
@@ -21,6 +20,20 @@ use crate::state::fleet::{ClusterEntry, FixSearch};
 
 /// The maximum number of clusters that a summary sentence names.
 pub const MAX_NAMES: usize = 6;
+
+/// The headers of the figures of a rating.
+pub const FIGURE_HEADERS: [&str; 2] = ["Hosts that can fail", "More VMs"];
+
+/// How to read the table of clusters.
+pub const LEGEND: &str = "“Memory” is the share in use after the target failures. An arrow leads \
+                          to the figure after the free fix, or under the condition.";
+
+/// The platform, and the numbers of hosts and VMs.
+pub fn size_line(plan: &Plan) -> String {
+    let assumed = if is_platform_guessed(plan) { " (assumed)" } else { "" };
+    let hosts = counted(plan.host_count(), "host", "hosts");
+    format!("{}{assumed} · {hosts} · {}", plan.platform_facts().name, vms(plan.vm_count()))
+}
 
 /// Whether every cluster has its status and its next step.
 pub fn is_complete(clusters: &FleetState) -> bool {
@@ -44,7 +57,10 @@ pub fn recommended_fix(entry: &ClusterEntry) -> Option<&NextStep> {
 
 /// The next step in a few words. `None` while it is being calculated.
 pub fn next_step(entry: &ClusterEntry) -> Option<String> {
-    let row = entry.row()?;
+    let (row, recovery) = (entry.row()?, entry.rating.as_ref()?.recovery.as_ref());
+    if let Some(fix) = recovery.and_then(|recovery| recovery.fix.clone()) {
+        return Some(fix);
+    }
     Some(match (entry.status(), &entry.advice) {
         (None, _) => "Complete the inventory".to_owned(),
         (Some(SummaryStatus::NotApplicable), _) if row.vm_count == 0 => {
@@ -52,11 +68,7 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
         }
         (Some(SummaryStatus::NotApplicable), _) => "Review this host".to_owned(),
         (Some(SummaryStatus::Safe | SummaryStatus::Tight), _) => match row.verified_headroom {
-            Some((vms @ 1.., size)) => format!(
-                "Capacity for {} of {}",
-                counted(vms.into(), "more VM", "more VMs"),
-                size.memory
-            ),
+            Some((1.., _)) => "Nothing needs fixing".to_owned(),
             _ => "Review before adding VMs".to_owned(),
         },
         (_, FixSearch::Pending) => return None,
@@ -65,33 +77,27 @@ pub fn next_step(entry: &ClusterEntry) -> Option<String> {
     })
 }
 
-/// The status, the size, the memory use and the next step of each cluster.
+/// The status, the figures and the next step of each cluster.
 /// Clusters that are still being calculated are omitted.
 pub fn overview_table(clusters: &FleetState) -> Table {
     let cells_of = |entry: &ClusterEntry| {
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
-        let platform = entry.plan.as_ref().map_or("–", |plan| plan.platform_facts().name);
-        let memory = rating
-            .utilization
-            .map_or("–".to_owned(), |percent| format!("{percent}% of N+{}", rating.target));
-        let texts = [
-            entry.name.clone(),
-            if is_platform_guessed(entry) {
-                format!("{platform} (assumed)")
-            } else {
-                platform.to_owned()
-            },
-            count(row.host_count),
-            count(row.vm_count),
-            memory,
-            step_for_client(entry)?,
-        ];
+        let memory = rating.utilization.map_or("–".to_owned(), |percent| format!("{percent}%"));
+        let [failures, more_vms] = rating.figures.clone();
+        let remark = match &rating.recovery {
+            Some(recovery) => recovery.condition_sentence(),
+            None => (!row.is_answered()).then(|| rating.headline.clone()),
+        };
+        let step = remark.into_iter().chain([format!("{}.", next_step(entry)?)]);
+        let texts =
+            [entry.name.clone(), failures, more_vms, memory, Vec::from_iter(step).join(" ")];
         let mut cells = texts.map(Cell::from).to_vec();
         // "Status" is the second column, and the only one that is not plain text.
         cells.insert(1, Cell::with_status(row.label(), row.status));
         Some(cells)
     };
-    let headers = ["Cluster", "Status", "Platform", "Hosts", "VMs", "Memory in use", "Next step"];
+    let headers =
+        ["Cluster", "Status", FIGURE_HEADERS[0], FIGURE_HEADERS[1], "Memory", "Next step"];
     Table::new(
         "Clusters and next steps",
         headers,
@@ -99,9 +105,8 @@ pub fn overview_table(clusters: &FleetState) -> Table {
     )
 }
 
-fn is_platform_guessed(entry: &ClusterEntry) -> bool {
-    let mut notes = entry.plan.iter().flat_map(|plan| &plan.import_notes);
-    notes.any(|note| note.is_platform_guess())
+fn is_platform_guessed(plan: &Plan) -> bool {
+    plan.import_notes.iter().any(|note| note.is_platform_guess())
 }
 
 fn checks_of(entry: &ClusterEntry) -> &[Check] {
@@ -165,7 +170,7 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
             entry.rating.as_ref().and_then(|rating| rating.assumed_placement.as_ref());
         let sentences = assumed_checks
             .map(|check| &check.finding)
-            .chain(is_platform_guessed(entry).then_some(&guessed))
+            .chain(entry.plan.as_deref().is_some_and(is_platform_guessed).then_some(&guessed))
             .chain(placement_sentence)
             .chain(entry.is_edited().then_some(&edited));
         sentences.map(|text| (&entry.name, text))
@@ -176,18 +181,8 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
              restart only within their own cluster.",
             clusters.source_name
         ),
-        "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can \
-         still be unsafe, because each VM must fit on one host."
+        "A cluster with memory to spare can still be unsafe, because each VM must fit on one host."
             .to_owned(),
     ];
     method.into_iter().chain(grouped(sentences_by_cluster, entries.len())).collect()
-}
-
-/// The next step, without the import instructions that only the author can follow.
-fn step_for_client(entry: &ClusterEntry) -> Option<String> {
-    let best = recommended_fix(entry).and_then(|step| step.fixes.options.first());
-    if best.is_some_and(|fix| fix.is_import) {
-        return Some("Confirm the inventory".to_owned());
-    }
-    next_step(entry)
 }

@@ -18,7 +18,10 @@ pub fn render(clusters: &FleetState) -> Option<String> {
     let steps = findings::purchases(clusters)
         .into_iter()
         .map(Block::Note)
-        .chain([Block::Table(findings::overview_table(clusters))])
+        .chain([
+            Block::Table(findings::overview_table(clusters)),
+            Block::Note(findings::LEGEND.to_owned()),
+        ])
         .chain(findings::by_risk(clusters).into_iter().filter_map(fix_details));
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),

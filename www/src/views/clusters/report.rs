@@ -1,8 +1,6 @@
-//! The client report: the fleet, each cluster at risk with its fix, the replacement options and the assumptions.
+//! The client report: the fleet, the overview of each cluster, the replacement options and the assumptions.
 
-use crate::views::report_layout::{PROVISIONAL, author_note, import_problems, is_import_problem};
 use headroom::base::words::counted;
-use headroom::model::CheckKind;
 use yew::prelude::*;
 
 use super::{findings, summary};
@@ -14,7 +12,7 @@ use crate::page::Page;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::fleet::ClusterEntry;
 use crate::state::{Action, FleetAction, FleetState, ViewState};
-use crate::views::failure::FailureChart;
+use crate::views::cluster_page::{advice_card, cluster_page};
 use crate::views::fixes::{BestFix, best_fix};
 use crate::views::report_layout::{
     PrintButton, bullets, include_checkbox, letterhead, report_section,
@@ -81,17 +79,18 @@ impl ReportProps {
 fn Report(props: &ReportProps) -> Html {
     let clusters = &props.clusters;
     let (options, jobs) = use_options(&clusters.report_settings, &props.inventory);
+    let undescribed = clusters.undescribed_plans().len();
     let pending = clusters.pending_count()
+        + undescribed
         + clusters.plans_awaiting_advice().len()
         + options.iter().filter(|option| option.is_pending()).count();
     html! {
         <>
             { toolbar(props, pending > 0) }
-            { author_note(findings::by_risk(clusters).into_iter().flat_map(problems_of).collect()) }
             if pending > 0 {
                 <p class="state soft" role="status">{ format!("Calculating… {} left", counted(pending as u64, "result", "results")) }</p>
             }
-            if findings::is_complete(clusters) {
+            if findings::is_complete(clusters) && undescribed == 0 {
                 <ContextProvider<PrintMode> context={PrintMode::Printing}>{ document(props, &options) }</ContextProvider<PrintMode>>
             }
             { jobs }
@@ -137,15 +136,16 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
-    let risks: Vec<Html> = findings::by_risk(clusters).into_iter().filter_map(risk_card).collect();
+    let pages: Html = findings::by_risk(clusters).into_iter().filter_map(cluster_card).collect();
     let remove = props.edit_settings(|settings, index| drop(settings.remove(index)));
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
         <article class="whole-report client-report">
             <div class="card stack">
-                { letterhead(title.unwrap_or(DEFAULT_TITLE), &byline) }
+                { letterhead(title.unwrap_or(DEFAULT_TITLE), &format!("{byline} from {}", clusters.source_name)) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
                 <DataTable table={Shared::new(findings::overview_table(clusters))} />
+                <p class="caption">{ findings::LEGEND }</p>
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
                     <p>{ findings::purchases(clusters).join(" ") }</p>
@@ -158,9 +158,7 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
                     }
                 </section>
             </div>
-            if !risks.is_empty() {
-                { report_section("Clusters at risk", risks.into_iter().collect()) }
-            }
+            { pages }
             if !options.is_empty() {
                 { report_section("Replacement options", option_table(options, &remove)) }
             }
@@ -182,34 +180,20 @@ fn purchase_summary(option: &ReportOption) -> Option<String> {
     Some(format!("{}: {hosts} for {scope} ({}).", option.name, sizing.title))
 }
 
-/// The cause, the chart and the fix, if the cluster is at risk or could not be assessed.
-fn risk_card(entry: &ClusterEntry) -> Option<Html> {
-    let row = entry.row()?;
-    let Some((summary, plan)) = row.summary.as_ref().zip(entry.plan.as_ref()) else {
-        return Some(html! {
-            <Card title={entry.name.clone()} class="cluster-risk"><p><b>{ "This cluster could not be assessed. " }</b>{ &row.verdict }</p></Card>
-        });
+/// The overview of a rated cluster, with the advice if it is at risk.
+fn cluster_card(entry: &ClusterEntry) -> Option<Html> {
+    let (plan, answers) = (entry.plan.as_ref()?, entry.answers.as_ref()?);
+    let summary = &answers.verdict.summary;
+    let advice = match findings::recommended_fix(entry) {
+        Some(step) => advice_card(best_fix(summary.status, &step.fixes)),
+        None if entry.needs_fix() => advice_card(html! {
+            <ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>>
+        }),
+        None => Html::default(),
     };
-    // The chart shows only memory, so it would be falsely reassuring for any other cause.
-    let has_chart = summary
-        .concerns()
-        .any(|check| matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
-    let other_concerns = summary.concerns().filter(|check| !is_import_problem(plan, check));
-    entry.needs_fix().then(|| html! {
-        <Card title={entry.name.clone()} actions={status_pill(summary)} class="cluster-risk">
-            if !import_problems(plan, summary).is_empty() {
-                <p><b>{ PROVISIONAL }</b>{ for other_concerns.map(|check| format!(" {}", check.finding)) }</p>
-            } else {
-                <p><b>{ &row.verdict }</b>{ " " }{ &row.reason }</p>
-            }
-            if has_chart {
-                <FailureChart plan={plan.clone()} />
-            }
-            if let Some(step) = findings::recommended_fix(entry) {
-                <div>{ best_fix(summary.status, &step.fixes) }</div>
-            } else {
-                <ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>>
-            }
+    Some(html! {
+        <Card title={entry.name.clone()} subtitle={findings::size_line(plan)} actions={status_pill(summary)} class="cluster-page">
+            { cluster_page(plan, answers, advice) }
         </Card>
     })
 }
@@ -228,15 +212,4 @@ fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
         ))
     });
     html! { <>{ report_section("Appendix: Checks and moves", html! { <div class="card">{ for checks.chain(moves) }</div> }) }{ for calculations }</> }
-}
-
-/// The import problems of a cluster, each with its name.
-fn problems_of(entry: &ClusterEntry) -> impl Iterator<Item = String> {
-    let summary = entry.row().and_then(|row| row.summary.as_ref());
-    entry
-        .plan
-        .iter()
-        .zip(summary)
-        .flat_map(|(plan, summary)| import_problems(plan, summary))
-        .map(|text| format!("{}: {text}", entry.name))
 }

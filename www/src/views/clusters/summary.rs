@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::{Page, update_table};
 use crate::kit::{Icon, status_text};
 use crate::state::FleetState;
-use crate::state::fleet::{ClusterEntry, FixSearch};
+use crate::state::fleet::ClusterEntry;
 
 /// The label for the clusters with this status.
 pub fn label(status: SummaryStatus) -> &'static str {
@@ -105,18 +105,13 @@ fn causes(clusters: &FleetState, status: SummaryStatus, state: CheckState) -> Op
     (!causes.is_empty()).then(|| format!("{}.", capitalized(&causes)))
 }
 
-/// How many unsafe clusters have a free fix, once all have their next step.
+/// How many clusters at risk have a free fix without a condition.
 fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
-    let mut no_cost = 0;
-    for entry in clusters.with_status(SummaryStatus::NotSafe) {
-        match &entry.advice {
-            FixSearch::Pending => return None,
-            FixSearch::Fix(step) if step.is_free => no_cost += 1,
-            FixSearch::Fix(_) | FixSearch::NoFix => {}
-        }
-    }
-    let (number, need) = (count(no_cost), verb(no_cost, "need"));
-    (no_cost > 0).then(|| format!("Of these, {number} {need} only a free fix."))
+    let recoveries =
+        clusters.entries.iter().filter_map(|entry| entry.rating.as_ref()?.recovery.as_ref());
+    let no_cost = recoveries.filter(|recovery| recovery.condition.is_none()).count() as u64;
+    let (number, need) = (counted(no_cost, "cluster", "clusters"), verb(no_cost, "need"));
+    (no_cost > 0).then(|| format!("{number} {need} only a free fix."))
 }
 
 /// A sentence that counts the unrated entries by reason, if there are any.

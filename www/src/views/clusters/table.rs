@@ -1,15 +1,14 @@
 //! The fleet table with its filters, search and legend.
 
+use headroom::SummaryStatus;
 use headroom::base::words::{counted, vms};
-use headroom::model::{CheckKind, Plan};
-use headroom::settings::choices::Choice;
+use headroom::model::Plan;
 use headroom::units::count;
-use headroom::{CheckState, SummaryStatus};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Page, changes, downloads, row, summary, update_table};
-use crate::kit::{Icon, Segment, check_class, check_icon, segmented};
+use super::{Page, changes, downloads, findings, row, summary, update_table};
+use crate::kit::{Icon, Segment, segmented};
 use crate::state::fleet::table::{Column, PAGE_SIZE, TableState};
 use crate::state::{Action, FleetAction, FleetState};
 
@@ -18,9 +17,6 @@ pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
     let hits = clusters.visible_rows();
     let row_limit = PAGE_SIZE * (1 + clusters.table.extra_pages);
     let remaining = hits.len().saturating_sub(row_limit);
-    let check_header = |kind: &CheckKind| {
-        html! { <th scope="col" class="fleet-check" title={check_tooltip(*kind)}>{ kind.word().label }</th> }
-    };
     let clear = |table: &mut TableState| (table.query, table.filter) = (String::new(), None);
     html! {
         <section class="card fleet" id="clusters" aria-label="Clusters">
@@ -37,8 +33,8 @@ pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
                         <tr role="row">
                             { sortable_header(page, clusters, Column::Name, "Cluster") }
                             { sortable_header(page, clusters, Column::Status, "Status") }
-                            { for CheckKind::ALL.iter().map(check_header) }
-                            { sortable_header(page, clusters, Column::Utilization, "N+1 memory") }
+                            { for findings::FIGURE_HEADERS.map(|header| html! { <th scope="col" class="fleet-figure">{ header }</th> }) }
+                            { sortable_header(page, clusters, Column::Utilization, "Memory") }
                             <th scope="col" class="fleet-finding">{ "Finding and next step" }</th>
                         </tr>
                     </thead>
@@ -59,19 +55,6 @@ pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
             }
             { footer(page, clusters) }
         </section>
-    }
-}
-
-fn check_tooltip(kind: CheckKind) -> &'static str {
-    match kind {
-        CheckKind::Capacity => "Do all protected VMs fit after the failure?",
-        CheckKind::Restart => "Will the platform's scheduler find a host for each VM?",
-        CheckKind::Quorum => "Does the cluster keep quorum?",
-        CheckKind::Storage => "Do all disks stay available?",
-        CheckKind::Rules => "Are the placement rules known, and can they be kept?",
-        CheckKind::Ha => "Is HA enabled?",
-        CheckKind::Cpu => "Does the vCPU-to-core ratio stay within its limit?",
-        CheckKind::Inventory => "Was the inventory read completely?",
     }
 }
 
@@ -128,21 +111,11 @@ fn sortable_header(
 }
 
 fn footer(page: Page<'_>, clusters: &FleetState) -> Html {
-    let entry = |state: CheckState| {
-        let label = match state {
-            CheckState::NotApplicable => "Does not apply",
-            state => state.label(),
-        };
-        html! { <li><span class={check_class(state)}>{ check_icon(state) }</span>{ label }</li> }
-    };
     let total = |metric| summary::total(clusters.entries.iter().map(|entry| &**entry), metric);
     let hosts = counted(total(Plan::host_count), "host", "hosts");
     html! {
         <div class="fleet-footer">
-            <ul aria-label="Legend">
-                { for CheckState::ALL.map(entry) }
-                <li>{ "Meters show the memory in use after a failure, with a tick at 100%" }</li>
-            </ul>
+            <p>{ findings::LEGEND }</p>
             <div>
                 <span>{ format!("{hosts} and {} from {}", vms(total(Plan::vm_count)), clusters.source_name) }</span>
                 { downloads::other_format_buttons(page, clusters) }

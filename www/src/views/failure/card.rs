@@ -19,10 +19,12 @@ use super::request::{Revision, use_reply};
 use crate::kit::names::is_ipv4_address;
 use crate::kit::{Card, Segment, icon, note, segmented, sends};
 use crate::page::Page;
+use crate::report::second_plan::SecondPlan;
 use crate::report::{ChartNote, FailureScenario, ReportAnswers, WorstFailure};
 use crate::requests::failure::DrawFailure;
-use crate::shared::ShownPlan;
+use crate::shared::{Shared, ShownPlan};
 use crate::state::Action;
+use crate::views::plan_choice::{Choice, offered, use_choice};
 
 /// More failures than this are chosen from a menu.
 const MAX_SEGMENTS: usize = 12;
@@ -35,12 +37,20 @@ const MAX_PHONE_CHARS: usize = 18;
 
 /// The card for the open plan.
 pub fn worst_failure(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    html! { <FailureCard revision={Revision::new(answers)} failed={page.model.view_state.failed.clone()} dispatch={page.dispatch.clone()} /> }
+    let has_proposal =
+        answers.overview.as_ref().is_some_and(|overview| overview.placement.is_proposed);
+    html! {
+        <FailureCard revision={Revision::new(answers)} offered={offered(page.model)} {has_proposal}
+            failed={page.model.view_state.failed.clone()} dispatch={page.dispatch.clone()} />
+    }
 }
 
 #[derive(Properties, PartialEq)]
 struct CardProps {
     revision: Revision,
+    offered: Option<Shared<SecondPlan>>,
+    /// Whether the placement card draws another placement than the current one.
+    has_proposal: bool,
     /// The 1-based numbers of the hosts whose failure is simulated.
     failed: Vec<u32>,
     dispatch: Callback<Action>,
@@ -49,23 +59,30 @@ struct CardProps {
 #[component]
 fn FailureCard(props: &CardProps) -> Html {
     let request = DrawFailure { failed: props.failed.clone(), is_pooled: false };
-    let plan = use_context::<ShownPlan>();
+    let Choice { second, plan, control } = use_choice(props.offered.clone(), false);
     let reply = use_reply(request, plan, Some(props.revision.clone()));
     let Some(failure) = &reply.value else {
         return html! { <Card key="awaited" id="worst-failure" title="What happens if a host fails">{ reply.status_line() }</Card> };
     };
     let dispatch = &props.dispatch;
+    // The linked view describes only the current plan.
+    let is_current = second.is_none();
     let message = |message: &ChartNote| {
-        let link = (!message.failed.is_empty())
+        let link = (is_current && !message.failed.is_empty())
             .then(|| failure_link(dispatch, &message.failed, html! { "What to do" }));
         note(note_text(message), link.unwrap_or_default())
     };
-    let has_link = !failure.failed.is_empty() && failure.notes.is_empty();
+    let has_link = is_current && !failure.failed.is_empty() && failure.notes.is_empty();
     // A simulated failure that the picker does not offer gets a button that restores the hosts.
     let is_listed = failure.failed.is_empty()
         || picker_scenarios(failure).iter().any(|scenario| scenario.hosts == failure.failed);
     html! {
         <Card key="drawn" id="worst-failure" class={classes!(reply.is_outdated.then_some("pending"))} title={failure.title.clone()} subtitle={failure.outcome.clone()} actions={picker(failure, dispatch)}>
+            if props.offered.is_some() {
+                <div class="plan-choice">{ control }</div>
+            } else if props.has_proposal {
+                <p class="plan-choice soft">{ "Shown without the proposed moves." }</p>
+            }
             { load_chart(&failure.chart, &[]) }
             { load_legend(&failure.chart, &format!("{} {}", omitted_note(&failure.chart), failure.reserve_note)) }
             { for failure.notes.iter().map(message) }
@@ -210,8 +227,6 @@ pub struct FailureChartProps {
     /// The names of the hosts that do not exist yet.
     #[prop_or_default]
     pub proposed: Vec<String>,
-    #[prop_or(usize::MAX)]
-    pub max_hosts: usize,
 }
 
 /// The chart of a failure without controls, for a plan that need not be the open one.
@@ -219,13 +234,9 @@ pub struct FailureChartProps {
 pub fn FailureChart(props: &FailureChartProps) -> Html {
     let request = DrawFailure { failed: props.failed.clone(), is_pooled: true };
     let reply = use_reply(request, Some(ShownPlan(props.plan.clone())), None);
-    let mut shown = reply.value.as_deref().cloned();
-    if let Some(failure) = &mut shown {
-        failure.chart.keep_most_relevant(props.max_hosts);
-    }
     html! {
         <div class="failure-picture">
-            if let Some(failure) = &shown {
+            if let Some(failure) = &reply.value {
                 <p><b>{ &failure.title }</b><small>{ &failure.outcome }</small></p>
                 { load_chart(&failure.chart, &props.proposed) }
                 { load_legend(&failure.chart, &omitted_note(&failure.chart)) }

@@ -9,7 +9,6 @@ use crate::kit::{WorkerError, check_state, facts, status_pill};
 use crate::page::Page;
 use crate::report::ReportAnswers;
 use crate::state::Proposal;
-use crate::views::headroom::{Headroom, HeadroomFormat};
 
 /// Renders the status, checks and key numbers of the current plan, and of the proposal if there is
 /// one.
@@ -23,7 +22,10 @@ pub fn comparison(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let column = |title, plan: &Plan, answers: &ReportAnswers, position: usize| {
         let headroom = match preview {
             Some(preview) => html! { &preview.headroom[position] },
-            None => html! { <Headroom format={HeadroomFormat::Number} /> },
+            None => match &answers.overview {
+                Some(overview) => html! { &overview.headroom.number },
+                None => html! { <span class="state">{ "Calculating…" }</span> },
+            },
         };
         status_column(title, [current, plan], answers, headroom, times_differ)
     };

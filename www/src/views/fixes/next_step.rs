@@ -27,11 +27,11 @@ pub fn next_step(page: Page<'_>, answers: &ReportAnswers) -> Html {
     }
 }
 
-fn change_summary(change: &ChangeSummary, label: &'static str) -> Html {
+fn change_summary(change: &ChangeSummary, label: &str) -> Html {
     let (shown, omitted) = change.lines.split_at(change.lines.len().min(MAX_LINES));
     html! {
         <div class="next-step">
-            <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label }</span></div>
+            <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label.to_owned() }</span></div>
             { lines(shown) }
             if change.is_unordered {
                 <p class="caption">{ "This summary does not give the order of the moves." }</p>
@@ -67,10 +67,6 @@ pub fn BestFix(props: &BestFixProps) -> Html {
 
 /// Renders the best fix, its alternatives and the remaining concerns.
 pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
-    if fixes.options.first().is_some_and(|fix| fix.is_import) {
-        return html! { <p>{ "A recommendation follows when the inventory is confirmed." }</p> };
-    }
-
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
     let alternatives = fixes.options.iter().skip(1).take(MAX_EXTRAS);
     let alternatives: Vec<&str> = alternatives.map(|remedy| remedy.change.title.as_str()).collect();
@@ -83,7 +79,7 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
                 <p>{ "No complete fix was found." }</p>
             }
             if let Some(best) = fixes.options.first() {
-                { change_summary(&best.change, if is_needed { "Recommended" } else { "Optional" }) }
+                { change_summary(&best.change, if is_needed { &best.cost } else { "Optional" }) }
                 <p>
                     { for best.notes.iter().map(|note| format!("{note} ")) }
                     { "After this change: " }{ &best.result }{ "." }

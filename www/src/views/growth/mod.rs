@@ -7,13 +7,17 @@ use headroom::model::{HostGroup, HostState};
 use yew::prelude::*;
 
 use super::Page;
-use super::headroom::{Headroom, HeadroomFormat};
+use super::plan_choice::ChosenPlan;
+use super::three_answers::Progress;
 use super::topic::{Topic, TopicLayout, with_preview_buttons};
 use crate::kit::answer::blocks;
 use crate::kit::use_request;
 use crate::kit::{Card, CollapsibleCard, ExplainButton, note};
 use crate::report::ReportAnswers;
+use crate::report::overview::Overview;
 use crate::requests::growth::FindMoreHeadroom;
+use crate::routes::MORE_HEADROOM;
+use crate::shared::Shared;
 use inputs::{InputGroup, fields};
 
 /// The growth rate and its forecast.
@@ -21,8 +25,12 @@ pub fn forecast(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let plan = page.model.plan();
     let has_rate = plan.growth_per_month.is_some();
     let fields = |group| fields(group, plan, answers.probe_vm, page.dispatch);
+    let subtitle = match answers.second_plan() {
+        Some(_) => "A forecast from your growth rate, for the cluster as it is now.",
+        None => "A forecast from your growth rate.",
+    };
     let advice = html! {
-        <CollapsibleCard id="forecast" title="When will it be full?" subtitle="A forecast from your growth rate." open={has_rate}>
+        <CollapsibleCard id="forecast" title="When will it be full?" {subtitle} open={has_rate}>
             { fields(InputGroup::Growth) }
             if has_rate {
                 <Topic topic="growth" title="Capacity forecast" subtitle="The chart shows the best case, in which VMs can move." layout={TopicLayout::Compact} />
@@ -44,31 +52,68 @@ pub fn without_hosts(page: Page<'_>) -> Html {
     html! { <Topic topic="hosts" title="Hosts needed" {actions} /> }
 }
 
-/// Renders how many more VMs fit. A cluster that misses its target has no headroom, whatever
-/// another placement would allow.
+/// Renders how many more VMs fit in the chosen plan.
 pub fn headroom_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
-    let summary = &answers.verdict.summary;
-    let reason = html! { <><b>{ "Fix this first." }</b>{ " " }{ &summary.headline }</> };
+    let (overview, status) = (answers.overview.clone(), answers.verdict.summary.status);
     html! {
-        <Card id="headroom" title="Headroom today" actions={html! { <ExplainButton subject="Headroom" derivation_key="headroom" /> }}>
-            if summary.status.recovers() {
-                <Headroom format={HeadroomFormat::Full} />
-            } else if summary.status != SummaryStatus::NotApplicable {
-                <p class="hero">{ "None " }<span>{ "until every check passes" }</span></p>
-                { note(reason, page.link("overview", html! { "See the fixes" })) }
+        <Card id="headroom" title="Headroom" actions={html! { <ExplainButton subject="Headroom" derivation_key="headroom" /> }}>
+            if status != SummaryStatus::NotApplicable {
+                <Headroom {overview} {status} link={page.link("overview", html! { "See the fixes" })} />
             }
             <details>
                 <summary>{ "Count another VM size" }</summary>
                 { fields(InputGroup::Size, page.model.plan(), answers.probe_vm, page.dispatch) }
             </details>
-            <BeyondHeadroom />
+            <BeyondHeadroom is_open={page.model.view_state.view == MORE_HEADROOM} />
         </Card>
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct HeadroomProps {
+    overview: Option<Shared<Overview>>,
+    status: SummaryStatus,
+    /// The link to the fixes.
+    link: Html,
+}
+
+/// A cluster that misses its target has no headroom, so it also gets that of its second plan.
+#[component]
+fn Headroom(props: &HeadroomProps) -> Html {
+    let ChosenPlan(chosen) = use_context().unwrap_or_default();
+    let Some(overview) = &props.overview else {
+        return html! { <div class="is-awaited"><Progress /></div> };
+    };
+    let (vms, text) = match &chosen {
+        Some(second) => (second.more_vms, &second.headroom),
+        None => (overview.more_vms, &overview.headroom),
+    };
+    if chosen.is_some() || props.status.recovers() {
+        return html! {
+            <>
+                <p class="hero">{ &text.number }{ " " }<span>{ if vms == 1 { "more VM" } else { "more VMs" } }</span></p>
+                <p class="soft">{ text.text() }{ " " }{ for overview.larger_headroom.iter() }</p>
+            </>
+        };
+    }
+    let reason = match &overview.second_plan {
+        Some(second) => {
+            html! { <><b>{ &second.labels[1] }{ ": " }</b>{ &second.headroom.sentence }</> }
+        }
+        None => html! { <><b>{ "Fix this first. " }</b>{ overview.brief.headline.text() }</> },
+    };
+    html! { <><p class="hero">{ "0 " }<span>{ "more VMs" }</span></p>{ note(reason, props.link.clone()) }</> }
+}
+
+#[derive(Properties, PartialEq)]
+struct BeyondHeadroomProps {
+    /// Whether the ways to add more start expanded.
+    is_open: bool,
+}
+
 /// The ways to raise the headroom, and the best case by capacity.
 #[component]
-fn BeyondHeadroom() -> Html {
+fn BeyondHeadroom(props: &BeyondHeadroomProps) -> Html {
     let request = use_request(FindMoreHeadroom);
     let Some(Some(more)) = request.value.as_deref() else {
         return html! { <div class={request.classes()}>{ request.status_line() }</div> };
@@ -76,7 +121,7 @@ fn BeyondHeadroom() -> Html {
     html! {
         <div class={classes!("with-progress", request.classes())}>
             if !more.ways.is_empty() {
-                <details class="more-headroom">
+                <details class="more-headroom" open={props.is_open}>
                     <summary>{ "Ways to add more" }</summary>
                     { blocks(&more.ways) }
                 </details>

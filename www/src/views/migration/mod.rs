@@ -10,6 +10,7 @@ mod window;
 use yew::prelude::*;
 
 use super::Page;
+use super::plan_choice::{PlanChoice, offered};
 use crate::kit::{Card, sends};
 use crate::page::Opened;
 use crate::plan::inputs::FormInputs;
@@ -56,7 +57,11 @@ pub fn patch_window(page: Page<'_>) -> Html {
         return page.no_results();
     }
     let paths = ["operations.patchMinutes", "operations.hostsAtOnce", "network.concurrent"];
-    html! { <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, Html::default())} /> }
+    html! {
+        <PlanChoice offered={offered(page.model)}>
+            <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, Html::default())} />
+        </PlanChoice>
+    }
 }
 
 /// A card that edits the plan settings at `paths`, which are those that affect the view most.

@@ -11,17 +11,18 @@ use crate::kit::check_style;
 use crate::kit::stream::use_overview;
 use crate::plan::resolution_link;
 use crate::report::overview::Overview;
+use crate::routes::MORE_HEADROOM;
 use crate::views::verdict;
 
 /// A longer headline gets smaller type.
 const MAX_LARGE_HEADLINE: usize = 56;
 
-/// The narrowest bar that has its percentage inside, in percent of the width.
-const MIN_LABELED_WIDTH: f64 = 40.0;
+/// The space for the label of a bar, in percent of the width. One of its three parts always has it.
+const LABEL_WIDTH: f64 = 33.3;
 
 pub fn card(shown: Shown<'_>) -> Html {
     html! {
-        <section aria-label="Verdict" class={classes!("card", "verdict-card", shown.age)}>
+        <section aria-label={shown.landmark("Verdict")} class={classes!("card", "verdict-card", shown.age)}>
             { heading(shown) }
             { for shown.overview().map(|overview| body(shown, overview)) }
             if shown.page.is_some() { <Progress /> }
@@ -43,23 +44,24 @@ fn heading(shown: Shown<'_>) -> Html {
     } else {
         (headline.text(), String::new())
     };
+    let is_live = !shown.is_report();
     let is_long = result.len() > MAX_LARGE_HEADLINE;
     let note = shown.page.filter(|_| shown.age == Some("stale"));
     html! {
         // A live region gives its heading no accessible name, so set one explicitly.
         <h2 class={classes!("big", is_long.then_some("is-long"))} aria-label={format!("{label}: {}", headline.text())}>
-            <output class="verdict" aria-live="polite">
+            <@{if is_live { "output" } else { "span" }} class="verdict" aria-live={is_live.then_some("polite")}>
                 <span class={classes!(tone, conditional.map(|_| "hidden"))}><span class="word">{ label }</span>{ ": " }</span>
                 { result }<span class={classes!("condition", conditional.map(|_| tone))}>{ condition }</span>
                 { for note.and_then(|page| verdict::stale_note(page.model)).map(|text| html! { <em>{ " " }{ text }</em> }) }
-            </output>
+            </@>
         </h2>
     }
 }
 
 /// Reports that the overview of a large plan is still to come, or that its worker has failed.
 #[component]
-fn Progress() -> Html {
+pub fn Progress() -> Html {
     let request = use_overview();
     html! { <div class={classes!("answer-progress", request.is_loading.then_some("is-loading"))}>{ request.status_line() }</div> }
 }
@@ -77,7 +79,7 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 <div class="memory-sum"><p class="soft">{ keep_units(&overview.memory) }</p>{ bars(&overview.loads) }</div>
             </div>
             <ul class="verdict-lines">
-                { for overview.headroom_line.iter().map(|text| html! { <li class="headroom-line">{ text }</li> }) }
+                { headroom_line(shown, overview) }
                 { for overview.loads.iter().filter_map(obstacle_line) }
                 { for brief.domains.iter().map(|(_, text)| html! { <li class="domain-line">{ text }</li> }) }
                 { for headline_link(shown, overview) }
@@ -86,7 +88,9 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 if let Some((label, text)) = next_step {
                     <li class="next-step-line">
                         <p><b>{ label }{ ": " }</b>{ text }</p>
-                        <button type="button" class="no-print" onclick={|_| dom::scroll_to("fixes")}>{ "Show the advice" }</button>
+                        if shown.page.is_some() {
+                            <button type="button" class="no-print" onclick={|_| dom::scroll_to("fixes")}>{ "Show the advice" }</button>
+                        }
                     </li>
                 }
             </ul>
@@ -95,6 +99,23 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
                 { for target }
             </div>
         </>
+    }
+}
+
+/// The headroom and the larger one. A report has no link to the side effects, so it prints them.
+fn headroom_line(shown: Shown<'_>, overview: &Overview) -> Html {
+    let has_effects = !overview.side_effects.is_empty();
+    html! {
+        if overview.headroom_line.is_some() || overview.larger_headroom.is_some() {
+            <li class="headroom-line">
+                { for overview.headroom_line.iter() }
+                if let Some(text) = &overview.larger_headroom {
+                    { " " }<b>{ text }</b>{ " " }
+                    { shown.link(MORE_HEADROOM, if has_effects { "Steps and side effects" } else { "Show how" }) }
+                    if shown.is_report() { <span class="soft">{ overview.side_effects.join(" ") }</span> }
+                }
+            </li>
+        }
     }
 }
 
@@ -149,8 +170,12 @@ fn bars(loads: &[FailureLoad]) -> Html {
             .map(|kib| 100.0 * kib as f64 / scale);
         let percent = |value: f64| format!("{value:.2}%");
         let (used, label) = (needed.min(available), format!("{}% full", load.percent));
-        // An overload has no free part, and its margin says more than its percentage.
-        let is_inside = used >= MIN_LABELED_WIDTH;
+        let is_inside = used >= LABEL_WIDTH;
+        let label_position = match available - used {
+            _ if is_inside => used / 2.0,
+            LABEL_WIDTH.. => used + 1.0,
+            _ => available + 2.0,
+        };
         html! {
             <div class={classes!("board-row", (needed > available).then_some("is-over"))}>
                 <b>{ &load.failed }</b>
@@ -159,7 +184,8 @@ fn bars(loads: &[FailureLoad]) -> Html {
                     <rect class="shortfall" width={percent(needed)} height="100%" rx="3" />
                     <rect class="need" width={percent(used)} height="100%" rx="3" />
                     <rect class="limit" x={percent(available)} width="2" height="100%" />
-                    if needed <= available { <text class={(!is_inside).then_some("is-beside")} x={percent(if is_inside { used / 2.0 } else { needed + 1.0 })} y="50%">{ label }</text> }
+                    // The margin of an overload says more than its percentage.
+                    if needed <= available { <text class={(!is_inside).then_some("is-beside")} x={percent(label_position)} y="50%">{ label }</text> }
                 </svg>
                 <span>{ &load.margin }</span>
             </div>

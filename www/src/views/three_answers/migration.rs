@@ -13,8 +13,9 @@ pub fn card(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
         |[label, value]: &[String; 2]| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> };
     let field = shown.page.filter(|_| !shown.has_form);
     let links = answer.links.iter().filter(|_| field.is_none());
+    let notes = if field.is_some() { &answer.notes } else { &answer.notes_beside_links };
     html! {
-        <section class={classes!("card", "answer-card", shown.age)} aria-label="Migration downtime">
+        <section class={classes!("card", "answer-card", shown.age)} aria-label={shown.landmark("Migration downtime")}>
             <h2 class="big">{ keep_units(&answer.title) }</h2>
             <div class="answer-figures">
                 if let Some(page) = field {
@@ -22,7 +23,7 @@ pub fn card(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
                 }
                 <dl>{ for links.chain(&answer.figures).map(figure) }</dl>
             </div>
-            <div class="answer-foot"><p class="soft">{ &answer.notes }{ " " }{ shown.link("migration", "Other VMs") }</p></div>
+            <div class="answer-foot"><p class="soft">{ notes }{ " " }{ shown.link("migration", "Other VMs") }</p></div>
         </section>
     }
 }

@@ -12,7 +12,7 @@ pub struct Shown<'a> {
     pub answers: &'a ReportAnswers,
     /// The class that marks answers which are not about the current plan.
     pub age: Option<&'static str>,
-    /// `None` for the example in the form, which has no other views.
+    /// `None` for a report and for the example in the form, which link to no other views.
     pub page: Option<Page<'a>>,
     /// Whether the form is beside the cards.
     pub has_form: bool,
@@ -22,6 +22,16 @@ impl<'a> Shown<'a> {
     /// `None` until a large plan has its first final report.
     pub(super) fn overview(self) -> Option<&'a Overview> {
         self.answers.overview.as_deref()
+    }
+
+    /// Whether the cards are part of a report.
+    pub(super) fn is_report(self) -> bool {
+        self.page.is_none() && !self.has_form
+    }
+
+    /// The name of a card as a landmark. A report can have many such cards, so there it has none.
+    pub(super) fn landmark(self, name: &'static str) -> Option<&'static str> {
+        (!self.is_report()).then_some(name)
     }
 
     /// A link to another view of the cluster.

@@ -8,12 +8,15 @@ use crate::browser::address;
 use crate::kit::table::DataTable;
 use crate::kit::{Card, sends, status_pill, use_progressive_request};
 use crate::page::{Opened, Page};
+use crate::report::fixes::FixOption;
 use crate::report::what_if::addition::{Addition, Procedure};
 use crate::requests::what_if::AddVms;
+use crate::routes::MORE_HEADROOM;
 use crate::shared::ShownPlan;
 use crate::state::{Action, ProposalAction, ProposedChange, ViewState};
 use crate::views::fixes::{compact_fix, script_buttons};
 use crate::views::growth;
+use crate::views::plan_choice::{ChosenPlan, PlanChoice, offered};
 
 /// Renders the form and its result, with the headroom and the forecast.
 pub fn view(page: Page<'_>) -> Html {
@@ -22,27 +25,36 @@ pub fn view(page: Page<'_>) -> Html {
     };
     // As an appendix of the report, the view has no form.
     if page.model.route().key != "add" {
-        return html! { <>{ growth::headroom_card(page, answers) }{ growth::forecast(page, answers) }</> };
+        return html! {
+            <>
+                <PlanChoice offered={offered(page.model)}>{ growth::headroom_card(page, answers) }</PlanChoice>
+                { growth::forecast(page, answers) }
+            </>
+        };
     }
     let view_state = page.model.view_state.clone();
     let rows = VmRows::from_view_state(&view_state, answers.probe_vm);
     let (vms, errors) = rows.parse();
-    let leads_with_headroom = view_state.view == "growth";
+    let prefers_second = page.model.view_state.view == MORE_HEADROOM;
+    let inventory = ShownPlan(page.model.assessed_plan().clone());
+    let leads_with_headroom = prefers_second || view_state.view == "growth";
     let onchange = page.dispatch.reform(move |rows: VmRows| {
         Action::Navigate(ViewState { params: rows.params(), ..view_state.clone() })
     });
     html! {
         <>
-            <div class="calc add-vms">
-                if leads_with_headroom { { growth::headroom_card(page, answers) } }
-                { form(&rows, &vms, &errors, &onchange) }
-                if errors.first_id().is_none() {
-                    <AdditionResult request={AddVms(vms)} dispatch={page.dispatch} open={page.open} />
-                } else {
-                    <p class="card soft what-if-result">{ "Correct the marked fields to get an answer." }</p>
-                }
-                if !leads_with_headroom { { growth::headroom_card(page, answers) } }
-            </div>
+            <PlanChoice offered={offered(page.model)} {prefers_second}>
+                <div class="calc add-vms">
+                    if leads_with_headroom { { growth::headroom_card(page, answers) } }
+                    { form(&rows, &vms, &errors, &onchange) }
+                    if errors.first_id().is_none() {
+                        <AdditionResult request={AddVms(vms)} {inventory} dispatch={page.dispatch} open={page.open} />
+                    } else {
+                        <p class="card soft what-if-result">{ "Correct the marked fields to get an answer." }</p>
+                    }
+                    if !leads_with_headroom { { growth::headroom_card(page, answers) } }
+                </div>
+            </PlanChoice>
             { growth::forecast(page, answers) }
         </>
     }
@@ -51,6 +63,8 @@ pub fn view(page: Page<'_>) -> Html {
 #[derive(Properties, PartialEq)]
 struct AdditionResultProps {
     request: AddVms,
+    /// The current plan, even while the second one is shown.
+    inventory: ShownPlan,
     dispatch: Callback<Action>,
     open: Callback<Opened>,
 }
@@ -58,9 +72,16 @@ struct AdditionResultProps {
 #[component]
 fn AdditionResult(props: &AdditionResultProps) -> Html {
     let request = use_progressive_request(props.request.clone());
+    let ChosenPlan(second) = use_context().unwrap_or_default();
+    let can_apply = second.as_ref().is_none_or(|second| second.can_apply);
     result_panel(&request, |addition: &Addition| {
         let Some(current) = &request.plan else {
             return Html::default();
+        };
+        let base = if second.is_some() { &props.inventory } else { current };
+        let alternative = |fix: &FixOption| {
+            let fix = FixOption { plan: fix.plan.clone().filter(|_| can_apply), ..fix.clone() };
+            compact_fix(&fix, base, &props.dispatch)
         };
         let procedure = addition.procedure.as_ref();
         let alternatives_title =
@@ -74,20 +95,36 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
                         if let Some(table) = &procedure.preferences {
                             <details><summary>{ "Show the restart preferences" }</summary><DataTable table={table.clone()} /></details>
                         }
-                        <fieldset class="row-buttons" disabled={request.is_loading}>{ buttons(props, current, procedure) }</fieldset>
+                        <fieldset class="row-buttons" disabled={request.is_loading}>
+                            if second.is_none() {
+                                { buttons(props, current, procedure) }
+                            } else if can_apply {
+                                { preview_button(props, procedure) }
+                            } else {
+                                <p class="soft">{ "The inventory does not confirm this plan yet, so the VMs cannot be added from here." }</p>
+                            }
+                        </fieldset>
                     }
                 </section>
                 { for procedure.map(|procedure| memory_card("Memory with the new VMs", &procedure.chart)) }
                 if !addition.alternatives.is_empty() {
                     <Card title={alternatives_title} subtitle="Each preview includes the new VMs.">
                         <fieldset class="fix-list" disabled={request.is_stale}>
-                            { for addition.alternatives.iter().map(|remedy| compact_fix(remedy, current, &props.dispatch)) }
+                            { for addition.alternatives.iter().map(alternative) }
                         </fieldset>
                     </Card>
                 }
             </>
         }
     })
+}
+
+/// Previews the free fix together with the new VMs.
+fn preview_button(props: &AdditionResultProps, procedure: &Procedure) -> Html {
+    let change =
+        ProposedChange { before: props.inventory.0.clone(), after: procedure.plan.0.clone() };
+    let onclick = sends(&props.dispatch, Action::Preview(change));
+    html! { <button type="button" class="primary" {onclick}>{ "Preview with the fix" }</button> }
 }
 
 fn buttons(props: &AdditionResultProps, current: &ShownPlan, procedure: &Procedure) -> Html {

@@ -9,7 +9,7 @@ use test_support::fleet_steps::{Step, edit, steps, updated};
 use test_support::oracle;
 
 use crate::example;
-use crate::requests::fleet::Export;
+use crate::requests::fleet::{Export, TWO_CLUSTERS};
 use crate::requests::run_sync;
 use crate::requests::update::FindUpdates;
 use crate::shared::Shared;
@@ -101,4 +101,24 @@ fn a_single_plan_joins_the_fleet_with_its_settings_and_follows_its_updates() {
     let later = fleet_plans(&model).1;
     assert!(later.len() == plans.len() && later[0] != plans[0]);
     assert_eq!(**model.find_plan(&id).unwrap(), later[0]);
+}
+
+#[test]
+fn an_update_becomes_the_source_and_only_the_users_changes_count_as_edits() {
+    let mut model = new_model();
+    let earlier = FleetState::new(read(TWO_CLUSTERS), "June", None);
+    model.apply(Action::Fleet(FleetAction::Import(earlier)));
+    model.apply(Action::Fleet(FleetAction::Open(0, ViewState::default())));
+    let mut edited = Plan::clone(model.plan());
+    edited.policy.tolerate = Some(0);
+    model.apply(Action::Edit(Edit::Replace(Rc::new(edited))));
+
+    let later = TWO_CLUSTERS.replace(",40,", ",24,");
+    let only_b = Vec::from_iter(later.lines().filter(|line| !line.starts_with("A,"))).join("\n");
+    for (text, source) in [(only_b, "June, the export"), (later, "the export")] {
+        import(&mut model, &text);
+        let fleet = model.clusters.as_ref().unwrap();
+        assert_eq!(&*fleet.source_name, source);
+        assert_eq!([0, 1].map(|index| fleet.entries[index].is_edited()), [true, false]);
+    }
 }

@@ -1,0 +1,74 @@
+//! The plan after the free fix or under a condition, which views offer beside the current one.
+
+use headroom::Overview;
+use headroom::assess::Basis;
+use headroom::model::Plan;
+use headroom_analysis::analysis::overview;
+use headroom_text::report::advice::{action_title, condition, free_steps_title};
+use headroom_text::report::brief::{leading_plan, placed_plan};
+use headroom_text::report::{HeadroomText, headroom_answer};
+use serde::{Deserialize, Serialize};
+
+use crate::shared::Shared;
+
+/// What leads to a second plan. At least one part is present.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Recovery {
+    /// The free steps, without the last period.
+    pub fix: Option<String>,
+    /// A clause that starts with `if`.
+    pub condition: Option<String>,
+}
+
+impl Recovery {
+    pub fn new(second: overview::SecondPlan) -> Recovery {
+        let fix = match second.condition() {
+            Some(_) => free_steps_title(second.fix()),
+            None => Some(action_title(second.fix())),
+        };
+        Recovery { fix, condition: second.condition().map(condition::clause) }
+    }
+
+    /// The condition as a sentence.
+    pub fn condition_sentence(&self) -> Option<String> {
+        Some(format!("The cluster recovers {}.", self.condition.as_ref()?))
+    }
+}
+
+/// A second plan with its headroom.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct SecondPlan {
+    pub plan: Shared<Plan>,
+    pub recovery: Recovery,
+    /// The names of the current plan and of this one.
+    pub labels: [String; 2],
+    /// Whether the overview's headline describes this plan.
+    pub leads: bool,
+    /// Whether it may become the inventory, because it assumes nothing and awaits no import.
+    pub can_apply: bool,
+    pub more_vms: u32,
+    pub headroom: HeadroomText,
+}
+
+impl SecondPlan {
+    pub fn new(now: Overview) -> Option<SecondPlan> {
+        let second = now.second_plan()?;
+        let (after, recovery) = (second.overview(), Recovery::new(second));
+        let is_spread = now.answers().basis == Basis::Planned && second.fix().moves_vms();
+        let label = match (&recovery.fix, &recovery.condition) {
+            (None, _) => "Under the condition",
+            (_, Some(_)) => "With fix and condition",
+            _ if placed_plan(now).is_some() => "Placed as proposed",
+            _ => "After the fix",
+        };
+        Some(SecondPlan {
+            plan: Shared::new(after.plan().clone()),
+            labels: [if is_spread { "Spread evenly" } else { "Now" }, label].map(str::to_owned),
+            leads: leading_plan(now).is_some(),
+            can_apply: recovery.condition.is_none() && !second.fix().needs_import(),
+            recovery,
+            more_vms: after.headroom().map_or(0, |headroom| headroom.vms),
+            headroom: headroom_answer(after.analysis()),
+        })
+    }
+}

@@ -1,0 +1,51 @@
+//! The start of a cluster's page in both reports: its inventory, and the cards of its overview.
+
+use headroom::base::words::{counted, list};
+use headroom::model::Plan;
+use headroom::settings::EffectiveNetwork;
+use headroom_text::report::words::size_counts;
+use yew::prelude::*;
+
+use super::three_answers::{Shown, cards};
+use crate::report::ReportAnswers;
+
+/// The most sizes of hosts or VMs that are listed.
+const MAX_SIZES: usize = 6;
+
+/// `advice` follows the cards.
+pub fn cluster_page(plan: &Plan, answers: &ReportAnswers, advice: Html) -> Html {
+    let shown = Shown { answers, age: None, page: None, has_form: false };
+    html! {
+        <>
+            <p class="soft">{ inventory(plan) }</p>
+            <div class="report-cards">{ cards(shown, Html::default()) }{ advice }</div>
+        </>
+    }
+}
+
+/// The card with the recommendation.
+pub fn advice_card(content: Html) -> Html {
+    html! { <section class="card report-advice"><h2>{ "Advice" }</h2>{ content }</section> }
+}
+
+/// The sizes of the hosts and VMs, and the migration links.
+fn inventory(plan: &Plan) -> String {
+    let mut sizes: Vec<(u64, String)> = Vec::new();
+    for host in &plan.hosts {
+        let size = format!("{} with {}", host.memory, counted(host.cores.into(), "core", "cores"));
+        match sizes.iter_mut().find(|(_, other)| *other == size) {
+            Some((count, _)) => *count += u64::from(host.count),
+            None => sizes.push((host.count.into(), size)),
+        }
+    }
+    let hosts = list(sizes.iter().map(|(count, size)| format!("{count} × {size}")), MAX_SIZES);
+    let vms = plan.vms.iter().flat_map(|vm| vec![vm.memory.assigned(); vm.count as usize]);
+    let network = EffectiveNetwork::from_plan(plan);
+    format!(
+        "Hosts: {hosts}. VMs: {}. Migration link: {} × {}{}.",
+        size_counts(vms.collect(), MAX_SIZES),
+        network.links.value,
+        network.link_speed.value,
+        if network.link_speed.is_default() { " (assumed)" } else { "" }
+    )
+}
