@@ -9,6 +9,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
+use serde_json::Value;
+
 use crate::markdown::{self, LineKind};
 use crate::{read, repository};
 
@@ -25,6 +27,31 @@ fn the_getting_started_guide_shows_real_output() {
 #[test]
 fn the_tasks_show_real_output() {
     check_page("docs/tasks.md");
+}
+
+#[test]
+fn the_example_report_is_part_of_a_real_one() {
+    let path = "docs/reference/report.md";
+    let page = read(path);
+    let output = run(first_block(&page, "sh"), &scratch_directory(path));
+    let shown = serde_json::from_str(first_block(&page, "json")).unwrap();
+    assert_excerpt(&shown, &serde_json::from_str(&output).unwrap());
+}
+
+fn first_block<'a>(page: &'a str, language: &str) -> &'a str {
+    let (_, rest) = page.split_once(&format!("```{language}\n")).unwrap();
+    rest.split_once("```").unwrap().0
+}
+
+/// Asserts that two values are equal, except for the fields that `shown` omits.
+fn assert_excerpt(shown: &Value, actual: &Value) {
+    let Some(fields) = shown.as_object() else {
+        assert_eq!(shown, actual);
+        return;
+    };
+    for (name, field) in fields {
+        assert_excerpt(field, &actual[name]);
+    }
 }
 
 fn check_page(path: &str) {

@@ -12,19 +12,39 @@ use crate::{read, repository};
 const MARKER: &str = "<!-- The rest is generated from the schemas: HEADROOM_BLESS=1 cargo test -p headroom-cli tables -->\n";
 /// The prefix of the report's wrappers for effective settings, which one paragraph describes.
 const SETTING_PREFIX: &str = "InForce_";
+/// The types that most readers need, in the order in which their page lists them.
+const MAIN_PLAN_TYPES: [&str; 6] = ["Plan", "Host", "Vm", "Policy", "Storage", "Network"];
+const MAIN_REPORT_TYPES: [&str; 16] = [
+    "Report",
+    "Sections",
+    "Summary",
+    "SummaryCheck",
+    "SummaryHeadroom",
+    "MemoryUse",
+    "AfterFix",
+    "FailoverCapacity",
+    "Migration",
+    "VmMigration",
+    "Placement",
+    "CheckedMoves",
+    "Step",
+    "Problem",
+    "Clusters",
+    "ClusterReport",
+];
 
 #[test]
 fn the_plan_file_tables_are_current() {
     let version = |number: u32| schema(&format!("plan-v{number}"));
     let tables = Tables { schema: version(VERSION), earlier: (1..VERSION).map(version).collect() };
-    check_page("plan-file", &tables.all("Plan"));
+    check_page("plan-file", &tables.all("Plan", &MAIN_PLAN_TYPES));
 }
 
 #[test]
 fn the_report_tables_are_current() {
     // This schema includes that of a single report.
     let tables = Tables::new(schema("clusters-v1"));
-    check_page("report", &tables.all("Clusters"));
+    check_page("report", &tables.all("Clusters", &MAIN_REPORT_TYPES));
 }
 
 #[test]
@@ -58,7 +78,7 @@ fn fields_and_keywords_name_the_version_that_added_them() {
         }),
         earlier: vec![json!({"properties": {"a": {"enum": ["x"]}}})],
     };
-    let text = tables.all("Plan");
+    let text = tables.section("Plan", "");
     assert!(text.contains("| `a` (required) | `x`, `y` (v2) |"), "{text}");
     assert!(text.contains("| `b` (v2) | integer |"), "{text}");
 }
@@ -97,11 +117,17 @@ impl Tables {
         self.schema.pointer(pointer).unwrap()
     }
 
-    /// The root and its definitions. Lists of keywords appear with their fields instead.
-    fn all(&self, root: &str) -> String {
-        let mut text = self.section(root, "");
+    /// The `main` types, which include the root, and then the others by name. Lists of keywords
+    /// appear with their fields instead.
+    fn all(&self, root: &str, main: &[&str]) -> String {
+        let mut text = String::new();
+        for &name in main {
+            text += &if name == root { self.section(root, "") } else { self.definition(name) };
+        }
+        text += "\n## Other types\n";
         for (name, node) in members(&self.schema["$defs"]) {
-            if node["enum"].is_null() && !name.starts_with(SETTING_PREFIX) {
+            let has_section = node["enum"].is_null() && !name.starts_with(SETTING_PREFIX);
+            if has_section && !main.contains(&name.as_str()) {
                 text += &self.definition(name);
             }
         }
@@ -125,7 +151,7 @@ impl Tables {
     fn field_table(&self, pointer: &str) -> String {
         let node = self.node(pointer);
         let mut text = "| Field | Type | Description |\n|---|---|---|\n".to_owned();
-        for (name, field) in members(&node["properties"]) {
+        for (name, _) in members(&node["properties"]) {
             let pointer = format!("{pointer}/properties/{name}");
             // Only plans have optional fields.
             let is_required =
@@ -135,10 +161,30 @@ impl Tables {
                 if is_required { " (required)" } else { "" },
                 self.since(|schema| schema.pointer(&pointer).is_some()),
                 self.type_name(&pointer),
-                description(field),
+                self.field_description(node, name),
             );
         }
         text
+    }
+
+    /// The comment of a field, or else what its type implies.
+    fn field_description(&self, owner: &Value, name: &str) -> String {
+        let field = &owner["properties"][name];
+        let comment = description(field);
+        let candidates = [field, &field["items"], &field["anyOf"][0]];
+        let reference = candidates.into_iter().find_map(|node| node["$ref"].as_str());
+        let Some(reference) = reference.filter(|_| comment.is_empty()) else {
+            return comment;
+        };
+        if reference.contains(SETTING_PREFIX) {
+            return "As in the [plan file](plan-file.md#fields).".to_owned();
+        }
+        let time = name.replace("Band", "Seconds");
+        if time != name && owner["properties"].get(&time).is_some() {
+            return format!("The range of `{time}`.");
+        }
+        // A type of another schema is described on its own page.
+        reference.strip_prefix('#').map_or(comment, |pointer| description(self.node(pointer)))
     }
 
     fn variant_table(&self, pointer: &str) -> String {
@@ -165,6 +211,9 @@ impl Tables {
         let node = self.node(pointer);
         if let Some(reference) = node["$ref"].as_str() {
             return self.referenced_type(reference);
+        }
+        if pointer == "/properties/version" && !self.earlier.is_empty() {
+            return format!("`1` to {}", literal(&node["const"]));
         }
         if let Some(value) = node.get("const") {
             return literal(value);

@@ -60,8 +60,11 @@ pub struct Answered {
     /// `next`, `moves`, `start`, `balance`, `hosts`, `worth`, `off`, `frontier`, `storage`, `readiness`, `migration`
     /// or `growth`.
     pub topic: &'static str,
+    /// The heading of the section.
     pub title: &'static str,
+    /// The result in one sentence.
     pub headline: String,
+    /// The paragraphs below the headline.
     pub notes: Vec<String>,
     pub tables: Vec<Figures>,
 }
@@ -71,8 +74,11 @@ pub struct Answered {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Figures {
+    /// The title of the table.
     pub caption: String,
+    /// The column headers.
     pub heads: Vec<String>,
+    /// The cells of each row, as text.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -81,6 +87,7 @@ pub struct Figures {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostsToBuy {
+    /// The number of failures to tolerate.
     pub failures: u32,
     /// `possible`, `impossible` or `undecided` with the present hosts.
     pub verdict: &'static str,
@@ -102,6 +109,7 @@ pub struct HostsToBuy {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct CheapestHosts {
+    /// The price of all these hosts.
     pub price: Number,
     /// Whether every cheaper combination is proved insufficient.
     pub is_proved: bool,
@@ -113,9 +121,13 @@ pub struct CheapestHosts {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostsAtPrice {
+    /// The memory of each host.
     pub memory_mib: Number,
+    /// The physical cores of each host.
     pub cores: u32,
+    /// The number to buy.
     pub hosts: u32,
+    /// The price of one host.
     pub price_each: u32,
 }
 
@@ -124,7 +136,9 @@ pub struct HostsAtPrice {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostsOfClass {
+    /// The memory of each host.
     pub memory_mib: Number,
+    /// The physical cores of each host.
     pub cores: u32,
     /// A sufficient number of additional hosts. `None` if none was found.
     pub enough: Option<u32>,
@@ -142,7 +156,9 @@ pub struct HostsOfClass {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostsForDomain {
+    /// The name of the fault domain.
     pub fault_domain: String,
+    /// The number to add there.
     pub hosts: u32,
 }
 
@@ -151,9 +167,13 @@ pub struct HostsForDomain {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct SmallestHost {
+    /// The physical cores of the host.
     pub cores: u32,
+    /// A sufficient size. `None` if none was found.
     pub enough_mib: Option<Number>,
+    /// A size that is proved insufficient.
     pub too_little_mib: Option<Number>,
+    /// Whether it is proved that no size is sufficient.
     pub no_memory_is_enough: bool,
     pub reason: Option<Impossible>,
 }
@@ -163,8 +183,11 @@ pub struct SmallestHost {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Frontier {
+    /// The number of failures to tolerate.
     pub failures: u32,
+    /// The size that `first` counts.
     pub first_size: VmSize,
+    /// The size that `atLeast` and `atMost` count.
     pub second_size: VmSize,
     /// Empty unless the existing VMs fit.
     pub points: Vec<Point>,
@@ -175,8 +198,11 @@ pub struct Frontier {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Point {
+    /// The number of VMs of the first size.
     pub first: u32,
+    /// A number of the second size that fits.
     pub at_least: u32,
+    /// The proved upper bound for the second size.
     pub at_most: u32,
     /// Why one more than `at_most` does not fit. `None` if it already does not fit with fewer VMs of the first size.
     pub reason: Option<Impossible>,
@@ -187,7 +213,9 @@ pub struct Point {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Growth {
+    /// The number of failures to tolerate.
     pub failures: u32,
+    /// The growth in the number of VMs.
     pub percent_per_month: Number,
     /// Up to 120 months or 100,000 VMs.
     pub months_looked_at: u32,
@@ -208,7 +236,9 @@ pub struct Growth {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Month {
+    /// The number of months from now.
     pub month: u32,
+    /// The number of VMs in that month.
     pub vms: Number,
 }
 

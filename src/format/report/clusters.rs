@@ -17,8 +17,10 @@ pub const FORMAT: &str = "headroom-clusters";
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Clusters {
+    /// Identifies the kind of document.
     #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     pub format: &'static str,
+    /// The version of its format.
     #[cfg_attr(feature = "schema", schemars(extend("const" = 1)))]
     pub version: u32,
     /// Assumptions and omissions of the import that apply to the whole inventory.
@@ -48,11 +50,15 @@ pub struct ClusterOfInventory {
     /// The key that distinguishes it from the other clusters.
     pub cluster: String,
     pub kind: ClusterKind,
+    /// The name in the inventory, if it has one.
     pub name: Option<String>,
+    /// `None` if the inventory names none.
     pub datacenter: Option<String>,
     /// The vCenter, cluster ID or file.
     pub source: Option<String>,
+    /// The number of hosts.
     pub hosts: u64,
+    /// The number of VMs.
     pub vms: u64,
 }
 

@@ -18,7 +18,9 @@ use crate::settings::host::host_reserve;
 pub struct HostMemory {
     /// The name of the group, as in the plan.
     pub host: String,
+    /// The number of hosts in the group.
     pub count: u32,
+    /// The memory before any reserve.
     pub installed_mib: Number,
     /// The host reserve.
     pub reserve_mib: EffectiveValue<Number>,

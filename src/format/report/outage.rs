@@ -43,8 +43,11 @@ pub struct Outages {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DetectionTimes {
+    /// The heartbeat timeout, or the whole detection time if the plan specifies that.
     pub silence_seconds: Number,
+    /// The time to decide on a restart.
     pub decision_seconds: Number,
+    /// The time to ensure that the host is off.
     pub fencing_seconds: Number,
     /// The sum of `silenceSeconds`, `waitingSeconds`, `decisionSeconds` and `fencingSeconds`.
     pub total_seconds: Number,
@@ -61,6 +64,7 @@ pub struct DetectionTimes {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostLoss {
+    /// The host that fails.
     pub host: String,
     /// Times count from the failure. Concurrent boots share storage and CPU.
     #[serde(flatten)]
@@ -72,7 +76,9 @@ pub struct HostLoss {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DomainLoss {
+    /// The fault domain or site that fails.
     pub domain: String,
+    /// The hosts that fail with it.
     pub hosts: Vec<String>,
     #[serde(flatten)]
     pub restarts: Restarts,
@@ -83,6 +89,7 @@ pub struct DomainLoss {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Restarts {
+    /// Whether the cluster survives this failure.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
     pub priorities: Vec<PriorityTimes>,
@@ -105,11 +112,16 @@ pub struct Restarts {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PriorityTimes {
+    /// The restart priority.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["high", "medium", "low", "no-auto-start"])))]
     pub priority: &'static str,
+    /// The number of VMs that restart.
     pub vms: u32,
+    /// When the first VM responds.
     pub first_seconds: Number,
+    /// When half of the VMs respond.
     pub median_seconds: Number,
+    /// When the last VM responds.
     pub last_seconds: Number,
     pub first_band: Band,
     pub median_band: Band,
@@ -121,11 +133,16 @@ pub struct PriorityTimes {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct RestartTime {
+    /// The name of the VM.
     pub vm: String,
+    /// The host on which it restarts.
     pub host: String,
+    /// The restart priority.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["high", "medium", "low", "no-auto-start"])))]
     pub priority: &'static str,
+    /// The time from the failure until its new host starts it.
     pub begins_seconds: Number,
+    /// The time from the failure until it responds.
     pub answers_seconds: Number,
     pub answers_band: Band,
 }
@@ -164,8 +181,11 @@ pub struct YearByMethod {
     /// Why the values are `None`: `noLiveMigration`, `nothingRuns`, `someCannotMove`, `neverStarts`, `clusterStops`
     /// or `noTimeBetweenFailures`.
     pub unknown_because: Option<&'static str>,
+    /// The downtime for patches of hosts and guests.
     pub planned_seconds: Option<Number>,
+    /// The downtime after failures of hosts and guests.
     pub unplanned_seconds: Option<Number>,
+    /// The share of the year without downtime.
     pub availability_percent: Option<f64>,
     /// The availability in nines. `None` without downtime.
     pub nines: Option<f64>,
@@ -175,11 +195,15 @@ pub struct YearByMethod {
     pub availability_low_percent: Option<f64>,
     /// With the best values.
     pub availability_high_percent: Option<f64>,
+    /// With the worst values.
     pub nines_low: Option<f64>,
+    /// With the best values.
     pub nines_high: Option<f64>,
     /// The downtime from host patches and failures.
     pub cluster_band: Option<Band>,
+    /// The downtime from guest patches.
     pub guest_patches_band: Option<Band>,
+    /// The downtime from guest crashes.
     pub guest_crashes_band: Option<Band>,
     pub formulas: Vec<Derivation>,
 }
@@ -189,10 +213,14 @@ pub struct YearByMethod {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Derivation {
+    /// The quantity that is calculated.
     pub title: String,
+    /// The value with its unit.
     pub result: String,
+    /// The calculation, as text.
     pub formula: String,
     pub inputs: Vec<DerivationInput>,
+    /// The origin of the formula.
     pub source: String,
 }
 
@@ -201,8 +229,11 @@ pub struct Derivation {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct DerivationInput {
+    /// Its name in the formula.
     pub name: String,
+    /// The value with its unit.
     pub value: String,
+    /// Where the value comes from.
     pub origin: String,
 }
 

@@ -37,7 +37,9 @@ pub struct Bands {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Band {
+    /// About the 10th percentile.
     pub low_seconds: Number,
+    /// The estimate.
     pub likely_seconds: Number,
     /// `None` if the migration never finishes at this end of the range.
     pub high_seconds: Option<Number>,

@@ -31,6 +31,7 @@ pub struct Readiness {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct CheckResult {
+    /// The code under which the reference lists the check.
     pub code: &'static str,
     /// `hardware`, `nodes`, `paths`, `services` or `sites`.
     pub level: &'static str,
@@ -44,8 +45,11 @@ pub struct CheckResult {
     pub found: String,
     /// Why the risk is accepted; `None`: it is not.
     pub accepted_because: Option<String>,
+    /// The reason for the requirement.
     pub why: &'static str,
+    /// How to meet the requirement.
     pub remedy: &'static str,
+    /// The origin of the requirement.
     pub source: &'static str,
     /// The plan field that determines the result. `None` if only an administrator can answer.
     pub place: Option<ProblemPlace>,
@@ -56,6 +60,7 @@ pub struct CheckResult {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ServiceTimes {
+    /// The name of the service.
     pub name: String,
     /// Its running nodes, including external ones.
     pub nodes: u32,
@@ -85,8 +90,11 @@ pub struct TimesAway {
     pub takeover: &'static str,
     /// Whether this is the current method. That entry is absent if the service is down.
     pub is_in_force: bool,
+    /// The downtime when a guest is patched.
     pub guest_patch: Band,
+    /// The downtime when a guest crashes.
     pub guest_crash: Band,
+    /// The downtime when a host is patched.
     pub host_patch: Band,
     /// Whether the cluster stops while a host is patched.
     pub stops_for_patch: bool,
@@ -94,12 +102,15 @@ pub struct TimesAway {
     pub host_failure: Option<Band>,
     /// Why `hostFailure` is `None`, as in `outages`.
     pub never_starts: Option<&'static str>,
+    /// The total downtime in a year.
     pub in_a_year: Band,
     /// The interval of a proposed replica, in seconds. `None` for the current setup.
     pub with_replica_seconds: Option<u32>,
     /// The effect of a site failure in that case, with the same values as for the service.
     pub site_loss: &'static str,
+    /// The time until it responds after a site failure.
     pub site_loss_band: Option<Band>,
+    /// The data loss window after a site failure.
     pub lost_seconds: Option<Number>,
 }
 

@@ -25,6 +25,7 @@ use crate::survival::Cause;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PatchNight {
+    /// The length of the whole update.
     pub total_seconds: Number,
     /// The same schedule, replayed with favorable and unfavorable inputs.
     pub total_band: Band,
@@ -72,6 +73,7 @@ pub struct PatchNight {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PatchWindow {
+    /// The length of the window.
     pub seconds: Number,
     /// Whether the likely time fits.
     pub fits: bool,
@@ -87,7 +89,9 @@ pub struct PatchWindow {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ParallelWaves {
+    /// The size of the largest wave.
     pub hosts_at_once: u32,
+    /// The length of the whole update.
     pub total_seconds: Number,
 }
 
@@ -98,6 +102,7 @@ pub struct ParallelWaves {
 pub struct Concurrency {
     /// The number with the fewest quick migrations, and then the shortest time.
     pub best: u32,
+    /// The most that the plan or the platform allows.
     pub limit: u32,
     /// Whether the limit applies to each direction.
     pub each_way: bool,
@@ -110,8 +115,11 @@ pub struct Concurrency {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Tried {
+    /// The number of concurrent live migrations.
     pub at_once: u32,
+    /// The length of the whole update.
     pub total_seconds: Number,
+    /// The moves that save and restore a VM, because its live migration does not converge.
     pub saved_moves: u32,
 }
 
@@ -120,17 +128,21 @@ pub struct Tried {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct WaveOfHosts {
+    /// The names of the hosts.
     pub hosts: Vec<String>,
+    /// The further failures that are proved to be survived during maintenance.
     pub tolerated_meanwhile: Option<u32>,
     /// Whether the wave is proved to survive the failure of one `otherUnit`. `None` if that is not checked.
     pub other_may_fail: Option<bool>,
     /// `proved`, `undecided`, or the obstacle to one more failure. The wave costs quorum (`noMajority`) or storage
     /// (`noData`), or the failure does (`tooFewVotes`, `tooFewCopies`). The witness needs a third location
-    /// (`witnessPlace`). No placement survives (`impossible`), or other VMs would have to move (`othersWouldMove`).
+    /// (`witnessPlace`), or the storage does (`storagePlace`). No placement survives (`impossible`), or other VMs
+    /// would have to move (`othersWouldMove`).
     /// The initial placement is overloaded, incomplete or breaks a rule (`notSoundBefore`).
     pub proof: &'static str,
     /// Why it is impossible.
     pub reason: Option<Impossible>,
+    /// Whether the wave breaks a soft rule.
     pub breaks_anti_affinity: bool,
     /// The finding of the check that rules out one more failure, although the VMs fit.
     pub finding: Option<String>,
@@ -141,12 +153,19 @@ pub struct WaveOfHosts {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostTimes {
+    /// The name of the host.
     pub host: String,
+    /// Its index in `waves`.
     pub wave: u32,
+    /// When its drain starts.
     pub start_seconds: Number,
+    /// When its drain ends.
     pub empty_seconds: Number,
+    /// How long its drain takes.
     pub emptying_band: Band,
+    /// When its patch ends.
     pub patched_seconds: Number,
+    /// When all its VMs are back.
     pub refilled_seconds: Number,
 }
 
@@ -155,7 +174,9 @@ pub struct HostTimes {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Away {
+    /// The name of the VM.
     pub vm: String,
+    /// The sum over all its moves.
     pub band: Band,
 }
 
@@ -164,9 +185,13 @@ pub struct Away {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct NightStep {
+    /// Its index in `waves`.
     pub wave: u32,
+    /// The name of the VM.
     pub vm: String,
+    /// The host that it leaves.
     pub from: String,
+    /// The host on which it runs next.
     pub to: String,
     /// `live`, `quick`, `stopped` or `shutDown`. A `stopped` VM only changes its owner.
     pub way: &'static str,
@@ -176,9 +201,13 @@ pub struct NightStep {
     pub why: Option<&'static str>,
     /// Whether this is the return move.
     pub back: bool,
+    /// When the step starts.
     pub start_seconds: Number,
+    /// When the step ends.
     pub end_seconds: Number,
+    /// How long the VM is paused or off.
     pub downtime_seconds: Number,
+    /// The memory that is transferred or saved.
     pub sent_mib: Number,
 }
 
@@ -187,9 +216,13 @@ pub struct NightStep {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct HostToDrain {
+    /// The name of the host.
     pub host: String,
+    /// How long the drain takes.
     pub seconds: Number,
+    /// The range of `seconds`.
     pub band: Band,
+    /// The number of concurrent live migrations.
     pub at_once: u32,
     /// A number of VMs.
     pub live: u32,
@@ -197,8 +230,10 @@ pub struct HostToDrain {
     pub quick: u32,
     /// A number of VMs.
     pub shut_down: u32,
+    /// The longest downtime of a VM.
     pub longest_downtime_seconds: Number,
     pub longest_downtime_band: Band,
+    /// The further failures that are proved to be survived during maintenance.
     pub tolerated_meanwhile: Option<u32>,
 }
 

@@ -17,9 +17,11 @@ use crate::settings::Effort;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct Rules {
+    /// The number of failures to tolerate.
     pub failures: u32,
     /// The number of host failures for which each rule is evaluated.
     pub hosts: u32,
+    /// The result in one sentence.
     pub headline: String,
     /// The rules at their documented defaults, with the plan's platform first.
     pub rules: Vec<RuleResult>,
@@ -30,8 +32,11 @@ pub struct Rules {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct RuleResult {
+    /// The rule's identifier.
     pub key: &'static str,
+    /// The rule's name for display.
     pub name: &'static str,
+    /// Whether the plan's platform uses this rule.
     pub of_this_platform: bool,
     /// `yes`, `no`, `notApplicable`, or `nothing` if the rule does not cover failures.
     pub says: &'static str,
@@ -43,9 +48,11 @@ pub struct RuleResult {
     /// `None`: the rule is right, or nothing is proved.
     pub why: Option<String>,
     pub figures: Vec<FigureTable>,
+    /// The conditions of `guarantee`.
     pub assumptions: Vec<&'static str>,
     /// If the assumptions are true: `neverYesWrongly`, `neverNoWrongly`, `neither` or `silent`.
     pub guarantee: &'static str,
+    /// Where the rule is documented.
     pub source: &'static str,
 }
 
@@ -54,8 +61,11 @@ pub struct RuleResult {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct FigureTable {
+    /// The title of the table.
     pub caption: String,
+    /// The column headers.
     pub heads: Vec<String>,
+    /// The cells of each row, as text.
     pub rows: Vec<Vec<String>>,
 }
 

@@ -58,7 +58,9 @@ pub struct Summary {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct MemoryUse {
+    /// What the protected VMs need, with overhead.
     pub needed_mib: Number,
+    /// What the remaining hosts offer, after their reserves.
     pub remaining_mib: Number,
     /// Rounded up. `None` if no capacity remains.
     pub full_percent: Option<Number>,
@@ -88,6 +90,7 @@ pub struct AfterFix {
     pub changes: Vec<ClusterChange>,
     /// What these answers assume that the inventory does not show.
     pub condition: Option<String>,
+    /// The status after the fix.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["tight", "safe"])))]
     pub status: &'static str,
     /// The most failures with which every check then passes.
@@ -123,7 +126,9 @@ impl AfterFix {
 pub struct SummaryHeadroom {
     /// 0 if not every check passes now.
     pub vms: u32,
+    /// The memory of each VM.
     pub memory_mib: Number,
+    /// The vCPUs of each VM.
     pub vcpus: u32,
     /// Whether the search ran out of steps, so that more VMs may fit.
     pub over_budget: bool,
@@ -148,6 +153,7 @@ pub struct SummaryHeadroom {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct ChosenHeadroom {
+    /// The total over all hosts.
     pub vms: u32,
     pub hosts: Vec<NewVmsOnHost>,
 }
@@ -157,7 +163,9 @@ pub struct ChosenHeadroom {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct NewVmsOnHost {
+    /// The name of the host.
     pub host: String,
+    /// The number of VMs to add there.
     pub vms: u32,
 }
 
@@ -179,6 +187,7 @@ impl ChosenHeadroom {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct RaisedHeadroom {
+    /// The number of VMs that can then be added.
     pub vms: u32,
     pub changes: Vec<ClusterChange>,
 }
@@ -224,10 +233,13 @@ impl SummaryHeadroom {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct SummaryCheck {
+    /// The subject of the check.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = keys::<crate::model::CheckKind>())))]
     pub check: &'static str,
+    /// The result. An `assumed` check does not lower the status.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = CheckState::ALL.map(CheckState::key))))]
     pub state: &'static str,
+    /// The evidence, as text.
     pub reason: String,
 }
 
@@ -245,8 +257,10 @@ pub struct MemoryResults {
     /// The basis that the verdict uses.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = keys::<MemoryBasis>())))]
     pub basis: &'static str,
+    /// The result with each VM's configured memory.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["pass", "fail", "unconfirmed"])))]
     pub configured: &'static str,
+    /// The result with each VM's memory in use.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["pass", "fail", "unconfirmed"])))]
     pub consumed: &'static str,
 }
@@ -261,10 +275,14 @@ fn keys<T: Choice>() -> Vec<&'static str> {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct FailuresVerdict {
+    /// The lowest number of failures.
     pub from: u32,
+    /// The highest number of failures.
     pub to: u32,
+    /// The status with each of these numbers as the target.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = checks::SummaryStatus::ALL.map(checks::SummaryStatus::key))))]
     pub status: &'static str,
+    /// The result in one sentence.
     pub headline: String,
 }
 
