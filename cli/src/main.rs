@@ -63,7 +63,7 @@ enum Command {
     WhatIf(what_if::Arguments),
     /// Estimate how long one VM is down when it migrates or its host fails
     Estimate(estimate::Arguments),
-    /// Count the hosts that a new cluster needs for existing VMs
+    /// Count the hosts that a new cluster needs, or fit VMs onto given hosts
     Size(size::Arguments),
     /// Compare two plans, or two inventories of the same clusters
     Compare(compare::Arguments),

@@ -6,7 +6,7 @@ use headroom::base::code;
 use headroom::base::problem::Place;
 use headroom::model::NoteResult;
 pub use headroom::what_if::Assignment;
-use headroom::{Memory, Opened, Plan};
+use headroom::{Memory, Opened, Plan, Problem};
 use headroom_model::edit::conversion::{self, STORAGE_PATHS};
 
 use crate::answer::Message;
@@ -122,7 +122,21 @@ fn open_findings(plan: &Plan) -> BTreeSet<u32> {
 fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
     if let Some(before) = before {
         opened.problems.extend(conversion::warnings(&before, &opened.plan));
+        opened.problems.extend(reinstallation_hint(&before, &opened.plan));
     }
+}
+
+/// Points to `size --onto` if `--platform` has replaced a detected platform.
+fn reinstallation_hint(before: &Plan, plan: &Plan) -> Option<Problem> {
+    let is_replaced = before.is_imported()
+        && conversion::has_known_product(before)
+        && conversion::is_other_product(before.platform, plan.platform);
+    let cause = "--platform keeps the present placement and host restrictions.".to_owned();
+    let action = format!(
+        "To plan a new installation on these hosts, use “headroom size” with --onto same --platform {}.",
+        plan.platform_key()
+    );
+    is_replaced.then(|| Problem::warning(code::CONVERTED, Place::Text, cause, &action))
 }
 
 /// Makes the import problems name the options that resolve them.

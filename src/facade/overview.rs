@@ -6,6 +6,7 @@ pub use headroom_analysis::analysis::migration_answer::{
     SlowestMigration,
 };
 pub use headroom_analysis::analysis::overview::{
-    DomainFailure, LargerHeadroom, Overview, ProposedMove, SecondPlan, ToleratedFailures,
+    DomainFailure, LargerHeadroom, Overview, ProposedMove, SecondPlan, SmallestPurchase,
+    ToleratedFailures,
 };
 pub use headroom_analysis::capacity::memory_sum::MemorySum;

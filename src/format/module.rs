@@ -88,6 +88,7 @@ pub fn schema() -> Value {
     outputs.subschema_for::<Exported>();
     outputs.subschema_for::<EstimateReport>();
     outputs.subschema_for::<Sizing<PlanDocument>>();
+    outputs.subschema_for::<super::sizing::onto::OntoReport<PlanDocument>>();
     outputs.subschema_for::<super::what_if::WhatIfResult<PlanDocument>>();
     outputs.subschema_for::<HeadroomError>();
     let mut definitions = inputs.take_definitions(true);

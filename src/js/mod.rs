@@ -12,6 +12,7 @@
 //! | [`estimate`] | the migration times of one VM, without a plan |
 //! | [`what_if`] | the result of some changes |
 //! | [`size`] | the hosts that the VMs of some plans need |
+//! | [`size_onto`] | whether they fit on given hosts |
 //! | [`open_text`] | the plan in a file or text of any kind |
 //! | [`open_clusters`] | the plan of each cluster in it |
 //! | [`encode_link`], [`decode_link`] | a plan as the fragment of a link, and back |
@@ -28,6 +29,7 @@ use wasm_bindgen::prelude::*;
 use crate::format::estimate::EstimateReport;
 use crate::format::{document, export, import, link, report};
 use crate::report::platform::differences;
+use crate::sizing::Target;
 
 /// Returns the answers that the CLI and the web app show, now and after a free fix.
 ///
@@ -141,6 +143,26 @@ pub fn size(
     let effort = headroom_analysis::sizing::default_effort(&plans);
     let sizing = crate::sizing::size(&plans, &request, effort).map_err(values::error)?;
     values::object(&crate::format::sizing::serializable(&sizing))
+}
+
+/// Checks whether the VMs of one or more plans fit on their own hosts, or on those of another plan.
+///
+/// # Errors
+///
+/// Throws if a plan or the options cannot be read, or if the hosts or their sizes are missing.
+#[wasm_bindgen(js_name = sizeOnto, unchecked_return_type = "OntoReport")]
+pub fn size_onto(
+    #[wasm_bindgen(unchecked_param_type = "PlanDocument | PlanDocument[]")] plans: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "'same' | PlanDocument")] target: &JsValue,
+    #[wasm_bindgen(
+        unchecked_optional_param_type = "Omit<SizingOptions, 'hosts' | 'minHosts' | 'corePrice' | 'corePrices' | 'licenseYears'> & Pick<SizingHost, 'clockMhz' | 'drives' | 'driveGigabytes'>"
+    )]
+    options: &JsValue,
+) -> Result<JsValue, JsValue> {
+    let (plans, hosts) = (values::plans(plans)?, values::target(target)?);
+    let target = hosts.as_ref().map_or(Target::Same, Target::Cluster);
+    let onto = crate::sizing::size_onto(&plans, target, &values::onto_request(options)?);
+    values::object(&crate::format::sizing::onto::report(&onto.map_err(values::error)?))
 }
 
 /// Opens a plan file, a link or an inventory (`docs/reference/import.md`). In an array, an inventory updates the

@@ -58,6 +58,21 @@ pub fn sizing_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue
     crate::format::sizing::request(&json).map_err(error)
 }
 
+/// The options of a sizing for given hosts. `undefined` and `null` select the defaults.
+pub fn onto_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue> {
+    let json = stringify(value, "Pass a plain object with the sizing options.")?;
+    crate::format::sizing::onto_request(&json).map_err(error)
+}
+
+/// The plan with the given hosts, or `None` for the string `same`.
+pub fn target(value: &JsValue) -> Result<Option<Plan>, JsValue> {
+    match value.as_string().as_deref() {
+        Some("same") => Ok(None),
+        Some(_) => Err(conversion_error("The target is not known.", "Pass 'same' or a plan.")),
+        None => plan(value).map(Some),
+    }
+}
+
 /// The changes of a what-if, given as an array.
 pub fn changes(value: &JsValue) -> Result<Vec<crate::what_if::Change>, JsValue> {
     let json = stringify(value, "Pass an array of the type ClusterChange[].")?;

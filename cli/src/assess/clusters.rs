@@ -310,7 +310,7 @@ fn into_selection(mut imported: ImportedClusters) -> Result<Selection, Refusal> 
 }
 
 /// The index of the cluster that a name matches. An exact match wins.
-fn index_by_name(imported: &ImportedClusters, name: &str) -> Result<usize, Message> {
+pub fn index_by_name(imported: &ImportedClusters, name: &str) -> Result<usize, Message> {
     let clusters = || imported.clusters.iter().map(|entry| &entry.cluster).enumerate();
     let mut matches: Vec<(usize, &Cluster)> =
         clusters().filter(|(_, cluster)| cluster.matches_name(name)).collect();

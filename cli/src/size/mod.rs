@@ -1,5 +1,6 @@
 //! The `size` subcommand, which calculates how many hosts a new cluster needs.
 
+mod onto;
 mod options;
 
 use std::path::PathBuf;
@@ -27,6 +28,8 @@ const AFTER_HELP: &str = "\
 Examples:
   headroom size rvtools.xlsx --host 1TiB,64 --platform proxmox-ve --platform azure-local
   headroom size plan.json --host 512GiB,32 --growth 10 --years 3 --save new.json
+  headroom size rvtools.xlsx --cluster Prod --onto same --platform proxmox --platform hyper-v
+  headroom size rvtools.xlsx --cluster Prod --onto quote.csv --require 1
   headroom size --totals 60,480GiB,120,54TB --platform proxmox-ve --host 512GiB,32 --drives 6,3.84TB
 
 The earlier spelling --json still works.";
@@ -41,6 +44,15 @@ pub struct Arguments {
     /// Use only this cluster of an inventory; repeat it to merge several [default: all]
     #[arg(long, value_name = "NAME", requires = "files")]
     cluster: Vec<String>,
+    /// Check given hosts instead of counting new ones: “same”, a cluster of the input, or a file
+    #[arg(long, value_name = "same|CLUSTER|FILE")]
+    onto: Option<PathBuf>,
+    /// With --onto, exit with status 1 unless any K hosts can fail on every platform
+    #[arg(long, value_name = "K", requires = "onto", value_parser = crate::quantity::hosts)]
+    require: Option<u32>,
+    /// With --require, also exit with status 1 if any check is unconfirmed
+    #[arg(long, requires = "require")]
+    strict: bool,
     #[command(flatten)]
     format: TextOrJson,
     /// Save the result as a plan file; needs a single platform and host model
@@ -63,6 +75,9 @@ pub struct Arguments {
 /// Sizes the cluster.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     arguments.format.check_link(arguments.link)?;
+    if let Some(hosts) = &arguments.onto {
+        return onto::run(arguments, hosts);
+    }
     if arguments.save.is_some() && arguments.options.combinations() > 1 {
         let text = "--save writes one result. Specify a single --host and a single --platform.";
         return Err(Message::error(text).into());

@@ -22,13 +22,13 @@ const PRICES: &str = "Prices";
 #[derive(clap::Args)]
 pub struct Options {
     /// A host model, such as 512GiB,32; repeat it to compare several
-    #[arg(long, help_heading = HOSTS, required = true, value_name = "MEMORY,CORES", value_parser = parse_host, allow_hyphen_values = true)]
+    #[arg(long, help_heading = HOSTS, required_unless_present = "onto", value_name = "MEMORY,CORES", value_parser = parse_host, allow_hyphen_values = true)]
     host: Vec<HostModel>,
     /// The clock speed of a core, such as 2.8GHz; once, or for each --host
     #[arg(long, help_heading = HOSTS, value_name = "SPEED", value_parser = quantity::frequency)]
     clock: Vec<Megahertz>,
     /// A platform, such as proxmox or hyper-v-2025; repeat it to compare several [default: the present platform]
-    #[arg(long, help_heading = HOSTS, value_name = "NAME", value_parser = platform::parser(), hide_possible_values = true, required_unless_present = "files")]
+    #[arg(long, help_heading = HOSTS, value_name = "NAME", value_parser = platform::parser(), hide_possible_values = true, required_unless_present_any = ["files", "onto"])]
     platform: Vec<(&'static str, PlatformId)>,
     /// The number of hosts that must be able to fail, as in N+K [default: the plan's target, or 1]
     #[arg(long, help_heading = HOSTS, value_name = "K", value_parser = parse_whole)]
@@ -110,14 +110,25 @@ impl Options {
 
     /// The number of combinations of host model and platform. Each produces one result.
     pub fn combinations(&self) -> usize {
-        self.host.len() * self.platform.len().max(1)
+        self.host.len().max(1) * self.platform.len().max(1)
+    }
+
+    /// The first option that does not apply to given hosts.
+    pub fn only_for_new_hosts(&self) -> Option<&'static str> {
+        let options = [
+            ("--host", !self.host.is_empty()),
+            ("--min-hosts", self.min_hosts.is_some()),
+            ("--host-price", !self.host_price.is_empty()),
+            ("--core-price", !self.core_price.is_empty()),
+        ];
+        options.into_iter().find_map(|(name, is_given)| is_given.then_some(name))
     }
 
     /// Builds the sizing request. Fails if a repeated option is ambiguous.
     pub fn request(&self) -> Result<Request, Message> {
         let mut request = Request::default();
         request.hosts.clone_from(&self.host);
-        for index in 0..self.host.len() {
+        for index in 0..self.host.len().max(1) {
             let mut details = HostDetails::default();
             let drives = self.for_host(index, "--drives", &self.drives)?;
             details.drives = drives.map(|(count, _)| count);

@@ -2,10 +2,13 @@
 
 #![allow(missing_docs)] // docs/reference/sizing.md explains each field.
 
+pub mod onto;
 mod options;
 mod parts;
 
-pub use options::{SizingCorePrice, SizingHost, SizingOptions, SizingTotals, request};
+pub use options::{
+    SizingCorePrice, SizingHost, SizingOptions, SizingTotals, onto_request, request,
+};
 pub use parts::{SizingLine, SizingNeed, SizingSetting, SizingStorage, SizingSummary};
 
 use serde::Serialize;

@@ -1,6 +1,7 @@
 //! The JSON form of a sizing request, which the JavaScript module takes.
 
 use serde::Deserialize;
+use serde_json::{Map, Value, json};
 
 use crate::base::problem::{Place, Problem};
 use crate::format::{code, document};
@@ -162,6 +163,28 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     for entry in options.core_prices {
         request.core_prices.push((parse_platform(&entry.platform)?, entry.price));
     }
+    Ok(request)
+}
+
+/// Reads a request for given hosts. Its JSON is that of [`SizingOptions`], with the clock and the drives
+/// of a [`SizingHost`] in place of `hosts`. An empty text and `null` select the defaults.
+///
+/// # Errors
+///
+/// The same as for [`request`].
+pub fn onto_request(json: &str) -> Result<Request, Problem> {
+    let json = if json.is_empty() { "null" } else { json };
+    let fields: Option<Map<String, Value>> =
+        serde_json::from_str(json).map_err(|error| invalid_options(&error.to_string()))?;
+    let (mut fields, mut host) = (fields.unwrap_or_default(), json!({"memoryMib": 0, "cores": 0}));
+    for key in ["clockMhz", "drives", "driveGigabytes"] {
+        host[key] = fields.remove(key).unwrap_or_default();
+    }
+    if fields.insert("hosts".to_owned(), json!([host])).is_some() {
+        return Err(invalid_options("the target replaces hosts"));
+    }
+    let mut request = request(&Value::Object(fields).to_string())?;
+    request.hosts.clear();
     Ok(request)
 }
 

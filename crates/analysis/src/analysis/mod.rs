@@ -107,6 +107,7 @@ struct Results {
     recovery: OnceLock<Recovery>,
     conditional_plan: OnceLock<Option<ConditionalPlan>>,
     second_plan: OnceLock<Option<Analysis<'static>>>,
+    smallest_purchase: OnceLock<Option<overview::SmallestPurchase>>,
     headroom_gain: OnceLock<Option<HeadroomGain>>,
     chosen_hosts: OnceLock<Option<ChosenHosts>>,
     failure_count: OnceLock<FailureCount>,

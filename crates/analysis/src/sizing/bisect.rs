@@ -11,7 +11,7 @@ const LINEAR_STEPS: u32 = 6;
 ///
 /// Quorum, storage and the restart check are not monotonic in small host counts. The search
 /// therefore tries consecutive numbers first, and only then doubles its step and bisects.
-pub(super) fn first_passing(
+pub(crate) fn first_passing(
     min: u32,
     max: u32,
     mut passes: impl FnMut(u32) -> bool,

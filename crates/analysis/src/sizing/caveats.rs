@@ -4,7 +4,9 @@
 use super::errors::named_vms;
 use crate::base::words::list;
 use crate::model::StorageKind;
-use crate::model::{CheckKind, FailureUnit, ImportNote, NoteResult, Plan, Power, Shed, VmGroup};
+use crate::model::{
+    CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Power, Shed, VmGroup,
+};
 use crate::settings::fields::Field;
 use crate::settings::{EffectivePolicy, HasSettings};
 
@@ -25,8 +27,18 @@ fn running_vms(sources: &[Plan], include: impl Fn(&VmGroup) -> bool) -> Option<S
     named_vms(groups.filter(|vm| vm.power == Power::Running && include(vm)))
 }
 
-/// The reasons why the real need may exceed the result.
-pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
+/// Whether the given hosts are all in a known unit of this kind. Hosts to buy have no rack or site.
+pub(super) fn has_locations(hosts: &[HostGroup], unit: FailureUnit) -> bool {
+    unit == FailureUnit::Host
+        || !hosts.is_empty() && hosts.iter().all(|host| host.fails_with(unit).is_some())
+}
+
+/// The reasons why the real need may exceed the result. `kept_unit` is what the result's target counts.
+pub(super) fn warnings(
+    sources: &[Plan],
+    gaps: &[ImportNote],
+    kept_unit: FailureUnit,
+) -> Vec<String> {
     const MAX_NOTES: usize = 3;
     let incomplete = (!gaps.is_empty()).then(|| {
         let mut sentences = vec![INCOMPLETE_INVENTORY];
@@ -35,7 +47,7 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
         sentences.join(" ")
     });
     let unit = sources.iter().filter_map(|source| source.policy.failure_unit).max();
-    let domains = unit.filter(|unit| *unit != FailureUnit::Host).map(|unit| {
+    let domains = unit.filter(|unit| *unit > kept_unit).map(|unit| {
         let noun = if unit == FailureUnit::Site { "site" } else { "fault domain" };
         format!(
             "The target of surviving a {noun} failure is dropped, because this sizing covers \
@@ -48,8 +60,27 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
     [incomplete, domains, gpus].into_iter().flatten().collect()
 }
 
-/// How the new cluster treats the VMs differently.
+/// What a sizing of new hosts changes or ignores.
 pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
+    let has_reserve = |plan: &Plan| plan.hosts.iter().any(|host| host.reserve.is_some());
+    let sentences = [
+        sources.iter().any(is_imported_vsan).then_some(
+            "vSAN reports used space with its copies. Where the export has a VM's disk capacity, \
+             its used space is divided by the ratio of provisioned space to that capacity.",
+        ),
+        sources
+            .iter()
+            .any(has_reserve)
+            .then_some("The reserves of the present hosts do not apply to the new ones."),
+        (sources.len() > 1)
+            .then_some("The VMs of all inputs are merged, with the settings of the first."),
+    ];
+    let others = sentences.into_iter().flatten().map(str::to_owned);
+    vm_changes(sources, &[]).into_iter().chain(others).collect()
+}
+
+/// How the new cluster treats the VMs differently. `hosts` is empty unless they are given.
+pub(super) fn vm_changes(sources: &[Plan], hosts: &[HostGroup]) -> Vec<String> {
     let note_if_any = |is_true: &dyn Fn(&Plan) -> bool, text: &str| {
         sources.iter().any(is_true).then(|| text.to_owned())
     };
@@ -60,7 +91,7 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
         let vm_rule_scopes = plan.vms.iter().flat_map(|vm| [vm.affinity_by, vm.anti_affinity_by]);
         vm_rule_scopes
             .chain(plan.rules.iter().map(|rule| rule.by))
-            .any(|unit| unit != FailureUnit::Host)
+            .any(|unit| !has_locations(hosts, unit))
     };
     let lacks_rules = |note: &ImportNote| {
         (note.check, note.result) == (CheckKind::Rules, NoteResult::NotExported)
@@ -90,20 +121,9 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
             "The disks of all storage pools move to one pool.",
         ),
         note_if_any(
-            &is_imported_vsan,
-            "vSAN reports used space with its copies. Where the export has a VM's disk capacity, its used space is divided by the ratio of provisioned space to that capacity.",
-        ),
-        note_if_any(
             &|plan| !plan.services.is_empty(),
             "The services of the plan are not carried over.",
         ),
-        note_if_any(
-            &|plan| plan.hosts.iter().any(|host| host.reserve.is_some()),
-            "The reserves of the present hosts do not apply to the new ones.",
-        ),
-        (sources.len() > 1).then(|| {
-            "The VMs of all inputs are merged, with the settings of the first.".to_owned()
-        }),
     ];
     sentences.into_iter().flatten().collect()
 }

@@ -2,7 +2,7 @@
 //!
 //! `workload` extracts the VMs, and `template` adds a platform, a host model and the `defaults`. `needs` bounds
 //! the host count, `search` runs a `trial` of each count from there, and `verify` gives the final verdict. `split`
-//! divides VMs that exceed the platform's cluster limits.
+//! divides VMs that exceed the platform's cluster limits. `onto` puts the VMs onto given hosts instead.
 
 mod bisect;
 mod breakdown;
@@ -15,6 +15,7 @@ mod fit;
 mod growth;
 mod limit;
 mod needs;
+mod onto;
 mod request;
 mod restart;
 mod search;
@@ -27,10 +28,12 @@ mod trial;
 mod verify;
 mod workload;
 
+pub(crate) use bisect::first_passing;
 pub use breakdown::{Item, Line};
 pub use design::{Design, Minimum, StorageDesign};
 pub use limit::{Limit, Resource};
 pub use needs::{Constraint, Need};
+pub use onto::{Conversion, Fit, Margin, Onto, OntoOption, Target, exceeded_margins, size_onto};
 pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
 pub use template::Parameter;
 pub use totals::Totals;

@@ -49,7 +49,7 @@ pub struct HostDetails {
 #[derive(Debug, Clone, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Request {
-    /// The host models to compare. At least one is required.
+    /// The host models to compare. At least one is required, unless the hosts are given.
     pub hosts: Vec<HostModel>,
     /// The details of each host model, in the same order. Empty if no model has details.
     pub host_details: Vec<HostDetails>,
@@ -147,6 +147,11 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
             "Specify them for each model, or for none.",
         ));
     }
+    check_values(request)
+}
+
+/// Checks everything but the host models.
+pub(super) fn check_values(request: &Request) -> Result<(), Problem> {
     for details in &request.host_details {
         check_range("clock speed", details.clock, Megahertz::new(100), Megahertz::new(100_000))?;
         check_range("number of drives", details.drives, 1, 1_000)?;

@@ -93,6 +93,26 @@ impl Template {
         Ok(template)
     }
 
+    /// The platform and the storage for given hosts, without any margin. `host` stands in for them.
+    pub fn for_given_hosts(
+        workload: &Workload,
+        request: &Request,
+        platform: &str,
+        host: HostGroup,
+        details: HostDetails,
+    ) -> Result<Template, Problem> {
+        let mut plan = Plan { hosts: vec![host], ..on_platform(&workload.plan, platform) };
+        plan.policy.tolerate = request.tolerate.or(plan.policy.tolerate);
+        let goal = Goal { has_margin: false, min_hosts: None, platform_vm: None };
+        let notes = super::soft_rules::replace(&mut plan);
+        let mut template = Template { plan, goal, parameters: Vec::new(), notes };
+        template.set_storage(request, details)?;
+        template.set_platform_needs(request);
+        template.set_protection(request)?;
+        template.set_monitors();
+        Ok(template)
+    }
+
     /// The same option without targets, default CPU limits and recommended minimums.
     pub fn without_margins(&self, workload: &Workload, request: &Request) -> (Plan, Goal) {
         let (mut plan, source) = (self.plan.clone(), &workload.plan.policy);

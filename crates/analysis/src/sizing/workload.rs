@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use super::caveats;
+use super::caveats::{self, has_locations};
 use super::errors::{invalid, named_vms, no_vms, too_many_vms};
 use super::exclude::{RESOURCE_BRIDGE, exclude};
 use super::growth::grow;
@@ -18,7 +18,8 @@ use crate::base::words::counted;
 use crate::cluster::sizing::is_counted;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{
-    FailoverPolicy, FailureUnit, ImportNote, Plan, Priority, RuleKind, SharedStorage, VmGroup,
+    FailoverPolicy, FailureUnit, HostGroup, ImportNote, Plan, Priority, RuleKind, SharedStorage,
+    VmGroup,
 };
 use crate::settings::EffectivePolicy;
 use crate::settings::storage_memory::is_controller;
@@ -30,6 +31,12 @@ pub(super) struct Workload {
     pub plan: Plan,
     /// The first source.
     pub first_source: Plan,
+    /// The other sources, with their selected VMs.
+    pub other_sources: Vec<Plan>,
+    /// Those of `assumptions` that describe the totals, the exclusions and the growth.
+    pub selection: Vec<String>,
+    /// The one that names the VMs of the former platform.
+    pub replaced: Option<String>,
     /// The import notes about data that is missing from the sources.
     pub gaps: Vec<ImportNote>,
     /// The names of the anti-affinity rules that have one VM on each present host.
@@ -40,13 +47,24 @@ pub(super) struct Workload {
 
 /// Merges the VMs of all plans and the request's totals, and applies exclusions and growth.
 pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Problem> {
-    let mut assumptions = Vec::new();
-    let mut sources = selected_vms(plans, request, &mut assumptions)?;
+    extract_onto(plans, request, &[])
+}
+
+/// Like [`extract`]. With given `hosts`, every stopped VM stays, and so do rules for their racks and sites.
+pub(super) fn extract_onto(
+    plans: &[Plan],
+    request: &Request,
+    hosts: &[HostGroup],
+) -> Result<Workload, Problem> {
+    let mut selection = Vec::new();
+    let mut sources = selected_vms(plans, request, &mut selection)?;
+    let replaced = remove_platform_vms(&mut sources);
+    let mut assumptions = Vec::from_iter(selection.iter().chain(&replaced).cloned());
     let mut plan = base_plan(sources.first().ok_or_else(no_vms)?, request);
     let mut per_host_rules = Vec::new();
     for (number, source) in (1u32..).zip(&sources) {
         let number = (sources.len() > 1).then_some(number);
-        add_vms(&mut plan, source, number);
+        add_vms(&mut plan, source, number, hosts);
         per_host_rules
             .extend(one_per_host_rules(source).iter().map(|(name, _)| numbered(name, number)));
     }
@@ -60,7 +78,8 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
             gaps.push(note.clone());
         }
     }
-    let mut warnings = caveats::warnings(&sources, &gaps);
+    let unit = sources[0].policy.failure_unit.filter(|unit| has_locations(hosts, *unit));
+    let mut warnings = caveats::warnings(&sources, &gaps, unit.unwrap_or(FailureUnit::Host));
     let lacks_disk = |vm: &VmGroup| vm.disk.or(vm.disk_used).is_none();
     if counted_space(&plan, &plan.vms).is_some() {
         let without_disk_size = named_vms(plan.vms.iter().filter(|vm| lacks_disk(vm)));
@@ -76,14 +95,19 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
             counted(stopped, "stopped VM", "stopped VMs")
         ));
     }
-    plan.vms.retain(|vm| is_counted(&policy, vm) || !lacks_disk(vm));
+    plan.vms.retain(|vm| is_counted(&policy, vm) || !lacks_disk(vm) || !hosts.is_empty());
     assumptions.extend(caveats::assumptions(&sources));
     assumptions.push(merge_cpu_load(&mut plan, &sources));
-    assumptions.extend(grow(&mut plan, request)?);
+    let growth = grow(&mut plan, request)?;
+    selection.extend(growth.clone());
+    assumptions.extend(growth);
     assumptions.push("Network bandwidth and storage performance are not sized.".to_owned());
     Ok(Workload {
         plan,
-        first_source: sources.swap_remove(0),
+        first_source: sources.remove(0),
+        other_sources: sources,
+        selection,
+        replaced,
         per_host_rules,
         gaps,
         warnings,
@@ -91,7 +115,7 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
     })
 }
 
-/// The plans with the VMs of the totals, and without excluded VMs and those that belong to a platform.
+/// The plans with the VMs of the totals, and without excluded VMs.
 fn selected_vms(
     plans: &[Plan],
     request: &Request,
@@ -121,14 +145,20 @@ fn selected_vms(
     // Tie the measured CPU load to the present VMs before any are removed.
     sources.iter_mut().for_each(Plan::pin_cpu_load);
     assumptions.extend(exclude(&mut sources, &request.exclude)?);
-    let is_replaced =
-        |vm: &mut VmGroup| vm.count == 0 || is_controller(&vm.name) || vm.name == RESOURCE_BRIDGE;
+    Ok(sources)
+}
+
+/// Whether a VM is a part of the platform that it runs on.
+pub(super) fn is_platform_vm(vm: &VmGroup) -> bool {
+    is_controller(&vm.name) || vm.name == RESOURCE_BRIDGE
+}
+
+/// Removes the VMs that belong to a platform, and returns a sentence about them.
+fn remove_platform_vms(sources: &mut [Plan]) -> Option<String> {
+    let is_replaced = |vm: &mut VmGroup| vm.count == 0 || is_platform_vm(vm);
     let replaced: Vec<VmGroup> =
         sources.iter_mut().flat_map(|source| source.vms.extract_if(.., is_replaced)).collect();
-    assumptions.extend(
-        named_vms(&replaced).map(|vms| format!("The new platform's overhead replaces {vms}.")),
-    );
-    Ok(sources)
+    named_vms(&replaced).map(|vms| format!("The new platform's overhead replaces {vms}."))
 }
 
 /// A plan without hosts and VMs, with the settings that do not describe the present hardware.
@@ -191,7 +221,7 @@ fn merge_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
 }
 
 /// The settings that specify how demand counts. Those that describe the present cluster are dropped.
-fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
+pub(super) fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
     // For example, a maximum utilization of 80% becomes a reserve of 20%.
     let kept_free = |share: Percent| Percent::from_hundredths(10_000 - share.hundredths());
     // A target that counts sites or fault domains does not apply, because the new hosts have none.
@@ -221,23 +251,24 @@ fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
 }
 
 /// Adds the VMs and rules of a source. `number` keeps the rules of several sources distinct.
-fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
+pub(super) fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>, hosts: &[HostGroup]) {
     let unique_name = |name: &String| numbered(name, number);
-    // The new hosts have no sites or fault domains, so affinity to such a place is always met.
+    let scope = |unit| if has_locations(hosts, unit) { unit } else { FailureUnit::Host };
+    // If the hosts have no sites or fault domains, affinity to such a place is always met.
     let rules = source.rules.iter();
     let rules =
-        rules.filter(|rule| rule.kind == RuleKind::AntiAffinity || rule.by == FailureUnit::Host);
+        rules.filter(|rule| rule.kind == RuleKind::AntiAffinity || has_locations(hosts, rule.by));
     let rules: Vec<_> = rules.collect();
     for rule in &rules {
         let mut rule = (*rule).clone();
-        (rule.name, rule.by) = (unique_name(&rule.name), FailureUnit::Host);
+        (rule.name, rule.by) = (unique_name(&rule.name), scope(rule.by));
         plan.rules.push(rule);
     }
     let rule_names: BTreeSet<&String> = rules.iter().map(|rule| &rule.name).collect();
-    let used_names: BTreeSet<String> = plan.vms.iter().map(|vm| vm.name.clone()).collect();
+    let used_names: BTreeSet<String> = plan.vms.iter().flat_map(VmGroup::member_names).collect();
     for vm in &source.vms {
         let mut new = VmGroup::new(&vm.name, Memory::ZERO, vm.vcpus);
-        if used_names.contains(&vm.name) {
+        if vm.member_names().any(|name| used_names.contains(&name)) {
             new.name = format!("{}/{}", number.unwrap_or_default(), vm.name);
         }
         (new.count, new.memory, new.memory_in_use) = (vm.count, vm.memory, vm.memory_in_use);
@@ -255,7 +286,9 @@ fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
         }
         new.anti_affinity = vm.anti_affinity.as_ref().map(unique_name);
         new.affinity =
-            vm.affinity.as_ref().filter(|_| vm.affinity_by == FailureUnit::Host).map(unique_name);
+            vm.affinity.as_ref().filter(|_| has_locations(hosts, vm.affinity_by)).map(unique_name);
+        (new.anti_affinity_by, new.affinity_by) =
+            (scope(vm.anti_affinity_by), scope(vm.affinity_by));
         new.rules =
             vm.rules.iter().filter(|name| rule_names.contains(name)).map(unique_name).collect();
         plan.vms.push(new);

@@ -46,26 +46,30 @@ pub(super) fn add_memory(
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    let installed =
-        most_common_host(plan).filter(|_| is_needed(current)).ok_or(NoFix::NotFound)?.memory;
-    let upgraded = |added: Memory| {
-        let mut proposed = plan.clone();
-        for host in &mut proposed.hosts {
-            if is_in_service(host) {
-                host.memory = host.memory.plus(added);
-            }
-        }
-        proposed
-    };
-    let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
-    amounts.retain(|added| *added <= installed && added.times(8) >= installed);
-    let too_small = amounts.partition_point(|added| !passes(plan, &upgraded(*added), effort));
-    let added = *amounts.get(too_small).ok_or(NoFix::NotFound)?;
+    let find = || least_memory(plan, |proposed| passes(plan, proposed, effort));
+    let added = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
     Action::from_fixes(
         Baseline::new(plan, &current.answers, effort),
         vec![Fix::AddMemory(added)],
-        &upgraded(added),
+        &upgraded(plan, added),
     )
+}
+
+/// The least memory for each host with which a plan passes a test.
+pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<Memory> {
+    let installed = most_common_host(plan)?.memory;
+    let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
+    amounts.retain(|added| *added <= installed && added.times(8) >= installed);
+    let too_small = amounts.partition_point(|added| !passes(&upgraded(plan, *added)));
+    amounts.get(too_small).copied()
+}
+
+fn upgraded(plan: &Plan, added: Memory) -> Plan {
+    let mut proposed = plan.clone();
+    for host in proposed.hosts.iter_mut().filter(|host| is_in_service(host)) {
+        host.memory = host.memory.plus(added);
+    }
+    proposed
 }
 
 /// The smallest sufficient purchase of hosts of the most common class.
@@ -86,6 +90,11 @@ pub(super) fn add_hosts(
 /// Candidate purchases of the most common host class, the smallest first. If sites or fault domains
 /// fail, each gets the same number.
 pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> {
+    purchases_up_to(plan, MAX_HOSTS)
+}
+
+/// The same with up to `limit` hosts for each domain.
+pub(crate) fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = Vec<HostPurchase>> {
     let (template, unit) =
         (most_common_host(plan), EffectivePolicy::from_plan(plan).failure_unit.value);
     let in_service = plan
@@ -98,7 +107,7 @@ pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> 
             _ => host.fault_domain.clone(),
         })
         .collect();
-    (1..=MAX_HOSTS).map_while(move |per_domain| {
+    (1..=limit).map_while(move |per_domain| {
         let bought = HostPurchase {
             like: template.clone()?,
             count: per_domain * domains.len().max(1) as u32,

@@ -36,7 +36,7 @@ mod disks;
 mod effect;
 pub mod evaluation;
 mod fix;
-mod hardware;
+pub(crate) mod hardware;
 mod lasting;
 pub(crate) mod more_vms;
 pub(crate) mod no_fix;

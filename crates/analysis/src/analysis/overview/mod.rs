@@ -8,11 +8,13 @@
 mod domains;
 mod larger_headroom;
 mod moves;
+mod purchase;
 mod second_plan;
 
 pub use domains::DomainFailure;
 pub use larger_headroom::LargerHeadroom;
 pub use moves::ProposedMove;
+pub use purchase::SmallestPurchase;
 pub use second_plan::SecondPlan;
 
 use super::Analysis;

@@ -70,7 +70,7 @@ pub fn is_other_product(old: PlatformId, new: PlatformId) -> bool {
 }
 
 /// An import assumes vSphere only for an input that shows it, so that only the version is a guess.
-fn has_known_product(plan: &Plan) -> bool {
+pub fn has_known_product(plan: &Plan) -> bool {
     plan.platform.is_same_product(PlatformId::Vsphere8)
         || !plan.import_notes.iter().any(ImportNote::is_platform_guess)
 }

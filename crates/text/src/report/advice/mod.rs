@@ -42,6 +42,7 @@ pub use growth::growth;
 #[doc(hidden)]
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
+pub(super) use steps::describe_purchase;
 pub(super) use steps::raised_vms;
 #[doc(hidden)]
 pub use steps::{

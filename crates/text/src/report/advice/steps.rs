@@ -287,7 +287,7 @@ fn sites_clause(plan: &Plan, purchases: &[HostPurchase]) -> String {
 }
 
 /// Formats a purchase, such as `1 host of 256 GiB and 32 cores (1 in A)`.
-fn describe_purchase(purchase: &HostPurchase) -> String {
+pub(in crate::report) fn describe_purchase(purchase: &HostPurchase) -> String {
     let hosts =
         format!("{} of {}", counted(purchase.hosts(), "host", "hosts"), host_size(&purchase.like));
     match list_locations(&purchase.domains).as_str() {

@@ -4,6 +4,7 @@
 //! error if there are none. The *bare minimum* is the host count without any margin. A design's
 //! `limit` is the result with one host fewer, and its `needs` are the host counts by constraint.
 
+pub mod onto;
 mod tables;
 
 pub use tables::{breakdown_table, needs_table, parameters_table};

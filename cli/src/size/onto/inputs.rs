@@ -1,0 +1,117 @@
+//! Opens the VMs and the hosts of `size --onto`.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use headroom::Opened;
+
+use crate::answer::{Message, Refusal, refusal};
+use crate::assess::clusters::{Query, Selection, index_by_name};
+use crate::overrides::Overrides;
+use crate::size::Arguments;
+
+/// The value of `--onto` that selects the hosts of the input.
+const SAME: &str = "same";
+
+/// The opened plans, with the values of `--set`.
+pub struct Inputs {
+    /// The selected clusters.
+    pub sources: Vec<Opened>,
+    /// The cluster with the hosts, unless those are the sources' own.
+    pub target: Option<Opened>,
+}
+
+impl Inputs {
+    /// Reads the files, and resolves the value of `--onto`.
+    pub fn open(arguments: &Arguments, onto: &Path) -> Result<Inputs, Refusal> {
+        let confirmation = arguments.confirmation.clone();
+        let overrides = Overrides { confirmation, ..Overrides::default() };
+        let (mut sources, mut all) = (Vec::new(), None);
+        if !arguments.files.is_empty() {
+            let expects_vms = arguments.options.request()?.totals.is_none();
+            let query = Query { expects_vms, required: arguments.require, ..Query::default() };
+            let mut input = query.find(&arguments.files, &overrides)?;
+            let doubt = input.history.unconfirmed_update();
+            if let Some(error) = doubt.filter(|_| arguments.save.is_some()) {
+                return Err(error.into());
+            }
+            input.mark_doubts();
+            sources = selected(&input.selection, &arguments.cluster)?;
+            all = Some(input.selection);
+        }
+        let mut target =
+            (onto != Path::new(SAME)).then(|| target(onto, all.as_ref())).transpose()?;
+        let overrides = Overrides { set: arguments.set.clone(), ..overrides };
+        overrides.apply(sources.iter_mut().chain(&mut target).collect())?;
+        Ok(Inputs { sources, target })
+    }
+}
+
+/// The clusters with these names, or all without a name.
+fn selected(all: &Selection, names: &[String]) -> Result<Vec<Opened>, Refusal> {
+    let positions: BTreeSet<usize> = match names {
+        [] => (0..all.entries().len()).collect(),
+        _ => names.iter().map(|name| position(all, name)).collect::<Result<_, _>>()?,
+    };
+    positions.into_iter().map(|position| cluster(all, position)).collect()
+}
+
+fn position(all: &Selection, name: &str) -> Result<usize, Message> {
+    let only = match all {
+        Selection::Several(imported) => return index_by_name(imported, name),
+        Selection::One(opened) => &opened.plan.name,
+    };
+    // The name may start with a datacenter.
+    if format!("/{}", name.trim()).to_lowercase().ends_with(&format!("/{only}").to_lowercase()) {
+        return Ok(0);
+    }
+    Err(Message::error(format!(
+        "The input has no cluster named “{name}”. Its only cluster is “{only}”."
+    )))
+}
+
+fn cluster(all: &Selection, position: usize) -> Result<Opened, Refusal> {
+    match all {
+        Selection::One(opened) => Ok(Opened::clone(opened)),
+        Selection::Several(imported) => {
+            let mut opened = imported.clusters[position].opened.clone().map_err(refusal)?;
+            opened.problems.splice(0..0, imported.problems.iter().cloned());
+            Ok(opened)
+        }
+    }
+}
+
+/// The cluster of the input with this name, or the only cluster in this file.
+fn target(onto: &Path, all: Option<&Selection>) -> Result<Opened, Refusal> {
+    let name = onto.to_string_lossy();
+    let is_file = name == "-" || onto.exists() && !onto.is_dir();
+    let Some(all) = all else { return open_file(onto) };
+    match position(all, &name) {
+        Ok(_) if is_file && onto.components().count() == 1 => Err(Message::error(format!(
+            "“{name}” is both a cluster and a file. Write ./{name} for the file, or rename it."
+        ))
+        .into()),
+        _ if is_file => open_file(onto),
+        Ok(position) => cluster(all, position),
+        Err(error) => Err(Message::error(format!(
+            "--onto takes “{SAME}”, a cluster or a file, and there is no such file. {}",
+            error.text
+        ))
+        .into()),
+    }
+}
+
+fn open_file(path: &Path) -> Result<Opened, Refusal> {
+    let selection = Query::default().find(&[path.to_owned()], &Overrides::default())?.selection;
+    if let Selection::One(opened) = selection {
+        return Ok(*opened);
+    }
+    let names = Vec::from_iter(selection.entries().into_iter().map(|(name, _)| name));
+    Err(Message::error(format!(
+        "“{}” has several clusters: {}. Save one with “headroom assess --cluster NAME --save \
+         FILE”, and use that file.",
+        path.display(),
+        names.join(", ")
+    ))
+    .into())
+}

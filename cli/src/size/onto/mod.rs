@@ -1,0 +1,156 @@
+//! `size --onto`, which checks whether VMs fit on given hosts.
+
+mod inputs;
+mod screen;
+
+use std::path::Path;
+
+use headroom::base::code;
+use headroom::format::sizing::onto::{analyses, from_analyses};
+use headroom::model::ImportNote;
+use headroom::sizing::{Fit, Target, size_onto};
+use headroom::{Analysis, Plan, Problem};
+
+use super::Arguments;
+use crate::answer::{Answer, Message, Output, Refusal, assessment_messages, messages, refusal};
+use crate::assess::requirement::Requirement;
+use crate::output_files::{Content, Request};
+use crate::save;
+use crate::terminal::progress;
+use inputs::Inputs;
+
+/// The warnings about how a cluster is set up today.
+const SETUP_CODES: [u16; 9] = [
+    code::CLUSTER_SAYS,
+    code::ASSUMED_HA,
+    code::HA_IS_OFF,
+    code::LOCAL_STORAGE,
+    code::DOWN_WITH_HOST,
+    code::RESTART_DISABLED,
+    code::HOST_MONITORING_OFF,
+    code::WITNESS_IS_DOWN,
+    code::BALANCER_IS_ON,
+];
+
+/// Builds and assesses a plan for each platform. `hosts` is the value of `--onto`.
+pub fn run(arguments: &Arguments, hosts: &Path) -> Result<Answer, Refusal> {
+    check_options(arguments, hosts)?;
+    let (request, inputs) = (arguments.options.request()?, Inputs::open(arguments, hosts)?);
+    let plans = Vec::from_iter(inputs.sources.iter().map(|source| source.plan.clone()));
+    let target =
+        inputs.target.as_ref().map_or(Target::Same, |target| Target::Cluster(&target.plan));
+    progress::stage("Assessing the hosts");
+    let onto = size_onto(&plans, target, &request).map_err(refusal)?;
+    let analyses = analyses(&onto);
+    let mut answer = Answer::new(if arguments.format.is_json() {
+        Output::Json(from_analyses(&onto, &analyses).to_json())
+    } else {
+        Output::Text(screen::outline(&onto, &analyses, arguments.link))
+    });
+    let fits = Vec::from_iter(onto.options.iter().flat_map(|option| &option.fit));
+    let mut warnings = import_warnings(&inputs, &fits);
+    warnings.extend(analyses.iter().flatten().flat_map(plan_warnings));
+    warnings.extend(dropped_assignments(arguments, &fits));
+    for warning in warnings {
+        if !answer.messages.contains(&warning) {
+            answer.messages.push(warning);
+        }
+    }
+    for (option, analysis) in onto.options.iter().zip(&analyses) {
+        if let Some(message) = requirement(arguments, analysis.as_ref()) {
+            answer.status = answer.status.max(message.is_error.into());
+            let clusters = (analyses.len() > 1).then(|| option.platform.name.to_owned());
+            answer.messages.push(Message { clusters, ..message });
+        }
+    }
+    if let (Some(path), [fit]) = (&arguments.save, &fits[..]) {
+        answer.save = Request::new(&arguments.files, arguments.force);
+        answer.save.add(path, Content::Plans(save::plans::new_clusters(&[fit.plan()])));
+    }
+    Ok(answer)
+}
+
+fn check_options(arguments: &Arguments, hosts: &Path) -> Result<(), Message> {
+    if let Some(option) = arguments.options.only_for_new_hosts() {
+        return Err(Message::error(format!(
+            "{option} is for hosts to buy, and --onto for given hosts. Remove one of them."
+        )));
+    }
+    let Some(path) = &arguments.save else { return Ok(()) };
+    if arguments.options.combinations() > 1 {
+        return Err(Message::error("--save writes one result. Specify a single --platform."));
+    }
+    // The result has the hosts of an input, and would pass for its next version.
+    let mut inputs = arguments.files.iter().map(AsRef::as_ref).chain([hosts]);
+    if !arguments.force && path.is_file() && inputs.any(|input| save::is_same_file(input, path)) {
+        return Err(Message::error(format!(
+            "“{}” is an input. Save to another file, or add --force to replace it.",
+            path.display()
+        )));
+    }
+    Ok(())
+}
+
+/// The problems of the imports that concern a result.
+fn import_warnings(inputs: &Inputs, fits: &[&Fit]) -> Vec<Message> {
+    let mut problems = Vec::new();
+    for opened in inputs.sources.iter().chain(&inputs.target) {
+        let applies =
+            |problem: &&Problem| fits.iter().any(|fit| concerns(problem, &opened.plan, fit));
+        problems.extend(opened.problems.iter().filter(applies).cloned());
+    }
+    messages(&problems)
+}
+
+/// Whether a problem of the import of `source` still matters. One with a finding ends with that.
+fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
+    let is_finding = |note: &ImportNote| note.code == Some(problem.code.0.into());
+    if source.import_notes.iter().any(is_finding) {
+        return fit.plan().import_notes.iter().any(is_finding);
+    }
+    fit.keeps_running() && source.name == fit.plan().name || !SETUP_CODES.contains(&problem.code.0)
+}
+
+/// The warnings that `assess` gives for a result, with the options of this command.
+fn plan_warnings(analysis: &Analysis) -> Vec<Message> {
+    let (about_drives, others): (Vec<Problem>, Vec<Problem>) =
+        (analysis.target_assessment().problems)
+            .iter()
+            .cloned()
+            .partition(|problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY);
+    let mut warnings = assessment_messages(analysis.plan(), &others);
+    for problem in about_drives {
+        warnings
+            .push(Message::warning(format!("{} Add --drives or --host-reserve.", problem.cause)));
+    }
+    warnings
+}
+
+/// A warning for each value of `--set` that a new installation does not keep.
+fn dropped_assignments(arguments: &Arguments, fits: &[&Fit]) -> Vec<Message> {
+    let mut warnings = Vec::new();
+    for fit in fits.iter().filter(|fit| !fit.keeps_running()) {
+        for assignment in &arguments.set {
+            let (mut plan, path) = (fit.plan().clone(), &assignment.path);
+            let is_merged = path.starts_with("importNotes") || path.starts_with("policy.cpuLoad");
+            if !is_merged && assignment.apply(&mut plan).is_ok() && plan != *fit.plan() {
+                warnings.push(Message::warning(format!(
+                    "--set {path} describes the present cluster. To set it for the result, save \
+                     that and use “headroom assess”."
+                )));
+            }
+        }
+    }
+    warnings
+}
+
+/// The message of `--require` for one platform. It is an error if the requirement is not met.
+fn requirement(arguments: &Arguments, analysis: Option<&Analysis>) -> Option<Message> {
+    let failures = arguments.require?;
+    let Some(overview) = analysis.and_then(Analysis::overview) else {
+        return Some(Message::requirement(false, "not met. This platform has no result."));
+    };
+    let required =
+        Requirement::new(overview.plan(), overview.answers(), failures, arguments.strict);
+    required.unmet().or_else(|| required.caveat())
+}

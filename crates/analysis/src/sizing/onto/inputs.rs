@@ -1,0 +1,198 @@
+//! Sorts the input into *owners*, which provide the hosts, and *sources*, which provide the VMs.
+//!
+//! Invariant: every VM is in one source, and the sources start with the owners that have VMs.
+
+use std::collections::BTreeSet;
+
+use super::Target;
+use crate::advice::change::is_in_service;
+use crate::base::problem::Problem;
+use crate::base::words::{counted, list};
+use crate::edit::conversion::{has_known_product, is_other_product};
+use crate::edit::names::{single_hosts, single_vms};
+use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
+use crate::model::{
+    CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId, RuleKind, VmGroup,
+};
+use crate::sizing::errors::{invalid, too_many_vms};
+use crate::sizing::request::Request;
+use crate::units::{Memory, count, excerpt};
+
+/// The most clusters that a title names.
+const MAX_NAMES: usize = 3;
+
+pub(super) struct Inputs<'a> {
+    /// There is at least one.
+    pub owners: Vec<&'a Plan>,
+    pub sources: Vec<Plan>,
+    /// The host groups of all owners, in their order.
+    pub hosts: Vec<HostGroup>,
+    /// Whether other VMs join those of the owners.
+    pub has_arrivals: bool,
+    /// The name of the resulting plan.
+    pub name: String,
+    pub title: String,
+}
+
+impl<'a> Inputs<'a> {
+    pub fn new(
+        plans: &'a [Plan],
+        target: Target<'a>,
+        request: &Request,
+    ) -> Result<Inputs<'a>, Problem> {
+        let (owners, others): (Vec<&Plan>, Vec<&Plan>) = match target {
+            Target::Same => plans.iter().partition(|plan| plan.host_count() > 0),
+            Target::Cluster(target) => (vec![target], plans.iter().collect()),
+        };
+        let hosts = Vec::from_iter(owners.iter().flat_map(|owner| owner.hosts.clone()));
+        check_hosts(&hosts, target)?;
+        if owners.iter().chain(&others).any(|plan| plan.vm_count() > MAX_VMS) {
+            return Err(too_many_vms());
+        }
+        let mut arriving = Vec::from_iter(others.iter().map(|plan| arrivals(plan, owners[0])));
+        arriving.retain(|plan| plan.vm_count() > 0);
+        let has_arrivals = !arriving.is_empty() || request.totals.is_some();
+        let own_names = names(owners.iter().copied());
+        let arriving_names = names(arriving.iter()).filter(|_| request.totals.is_none());
+        let title = title(&owners, own_names.as_deref(), arriving_names.as_deref(), has_arrivals);
+        let occupied = owners.iter().copied().filter(|owner| owner.vm_count() > 0);
+        let mut sources = Vec::from_iter(occupied.cloned().chain(arriving));
+        if sources.is_empty() {
+            // This plan receives the totals.
+            sources.push(owners[0].clone());
+        }
+        let default_hardness = sources[0].policy.anti_affinity_is_hard;
+        for source in &mut sources {
+            drop_access_findings(source);
+            if source.policy.anti_affinity_is_hard != default_hardness {
+                pin_hardness(source);
+            }
+        }
+        let name = own_names.or(arriving_names).unwrap_or_else(|| "New cluster".to_owned());
+        Ok(Inputs { owners, sources, hosts, has_arrivals, name, title })
+    }
+
+    /// The number of owners that have VMs.
+    pub fn occupied_owners(&self) -> usize {
+        self.owners.iter().filter(|owner| owner.vm_count() > 0).count()
+    }
+
+    /// The plan whose platform applies unless the request names one. A bare list of hosts has none.
+    pub fn platform_source(&self) -> &Plan {
+        let owner = self.owners[0];
+        if has_known_product(owner) { owner } else { &self.sources[0] }
+    }
+}
+
+/// Whether hosts need another operating system to change between these platforms.
+pub(super) fn needs_reinstall(old: PlatformId, new: PlatformId) -> bool {
+    is_other_product(old, new) || (old == PlatformId::AzureLocal) != (new == PlatformId::AzureLocal)
+}
+
+fn check_hosts(hosts: &[HostGroup], target: Target) -> Result<(), Problem> {
+    let total: u64 = hosts.iter().map(|host| u64::from(host.count)).sum();
+    if total == 0 {
+        let cause = match target {
+            Target::Same => "The VMs have no hosts of their own.",
+            Target::Cluster(_) => "The target has no hosts.",
+        };
+        let action = "Choose a target that lists hosts, such as a table with the columns Host, \
+                      Memory (GiB) and Cores.";
+        return Err(invalid(cause, action));
+    }
+    if total > MAX_HOSTS {
+        let cause = format!("The target has more than {} hosts.", count(MAX_HOSTS));
+        return Err(invalid(cause, "Choose fewer clusters."));
+    }
+    let lacks_size = |host: &&HostGroup| {
+        host.state != HostState::Offline && (host.memory == Memory::ZERO || host.cores == 0)
+    };
+    let unknown = list(hosts.iter().filter(lacks_size).map(|host| excerpt(&host.name)), MAX_NAMES);
+    if !unknown.is_empty() {
+        return Err(invalid(
+            format!("The memory or the cores of {unknown} are unknown."),
+            "Add a table with the columns Host, Memory (GiB) and Cores.",
+        ));
+    }
+    if !hosts.iter().any(is_in_service) {
+        return Err(invalid("No host of the target is in service.", "Choose other hosts."));
+    }
+    Ok(())
+}
+
+/// A source without the VMs that the target already has, and without findings about its own hosts.
+fn arrivals(source: &Plan, target: &Plan) -> Plan {
+    let mut plan = source.clone();
+    plan.import_notes.retain(|note| note.part() != Some(PlanPart::Hosts));
+    if source == target || is_same_cluster(source, target) {
+        let present = BTreeSet::from_iter(target.vms.iter().flat_map(VmGroup::member_names));
+        plan.pin_cpu_load();
+        plan.vms = source.vms.iter().flat_map(single_vms).collect();
+        plan.vms.retain(|vm| !present.contains(&vm.name));
+    }
+    plan
+}
+
+/// Whether two plans describe one cluster, possibly at different times. Typed plans may share their
+/// host names by chance.
+fn is_same_cluster(source: &Plan, target: &Plan) -> bool {
+    let host_names = |plan: &Plan| {
+        BTreeSet::from_iter(plan.hosts.iter().flat_map(single_hosts).map(|host| host.name))
+    };
+    source.name == target.name
+        && (source.has_own_name() || source.vms == target.vms)
+        && source.host_count() == target.host_count()
+        && host_names(source) == host_names(target)
+}
+
+/// Drops the findings about networks that only some hosts have, because those limits are dropped too.
+fn drop_access_findings(plan: &mut Plan) {
+    let limited = plan.vms.iter().filter(|vm| vm.is_bound_by_access());
+    let limited = BTreeSet::from_iter(limited.map(|vm| &vm.name));
+    plan.import_notes.retain(|note| {
+        note.check != CheckKind::Rules
+            || note.vms.is_empty()
+            || !note.vms.iter().all(|vm| limited.contains(vm))
+    });
+}
+
+/// Copies a plan's setting for anti-affinity into its rules, so that another plan's does not apply.
+fn pin_hardness(plan: &mut Plan) {
+    let Some(is_hard) = plan.policy.anti_affinity_is_hard else { return };
+    for vm in &mut plan.vms {
+        if let Some(name) = vm.anti_affinity.take() {
+            let rule = PlacementRule { name, by: vm.anti_affinity_by, ..PlacementRule::default() };
+            vm.rules.push(rule.name.clone());
+            if !plan.rules.contains(&rule) {
+                plan.rules.push(rule);
+            }
+        }
+    }
+    for rule in plan.rules.iter_mut().filter(|rule| rule.kind == RuleKind::AntiAffinity) {
+        rule.hard.get_or_insert(is_hard);
+    }
+}
+
+/// The names of some plans, if each has one.
+fn names<'a>(plans: impl Iterator<Item = &'a Plan>) -> Option<String> {
+    let names = plans.map(|plan| plan.has_own_name().then(|| excerpt(plan.name.trim())));
+    Some(list(names.collect::<Option<Vec<_>>>()?, MAX_NAMES)).filter(|names| !names.is_empty())
+}
+
+fn title(
+    owners: &[&Plan],
+    own: Option<&str>,
+    arriving: Option<&str>,
+    has_arrivals: bool,
+) -> String {
+    let number = owners.iter().map(|owner| owner.host_count()).sum();
+    let (hosts, vms) = (counted(number, "host", "hosts"), arriving.unwrap_or("The VMs"));
+    match own {
+        Some(own) if has_arrivals => format!("{vms} on the {hosts} of {own}"),
+        None if has_arrivals => {
+            format!("{vms} on {}", counted(number, "given host", "given hosts"))
+        }
+        Some(own) if owners.len() == 1 => format!("{own} on its {hosts}"),
+        _ => format!("{} on their {hosts}", own.unwrap_or("The VMs")),
+    }
+}

@@ -1,0 +1,255 @@
+//! Builds the plan for hosts that are new, merged or reinstalled.
+//!
+//! The hosts keep their hardware and location, and the settings come from sizing's template. The VMs
+//! get no hosts, which stands for an even spread.
+//!
+//! Invariant: no measured disk space is carried over.
+
+use std::collections::BTreeSet;
+
+use super::conversion::{Conversion, stores_on_hosts};
+use super::inputs::{Inputs, needs_reinstall};
+use super::{Fit, options, validated};
+use crate::advice::change::is_in_service;
+use crate::advice::fixes::restart::SIZE_AWARE;
+use crate::advice::recommendation::Assessed;
+use crate::base::code;
+use crate::base::problem::Problem;
+use crate::capacity::memory_sum::MemorySum;
+use crate::cluster::Cluster;
+use crate::edit::conversion::has_known_product;
+use crate::edit::names::single_hosts;
+use crate::model::{
+    CheckKind, FailureUnit, HostGroup, ImportNote, NoteResult, Plan, Scheduler, StorageKind,
+};
+use crate::settings::Effort;
+use crate::settings::choices::Choice;
+use crate::sizing::caveats::{has_locations, is_gap, vm_changes};
+use crate::sizing::request::{Request, STORAGE_KINDS};
+use crate::sizing::storage::needed_raw;
+use crate::sizing::template::Template;
+use crate::sizing::trial::keeps_scheduler;
+use crate::sizing::workload::Workload;
+use crate::survival::Health;
+use crate::survival::quorum::Quorum;
+use crate::units::{DiskSpace, Megahertz, Percent};
+
+pub(super) fn build(
+    inputs: &Inputs,
+    workload: &Workload,
+    request: &Request,
+    key: &str,
+) -> Result<Fit, Problem> {
+    let in_service = inputs.hosts.iter().filter(|host| is_in_service(host));
+    let largest = in_service.max_by_key(|host| host.memory).unwrap_or(&inputs.hosts[0]);
+    let model = HostGroup::new("host", largest.memory, largest.cores);
+    let completed = with_target_settings(inputs, request, key);
+    let details = options::details(request);
+    let Template { mut plan, goal, notes: changes, .. } =
+        Template::for_given_hosts(workload, &completed, key, model.clone(), details)?;
+    plan.name.clone_from(&inputs.name);
+    plan.vms.extend(goal.platform_vm);
+    plan.import_notes = findings(inputs, workload, request);
+    set_hosts(&mut plan, inputs);
+    keep_location_target(&mut plan, &workload.first_source, inputs);
+    options::apply(&mut plan, request);
+    let cluster = validated(&plan)?;
+    let assumed_clock = assumed_clock(&plan, model.clock)
+        .filter(|_| details.clock.is_none() && inputs.occupied_owners() == 0);
+    let raw_per_host = complete_storage(&mut plan, &cluster, model);
+    if !plan.storage_kind().is_on_hosts() && completed.is_hyperconverged {
+        add_storage_finding(&mut plan, "The storage on the hosts needs a replacement.".to_owned());
+    }
+    add_witness(&mut plan, &cluster)?;
+    plan.policy.scheduler = scheduler(&plan)?;
+
+    let first = std::slice::from_ref(&workload.first_source);
+    let sources = [first, &workload.other_sources].concat();
+    let mut notes =
+        [workload.selection.clone(), vm_changes(&sources, &plan.hosts), changes].concat();
+    notes.extend(workload.replaced.iter().cloned().chain(assumed_clock));
+    let conversion = Conversion::new(inputs, &sources[..inputs.occupied_owners()], &plan);
+    let adds_vms = inputs.has_arrivals || request.years > 0 && request.growth > Percent::default();
+    Ok(Fit { plan, adds_vms, keeps_running: false, conversion, raw_per_host, notes })
+}
+
+/// The request, completed with the storage of the owners and the failure target of an empty one.
+fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Request {
+    let (mut request, owner) = (request.clone(), inputs.owners[0]);
+    if owner.vm_count() == 0 && owner.policy.failure_unit.is_none() {
+        request.tolerate = request.tolerate.or(owner.policy.tolerate);
+    }
+    if request.storage.is_some() {
+        return request;
+    }
+    request.is_hyperconverged |= inputs.owners.iter().any(|owner| owner_has_drives(owner));
+    let is_unchanged = owner.vm_count() == 0 && owner.platform_key() == key;
+    if is_unchanged && request.is_hyperconverged == owner.storage_kind().is_on_hosts() {
+        request.storage = owner.storage.kind.filter(|kind| STORAGE_KINDS.contains(kind));
+        request.protection = request.protection.or(owner.storage.protection);
+    }
+    request
+}
+
+/// Names the default clock, if a measured load is compared with it.
+fn assumed_clock(plan: &Plan, default: Megahertz) -> Option<String> {
+    let is_default = plan.hosts.iter().all(|host| host.clock == default);
+    (is_default && plan.policy.cpu_load.is_some())
+        .then(|| format!("The cores are assumed to run at {default}."))
+}
+
+fn owner_has_drives(owner: &Plan) -> bool {
+    let lists_drives = owner.storage_kind() == StorageKind::NotTold
+        && owner.hosts.iter().any(|host| host.drives > Some(0));
+    lists_drives || stores_on_hosts(owner)
+}
+
+/// The import notes that still apply.
+fn findings(inputs: &Inputs, workload: &Workload, request: &Request) -> Vec<ImportNote> {
+    let mut notes = workload.gaps.clone();
+    for owner in inputs.owners.iter().filter(|owner| owner.vm_count() == 0) {
+        notes.extend(owner.import_notes.iter().filter(|note| is_gap(note)).cloned());
+    }
+    let all_notes = inputs.owners.iter().flat_map(|owner| &owner.import_notes);
+    let mut tiering = all_notes.filter(|note| note.limits_to_dram()).cloned();
+    if let Some(mut note) = tiering.next() {
+        if inputs.owners.len() > 1 {
+            // A plan has one such note, and merged hosts may be renamed, so it covers them all.
+            note.hosts.clear();
+        }
+        notes.push(note);
+    }
+    let shows_rules = |source: &Plan| {
+        let about_rules = source.import_notes.iter().filter(|note| note.check == CheckKind::Rules);
+        about_rules.map(|note| note.result).max() == Some(NoteResult::Read)
+    };
+    notes
+        .extend(inputs.sources.iter().all(shows_rules).then(|| ImportNote::read(CheckKind::Rules)));
+    let of_first = workload.first_source.import_notes.iter();
+    notes.extend(of_first.filter(|note| note.is_about_network()).cloned());
+    if !options::names_platform(request) {
+        let of_platform = inputs.platform_source().import_notes.iter();
+        notes.extend(of_platform.filter(|note| note.is_platform_guess()).cloned());
+    }
+    notes
+}
+
+/// Replaces the template's host with those of the owners. Equal names get the number of their owner.
+fn set_hosts(plan: &mut Plan, inputs: &Inputs) {
+    let ceph_monitor = plan.hosts.pop().and_then(|host| host.ceph_monitor);
+    let mut names = BTreeSet::new();
+    for (number, owner) in (1..).zip(&inputs.owners) {
+        for old in &owner.hosts {
+            let mut host = HostGroup { ceph_monitor, ..reinstalled(old, owner, plan) };
+            while number > 1 && single_hosts(&host).any(|member| names.contains(&member.name)) {
+                host.name = format!("{number}/{}", host.name);
+            }
+            names.extend(single_hosts(&host).map(|member| member.name));
+            plan.hosts.push(host);
+        }
+    }
+    let smallest_raw = inputs.owners.iter().map(|owner| owner.storage.raw).min().flatten();
+    plan.storage.raw = smallest_raw.filter(|_| plan.storage_kind().is_on_hosts());
+    (plan.storage.drives, plan.storage.drive_size) = (None, None);
+    let owner = inputs.owners[0];
+    if owner.network.link_speed.is_some() && owner.vm_count() == 0 && !owner.has_guessed_link() {
+        plan.set_link_speed(owner.network.link_speed);
+    }
+}
+
+/// A host of `owner` as a part of `plan`. Its reserve stays only with the software that it is for.
+fn reinstalled(host: &HostGroup, owner: &Plan, plan: &Plan) -> HostGroup {
+    let has_drives = plan.storage_kind().is_on_hosts();
+    let keeps_platform =
+        !has_known_product(owner) || !needs_reinstall(owner.platform, plan.platform);
+    let keeps_storage = owner.storage_kind() == plan.storage_kind()
+        || !has_drives && !owner.storage_kind().is_on_hosts();
+    HostGroup {
+        reserve: host.reserve.filter(|_| keeps_platform && keeps_storage),
+        drives: host.drives.or(owner.storage.drives).filter(|_| has_drives),
+        drive_size: host.drive_size.or(owner.storage.drive_size).filter(|_| has_drives),
+        votes: None,
+        failover_only: false,
+        ..host.clone()
+    }
+}
+
+/// Keeps a target that counts racks or sites, if every host has one.
+fn keep_location_target(plan: &mut Plan, source: &Plan, inputs: &Inputs) {
+    let unit = source.policy.failure_unit.unwrap_or(FailureUnit::Host);
+    if unit != FailureUnit::Host && has_locations(&plan.hosts, unit) {
+        (plan.policy.failure_unit, plan.policy.tolerate) = (Some(unit), source.policy.tolerate);
+    }
+    let owner = inputs.owners[0];
+    plan.policy.witness_place.clone_from(&owner.policy.witness_place);
+    if plan.storage_kind().is_on_hosts() {
+        plan.storage.apart = owner.storage.apart.filter(|unit| has_locations(&plan.hosts, *unit));
+    } else if owner.storage_kind() == StorageKind::External {
+        (plan.storage.kind, plan.storage.place) = (owner.storage.kind, owner.storage.place.clone());
+    }
+}
+
+/// Specifies the protection of storage on the hosts. Without drives, leaves its check unconfirmed, and
+/// returns the raw space that each host needs.
+fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Option<DiskSpace> {
+    let pool = cluster.storage.first().filter(|pool| pool.kind.is_on_hosts())?;
+    let storage = &mut plan.storage;
+    storage.protection = Some(pool.protection);
+    let has_drives = |host: &HostGroup| {
+        let size = host.drive_size.or(storage.drive_size);
+        host.drives == Some(0) || host.drives.or(storage.drives).and(size).is_some()
+    };
+    if storage.raw.is_some() || plan.hosts.iter().all(has_drives) {
+        return None;
+    }
+    let count = cluster.hosts_in_service().count() as u32;
+    let mut uniform = Plan { hosts: vec![HostGroup { count, ..model }], ..plan.clone() };
+    (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
+    uniform.storage.apart = None;
+    let raw = needed_raw(&uniform);
+    let need = raw.map_or(String::new(), |raw| {
+        format!(" With {}, each host needs {raw} of raw space.", pool.protection.word().phrase)
+    });
+    let kind = pool.kind.word().label;
+    add_storage_finding(plan, format!("The capacity of {kind} is unknown.{need}"));
+    raw
+}
+
+fn add_storage_finding(plan: &mut Plan, text: String) {
+    let note = ImportNote::new(CheckKind::Storage, NoteResult::NotExported, text);
+    plan.import_notes.push(ImportNote { code: Some(code::NEW_STORAGE.into()), ..note });
+}
+
+/// Adds the platform's witness if quorum survives the failures only with one.
+fn add_witness(plan: &mut Plan, cluster: &Cluster) -> Result<(), Problem> {
+    let quorum = Quorum::from_cluster(cluster);
+    if quorum.after(cluster.failures) == Health::Lost {
+        plan.policy.witness = Some(quorum.recommended_witness());
+        if Quorum::from_cluster(&validated(plan)?).after(cluster.failures) == Health::Lost {
+            plan.policy.witness = None;
+        }
+    }
+    Ok(())
+}
+
+/// The first mode with which every VM restarts. Those that account for memory come first, and are
+/// also the choice if none passes.
+fn scheduler(plan: &Plan) -> Result<Option<Scheduler>, Problem> {
+    let offered = SIZE_AWARE.into_iter().filter(|mode| plan.schedulers().contains(mode));
+    let modes = Vec::from_iter(offered.map(Some).chain([plan.policy.scheduler]));
+    if modes.len() == 1 || keeps_scheduler(plan) {
+        return Ok(plan.policy.scheduler);
+    }
+    let (mut trial, effort) = (plan.clone(), Effort::thorough(plan).to_decide(plan));
+    for &mode in &modes {
+        trial.policy.scheduler = mode;
+        let result = Assessed::quick(&trial, Vec::new(), effort)?;
+        if result.summary().state(CheckKind::Restart).is_acceptable() {
+            return Ok(mode);
+        }
+        if MemorySum::new(result.answers()).shortfall().is_some() {
+            break;
+        }
+    }
+    Ok(modes[0])
+}

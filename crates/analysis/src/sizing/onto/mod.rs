@@ -1,0 +1,181 @@
+//! Puts VMs onto given hosts, as an ordinary plan for each platform.
+//!
+//! `inputs` finds the plans that own the hosts. A single cluster that stays on its platform keeps
+//! `running`, and any other hosts get a new `installation`.
+//!
+//! Invariant: no status is decided here. The answers are those of the plan's overview.
+
+mod conversion;
+mod inputs;
+mod installation;
+mod margins;
+mod options;
+mod running;
+
+pub use conversion::Conversion;
+pub use margins::{Margin, exceeded_margins};
+
+use super::errors::no_vms;
+use super::request::Request;
+use super::workload::{self, Workload};
+use crate::base::problem::{Problem, Severity};
+use crate::cluster::Cluster;
+use crate::model::{Plan, Platform, PlatformId, PlatformVersion};
+use crate::packing::budget;
+use crate::settings::Effort;
+use crate::units::DiskSpace;
+use crate::validate;
+use inputs::Inputs;
+
+/// The hosts that receive the VMs.
+#[derive(Debug, Clone, Copy, PartialEq)]
+#[non_exhaustive]
+pub enum Target<'a> {
+    /// The hosts of all source plans, as one cluster.
+    Same,
+    /// The hosts of this plan, which keep its VMs. It may also be a source.
+    Cluster(&'a Plan),
+}
+
+/// The VMs on given hosts, for every platform.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Onto {
+    /// The VMs and the hosts, such as "Ash and Fir on their 8 hosts".
+    pub title: String,
+    /// One entry for each platform.
+    pub options: Vec<OntoOption>,
+    /// Why the real need may be higher, such as an incomplete inventory.
+    pub warnings: Vec<String>,
+}
+
+/// The result for one platform.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct OntoOption {
+    /// The facts about the platform in the requested version.
+    pub platform: &'static Platform,
+    /// The key of that version, or else of the platform.
+    pub key: &'static str,
+    /// The plan, or why there is none. VMs that do not fit are no error.
+    pub fit: Result<Fit, Problem>,
+}
+
+/// A plan with the VMs on the given hosts. Its overview shows whether they fit.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Fit {
+    plan: Plan,
+    adds_vms: bool,
+    keeps_running: bool,
+    conversion: Option<Conversion>,
+    raw_per_host: Option<DiskSpace>,
+    notes: Vec<String>,
+}
+
+impl Fit {
+    /// The plan. It has no errors.
+    pub fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    /// Whether the target keeps its settings and its placement, instead of being installed anew.
+    pub fn keeps_running(&self) -> bool {
+        self.keeps_running
+    }
+
+    /// Whether the plan has VMs that these hosts do not run today.
+    pub fn adds_vms(&self) -> bool {
+        self.adds_vms
+    }
+
+    /// Whether the hosts can be converted one at a time. `None` if none with VMs changes its platform.
+    pub fn conversion(&self) -> Option<Conversion> {
+        self.conversion
+    }
+
+    /// The raw capacity that each host needs, if the disks are known and the drives are not.
+    pub fn raw_per_host(&self) -> Option<DiskSpace> {
+        self.raw_per_host
+    }
+
+    /// The disk space of all VMs, before data reduction and protection. `None` if unknown.
+    pub fn disk_space(&self) -> Option<DiskSpace> {
+        super::totals::counted_space(&self.plan, &self.plan.vms)
+    }
+
+    /// Sentences about the inputs that the plan changes or ignores.
+    pub fn notes(&self) -> &[String] {
+        &self.notes
+    }
+}
+
+/// Puts the VMs of these plans onto given hosts.
+///
+/// The request has no host model. One entry in its `host_details` sets the clock or the drives of
+/// all hosts.
+///
+/// ```
+/// use headroom::sizing::{Request, Target, size_onto};
+/// use headroom::{HostGroup, Memory, Plan, PlatformId, SummaryStatus, VmGroup};
+///
+/// let mut plan = Plan::empty("Today", PlatformId::Vsphere8);
+/// plan.hosts.push(HostGroup { count: 4, ..HostGroup::new("host", Memory::from_gib(256), 32) });
+/// plan.vms.push(VmGroup { count: 30, ..VmGroup::new("vm", Memory::from_gib(16), 4) });
+/// let mut request = Request::default();
+/// request.platforms.push(PlatformId::Proxmox);
+///
+/// let fit = size_onto(&[plan], Target::Same, &request)?.options.remove(0).fit?;
+/// let analysis = headroom::analyze(fit.plan());
+/// assert_eq!(analysis.overview().map(|overview| overview.status()), Some(SummaryStatus::Safe));
+/// # Ok::<(), headroom::Problem>(())
+/// ```
+///
+/// # Errors
+///
+/// Fails if the request is invalid, if the hosts or their sizes are missing, or if no platform has a plan.
+pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<Onto, Problem> {
+    options::check(request)?;
+    let inputs = Inputs::new(plans, target, request)?;
+    let workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
+    let mut options = Vec::new();
+    for (platform, version) in platforms(&inputs, request)? {
+        let key = version.map_or(platform.facts().key, PlatformVersion::key);
+        let limit = budget::limit(Effort::thorough(&workload.plan));
+        let (fit, _) = budget::separate(limit, || fit(&inputs, &workload, request, key));
+        let platform = version.map_or(platform.facts(), PlatformVersion::facts);
+        options.push(OntoOption { platform, key, fit });
+    }
+    if let Some(Err(problem)) = options.first().map(|option| &option.fit)
+        && options.iter().all(|option| option.fit.is_err())
+    {
+        return Err(problem.clone());
+    }
+    Ok(Onto { title: inputs.title, options, warnings: workload.warnings })
+}
+
+/// The requested platforms, or else the present one in its version.
+fn platforms(
+    inputs: &Inputs,
+    request: &Request,
+) -> Result<Vec<(PlatformId, Option<PlatformVersion>)>, Problem> {
+    let present = inputs.platform_source();
+    if options::names_platform(request) {
+        super::platforms(request, present.platform)
+    } else {
+        Ok(vec![(present.platform, present.effective_version())])
+    }
+}
+
+fn fit(inputs: &Inputs, workload: &Workload, request: &Request, key: &str) -> Result<Fit, Problem> {
+    match running::on_platform(inputs, request, key) {
+        Some(target) => running::add_workload(target, workload, request),
+        None => installation::build(inputs, workload, request, key),
+    }
+}
+
+/// The cluster of a plan, or its first error.
+fn validated(plan: &Plan) -> Result<Cluster, Problem> {
+    let checked = validate::check(plan);
+    let error = checked.problems.into_iter().find(|problem| problem.severity == Severity::Error);
+    checked.cluster.ok_or_else(|| error.unwrap_or_else(no_vms))
+}

@@ -1,0 +1,154 @@
+//! Words VMs on given hosts: the overview of their plan, and what it takes to get there.
+
+mod sentences;
+
+use serde::{Deserialize, Serialize};
+
+use crate::analysis::overview::Overview;
+use crate::assess::checks::{Check, SummaryStatus, words};
+use crate::base::words::capitalized;
+use crate::model::CheckKind;
+use crate::report::advice::{condition, free_steps_title};
+use crate::report::brief::{AdviceName, Brief, at_least, placed_plan};
+use crate::report::headroom_answer;
+use crate::sizing::{Fit, Onto};
+
+/// The VMs and the hosts, such as "Ash and Fir on their 8 hosts".
+pub fn title(onto: &Onto) -> String {
+    onto.title.clone()
+}
+
+/// The answers for one platform.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct FitBrief {
+    /// The result of all checks.
+    pub status: SummaryStatus,
+    /// Its name, such as "Safe".
+    pub label: String,
+    /// The result that follows the status.
+    pub headline: String,
+    /// The number of hosts that can fail, as a table cell.
+    pub failures: String,
+    /// The VMs that can be added, as a table cell.
+    pub headroom: String,
+    /// The other answers, each with a label of its own.
+    pub lines: Vec<(String, String)>,
+    /// Sentences about what the answers assume or ignore.
+    pub assumptions: Vec<String>,
+}
+
+impl FitBrief {
+    /// Words the overview of [`Fit::plan`].
+    pub fn new(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
+        let brief = Brief::new(overview, advice);
+        let mut lines = problem_lines(overview, &brief);
+        for (label, text) in answer_lines(fit, overview, &brief) {
+            lines.extend(text.map(|text| (label.to_owned(), text)));
+        }
+        let assumed = Some(brief.assumptions.clone()).filter(|text| !text.is_empty());
+        FitBrief {
+            status: overview.status(),
+            label: overview.answers().summary().label,
+            headline: if lacks_memory(overview) { brief.memory } else { brief.headline.text() },
+            failures: now_and_then(overview, failure_figure),
+            headroom: now_and_then(overview, headroom_figure),
+            lines,
+            assumptions: assumed.into_iter().chain(fit.notes().iter().cloned()).collect(),
+        }
+    }
+}
+
+/// Whether the memory sum explains the status.
+fn lacks_memory(overview: Overview) -> bool {
+    overview.status() == SummaryStatus::NotSafe && overview.memory().shortfall().is_some()
+}
+
+/// The checks that the headline does not explain, and the next step.
+fn problem_lines(overview: Overview, brief: &Brief) -> Vec<(String, String)> {
+    let line = |check: &Check, text: &String| (check.label().to_owned(), text.clone());
+    let mut lines: Vec<_> = if lacks_memory(overview) {
+        let summary = overview.answers().summary();
+        let is_other =
+            |check: &&Check| !matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
+        summary.concerns().filter(is_other).map(|check| line(check, &check.finding)).collect()
+    } else {
+        brief.concerns.iter().map(|(check, text)| line(check, text)).collect()
+    };
+    match sentences::purchase(overview) {
+        Some(purchase) => lines.push(("Next step".to_owned(), purchase)),
+        None if placed_plan(overview).is_some() => {}
+        None => lines.extend(brief.next_step.clone()),
+    }
+    lines
+}
+
+fn answer_lines<'a>(
+    fit: &Fit,
+    overview: Overview,
+    brief: &'a Brief,
+) -> Vec<(&'a str, Option<String>)> {
+    let passing = overview.second_plan().map_or(overview, |second| second.overview());
+    let recovers = passing.status().recovers();
+    let mut lines = vec![
+        ("Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
+        ("Headroom", recovers.then(|| headroom_line(overview, passing, brief))),
+    ];
+    lines.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), Some(text.clone()))));
+    lines.extend([
+        ("Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
+        ("Margin", sentences::margin(overview).filter(|_| recovers)),
+        ("Set up", sentences::setup(fit, overview)),
+        ("Migration", sentences::mixed_vendors(overview.plan())),
+        ("Conversion", sentences::conversion(fit)),
+    ]);
+    lines
+}
+
+/// The headroom. For a second plan, its condition and its count of failures come first.
+fn headroom_line(overview: Overview, passing: Overview, brief: &Brief) -> String {
+    let mut sentences = Vec::from_iter(second_plan_clause(overview).map(|clause| {
+        let count = passing.failures().count().unwrap_or(0);
+        let failed = words::any_of(&passing.answers().cluster, count);
+        format!("{}, {failed} can fail.", capitalized(&clause))
+    }));
+    sentences.push(headroom_answer(passing.analysis()).text());
+    sentences.extend(brief.larger_headroom.clone());
+    sentences.join(" ")
+}
+
+/// For example, `if the disks fit`.
+fn second_plan_clause(overview: Overview) -> Option<String> {
+    let second = overview.second_plan()?;
+    Some(match (second.condition().map(condition::clause), free_steps_title(second.fix())) {
+        _ if placed_plan(overview).is_some() => "with the proposed placement".to_owned(),
+        (Some(clause), None) => clause,
+        (Some(clause), Some(_)) => format!("after the fix, {clause}"),
+        (None, _) => "after the fix".to_owned(),
+    })
+}
+
+/// A figure, followed by that of the second plan.
+fn now_and_then(overview: Overview, figure: fn(Overview) -> String) -> String {
+    match overview.second_plan().zip(second_plan_clause(overview)) {
+        Some((second, clause)) => {
+            format!("{} ({} {clause})", figure(overview), figure(second.overview()))
+        }
+        None => figure(overview),
+    }
+}
+
+fn failure_figure(overview: Overview) -> String {
+    let failures = overview.failures();
+    at_least(failures.count().unwrap_or(0), failures.is_lower_bound())
+}
+
+fn headroom_figure(overview: Overview) -> String {
+    let Some(headroom) = overview.headroom() else { return "0".to_owned() };
+    let noun = if headroom.vms == 1 { "VM" } else { "VMs" };
+    format!(
+        "{} {noun} of {}",
+        at_least(headroom.vms, headroom.is_over_budget),
+        headroom.size.memory
+    )
+}

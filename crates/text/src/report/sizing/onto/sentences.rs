@@ -1,0 +1,124 @@
+//! The sentences that an answer for given hosts adds to the overview.
+
+use crate::analysis::overview::Overview;
+use crate::assess::checks::CheckState;
+use crate::assess::checks::words::memory_rounded_up;
+use crate::base::words::{capitalized, list};
+use crate::model::{CheckKind, Plan, Witness};
+use crate::report::advice::fix_summary::purchase_caution;
+use crate::report::advice::{action_title, describe_purchase};
+use crate::report::brief::{Brief, hosts_by_size};
+use crate::settings::choices::Choice;
+use crate::settings::processors::first_vendor_mismatch;
+use crate::sizing::{Conversion, Fit, Margin, exceeded_margins};
+use crate::units::significant;
+
+/// The free steps, and the smallest purchase after them.
+pub(super) fn purchase(overview: Overview) -> Option<String> {
+    let (purchase, steps) = (overview.smallest_purchase()?, overview.free_steps());
+    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to each host"));
+    let hosts = purchase.host_purchase().map(|hosts| format!("buy {}", describe_purchase(hosts)));
+    let alternatives = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
+    let mut sentences = Vec::from_iter(steps.map(|steps| format!("{}.", action_title(steps))));
+    sentences.push(format!("{}.", capitalized(&alternatives)));
+    sentences.extend(purchase.needs_moves().then(|| "Then spread all VMs evenly.".to_owned()));
+    let answers = steps.map_or(overview.answers(), |steps| &steps.then.answers);
+    let lacks_space = answers.summary().state(CheckKind::Storage) == CheckState::Fail
+        && !overview.plan().storage_kind().is_on_hosts();
+    sentences.extend(lacks_space.then(|| "That does not fix the storage.".to_owned()));
+    sentences.extend(purchase_caution(answers));
+    Some(sentences.join(" "))
+}
+
+/// The moves in a running cluster, or the VMs of each host if an even spread does not pass.
+pub(super) fn placement(fit: &Fit, overview: Overview, brief: &Brief) -> Option<String> {
+    let is_known = overview.answers().is_placement_known();
+    let Some(second) = overview.second_plan().filter(|second| second.fix().moves_vms()) else {
+        let stays = fit.keeps_running() && is_known;
+        return stays.then(|| "The VMs on these hosts stay where they are.".to_owned());
+    };
+    if is_known {
+        return Some(brief.placement.clone());
+    }
+    let rows = hosts_by_size(second.fix());
+    let sentences = rows.iter().map(|row| format!("{}: {}.", row[0].text, row[1].text));
+    Some(Vec::from_iter(sentences).join(" "))
+}
+
+/// The margins for new hosts that these hosts exceed.
+pub(super) fn margin(overview: Overview) -> Option<String> {
+    let phrase = |margin| match margin {
+        Margin::Memory(share) => format!("{share} of memory"),
+        Margin::CpuRatio(ratio) => {
+            format!("{} vCPUs per core", significant(ratio.thousandths() as f64 / 1000.0))
+        }
+        Margin::CpuLoad(share) => format!("{share} CPU load"),
+    };
+    let exceeded = exceeded_margins(overview.plan(), &overview.answers().cluster);
+    let limits = list(exceeded.into_iter().map(phrase), usize::MAX);
+    (!limits.is_empty())
+        .then(|| format!("New hosts would be sized for at most {limits}, which these exceed."))
+}
+
+/// The scheduler, the witness and the storage of a new installation.
+pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
+    let plan = overview.plan();
+    if fit.keeps_running() || plan.host_count() < 2 {
+        return None;
+    }
+    let scheduler = plan.policy.scheduler.map(|mode| mode.word().phrase.to_owned());
+    let kind = plan.storage_kind();
+    let storage = match (plan.storage.protection.filter(|_| kind.is_on_hosts()), fit.disk_space()) {
+        (Some(protection), _) => format!("{} with {}", kind.word().label, protection.word().phrase),
+        (None, Some(disks)) => format!("shared storage for {disks} of disks"),
+        (None, None) => "shared storage".to_owned(),
+    };
+    let parts = [scheduler, witness(overview).map(str::to_owned), Some(storage)];
+    Some(format!("Use {}.", list(parts.into_iter().flatten(), usize::MAX)))
+}
+
+fn witness(overview: Overview) -> Option<&'static str> {
+    let (plan, answers) = (overview.plan(), overview.answers());
+    let is_assumed = answers.summary().state(CheckKind::Quorum) == CheckState::Assumed;
+    let is_for_storage = answers.cluster.storage.iter().any(|pool| pool.witness.is_some());
+    match plan.policy.witness {
+        Some(Witness::QuorumDevice) => Some("a quorum device (QDevice) as a witness"),
+        None if plan.assumes_two_node() => Some("Corosync's two_node option"),
+        None if !is_assumed && !is_for_storage => None,
+        _ => Some("a witness outside the hosts"),
+    }
+}
+
+pub(super) fn mixed_vendors(plan: &Plan) -> Option<String> {
+    first_vendor_mismatch(plan)?;
+    Some("The hosts have Intel and AMD CPUs. No VM migrates live between them.".to_owned())
+}
+
+/// Whether the hosts can be reinstalled one at a time.
+pub(super) fn conversion(fit: &Fit) -> Option<String> {
+    let conversion = fit.conversion()?;
+    let is_partial = fit.adds_vms() && conversion != Conversion::NeedsStorage;
+    let scope =
+        if is_partial { " This counts only the VMs that these hosts run today." } else { "" };
+    Some(conversion_result(conversion) + scope)
+}
+
+fn conversion_result(conversion: Conversion) -> String {
+    match conversion {
+        Conversion::Short(missing) => format!(
+            "The largest host cannot be emptied. Borrow a host, or stop {} of VMs.",
+            memory_rounded_up(missing.kib() as i64)
+        ),
+        _ if conversion.keeps_spares() => {
+            "Memory suffices to convert one host at a time and keep N+1, given a witness while \
+             either cluster has two hosts."
+                .to_owned()
+        }
+        Conversion::SpareHosts(_) => {
+            "Memory suffices to convert one host at a time, but not to keep N+1 meanwhile."
+                .to_owned()
+        }
+        _ => "With storage on the hosts, the conversion needs temporary storage, and was not checked."
+            .to_owned(),
+    }
+}

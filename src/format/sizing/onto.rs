@@ -1,0 +1,158 @@
+//! The JSON form of VMs on given hosts.
+
+use serde::Serialize;
+
+use super::parts::gigabytes;
+use crate::analysis::Analysis;
+use crate::format::document;
+use crate::format::report::overview::OverviewReport;
+use crate::format::report::{Number, Platform, Problem, problems};
+use crate::overview::{Overview, SmallestPurchase};
+use crate::sizing::{Conversion, Fit, Onto, OntoOption};
+use headroom_text::report::brief::AdviceName;
+use headroom_text::report::sizing::onto::FitBrief;
+
+const FORMAT: &str = "headroom-onto";
+
+/// Whether a set of VMs fits on given hosts.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "OntoReport"))]
+#[serde(rename_all = "camelCase")]
+pub struct OntoReport<Document> {
+    #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
+    format: &'static str,
+    version: u32,
+    title: String,
+    /// Why the real need may be higher, such as an incomplete inventory.
+    warnings: Vec<String>,
+    /// One entry for each platform.
+    results: Vec<OntoResult<Document>>,
+}
+
+/// The result for one platform. Without a plan, `problem` explains why.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "OntoResult"))]
+#[serde(rename_all = "camelCase")]
+struct OntoResult<Document> {
+    platform: Platform,
+    /// The answers for `plan`.
+    overview: Option<OverviewReport>,
+    /// Whether the target keeps its settings and its placement.
+    keeps_running: bool,
+    purchase: Option<OntoPurchase>,
+    conversion: Option<OntoConversion>,
+    /// The raw space that each host needs, if the disks are known and the drives are not.
+    raw_gigabytes_per_host: Option<Number>,
+    /// The result in sentences.
+    explanation: Vec<String>,
+    assumptions: Vec<String>,
+    plan: Option<Document>,
+    problem: Option<Problem>,
+}
+
+/// More memory and more hosts, as alternatives with which the VMs fit.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct OntoPurchase {
+    memory_mib_per_host: Option<Number>,
+    hosts: Option<u32>,
+    host_memory_mib: Option<Number>,
+    host_cores: Option<u32>,
+    /// Whether running VMs must then be spread evenly.
+    needs_moves: bool,
+}
+
+/// Whether memory suffices to reinstall one host at a time.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+struct OntoConversion {
+    /// How many of the largest hosts their present VMs can do without. `None` with storage on the hosts.
+    spare_hosts: Option<u32>,
+    /// The memory that is missing to empty the largest host.
+    shortfall_mib: Option<Number>,
+}
+
+impl<Document: Serialize> OntoReport<Document> {
+    /// The report as indented JSON.
+    pub fn to_json(&self) -> String {
+        // Serialization fails only for maps with keys that are not strings, and there are none.
+        serde_json::to_string_pretty(self).unwrap_or_default() + "\n"
+    }
+}
+
+/// Assesses the plan of each platform, and converts the results to their serializable form.
+pub fn report(onto: &Onto) -> OntoReport<impl Serialize> {
+    from_analyses(onto, &analyses(onto))
+}
+
+/// The analysis of each option that has a plan.
+#[doc(hidden)]
+pub fn analyses(onto: &Onto) -> Vec<Option<Analysis<'_>>> {
+    let fits = onto.options.iter().map(|option| option.fit.as_ref().ok());
+    fits.map(|fit| fit.map(Fit::plan).map(Analysis::for_plan)).collect()
+}
+
+/// Like [`report`], with the result of [`analyses`].
+#[doc(hidden)]
+pub fn from_analyses<'a>(
+    onto: &'a Onto,
+    analyses: &[Option<Analysis>],
+) -> OntoReport<impl Serialize + use<'a>> {
+    let options = onto.options.iter().zip(analyses);
+    OntoReport {
+        format: FORMAT,
+        version: 1,
+        title: onto.title.clone(),
+        warnings: onto.warnings.clone(),
+        results: options.map(|(option, analysis)| result(option, analysis.as_ref())).collect(),
+    }
+}
+
+fn result<'a>(
+    option: &'a OntoOption,
+    analysis: Option<&Analysis>,
+) -> OntoResult<impl Serialize + use<'a>> {
+    let (fit, overview) = (option.fit.as_ref().ok(), analysis.and_then(Analysis::overview));
+    let (mut explanation, mut assumptions) = (Vec::new(), Vec::new());
+    if let Some((fit, overview)) = fit.zip(overview) {
+        let brief = FitBrief::new(fit, overview, AdviceName::Section);
+        explanation.push(brief.headline);
+        explanation.extend(brief.lines.into_iter().map(|(_, text)| text));
+        assumptions = brief.assumptions;
+    }
+    let problem = option.fit.as_ref().err().map(std::slice::from_ref);
+    OntoResult {
+        platform: Platform { key: option.key, name: option.platform.name },
+        overview: analysis.map(|analysis| OverviewReport::new(&analysis.plan().name, analysis)),
+        keeps_running: fit.is_some_and(Fit::keeps_running),
+        purchase: overview.and_then(Overview::smallest_purchase).map(purchase),
+        conversion: fit.and_then(Fit::conversion).map(conversion),
+        raw_gigabytes_per_host: fit.and_then(Fit::raw_per_host).map(gigabytes),
+        explanation,
+        assumptions,
+        plan: fit.map(Fit::plan).map(document::serializable),
+        problem: problems(problem.unwrap_or_default(), None).pop(),
+    }
+}
+
+fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
+    let (hosts, model) = purchase.hosts().unzip();
+    OntoPurchase {
+        memory_mib_per_host: purchase.memory_per_host().map(Number::mib),
+        hosts,
+        host_memory_mib: model.map(|host| Number::mib(host.memory)),
+        host_cores: model.map(|host| host.cores),
+        needs_moves: purchase.needs_moves(),
+    }
+}
+
+fn conversion(conversion: Conversion) -> OntoConversion {
+    let (spare_hosts, shortfall_mib) = match conversion {
+        Conversion::Short(missing) => (Some(0), Some(Number::mib(missing))),
+        Conversion::SpareHosts(hosts) => (Some(hosts), None),
+        _ => (None, None),
+    };
+    OntoConversion { spare_hosts, shortfall_mib }
+}
