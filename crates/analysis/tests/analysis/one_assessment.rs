@@ -238,3 +238,27 @@ fn a_cluster_with_very_many_failure_sets_leaves_the_larger_headroom_to_the_advic
     assert!(analysis.headroom().unwrap().is_far_below_spare());
     assert_eq!(split_steps(&analysis).1, 0);
 }
+
+#[test]
+fn a_free_fix_combines_a_strategy_with_the_priorities_that_it_needs() {
+    use headroom::model::{FailureUnit, Priority, Scheduler};
+    use headroom::{HostGroup, Memory, PlatformId, VmGroup};
+    let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
+    plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
+    for (gib, number) in [128, 128, 192, 128, 128, 128].into_iter().zip(1..) {
+        let mut host = HostGroup::new(&format!("h{number}"), Memory::from_gib(gib), 32);
+        host.fault_domain = Some(format!("r{}", number % 3));
+        plan.hosts.push(host);
+    }
+    let sizes = [32, 4, 4, 8, 32, 48, 32, 8, 8, 32, 16, 32, 8, 48, 48, 48, 32, 16];
+    for (gib, host) in sizes.into_iter().zip("412365122322365413".chars()) {
+        let mut vm = VmGroup::new(&format!("vm{}", plan.vms.len() + 1), Memory::from_gib(gib), 2);
+        vm.current_hosts = vec![format!("h{host}")];
+        plan.vms.push(vm);
+    }
+    let analysis = analyze(&plan);
+    let fixed = analysis.overview().unwrap().second_plan().unwrap().overview();
+    assert!(fixed.status().recovers());
+    assert_eq!(fixed.plan().policy.scheduler, Some(Scheduler::PacemakerBalanced));
+    assert!(fixed.plan().vms.iter().any(|vm| vm.priority == Priority::High));
+}

@@ -45,15 +45,17 @@ pub(crate) enum Method {
     Moves,
     Preferences,
     ModeWithPlacement,
+    ModeWithPriorities,
 }
 
 impl Method {
-    pub(crate) const ALL: [Method; 5] = [
+    pub(crate) const ALL: [Method; 6] = [
         Method::Mode,
         Method::Priorities,
         Method::Moves,
         Method::Preferences,
         Method::ModeWithPlacement,
+        Method::ModeWithPriorities,
     ];
 
     /// The action after which the restart check passes, if this method finds one.
@@ -78,6 +80,7 @@ impl Method {
             Method::Moves => move_vms(baseline, shared),
             Method::Preferences => install_preferences(baseline),
             Method::ModeWithPlacement => mode_with_placement(baseline),
+            Method::ModeWithPriorities => mode_with_priorities(baseline),
         })?;
         if passes(&action) && action.is_fix_for(baseline) {
             Ok(action)
@@ -115,6 +118,25 @@ fn mode_with_placement(baseline: Baseline) -> Result<Action, NoFix> {
         }
     }
     Err(NoFix::NotFound)
+}
+
+/// For Pacemaker's default strategy, the balanced one together with the priorities that it needs.
+fn mode_with_priorities(baseline: Baseline) -> Result<Action, NoFix> {
+    let mode = Scheduler::PacemakerBalanced;
+    let Baseline { plan, answers, effort } = baseline;
+    if answers.simulator.effective.scheduler != Scheduler::PacemakerDefault
+        || answers
+            .simulator
+            .with_scheduler(mode)
+            .passes(&answers.cluster, answers.assumed_placement())
+        || !plan.schedulers().contains(&mode)
+    {
+        return Err(NoFix::NotFound);
+    }
+    let needed = raise_priorities(set_mode(baseline, mode)?.baseline(effort))?;
+    // The priorities come first, because the strategy alone would leave a VM down.
+    let raised = Action::new(baseline, Vec::new(), needed.fixes, needed.changes)?;
+    Ok(raised.followed_by(set_mode(raised.baseline(effort), mode)?))
 }
 
 /// The modes to choose from. A platform with a single scheduler has no setting for it. A mode that
