@@ -10,12 +10,14 @@ use headroom_document::limits::MESSAGE_LINK_CHARACTERS;
 use headroom_document::link::encode_checked;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages};
-use crate::assess::clusters;
+use crate::assess::clusters::Query;
+use crate::assess::typed::TypedOptions;
 use crate::overrides::Overrides;
 
 const AFTER_HELP: &str = "\
 Examples:
   headroom link --page http://127.0.0.1:8080/ plan.json
+  headroom link --hosts 4,256GiB,32 --vms 20,8GiB,2 --platform proxmox
   headroom link --hide-names --cluster Prod rvtools.xlsx";
 
 /// The arguments of `link`.
@@ -23,7 +25,7 @@ Examples:
 #[command(after_help = AFTER_HELP)]
 pub struct Arguments {
     /// Plan files, links or inventories; “-” reads standard input
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
     /// The cluster to use, if the inventory has several
     #[arg(long, value_name = "NAME")]
@@ -38,13 +40,16 @@ pub struct Arguments {
     #[arg(long, value_name = "ADDRESS", default_value = "")]
     page: String,
     #[command(flatten)]
+    typed: TypedOptions,
+    #[command(flatten)]
     overrides: Overrides,
 }
 
 /// Prints the link.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened =
-        clusters::find_one(&arguments.files, arguments.cluster.as_deref(), &arguments.overrides)?;
+    let query = Query { names: arguments.cluster.as_slice(), ..Query::default() };
+    let input = arguments.typed.input(&query, &arguments.files, &arguments.overrides)?;
+    let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     let plan = if arguments.short {
         let short = link::without_names(&opened.plan);

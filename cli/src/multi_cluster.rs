@@ -6,7 +6,7 @@ use console::{measure_text_width, truncate_str};
 use headroom::format::text::{Outline, printable};
 use headroom::report::blocks::Cell;
 use headroom_text::report::fleet::BRIEF_HEADERS;
-use headroom_text::report::fleet_line::{FleetLine, rank};
+use headroom_text::report::fleet_line::{FleetLine, cpu_snapshot_note, rank};
 use rayon::prelude::*;
 
 use crate::terminal::progress;
@@ -26,10 +26,12 @@ pub fn fleet_table(lines: &mut [FleetLine]) -> Outline {
     outline.blank();
     outline.columns(0, &BRIEF_HEADERS.map(str::to_owned), &rows);
     let has_fixes = lines.iter().any(FleetLine::has_second_plan);
+    let snapshot = cpu_snapshot_note(lines);
     let notes = [
         Some("“Full” is the memory in use after the target failures."),
         has_fixes
             .then_some("An arrow leads to the figure after the free fix, or under the condition."),
+        snapshot.as_deref(),
         is_cut.then_some("For the whole text, run “headroom assess” with --cluster NAME."),
     ];
     outline.blank();

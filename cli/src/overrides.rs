@@ -1,13 +1,15 @@
-//! The options `--platform`, `--tolerate`, `--set` and `--confirm-update`, which supply what an inventory does not specify.
+//! The options that supply what an inventory does not specify, such as `--platform` and `--set`.
 
 use std::collections::BTreeSet;
 
 use headroom::base::code;
 use headroom::base::problem::Place;
 use headroom::model::NoteResult;
+use headroom::units::Megahertz;
 pub use headroom::what_if::Assignment;
 use headroom::{Memory, Opened, Plan, Problem};
 use headroom_model::edit::conversion::{self, STORAGE_PATHS};
+use headroom_text::report::cpu_snapshot::peak_too_low;
 
 use crate::answer::Message;
 use crate::confirmation::Confirmation;
@@ -27,6 +29,9 @@ pub struct Overrides {
     /// The number of hosts that must be able to fail, as in N+K [default: the plan's target, or 1]
     #[arg(long, value_name = "K", value_parser = quantity::hosts)]
     pub tolerate: Option<u32>,
+    /// The highest CPU load of all hosts of one cluster together, such as 281GHz; it replaces a snapshot
+    #[arg(long, value_name = "LOAD", value_parser = quantity::frequency)]
+    pub cpu_peak: Option<Megahertz>,
     #[arg(long, value_name = "KEY=VALUE", value_parser = assignment, help = SET_HELP)]
     pub set: Vec<Assignment>,
     #[command(flatten)]
@@ -54,6 +59,10 @@ impl Overrides {
         for assignment in self.assignments() {
             // An assignment may name a host or a VM that this plan lacks.
             let _ = assignment.apply(&mut plan);
+        }
+        if let Some(peak) = self.cpu_peak {
+            // An earlier plan may have a higher snapshot, which then stays.
+            let _ = plan.set_cpu_peak(peak);
         }
         plan
     }
@@ -92,6 +101,9 @@ impl Overrides {
             }
             assignment.require_match(matches).map_err(error)?;
         }
+        if let Some(peak) = self.cpu_peak {
+            set_cpu_peak(&mut plans, peak)?;
+        }
         for opened in plans {
             name_options(opened);
         }
@@ -111,6 +123,16 @@ impl Overrides {
         }
         plan.policy.tolerate = self.tolerate.or(plan.policy.tolerate);
     }
+}
+
+fn set_cpu_peak(plans: &mut [&mut Opened], peak: Megahertz) -> Result<(), Message> {
+    let [opened] = plans else {
+        return Err(Message::error(
+            "--cpu-peak is the load of one cluster, but the input has several. Run “headroom \
+             assess” with --cluster NAME.",
+        ));
+    };
+    opened.plan.set_cpu_peak(peak).map_err(|snapshot| Message::error(peak_too_low(peak, snapshot)))
 }
 
 /// The codes of the findings that affect a check.

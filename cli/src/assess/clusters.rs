@@ -63,7 +63,7 @@ impl Selection {
         }
     }
 
-    fn entries_mut(&mut self) -> Vec<Option<&mut Opened>> {
+    pub(super) fn entries_mut(&mut self) -> Vec<Option<&mut Opened>> {
         match self {
             Selection::One(opened) => vec![Some(opened)],
             Selection::Several(imported) => {
@@ -142,7 +142,7 @@ impl Query<'_> {
         Ok(input)
     }
 
-    fn open(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
+    pub(super) fn open(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
         let files = input::read(paths)?;
         let fleet = paths
             .iter()

@@ -5,6 +5,7 @@ mod formats;
 pub mod history;
 mod multi_cluster;
 pub mod requirement;
+pub mod typed;
 pub mod update_report;
 
 use std::path::PathBuf;
@@ -28,11 +29,12 @@ use crate::{quantity, save};
 use clusters::{Query, Selection};
 use formats::ClusterResult;
 use requirement::Requirement;
+use typed::TypedOptions;
 use update_report::UpdateReport;
 
 /// Shown below the options.
 const AFTER_HELP: &str = "\
-Describe your cluster in two CSV files. A VM's host may be left out.
+Describe your cluster with --hosts and --vms, or in two CSV files. A VM's host may be left out.
 
   hosts.csv                  vms.csv
   Host,Memory (GiB),Cores    VM,Memory (GiB),vCPUs,Host
@@ -43,8 +45,9 @@ An RVTools workbook works too. So does the output of a collection script, which 
 settings, rules and storage. The web app's import and docs/collect have one for each platform.
 
 Examples:
+  headroom assess --hosts 4,256GiB,32 --vms 20,8GiB,2 --vms 2,64GiB,8 --link-speed 25
   headroom assess hosts.csv vms.csv --platform proxmox
-  headroom assess hosts.csv vms.csv --tolerate 2 --set network.linkGigabitsPerSecond=25
+  headroom assess hosts.csv vms.csv --tolerate 2 --set storage.kind=external
   headroom assess plan.json new-export.xlsx --save plan.json
   headroom assess --cluster Prod --advice rvtools.xlsx
   headroom assess --require 1 --format junit plan.json > report.xml
@@ -66,8 +69,10 @@ const SECTIONS: &str = "Further answers";
 #[command(after_help = AFTER_HELP, args_override_self = true)]
 pub struct Arguments {
     /// Plan files, links or inventories; an inventory updates the plan of its cluster; “-” reads standard input
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present_any = ["hosts", "vms"], value_name = "FILE")]
     files: Vec<PathBuf>,
+    #[command(flatten)]
+    typed: TypedOptions,
     /// The released spelling of `--format json`.
     #[arg(long, hide = true)]
     json: bool,
@@ -81,7 +86,7 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME")]
     cluster: Vec<String>,
     /// Leave this cluster out, and remove it from the fleet file that --save writes
-    #[arg(long, value_name = "NAME", conflicts_with = "cluster")]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["cluster", "hosts", "vms"])]
     remove_cluster: Vec<String>,
     /// Save the assessed plan, or a fleet file if there are several clusters; “-” prints it
     #[arg(long, value_name = "FILE")]
@@ -208,7 +213,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         required: arguments.require,
         ..Query::default()
     };
-    let mut input = query.find(&arguments.files, overrides)?;
+    let mut input = arguments.typed.input(&query, &arguments.files, overrides)?;
     let update_report = UpdateReport::new(&input, overrides);
     let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {

@@ -136,6 +136,7 @@ fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     let overrides = Overrides {
         platform: None,
         tolerate: None,
+        cpu_peak: None,
         set: arguments.set.clone(),
         confirmation: arguments.confirmation.clone(),
     };

@@ -40,6 +40,9 @@ pub struct Options {
     /// The measured CPU load of the VMs in --totals, such as 216GHz
     #[arg(long, help_heading = VMS, value_name = "LOAD", requires = "totals", value_parser = quantity::frequency)]
     cpu_load: Option<Megahertz>,
+    /// The highest CPU load of all these VMs together, such as 281GHz; it replaces a snapshot
+    #[arg(long, help_heading = VMS, value_name = "LOAD", value_parser = quantity::frequency)]
+    cpu_peak: Option<Megahertz>,
     /// Omit the VMs whose names match, such as 'test-*'; repeat it for several patterns
     #[arg(long, help_heading = VMS, value_name = "PATTERN")]
     exclude: Vec<String>,
@@ -157,6 +160,7 @@ impl Options {
         request.host_reserve = self.host_reserve;
         request.vcpus_per_core = self.vcpus_per_core;
         request.reserved_cores = self.reserved_cores;
+        request.cpu_peak = self.cpu_peak;
         request.cpu_target = self.cpu_target;
         request.storage_target = self.storage_target;
         request.min_hosts = self.min_hosts;

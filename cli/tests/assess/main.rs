@@ -6,6 +6,7 @@ mod arguments;
 mod checks;
 mod clusters;
 mod conversion;
+mod cpu_peak;
 mod estimate;
 mod fleet_sequences;
 mod inventories;
@@ -14,6 +15,7 @@ mod nightly;
 mod overrides;
 mod platform_behavior;
 mod protected_files;
+mod refresh;
 mod requirement;
 #[cfg(unix)]
 mod save;
@@ -21,6 +23,7 @@ mod size;
 mod streams;
 mod subcommands;
 mod support;
+mod typed;
 mod update;
 mod what_if;
 

@@ -107,6 +107,35 @@ fn an_emptied_host_is_doubtful_only_if_that_makes_the_cluster_pass() {
 }
 
 #[test]
+fn a_host_that_vanishes_with_its_vms_is_doubtful_if_that_makes_the_cluster_pass() {
+    let partial = export(SMALL, BETA);
+    let with_vm = |gib: u32| {
+        export(&format!("{SMALL} erp,{gib},1,a4"), BETA)
+            .replace("b1,100", "a4,400,32,Alpha\nb1,100")
+    };
+    let job = Job::new("vanished", &with_vm(300), &[]);
+    job.assert_doubts(&partial, &[], "All VMs of a4");
+    job.assert_passes(&partial.replace(",100,", ",400,"), &[]);
+    Job::new("vanished", &with_vm(4), &[]).assert_passes(&partial, &[]);
+}
+
+#[test]
+fn only_its_own_column_removes_a_device() {
+    let table = |column: &str, cell: &str| {
+        let hosts = without(HOSTS, &["Beta"]);
+        format!("{hosts}\nVM,Memory (GiB),vCPUs,Host,{column}\ndb,4,1,a1,{cell}\nweb,4,1,a2,no\n")
+    };
+    for (column, other) in [("Passthrough", "USB"), ("USB", "Notes")] {
+        let job = Job::new("device", &table(column, "yes"), &[]);
+        for unchanged in [table(column, "yes"), table(other, "no")] {
+            assert!(job.update(&unchanged, &[]).stdout.contains("restarts to move"));
+        }
+        job.assert_passes(&table(column, "no"), &["--strict"]);
+        assert!(!job.text().contains("restartsToMove"), "{}", job.text());
+    }
+}
+
+#[test]
 fn an_omission_cannot_meet_a_higher_requirement() {
     let full = export(&SMALL.replace(",4,", ",20,"), BETA);
     let job = Job::new("higher", &full, &["--set", "policy.quorum=disk-only"]);

@@ -19,7 +19,7 @@ use crate::advice::recommendation::Assessed;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::assess::Answers;
 use crate::assess::blocking_rules::VmRule;
-use crate::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
+use crate::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
@@ -59,6 +59,9 @@ pub struct Design {
     pub vcpus_per_core: CpuRatio,
     /// The highest share of CPU capacity that the measured load uses after the failures.
     pub cpu_load: Option<Percent>,
+    /// The least margin of a cluster, if that load is a snapshot.
+    #[doc(hidden)]
+    pub cpu_margin: Option<SnapshotMargin>,
     /// The storage.
     pub storage: StorageDesign,
     /// The cores to license, including the platform's minimums.
@@ -175,6 +178,11 @@ impl Design {
             cpu_load: loads
                 .map(|(load, capacity)| Percent::from_ratio(load.mhz(), capacity.mhz()))
                 .max(),
+            cpu_margin: all_clusters()
+                .filter_map(|cluster| {
+                    SnapshotMargin::new(cluster.plan(), &cluster.answers().cluster)
+                })
+                .min(),
             storage: storage(&template.plan, &verdicts),
             licensed_cores,
             cost: cost(&template.plan, request, hosts, licensed_cores),

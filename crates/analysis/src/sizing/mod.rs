@@ -7,6 +7,7 @@
 mod bisect;
 mod breakdown;
 mod caveats;
+mod cpu_peak;
 mod defaults;
 mod design;
 mod errors;

@@ -142,6 +142,9 @@ fn selected_vms(
     if sources.iter().map(Plan::vm_count).sum::<u64>() > MAX_VMS {
         return Err(too_many_vms());
     }
+    if let Some(peak) = request.cpu_peak {
+        super::cpu_peak::apply(&mut sources, peak)?;
+    }
     // Tie the measured CPU load to the present VMs before any are removed.
     sources.iter_mut().for_each(Plan::pin_cpu_load);
     assumptions.extend(exclude(&mut sources, &request.exclude)?);

@@ -12,6 +12,7 @@
 mod drain;
 mod hold;
 pub mod locations;
+pub mod new_hosts;
 pub mod prerequisites;
 mod proposal;
 mod relocate;
@@ -35,7 +36,7 @@ use crate::advice::recommendation::edit::{Departure, EditedPlan};
 pub use crate::advice::recommendation::{Assignment, Change};
 use crate::advice::recommendation::{Baseline, Checked, Route};
 use crate::assess::FailureResult;
-use crate::assess::checks::{Check, CheckState, Summary};
+use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use crate::assess::tolerance::Tolerance;
 use crate::assess::{Answers, Basis, decide_target};
 use crate::base::code;
@@ -93,6 +94,8 @@ pub struct WhatIf {
     failure: Option<Box<FailureResult>>,
     remedy: Option<Box<Action>>,
     new_vm_hosts: NewVmHosts,
+    /// What the changed plan assumes about the new hosts.
+    needs: Vec<new_hosts::Need>,
 }
 
 /// Where new VMs must run for the checks to pass.
@@ -245,6 +248,11 @@ impl WhatIf {
         self.is_possible() && self.after.placement_passes() && self.after.spread_concern().is_none()
     }
 
+    /// Whether the changes are possible, and leave the cluster Safe or Tight.
+    fn is_safe(&self) -> bool {
+        self.is_possible() && self.checked.after().status.recovers()
+    }
+
     /// Whether the changes are possible, but the VMs' hosts keep the cluster from being safe.
     fn needs_remedy(&self) -> bool {
         let is_expected = self.request.new_vms > 0 || self.checked.before().status.recovers();
@@ -318,6 +326,7 @@ impl WhatIf {
             immovable: Vec::new(),
             separated: Vec::new(),
             remedy: None,
+            needs: Vec::new(),
             new_vm_hosts: NewVmHosts::Emptiest,
         })
     }
@@ -354,6 +363,14 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
     result.before.add_levels(plan, effort.to_decide(plan));
     result.after.add_levels(&result.plan, effort.to_decide(&result.plan));
     Ok(result)
+}
+
+/// The status by which results are compared. A standalone host is no safer than a cluster that fails.
+pub fn safety(summary: &Summary) -> SummaryStatus {
+    match summary.status {
+        SummaryStatus::NotApplicable => SummaryStatus::NotSafe,
+        status => status,
+    }
 }
 
 /// Like [`what_if`], but the levels of the results end at the target.
@@ -400,7 +417,17 @@ pub(crate) fn from_baseline(
 
     let edited = EditedPlan::new(relocate::with_provisional_hosts(plan, before), changes)?
         .with_names(names)?;
-    from_known_placement(baseline, request, edited, exact_plan)
+    let equipped = new_hosts::equip(plan, &edited);
+    let plain = from_known_placement(baseline, request.clone(), edited, exact_plan)?;
+    let Some((edited, needs)) = equipped.filter(|_| !plain.is_safe()) else {
+        return Ok(plain);
+    };
+    let equipped = WhatIf { needs, ..from_known_placement(baseline, request, edited, None)? };
+    // If both are impossible, the obstacle that remains with equipped hosts is the real one.
+    let is_better = !plain.is_possible()
+        || equipped.is_possible()
+            && safety(equipped.checked.after()) > safety(plain.checked.after());
+    Ok(if is_better { equipped } else { plain })
 }
 
 /// Applies the changes in stages: failures, then drains, then other moves and new VMs.

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::new_hosts::Need;
 use super::{NewVmHosts, Steps, WhatIf};
 use crate::advice::moves::{Move, MoveMethod, prepared_vms};
 use crate::advice::reversal;
@@ -21,6 +22,8 @@ use crate::units::Percent;
 /// A condition of a what-if. Lists have the names of VMs, and are not empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Prerequisite {
+    /// Provide what the new hosts need to replace the retired ones.
+    Provide(Need),
     /// Raise the migration timeout.
     RaiseTimeout(Vec<String>),
     /// Prepare the VMs for their moves.
@@ -63,7 +66,8 @@ impl WhatIf {
     /// What an administrator must do or accept.
     #[doc(hidden)]
     pub fn prerequisites(&self) -> Vec<Prerequisite> {
-        let mut all = Vec::from_iter(self.pool_target().map(Prerequisite::LowerPoolTarget));
+        let mut all = Vec::from_iter(self.needs.iter().cloned().map(Prerequisite::Provide));
+        all.extend(self.pool_target().map(Prerequisite::LowerPoolTarget));
         let mut started = self.request.left_out.clone();
         if let Some(steps) = &self.steps {
             all.extend(self.for_moves(steps));

@@ -5,6 +5,7 @@ use super::blocks::Cell;
 use super::fleet::{AfterFix, Fleet, FleetCluster};
 use crate::analysis::Analysis;
 use crate::analysis::overview::{Overview, SecondPlan};
+use crate::assess::checks::cpu::SnapshotMargin;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::capitalized;
 
@@ -14,6 +15,8 @@ pub struct FleetLine {
     cluster: FleetCluster,
     second_plan: Option<AfterFix>,
     is_lower_bound: bool,
+    /// The margin of the plan that passes, now or after its fix.
+    cpu_margin: Option<SnapshotMargin>,
 }
 
 impl FleetLine {
@@ -23,7 +26,10 @@ impl FleetLine {
         let overview = if is_exact { overview.map(Overview::with_exact_count) } else { overview };
         let second = overview.and_then(Overview::second_plan);
         let last = second.map(SecondPlan::overview).or(overview);
+        let passing = last.filter(|last| last.status().recovers());
         FleetLine {
+            cpu_margin: passing
+                .and_then(|last| SnapshotMargin::new(last.plan(), &last.answers().cluster)),
             cluster: FleetCluster::from_overview(name, analysis, overview),
             second_plan: second.and_then(figures),
             is_lower_bound: last.is_some_and(|last| last.failures().is_lower_bound()),
@@ -36,6 +42,7 @@ impl FleetLine {
             cluster: FleetCluster::unanswered(name, reason),
             second_plan: None,
             is_lower_bound: false,
+            cpu_margin: None,
         }
     }
 
@@ -54,6 +61,15 @@ impl FleetLine {
 pub fn rank(lines: &mut [FleetLine]) -> Fleet {
     sort_by_key(lines, |line| line.cluster.risk_key());
     Fleet { clusters: lines.iter().map(|line| line.cluster.clone()).collect() }
+}
+
+/// Names the passing cluster whose CPU snapshot has the least margin.
+pub fn cpu_snapshot_note(lines: &[FleetLine]) -> Option<String> {
+    let margins = lines.iter().filter_map(|line| Some((line.cpu_margin?, &line.cluster.name)));
+    let (margin, name) = margins.min()?;
+    Some(format!(
+        "CPU is a snapshot. Of the clusters that can pass, {name} has the least margin, with {margin}."
+    ))
 }
 
 fn figures(second: SecondPlan) -> Option<AfterFix> {

@@ -3,6 +3,7 @@
 pub mod headlines;
 pub mod instructions;
 pub mod maintenance_mode;
+mod new_hosts;
 
 use super::blocks::{Block, Table, TextSection};
 use super::migration::answer::slowest_move;
@@ -38,6 +39,7 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
 
 fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
     match prerequisite {
+        Prerequisite::Provide(need) => new_hosts::clause(need, MAX_NAMES),
         Prerequisite::RaiseTimeout(vms) => format!("raise the migration timeout of {}", names(vms)),
         Prerequisite::Prepare(preparation, vms) => preparation_clause(*preparation, &names(vms)),
         Prerequisite::LowerPoolTarget(failures) => {

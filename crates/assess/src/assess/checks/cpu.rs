@@ -6,6 +6,7 @@
 //! target or a ratio above the default makes it unconfirmed.
 
 use std::cmp::Reverse;
+use std::fmt;
 
 use super::words::failures_clause;
 use super::{Check, CheckState};
@@ -14,7 +15,7 @@ use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, FailureUnit};
 use crate::model::{CheckKind, HostGroup, Plan};
 use crate::settings::EffectivePolicy;
-use crate::units::{CpuRatio, Megahertz, Percent, significant};
+use crate::units::{CpuRatio, Megahertz, Percent, count, significant};
 
 /// Without a limit in the plan, more vCPUs per core than this are unconfirmed.
 ///
@@ -61,6 +62,36 @@ pub fn load_and_capacity(plan: &Plan, cluster: &Cluster) -> Option<(Megahertz, M
 pub fn allowed_load(plan: &Plan, capacity: Megahertz) -> Megahertz {
     let target = plan.policy.cpu_target.unwrap_or(Percent::HUNDRED);
     Megahertz::new(capacity.times(target.hundredths()).mhz() / Percent::HUNDRED.hundredths())
+}
+
+/// How many times a CPU snapshot fits. It is displayed rounded down, as in "2.1 times that load".
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct SnapshotMargin {
+    hundredths: u64,
+    target: Option<Percent>,
+}
+
+impl SnapshotMargin {
+    /// The margin after the target failures. `None` unless the load is a snapshot above zero that fits.
+    pub fn new(plan: &Plan, cluster: &Cluster) -> Option<SnapshotMargin> {
+        plan.cpu_snapshot()?;
+        let (load, capacity) = load_and_capacity(plan, cluster)?;
+        let hundredths = allowed_load(plan, capacity).times(100).mhz().checked_div(load.mhz())?;
+        (hundredths >= 100).then_some(SnapshotMargin { hundredths, target: plan.policy.cpu_target })
+    }
+}
+
+impl fmt::Display for SnapshotMargin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (whole, fraction) = (self.hundredths / 100, self.hundredths % 100);
+        match self.hundredths {
+            ..110 => write!(f, "{whole}.{fraction:02}")?,
+            110..1_000 => write!(f, "{whole}.{}", fraction / 10)?,
+            _ => f.write_str(&count(whole))?,
+        }
+        f.write_str(" times that load")?;
+        self.target.map_or(Ok(()), |target| write!(f, ", at the CPU target of {target}"))
+    }
 }
 
 /// The maximum number of vCPUs whose measured load fits after the target failures. `None` if no
@@ -126,11 +157,13 @@ fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
     } else {
         Check::new(CheckKind::Cpu, CheckState::Pass, finding)
     };
-    Some(check.and(if has_peak(plan) {
-        "The load is a measured peak."
-    } else {
-        "The load is a snapshot, so peaks may be higher."
-    }))
+    Some(match SnapshotMargin::new(plan, cluster) {
+        Some(margin) => {
+            check.and(format!("The load is a snapshot, and the cores suffice for {margin}."))
+        }
+        None if has_peak(plan) => check.and("The load is a measured peak."),
+        None => check.and("The load is a snapshot, so peaks may be higher."),
+    })
 }
 
 /// Checks the vCPU-to-core ratio. Exceeding the hard limit fails, and exceeding the target or the

@@ -4,6 +4,7 @@ use crate::assess::Answers;
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::words::list;
 use crate::model::{CheckKind, Plan};
+use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
 
 /// What the answers assume because the plan does not specify it.
@@ -27,9 +28,7 @@ pub fn assumptions(plan: &Plan, answers: &Answers, summary: &Summary) -> String 
         link.as_deref(),
     ];
     let phrases = Vec::from_iter(phrases.into_iter().flatten());
-    if phrases.is_empty() {
-        String::new()
-    } else {
-        format!("Assumes {}.", list(phrases, usize::MAX))
-    }
+    let assumed = (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)));
+    let snapshot = cpu_snapshot::sentence(plan, &answers.cluster, summary.status);
+    Vec::from_iter(assumed.into_iter().chain(snapshot)).join(" ")
 }

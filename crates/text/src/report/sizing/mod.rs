@@ -221,7 +221,11 @@ fn utilization(design: &Design) -> String {
         design.cpu_load.map(|load| format!("the CPU load is {}%", percent(load))),
         Some(format!("there are {}.{} vCPUs per core", tenths / 10, tenths % 10)),
     ];
-    format!("{condition}, {}.", list(parts.into_iter().flatten(), usize::MAX))
+    let mut text = format!("{condition}, {}.", list(parts.into_iter().flatten(), usize::MAX));
+    if let Some(margin) = design.cpu_margin {
+        text += &format!(" CPU is a snapshot; the cores suffice for {margin}.");
+    }
+    text
 }
 
 /// The storage to buy.

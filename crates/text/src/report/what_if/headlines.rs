@@ -11,20 +11,21 @@ use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::words::memory_rounded_up;
 use crate::base::Status;
+use crate::base::access_gap::AccessGap;
 use crate::base::words::{counted, list, vms};
 use crate::capacity::memory_sum::MemorySum;
 use crate::capacity::utilization::memory_shortfall;
 use crate::cluster::Cluster;
 use crate::model::CheckKind;
-use crate::report::FailureModel;
 use crate::report::advice::action_with_status;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
+use crate::report::{FailureModel, cpu_snapshot};
 use crate::survival::Verdict;
 use crate::units::excerpt;
-use crate::what_if::Request;
 use crate::what_if::step_times::{has_move_between_starts, leading_move_count, total_time};
 use crate::what_if::{Obstacle, WhatIf};
+use crate::what_if::{Request, safety};
 
 /// The maximum number of names in a sentence.
 const MAX_NAMES: usize = 3;
@@ -74,8 +75,8 @@ fn is_approved(result: &WhatIf) -> bool {
     let (request, before, after) =
         (result.request(), result.checked().before(), result.checked().after());
     let is_temporary = !request.drained.is_empty() || !request.failed.is_empty();
-    let helps = request.only_relieves && after.status >= before.status
-        || request.new_vms == 0 && after.status > before.status;
+    let [old, new] = [before, after].map(safety);
+    let helps = request.only_relieves && new >= old || request.new_vms == 0 && new > old;
     after.concerns().next().is_none() || is_temporary || helps
 }
 
@@ -189,6 +190,7 @@ fn status_sentences(result: &WhatIf) -> String {
         memory_use_sentence(&result.before, &result.after),
         (result.request().new_vms > 0 && !result.after.checks_disk_space())
             .then(|| "Disk space was not checked.".to_owned()),
+        cpu_snapshot::sentence(&result.plan, &result.after.cluster, after.status),
     ])
 }
 
@@ -347,6 +349,16 @@ fn memory_shortfall_sentence(cluster: &Cluster) -> Option<String> {
     })
 }
 
+/// Names a network, datastore or device that keeps these VMs on the retired hosts.
+fn missing_object(result: &WhatIf, lost: &[String]) -> Option<String> {
+    if result.request().retired.is_empty() {
+        return None;
+    }
+    let (plan, named) = (&result.plan, &lost[..lost.len().min(MAX_NAMES)]);
+    let is_named = |group: &usize| plan.vms[*group].member_names().any(|vm| named.contains(&vm));
+    AccessGap::find(plan, (0..plan.vms.len()).filter(is_named)).first().map(AccessGap::reason)
+}
+
 fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
         Obstacle::Check(check) => {
@@ -354,7 +366,10 @@ fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
                 .then(|| memory_shortfall_sentence(&result.after.cluster));
             total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
-        Obstacle::LostVms(lost) => format!("No remaining host can run {}.", name_list(lost)),
+        Obstacle::LostVms(lost) => join([
+            Some(format!("No remaining host can run {}.", name_list(lost))),
+            missing_object(result, lost),
+        ]),
         Obstacle::NoMoves => {
             "No order of moves was found that respects capacity and rules. It may take a \
              shutdown of some VMs."

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::new_hosts;
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::Answers;
 use crate::base::words::{capitalized, list, vms};
@@ -88,6 +89,10 @@ pub fn before_moves(result: &WhatIf) -> Vec<Instruction> {
 pub fn first_step(result: &WhatIf, prerequisite: &Prerequisite) -> Option<Instruction> {
     let all = |vms: &[String]| list(vms.iter().cloned(), usize::MAX);
     Some(match prerequisite {
+        Prerequisite::Provide(need) => Instruction::new(
+            capitalized(&new_hosts::clause(need, usize::MAX)),
+            new_hosts::note(need),
+        ),
         Prerequisite::Prepare(preparation, vms) => Instruction::new(
             capitalized(&preparation_clause(*preparation, &all(vms))),
             preparation_reason(*preparation),

@@ -1,0 +1,119 @@
+//! The options `--hosts`, `--vms` and `--link-speed`, which describe a cluster without a file.
+
+use std::path::PathBuf;
+
+use headroom::base::code;
+use headroom::base::form_text::MemoryOwner;
+use headroom::base::problem::{Place, Problem};
+use headroom::format::import::Kind;
+use headroom::units::BitRate;
+use headroom::{Opened, Plan};
+use headroom_import::ClusterOrigin;
+use headroom_model::edit::typed::{Size, TypedCluster, parse};
+
+use super::clusters::{Input, Query, Selection};
+use super::history::History;
+use crate::answer::{Message, Refusal};
+use crate::overrides::Overrides;
+use crate::quantity;
+
+const HEADING: &str = "A cluster without a file";
+
+/// The inputs of the web app's cluster form.
+#[derive(clap::Args, Default)]
+pub struct TypedOptions {
+    /// Hosts of one size, such as 4,256GiB,32; repeat it for other sizes
+    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,CORES", value_parser = parse_hosts)]
+    #[arg(requires = "vms", conflicts_with_all = ["files", "cluster"])]
+    hosts: Vec<Size>,
+    /// VMs of one size, such as 20,8GiB,2; repeat it for other sizes
+    #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_vms)]
+    #[arg(requires = "hosts", conflicts_with_all = ["files", "cluster"])]
+    vms: Vec<Size>,
+    /// The migration links of a host in Gbit/s, such as 25 or 2x10; it also applies to files
+    #[arg(long, help_heading = HEADING, value_name = "SPEED", value_parser = quantity::links)]
+    link_speed: Option<(Option<u32>, BitRate)>,
+}
+
+impl TypedOptions {
+    /// The typed cluster, or else the clusters of the files, with all options applied.
+    pub fn input(
+        &self,
+        query: &Query,
+        files: &[PathBuf],
+        overrides: &Overrides,
+    ) -> Result<Input, Refusal> {
+        let mut input = if self.hosts.is_empty() {
+            query.open(files, overrides)?
+        } else {
+            self.open(overrides)?
+        };
+        let mut plans = Vec::from_iter(input.selection.entries_mut().into_iter().flatten());
+        if let Some((links, speed)) = self.link_speed {
+            for opened in &mut plans {
+                opened.plan.network.links = links;
+                opened.plan.set_link_speed(Some(speed));
+            }
+        }
+        overrides.apply(plans)?;
+        Ok(input)
+    }
+
+    fn open(&self, overrides: &Overrides) -> Result<Input, Message> {
+        for (option, sizes, owner) in
+            [("--hosts", &self.hosts, MemoryOwner::Host), ("--vms", &self.vms, MemoryOwner::Vm)]
+        {
+            parse::check_total(sizes.iter().map(|size| size.count), owner).map_err(|fix| {
+                Message::error(format!("The counts of {option} are too high. {fix}"))
+            })?;
+        }
+        let cluster = TypedCluster {
+            platform: overrides.platform.map(|(key, _)| key),
+            hosts: self.hosts.clone(),
+            vms: self.vms.clone(),
+            storage: None,
+        };
+        let plan = cluster.plan(None);
+        let problems = Vec::from_iter(cluster.platform.is_none().then(|| assumed_platform(&plan)));
+        let opened = Opened { plan, problems, kind: Kind::Document };
+        let origins = vec![ClusterOrigin::default()];
+        let history = History { origins, is_whole: true, ..History::default() };
+        Ok(Input { selection: Selection::One(Box::new(opened)), history })
+    }
+}
+
+fn assumed_platform(plan: &Plan) -> Problem {
+    Problem::warning(
+        code::ASSUMED_PLATFORM,
+        Place::Field("platform"),
+        format!("No platform is specified, so {} is assumed.", plan.platform_facts().name),
+        "Choose your platform with --platform.",
+    )
+}
+
+fn parse_hosts(text: &str) -> Result<Size, String> {
+    parse_size(text, MemoryOwner::Host, "cores", "4,256GiB,32")
+}
+
+fn parse_vms(text: &str) -> Result<Size, String> {
+    parse_size(text, MemoryOwner::Vm, "vCPUs", "20,8GiB,2")
+}
+
+fn parse_size(
+    text: &str,
+    owner: MemoryOwner,
+    cpu_noun: &str,
+    example: &str,
+) -> Result<Size, String> {
+    let [count, memory, cpus] = Vec::from_iter(text.split(',').map(str::trim))[..] else {
+        return Err(format!("Enter the count, the memory and the {cpu_noun}, such as {example}."));
+    };
+    let count = parse::integer(count, 1..=parse::max_count(owner))
+        .map_err(|fix| format!("The count is invalid. {fix}"))?;
+    // Unlike a field of the form, an argument shows no default unit.
+    quantity::memory(memory)?;
+    let memory = parse::row_memory(memory, owner)?;
+    let cpus =
+        parse::cpu_count(cpus).map_err(|fix| format!("The {cpu_noun} are invalid. {fix}"))?;
+    Ok(Size { row: 0, count, memory, cpus })
+}

@@ -1,0 +1,29 @@
+//! Says that an answer rests on a CPU snapshot, and how much more load fits.
+
+use crate::assess::checks::SummaryStatus;
+use crate::assess::checks::cpu::SnapshotMargin;
+use crate::cluster::Cluster;
+use crate::model::Plan;
+use crate::units::Megahertz;
+
+/// The sentence for a cluster with this status. The CPU check reports a load that does not fit.
+pub fn sentence(plan: &Plan, cluster: &Cluster, status: SummaryStatus) -> Option<String> {
+    if plan.cpu_snapshot()?.mhz() == 0 {
+        return Some("CPU is a snapshot without any load.".to_owned());
+    }
+    let margin = SnapshotMargin::new(plan, cluster)?;
+    let claim = match cluster.failures {
+        0 => "the cores suffice for".to_owned(),
+        failures if status.recovers() => format!("N+{failures} holds up to"),
+        failures => format!("at N+{failures}, the cores suffice for"),
+    };
+    Some(format!("CPU is a snapshot; {claim} {margin}."))
+}
+
+/// The error for a peak that the plan's snapshot disproves.
+pub fn peak_too_low(peak: Megahertz, snapshot: Megahertz) -> String {
+    format!(
+        "A CPU peak of {peak} is below the measured load of {snapshot}. Enter the highest load \
+         of all hosts together."
+    )
+}
