@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import puppeteer from 'puppeteer-core';
-import { appStarted, chooseFromMenu, chromiumProgram, firefoxProgram, launchBrowser, openPage, openView, OPTIMIZED_ONLY, servePage, settled, verdictOf } from './harness.mjs';
+import { chooseFromMenu, chromiumProgram, firefoxProgram, launchBrowser, openPage, openView, servePage, settled, verdictOf } from './harness.mjs';
 import { plain } from './js-plans.mjs';
 
 const BROWSERS = {
@@ -80,24 +80,6 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     assert.equal(await readAnswers(await openFreshProfile(t, options(), page.url())), answers, 'the address opens it too');
   });
 }
-
-test('text that is typed before the app has started is kept, and so is the focus', OPTIMIZED_ONLY, async (t) => {
-  const [served, context] = [await servePage(t), await launchBrowser(t)];
-  const held = new Promise((resolve) => context.route('**/headroom_bg-*.wasm', resolve));
-  const page = await context.newPage();
-  await page.goto(served.url, { waitUntil: 'domcontentloaded' });
-  await page.getByLabel('Platform').selectOption('vsphere-8');
-  await page.getByLabel('Host size 1: Count').fill('5');
-  await page.getByLabel('Migration link').fill('40');
-  await page.getByLabel('VM size 2: Count').fill('2');
-
-  await (await held).continue();
-  await appStarted(page);
-  await verdictOf(page).getByText('of 5 hosts').waitFor();
-  await page.keyboard.type('7');
-  await page.locator('.top').getByText('5 hosts · 49 VMs').waitFor();
-  await page.getByText('At 40 Gbit/s').waitFor();
-});
 
 test('a phone shows the answers of a saved cluster first, and Migration starts from the same VM and link', async (t) => {
   const context = await launchBrowser(t, { viewport: { width: 390, height: 844 } });

@@ -49,7 +49,7 @@ pub enum Target {
 impl Page<'_> {
     /// Returns a callback that opens a view.
     pub fn go_to<E: 'static>(self, view: &'static str) -> Callback<E> {
-        sends(self.dispatch, Action::Navigate(self.model.view_state.with_view(view)))
+        sends(self.dispatch, Action::edit_view(move |current| *current = current.with_view(view)))
     }
 
     /// The placeholder of a view while the plan has no results.

@@ -55,13 +55,15 @@ pub fn build() -> TaskResult<Files> {
     Ok(site)
 }
 
-/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`.
+/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`, and those
+/// of `www/before/` to `before.js`.
 pub fn sources() -> TaskResult<Files> {
     let folder = crate::root().join("www");
     let mut files = static_files(&folder)?;
-    let styles = static_files(&folder.join("styles"))?;
-    let sheet = files.entry("styles.css".to_owned()).or_default();
-    sheet.extend(styles.into_values().flatten());
+    for (subfolder, name) in [("styles", "styles.css"), ("before", "before.js")] {
+        let parts = static_files(&folder.join(subfolder))?;
+        files.entry(name.to_owned()).or_default().extend(parts.into_values().flatten());
+    }
     Ok(files)
 }
 

@@ -55,8 +55,12 @@ pub fn start(load_ui: UiLoader) {
 fn mount(mut start: StartupInputs) {
     start.actions.extend(crate::views::typed_before_start());
     if let Some(root) = dom::activate_root() {
-        let start = Rc::new(start);
+        let (start, caret) = (Rc::new(start), dom::Caret::current());
         yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
+        // This follows the first render directly. An effect could run after the next keystroke.
+        wasm_bindgen_futures::spawn_local(async move {
+            caret.and_then(dom::Caret::restore);
+        });
         worker::prestart();
     }
 }
@@ -89,9 +93,12 @@ pub fn App(props: &AppProps) -> Html {
     location::use_location(&model);
     // This follows the location, so that a proposal goes into the history entry of its own plan.
     proposal::use_proposal(&model, &autosaver, &dispatch);
-    use_effect_with(model.route().screen(), |_| {
-        dom::reset_scroll();
-        dom::restore_focus();
+    // The prerendered screen stays where the user has scrolled it.
+    let keeps_scroll = use_mut_ref(|| model.route().is_first_screen());
+    use_effect_with(model.route().screen(), move |_| {
+        if !keeps_scroll.replace(false) {
+            dom::reset_scroll();
+        }
     });
     let name = model.has_cluster().then(|| model.plan().name.clone());
     use_effect_with(name, |name| dom::set_title(name.as_deref().unwrap_or_default()));
@@ -117,6 +124,7 @@ pub fn App(props: &AppProps) -> Html {
                 WindowEvent::Help => open_dialog.set(Some(Opened::Keys)),
                 event => handle_event(event, &dispatch),
             });
+            dom::request_early_files();
             move || drop(listeners)
         });
     }

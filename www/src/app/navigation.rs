@@ -9,7 +9,7 @@ use crate::kit::WorkerError;
 use crate::kit::{Icon, roving_tabindex};
 use crate::page::Page;
 use crate::routes::{CALCULATOR, Route, Section};
-use crate::views::{overview, problems, proposal_banner};
+use crate::views::{overview, problems, proposal_banner, verdict};
 
 /// The name, the subtitle and the icon of a link in the sidebar.
 type SidebarEntry = (&'static str, &'static str, Icon);
@@ -136,6 +136,7 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
             <div>{ super::notices::address_warning(page) }</div>
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
+            <div>if has_problems { { verdict::outdated_banner(page) } }</div>
             <div>if page.model.has_worker_failed() || matches!(deferred, Loading::Failed) { <p class="card view-error"><WorkerError /></p> }</div>
             <div>
                 if let Some(content) = content {

@@ -59,6 +59,10 @@ pub fn bar(page: Page<'_>) -> Html {
                 </div>
             } else if section == Section::Start {
                 <span class="pill info">{ "Example" }</span>
+                <p class="purpose">
+                    <b>{ "Headroom" }</b>{ " shows how many hosts your cluster can lose" }
+                    <span class="desktop-only">{ ", how long migrations take, and where VMs should run" }</span>{ "." }
+                </p>
             } else if model.clusters.is_some() && section == Section::Fleet {
                 <div class="actions" role="group" aria-label="Actions">
                     <button type="button" onclick={sends(page.open, Opened::ShareFleet)}>{ Icon::Share.html() }<span>{ "Share" }</span></button>

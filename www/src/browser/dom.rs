@@ -1,6 +1,5 @@
 //! DOM helpers for startup, the title, focus and printing.
 
-use std::cell::Cell;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, HtmlInputElement, KeyboardEvent};
 
@@ -21,9 +20,7 @@ pub fn activate_root() -> Option<Element> {
             element.remove();
         }
     }
-    let app = document.get_element_by_id("app")?;
-    FOCUSED_BEFORE_START.set(document.active_element().map(|element| element.id()));
-    Some(app)
+    document.get_element_by_id("app")
 }
 
 /// Scrolls to the top of a newly opened view, and centers its tab in the tab bar.
@@ -169,23 +166,49 @@ pub fn current_date() -> String {
 
 /// Signals `main.js` to switch to the new version of the web app.
 pub fn activate_new_version() {
-    let event = web_sys::Event::new("take-version");
+    signal("take-version");
+}
+
+/// Signals `early-input.js` to drop the files again that arrived before the app listened.
+pub fn request_early_files() {
+    signal("app-listening");
+}
+
+fn signal(name: &str) {
+    let event = web_sys::Event::new(name);
     if let (Some(window), Ok(event)) = (web_sys::window(), event) {
         let _ = window.dispatch_event(&event);
     }
 }
 
-thread_local! {
-    /// The ID of the prerendered element that had the focus when the app replaced it.
-    static FOCUSED_BEFORE_START: Cell<Option<String>> = const { Cell::new(None) };
+/// Whether the element with this ID has the focus.
+pub fn has_focus(id: &str) -> bool {
+    Caret::current().is_some_and(|caret| caret.id == id)
 }
 
-/// Lets the user go on typing where they were before the app started. Only the first call has an effect.
-pub fn restore_focus() -> Option<()> {
-    let element: HtmlElement =
-        document()?.get_element_by_id(&FOCUSED_BEFORE_START.take()?)?.dyn_into().ok()?;
-    element.focus().ok()?;
-    element.dyn_ref::<HtmlInputElement>()?.set_selection_range(u32::MAX, u32::MAX).ok()
+/// The focused element, and the selection in its text.
+pub struct Caret {
+    id: String,
+    selection: Option<(u32, u32)>,
+}
+
+impl Caret {
+    /// Where the user is typing.
+    pub fn current() -> Option<Caret> {
+        let element = document()?.active_element()?;
+        let range = |input: &HtmlInputElement| {
+            input.selection_start().ok()?.zip(input.selection_end().ok()?)
+        };
+        Some(Caret { id: element.id(), selection: element.dyn_ref().and_then(range) })
+    }
+
+    /// Lets the user go on typing in the element that has replaced the focused one.
+    pub fn restore(self) -> Option<()> {
+        let element: HtmlElement = document()?.get_element_by_id(&self.id)?.dyn_into().ok()?;
+        element.focus().ok()?;
+        let (start, end) = self.selection?;
+        element.dyn_ref::<HtmlInputElement>()?.set_selection_range(start, end).ok()
+    }
 }
 
 /// The value of the first input or dropdown that matches a CSS selector.

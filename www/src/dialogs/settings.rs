@@ -24,7 +24,8 @@ use crate::kit::form::{default_label, severity_class};
 use crate::kit::{Answer, Dialog, WORKER_FAILED, answer};
 use crate::requests::topics::MigrationEffect;
 use crate::shared::Shared;
-use crate::state::{Action, Edit};
+use crate::state::json_merge::apply_diff;
+use crate::state::{Action, Edit, Patch};
 
 /// The form and the texts of its inputs.
 struct FormState {
@@ -95,10 +96,19 @@ impl Reducible for FormState {
     }
 }
 
+/// Applies what the dialog has changed. Another tab may have edited the plan while it was open.
+fn edit(opened: Rc<Plan>, edited: Plan) -> Edit {
+    Edit::Patch(Patch::new(move |plan: &mut Plan| {
+        let merged = if *plan == *opened { None } else { apply_diff([&opened, &edited], plan) };
+        *plan = merged.unwrap_or_else(|| edited.clone());
+    }))
+}
+
 /// The dialog.
 #[component]
 pub fn Settings(props: &PlanDialogProps) -> Html {
     let state = use_reducer(|| FormState::new(&props.plan));
+    let opened = use_memo((), |()| props.plan.clone());
     // The effect of the settings. `Some(None)` means that the worker failed.
     let effect = use_state(|| None::<Option<Shared<Answer>>>);
     {
@@ -128,8 +138,7 @@ pub fn Settings(props: &PlanDialogProps) -> Html {
                 return;
             }
             close();
-            let plan = Rc::new(state.parsed.plan.clone());
-            props.dispatch.emit(Action::Edit(Edit::Replace(plan)));
+            props.dispatch.emit(Action::Edit(edit(Rc::clone(&*opened), state.parsed.plan.clone())));
         })
     };
     let cancel = props.on_close.reform(|_: MouseEvent| ());

@@ -1,7 +1,5 @@
 //! The one input for the migration links of a plan.
 
-use std::rc::Rc;
-
 use headroom::model::Plan;
 use headroom::settings::EffectiveNetwork;
 use headroom::units::parse_links;
@@ -10,7 +8,7 @@ use yew::prelude::*;
 
 use super::inputs::{FormErrors, TextInput};
 use crate::shared::Shared;
-use crate::state::{Action, Edit};
+use crate::state::{Action, Edit, Patch};
 
 pub const ID: &str = "migration-link";
 
@@ -67,35 +65,37 @@ pub fn input(
 #[derive(Properties, PartialEq)]
 pub struct LinkFieldProps {
     pub plan: Shared<Plan>,
+    /// Counts plan changes other than typing. A new epoch discards the typed text.
+    pub epoch: u32,
     pub dispatch: Callback<Action>,
 }
 
 /// The input as an editor of the open plan.
 #[component]
 pub fn LinkField(props: &LinkFieldProps) -> Html {
-    // The text as typed, and the plan's text after it. It is shown until the links change in another way.
-    let draft = use_state(|| None::<(String, String)>);
+    // The text as typed, and the epoch that it belongs to.
+    let draft = use_state(|| None::<(String, u32)>);
     let saved = text(&props.plan);
-    let typed = draft.as_ref().filter(|(_, result)| *result == saved);
+    let typed = draft.as_ref().filter(|(_, epoch)| *epoch == props.epoch);
     let value = typed.map_or(saved.as_str(), |(typed, _)| typed);
     let mut errors = FormErrors::default();
     if typed.is_some() && value.trim() != saved && !value.trim().is_empty() {
         errors.check(ID, parse_links(value).map_err(|error| error.to_string()));
     }
     let oninput = {
-        let (plan, draft, dispatch) = (props.plan.clone(), draft.setter(), props.dispatch.clone());
-        Callback::from(move |typed: String| {
-            let mut changed = Plan::clone(&plan);
-            let is_valid = apply(&mut changed, &typed).is_ok();
-            draft.set(Some((typed, text(&changed))));
-            if is_valid {
-                dispatch.emit(Action::Edit(Edit::Describe(Rc::new(changed))));
-            }
+        let (epoch, draft) = (props.epoch, draft.setter());
+        props.dispatch.reform(move |typed: String| {
+            draft.set(Some((typed.clone(), epoch)));
+            // An invalid text leaves the plan unchanged, and the input shows the error.
+            Action::Edit(Edit::Keystroke(Patch::new(move |plan| drop(apply(plan, &typed)))))
         })
     };
     html! {
         <div onfocusout={props.dispatch.reform(|_| Action::EndTyping)}>
             { input(value, Some(&props.plan), &errors, oninput) }
+            if errors.first_id().is_some() {
+                <small><b>{ "Outdated: " }</b>{ format!("The times are for {} Gbit/s.", effective_text(&props.plan)) }</small>
+            }
         </div>
     }
 }

@@ -39,7 +39,11 @@ mod state;
 pub mod stream;
 pub mod virtual_list;
 
+use std::rc::Rc;
+
 use yew::prelude::*;
+
+use crate::state::Patch;
 
 pub use answer::{Answer, answer, table};
 pub use card::{Card, empty_state, facts, note};
@@ -59,6 +63,26 @@ pub use state::{
 pub fn sends<E, T: Clone + 'static>(target: &Callback<T>, message: T) -> Callback<E> {
     let target = target.clone();
     Callback::from(move |_| target.emit(message.clone()))
+}
+
+/// Returns the callback of one field. It sends `target` a patch that applies `change` with the
+/// field's new value.
+pub fn patches<T: 'static, V: Clone + 'static>(
+    target: &Callback<Patch<T>>,
+    change: impl Fn(&mut T, V) + 'static,
+) -> Callback<V> {
+    // Erasing the type keeps one copy of the closures below for all fields of a form.
+    type Change<T, V> = Rc<dyn Fn(&mut T, V)>;
+    fn callback<T: 'static, V: Clone + 'static>(
+        target: &Callback<Patch<T>>,
+        change: Change<T, V>,
+    ) -> Callback<V> {
+        target.reform(move |value: V| {
+            let change = change.clone();
+            Patch::new(move |state| change(state, value.clone()))
+        })
+    }
+    callback(target, Rc::new(change))
 }
 
 /// The message in a dialog whose worker has failed.

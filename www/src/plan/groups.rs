@@ -256,7 +256,15 @@ fn BulkEdit(props: &BulkEditProps) -> Html {
     let value_option = |key: &'static str, label: &'static str| {
         html! { <option value={key} selected={*key == **text}>{ label }</option> }
     };
-    let edit = Edit::SetInRows(groups, props.rows.clone(), path, (*text).clone());
+    let apply = {
+        // The handles give the values at the time of the click.
+        let (field_index, text) = (field_index.clone(), text.clone());
+        let (rows, paths) = (props.rows.clone(), paths.clone());
+        props.dispatch.reform(move |_: MouseEvent| {
+            let path = paths.get(*field_index).copied().unwrap_or(path);
+            Action::Edit(Edit::SetInRows(groups, rows.clone(), path, (*text).clone()))
+        })
+    };
     html! {
         <details class="together">
             <summary>{ format!("Change all {} rows", count(props.rows.len() as u64)) }</summary>
@@ -272,7 +280,7 @@ fn BulkEdit(props: &BulkEditProps) -> Html {
                         { for labels.choices.iter().map(|choice| value_option(choice.key, choice.label)) }
                     </select>
                 }
-                <button type="button" onclick={sends(&props.dispatch, Action::Edit(edit))}>{ "Change" }</button>
+                <button type="button" onclick={apply}>{ "Change" }</button>
             </span>
         </details>
     }

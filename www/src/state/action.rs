@@ -6,7 +6,9 @@ use super::update::PendingUpdate;
 use headroom::model::Plan;
 use js_sys::Array;
 
+use super::form_draft::FormDraft;
 use super::import_warnings::ImportWarnings;
+use super::patch::Patch;
 use super::place::Id;
 use super::{
     Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ProposedChange, ViewState,
@@ -20,6 +22,12 @@ use crate::requests::open::{OpenError, OpenResult, PlanReadResult};
 pub enum Action {
     /// Edits the plan.
     Edit(Edit),
+    /// Edits the cluster form, and with it the plan.
+    EditForm(Patch<FormDraft>),
+    /// Edits the inputs that the open view keeps in the URL.
+    EditView(Patch<ViewState>),
+    /// Edits the proposed change, which is empty if there is no proposal.
+    EditChange(Patch<ProposedChange>),
     /// Opens the preview of a change, unless the plan has changed since the advice was calculated.
     Preview(ProposedChange),
     /// Updates the proposal.
@@ -90,6 +98,11 @@ pub enum Action {
 }
 
 impl Action {
+    /// An action that applies `change` to the current view state.
+    pub fn edit_view(change: impl Fn(&mut ViewState) + 'static) -> Action {
+        Action::EditView(Patch::new(change))
+    }
+
     /// An action that opens a new plan and shows a confirmation with an Undo button.
     pub fn open(plan: Plan, source_name: &str) -> Action {
         let notice = Notice::note(format!("Opened {source_name}."));

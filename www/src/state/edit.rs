@@ -10,7 +10,7 @@ use headroom_model::edit::resolve_note;
 
 use super::rows::RowShift;
 use super::rules::RuleId;
-use super::{Field, Path, TableKind};
+use super::{Field, Patch, Path, TableKind};
 
 /// One change of a plan.
 #[derive(Debug, Clone, PartialEq)]
@@ -67,8 +67,12 @@ pub enum Edit {
     Insert(TableKind, usize, Rc<Plan>),
     /// Replaces the whole plan, for example with the result of a dialog.
     Replace(Rc<Plan>),
-    /// Replaces the whole plan after a keystroke in the cluster form or the link field.
+    /// Replaces the whole plan after a keystroke in the cluster form.
     Describe(Rc<Plan>),
+    /// Changes a value that is not a [`Field`].
+    Patch(Patch<Plan>),
+    /// Like [`Edit::Patch`], but consecutive ones form a single undo step.
+    Keystroke(Patch<Plan>),
 }
 
 impl Edit {
@@ -85,7 +89,7 @@ impl Edit {
         match self {
             Edit::Text(field, _) => Some(*field),
             // The form counts as its first field. Leaving any of its inputs ends the undo step.
-            Edit::Describe(_) => Some(Field::Platform),
+            Edit::Describe(_) | Edit::Keystroke(_) => Some(Field::Platform),
             _ => None,
         }
     }
@@ -143,6 +147,7 @@ impl Edit {
             Edit::Insert(table, index, other) => table.insert(plan, *index, other),
 
             Edit::Replace(changed) | Edit::Describe(changed) => plan.clone_from(changed),
+            Edit::Patch(patch) | Edit::Keystroke(patch) => patch.apply(plan),
         }
         Ok(())
     }

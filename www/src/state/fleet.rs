@@ -12,6 +12,7 @@ use headroom::report::fleet::{Fleet, FleetCluster};
 use js_sys::Array;
 
 use super::ViewState;
+use super::patch::Patch;
 use super::place::{Id, split_cluster_id};
 use crate::report::ReportAnswers;
 use crate::requests::fleet::{Export, Member, NextStep, Rating};
@@ -39,7 +40,9 @@ pub enum FleetAction {
     /// Starts, updates or ends the comparison with an earlier export.
     Compare(Option<Shared<Baseline>>),
     /// Filters, sorts or searches the table.
-    Table(TableState),
+    Table(Patch<TableState>),
+    /// Changes one setting of the client report.
+    EditReport(Patch<Vec<(String, String)>>),
     /// Replaces the settings of the client report.
     Report(Vec<(String, String)>),
 }

@@ -8,6 +8,7 @@ mod document;
 mod edit;
 mod fields;
 pub mod fleet;
+mod form_draft;
 mod groups;
 mod history;
 pub mod import_warnings;
@@ -16,6 +17,7 @@ mod messages;
 mod model;
 mod notice;
 pub(crate) mod panels;
+mod patch;
 pub mod place;
 mod proposal;
 mod proposal_slot;
@@ -34,10 +36,12 @@ pub use fields::{
     DisplayValue, Field, IS_DYNAMIC, Path, VM_MEMORY, input_paths, is_dynamic, rule_inputs,
 };
 pub use fleet::{FleetAction, FleetState};
+pub use form_draft::FormDraft;
 pub use groups::{TableKind, has_header_row, parse_cells};
 pub use messages::{InvalidInput, Message, Messages};
 pub use model::{Freshness, Model};
 pub use notice::{Notice, NoticeButton, Tone};
+pub use patch::Patch;
 pub use proposal::{PREVIEW_ROUTE, Proposal, ProposalAction, ProposedChange};
 pub use proposal_slot::ProposalSlot;
 pub use rebase::RebaseError;

@@ -10,6 +10,7 @@
 
 mod documents;
 mod fleet;
+mod form;
 mod navigation;
 mod proposing;
 mod reduce;
@@ -23,6 +24,7 @@ use headroom::base::sorting::sort_by;
 use headroom::model::Plan;
 use js_sys::Array;
 
+use super::form_draft::FormDraft;
 use super::history::History;
 use super::import_warnings::ImportWarnings;
 use super::messages::{InputWarning, InvalidInput, Messages};
@@ -48,6 +50,8 @@ pub struct Model {
     last_id: u64,
     /// Typed text that could not be parsed, with at most one entry per input.
     invalid_inputs: Vec<InvalidInput>,
+    /// The texts of the cluster form, once it has edited the open plan.
+    form_draft: Option<FormDraft>,
     /// Warnings about ambiguous values, with at most one per input.
     input_warnings: Vec<InputWarning>,
     /// The most recently assessed plan and its report, which may have errors.
@@ -130,6 +134,7 @@ impl Model {
             example: plan.clone(),
             last_id: seed,
             invalid_inputs: Vec::new(),
+            form_draft: None,
             input_warnings: Vec::new(),
             last_assessed: AssessedPlan { plan: plan.clone(), report: report.clone() },
             displayed: AssessedPlan { plan, report },
@@ -281,7 +286,10 @@ impl Model {
 
     /// Whether the displayed results match the open plan.
     pub fn freshness(&self) -> Freshness {
-        if !self.invalid_inputs.is_empty() || self.last_assessed.report.answers.is_none() {
+        if !self.invalid_inputs.is_empty()
+            || self.has_form_errors()
+            || self.last_assessed.report.answers.is_none()
+        {
             Freshness::Outdated
         } else if self.has_assessment_failed() {
             Freshness::Failed
@@ -312,6 +320,7 @@ impl Model {
         self.document.history.can_undo()
             || self.document.proposal.can_undo()
             || !self.invalid_inputs.is_empty()
+            || self.has_form_errors()
             || self.document.previous.is_some()
     }
 
@@ -415,6 +424,7 @@ impl Model {
     /// Clears the state that belongs to the previous plan, after a different plan is opened.
     fn reset_plan_state(&mut self) {
         self.invalid_inputs.clear();
+        self.form_draft = None;
         self.input_warnings.clear();
         self.expire_notices();
         self.view_state.failed.clear();
@@ -459,6 +469,9 @@ impl Model {
     /// Undoes the most recent action. Invalid text counts as one action, including any step that a
     /// valid prefix created. With no edits left, returns to the previous plan.
     fn undo(&mut self) {
+        if self.form_draft.take_if(|draft| draft.has_errors()).is_some() {
+            return;
+        }
         let steps = self.document.history.step_count();
         // Invalid text is the latest action if no step was recorded after it.
         let is_last = |input: &mut InvalidInput| input.steps_after >= steps;

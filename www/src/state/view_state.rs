@@ -29,6 +29,11 @@ impl ViewState {
     /// The key of the parameter that contains user-entered names. Anonymized links omit it.
     pub const NAMES: &str = "names";
 
+    /// The form of a new cluster with these texts.
+    pub fn new_cluster(params: Vec<(String, String)>) -> ViewState {
+        ViewState { view: "new".to_owned(), failed: Vec::new(), params }
+    }
+
     /// The value of a parameter.
     pub fn param(&self, name: &str) -> Option<&str> {
         let param = self.params.iter().find(|(key, _)| key == name);

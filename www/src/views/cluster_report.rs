@@ -20,7 +20,7 @@ use crate::page::Opened;
 use crate::report::ReportAnswers;
 use crate::routes::ROUTES;
 use crate::shared::Shared;
-use crate::state::{Action, ViewState};
+use crate::state::Action;
 
 /// The most warnings in the summary. The details list them all.
 const MAX_WARNINGS: usize = 2;
@@ -134,22 +134,29 @@ fn assumptions(page: Page<'_>, answers: &ReportAnswers) -> Html {
 
 fn toolbar(page: Page<'_>, appendices: &[Appendix]) -> Html {
     let view_state = &page.model.view_state;
-    let navigate = |view_state| sends(page.dispatch, Action::Navigate(view_state));
     let has_details = view_state.view == DETAILS_ROUTE;
-    let view = if has_details { "short" } else { DETAILS_ROUTE }.to_owned();
+    let toggle_details = Action::edit_view(|current| {
+        let view = if current.view == DETAILS_ROUTE { "short" } else { DETAILS_ROUTE };
+        view.clone_into(&mut current.view);
+    });
     let appendix = |appendix: &Appendix| {
-        let (mut toggled, param) = (view_state.clone(), appendix.param());
+        let param = appendix.param();
         let is_selected = view_state.params.contains(&param);
-        toggled.params.retain(|other| *other != param);
-        toggled.params.extend((!is_selected).then_some(param));
-        include_checkbox(appendix.title, is_selected, navigate(toggled))
+        let toggle = Action::edit_view(move |current| {
+            if current.params.contains(&param) {
+                current.params.retain(|other| *other != param);
+            } else {
+                current.params.push(param.clone());
+            }
+        });
+        include_checkbox(appendix.title, is_selected, sends(page.dispatch, toggle))
     };
     html! {
         <div class="report-tools no-print">
             <div class="inline">
                 <PrintButton />
                 <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
-                { include_checkbox("Include details", has_details, navigate(ViewState { view, ..view_state.clone() })) }
+                { include_checkbox("Include details", has_details, sends(page.dispatch, toggle_details)) }
             </div>
             <div class="inline" role="group" aria-label="Appendices">
                 <b>{ "Appendices" }</b>{ for appendices.iter().map(appendix) }

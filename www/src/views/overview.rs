@@ -8,27 +8,32 @@ use super::fixes::fixes;
 use super::start::{self, ClusterDescription, ClusterForm};
 use super::three_answers::{self, Shown};
 use super::{Page, problems, verdict};
+use crate::kit::Card;
 use crate::routes::Section;
-use crate::shared::Shared;
+use crate::state::Freshness;
 
 /// Renders the overview of the open cluster, or the form of a new one with an example.
 pub fn overview(page: Page<'_>) -> Html {
     let model = page.model;
-    let plan = (model.route().section != Section::Start).then(|| Shared(model.plan().clone()));
-    let is_new = plan.is_none();
+    let is_new = model.route().section == Section::Start;
     let has_form = is_new || ClusterDescription::from_plan(model.plan()).is_some();
     html! {
         <>
             <h1 class="hidden">{ if has_form { "Check my cluster" } else { "Overview" } }</h1>
             <div class={classes!("check", has_form.then_some("has-form"))}>
                 if has_form {
-                    <ClusterForm {plan} view_state={model.view_state.clone()} dispatch={page.dispatch} />
+                    <ClusterForm draft={model.form_draft()} dispatch={page.dispatch} />
                 }
                 <div class="three-answers">{ if is_new { introduction(page) } else { answers(page, has_form) } }</div>
             </div>
             if let Some(answers) = model.answers().filter(|_| !is_new) {
                 <div class={classes!("split", verdict::age_class(model), (answers.verdict.summary.status <= SummaryStatus::Unconfirmed).then_some("needs-fix"))}>
-                    { worst_failure(page, answers) }{ fixes(page, answers) }
+                    { worst_failure(page, answers) }
+                    if model.freshness() == Freshness::Outdated {
+                        <Card title="The advice is outdated"><p class="soft">{ "Correct the input to see what needs fixing." }</p></Card>
+                    } else {
+                        { fixes(page, answers) }
+                    }
                 </div>
             }
             if is_new {

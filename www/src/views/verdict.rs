@@ -4,17 +4,15 @@
 //! cluster must survive. The verdict can describe an earlier state of the plan, while the target
 //! control shows and edits the open plan.
 
-use std::rc::Rc;
-
 use headroom::base::Status;
 use headroom::base::words::counted;
 use headroom::model::{FailureUnit, Plan};
 use yew::prelude::*;
 
 use super::Page;
-use crate::kit::{Segment, pill, segmented, status_pill};
+use crate::kit::{Segment, pill, segmented, sends};
 use crate::report::ReportAnswers;
-use crate::state::{Action, Edit, Freshness, Model};
+use crate::state::{Action, Edit, Freshness, Model, Patch};
 
 /// The class that dims a verdict which is not about the current plan.
 pub(super) fn age_class(model: &Model) -> Option<&'static str> {
@@ -22,6 +20,35 @@ pub(super) fn age_class(model: &Model) -> Option<&'static str> {
         Freshness::Current => None,
         Freshness::Pending => Some("pending"),
         Freshness::Outdated | Freshness::Failed => Some("stale"),
+    }
+}
+
+/// The status and its label, which an outdated verdict gives up. `age` is an [`age_class`].
+pub(super) fn status_at_age<'a>(
+    status: Status,
+    label: &'a str,
+    age: Option<&str>,
+) -> (Status, &'a str) {
+    if age == Some("stale") { (Status::Unknown, "Outdated") } else { (status, label) }
+}
+
+fn status_pill(status: Status, label: &str, age: Option<&str>) -> Html {
+    let (status, label) = status_at_age(status, label, age);
+    pill(status, label)
+}
+
+/// The line above a view with outdated results. On the screen, other causes than the cluster form
+/// have their own message.
+pub fn outdated_banner(page: Page<'_>) -> Html {
+    let model = page.model;
+    let Some(note) = stale_note(model).filter(|_| model.answers().is_some()) else {
+        return Html::default();
+    };
+    html! {
+        <p class={classes!("card", "outdated-banner", (!model.has_form_errors()).then_some("print-only"))}>
+            <b>{ "Outdated: " }</b>{ note }{ " " }
+            <span class="no-print">{ page.link("overview", html! { "Correct the form" }) }</span>
+        </p>
     }
 }
 
@@ -57,7 +84,13 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
 pub fn top_bar_status(page: Page<'_>) -> Html {
     let model = page.model;
     let (status, headline) = match model.answers() {
-        Some(answers) => (status_pill(&answers.verdict.summary), answers.verdict.headline.as_str()),
+        Some(ReportAnswers { verdict, .. }) => {
+            let summary = &verdict.summary;
+            (
+                status_pill(summary.status.tone(), &summary.label, age_class(model)),
+                verdict.headline.as_str(),
+            )
+        }
         None => (pill(Status::Unknown, "No verdict"), no_verdict_message(model).0),
     };
     let stale = stale_note(model).filter(|_| model.answers().is_some());
@@ -83,7 +116,7 @@ pub fn overview_status(model: &Model) -> Html {
     let text = answers.overview.as_ref().map(|overview| &overview.short_status);
     html! {
         <div class={classes!("top-status", age)} aria-hidden="true">
-            { pill(answers.verdict.status, text.unwrap_or(&answers.verdict.summary.label)) }
+            { status_pill(answers.verdict.status, text.unwrap_or(&answers.verdict.summary.label), age) }
         </div>
     }
 }
@@ -130,17 +163,15 @@ pub(super) fn target_control(page: Page<'_>, answers: &ReportAnswers, has_form: 
             FailureUnit::FaultDomain => ("fault domain", "fault domains"),
             FailureUnit::Site => ("site", "sites"),
         };
-        let plan = plan.clone();
+        let patch = Patch::new(move |plan: &mut Plan| {
+            plan.policy.tolerate = Some(number);
+            // Hosts are the default unit, which the plan leaves unspecified.
+            plan.policy.failure_unit = (unit != FailureUnit::Host).then_some(unit);
+        });
         Segment {
             label: html! { counted(u64::from(number), singular, plural) },
             is_selected: (number, unit) == current,
-            onclick: page.dispatch.reform(move |_| {
-                let mut plan = Plan::clone(&plan);
-                plan.policy.tolerate = Some(number);
-                // Hosts are the default unit, which the plan leaves unspecified.
-                plan.policy.failure_unit = (unit != FailureUnit::Host).then_some(unit);
-                Action::Edit(Edit::Replace(Rc::new(plan)))
-            }),
+            onclick: sends(page.dispatch, Action::Edit(Edit::Patch(patch))),
         }
     };
     const LABEL: &str = "Must survive the failure of";

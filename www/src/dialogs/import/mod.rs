@@ -203,10 +203,10 @@ pub fn Import(props: &ImportProps) -> Html {
     };
     // Show the new value immediately, without waiting for the worker.
     let oninput = {
-        let (state, current_preview) = (state.clone(), current_preview.clone());
+        let (state, preview) = (state.clone(), preview.clone());
         move |event: InputEvent| {
             *state.input_count.borrow_mut() += 1;
-            state.preview.set(Some(Rc::new(form::with_input(&current_preview, &event))));
+            preview.set(preview.as_ref().map(|latest| Rc::new(form::with_input(latest, &event))));
         }
     };
     let replaces_edits = form::imports_each_cluster(&current_preview)

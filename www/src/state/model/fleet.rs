@@ -64,7 +64,10 @@ impl Model {
                     clusters.baseline = baseline;
                 }
             }
-            (FleetAction::Table(table), Some(clusters)) => clusters.table = table,
+            (FleetAction::Table(patch), Some(clusters)) => patch.apply(&mut clusters.table),
+            (FleetAction::EditReport(patch), Some(clusters)) => {
+                patch.apply(&mut clusters.report_settings)
+            }
             (FleetAction::Report(report), Some(clusters)) => clusters.report_settings = report,
             _ => {}
         }

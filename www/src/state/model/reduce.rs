@@ -7,7 +7,36 @@ use yew::Reducible;
 use super::Model;
 use crate::state::panels::route_of;
 use crate::state::rows::remap_host_numbers;
-use crate::state::{Action, Notice, NoticeButton};
+use crate::state::{
+    Action, FormDraft, Notice, NoticeButton, Patch, ProposalAction, ProposedChange, ViewState,
+};
+
+/// Each of these applies a patch to the current state, and reduces the actions that result.
+impl Model {
+    fn edit_form(self: Rc<Self>, patch: &Patch<FormDraft>) -> Rc<Model> {
+        let mut draft = self.form_draft();
+        patch.apply(&mut draft);
+        let mut model = self.form_actions(&draft).into_iter().fold(self, Model::reduce);
+        if draft.plan.is_some() {
+            Rc::make_mut(&mut model).form_draft = Some(draft);
+        }
+        model
+    }
+
+    fn edit_view(self: Rc<Self>, patch: &Patch<ViewState>) -> Rc<Model> {
+        let mut view_state = self.view_state.clone();
+        patch.apply(&mut view_state);
+        self.reduce(Action::Navigate(view_state))
+    }
+
+    fn edit_change(self: Rc<Self>, patch: &Patch<ProposedChange>) -> Rc<Model> {
+        let before = self.plan().clone();
+        let after = self.proposal().map_or(&before, |proposal| &proposal.plan).clone();
+        let mut change = ProposedChange { before, after };
+        patch.apply(&mut change);
+        self.reduce(Action::Proposal(ProposalAction::Propose(change)))
+    }
+}
 
 impl Reducible for Model {
     type Action = Action;
@@ -28,6 +57,9 @@ impl Reducible for Model {
         }
         match action {
             Action::Edit(edit) => model.edit(&edit),
+            Action::EditForm(patch) => return self.edit_form(&patch),
+            Action::EditView(patch) => return self.edit_view(&patch),
+            Action::EditChange(patch) => return self.edit_change(&patch),
             Action::Preview(change) => model.preview(change),
             Action::Proposal(action) => model.reduce_proposal(action),
             Action::EndTyping => {
@@ -107,6 +139,7 @@ impl Reducible for Model {
         }
         model.document.sync_proposal();
         model.reveal_example();
+        model.expire_form_draft();
         model.sync_fleet();
         model.sync_view_inputs(&self);
         Rc::new(model)

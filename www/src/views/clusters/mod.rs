@@ -26,7 +26,7 @@ use crate::browser::dom::pick_files;
 use crate::kit::{Icon, empty_state, sends};
 use crate::routes::CLIENT_REPORT;
 use crate::state::fleet::table::TableState;
-use crate::state::{Action, FleetAction, FleetState, ViewState};
+use crate::state::{Action, FleetAction, FleetState, Patch, ViewState};
 
 pub use report::title as report_title;
 
@@ -86,12 +86,6 @@ fn open_cluster<E>(page: Page<'_>, index: usize, view_state: ViewState) -> Callb
 }
 
 /// Returns a callback that applies `edit` to the state of the table.
-fn update_table<E>(
-    page: Page<'_>,
-    clusters: &FleetState,
-    edit: impl Fn(&mut TableState),
-) -> Callback<E> {
-    let mut table = clusters.table.clone();
-    edit(&mut table);
-    sends(page.dispatch, Action::Fleet(FleetAction::Table(table)))
+fn update_table<E>(page: Page<'_>, edit: impl Fn(&mut TableState) + 'static) -> Callback<E> {
+    sends(page.dispatch, Action::Fleet(FleetAction::Table(Patch::new(edit))))
 }

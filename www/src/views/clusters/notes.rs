@@ -29,7 +29,7 @@ pub fn dialog(page: Page<'_>, clusters: &FleetState) -> Html {
     let export_notes = &clusters.warnings;
     html! {
         <Dialog title="Import notes that affect a verdict" class="fleet-notes"
-            on_close={update_table(page, clusters, |table| table.shows_notes = false)}>
+            on_close={update_table(page, move |table| table.shows_notes = false)}>
             if sections.is_empty() {
                 <p>{ "There are none. Other notes on a cluster are in its inventory." }</p>
             }

@@ -7,7 +7,7 @@ use super::{findings, summary};
 use crate::kit::answer::blocks;
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::table::{DataTable, PrintMode};
-use crate::kit::{Card, sends, status_pill};
+use crate::kit::{Card, patches, sends, status_pill};
 use crate::page::Page;
 use crate::shared::{Shared, ShownPlan};
 use crate::state::fleet::ClusterEntry;
@@ -54,16 +54,14 @@ struct ReportProps {
 impl ReportProps {
     /// Returns a callback that applies `change` to the report's settings, which are name-value
     /// pairs.
-    fn edit_settings<T: 'static>(
+    fn edit_settings<T: Clone + 'static>(
         &self,
         change: impl Fn(&mut Vec<(String, String)>, T) + 'static,
     ) -> Callback<T> {
-        let before = self.clusters.report_settings.clone();
-        self.dispatch.reform(move |value| {
-            let mut settings = before.clone();
-            change(&mut settings, value);
-            Action::Fleet(FleetAction::Report(settings))
-        })
+        patches(
+            &self.dispatch.reform(|patch| Action::Fleet(FleetAction::EditReport(patch))),
+            change,
+        )
     }
 
     /// Returns a callback that stores a setting. An empty value removes it.
@@ -136,8 +134,12 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
+    let remove = props.edit_settings(|settings, index: usize| {
+        if index < settings.len() {
+            settings.remove(index);
+        }
+    });
     let pages: Html = findings::by_risk(clusters).into_iter().filter_map(cluster_card).collect();
-    let remove = props.edit_settings(|settings, index| drop(settings.remove(index)));
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
         <article class="whole-report client-report">

@@ -172,7 +172,7 @@ pub fn cards(page: Page<'_>, clusters: &FleetState) -> Html {
                 <p class="inline">
                     { Icon::Report.html() }<b>{ "Import notes" }</b>
                     <button type="button" class="plain end no-print" aria-label="Review the import notes"
-                        onclick={update_table(page, clusters, |table| table.shows_notes = true)}>{ "Review" }</button>
+                        onclick={update_table(page, move |table| table.shows_notes = true)}>{ "Review" }</button>
                 </p>
                 <p class="big">{ count(notes) }{ " " }<span>{ if notes == 1 { "affects" } else { "affect" } }{ " a verdict" }</span></p>
             </li>

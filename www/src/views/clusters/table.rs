@@ -10,7 +10,7 @@ use yew::prelude::*;
 use super::{Page, changes, downloads, findings, row, summary, update_table};
 use crate::kit::{Icon, Segment, segmented};
 use crate::state::fleet::table::{Column, PAGE_SIZE, TableState};
-use crate::state::{Action, FleetAction, FleetState};
+use crate::state::{Action, FleetAction, FleetState, Patch};
 
 /// The card with the table.
 pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
@@ -44,11 +44,11 @@ pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
             if hits.is_empty() {
                 <p class="fleet-more" role="status">
                     { format!("No cluster, VM or host here matches “{}”. ", clusters.table.query.trim()) }
-                    <button type="button" class="plain" onclick={update_table(page, clusters, clear)}>{ "Show all clusters" }</button>
+                    <button type="button" class="plain" onclick={update_table(page, clear)}>{ "Show all clusters" }</button>
                 </p>
             } else if remaining > 0 {
                 <p class="fleet-more">
-                    <button type="button" onclick={update_table(page, clusters, |table| table.extra_pages += 1)}>
+                    <button type="button" onclick={update_table(page, move |table| table.extra_pages += 1)}>
                         { format!("Show more ({} remaining)", count(remaining as u64)) }
                     </button>
                 </p>
@@ -63,7 +63,7 @@ fn filters(page: Page<'_>, clusters: &FleetState) -> Html {
     let segment = |filter: Option<SummaryStatus>, number: usize| Segment {
         label: format!("{} {}", filter.map_or("All", summary::label), count(number as u64)).into(),
         is_selected: filter == selected,
-        onclick: update_table(page, clusters, |table| table.filter = filter),
+        onclick: update_table(page, move |table| table.filter = filter),
     };
     let statuses = SummaryStatus::ALL.into_iter().filter_map(|status| {
         let number = clusters.with_status(status).count();
@@ -74,12 +74,10 @@ fn filters(page: Page<'_>, clusters: &FleetState) -> Html {
 }
 
 fn search_box(page: Page<'_>, clusters: &FleetState) -> Html {
-    let table = clusters.table.clone();
-    let oninput = page.dispatch.reform(move |event: InputEvent| {
-        Action::Fleet(FleetAction::Table(TableState {
-            query: event.target_unchecked_into::<HtmlInputElement>().value(),
-            ..table.clone()
-        }))
+    let oninput = page.dispatch.reform(|event: InputEvent| {
+        let query = event.target_unchecked_into::<HtmlInputElement>().value();
+        let patch = Patch::new(move |table: &mut TableState| table.query.clone_from(&query));
+        Action::Fleet(FleetAction::Table(patch))
     });
     html! {
         <div class="search-box end">
@@ -100,8 +98,8 @@ fn sortable_header(
     let is_sorted = clusters.table.sort == column;
     let is_ascending = (column == Column::Name) != clusters.table.is_reversed;
     let (order, arrow) = if is_ascending { ("ascending", "↑") } else { ("descending", "↓") };
-    let onclick = update_table(page, clusters, |table| {
-        (table.sort, table.is_reversed) = (column, is_sorted && !table.is_reversed);
+    let onclick = update_table(page, move |table| {
+        (table.sort, table.is_reversed) = (column, table.sort == column && !table.is_reversed);
     });
     html! {
         <th scope="col" aria-sort={is_sorted.then_some(order)}>

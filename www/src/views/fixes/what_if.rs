@@ -9,9 +9,9 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::browser::dom::focus_soon;
-use crate::kit::{Segment, segmented};
+use crate::kit::{Segment, patches, segmented};
 use crate::page::Page;
-use crate::state::{Action, Edit, Field, ProposalAction, ProposedChange};
+use crate::state::{Action, Edit, Field, Patch, ProposedChange};
 
 /// The route of the preview that includes these controls.
 pub const WHAT_IF_ROUTE: &str = "preview/what-if";
@@ -69,25 +69,26 @@ pub fn what_if(page: Page<'_>) -> Html {
     let proposed = page.model.proposal().map_or(current, |proposal| &proposal.plan);
     let values = WhatIf::from_plans(current, proposed);
     let propose = {
-        let (before, dispatch) = (current.clone(), page.dispatch.clone());
-        let view_state = page.model.view_state.with_view(WHAT_IF_ROUTE);
-        Callback::from(move |values: WhatIf| {
-            let (before, after) = (before.clone(), Rc::new(values.applied_to(&before)));
-            let change = ProposedChange { before, after };
-            dispatch.emit(Action::Proposal(ProposalAction::Propose(change)));
-            dispatch.emit(Action::Navigate(view_state.clone()));
+        let (dispatch, open_preview) = (page.dispatch.clone(), page.go_to(WHAT_IF_ROUTE));
+        Callback::from(move |patch: Patch<WhatIf>| {
+            dispatch.emit(Action::EditChange(Patch::new(move |change: &mut ProposedChange| {
+                let mut values = WhatIf::from_plans(&change.before, &change.after);
+                patch.apply(&mut values);
+                change.after = Rc::new(values.applied_to(&change.before));
+            })));
+            open_preview.emit(());
         })
     };
     let speed = |gigabits: u32| Segment {
         label: html! { gigabits },
         is_selected: values.gigabits == Some(gigabits),
-        onclick: propose.reform(move |_| WhatIf { gigabits: Some(gigabits), ..values }),
+        onclick: patches(&propose, move |values, _| values.gigabits = Some(gigabits)),
     };
     html! {
         <div class="what-if">
             if let Some(template) = last_host_in_service(current) {
                 <Stepper id="what-if-hosts" label={format!("More hosts like {}", current.short_host_name(&template.name))}
-                    value={values.hosts} max={MAX_ADDED_HOSTS} onchange={propose.reform(move |hosts| WhatIf { hosts, ..values })} />
+                    value={values.hosts} max={MAX_ADDED_HOSTS} onchange={patches(&propose, |values, hosts: Patch<u32>| hosts.apply(&mut values.hosts))} />
             }
             if !page.model.route().is_first_screen() {
                 <div>
@@ -106,7 +107,7 @@ struct StepperProps {
     label: AttrValue,
     value: u32,
     max: u32,
-    onchange: Callback<u32>,
+    onchange: Callback<Patch<u32>>,
 }
 
 /// An integer input with decrement and increment buttons.
@@ -117,19 +118,20 @@ fn Stepper(props: &StepperProps) -> Html {
     let draft = use_state(|| None::<(String, bool)>);
     let is_invalid = draft.as_ref().is_some_and(|(_, is_rejected)| *is_rejected);
     let (id, max) = (props.id, props.max);
-    let button = |sign: &'static str, name: &str, value: Option<u32>| {
+    let button = |sign: &'static str, name: &str, step: i32| {
+        let stepped = move |value: u32| value.saturating_add_signed(step).min(max);
         let button_id = format!("{id}-{name}");
-        let onclick = value.map(|value| {
+        let onclick = {
             let (draft, button_id) = (draft.setter(), button_id.clone());
             props.onchange.reform(move |_: MouseEvent| {
                 draft.set(None);
                 // The first step opens the preview, which has its own copy of this button.
                 focus_soon(button_id.clone());
-                value
+                Patch::new(move |value: &mut u32| *value = stepped(*value))
             })
-        });
+        };
         html! {
-            <button type="button" id={button_id} aria-label={format!("{name}: {}", props.label)} disabled={value.is_none()} {onclick}>{ sign }</button>
+            <button type="button" id={button_id} aria-label={format!("{name}: {}", props.label)} disabled={stepped(props.value) == props.value} {onclick}>{ sign }</button>
         }
     };
     let onchange = {
@@ -138,7 +140,9 @@ fn Stepper(props: &StepperProps) -> Html {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
             let number = text.trim().parse().ok().filter(|number| *number <= max);
             draft.set(number.is_none().then_some((text, true)));
-            number.into_iter().for_each(|number| onchange.emit(number));
+            if let Some(number) = number {
+                onchange.emit(Patch::new(move |value| *value = number));
+            }
         })
     };
     let oninput = {
@@ -151,9 +155,9 @@ fn Stepper(props: &StepperProps) -> Html {
     html! {
         <div>
             <label for={id}>{ &props.label }</label>
-            { button("−", "Fewer", props.value.checked_sub(1)) }
+            { button("−", "Fewer", -1) }
             <input {id} inputmode="numeric" value={text} aria-invalid={is_invalid.to_string()} {oninput} {onchange} />
-            { button("+", "More", (props.value < max).then(|| props.value + 1)) }
+            { button("+", "More", 1) }
             if is_invalid {
                 <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom::units::count(max.into())) }</p>
             }

@@ -6,8 +6,9 @@ use headroom::units::{Memory, Percent, parse_count, parse_memory, parse_percent}
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::browser::dom;
 use crate::kit::sends;
-use crate::state::{Action, Edit};
+use crate::state::{Action, Edit, Patch};
 
 /// The maximum of the growth slider, in percent.
 const MAX_SLIDER_PERCENT: u64 = 20;
@@ -49,24 +50,33 @@ impl GrowthValues {
     /// Parses the text of an input into a plan edit. An empty text restores the default.
     fn parse(self, input: GrowthInput, text: &str) -> Result<Edit, String> {
         let is_empty = text.trim().is_empty();
-        let second_size = self.second_size.unwrap_or(self.size);
         Ok(match input {
             GrowthInput::Memory | GrowthInput::Vcpus if is_empty => Edit::SetProbe(None),
             GrowthInput::SecondMemory | GrowthInput::SecondVcpus if is_empty => {
                 Edit::SetSecondProbe(None)
             }
             GrowthInput::Growth if is_empty => Edit::SetGrowth(None),
-            GrowthInput::Memory => Edit::SetProbe(Some(with_memory(self.size, text)?)),
-            GrowthInput::Vcpus => Edit::SetProbe(Some(with_vcpus(self.size, text)?)),
-            GrowthInput::SecondMemory => {
-                Edit::SetSecondProbe(Some(with_memory(second_size, text)?))
+            GrowthInput::Memory | GrowthInput::SecondMemory => {
+                self.resize(input, memory_patch(text)?)
             }
-            GrowthInput::SecondVcpus => Edit::SetSecondProbe(Some(with_vcpus(second_size, text)?)),
+            GrowthInput::Vcpus | GrowthInput::SecondVcpus => self.resize(input, vcpus_patch(text)?),
             GrowthInput::Growth => {
                 let growth = parse_percent(text).map_err(|error| error.to_string())?;
                 Edit::SetGrowth(Some(growth))
             }
         })
+    }
+
+    /// The edit that changes the VM size to which `input` belongs.
+    fn resize(self, input: GrowthInput, patch: Patch<ProbeVm>) -> Edit {
+        Edit::Patch(Patch::new(move |plan: &mut Plan| {
+            let first = plan.probe.unwrap_or(self.size);
+            let size = match input {
+                GrowthInput::SecondMemory | GrowthInput::SecondVcpus => &mut plan.second_probe,
+                _ => &mut plan.probe,
+            };
+            patch.apply(size.get_or_insert(first));
+        }))
     }
 
     fn text(self, input: GrowthInput) -> String {
@@ -171,8 +181,11 @@ fn TextField(props: &TextFieldProps) -> Html {
             GrowthInput::Growth => (None, values.growth),
         };
         use_effect_with(group_values, move |_| {
-            draft.set(None);
-            error.set(None);
+            // The user may be typing here by the time that the previous field's edit is rendered.
+            if !dom::has_focus(input.names().0) {
+                draft.set(None);
+                error.set(None);
+            }
         });
     }
     let oninput = {
@@ -224,27 +237,26 @@ fn TextField(props: &TextFieldProps) -> Html {
 
 fn slider(values: GrowthValues, dispatch: &Callback<Action>) -> Html {
     let value = (values.growth).map_or(0.0, |growth| growth.hundredths() as f64 / 100.0);
-    let dispatch = dispatch.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        if let Ok(edit) = values.parse(GrowthInput::Growth, &text) {
-            dispatch.emit(Action::Edit(edit));
-        }
+    let oninput = dispatch.reform(|event: InputEvent| {
+        let growth = parse_percent(&event.target_unchecked_into::<HtmlInputElement>().value()).ok();
+        Action::Edit(Edit::Keystroke(Patch::new(move |plan: &mut Plan| {
+            plan.growth_per_month = growth
+        })))
     });
     html! {
         <input class="no-print" type="range" min="0" max={MAX_SLIDER_PERCENT.to_string()} step="0.5"
-            value={value.to_string()} aria-label="What-if growth rate" {onchange} />
+            value={value.to_string()} aria-label="What-if growth rate" {oninput} onchange={sends(dispatch, Action::EndTyping)} />
     }
 }
 
-fn with_memory(size: ProbeVm, text: &str) -> Result<ProbeVm, String> {
+fn memory_patch(text: &str) -> Result<Patch<ProbeVm>, String> {
     let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
-    Ok(ProbeVm { memory, ..size })
+    Ok(Patch::new(move |size: &mut ProbeVm| size.memory = memory))
 }
 
-fn with_vcpus(size: ProbeVm, text: &str) -> Result<ProbeVm, String> {
+fn vcpus_patch(text: &str) -> Result<Patch<ProbeVm>, String> {
     let vcpus = parse_count(text).map_err(|error| error.to_string())?;
     let vcpus = u32::try_from(vcpus)
         .map_err(|_| "The number of vCPUs is too large. Enter a smaller number.")?;
-    Ok(ProbeVm { vcpus, ..size })
+    Ok(Patch::new(move |size: &mut ProbeVm| size.vcpus = vcpus))
 }

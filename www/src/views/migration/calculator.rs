@@ -15,10 +15,10 @@ use crate::browser::{address, clipboard};
 use crate::kit::link_field::LinkField;
 use crate::kit::{Card, ExplainButton, Icon, empty_state, note, use_request};
 use crate::report::migration::calculator::Calculation;
-use crate::report::migration::inputs::{InputErrors, InputTexts};
+use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
 use crate::requests::migration::EstimateVm;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, Edit, Model, ViewState};
+use crate::state::{Action, Edit, Model, Patch, ViewState};
 
 /// The platform to use if no cluster is open. It supports all three migration methods.
 const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
@@ -34,7 +34,7 @@ pub fn calculator(page: Page<'_>) -> Html {
     let cluster_params = vm.map(|vm| InputTexts::params_for(plan, vm));
     // A released address may have a link speed of its own.
     let link_field = (cluster_params.is_some() && model.view_state.param("link").is_none()).then(
-        || html! { <LinkField plan={Shared(model.plan().clone())} dispatch={page.dispatch} /> },
+        || html! { <LinkField plan={Shared(model.plan().clone())} epoch={model.epoch} dispatch={page.dispatch} /> },
     );
     let cluster_transport =
         vm.map(|_| (TransportOption::from_plan(model.plan()), transport_editor(page)));
@@ -50,12 +50,8 @@ pub fn calculator(page: Page<'_>) -> Html {
 
 /// Selects a transport in the open plan, as one step that can be undone.
 fn transport_editor(page: Page<'_>) -> Callback<TransportOption> {
-    let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
-    Callback::from(move |option: TransportOption| {
-        let mut changed = plan.clone();
-        option.apply_to(Rc::make_mut(&mut changed));
-        dispatch.emit(Action::Edit(Edit::Describe(changed)));
-        dispatch.emit(Action::EndTyping);
+    page.dispatch.reform(|option: TransportOption| {
+        Action::Edit(Edit::Patch(Patch::new(move |plan| option.apply_to(plan))))
     })
 }
 
@@ -80,6 +76,29 @@ struct CalculatorProps {
     dispatch: Callback<Action>,
 }
 
+impl CalculatorProps {
+    /// Returns a callback that writes the inputs to the URL, with the new text of one if it is given.
+    fn writer(&self) -> Callback<Option<(Input, String)>> {
+        let (platform, cluster_params) = (self.platform, self.cluster_params.clone());
+        self.dispatch.reform(move |edit: Option<(Input, String)>| {
+            let cluster_params = cluster_params.clone();
+            Action::edit_view(move |view| {
+                let defaults = cluster_params.as_deref().unwrap_or_default();
+                let mut texts =
+                    InputTexts::from_params(&[&view.params[..], defaults].concat(), platform);
+                if let Some((input, text)) = edit.clone() {
+                    texts = texts.with(input, text);
+                }
+                if cluster_params.is_some() {
+                    *view = view.with_view("migration");
+                }
+                view.params = texts.params();
+                view.params.retain(|param| !defaults.contains(param));
+            })
+        })
+    }
+}
+
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
     let is_in_cluster = props.cluster_params.is_some();
@@ -89,31 +108,15 @@ fn Calculator(props: &CalculatorProps) -> Html {
         props.platform,
     );
     let response = use_request(EstimateVm { texts: texts.clone(), is_in_cluster });
-    let on_change = {
-        let view_state = if is_in_cluster {
-            props.view_state.with_view("migration")
-        } else {
-            props.view_state.clone()
-        };
-        props.dispatch.reform(move |texts: InputTexts| {
-            Action::Navigate(ViewState {
-                params: texts
-                    .params()
-                    .into_iter()
-                    .filter(|param| !defaults.contains(param))
-                    .collect(),
-                ..view_state.clone()
-            })
-        })
-    };
+    let write = props.writer();
+    let on_change = write.reform(Some);
     {
         // Write the defaults to the URL, so that it is complete even before the first edit.
-        let (on_change, texts) = (on_change.clone(), texts.clone());
         let is_incomplete =
             !is_in_cluster && !response.is_loading && texts.params() != props.view_state.params;
         use_effect_with(is_incomplete, move |is_incomplete| {
             if *is_incomplete {
-                on_change.emit(texts);
+                write.emit(None);
             }
         });
     }

@@ -29,7 +29,7 @@ pub struct FormProps {
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
     pub errors: InputErrors,
-    pub on_change: Callback<InputTexts>,
+    pub on_change: Callback<(Input, String)>,
     /// Actions below the inputs.
     pub children: Html,
 }
@@ -117,8 +117,7 @@ impl FormProps {
         input: Input,
         read: impl Fn(E) -> String + 'static,
     ) -> Callback<E> {
-        let texts = self.texts.clone();
-        self.on_change.reform(move |event| texts.clone().with(input, read(event)))
+        self.on_change.reform(move |event| (input, read(event)))
     }
 
     fn platform(&self, select_ref: NodeRef) -> Html {

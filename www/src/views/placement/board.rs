@@ -1,5 +1,8 @@
 //! The placement board. A VM moves by a count, by dragging, by the arrow keys or from a menu.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use headroom::base::words::vms;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement};
@@ -28,6 +31,8 @@ pub struct PlacementBoardProps {
 /// The state that the event handlers share.
 #[derive(Clone)]
 struct Editor {
+    /// The rendered layout, with the edits that have arrived since.
+    layout: Rc<RefCell<Shared<Layout>>>,
     props: PlacementBoardProps,
     by_host: Shared<Vec<Vec<usize>>>,
     selection: UseStateHandle<Option<usize>>,
@@ -44,10 +49,12 @@ pub fn PlacementBoard(props: &PlacementBoardProps) -> Html {
     let editor = Editor {
         props: props.clone(),
         by_host: by_host.clone().into(),
+        layout: use_mut_ref(|| props.layout.clone()),
         selection: use_state_eq(|| None),
         is_dragging: use_state_eq(|| false),
         query: use_state(String::new),
     };
+    editor.layout.replace(props.layout.clone());
     let shows_all = use_state(|| !is_editable);
 
     let scale = board.scale(by_host.iter());
@@ -109,8 +116,16 @@ impl Editor {
     }
 
     fn host_of(&self, block: usize) -> Option<usize> {
-        let Layout(hosts) = &*self.props.layout;
+        let Layout(hosts) = &**self.layout.borrow();
         hosts[block]
+    }
+
+    fn edit(&self, change: impl FnOnce(&mut Layout)) -> Option<()> {
+        let mut layout = Layout::clone(&self.layout.borrow());
+        change(&mut layout);
+        self.layout.replace(Shared::new(layout.clone()));
+        self.props.onchange.as_ref()?.emit(layout);
+        Some(())
     }
 
     fn accepts_vms(&self, host: usize) -> bool {
@@ -119,9 +134,7 @@ impl Editor {
 
     fn move_to(&self, block: usize, host: usize) -> Option<()> {
         if self.accepts_vms(host) && self.host_of(block) != Some(host) {
-            let mut layout = Layout::clone(&self.props.layout);
-            layout.0[block] = Some(host);
-            self.props.onchange.as_ref()?.emit(layout);
+            self.edit(|layout| layout.0[block] = Some(host))?;
         }
         Some(())
     }
@@ -134,10 +147,8 @@ impl Editor {
             event.target_unchecked_into::<HtmlInputElement>().set_value(&blocks.len().to_string());
         }
 
-        let mut layout = Layout::clone(&self.props.layout);
-        layout.set_count(blocks, number_at(&event, "data-host")?, number);
-        self.props.onchange.as_ref()?.emit(layout);
-        Some(())
+        let host = number_at(&event, "data-host")?;
+        self.edit(|layout| layout.set_count(blocks, host, number))
     }
 
     fn press(&self, event: MouseEvent) -> Option<()> {

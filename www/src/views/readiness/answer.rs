@@ -6,8 +6,10 @@ use headroom::model::{Plan, Readiness};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::kit::form::use_selected_option;
+use crate::kit::patches;
 use crate::requests::checks::{CheckOutcome, ChecklistItem};
-use crate::state::{Action, Edit};
+use crate::state::{Action, Edit, Patch};
 
 /// The key and the label of each answer.
 const ANSWERS: [(&str, &str); 4] = [
@@ -25,23 +27,20 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
     if answer.is_empty() && item.outcome == CheckOutcome::Passed {
         return Html::default();
     }
-    let store = {
-        let (plan, code) = (plan.clone(), code.clone());
-        dispatch.reform(move |(answer, reason): (String, String)| {
-            let mut changed = Plan::clone(&plan);
-            set_answer(&mut changed.readiness, &code, &answer, &reason);
-            Action::Edit(Edit::Replace(Rc::new(changed)))
+    let edit = dispatch.reform(|patch: Patch<Plan>| Action::Edit(Edit::Patch(patch)));
+    let on_answer = {
+        let code = code.clone();
+        patches(&edit, move |plan, answer: String| {
+            set_answer(&mut plan.readiness, &code, &answer, "")
         })
     };
-    let current_reason = reason.to_owned();
-    let on_answer = store.reform(move |event: Event| {
-        let answer = event.target_unchecked_into::<HtmlSelectElement>().value();
-        (answer, current_reason.clone())
-    });
-    let on_reason = store.reform(move |event: Event| {
-        let reason = event.target_unchecked_into::<HtmlInputElement>().value();
-        (answer.to_owned(), reason)
-    });
+    let on_reason = {
+        let code = code.clone();
+        patches(&edit, move |plan, reason: String| {
+            let (answer, _) = stored_answer(&plan.readiness, &code);
+            set_answer(&mut plan.readiness, &code, answer, &reason);
+        })
+    };
     let is_answerable = !answer.is_empty() || item.outcome == CheckOutcome::Unanswered;
     let options =
         (ANSWERS.iter()).filter(|(key, _)| is_answerable || matches!(*key, "" | "accepted"));
@@ -55,8 +54,7 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
                 { for options.map(option) }
             </Choice>
             if answer == "accepted" {
-                <input type="text" value={reason.to_owned()} onchange={on_reason} placeholder="Reason"
-                    aria-label={format!("Why {code} is accepted")} />
+                <Reason label={format!("Why {code} is accepted")} value={reason.to_owned()} onchange={on_reason} />
             }
         </>
     }
@@ -66,7 +64,7 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
 struct ChoiceProps {
     label: AttrValue,
     value: &'static str,
-    onchange: Callback<Event>,
+    onchange: Callback<String>,
     children: Html,
 }
 
@@ -74,13 +72,35 @@ struct ChoiceProps {
 #[component]
 fn Choice(props: &ChoiceProps) -> Html {
     let node = use_node_ref();
-    use_effect_with((node.clone(), props.value), |(node, value)| {
-        if let Some(select) = node.cast::<HtmlSelectElement>() {
-            select.set_value(value);
-        }
-    });
+    use_selected_option(&node, props.value);
+    let onchange = props
+        .onchange
+        .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
     html! {
-        <select ref={node} aria-label={props.label.clone()} onchange={props.onchange.clone()}>{ props.children.clone() }</select>
+        <select ref={node} aria-label={props.label.clone()} {onchange}>{ props.children.clone() }</select>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ReasonProps {
+    label: AttrValue,
+    value: String,
+    onchange: Callback<String>,
+}
+
+/// The input for a reason. It keeps the text being typed, which a render would otherwise reset.
+#[component]
+fn Reason(props: &ReasonProps) -> Html {
+    let draft = use_state(|| None::<String>);
+    let value = draft.as_ref().unwrap_or(&props.value).clone();
+    let text_of = |event: Event| event.target_unchecked_into::<HtmlInputElement>().value();
+    let oninput = {
+        let draft = draft.setter();
+        move |event: InputEvent| draft.set(Some(text_of(event.into())))
+    };
+    html! {
+        <input type="text" {value} placeholder="Reason" aria-label={props.label.clone()}
+            {oninput} onchange={props.onchange.reform(text_of)} onblur={move |_| draft.set(None)} />
     }
 }
 

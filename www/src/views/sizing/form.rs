@@ -1,6 +1,6 @@
 //! The card with the inputs of the sizing calculator.
 //!
-//! The form does not store the inputs. Each edit emits a changed copy of `SizingInputs`, whose
+//! The form does not store the inputs. Each edit emits a patch of `SizingInputs`, whose
 //! texts the `request` module validates. An optional input is named by its URL parameter, and an
 //! empty text selects its default. Numeric inputs appear in the order of `SPECS`.
 
@@ -20,9 +20,10 @@ use super::request::{
     platform_choices, sample_rows,
 };
 use crate::kit::inputs::{FormErrors, TextInput, host_memory};
-use crate::kit::{Segment, segmented};
+use crate::kit::{Segment, patches, segmented};
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
+use crate::state::Patch;
 use crate::views::start::vm_rows;
 
 /// The platforms that always have a checkbox.
@@ -40,15 +41,15 @@ struct SizingForm<'a> {
     inputs: &'a SizingInputs,
     inventory: &'a Inventory,
     errors: &'a FormErrors,
-    onchange: &'a Callback<SizingInputs>,
+    onchange: &'a Callback<Patch<SizingInputs>>,
 }
 
-/// Renders the form. `onchange` receives all inputs after each edit.
+/// Renders the form.
 pub fn card(
     inputs: &SizingInputs,
     inventory: &Inventory,
     errors: &FormErrors,
-    onchange: &Callback<SizingInputs>,
+    onchange: &Callback<Patch<SizingInputs>>,
 ) -> Html {
     let form = SizingForm { inputs, inventory, errors, onchange };
     html! {
@@ -60,14 +61,11 @@ pub fn card(
 }
 
 impl SizingForm<'_> {
-    /// Returns a callback that applies `change` to a copy of the inputs and emits it.
-    fn edit<T: 'static>(&self, change: impl Fn(&mut SizingInputs, T) + 'static) -> Callback<T> {
-        let before = self.inputs.clone();
-        self.onchange.reform(move |value| {
-            let mut inputs = before.clone();
-            change(&mut inputs, value);
-            inputs
-        })
+    fn edit<T: Clone + 'static>(
+        &self,
+        change: impl Fn(&mut SizingInputs, T) + 'static,
+    ) -> Callback<T> {
+        patches(self.onchange, change)
     }
 
     /// One button of a segmented control, which applies `change` when clicked.
@@ -175,7 +173,7 @@ impl SizingForm<'_> {
                     { self.clusters() }
                 }
                 if inputs.source == VmSource::Rows {
-                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows| inputs.rows = rows)) }
+                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows))) }
                 }
                 <div class="sizing-fields">
                     if inputs.source.is_inventory() {

@@ -17,7 +17,7 @@ use yew::prelude::*;
 
 use super::Page;
 use crate::shared::ShownPlan;
-use crate::state::{Action, ViewState};
+use crate::state::{Action, Patch, ViewState};
 use copy_link::CopyLink;
 pub use inventory::Inventory;
 use jobs::{Job, LatestResults};
@@ -69,9 +69,14 @@ fn Calculator(props: &CalculatorProps) -> Html {
         .filter(|_| inputs.source == VmSource::Cluster);
     let (requests, errors) = inputs.requests(inventory);
     let onchange = {
-        let view_state = props.view_state.clone();
-        props.dispatch.reform(move |inputs: SizingInputs| {
-            Action::Navigate(ViewState { params: inputs.params(), ..view_state.clone() })
+        let inventory = inventory.clone();
+        props.dispatch.reform(move |patch: Patch<SizingInputs>| {
+            let inventory = inventory.clone();
+            Action::edit_view(move |view| {
+                let mut inputs = SizingInputs::from_params(&view.params, &inventory);
+                patch.apply(&mut inputs);
+                view.params = inputs.params();
+            })
         })
     };
     let dispatcher = results.dispatcher();

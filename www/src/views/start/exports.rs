@@ -35,7 +35,7 @@ pub fn drop_zone() -> Html {
             <div class="start-drop">
                 <span class="emblem">{ Icon::Upload.html() }</span>
                 <p><b class="desktop-only">{ "Drop files here, or paste a table" }</b><small>{ "Excel, CSV, JSON or a plan file" }</small></p>
-                <button type="button" onclick={|_| pick_files()}>{ "Choose files…" }</button>
+                <button type="button" class="picks-files" onclick={|_| pick_files()}>{ "Choose files…" }</button>
             </div>
         </Card>
     }

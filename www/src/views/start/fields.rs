@@ -12,14 +12,15 @@ use super::description::{ClusterDescription, id};
 use super::vm_rows::{HOSTS, VMS};
 use crate::kit::form::{Dropdown, platform_options};
 use crate::kit::inputs::{FormErrors, TextInput};
-use crate::kit::link_field;
+use crate::kit::{link_field, patches};
+use crate::state::Patch;
 
 /// The content of the form, and the callback that changes it.
 pub struct Fields<'a> {
     pub content: &'a ClusterDescription,
     pub plan: Option<&'a Plan>,
     pub errors: &'a FormErrors,
-    pub onchange: &'a Callback<ClusterDescription>,
+    pub onchange: &'a Callback<Patch<ClusterDescription>>,
 }
 
 impl Fields<'_> {
@@ -34,11 +35,11 @@ impl Fields<'_> {
                 </Dropdown>
                 <fieldset>
                     <legend class="label">{ "Hosts" }</legend>
-                    { HOSTS.table(&form.hosts, errors, &self.edit(|form, rows| form.hosts = rows)) }
+                    { HOSTS.table(&form.hosts, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.hosts))) }
                 </fieldset>
                 <fieldset>
                     <legend class="label">{ "VMs" }</legend>
-                    { VMS.table(&form.vms, errors, &self.edit(|form, rows| form.vms = rows)) }
+                    { VMS.table(&form.vms, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.vms))) }
                 </fieldset>
                 { link_field::input(&form.link, self.plan, errors, self.edit(|form, text| form.link = text)) }
                 { for form.storage().map(|kind| self.storage(kind)) }
@@ -48,14 +49,11 @@ impl Fields<'_> {
         }
     }
 
-    /// Returns a callback that applies `change` to a copy of the content and emits it.
-    fn edit<T>(&self, change: impl Fn(&mut ClusterDescription, T) + 'static) -> Callback<T> {
-        let form = self.content.clone();
-        self.onchange.reform(move |value| {
-            let mut changed = form.clone();
-            change(&mut changed, value);
-            changed
-        })
+    fn edit<T: Clone + 'static>(
+        &self,
+        change: impl Fn(&mut ClusterDescription, T) + 'static,
+    ) -> Callback<T> {
+        patches(self.onchange, change)
     }
 
     /// The scheduler, on a platform whose default ignores memory.

@@ -1,6 +1,7 @@
 //! The form that describes a cluster, and the ways to import one instead.
 
 mod description;
+mod draft;
 mod exports;
 mod fields;
 mod form;
@@ -42,11 +43,8 @@ pub fn typed_before_start() -> Option<Action> {
             }
         }
     }
-    (form != ClusterDescription::starter()).then(|| show_new(params::write(&form)))
-}
-
-fn show_new(params: Vec<(String, String)>) -> Action {
-    Action::Navigate(ViewState { params, ..ViewState::default().with_view("new") })
+    (form != ClusterDescription::starter())
+        .then(|| Action::Navigate(ViewState::new_cluster(params::write(&form))))
 }
 
 /// The overview's empty state, for a plan without hosts and VMs.

@@ -36,7 +36,7 @@ pub fn paste(
         pasted.truncate(first_row);
     }
     for (row, line) in (first_row..).zip(lines) {
-        if row >= pasted.len() {
+        while row >= pasted.len() {
             pasted.push(new_row.map(str::to_owned));
         }
         for (cell, text) in pasted[row][first_column..].iter_mut().zip(line) {

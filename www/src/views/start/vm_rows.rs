@@ -11,8 +11,9 @@ use yew::prelude::*;
 use super::pasting;
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
-use crate::kit::Icon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
+use crate::kit::{Icon, patches};
+use crate::state::Patch;
 
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
@@ -104,30 +105,40 @@ impl SizeTable {
         self,
         rows: &[Row],
         start: (usize, usize),
-        onchange: &Callback<Vec<Row>>,
+        onchange: &Callback<Patch<Vec<Row>>>,
     ) -> Callback<Event> {
         let (rows, onchange) = (rows.to_vec(), onchange.clone());
         Callback::from(move |event: Event| {
             let text = pasted_text(&event).unwrap_or_default();
-            if let Some(rows) =
-                pasting::paste(&rows, start, self.new_row, self.owner, &text, MAX_ROWS)
-            {
-                event.prevent_default();
-                onchange.emit(rows);
+            let paste = move |rows: &[Row]| {
+                pasting::paste(rows, start, self.new_row, self.owner, &text, MAX_ROWS)
+            };
+            if paste(&rows).is_none() {
+                return;
             }
+            event.prevent_default();
+            onchange.emit(Patch::new(move |rows: &mut Vec<Row>| {
+                if let Some(pasted) = paste(rows) {
+                    *rows = pasted;
+                }
+            }));
         })
     }
 
     /// The rows as inputs, and a button that adds one.
-    pub fn table(self, rows: &[Row], errors: &FormErrors, onchange: &Callback<Vec<Row>>) -> Html {
+    pub fn table(
+        self,
+        rows: &[Row],
+        errors: &FormErrors,
+        onchange: &Callback<Patch<Vec<Row>>>,
+    ) -> Html {
         let headers = ["Count", "Memory", self.cpus];
         let cell = |row: usize, column: usize| {
             let (header, unit) = (headers[column], ["", "GiB", ""][column]);
-            let before = rows.to_vec();
-            let oninput = onchange.reform(move |text| {
-                let mut rows = before.clone();
-                rows[row][column] = text;
-                rows
+            let oninput = patches(onchange, move |rows, text| {
+                if let Some(row) = rows.get_mut(row) {
+                    row[column] = text;
+                }
             });
             let (id, label) = (
                 self.id(row, column),
@@ -145,15 +156,14 @@ impl SizeTable {
                 </div>
             }
         };
-        let add = {
-            let before = rows.to_vec();
-            onchange.reform(move |_: MouseEvent| {
-                focus_soon(self.id(before.len(), 0));
-                let mut rows = before.clone();
+        let next_row = rows.len();
+        let add = onchange.reform(move |_: MouseEvent| {
+            focus_soon(self.id(next_row, 0));
+            Patch::new(move |rows: &mut Vec<Row>| {
                 rows.push(self.new_row.map(str::to_owned));
-                rows
+                rows.truncate(MAX_ROWS);
             })
-        };
+        });
         let [count, memory, vcpus] = headers.map(|header| html! { <small>{ header }</small> });
         html! {
             <div class="vm-sizes">

@@ -32,7 +32,8 @@ pub fn card(shown: Shown<'_>) -> Html {
 
 fn heading(shown: Shown<'_>) -> Html {
     let verdict = &shown.answers.verdict;
-    let (label, tone) = (&verdict.summary.label, verdict.status.key());
+    let (status, label) = verdict::status_at_age(verdict.status, &verdict.summary.label, shown.age);
+    let (label, tone) = (&label.to_owned(), status.key());
     let conditional = shown.overview().filter(|overview| overview.is_conditional);
     let headline = shown.overview().map_or_else(
         || Headline::from_summary(&verdict.summary),

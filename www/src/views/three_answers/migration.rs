@@ -19,7 +19,7 @@ pub fn card(shown: Shown<'_>, answer: &DowntimeAnswer) -> Html {
             <h2 class="big">{ keep_units(&answer.title) }</h2>
             <div class="answer-figures">
                 if let Some(page) = field {
-                    <LinkField plan={Shared(page.model.plan().clone())} dispatch={page.dispatch} />
+                    <LinkField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
                 }
                 <dl>{ for links.chain(&answer.figures).map(figure) }</dl>
             </div>

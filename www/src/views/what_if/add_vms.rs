@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use super::parts::{headline, memory_card, result_panel, steps};
 use super::vm_form::{VmRows, form};
-use crate::browser::address;
 use crate::kit::table::DataTable;
 use crate::kit::{Card, sends, status_pill, use_progressive_request};
 use crate::page::{Opened, Page};
@@ -13,7 +12,7 @@ use crate::report::what_if::addition::{Addition, Procedure};
 use crate::requests::what_if::AddVms;
 use crate::routes::MORE_HEADROOM;
 use crate::shared::ShownPlan;
-use crate::state::{Action, ProposalAction, ProposedChange, ViewState};
+use crate::state::{Action, ProposalAction, ProposedChange};
 use crate::views::fixes::{compact_fix, script_buttons};
 use crate::views::growth;
 use crate::views::plan_choice::{ChosenPlan, PlanChoice, offered};
@@ -32,15 +31,13 @@ pub fn view(page: Page<'_>) -> Html {
             </>
         };
     }
-    let view_state = page.model.view_state.clone();
-    let rows = VmRows::from_view_state(&view_state, answers.probe_vm);
+    let (view_state, size) = (&page.model.view_state, answers.probe_vm);
+    let rows = VmRows::from_view_state(view_state, size);
     let (vms, errors) = rows.parse();
     let prefers_second = page.model.view_state.view == MORE_HEADROOM;
     let inventory = ShownPlan(page.model.assessed_plan().clone());
     let leads_with_headroom = prefers_second || view_state.view == "growth";
-    let onchange = page.dispatch.reform(move |rows: VmRows| {
-        Action::Navigate(ViewState { params: rows.params(), ..view_state.clone() })
-    });
+    let onchange = page.dispatch.reform(move |patch| VmRows::edit(patch, size));
     html! {
         <>
             <PlanChoice offered={offered(page.model)} {prefers_second}>
@@ -132,7 +129,7 @@ fn buttons(props: &AdditionResultProps, current: &ShownPlan, procedure: &Procedu
     let dispatch = props.dispatch.clone();
     let apply = Callback::from(move |_: MouseEvent| {
         // Clear the form, so that it does not offer the same VMs again.
-        dispatch.emit(Action::Navigate(ViewState { params: Vec::new(), ..address::view_state() }));
+        dispatch.emit(Action::edit_view(|view| view.params.clear()));
         dispatch.emit(Action::Proposal(ProposalAction::Apply(change.clone())));
     });
     let label =

@@ -9,10 +9,10 @@ use headroom_text::report::change::hosts_of;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::kit::{Segment, segmented, sends};
+use crate::kit::{Segment, patches, segmented, sends};
 use crate::report::what_if::departure::DepartureKind;
 use crate::requests::what_if::RemoveHosts;
-use crate::state::ViewState;
+use crate::state::{Action, Patch, ViewState};
 
 /// More hosts than this are chosen from a menu.
 const MAX_BUTTONS: usize = 16;
@@ -77,6 +77,15 @@ pub fn to_view_state(choice: RemoveHosts) -> ViewState {
     ViewState { view: "down".to_owned(), failed: choice.hosts, params }
 }
 
+/// The action that changes the selection in the URL.
+pub fn edit(patch: Patch<RemoveHosts>) -> Action {
+    Action::edit_view(move |view| {
+        let mut choice = from_view_state(view);
+        patch.apply(&mut choice);
+        *view = to_view_state(choice);
+    })
+}
+
 /// Adds the inventory's offline hosts to the selection, if the event is a failure.
 pub fn with_offline(mut choice: RemoveHosts, hosts: &[Host]) -> RemoveHosts {
     for host in hosts.iter().filter(|host| host.is_offline) {
@@ -89,23 +98,29 @@ pub fn with_offline(mut choice: RemoveHosts, hosts: &[Host]) -> RemoveHosts {
 
 /// Renders the event and host selectors. Any change drops the corrections, which apply to only one
 /// failure.
-pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<RemoveHosts>) -> Html {
+pub fn controls(
+    choice: &RemoveHosts,
+    hosts: &[Host],
+    onchange: &Callback<Patch<RemoveHosts>>,
+) -> Html {
     let event = choice.event;
-    let selected: Vec<u32> =
-        hosts.iter().map(|host| host.number).filter(|host| choice.hosts.contains(host)).collect();
+    let numbers = 1..=hosts.len() as u32;
+    let onchange = patches(onchange, move |choice, patch: Patch<RemoveHosts>| {
+        patch.apply(choice);
+        choice.hosts.retain(|host| numbers.contains(host));
+        choice.corrections.clear();
+    });
     let segments = EVENTS.map(|(option, _, label, _)| Segment {
         label: html! { label },
         is_selected: option == event,
-        onclick: sends(
-            onchange,
-            RemoveHosts { event: option, hosts: selected.clone(), corrections: Vec::new() },
-        ),
+        onclick: patches(&onchange, move |choice, _| choice.event = option),
     });
-    let toggle = onchange.reform(move |host: u32| {
-        let mut hosts = selected.clone();
-        hosts.retain(|other| *other != host);
-        hosts.extend((!selected.contains(&host)).then_some(host));
-        RemoveHosts { event, hosts, corrections: Vec::new() }
+    let toggle = patches(&onchange, |choice, host: u32| {
+        if choice.hosts.contains(&host) {
+            choice.hosts.retain(|other| *other != host);
+        } else {
+            choice.hosts.push(host);
+        }
     });
     let is_locked = |host: &Host| host.is_offline && event == DepartureKind::Fail;
     let is_selected = |host: &Host| is_locked(host) || choice.hosts.contains(&host.number);

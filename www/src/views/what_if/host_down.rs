@@ -13,7 +13,9 @@ use yew::prelude::*;
 
 use super::host_choice::{self, Host};
 use super::parts::{headline, memory_card, result_panel, steps};
-use crate::kit::{Card, CollapsibleCard, check_state, facts, sends, status_pill, use_request};
+use crate::kit::{
+    Card, CollapsibleCard, check_state, facts, patches, sends, status_pill, use_request,
+};
 use crate::page::{Opened, Page};
 use crate::report::what_if::departure::{Departure, DepartureKind};
 use crate::report::what_if::locations::VmLocation;
@@ -33,15 +35,12 @@ pub fn view(page: Page<'_>) -> Html {
     let plan = page.model.assessed_plan();
     let (hosts, choice) =
         (host_choice::hosts(plan), host_choice::from_view_state(&page.model.view_state));
-    let onchange =
-        page.dispatch.reform(|choice| Action::Navigate(host_choice::to_view_state(choice)));
+    let onchange = page.dispatch.reform(host_choice::edit);
     let controls = host_choice::controls(&choice, &hosts, &onchange);
-    let request = host_choice::with_offline(choice.clone(), &hosts);
-    let oncorrect = onchange.reform(move |(vm, host): (u32, Option<u32>)| {
-        let mut choice = choice.clone();
+    let request = host_choice::with_offline(choice, &hosts);
+    let oncorrect = patches(&onchange, |choice, (vm, host): (u32, Option<u32>)| {
         choice.corrections.retain(|(other, _)| *other != vm);
         choice.corrections.push((vm, host));
-        choice
     });
 
     html! {

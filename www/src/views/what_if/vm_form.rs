@@ -10,10 +10,10 @@ use yew::prelude::*;
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
-use crate::kit::{Card, Icon};
+use crate::kit::{Card, Icon, patches};
 use crate::percent::{escape, escape_row, unescape_cells};
 use crate::requests::what_if::NewVms;
-use crate::state::ViewState;
+use crate::state::{Action, Patch, ViewState};
 
 const COLUMNS: [&str; 4] = ["Name", "Count", "Memory", "vCPUs"];
 const MAX_ROWS: usize = 100;
@@ -52,6 +52,22 @@ impl VmRows {
         VmRows { rows, default_row }
     }
 
+    /// The action that changes the rows in the URL.
+    pub fn edit(patch: Patch<VmRows>, size: ProbeVm) -> Action {
+        Action::edit_view(move |view| {
+            let mut rows = VmRows::from_view_state(view, size);
+            patch.apply(&mut rows);
+            view.params = rows.params();
+        })
+    }
+
+    /// Removes a row, unless it is the only one.
+    fn remove(&mut self, row: usize) {
+        if row < self.rows.len() && self.rows.len() > 1 {
+            self.rows.remove(row);
+        }
+    }
+
     /// Encodes the rows as URL parameters.
     pub fn params(&self) -> Vec<(String, String)> {
         let joined =
@@ -87,7 +103,7 @@ impl VmRows {
     /// column, where they cause an error.
     fn paste(&mut self, (row, column): (usize, usize), text: &str) {
         for (row, line) in (row..).zip(text.lines().filter(|line| !line.trim().is_empty())) {
-            if row == self.rows.len() {
+            while row >= self.rows.len() {
                 self.rows.push(self.default_row.clone());
             }
             let values = line.splitn(COLUMNS.len() - column, '\t');
@@ -103,22 +119,18 @@ pub fn form(
     rows: &VmRows,
     parsed: &[NewVms],
     errors: &FormErrors,
-    onchange: &Callback<VmRows>,
+    onchange: &Callback<Patch<VmRows>>,
 ) -> Html {
-    type Edit = Box<dyn FnOnce(&mut VmRows)>;
-    let before = rows.clone();
-    let edit = onchange.reform(move |edit: Edit| {
-        let mut rows = before.clone();
-        edit(&mut rows);
-        rows
-    });
     let cell = |row: usize, column: usize| {
-        let oninput =
-            edit.reform(move |text: String| Box::new(move |rows| rows.rows[row][column] = text));
-        let onpaste = edit.filter_reform(move |event: Event| {
+        let oninput = patches(onchange, move |rows, text| {
+            if let Some(row) = rows.rows.get_mut(row) {
+                row[column] = text;
+            }
+        });
+        let onpaste = onchange.filter_reform(move |event: Event| {
             let text = pasted_text(&event).filter(|text| text.trim().contains(['\t', '\n']))?;
             event.prevent_default();
-            Some(Box::new(move |rows: &mut VmRows| rows.paste((row, column), &text)) as Edit)
+            Some(Patch::new(move |rows: &mut VmRows| rows.paste((row, column), &text)))
         });
         let (id, label) = (id(row, column), format!("Row {}: {}", row + 1, COLUMNS[column]));
         let input = TextInput::new(&id, &label, &rows.rows[row][column], oninput);
@@ -130,9 +142,9 @@ pub fn form(
         html! { <div onpaste={move |event| { onpaste.emit(event); }}>{ input.in_row(errors) }</div> }
     };
     let line = |row: usize| {
-        let remove = edit.reform(move |_: MouseEvent| {
+        let remove = onchange.reform(move |_: MouseEvent| {
             focus_soon(id(row.saturating_sub(1), 0));
-            Box::new(move |rows| drop(rows.rows.remove(row)))
+            Patch::new(move |rows: &mut VmRows| rows.remove(row))
         });
         html! {
             <div class="new-vms-row">
@@ -144,9 +156,9 @@ pub fn form(
         }
     };
     let row_count = rows.rows.len();
-    let add = edit.reform(move |_: MouseEvent| {
+    let add = onchange.reform(move |_: MouseEvent| {
         focus_soon(id(row_count, 0));
-        Box::new(|rows| rows.rows.push(rows.default_row.clone()))
+        Patch::new(|rows: &mut VmRows| rows.rows.push(rows.default_row.clone()))
     });
     html! {
         <Card title="VMs to add" subtitle="Type them, or paste rows from a spreadsheet." class="new-vms">

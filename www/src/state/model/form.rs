@@ -1,0 +1,47 @@
+//! Keeps the draft of the cluster form with the open plan.
+//!
+//! A new cluster stays in the URL until its form is valid, and then opens as a plan.
+
+use super::Model;
+use crate::routes::Section;
+use crate::shared::Shared;
+use crate::state::{Action, Edit, FormDraft, Notice, ViewState};
+
+impl Model {
+    /// The current content of the cluster form.
+    pub fn form_draft(&self) -> FormDraft {
+        if self.route().section == Section::Start {
+            return FormDraft { texts: self.view_state.params.clone(), ..FormDraft::default() };
+        }
+        let plan = Some(Shared(self.plan().clone()));
+        let unedited = FormDraft { base: plan.clone(), plan, ..FormDraft::default() };
+        self.form_draft.clone().unwrap_or(unedited)
+    }
+
+    /// Whether the open plan's form has an invalid text.
+    pub fn has_form_errors(&self) -> bool {
+        self.form_draft.as_ref().is_some_and(FormDraft::has_errors)
+    }
+
+    /// The actions that apply an edited draft.
+    pub(super) fn form_actions(&self, draft: &FormDraft) -> Vec<Action> {
+        let Some(Shared(plan)) = draft.plan.clone() else {
+            return vec![Action::Navigate(ViewState::new_cluster(draft.texts.clone()))];
+        };
+        if self.route().section != Section::Start {
+            return vec![Action::Edit(Edit::Describe(plan))];
+        }
+        vec![
+            // The next new cluster starts from the example again.
+            Action::Navigate(ViewState::new_cluster(Vec::new())),
+            Action::Open(plan, Notice::note("Your cluster is saved in this browser.")),
+        ]
+    }
+
+    /// Drops a draft of another plan. Only one with errors outlasts its view.
+    pub(super) fn expire_form_draft(&mut self) {
+        let plan = Some(Shared(self.plan().clone()));
+        let is_needed = self.has_form_errors() || self.route().section == Section::Overview;
+        self.form_draft.take_if(|draft| !is_needed || draft.plan != plan);
+    }
+}

@@ -1,0 +1,91 @@
+//! Applies the edits of the cluster form to its draft.
+
+use super::description::ClusterDescription;
+use super::params;
+use crate::shared::Shared;
+use crate::state::{Action, FormDraft, Patch};
+
+/// The content that the form shows.
+pub fn content(draft: &FormDraft) -> ClusterDescription {
+    let unedited = draft.plan.as_deref().filter(|_| draft.texts.is_empty());
+    unedited.and_then(ClusterDescription::from_plan).unwrap_or_else(|| params::read(&draft.texts))
+}
+
+/// The action for a change of one field. If it completes a new cluster, that is named `new_name`.
+pub fn edit(patch: Patch<ClusterDescription>, new_name: Option<String>) -> Action {
+    Action::EditForm(Patch::new(move |draft| apply(draft, &patch, new_name.clone())))
+}
+
+fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: Option<String>) {
+    let mut typed = content(draft);
+    if draft.texts.is_empty() {
+        draft.valid_texts = params::write(&typed);
+    }
+    patch.apply(&mut typed);
+    draft.texts = params::write(&typed);
+
+    // A valid field is saved with the plan even while another one is invalid.
+    let mut candidates = vec![typed];
+    if draft.plan.is_some() {
+        let mut last_valid = params::read(&draft.valid_texts);
+        patch.apply(&mut last_valid);
+        candidates.push(last_valid);
+    }
+    let name = draft.plan.as_ref().map(|plan| plan.name.clone()).or(new_name);
+    for form in candidates {
+        if let Ok(mut plan) = form.plan(draft.base.as_deref()) {
+            plan.name = name.unwrap_or(plan.name);
+            draft.plan = Some(Shared::new(plan));
+            draft.valid_texts = params::write(&form);
+            return;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use yew::Reducible;
+
+    use super::*;
+    use crate::state::{Model, StartupInputs, ViewState, start};
+
+    fn after(actions: impl IntoIterator<Item = Action>) -> Rc<Model> {
+        let first_visit = start(&StartupInputs::for_example(Rc::default()));
+        actions.into_iter().fold(Rc::new(first_visit), Model::reduce)
+    }
+
+    fn typing(change: fn(&mut ClusterDescription)) -> Action {
+        edit(Patch::new(change), None)
+    }
+
+    #[test]
+    fn edits_without_a_render_between_them_all_reach_one_plan() {
+        let model = after([
+            typing(|form| form.hosts[0][0] = String::new()),
+            typing(|form| form.hosts[0][0] = "1".into()),
+            typing(|form| form.hosts[0][0] = "12".into()),
+            typing(|form| form.vms[0][0] = "10".into()),
+        ]);
+        assert_eq!((model.plan().host_count(), model.plan().vm_count()), (12, 28));
+        assert_eq!(model.documents().filter(|document| document.is_typed()).count(), 1);
+    }
+
+    #[test]
+    fn an_invalid_field_outlasts_the_view_and_holds_back_no_other_field() {
+        let model = after([
+            typing(|form| form.hosts[0][0] = "5".into()),
+            typing(|form| form.hosts[0][2] = "many".into()),
+            typing(|form| form.vms[1][0] = "160".into()),
+            Action::Navigate(ViewState::default().with_view("placement")),
+        ]);
+        assert!(model.has_form_errors());
+        assert_eq!(content(&model.form_draft()).hosts[0][2], "many");
+        assert_eq!((model.plan().hosts[0].cores, model.plan().vms[1].count), (32, 160));
+
+        let model = model.reduce(Action::Undo);
+        assert!(!model.has_form_errors());
+        assert_eq!(model.plan().vms[1].count, 160);
+    }
+}
