@@ -21,7 +21,7 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --privileged --init
-    timeout-minutes: ${{ inputs.full && 240 || 90 }}
+    timeout-minutes: ${{ inputs.full && 300 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:

@@ -19,10 +19,15 @@ jobs:
     strategy:
       matrix:
         include:
-          - { system: ubuntu-24.04, name: x86_64-linux }
-          - { system: windows-2025, name: x86_64-windows }
-          - { system: macos-15, name: aarch64-macos }
+          # The system and the targets that `.ci/run --full` tests.
+          - system: ubuntu-24.04
+            container: rust:1.95-bookworm
+            options: --target x86_64-unknown-linux-musl --target x86_64-pc-windows-gnu
+          - system: macos-15
+            container: ''
+            options: --cli-only
     runs-on: ${{ matrix.system }}
+    container: ${{ matrix.container }}
     timeout-minutes: 90
     defaults:
       run:
@@ -32,43 +37,22 @@ jobs:
         with:
           persist-credentials: false
       - name: Install Rust
+        if: matrix.container == ''
         run: |
           rustup toolchain install 1.95 --profile minimal
           rustup default 1.95
-      - run: cargo xtask cli
       - name: Check that the tag matches the version
         run: |
-          version=$(target/native/headroom --version)
-          if [[ "$version" != "headroom ${GITHUB_REF_NAME#v}" ]]; then
-            echo "::error::The tag is $GITHUB_REF_NAME, but the CLI reports $version."
+          if ! grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but Cargo.toml has another version."
             exit 1
           fi
-      - name: Pack the CLI
-        env:
-          SYSTEM: ${{ matrix.name }}
-        run: |
-          mkdir target/assets
-          archive="target/assets/headroom-$GITHUB_REF_NAME-$SYSTEM"
-          if [[ $RUNNER_OS == Windows ]]; then
-            7z a "$archive.zip" LICENSE-APACHE LICENSE-MIT ./target/native/headroom.exe
-          else
-            tar -czf "$archive.tar.gz" LICENSE-APACHE LICENSE-MIT -C target/native headroom
-          fi
-      - name: Pack the npm package
-        if: runner.os == 'Linux'
-        run: |
-          cargo xtask npm
-          npm pack ./target/npm/headroom --pack-destination target/assets
-      - name: Pack the web app
-        if: runner.os == 'Linux'
-        run: |
-          cargo xtask dist
-          cp dist/headroom.html target/assets/
-          tar -czf "target/assets/headroom-$GITHUB_REF_NAME-site.tar.gz" LICENSE-APACHE LICENSE-MIT -C dist .
+      - run: cargo xtask release ${{ matrix.options }}
       - uses: actions/upload-artifact@v5
         with:
-          name: ${{ matrix.name }}
-          path: target/assets
+          name: ${{ matrix.system }}
+          path: target/assets/${{ github.ref_name }}
+          if-no-files-found: error
 
   release:
     needs: build
@@ -78,13 +62,19 @@ jobs:
     steps:
       - uses: actions/download-artifact@v6
         with:
-          path: target/assets
-          merge-multiple: true
+          path: builds
+      - name: Merge and verify the checksums
+        run: |
+          mkdir assets
+          cat builds/*/SHA256SUMS > assets/SHA256SUMS
+          mv builds/*/headroom* assets
+          cd assets
+          sha256sum --check --strict SHA256SUMS
       - name: Draft the release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          gh release create "$GITHUB_REF_NAME" target/assets/* --draft --verify-tag \
+          gh release create "$GITHUB_REF_NAME" assets/* --draft --verify-tag \
             --title "Headroom ${GITHUB_REF_NAME#v}" \
             --notes "See [the changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

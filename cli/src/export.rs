@@ -66,7 +66,7 @@ pub struct Arguments {
     #[arg(long, value_name = "N", value_parser = crate::quantity::count)]
     fix: Option<u32>,
     /// Save the file instead of printing it
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, visible_alias = "output", value_name = "FILE")]
     save: Option<PathBuf>,
     #[arg(long, requires = "save", help = save::FORCE_HELP)]
     force: bool,

@@ -14,11 +14,12 @@ use crate::assess::clusters::{self, Selection};
 use crate::assess::update_report::UpdateReport;
 use crate::multi_cluster::{fleet_table, in_parallel};
 use crate::overrides::Overrides;
+use crate::terminal::progress;
 
 const AFTER_HELP: &str = "\
 Examples:
   headroom fleet rvtools.xlsx
-  headroom fleet --before may.xlsx --format csv june.xlsx > fleet.csv";
+  headroom fleet --before may.xlsx --format csv june.xlsx --output fleet.csv";
 
 /// The arguments of `fleet`.
 #[derive(clap::Args)]
@@ -129,6 +130,7 @@ fn each_cluster<T: Send>(
     assess: impl Fn(&str, &Plan) -> T + Sync,
     unanswered: fn(&str, String) -> T,
 ) -> Vec<T> {
+    progress::stage("Assessing the cluster");
     match selection {
         Selection::One(opened) if opened.plan.name.is_empty() => {
             vec![assess("The plan", &opened.plan)]

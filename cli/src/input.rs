@@ -9,6 +9,7 @@ use headroom::format::{code, limits};
 
 use crate::answer::{Refusal, refusal};
 use crate::terminal::progress;
+use crate::wildcards;
 
 /// Reads files, or standard input for “-”. Files get names only if there are several.
 pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
@@ -49,10 +50,18 @@ pub fn read_bytes(file: &Path) -> Result<Vec<u8>, Refusal> {
         std::fs::File::open(file).and_then(read_limited)
     };
     bytes.map_err(|error| {
+        let cause = if wildcards::is_pattern(file) {
+            format!(
+                "“{}” matches no file, or includes a folder that cannot be read.",
+                file.display()
+            )
+        } else {
+            format!("“{}” cannot be read: {error}.", file.display())
+        };
         refusal(Problem::error(
             code::UNREADABLE_FILE,
             Place::Text,
-            format!("“{}” cannot be read: {error}.", file.display()),
+            cause,
             "Check the path and its permissions, or use “-” for standard input.",
         ))
     })

@@ -11,7 +11,7 @@ use crate::answer::{Answer, Message, Output, Refusal, refusal};
 use crate::assess::clusters::{self, Selection};
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
-use crate::{input, save};
+use crate::{input, save, wildcards};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -33,7 +33,7 @@ pub struct Arguments {
     /// Save the calibrated plan; “-” prints it
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
-    #[arg(long, requires = "save", help = save::FORCE_HELP)]
+    #[arg(long, help = save::FORCE_HELP)]
     force: bool,
     /// The released spelling of `--save -`.
     #[arg(long, hide = true, conflicts_with = "save")]
@@ -55,7 +55,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         )
         .into());
     };
-    let files = input::read(&arguments.logs)?;
+    let files = input::read(&wildcards::expand(&arguments.logs))?;
     let mut texts = Vec::new();
     for file in &files {
         if let import::Content::Bytes(bytes) = &file.content {

@@ -23,18 +23,21 @@ mod output_files;
 mod overrides;
 mod platform;
 mod quantity;
+mod report_file;
 mod save;
 mod serve;
 mod size;
 mod suggesting;
 mod terminal;
 mod what_if;
+mod wildcards;
 
 use std::process::ExitCode;
 
 use answer::{Answer, Message, Refusal};
 use clap::{ArgMatches, CommandFactory, FromArgMatches, Parser};
-use terminal::{progress, usage};
+use report_file::ReportFile;
+use terminal::{progress, screen, usage};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -97,7 +100,7 @@ impl Command {
             Command::Link(arguments) => link::run(arguments),
             Command::Serve(arguments) => serve::run(arguments),
             Command::Explain(arguments) => explain::run(arguments),
-            Command::Completions(arguments) => Ok(completions::run(arguments, Command::command())),
+            Command::Completions(arguments) => Ok(completions::run(arguments, parser())),
         }
     }
 }
@@ -109,26 +112,36 @@ fn version_notes(matches: &ArgMatches) -> Vec<Message> {
     values.filter_map(|value| platform::version_note(value.to_str()?)).collect()
 }
 
-fn parse_arguments() -> Result<(Command, Vec<Message>), clap::Error> {
-    let matches = Command::command().try_get_matches()?;
-    Ok((Command::from_arg_matches(&matches)?, version_notes(&matches)))
+/// The parser of all subcommands and their options.
+fn parser() -> clap::Command {
+    Command::command().mut_subcommands(report_file::add_options)
+}
+
+fn parse_arguments() -> Result<(Command, ArgMatches), clap::Error> {
+    let matches = parser().try_get_matches()?;
+    Ok((Command::from_arg_matches(&matches)?, matches))
 }
 
 fn main() -> ExitCode {
-    let (command, notes) = match parse_arguments() {
+    let (command, matches) = match parse_arguments() {
         Ok(parsed) => parsed,
-        Err(error) => return usage::print::<Command>(error),
+        Err(error) => return usage::print(error, parser()),
     };
+    let report_file = ReportFile::from_matches(&matches);
+    if report_file.is_some() {
+        screen::lay_out_for_file();
+    }
+    progress::start();
     let result = match command {
-        // A server runs until it is stopped, so it has no progress to show.
-        Command::Serve(_) => command.run(),
-        Command::Assess(arguments) if arguments.details => {
-            progress::during(|| assess::run(&arguments))
-        }
-        _ => progress::during(|| command.run())
+        Command::Assess(arguments) if arguments.details => assess::run(&arguments),
+        _ => command
+            .run()
             .map(|answer| Answer { messages: answer::condense(answer.messages), ..answer }),
     };
     let mut answer = result.unwrap_or_else(Answer::refused);
-    answer.messages.extend(notes);
+    answer.messages.extend(version_notes(&matches));
+    if let Some(file) = report_file {
+        file.add_to(&mut answer.save);
+    }
     ExitCode::from(save::print_and_save(answer))
 }

@@ -68,6 +68,7 @@ pub fn in_parallel<T: Send, A: Send>(clusters: Vec<T>, assess: impl Fn(T) -> A +
     let (done, total) = (AtomicUsize::new(0), clusters.len());
     // Starting the threads takes longer than some assessments.
     if total <= 1 {
+        progress::stage(STAGE);
         return clusters.into_iter().map(assess).collect();
     }
     progress::advance(STAGE, 0, total);

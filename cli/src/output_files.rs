@@ -11,7 +11,9 @@ use headroom_model::update::Stated;
 pub struct Request {
     /// Each file with its content.
     pub files: Vec<(PathBuf, Content)>,
-    /// The files that the command has read.
+    /// The file that receives the output of the command.
+    pub report: Option<PathBuf>,
+    /// The files that the command has read, or their patterns.
     pub inputs: Vec<PathBuf>,
     /// Whether other data may be replaced.
     pub is_forced: bool,
@@ -25,6 +27,8 @@ pub enum Content {
     Script(String),
     /// Any other file of `export`.
     Export(String),
+    /// What a command prints without `--output`.
+    Report(String),
 }
 
 impl Content {
@@ -32,7 +36,7 @@ impl Content {
     pub fn text(&self) -> &str {
         match self {
             Content::Plans(plans) => &plans.text,
-            Content::Script(text) | Content::Export(text) => text,
+            Content::Script(text) | Content::Export(text) | Content::Report(text) => text,
         }
     }
 
@@ -42,6 +46,7 @@ impl Content {
             Content::Plans(plans) => plans.description(),
             Content::Script(_) => "the script".to_owned(),
             Content::Export(_) => "the export".to_owned(),
+            Content::Report(_) => "the report".to_owned(),
         }
     }
 }
@@ -49,7 +54,7 @@ impl Content {
 impl Request {
     /// An empty request of a command that has read `inputs`.
     pub fn new(inputs: &[PathBuf], is_forced: bool) -> Request {
-        Request { files: Vec::new(), inputs: inputs.to_vec(), is_forced }
+        Request { files: Vec::new(), report: None, inputs: inputs.to_vec(), is_forced }
     }
 
     /// Adds a file.

@@ -9,6 +9,7 @@ use headroom::units::{
 
 /// Parses memory such as `64G`, `64 GB` or `64GiB`, which all mean 64 GiB.
 pub fn memory(text: &str) -> Result<Memory, String> {
+    check_not_bytes(text)?;
     check_sign_and_unit(text, ["GiB", "MiB"])?;
     let memory = parse_memory(text, Memory::ZERO).map_err(|error| error.to_string())?;
     positive(memory)
@@ -16,6 +17,7 @@ pub fn memory(text: &str) -> Result<Memory, String> {
 
 /// Parses disk space such as `500GB` (10^9 bytes each) or `2 TiB`.
 pub fn disk_space(text: &str) -> Result<DiskSpace, String> {
+    check_not_bytes(text)?;
     check_sign_and_unit(text, ["GB", "TB"])?;
     let space = parse_disk_space(text, DiskSpace::default()).map_err(|error| error.to_string())?;
     positive(space)
@@ -78,6 +80,19 @@ fn positive<T: Default + PartialEq>(value: T) -> Result<T, String> {
         return Err(NOT_POSITIVE.to_owned());
     }
     Ok(value)
+}
+
+/// Rejects a size that Windows PowerShell has evaluated. It passes `512GB,32` as `549755813888,32`.
+fn check_not_bytes(text: &str) -> Result<(), String> {
+    const MIN_BYTES: f64 = 1e8;
+    match text.trim().replace(',', ".").parse::<f64>() {
+        Ok(number) if number.is_finite() && number >= MIN_BYTES => Err(
+            "The unit is missing. PowerShell turns MB, GB and TB in a list into bytes, so put the \
+             list in quotes, as in \"512GB,32\"."
+                .to_owned(),
+        ),
+        _ => Ok(()),
+    }
 }
 
 /// Rejects a negative value, and a bare number, which could be in either of the two units.

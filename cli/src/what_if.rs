@@ -18,7 +18,7 @@ use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::save;
 use crate::terminal::progress;
-use crate::{input, quantity};
+use crate::{input, quantity, wildcards};
 
 const AFTER_HELP: &str = "\
 Changes can be repeated and combined. Only --save can alter an input.
@@ -126,7 +126,7 @@ impl Arguments {
     /// Collects the changes from `--changes` files and from flags. Fails if neither is given.
     fn all_changes(&self) -> Result<Vec<Change>, Refusal> {
         let mut changes = Vec::new();
-        for file in &self.changes {
+        for file in &wildcards::expand(&self.changes) {
             let text =
                 format::import::decode_text(&input::read_bytes(file)?).map_err(refusal)?.text;
             changes.extend(format::what_if::changes(&text).map_err(refusal)?);

@@ -1,15 +1,25 @@
 //! Builds the CLI as a single executable that embeds the web app.
 
+use std::process::Command;
+
 use crate::dist;
 use crate::failure::TaskResult;
 use crate::process;
 
+/// The profile in `Cargo.toml`, and the folder of its output.
+pub const PROFILE: &str = "native";
+
+/// The command that builds the CLI with the site in `dist/`.
+pub fn build_command() -> Command {
+    let mut build = process::cargo();
+    build.args(["build", "--profile", PROFILE, "--package", "headroom-cli", "--features", "page"]);
+    build
+}
+
 /// Builds the web app, and then the CLI that embeds it.
 pub fn run() -> TaskResult {
     dist::run()?;
-    let mut build = process::cargo();
-    build.args(["build", "--profile", "native", "--package", "headroom-cli"]);
-    process::run(build.args(["--features", "page"]))?;
+    process::run(&mut build_command())?;
     println!("\nBuilt target/native/headroom. Run “headroom serve” to open the web app.");
     Ok(())
 }

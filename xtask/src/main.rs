@@ -4,6 +4,7 @@
 //! (WebAssembly and its JavaScript), [`site`] (hashed names) and [`web_app`] (both together) first.
 //! Each command then has one module.
 
+mod archive;
 mod background;
 mod bench;
 mod bindings;
@@ -20,6 +21,7 @@ mod minify;
 mod npm;
 mod package;
 mod process;
+mod release;
 mod serve;
 mod single_file;
 mod site;
@@ -53,6 +55,8 @@ enum Command {
     Js,
     /// Write the npm package to target/npm/headroom/
     Npm,
+    /// Write the files of a release to target/assets/, with their checksums
+    Release(release::Options),
     /// Run every check and test
     Test(test::Options),
     /// Run all benchmarks, or the named ones
@@ -83,6 +87,7 @@ fn run(command: Command) -> TaskResult {
         Command::Cli => cli::run(),
         Command::Js => js::run(),
         Command::Npm => npm::run(),
+        Command::Release(options) => release::run(&options),
         Command::Test(options) => test::run(&options),
         Command::Bench(options) => bench::run(&options),
         Command::Screenshots => bench::run_browser_script("screenshots.mjs"),

@@ -3,7 +3,7 @@
 //! `target/npm/headroom` contains the module, its WebAssembly, a Node.js entry point that loads it,
 //! types, JSON Schemas, licenses and a README. Nothing is published here.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::bindings::{self, Bindings, BuildGoal};
 use crate::failure::{Failure, TaskResult};
@@ -35,6 +35,11 @@ const COPIES: [(&str, &str); 7] = [
     ("LICENSE-MIT", "LICENSE-MIT"),
 ];
 
+/// The folder of the package.
+pub fn folder() -> PathBuf {
+    bindings::target_folder().join("npm/headroom")
+}
+
 /// Builds the package and writes it.
 pub fn run() -> TaskResult {
     write(&js::build(js::MODULE)?, js::MODULE.goal)
@@ -42,7 +47,7 @@ pub fn run() -> TaskResult {
 
 /// Writes the package of a built module.
 pub fn write(module: &Bindings, goal: BuildGoal) -> TaskResult {
-    let folder = bindings::target_folder().join("npm/headroom");
+    let folder = folder();
     if folder.exists() {
         std::fs::remove_dir_all(&folder).map_err(Failure::for_path(&folder))?;
     }

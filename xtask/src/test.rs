@@ -11,7 +11,7 @@ use crate::background::BackgroundBuilds;
 use crate::bindings::{Module, WASM};
 use crate::failure::{Failure, TaskResult};
 use crate::process::{self, cargo, program};
-use crate::{development, dist, js, npm, package, tools, web_app};
+use crate::{development, dist, js, npm, package, release, tools, web_app};
 
 /// The target for running the core's tests as WebAssembly, with access to files and standard
 /// output.
@@ -56,14 +56,15 @@ const FULL_CHECKS: [Step; 2] = [
     ("Tests of the core as WebAssembly", wasm_tests),
 ];
 
-/// The site is the last build, because it compiles in the background until then.
-const FULL_ARTIFACTS: [Step; 7] = [
+/// The site is built late, because it compiles in the background until then.
+const FULL_ARTIFACTS: [Step; 8] = [
     BROWSER_TOOLS,
     PACKAGES,
     ("Installation from the packages", package::install),
     DEVELOPMENT,
     ("npm package", || build_npm_package(js::MODULE)),
     ("Optimized site", dist::run),
+    ("Release files", release_files),
     ("Tests in browsers and in Node.js", || browser_tests(&dist::folder())),
 ];
 
@@ -156,6 +157,23 @@ fn build_npm_package(module: Module) -> TaskResult {
 fn development_server() -> TaskResult {
     development::run()?;
     process::run(&mut node_tests(&[SERVE_TEST.into()])?)
+}
+
+/// Writes the release files for Linux and Windows from the built site and npm package, and tests them.
+fn release_files() -> TaskResult {
+    if !cfg!(all(target_os = "linux", target_arch = "x86_64")) {
+        println!("Skipped, because these tests need Linux on x86-64.");
+        return Ok(());
+    }
+    let target = |triple| release::Target::parse(triple).map_err(Failure::new);
+    release::write_programs(&[
+        target("x86_64-unknown-linux-musl")?,
+        target("x86_64-pc-windows-gnu")?,
+    ])?;
+    release::write_web_files()?;
+    release::write_checksums()?;
+    let mut tests = node_tests(&["tests/release-files/files.test.mjs".into()])?;
+    process::run(tests.env("HEADROOM_RELEASE", release::folder()))
 }
 
 fn require_browser_tools() -> TaskResult {

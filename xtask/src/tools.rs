@@ -29,6 +29,20 @@ pub fn require_target(target: &str) -> TaskResult {
     })
 }
 
+/// Makes sure that Linux has the C compiler of a release target, which builds the allocator.
+pub fn require_c_compiler(target: &str) -> TaskResult {
+    let (compiler, package) = match target {
+        _ if !cfg!(target_os = "linux") => return Ok(()),
+        "x86_64-pc-windows-gnu" => ("x86_64-w64-mingw32-gcc", "gcc-mingw-w64-x86-64-win32"),
+        _ if target.ends_with("-musl") => ("musl-gcc", "musl-tools"),
+        _ => return Ok(()),
+    };
+    if find_program(&[compiler], &[]).is_some() {
+        return Ok(());
+    }
+    install(&[package])
+}
+
 /// Adds a component of the Rust toolchain if its cargo command is missing.
 pub fn require_component(component: &str, command: &str) -> TaskResult {
     if process::output(process::cargo().args([command, "--version"])).is_some() {

@@ -15,8 +15,8 @@ use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
 use super::history::{History, mark_doubt};
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::confirmation::Confirmation;
-use crate::input;
 use crate::overrides::Overrides;
+use crate::{input, wildcards};
 
 /// The selected clusters of the input, and what they were made from.
 pub struct Input {
@@ -137,7 +137,7 @@ impl UpdateReview for Review {
 impl Query<'_> {
     /// Reads the clusters from files, and applies the overrides.
     pub fn find(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
-        let mut input = self.open(paths, overrides)?;
+        let mut input = self.open(&wildcards::expand(paths), overrides)?;
         overrides.apply(input.selection.entries_mut().into_iter().flatten().collect())?;
         Ok(input)
     }

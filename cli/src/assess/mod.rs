@@ -50,7 +50,7 @@ Examples:
   headroom assess hosts.csv vms.csv --tolerate 2 --set storage.kind=external
   headroom assess plan.json new-export.xlsx --save plan.json
   headroom assess --cluster Prod --advice rvtools.xlsx
-  headroom assess --require 1 --format junit plan.json > report.xml
+  headroom assess --require 1 --format junit plan.json --output report.xml
 
 Exit status:
   0  The cluster was assessed, and meets --require if that is given.
@@ -91,7 +91,7 @@ pub struct Arguments {
     /// Save the assessed plan, or a fleet file if there are several clusters; “-” prints it
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
-    #[arg(long, requires = "save", help = save::FORCE_HELP)]
+    #[arg(long, help = save::FORCE_HELP)]
     force: bool,
     /// The released form of `--tolerate`. It checks no other number, and `--save` ignores it.
     #[arg(long, hide = true, value_name = "K", value_parser = quantity::hosts, conflicts_with = "tolerate")]

@@ -11,8 +11,8 @@ use headroom_model::update::{KeptSettings, find_matches, lost_settings};
 
 use super::write::is_same_file;
 use crate::answer::Message;
-use crate::input;
 use crate::output_files::{Content, SavedPlans};
+use crate::{input, wildcards};
 
 /// The content of an existing file.
 enum Existing {
@@ -35,7 +35,7 @@ enum Loss {
 /// Fails if replacing the file at `path` with `content` would lose data.
 pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Result<(), Message> {
     let Some(bytes) = path.is_file().then(|| input::read_bytes(path).ok()) else { return Ok(()) };
-    let is_input = inputs.iter().any(|input| is_same_file(input, path));
+    let is_input = wildcards::expand(inputs).iter().any(|input| is_same_file(input, path));
     let loss = match bytes {
         Some(bytes) if bytes == content.text().as_bytes() => None,
         Some(bytes) => loss(bytes, content, is_input),
@@ -56,11 +56,7 @@ pub(super) fn check(path: &Path, content: &Content, inputs: &[PathBuf]) -> Resul
 }
 
 fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
-    // A file with the same first line is an earlier version of this one.
-    if let Content::Script(text) | Content::Export(text) = content
-        && !is_input
-        && text.lines().next().is_some_and(|first| bytes.starts_with(first.as_bytes()))
-    {
+    if !is_input && signature(content).is_some_and(|start| bytes.starts_with(start.as_bytes())) {
         return None;
     }
     match (classify(bytes), content) {
@@ -73,6 +69,26 @@ fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
         (Existing::Plans(..), _) => Some(Loss::File("is a plan".to_owned())),
         (Existing::Data(noun), _) => Some(Loss::File(format!("is {noun}"))),
         (Existing::Unknown, _) => None,
+    }
+}
+
+/// The start of a file, if every file that has the same start is a version of it.
+fn signature(content: &Content) -> Option<&str> {
+    const CSV_COLUMNS: usize = 3;
+    let text = content.text();
+    let through = |separator: char, count: usize| {
+        text.match_indices(separator).nth(count - 1).map(|(end, _)| &text[..=end])
+    };
+    match content {
+        Content::Plans(_) => None,
+        Content::Script(_) | Content::Export(_) => text.lines().next(),
+        // The first line of JSON or XML is also that of plans and inventories.
+        Content::Report(_) if text.starts_with(['{', '[', '<']) => {
+            through('\n', 2).filter(|start| start.contains("\"format\""))
+        }
+        // The later columns of a CSV file depend on the options.
+        Content::Report(_) if text.starts_with('\u{feff}') => through(',', CSV_COLUMNS),
+        Content::Report(_) => through('\n', 1).filter(|line| *line != "\n"),
     }
 }
 
@@ -147,5 +163,17 @@ fn is_unrecognized(problem: &Problem) -> bool {
 /// Whether a text has rows and columns. It may be an inventory whose columns need a mapping.
 fn is_table(text: &str) -> bool {
     let mut rows = text.lines().take(2).filter(|line| line.contains([',', ';', '\t']));
-    !text.starts_with(['{', '[']) && rows.nth(1).is_some()
+    !text.starts_with(['{', '[']) && rows.nth(1).is_some() && !is_prose(text)
+}
+
+/// Whether a text opens with sentences, whose commas divide only clauses and thousands.
+fn is_prose(text: &str) -> bool {
+    let first = text.lines().next().unwrap_or_default();
+    let is_continuation =
+        |part: &str| part.starts_with(|next: char| next == ' ' || next.is_ascii_digit());
+    let mut paragraph = text.lines().take_while(|line| !line.is_empty());
+    first.contains(' ')
+        && !first.contains('\t')
+        && first.split([',', ';']).skip(1).all(is_continuation)
+        && paragraph.any(|line| line.ends_with(['.', ':']))
 }

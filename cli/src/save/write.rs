@@ -34,7 +34,11 @@ pub fn is_stream(path: &Path) -> bool {
 pub fn is_same_file(first: &Path, second: &Path) -> bool {
     let location = |path| {
         let target = follow_links(path);
-        Some(directory(&target).canonicalize().ok()?.join(target.file_name()?))
+        let mut name = target.file_name()?.to_owned();
+        if cfg!(windows) {
+            name = name.to_string_lossy().to_lowercase().into();
+        }
+        Some(directory(&target).canonicalize().ok()?.join(name))
     };
     first == second || location(first).is_some_and(|first| Some(first) == location(second))
 }

@@ -30,7 +30,7 @@ Examples:
   headroom size plan.json --host 512GiB,32 --growth 10 --years 3 --save new.json
   headroom size rvtools.xlsx --cluster Prod --onto same --platform proxmox --platform hyper-v
   headroom size rvtools.xlsx --cluster Prod --onto quote.csv --require 1
-  headroom size --totals 60,480GiB,120,54TB --platform proxmox-ve --host 512GiB,32 --drives 6,3.84TB
+  headroom size --totals \"60,480GiB,120,54TB\" --platform proxmox-ve --host 512GiB,32 --drives \"6,3.84TB\"
 
 The earlier spelling --json still works.";
 
@@ -58,7 +58,7 @@ pub struct Arguments {
     /// Save the result as a plan file; needs a single platform and host model
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
-    #[arg(long, requires = "save", help = save::FORCE_HELP)]
+    #[arg(long, help = save::FORCE_HELP)]
     force: bool,
     /// Print a link for each cluster
     #[arg(long)]

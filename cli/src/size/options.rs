@@ -34,7 +34,7 @@ pub struct Options {
     #[arg(long, help_heading = HOSTS, value_name = "K", value_parser = parse_whole)]
     tolerate: Option<u32>,
 
-    /// The sums over all VMs, such as 120,960GiB,480,12TB; instead of files or in addition
+    /// The sums over all VMs, such as "120,960GiB,480,12TB"; instead of files or in addition
     #[arg(long, help_heading = VMS, value_name = "VMS,MEMORY,VCPUS[,DISK]", value_parser = parse_totals)]
     totals: Option<Totals>,
     /// The measured CPU load of the VMs in --totals, such as 216GHz
@@ -59,7 +59,7 @@ pub struct Options {
     /// The data protection
     #[arg(long, help_heading = STORAGE, value_name = "KEY", value_parser = PossibleValuesParser::new(Protection::ALL.iter().map(|one| one.word().key)))]
     protection: Option<String>,
-    /// The data drives of a host, such as 8,3.84TB; once, or for each --host
+    /// The data drives of a host, such as "8,3.84TB"; once, or for each --host
     #[arg(long, help_heading = STORAGE, value_name = "COUNT[,SIZE]", value_parser = parse_drives)]
     drives: Vec<(u32, Option<DiskSpace>)>,
     /// The disk space that counts [default: used, where it is known]
@@ -207,7 +207,7 @@ fn parse_host(text: &str) -> Result<HostModel, String> {
 
 /// Parses `VMS,MEMORY,VCPUS[,DISK]`.
 fn parse_totals(text: &str) -> Result<Totals, String> {
-    const USAGE: &str = "Enter the VMs, their memory, their vCPUs and optionally their disk space, such as 120,960GiB,480,12TB.";
+    const USAGE: &str = "Enter the VMs, their memory, their vCPUs and optionally their disk space, such as \"120,960GiB,480,12TB\".";
     let parts: Vec<&str> = text.split(',').collect();
     let ([vms, memory, vcpus] | [vms, memory, vcpus, _]) = parts[..] else {
         return Err(USAGE.to_owned());
@@ -223,7 +223,7 @@ fn parse_drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
     let (count, size) =
         text.split_once([',', 'x', '×']).map_or((text, None), |(count, size)| (count, Some(size)));
     let count = quantity::count(count)
-        .map_err(|_| "Enter the number of drives and their size, such as 8,3.84TB.")?;
+        .map_err(|_| "Enter the number of drives and their size, such as \"8,3.84TB\".")?;
     Ok((count, size.map(quantity::disk_space).transpose()?))
 }
 

@@ -16,7 +16,13 @@ use screen::Screen;
 
 /// Prints the output, then the messages, and returns the exit status.
 pub fn print(mut answer: Answer) -> u8 {
-    let output = match answer.output {
+    let output = take_output(&mut answer);
+    write_streams(&output, text::messages(&answer.messages, Screen::stderr()), answer.status)
+}
+
+/// Renders the output of an answer, which then has none.
+pub fn take_output(answer: &mut Answer) -> String {
+    match std::mem::replace(&mut answer.output, Output::File(String::new())) {
         Output::Text(outline) => text::outline(&outline, Screen::stdout()),
         Output::Json(json) => escape::json(json),
         Output::File(file) => match escape::file(&file) {
@@ -29,8 +35,7 @@ pub fn print(mut answer: Answer) -> u8 {
                 replaced
             }
         },
-    };
-    write_streams(&output, text::messages(&answer.messages, Screen::stderr()), answer.status)
+    }
 }
 
 /// Prints a message that follows the result, and cannot change its exit status.
@@ -40,6 +45,7 @@ pub fn print_message(message: Message) {
 
 /// Writes to standard output immediately.
 pub fn write_output(output: &str) -> Result<(), Message> {
+    progress::finish();
     write(io::stdout().lock(), output).map_err(|error| {
         Message::error(format!(
             "The output could not be written: {error}. Check the destination and its free space."

@@ -1,9 +1,9 @@
 //! Shows progress on standard error, if that is a terminal and the work takes over a second.
 
 use std::io::{self, IsTerminal};
-use std::sync::LazyLock;
-use std::sync::mpsc::{self, RecvTimeoutError};
-use std::thread;
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::sync::{LazyLock, Mutex};
+use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -14,31 +14,41 @@ const DELAY: Duration = Duration::from_secs(1);
 const FRAME_INTERVAL: Duration = Duration::from_millis(100);
 
 static BAR: LazyLock<ProgressBar> = LazyLock::new(ProgressBar::hidden);
+/// The thread that draws. Nothing is sent to it: dropping the sender ends it.
+static DRAWING: Mutex<Option<(Sender<()>, JoinHandle<()>)>> = Mutex::new(None);
 
-/// Runs `work`, and erases the progress line afterward.
-pub fn during<T>(work: impl FnOnce() -> T) -> T {
-    if !io::stderr().is_terminal() {
-        return work();
+/// Shows progress until [`finish`].
+pub fn start() {
+    if io::stderr().is_terminal()
+        && let Ok(mut drawing) = DRAWING.lock()
+    {
+        stage("Working");
+        let (sender, receiver) = mpsc::channel();
+        *drawing = Some((sender, thread::spawn(move || draw(&receiver))));
     }
-    stage("Working");
-    // Nothing is sent. Dropping the sender signals that the work has finished.
-    let (sender, receiver) = mpsc::channel::<()>();
-    thread::scope(|scope| {
-        scope.spawn(move || {
-            let is_running_after =
-                |timeout| receiver.recv_timeout(timeout) == Err(RecvTimeoutError::Timeout);
-            if is_running_after(DELAY) {
-                BAR.set_draw_target(ProgressDrawTarget::stderr());
-                while is_running_after(FRAME_INTERVAL) {
-                    BAR.tick();
-                }
-                BAR.finish_and_clear();
-            }
-        });
-        let result = work();
+}
+
+/// Erases the progress line. It must precede every write to the terminal.
+pub fn finish() {
+    if let Ok(mut drawing) = DRAWING.lock()
+        && let Some((sender, thread)) = drawing.take()
+    {
         drop(sender);
-        result
-    })
+        let _ = thread.join();
+    }
+}
+
+fn draw(receiver: &Receiver<()>) {
+    let is_running_after =
+        |timeout| receiver.recv_timeout(timeout) == Err(RecvTimeoutError::Timeout);
+    if is_running_after(DELAY) {
+        BAR.set_draw_target(ProgressDrawTarget::stderr());
+        BAR.tick();
+        while is_running_after(FRAME_INTERVAL) {
+            BAR.tick();
+        }
+        BAR.finish_and_clear();
+    }
 }
 
 /// Names the current work, which has no known length.

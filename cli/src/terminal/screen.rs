@@ -1,6 +1,7 @@
 //! The width and color support of an output stream, and the wrapping of paragraphs for it.
 
 use std::env;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use console::{Style, Term};
 use headroom::base::Status;
@@ -17,6 +18,13 @@ const UNITS: [&str; 16] = [
     "GB/s", "vCPU", "vCPUs",
 ];
 
+static IS_FOR_FILE: AtomicBool = AtomicBool::new(false);
+
+/// Makes the layout of the output independent of the terminal, because a file receives it.
+pub fn lay_out_for_file() {
+    IS_FOR_FILE.store(true, Ordering::Relaxed);
+}
+
 /// How text is laid out on a stream.
 #[derive(Debug, Clone, Copy)]
 pub struct Screen {
@@ -27,8 +35,11 @@ pub struct Screen {
 }
 
 impl Screen {
-    /// Standard output.
+    /// Standard output, or the file that takes its place.
     pub fn stdout() -> Screen {
+        if IS_FOR_FILE.load(Ordering::Relaxed) {
+            return Screen { width: MAX_WIDTH, has_colors: false };
+        }
         Screen::new(&Term::stdout(), console::colors_enabled())
     }
 

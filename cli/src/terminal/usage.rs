@@ -3,17 +3,16 @@
 use std::env;
 use std::process::ExitCode;
 
-use clap::Parser;
 use headroom::format::text::{is_unprintable, printable};
 
 use super::screen::Screen;
 use super::write_streams;
 use crate::answer::ERROR_STATUS;
 
-/// Prints the help, version or usage error that the parser `P` returned, and returns the exit
+/// Prints the help, version or usage error that `parser` returned, and returns the exit
 /// status.
-pub fn print<P: Parser>(error: clap::Error) -> ExitCode {
-    let error = with_printable_arguments::<P>(error);
+pub fn print(error: clap::Error, parser: clap::Command) -> ExitCode {
+    let error = with_printable_arguments(error, parser);
     let is_error = error.use_stderr();
     let screen = if is_error { Screen::stderr() } else { Screen::stdout() };
     let text = if screen.has_colors {
@@ -31,11 +30,11 @@ pub fn print<P: Parser>(error: clap::Error) -> ExitCode {
 
 /// Sanitizes the arguments that a usage error quotes. Filtering the rendered error would also
 /// remove clap's styles and line breaks, so this filters the arguments and parses them again.
-fn with_printable_arguments<P: Parser>(error: clap::Error) -> clap::Error {
+fn with_printable_arguments(error: clap::Error, parser: clap::Command) -> clap::Error {
     let arguments = || env::args_os().map(|argument| argument.to_string_lossy().into_owned());
     if !arguments().any(|argument| argument.contains(is_unprintable)) {
         return error;
     }
-    let reparsed = P::try_parse_from(arguments().map(|argument| printable(&argument)));
+    let reparsed = parser.try_get_matches_from(arguments().map(|argument| printable(&argument)));
     reparsed.err().unwrap_or_else(|| clap::Error::new(error.kind()))
 }

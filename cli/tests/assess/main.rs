@@ -16,6 +16,7 @@ mod overrides;
 mod platform_behavior;
 mod protected_files;
 mod refresh;
+mod report_files;
 mod requirement;
 #[cfg(unix)]
 mod save;

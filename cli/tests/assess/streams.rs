@@ -79,3 +79,21 @@ fn json_keeps_names_unchanged() {
     assert!(!output.stdout.contains(['\u{9b}', '\u{202e}', '\u{7f}']));
     assert_eq!(json(&output)["name"], HOSTILE_NAME);
 }
+
+#[test]
+#[cfg_attr(not(target_os = "linux"), ignore = "needs the script program of util-linux")]
+fn a_terminal_shows_progress_until_the_first_output() {
+    // The input is a named pipe, which ends when the terminal has shown the progress.
+    let script = r#"mkfifo input
+        script --quiet --flush --command '"$HEADROOM" serve input' screen >/dev/null &
+        for _ in $(seq 600); do grep -qs 'Reading the input' screen && break; sleep 0.1; done
+        timeout 60 tee input; wait; cat screen"#;
+    let directory = tempfile::TempDir::new().unwrap();
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", script]).current_dir(&directory);
+    shell.env("HEADROOM", env!("CARGO_BIN_EXE_headroom")).env("TERM", "xterm");
+    let screen = String::from_utf8(shell.output().unwrap().stdout).unwrap();
+    let (erased, kept) = screen.rsplit_once("\u{1b}[2K").unwrap();
+    assert!(erased.contains("Reading the input"), "{screen:?}");
+    assert!(kept.contains("E3007") && !kept.contains("Reading the input"), "{screen:?}");
+}

@@ -7,9 +7,11 @@ mod commands;
 mod fields;
 mod markdown;
 mod references;
+#[cfg(unix)]
+mod shells;
 mod tables;
 
-test_support::skip_without_unix!(commands);
+test_support::skip_without_unix!(commands, shells);
 
 use std::path::Path;
 

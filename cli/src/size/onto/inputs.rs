@@ -9,6 +9,7 @@ use crate::answer::{Message, Refusal, refusal};
 use crate::assess::clusters::{Query, Selection, index_by_name};
 use crate::overrides::Overrides;
 use crate::size::Arguments;
+use crate::wildcards;
 
 /// The value of `--onto` that selects the hosts of the input.
 const SAME: &str = "same";
@@ -93,6 +94,7 @@ fn target(onto: &Path, all: Option<&Selection>) -> Result<Opened, Refusal> {
         .into()),
         _ if is_file => open_file(onto),
         Ok(position) => cluster(all, position),
+        Err(_) if wildcards::is_pattern(onto) => open_file(onto),
         Err(error) => Err(Message::error(format!(
             "--onto takes “{SAME}”, a cluster or a file, and there is no such file. {}",
             error.text
