@@ -46,7 +46,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   await user.click(button(page, 'Size a replacement'));
   await user.click(page.getByRole('checkbox', { name: /^Lab/ }));
   await user.click(page.getByRole('checkbox', { name: 'Proxmox VE' }));
-  await page.getByText('Hosts for 33 VMs with 528 GiB and 66 vCPUs').waitFor();
+  await page.getByText('For 33 VMs with 528 GiB and 66 vCPUs').waitFor();
   // 528 GiB need two hosts of 512 GiB, and one more may fail.
   assert.deepEqual(await page.locator('.sizing-total .hero').allTextContents(), ['3 hosts', '3 hosts']);
   await assertUsable(page);
@@ -65,7 +65,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
     /What to buy The recommended fixes add .* North needs a purchase/,
     /Option 2: 3 hosts for North, South and West/,
     /Clusters at risk North Not safe .* Recommended .* After this change/,
-    /To buy 3 hosts 3 hosts/,
+    /Option 1 3 hosts .* Option 2 3 hosts Proxmox/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
@@ -126,13 +126,13 @@ test('an open cluster', async (t) => {
     assert.match(await print(page, 'Depot'), /Migration link 10 \(assumed\) Gbit/);
     await openView(page, 'size');
     const sizing = await print(page, 'Depot');
-    for (const part of [/Hosts for 80 VMs with 640 GiB/, /Must survive the failure of 1 host/, /Storage Default/]) assert.match(sizing, part);
+    for (const part of [/For 80 VMs with 640 GiB/, /Must survive the failure of 1 host/, /Storage Default/]) assert.match(sizing, part);
   });
 
   await t.test('has its sizing in its own report', async () => {
     assert.equal(await page.locator('.sizing-total .hero').textContent(), '3 hosts');
     await button(page, 'Add to report').click();
-    await partOf(page, 'Replacement options').getByRole('row', { name: 'To buy 3 hosts' }).waitFor();
+    await partOf(page, 'Replacement options').getByRole('columnheader', { name: 'Option 1 3 hosts' }).waitFor();
   });
 
   await t.test('is shared without the names of excluded VMs', async () => {

@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { accessibilityProblems, journey, launchBrowser, loadCore, openPage, partOf, servePage, settled, verdictOf } from './harness.mjs';
+import { inOneLine, pdfPages } from './paper.mjs';
+import { rvtools } from './workbook.mjs';
 
 const plan = {
   format: 'headroom-plan',
@@ -21,7 +23,7 @@ const stored = (page) => page.evaluate(() => storedPlan());
 
 /** The host count of each platform, once all are calculated. */
 async function totals(page) {
-  await page.locator('.sizing-line .state').getByText(/^Hosts for/).waitFor({ timeout: 60_000 });
+  await page.locator('.sizing-line .state').getByText(/^For /).waitFor({ timeout: 60_000 });
   const read = (cards) => cards.map((card) => [card.querySelector('h2').textContent, Number.parseInt(card.querySelector('.hero').textContent, 10)]);
   return Object.fromEntries(await page.locator('.sizing-total').evaluateAll(read));
 }
@@ -32,15 +34,15 @@ function expected(core, options) {
 }
 
 /** Clicks “Copy link”, and returns the fragment of the link. */
-async function copyLink(page) {
+async function copyLink(page, opener = 'Get a link') {
   await page.evaluate(() => {
     globalThis.copied = undefined;
     navigator.clipboard.writeText = async (text) => {
       globalThis.copied = text;
     };
   });
-  if (await button(page, 'Get a link').count()) {
-    await button(page, 'Get a link').click();
+  if (await button(page, opener).count()) {
+    await button(page, opener).click();
     await page.getByLabel('Hide names').check();
     await button(page, 'Copy the link').click();
   } else {
@@ -90,6 +92,14 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in four steps, and 
   const refusal = await partOf(recipient.page, 'Why is there no result?').innerText();
   assert.match(refusal, /too small for \d+ VMs/);
   assert.doesNotMatch(refusal, /payroll/);
+
+  // The margins let more hosts fail than the target, and the opened plan agrees.
+  const comparison = page.getByRole('region', { name: 'Comparison' });
+  const promised = await comparison.getByRole('cell', { name: /hosts can fail/ }).first().innerText();
+  assert.doesNotMatch(promised, /^Any 2 /);
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
+  await verdictOf(page).getByText(promised).waitFor();
   assert.deepEqual([...problems, ...recipient.problems], []);
 });
 
@@ -142,5 +152,55 @@ test('totals, drives and prices give a ranked count with its overheads', async (
   await page.reload();
   assert.deepEqual(Object.values(await totals(page)), [9, 10]);
   assert.equal(await field(page, 'Data protection').inputValue(), 'three-copies');
+  assert.deepEqual(problems, []);
+});
+
+test('an RVTools export gives a printed comparison of two platforms on the same hosts', async (t) => {
+  const [served, core] = [await servePage(t), await loadCore()];
+  const { page, problems } = await openPage(await launchBrowser(t), served, { hash: '' });
+  const choose = (input, name, buffer) => input.setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+  const box = (name) => page.getByRole('checkbox', { name });
+  const subject = (text) => page.locator('.sizing-line .state').getByText(text).waitFor();
+  const cells = (name) => page.locator('.sizing-table').getByRole('row', { name }).getByRole('cell').allInnerTexts();
+  // Two clusters, of four hosts and of one. The first has about 1,100 GiB of VMs on hosts of 512 GiB.
+  await choose(page.locator('input[type=file]').first(), 'rvtools.xlsx', rvtools(200, 4));
+  await button(page, 'Size a replacement').click();
+  await button(page, 'The same').click();
+  await box(/^Cluster 2/).uncheck();
+  await box('VMware vSphere 8').uncheck();
+  await box('Proxmox VE').check();
+  await box('Hyper-V, Windows Server 2025').check();
+  await subject(/^Cluster 1 on its 4 hosts/);
+  assert.equal(await page.locator('.sizing-line .big').innerText(), 'Safe on both platforms');
+  assert.deepEqual(await cells(/^Hosts that can fail/), ['1', '1']);
+  const headroom = await cells(/^Headroom/);
+  assert.match(page.url(), /&onto=same&/);
+  assert.deepEqual(await accessibilityProblems(page), []);
+
+  await button(page, 'Add to report').click();
+  await page.getByText(/^Option 2: Cluster 1 on its 4 hosts/).waitFor();
+  const printed = inOneLine(await pdfPages(page));
+  assert.match(printed, /Option 1 Safe Proxmox VE Option 2 Safe Hyper-V/);
+  assert.ok(printed.includes(`Hosts that can fail 1 1 Headroom ${headroom.join(' ')}`), printed);
+  assert.equal(printed.split('convert one host at a time').length, 2, 'a shared sentence appears once');
+
+  await button(page, 'Add a replacement option').click();
+  await button(page, 'Of a cluster').click();
+  await subject(/Cluster 2/);
+  assert.match(page.url(), /&onto=2&/);
+
+  await button(page, 'From a file').click();
+  await choose(page.locator('.sizing-file input'), 'quote.csv', Buffer.from('Host,Memory (GiB),Cores\noffer1,1024,96\noffer2,1024,96\noffer3,768,96'));
+  await subject(/3 hosts/);
+  const quoted = await cells(/^Headroom/);
+  const link = await copyLink(page, 'Share');
+  const hidden = core.decodeLink(decodeURIComponent(link.match(/hostfile=([^&]+)/)[1]));
+  assert.doesNotMatch(JSON.stringify(hidden), /offer/);
+  await page.reload();
+  await subject(/3 hosts/);
+  assert.deepEqual(await cells(/^Headroom/), quoted);
+  await page.getByRole('button', { name: /^Open as a plan/ }).click();
+  await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
+  await page.getByText(`${Number.parseInt(quoted[0], 10)} more VMs`).first().waitFor();
   assert.deepEqual(problems, []);
 });

@@ -26,6 +26,7 @@ pub mod placement;
 pub mod placement_answer;
 mod scenarios;
 pub mod second_plan;
+pub mod sizing;
 pub mod topic;
 pub mod what_if;
 mod worst_failure;

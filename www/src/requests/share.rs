@@ -78,16 +78,28 @@ fn hide_fleet_names(fleet: &mut Export) -> Vec<HiddenCluster> {
     clusters
 }
 
-/// Removes free text, and translates the exclusions of each sizing into numbered names.
+/// Removes free text, and replaces the names in each sizing with numbered ones.
 fn hide_names(params: &mut Params, clusters: &[HiddenCluster]) {
     params.retain(|(name, _)| !FREE_TEXT.contains(&name.as_str()));
     for (_, option) in params.iter_mut().filter(|(name, _)| name == "option") {
         let mut inputs = parse_option(option);
         translate_exclusions(&mut inputs, clusters);
+        hide_target_names(&mut inputs);
         *option =
             Vec::from_iter(inputs.iter().map(|(name, value)| format!("{name}={value}"))).join(";");
     }
     translate_exclusions(params, clusters);
+    hide_target_names(params);
+}
+
+/// Anonymizes the plan with the hosts from a file. One that cannot be read is left out.
+fn hide_target_names(params: &mut Params) {
+    for (_, payload) in params.iter_mut().filter(|(name, _)| name == "hostfile") {
+        *payload = match link::decode(&unescape(payload)) {
+            Ok(plan) => escape(&link::encode(&anonymized_with_prefix(&plan, "target-vm"))),
+            Err(_) => String::new(),
+        };
+    }
 }
 
 fn translate_exclusions(params: &mut Params, clusters: &[HiddenCluster]) {

@@ -1,20 +1,14 @@
-//! The worker request that sizes a new cluster on one platform.
+//! The worker request that sizes a cluster on one platform.
 
+use headroom::format::link;
 use headroom::model::{Plan, PlatformId, Protection, VmGroup};
-use headroom::report::blocks::Block;
-use headroom::settings::choices::Choice;
-use headroom::sizing::Constraint;
-use headroom::sizing::{
-    Design, HostDetails, HostModel, Request, Resource, Sizing, SizingOption, Totals, size,
-};
-use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent, count};
-use headroom_text::report::sizing::{
-    breakdown_table, demand, explanation, needs_table, parameters_table, title,
-};
+use headroom::sizing::{HostDetails, HostModel, Request, Target, Totals, size, size_onto};
+use headroom::units::{CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 use serde::{Deserialize, Serialize};
 
 use super::open::OpenError;
 use super::{WorkerCache, WorkerRequest};
+use crate::report::sizing::SizingAnswer;
 use crate::shared::Shared;
 
 /// An optional numeric input. Each sets the field of a similar name in the core's [`Request`].
@@ -62,7 +56,20 @@ pub enum NumericInput {
     LicenseYears,
 }
 
-/// Requests the host count for one platform and one host model.
+/// The hosts of a sizing.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum Hosts {
+    /// As many of this model as the VMs need.
+    New { memory: Memory, cores: u32 },
+    /// Those that run the VMs today.
+    Same,
+    /// Those of this cluster.
+    Cluster(Shared<Plan>),
+    /// Those of the plan in this link payload.
+    Linked(String),
+}
+
+/// Requests the count of new hosts, or the answers on given ones, for one platform.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct SizeCluster {
     /// The manually entered VMs, in addition to the totals. `None` uses the VMs of `clusters`.
@@ -71,10 +78,8 @@ pub struct SizeCluster {
     pub clusters: Vec<Shared<Plan>>,
     /// The key of the new platform or its version.
     pub platform: String,
-    /// The installed memory of a host.
-    pub memory: Memory,
-    /// The physical cores of a host.
-    pub cores: u32,
+    /// The hosts that receive the VMs.
+    pub hosts: Hosts,
     /// The host failures to survive.
     pub failures: u32,
     /// The key of the storage type. Any other text selects the default.
@@ -93,73 +98,41 @@ pub struct SizeCluster {
     pub numbers: Vec<(NumericInput, u64)>,
 }
 
-/// The recommended cluster.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct HostCount {
-    /// The number, memory and vCPUs of the VMs, including growth.
-    pub demand: String,
-    /// The total number of hosts.
-    pub hosts: u64,
-    /// The fewest hosts without any margin.
-    pub bare_minimum: Option<u64>,
-    /// The status of the new cluster, such as "Safe".
-    pub status: String,
-    /// The price of all hosts and licenses.
-    pub cost: Option<u64>,
-    /// Whether it also needs external storage, which the cost omits.
-    pub needs_san: bool,
-    /// A plan for each cluster that the hosts form.
-    pub clusters: Vec<Shared<Plan>>,
-    /// The platform and the host model.
-    pub title: String,
-    /// The label and the value of each setting.
-    pub settings: Vec<(String, String)>,
-    /// The limiting factor, such as "Set by memory".
-    pub set_by: String,
-    /// The hosts that each resource needs by itself.
-    pub minimums: Vec<Minimum>,
-    /// Why one host fewer does not pass, and what the result requires.
-    pub explanation: Vec<String>,
-    /// A cell for each of the [`DETAILS`].
-    pub details: [String; DETAILS.len()],
-    /// The needs, the overheads and the settings.
-    pub tables: Vec<Block>,
-    /// Why the real need may be higher.
-    pub warnings: Vec<String>,
-    /// Notes on inputs that were assumed or ignored.
-    pub assumptions: Vec<String>,
-}
-
-/// The hosts that one resource needs.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Minimum {
-    /// The name of the resource.
-    pub resource: String,
-    /// The hosts, including those that may fail.
-    pub hosts: u64,
-    /// Whether the resource sets the host count.
-    pub is_limit: bool,
-}
-
-/// The column headers of [`HostCount::details`].
-pub const DETAILS: [&str; 5] =
-    ["Storage", "Space to buy", "Memory used", "vCPUs per core", "Licensed cores"];
-
 impl WorkerRequest for SizeCluster {
-    type Response = Result<HostCount, OpenError>;
+    type Response = Result<SizingAnswer, OpenError>;
 
     fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let plans = match self.manual_plan() {
             Some(plan) => vec![plan],
             None => self.clusters.iter().map(|plan| Plan::clone(plan)).collect(),
         };
-        let effort = headroom_analysis::sizing::default_effort(&plans);
-        let sizing = size(&plans, &self.core_request(), effort).map_err(OpenError::from_problem)?;
-        let option = sizing.options.first().ok_or_else(OpenError::worker_failed)?;
-        let design = option.design.as_ref();
-        let design = design.map_err(|problem| OpenError::from_problem(problem.clone()))?;
-        Ok(host_count(&sizing, option, design))
+        let request = self.core_request();
+        match &self.hosts {
+            Hosts::New { .. } => count_hosts(&plans, &request),
+            Hosts::Same => fit_onto(&plans, Target::Same, &request),
+            Hosts::Cluster(plan) => fit_onto(&plans, Target::Cluster(plan), &request),
+            Hosts::Linked(payload) => {
+                let plan = link::decode(payload).map_err(OpenError::from_problem)?;
+                fit_onto(&plans, Target::Cluster(&plan), &request)
+            }
+        }
     }
+}
+
+fn count_hosts(plans: &[Plan], request: &Request) -> Result<SizingAnswer, OpenError> {
+    let effort = headroom_analysis::sizing::default_effort(plans);
+    let sizing = size(plans, request, effort).map_err(OpenError::from_problem)?;
+    let option = sizing.options.first().ok_or_else(OpenError::worker_failed)?;
+    let design = option.design.as_ref();
+    let design = design.map_err(|problem| OpenError::from_problem(problem.clone()))?;
+    Ok(SizingAnswer::from_design(&sizing, option, design))
+}
+
+fn fit_onto(plans: &[Plan], target: Target, request: &Request) -> Result<SizingAnswer, OpenError> {
+    let onto = size_onto(plans, target, request).map_err(OpenError::from_problem)?;
+    let option = onto.options.first().ok_or_else(OpenError::worker_failed)?;
+    let fit = option.fit.as_ref().map_err(|problem| OpenError::from_problem(problem.clone()))?;
+    SizingAnswer::from_fit(&onto, fit).ok_or_else(OpenError::worker_failed)
 }
 
 impl SizeCluster {
@@ -193,7 +166,9 @@ impl SizeCluster {
             (integer(NumericInput::Drives), space(NumericInput::DriveSize));
         details.price = integer(NumericInput::HostPrice);
         let mut request = Request::default();
-        request.hosts.push(HostModel { memory: self.memory, cores: self.cores });
+        if let Hosts::New { memory, cores } = self.hosts {
+            request.hosts.push(HostModel { memory, cores });
+        }
         request.host_details.push(details);
         request.add_platform(&self.platform);
         request.set_storage(&self.storage);
@@ -226,79 +201,6 @@ impl SizeCluster {
     }
 }
 
-/// Formats a design for the UI.
-fn host_count(sizing: &Sizing, option: &SizingOption, design: &Design) -> HostCount {
-    let space = match (design.storage.raw_per_host, design.storage.external) {
-        (Some(raw), _) => format!("{raw} raw per host"),
-        (_, Some(usable)) => format!("{usable} usable"),
-        _ if sizing.storage.is_some() => "As specified".to_owned(),
-        _ => "Not sized".to_owned(),
-    };
-    let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let minimums = design.needs.iter().map(|need| Minimum {
-        resource: need.constraint.label().to_owned(),
-        hosts: need.hosts,
-        is_limit: design.needs.iter().all(|other| other.hosts <= need.hosts),
-    });
-    let tables =
-        [needs_table(design), breakdown_table(design), parameters_table(&design.parameters)];
-    let with_platform_name = |plan: &Plan| {
-        Shared::new(Plan {
-            name: format!("{} on {}", plan.name, option.platform_facts().name),
-            ..plan.clone()
-        })
-    };
-    HostCount {
-        demand: demand(sizing),
-        hosts: design.hosts(),
-        bare_minimum: design.bare_minimum,
-        status: design.summary.label.clone(),
-        cost: design.cost,
-        needs_san: !design.storage.kind.is_on_hosts(),
-        clusters: design.clusters.iter().map(with_platform_name).collect(),
-        title: title(option),
-        settings: design
-            .parameters
-            .iter()
-            .map(|parameter| (parameter.label.to_owned(), parameter.value.clone()))
-            .collect(),
-        set_by: set_by(design),
-        minimums: minimums.collect(),
-        explanation: explanation(option),
-        details: [
-            design.storage.kind.word().label.to_owned(),
-            space,
-            format!("{}%", design.memory_percent),
-            format!("{}.{}", tenths / 10, tenths % 10),
-            count(design.licensed_cores),
-        ],
-        tables: tables.map(Block::Table).into(),
-        warnings: sizing.warnings.clone(),
-        assumptions: sizing.assumptions.clone(),
-    }
-}
-
-/// The resource that rules out one host fewer. The chart shows any others that need as many.
-fn set_by(design: &Design) -> String {
-    let most_hosts = design.needs.iter().map(|need| need.hosts).max();
-    let is_marked = |constraint| {
-        design
-            .needs
-            .iter()
-            .any(|need| need.constraint == constraint && Some(need.hosts) == most_hosts)
-    };
-    match design.limit.resource {
-        Resource::Memory
-            if is_marked(Constraint::LargestVm) && !is_marked(Constraint::Placement) =>
-        {
-            "Set by the largest VM".to_owned()
-        }
-        Resource::Minimum => "Minimum cluster size".to_owned(),
-        Resource::Cpu => "Set by CPU".to_owned(),
-        _ => format!("Set by {}", design.limit_label().to_ascii_lowercase()),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -310,8 +212,7 @@ mod tests {
             vms: None,
             clusters: vec![Shared::new(example::plan())],
             platform: platform.facts().key.to_owned(),
-            memory: Memory::from_gib(256),
-            cores: 32,
+            hosts: Hosts::New { memory: Memory::from_gib(256), cores: 32 },
             failures: 1,
             storage: String::new(),
             protection: None,
@@ -334,13 +235,16 @@ mod tests {
         let ceph = SizeCluster { storage: "hyperconverged".to_owned(), ..shared.clone() };
         let [shared, ceph] =
             [shared, ceph].map(|request| run_sync(request, &example::plan()).expect("a design"));
-        assert_eq!((shared.hosts, ceph.hosts), (4, 5));
-        assert_eq!(ceph.details[0], "Ceph");
+        assert!(ceph.figures.iter().any(|(_, text)| text.starts_with("Ceph")));
+        assert_eq!([shared, ceph].map(|answer| answer.purchase.expect("new hosts").hosts), [4, 5]);
     }
 
     #[test]
     fn error_names_the_vms_that_exceed_the_host_size() {
-        let small = SizeCluster { memory: Memory::from_gib(24), ..request(PlatformId::HyperV2022) };
+        let small = SizeCluster {
+            hosts: Hosts::New { memory: Memory::from_gib(24), cores: 32 },
+            ..request(PlatformId::HyperV2022)
+        };
         let refusal = run_sync(small, &example::plan()).expect_err("no design");
         assert!(refusal.cause.contains("cache1"), "{refusal:?}");
     }

@@ -190,6 +190,11 @@ impl Model {
         // `SizingInputs::from_params`.
         match (route.key, param("vms").map(|(_, value)| value.as_str())) {
             ("clusters", _) | ("size", Some("fleet")) => ViewSubject::Fleet,
+            ("size", _)
+                if param("onto").is_some_and(|(_, hosts)| hosts.parse::<usize>().is_ok()) =>
+            {
+                ViewSubject::Fleet
+            }
             ("size", Some("cluster")) => ViewSubject::Plan,
             ("size", None)
                 if self.view_state.params.is_empty()

@@ -151,13 +151,7 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
                     <p>{ findings::purchases(clusters).join(" ") }</p>
-                    if !options.is_empty() {
-                        <p>{ "Replacing the hardware instead would take:" }</p>
-                        { bullets(options.iter().filter_map(purchase_summary)) }
-                        if options.iter().filter_map(ReportOption::sizing).any(|sizing| !sizing.warnings.is_empty()) {
-                            <p><b>{ "These counts may be too low. " }</b>{ "See the warnings under Replacement options." }</p>
-                        }
-                    }
+                    { sizing::option_summary(options) }
                 </section>
             </div>
             { pages }
@@ -170,16 +164,6 @@ fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
             }
         </article>
     }
-}
-
-/// A sentence on the hosts to buy for an option. `None` while it is being calculated.
-fn purchase_summary(option: &ReportOption) -> Option<String> {
-    let Some(sizing) = option.sizing() else {
-        return option.error().map(|_| format!("{} has no result.", option.name));
-    };
-    let (hosts, scope) =
-        (counted(sizing.hosts, "host", "hosts"), option.scope(findings::MAX_NAMES));
-    Some(format!("{}: {hosts} for {scope} ({}).", option.name, sizing.title))
 }
 
 /// The overview of a rated cluster, with the advice if it is at risk.
@@ -207,7 +191,7 @@ fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
     let moves =
         fixes.filter_map(|step| step.moves.clone()).map(|table| html! { <DataTable {table} /> });
     let calculations = options.iter().filter_map(|option| {
-        let tables = blocks(&option.sizing()?.tables);
+        let tables = blocks(&option.sizing().filter(|answer| answer.purchase.is_some())?.tables);
         Some(report_section(
             &format!("Appendix: {}", option.name),
             html! { <div class="card">{ tables }</div> },

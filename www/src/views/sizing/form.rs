@@ -13,6 +13,8 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::group::Group;
+use super::host_file::HostFile;
+use super::host_source::HostSource;
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, NumberSpec, SPECS, core_price_param, input_id};
 use super::request::{
@@ -54,8 +56,8 @@ pub fn card(
     let form = SizingForm { inputs, inventory, errors, onchange };
     html! {
         <section class="card stack sizing-inputs" aria-label="Inputs">
-            { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
-            <div>{ form.storage_details() }{ form.margins() }{ form.prices() }</div>
+            { form.vms() }{ form.hosts() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
+            <div>{ form.storage_details() }{ form.margins() }if inputs.hosts == HostSource::New { { form.prices() } }</div>
         </section>
     }
 }
@@ -119,11 +121,11 @@ impl SizingForm<'_> {
     }
 
     /// Renders a `<select>`. Each option is a key and a label.
-    fn select(
+    fn select<'o>(
         &self,
         name: &str,
         label: &'static str,
-        options: impl IntoIterator<Item = (&'static str, &'static str)>,
+        options: impl IntoIterator<Item = (&'o str, &'o str)>,
         value: &str,
         onchange: &Callback<String>,
     ) -> Html {
@@ -131,9 +133,9 @@ impl SizingForm<'_> {
         let onchange = onchange
             .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
         // A browser ignores `selected` on an option that the user has chosen before, so the key replaces that option.
-        let option = |(key, text): (&'static str, &'static str)| {
+        let option = |(key, text): (&str, &str)| {
             let selected = key == value;
-            html! { <option key={format!("{key} {selected}")} value={key} {selected}>{ text }</option> }
+            html! { <option key={format!("{key} {selected}")} value={key.to_owned()} {selected}>{ text.to_owned() }</option> }
         };
         html! {
             <div class="entry">
@@ -192,8 +194,7 @@ impl SizingForm<'_> {
         let checkbox = |(number, plan): &(usize, Shared<Plan>)| {
             let (number, checked) = (*number, is_selected(number));
             let onchange = self.edit(move |inputs, _: Event| {
-                inputs.clusters.retain(|selected| *selected != number);
-                inputs.clusters.extend((!checked).then_some(number));
+                toggle(&mut inputs.clusters, number);
             });
             html! {
                 <label key={number} class="sizing-platform">
@@ -214,7 +215,56 @@ impl SizingForm<'_> {
         }
     }
 
-    fn host(&self) -> Html {
+    /// Renders the choice of the hosts, and the inputs of that choice.
+    fn hosts(&self) -> Html {
+        let inputs = self.inputs;
+        let choices = [
+            Some(("New", HostSource::New)),
+            inputs.source.is_inventory().then_some(("The same", HostSource::Same)),
+            self.target_number().map(|number| ("Of a cluster", HostSource::Cluster(number))),
+            Some(("From a file", HostSource::File)),
+        ];
+        let segment = |(label, hosts): (&str, HostSource)| {
+            self.segment(label, inputs.hosts == hosts, move |inputs| inputs.hosts = hosts)
+        };
+        let details = match inputs.hosts {
+            HostSource::New => self.host_model(),
+            HostSource::Same => Html::default(),
+            HostSource::Cluster(number) => self.target_cluster(number),
+            HostSource::File => html! {
+                <HostFile has_file={!inputs.get(param::HOST_FILE).is_empty()} onchange={self.setter(param::HOST_FILE)} />
+            },
+        };
+        html! {
+            <div class="sizing-hosts">{ self.choice(id::HOSTS, "Hosts", choices.into_iter().flatten().map(segment)) }{ details }</div>
+        }
+    }
+
+    /// The selected target, or else preferably one whose own VMs are not being sized.
+    fn target_number(&self) -> Option<usize> {
+        let sources = self.inputs.plans(self.inventory);
+        let best = self.inventory.targets.iter().min_by_key(|(number, plan)| {
+            (self.inputs.hosts != HostSource::Cluster(*number), sources.contains(plan))
+        });
+        best.map(|(number, _)| *number)
+    }
+
+    fn target_cluster(&self, selected: usize) -> Html {
+        let targets = self.inventory.targets.iter().map(|(number, plan)| {
+            (
+                number.to_string(),
+                format!("{}, {}", plan.name, counted(plan.host_count(), "host", "hosts")),
+            )
+        });
+        let targets = Vec::from_iter(targets);
+        let onchange = self.edit(|inputs, key: String| {
+            inputs.hosts = HostSource::from_key(&key).unwrap_or(inputs.hosts);
+        });
+        let options = targets.iter().map(|(key, label)| (key.as_str(), label.as_str()));
+        self.select("target", "Cluster with the hosts", options, &selected.to_string(), &onchange)
+    }
+
+    fn host_model(&self) -> Html {
         let inputs = self.inputs;
         let memory = TextInput::new(
             id::MEMORY,
@@ -257,16 +307,16 @@ impl SizingForm<'_> {
         let checkbox = |(key, facts): PlatformChoice| {
             let checked = is_selected(key);
             let onchange = self.edit(move |inputs, _: Event| {
-                inputs.platforms.retain(|selected| selected != key);
-                inputs.platforms.extend((!checked).then(|| key.to_owned()));
+                toggle(&mut inputs.platforms, key.to_owned());
             });
             html! { <label {key} class="sizing-platform"><input type="checkbox" {checked} {onchange} />{ facts.name }</label> }
         };
-        let add = self.edit(|inputs, event: Event| {
+        let add = self.edit(|inputs, key| inputs.platforms.push(key)).reform(|event: Event| {
             let select = event.target_unchecked_into::<HtmlSelectElement>();
-            inputs.platforms.push(select.value());
+            let key = select.value();
             // Return the menu to its prompt.
             select.set_value("");
+            key
         });
         let option = |&(key, facts): &PlatformChoice| html! { <option {key} value={key}>{ facts.name }</option> };
         html! {
@@ -401,5 +451,14 @@ impl SizingForm<'_> {
             self.edit(|inputs, text| inputs.years = text),
         );
         html! { <div class="entries">{ growth.unit("%").placeholder("0").labeled(errors) }{ years.labeled(errors) }</div> }
+    }
+}
+
+/// Removes an item from a selection, or else adds it.
+fn toggle<T: PartialEq>(selection: &mut Vec<T>, item: T) {
+    if selection.contains(&item) {
+        selection.retain(|selected| *selected != item);
+    } else {
+        selection.push(item);
     }
 }

@@ -10,8 +10,9 @@ use yew::prelude::*;
 
 use super::request::PlatformChoice;
 use crate::browser::worker::{WorkerResponse, send_pooled};
+use crate::report::sizing::{Purchase, SizingAnswer};
 use crate::requests::open::OpenError;
-use crate::requests::size::{HostCount, NumericInput, SizeCluster};
+use crate::requests::size::{NumericInput, SizeCluster};
 
 /// The debounce delay before a request starts. Canceling a running request terminates its worker,
 /// which is too costly for each keystroke.
@@ -21,7 +22,7 @@ const DELAY_MS: u32 = 150;
 #[derive(PartialEq)]
 pub struct FinishedJob {
     pub request: SizeCluster,
-    pub outcome: Result<HostCount, OpenError>,
+    pub outcome: Result<SizingAnswer, OpenError>,
 }
 
 /// The latest result for each platform.
@@ -45,7 +46,7 @@ pub struct PlatformColumn<'a> {
     /// Whether other platforms have a core price, and this one has none.
     pub is_unpriced: bool,
     /// The latest result. `None` if there is none yet, or if the inputs are invalid.
-    pub outcome: Option<&'a Result<HostCount, OpenError>>,
+    pub outcome: Option<&'a Result<SizingAnswer, OpenError>>,
     /// Whether the result for the current inputs is still being calculated.
     pub is_pending: bool,
 }
@@ -53,11 +54,16 @@ pub struct PlatformColumn<'a> {
 impl<'a> PlatformColumn<'a> {
     /// The cost, if it can be compared with that of the other platforms.
     pub fn cost(&self) -> Option<u64> {
-        self.sizing()?.cost.filter(|_| !self.is_unpriced)
+        self.purchase()?.cost.filter(|_| !self.is_unpriced)
+    }
+
+    /// The new hosts of the latest result.
+    pub fn purchase(&self) -> Option<&'a Purchase> {
+        self.sizing()?.purchase.as_ref()
     }
 
     /// The latest result, if the sizing succeeded.
-    pub fn sizing(&self) -> Option<&'a HostCount> {
+    pub fn sizing(&self) -> Option<&'a SizingAnswer> {
         self.outcome?.as_ref().ok()
     }
 }

@@ -1,9 +1,12 @@
-//! The sizing calculator, which counts the hosts that a workload needs on each platform. Its inputs
-//! are stored in the URL, and it never edits the plan.
+//! The sizing calculator, which counts the hosts that a workload needs on each platform, or tests
+//! it on given hosts. Its inputs are stored in the URL, and it never edits the plan.
 
+mod comparison;
 mod copy_link;
 mod form;
 mod group;
+mod host_file;
+mod host_source;
 mod inventory;
 mod jobs;
 mod numbers;
@@ -19,16 +22,16 @@ use super::Page;
 use crate::shared::ShownPlan;
 use crate::state::{Action, Patch, ViewState};
 use copy_link::CopyLink;
+use host_source::HostSource;
 pub use inventory::Inventory;
 use jobs::{Job, LatestResults};
-pub use option_tables::{option_assumptions, option_table, replacement};
+pub use option_tables::{option_assumptions, option_summary, option_table, replacement};
 use request::{SizingInputs, VmSource};
 
 /// The sizing calculator.
 pub fn sizing(page: Page<'_>) -> Html {
-    let fleet = page.model.clusters.as_ref();
     html! {
-        <Calculator inventory={Inventory::new(page.model)} report={fleet.map(|fleet| fleet.report_settings.clone())}
+        <Calculator inventory={Inventory::new(page.model)} has_fleet={page.model.clusters.is_some()}
             view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} />
     }
 }
@@ -50,8 +53,7 @@ pub fn fleet_view_state(report: &[(String, String)]) -> ViewState {
 #[derive(Properties, PartialEq)]
 struct CalculatorProps {
     inventory: Inventory,
-    /// The settings of the client report, if a fleet is open.
-    report: Option<Vec<(String, String)>>,
+    has_fleet: bool,
     view_state: ViewState,
     dispatch: Callback<Action>,
 }
@@ -75,6 +77,9 @@ fn Calculator(props: &CalculatorProps) -> Html {
             Action::edit_view(move |view| {
                 let mut inputs = SizingInputs::from_params(&view.params, &inventory);
                 patch.apply(&mut inputs);
+                if inputs.hosts.is_in_fleet() {
+                    inputs.refer_to_fleet(&inventory);
+                }
                 view.params = inputs.params();
             })
         })
@@ -89,11 +94,11 @@ fn Calculator(props: &CalculatorProps) -> Html {
     // others.
     *shows_reasons.borrow_mut() |= columns.iter().all(|column| column.outcome.is_some());
     let is_valid = errors.first_id().is_none();
-    let add = options::add_to_report(&inputs, inventory, props.report.as_deref(), &props.dispatch);
+    let add = options::add_to_report(&inputs, inventory, props.has_fleet, &props.dispatch);
     let actions = html! {
         <>
             // A fleet is shared from the top bar.
-            if inputs.source != VmSource::Fleet {
+            if inputs.source != VmSource::Fleet && !inputs.hosts.is_in_fleet() {
                 <CopyLink params={inputs.params()} {source}
                     disabled={!is_valid} dispatch={&props.dispatch} />
             }
@@ -103,7 +108,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
         </>
     };
     html! {
-        <div class="calc sizing">
+        <div class={classes!("calc", "sizing", (inputs.hosts != HostSource::New).then_some("has-given-hosts"))}>
             { form::card(&inputs, inventory, &errors, &onchange) }
             { totals::cards(&columns, is_valid, actions, &props.dispatch) }
             if is_valid && *shows_reasons.borrow() {

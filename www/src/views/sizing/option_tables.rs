@@ -1,21 +1,23 @@
 //! The replacement options of a report, side by side.
 
+use headroom::base::words::counted;
 use headroom::units::count;
 use headroom_analysis::sizing::INCOMPLETE_INVENTORY;
 use yew::prelude::*;
 
+use super::comparison::{self, Column, Named};
 use super::inventory::Inventory;
 use super::options::{ReportOption, use_options};
 use super::totals::total;
 use crate::kit::{Card, sends};
 use crate::page::Page;
-use crate::report::grouped::grouped;
-use crate::requests::size::{DETAILS, HostCount, NumericInput, SizeCluster};
+use crate::report::sizing::{Labeled, labeled};
+use crate::requests::size::NumericInput;
 use crate::state::{Action, ViewState};
 use crate::views::report_layout::{bullets, report_section};
 
-/// The maximum number of options that fit side by side on a printed page.
-const MAX_COLUMNS: usize = 3;
+/// The most clusters that the summary of an option names.
+const MAX_NAMES: usize = 3;
 
 /// Renders the options in the URL as a section of the cluster's report.
 pub fn replacement(page: Page<'_>) -> Html {
@@ -32,11 +34,10 @@ struct ReplacementProps {
 #[component]
 fn Replacement(props: &ReplacementProps) -> Html {
     let (options, jobs) = use_options(&props.view_state.params, &props.inventory);
-    let view_state = props.view_state.clone();
-    let remove = props.dispatch.reform(move |index| {
-        let mut view_state = view_state.clone();
-        view_state.params.remove(index);
-        Action::Navigate(view_state)
+    let params = props.view_state.params.clone();
+    let remove = props.dispatch.reform(move |index: usize| {
+        let option = params.get(index).cloned();
+        Action::edit_view(move |view| view.params.retain(|param| Some(param) != option.as_ref()))
     });
     html! {
         if !options.is_empty() {
@@ -45,130 +46,111 @@ fn Replacement(props: &ReplacementProps) -> Html {
     }
 }
 
+/// A sentence for each option, for the first page of a report.
+pub fn option_summary(options: &[ReportOption]) -> Html {
+    html! {
+        if !options.is_empty() {
+            <p>{ "The replacement options are:" }</p>
+            { bullets(options.iter().filter_map(summary_sentence)) }
+            if answers(options).iter().any(|(_, answer)| !answer.warnings.is_empty()) {
+                <p><b>{ "The real need may be higher. " }</b>{ "See the warnings under Replacement options." }</p>
+            }
+        }
+    }
+}
+
+/// Returns `None` while the option is being calculated.
+fn summary_sentence(option: &ReportOption) -> Option<String> {
+    let Some(answer) = option.sizing() else {
+        return option.error().map(|_| format!("{} has no result.", option.name));
+    };
+    let (name, title) = (&option.name, &answer.title);
+    Some(match &answer.purchase {
+        Some(purchase) => {
+            let hosts = counted(purchase.hosts, "host", "hosts");
+            format!("{name}: {hosts} for {} ({title}).", option.scope(MAX_NAMES))
+        }
+        None => {
+            format!("{name}: {} ({title}). {}: {}", answer.subject, answer.label, answer.reason)
+        }
+    })
+}
+
+fn answers(options: &[ReportOption]) -> Vec<Named<'_>> {
+    options.iter().filter_map(|option| Some((option.name.clone(), option.sizing()?))).collect()
+}
+
 /// The warnings, the comparison and the reasons. `remove` receives the index of an option.
 pub fn option_table(options: &[ReportOption], remove: &Callback<usize>) -> Html {
-    let warnings = grouped_sentences(options, |sizing| &sizing.warnings);
-    let reason = |option: &ReportOption| {
-        let text = option.error().or_else(|| Some(option.sizing()?.explanation.join(" ")))?;
-        Some(html! { <p><b>{ &option.name }{ ". " }</b>{ text }</p> })
-    };
-    let table = |options: &[ReportOption]| {
-        let hosts = options.iter().map(|option| match option.sizing() {
-            Some(sizing) => html! { <td>{ total(sizing) }</td> },
-            None if option.is_pending() => {
-                html! { <td><span class="state">{ "Calculating…" }</span></td> }
-            }
-            None => html! { <td>{ "No result" }</td> },
-        });
-        let headers = options.iter().map(|option| html! {
-            <>
-                { &option.name }<small>{ for option.sizing().map(|sizing| &sizing.title) }</small>
-                <button type="button" class="plain" aria-label={format!("Remove {}", option.name)} onclick={sends(remove, option.index)}>{ "Remove" }</button>
-            </>
-        });
-        let body = html! { <><tr class="is-total"><th scope="row">{ "To buy" }</th>{ for hosts }</tr>{ rows(options, result_values) }</> };
-        table_frame("Result", headers, body)
+    let answers = answers(options);
+    let warnings = comparison::sentences(&answers, |answer| &answer.warnings);
+    let columns = Vec::from_iter(options.iter().map(|option| column(option, remove)));
+    let error = |option: &ReportOption| {
+        option.error().map(|text| html! { <p><b>{ &option.name }{ ". " }</b>{ text }</p> })
     };
     html! {
         <div class="card report-options">
             { for warnings.iter().map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ without_import_notes(text) }</p> }) }
-            { for options.chunks(MAX_COLUMNS).map(table) }
-            { for options.iter().filter_map(reason) }
+            { comparison::tables("Result", &columns) }
+            { comparison::lines(&answers) }
+            { for options.iter().filter_map(error) }
         </div>
     }
 }
 
+fn column(option: &ReportOption, remove: &Callback<usize>) -> Column {
+    let header = html! {
+        <>
+            { &option.name }
+            if let Some(answer) = option.sizing() {
+                <p class="big">{ total(answer) }</p><p>{ &answer.title }</p>
+            } else {
+                <p class="state">{ if option.is_pending() { "Calculating…" } else { "No result" } }</p>
+            }
+            <button type="button" class="plain" aria-label={format!("Remove {}", option.name)} onclick={sends(remove, option.index)}>{ "Remove" }</button>
+        </>
+    };
+    (header, result_values(option).unwrap_or_default())
+}
+
 /// Renders the assumptions and the settings of the options.
 pub fn option_assumptions(options: &[ReportOption]) -> Html {
-    let table = |options: &[ReportOption]| {
-        let headers = options.iter().map(|option| html! { &option.name });
-        table_frame("Setting", headers, rows(options, |_, _, sizing| sizing.settings.clone()))
-    };
+    let answers = answers(options);
+    let with_settings = answers.iter().filter(|(_, answer)| !answer.settings.is_empty());
+    let columns = with_settings.map(|(name, answer)| (html! { name }, answer.settings.clone()));
     html! {
-        if options.iter().any(|option| option.sizing().is_some()) {
+        if !answers.is_empty() {
             <Card title="Sizing assumptions" class="report-options">
-                { bullets(grouped_sentences(options, |sizing| &sizing.assumptions)) }
-                { for options.chunks(MAX_COLUMNS).map(table) }
+                { bullets(comparison::sentences(&answers, |answer| &answer.assumptions)) }
+                { comparison::tables("Setting", &Vec::from_iter(columns)) }
             </Card>
         }
     }
 }
 
-/// Collects the selected sentences of all options, listing shared ones once.
-fn grouped_sentences(
-    options: &[ReportOption],
-    select: fn(&HostCount) -> &Vec<String>,
-) -> Vec<String> {
-    let sentences = options.iter().flat_map(|option| {
-        option.sizing().into_iter().flat_map(select).map(|text| (&option.name, text))
-    });
-    grouped(sentences, options.len())
-}
-
-fn table_frame(label: &'static str, headers: impl Iterator<Item = Html>, body: Html) -> Html {
-    html! {
-        <div class="table">
-            <table aria-label={format!("{label} by option")}>
-                <thead><tr><th scope="col">{ label }</th>{ for headers.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
-                <tbody>{ body }</tbody>
-            </table>
-        </div>
-    }
-}
-
-/// Labels with their values.
-type LabeledValues = Vec<(String, String)>;
-
-/// A row for each label that any option has.
-fn rows(
-    options: &[ReportOption],
-    values: fn(&ReportOption, &SizeCluster, &HostCount) -> LabeledValues,
-) -> Html {
-    let column = |option: &ReportOption| {
-        Some(values(option, option.request.as_ref().ok()?, option.sizing()?))
-    };
-    let columns: Vec<LabeledValues> =
-        options.iter().map(|option| column(option).unwrap_or_default()).collect();
-    let mut labels: Vec<&String> = Vec::new();
-    for (label, _) in columns.iter().flatten() {
-        if !labels.contains(&label) {
-            labels.push(label);
-        }
-    }
-    let row = |label: &String| {
-        let cells = columns.iter().map(|column| {
-            let entry = column.iter().find(|(key, _)| key == label);
-            html! { <td>{ entry.map_or("–", |(_, value)| value) }</td> }
-        });
-        html! { <tr><th scope="row">{ label }</th>{ for cells }</tr> }
-    };
-    labels.into_iter().map(row).collect()
-}
-
 /// The values in an option's column. The cost names the items that it excludes.
-fn result_values(
-    option: &ReportOption,
-    request: &SizeCluster,
-    sizing: &HostCount,
-) -> LabeledValues {
+fn result_values(option: &ReportOption) -> Option<Labeled> {
+    let (request, answer) = (option.request.as_ref().ok()?, option.sizing()?);
     let mut rows = vec![
-        ("Sized for", option.scope(usize::MAX)),
-        ("Workload", sizing.demand.clone()),
+        ("Workload", answer.subject.clone()),
         ("Host failures to survive", count(request.failures.into())),
-        ("Status", sizing.status.clone()),
-        ("Host count", sizing.set_by.clone()),
     ];
-    rows.extend(sizing.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
-    rows.extend(DETAILS.into_iter().zip(sizing.details.clone()));
-    let unpriced = [
-        (request.number(NumericInput::HostPrice).is_none(), " + hosts"),
-        (request.number(NumericInput::CorePrice).is_none(), " + licenses"),
-        (sizing.needs_san, " + SAN"),
-    ];
-    let unpriced: String =
-        unpriced.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect();
-    rows.extend(sizing.cost.map(|cost| ("Cost", count(cost) + &unpriced)));
-    rows.into_iter().map(|(label, value)| (label.to_owned(), value)).collect()
+    if let Some(purchase) = &answer.purchase {
+        rows.insert(0, ("Sized for", option.scope(usize::MAX)));
+        rows.extend([("Status", answer.label.clone()), ("Host count", answer.reason.clone())]);
+        rows.extend(purchase.bare_minimum.map(|hosts| ("Hosts without any margin", count(hosts))));
+        let unpriced = [
+            (request.number(NumericInput::HostPrice).is_none(), " + hosts"),
+            (request.number(NumericInput::CorePrice).is_none(), " + licenses"),
+            (purchase.needs_san, " + SAN"),
+        ];
+        let unpriced: String =
+            unpriced.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect();
+        rows.extend(purchase.cost.map(|cost| ("Cost", count(cost) + &unpriced)));
+    } else {
+        rows.push(("Status", answer.reason.clone()));
+    }
+    Some([labeled(rows), answer.figures.clone()].concat())
 }
 
 /// Only the author of a report sees the notes of the import.

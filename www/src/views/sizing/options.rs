@@ -9,9 +9,10 @@ use yew::prelude::*;
 use super::inventory::Inventory;
 use super::jobs::{FinishedJob, Job};
 use super::request::{SizingInputs, VmSource};
-use crate::requests::size::{HostCount, SizeCluster};
+use crate::report::sizing::SizingAnswer;
+use crate::requests::size::SizeCluster;
 use crate::routes::CLIENT_REPORT;
-use crate::state::{Action, FleetAction, ViewState};
+use crate::state::{Action, FleetAction, Patch, ViewState};
 
 /// The key of an option in a report's settings. It may repeat.
 pub const OPTION_KEY: &str = "option";
@@ -21,41 +22,42 @@ pub const OPTION_KEY: &str = "option";
 pub(super) fn add_to_report(
     inputs: &SizingInputs,
     inventory: &Inventory,
-    fleet_settings: Option<&[(String, String)]>,
+    has_fleet: bool,
     dispatch: &Callback<Action>,
 ) -> Option<Callback<MouseEvent>> {
     let mut inputs = inputs.clone();
-    let is_open = |plan| inventory.cluster.as_ref().is_some_and(|open| Rc::ptr_eq(&open.0, plan));
     // If the open cluster belongs to the fleet, its option goes into the fleet's report.
-    if inputs.source == VmSource::Cluster
-        && let Some((number, _)) = inventory.fleet.iter().find(|(_, plan)| is_open(&plan.0))
-    {
-        (inputs.source, inputs.clusters) = (VmSource::Fleet, vec![*number]);
-    }
-    let fleet_settings = fleet_settings.filter(|_| inputs.source != VmSource::Cluster);
-    let mut params = fleet_settings.unwrap_or_default().to_vec();
+    inputs.refer_to_fleet(inventory);
+    let mut params = Vec::new();
     for platform in std::mem::take(&mut inputs.platforms) {
         inputs.platforms = vec![platform];
         let pairs = inputs.params().into_iter().map(|(name, value)| format!("{name}={value}"));
-        let option = (OPTION_KEY.to_owned(), pairs.collect::<Vec<_>>().join(";"));
-        if !params.contains(&option) {
-            params.push(option);
-        }
+        params.push((OPTION_KEY.to_owned(), pairs.collect::<Vec<_>>().join(";")));
     }
     let view_state = |view| ViewState::default().with_view(view);
-    let actions = match (fleet_settings, &inventory.cluster) {
-        (Some(_), _) => vec![
-            Action::Fleet(FleetAction::Report(params)),
+    let actions = match (has_fleet && inputs.source != VmSource::Cluster, &inventory.cluster) {
+        (true, _) => vec![
+            Action::Fleet(FleetAction::EditReport(Patch::new(move |settings| {
+                add_missing(settings, &params)
+            }))),
             Action::Navigate(view_state(CLIENT_REPORT)),
         ],
-        (None, Some(_)) => vec![Action::Navigate(ViewState { params, ..view_state("short") })],
-        (None, None) => return None,
+        (false, Some(_)) => vec![Action::Navigate(ViewState { params, ..view_state("short") })],
+        (false, None) => return None,
     };
     let dispatch = dispatch.clone();
     Some(Callback::from(move |_| actions.iter().for_each(|action| dispatch.emit(action.clone()))))
 }
 
-/// A sizing in a report, for one platform and one host model.
+fn add_missing(settings: &mut Vec<(String, String)>, options: &[(String, String)]) {
+    for option in options {
+        if !settings.contains(option) {
+            settings.push(option.clone());
+        }
+    }
+}
+
+/// A sizing in a report, for one platform and one choice of hosts.
 pub struct ReportOption {
     /// For example, `Option 2`.
     pub name: String,
@@ -68,7 +70,7 @@ pub struct ReportOption {
 
 impl ReportOption {
     /// The result, if there is one.
-    pub fn sizing(&self) -> Option<&HostCount> {
+    pub fn sizing(&self) -> Option<&SizingAnswer> {
         self.finished.as_ref()?.outcome.as_ref().ok()
     }
 

@@ -1,12 +1,15 @@
-//! The reasons for the host counts: a chart of each resource's minimum, details and assumptions.
+//! The cards below the results: the comparison, each resource's minimum, and the assumptions.
 
 use headroom::units::count;
 use yew::prelude::*;
 
+use super::comparison::{self, Named};
 use super::jobs::PlatformColumn;
 use crate::kit::Card;
 use crate::kit::answer::{Details, shared_blocks};
-use crate::requests::size::{DETAILS, HostCount, Minimum};
+use crate::report::grouped::grouped;
+use crate::report::sizing::Minimum;
+use crate::views::report_layout::bullets;
 
 /// The maximum number of intervals on the axis.
 const MAX_TICKS: u64 = 6;
@@ -14,27 +17,58 @@ const MAX_TICKS: u64 = 6;
 /// The cards below the totals.
 pub fn cards(columns: &[PlatformColumn<'_>]) -> Html {
     let is_pending = columns.iter().any(|column| column.is_pending);
-    let sizings: Vec<(&'static str, &HostCount)> =
-        columns.iter().filter_map(|column| Some((column.name, column.sizing()?))).collect();
-    let axis = Axis::up_to(sizings.iter().map(|(_, sizing)| sizing.hosts).max().unwrap_or(1));
+    let answers: Vec<Named<'_>> = columns
+        .iter()
+        .filter_map(|column| Some((column.name.to_owned(), column.sizing()?)))
+        .collect();
+    let figures = answers.iter().map(|(name, answer)| (html! { name }, answer.figures.clone()));
+    let assumptions = comparison::sentences(&answers, |answer| &answer.assumptions);
+    html! {
+        <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
+            { errors_card(columns) }
+            if !answers.is_empty() {
+                <section class="card" aria-label="Comparison">
+                    { comparison::tables("Platform", &Vec::from_iter(figures)) }{ comparison::lines(&answers) }
+                </section>
+            }
+            { for chart_card(columns) }
+            if !assumptions.is_empty() {
+                <Card title="Assumptions" class="sizing-assumptions">{ bullets(assumptions) }</Card>
+            }
+        </div>
+    }
+}
+
+fn errors_card(columns: &[PlatformColumn<'_>]) -> Html {
+    let mut errors = Vec::new();
+    for column in columns {
+        if let Some(Err(error)) = column.outcome {
+            errors.push((column.name.to_owned(), format!("{} {}", error.cause, error.action)));
+        }
+    }
+    let texts = grouped(errors.iter().map(|(name, text)| (name, text)), columns.len());
+    html! {
+        if !texts.is_empty() {
+            <Card title="Why is there no result?">{ for texts.iter().map(|text| html! { <p class="error">{ text }</p> }) }</Card>
+        }
+    }
+}
+
+/// The hosts that each resource needs, if the hosts are new.
+fn chart_card(columns: &[PlatformColumn<'_>]) -> Option<Html> {
+    let totals = columns.iter().filter_map(|column| Some(column.purchase()?.hosts));
+    let axis = Axis::up_to(totals.max()?);
     let legend = html! {
         <ul class="sizing-legend caption">
             <li class="is-limit">{ "Sets the count" }</li><li>{ "Needs fewer" }</li><li class="is-total">{ "Total" }</li>
         </ul>
     };
-    html! {
-        <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
-            if sizings.is_empty() {
-                <Card title="Why is there no result?">{ for columns.iter().map(|column| platform_chart(column, axis)) }</Card>
-            } else {
-                <Card title="What sets the host count?" subtitle="Hosts per resource, including spares and margins." actions={legend}>
-                    { axis.labels() }
-                    { for columns.iter().map(|column| platform_chart(column, axis)) }
-                </Card>
-                { details_card(&sizings) }
-            }
-        </div>
-    }
+    Some(html! {
+        <Card title="What sets the host count?" subtitle="Hosts per resource, including spares and margins." actions={legend}>
+            { axis.labels() }
+            { for columns.iter().filter_map(|column| platform_chart(column, axis)) }
+        </Card>
+    })
 }
 
 /// A scale of hosts from zero.
@@ -69,26 +103,20 @@ impl Axis {
     }
 }
 
-fn platform_chart(column: &PlatformColumn<'_>, axis: Axis) -> Html {
-    let body = match column.outcome {
-        None => return Html::default(),
-        Some(Err(refusal)) => {
-            html! { <p class="error">{ format!("{} {}", refusal.cause, refusal.action) }</p> }
-        }
-        Some(Ok(sizing)) => html! {
-            <>
-                <ul>{ for sizing.minimums.iter().map(|minimum| bar(minimum, sizing, axis)) }</ul>
-                <p class="soft">{ sizing.explanation.join(" ") }</p>
-                <Details summary="Calculation, overheads and settings" content={shared_blocks(&sizing.tables)} />
-            </>
-        },
-    };
-    html! { <div class="sizing-minimums"><h3>{ column.name }</h3>{ body }</div> }
+fn platform_chart(column: &PlatformColumn<'_>, axis: Axis) -> Option<Html> {
+    let (answer, purchase) = (column.sizing()?, column.purchase()?);
+    Some(html! {
+        <div class="sizing-minimums">
+            <h3>{ column.name }</h3>
+            <ul>{ for purchase.minimums.iter().map(|minimum| bar(minimum, purchase.hosts, axis)) }</ul>
+            <Details summary="Calculation, overheads and settings" content={shared_blocks(&answer.tables)} />
+        </div>
+    })
 }
 
 /// Draws the hosts that one resource needs, with a line at the total host count.
-fn bar(minimum: &Minimum, sizing: &HostCount, axis: Axis) -> Html {
-    let total = axis.position(sizing.hosts);
+fn bar(minimum: &Minimum, total: u64, axis: Axis) -> Html {
+    let total = axis.position(total);
     html! {
         <li class={classes!("sizing-bar", minimum.is_limit.then_some("is-limit"))}>
             <span>{ &minimum.resource }</span>
@@ -98,29 +126,5 @@ fn bar(minimum: &Minimum, sizing: &HostCount, axis: Axis) -> Html {
             </svg>
             <span>{ count(minimum.hosts) }<span class="hidden">{ " hosts" }</span></span>
         </li>
-    }
-}
-
-fn details_card(sizings: &[(&'static str, &HostCount)]) -> Html {
-    let row = |(name, sizing): &(&'static str, &HostCount)| {
-        let cell = |(header, text): (&'static str, &String)| html! { <td data-head={header}>{ text }</td> };
-        html! { <tr><th scope="row">{ *name }</th>{ for DETAILS.into_iter().zip(&sizing.details).map(cell) }</tr> }
-    };
-    let mut assumptions: Vec<&String> = Vec::new();
-    for assumption in sizings.iter().flat_map(|(_, sizing)| &sizing.assumptions) {
-        if !assumptions.contains(&assumption) {
-            assumptions.push(assumption);
-        }
-    }
-    html! {
-        <Card title="Details and assumptions" subtitle="Memory and CPU after the failures." class="sizing-details data-table">
-            <div class="table wide" role="region" aria-label="Details by platform" tabindex="0">
-                <table>
-                    <thead><tr><th scope="col">{ "Platform" }</th>{ for DETAILS.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
-                    <tbody>{ for sizings.iter().map(row) }</tbody>
-                </table>
-            </div>
-            <ul class="soft">{ for assumptions.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul>
-        </Card>
     }
 }

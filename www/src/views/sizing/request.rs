@@ -16,17 +16,19 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
 use headroom::units::{Memory, Percent, excerpt, parse_percent};
 
+use super::host_source::HostSource;
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
 use crate::kit::inputs::{self, FormErrors};
 use crate::percent::{escape, escape_row, unescape, unescape_cells};
-use crate::requests::size::{NumericInput, SizeCluster};
+use crate::requests::size::{Hosts, NumericInput, SizeCluster};
 use crate::shared::Shared;
 use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 
 /// The ids of the inputs.
 pub mod id {
     pub const SOURCE: &str = "sizing-source";
+    pub const HOSTS: &str = "sizing-onto";
     pub const MEMORY: &str = "sizing-memory";
     pub const CORES: &str = "sizing-cores";
     pub const PLATFORMS: &str = "sizing-platforms";
@@ -39,6 +41,8 @@ pub mod id {
 /// The URL parameters of the optional inputs that are not numbers.
 pub mod param {
     pub const EXCLUDE: &str = "exclude";
+    /// The link payload of the hosts from a file.
+    pub const HOST_FILE: &str = "hostfile";
     pub const PROTECTION: &str = "protection";
     pub const DISK_SPACE: &str = "space";
 }
@@ -105,6 +109,7 @@ pub struct SizingInputs {
     /// The 1-based positions of the selected clusters in the fleet.
     pub clusters: Vec<usize>,
     pub rows: Vec<Row>,
+    pub hosts: HostSource,
     /// The memory per host, in GiB unless the text has a unit.
     pub memory: String,
     pub cores: String,
@@ -160,6 +165,7 @@ impl SizingInputs {
             source,
             clusters: inventory.cluster_numbers(),
             rows: sample_rows(),
+            hosts: HostSource::New,
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
             cores: cores.unwrap_or(0).max(MIN_DEFAULT_CORES).to_string(),
             platforms: platforms.into_iter().map(str::to_owned).collect(),
@@ -184,10 +190,21 @@ impl SizingInputs {
                 *text = unescape(value);
             }
         }
-        let text_params = [param::EXCLUDE, param::PROTECTION, param::DISK_SPACE];
+        let text_params = [param::EXCLUDE, param::HOST_FILE, param::PROTECTION, param::DISK_SPACE];
         let names = SPECS.iter().map(|spec| spec.param).chain(text_params).map(str::to_owned);
         for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
             inputs.set(&name, unescape(param(&name).unwrap_or_default()));
+        }
+        let onto = unescape(param("onto").unwrap_or_default());
+        match HostSource::from_key(&onto) {
+            Some(hosts) => inputs.hosts = hosts,
+            None => inputs.url_errors.add(
+                id::HOSTS,
+                format!(
+                    "The address has the unknown hosts “{}”. Select them here.",
+                    excerpt(&onto)
+                ),
+            ),
         }
         if let Some(keys) = param("platforms") {
             inputs.read_platforms(keys);
@@ -225,6 +242,13 @@ impl SizingInputs {
         inputs
     }
 
+    /// Identifies the open cluster by its position, as the fleet's links and its report need.
+    pub fn refer_to_fleet(&mut self, inventory: &Inventory) {
+        if let (VmSource::Cluster, Some(number)) = (self.source, inventory.open_number()) {
+            (self.source, self.clusters) = (VmSource::Fleet, vec![number]);
+        }
+    }
+
     /// The text of an optional input.
     pub fn get(&self, name: &str) -> &str {
         self.optional.get(name).map_or("", String::as_str)
@@ -247,13 +271,17 @@ impl SizingInputs {
         }
     }
 
-    /// Whether a number applies to the source of the VMs.
+    /// Whether a number applies to the sources of the VMs and the hosts.
     pub fn uses(&self, number: NumericInput) -> bool {
         match number {
             NumericInput::TotalVms | NumericInput::TotalVcpus | NumericInput::TotalMemory => {
                 self.source == VmSource::Totals
             }
             NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
+            NumericInput::MinHosts
+            | NumericInput::HostPrice
+            | NumericInput::CorePrice
+            | NumericInput::LicenseYears => self.hosts == HostSource::New,
             _ => true,
         }
     }
@@ -355,9 +383,14 @@ impl SizingInputs {
             let rows = self.rows.iter().map(escape_row);
             params.push(("rows", rows.collect::<Vec<_>>().join(",")));
         }
+        params.extend(self.hosts.key().map(|key| ("onto", key)));
         params.push(("platforms", self.platforms.join(",")));
         params.extend(self.clone().text_fields().map(|(name, text)| (name, escape(text))));
-        let is_used = |name: &str| name != param::EXCLUDE || self.source.is_inventory();
+        let is_used = |name: &str| match name {
+            param::EXCLUDE => self.source.is_inventory(),
+            param::HOST_FILE => self.hosts == HostSource::File,
+            _ => true,
+        };
         let optional = self.optional.iter().filter(|(name, _)| is_used(name));
         params.extend(optional.map(|(name, text)| (name.as_str(), escape(text))));
         params.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
@@ -392,8 +425,7 @@ impl SizingInputs {
             VmSource::Rows => Some(vm_rows::parse(&self.rows, &[], errors)),
             VmSource::Totals => Some(Vec::new()),
         };
-        let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
-        let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
+        let hosts = self.parse_hosts(inventory, errors);
         if self.platforms.is_empty() {
             errors.add(id::PLATFORMS, "Select at least one platform.");
         }
@@ -427,7 +459,7 @@ impl SizingInputs {
         let numbers = self.parse_numbers(errors);
         let request = |(platform, _): PlatformChoice| {
             let (mut numbers, name) = (numbers.clone(), core_price_param(platform));
-            if !self.get(&name).trim().is_empty() {
+            if self.uses(NumericInput::CorePrice) && !self.get(&name).trim().is_empty() {
                 numbers.push((
                     NumericInput::CorePrice,
                     errors.check(&input_id(&name), CORE_PRICE.parse(self.get(&name)))?,
@@ -437,8 +469,7 @@ impl SizingInputs {
                 vms: vms.clone(),
                 clusters: clusters.clone(),
                 platform: platform.to_owned(),
-                memory: memory?,
-                cores: cores?,
+                hosts: hosts.clone()?,
                 failures: failures?,
                 storage: self.storage.clone(),
                 protection,
@@ -450,6 +481,31 @@ impl SizingInputs {
             })
         };
         self.selected_platforms().into_iter().map(request).collect()
+    }
+
+    fn parse_hosts(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Hosts> {
+        let hosts = match self.hosts {
+            HostSource::New => {
+                let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
+                let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
+                Ok(Hosts::New { memory: memory?, cores: cores? })
+            }
+            HostSource::Same if self.source.is_inventory() => Ok(Hosts::Same),
+            HostSource::Same => Err("Entered VMs have no hosts yet. Select other hosts."),
+            HostSource::Cluster(_) if self.source == VmSource::Cluster => {
+                Err("This cluster is not one of the imported ones. Take the hosts from a file.")
+            }
+            HostSource::Cluster(number) => {
+                let target = inventory.targets.iter().find(|(other, _)| *other == number);
+                let hosts = target.map(|(_, plan)| Hosts::Cluster(plan.clone()));
+                hosts.ok_or("The cluster with these hosts is not open. Select the hosts again.")
+            }
+            HostSource::File => match self.get(param::HOST_FILE) {
+                "" => Err("Choose a list of hosts, an export or a plan."),
+                payload => Ok(Hosts::Linked(payload.to_owned())),
+            },
+        };
+        errors.check(id::HOSTS, hosts.map_err(str::to_owned))
     }
 
     /// Parses the numeric inputs that are filled in or required. A drive size requires a drive
@@ -504,7 +560,7 @@ mod tests {
             plan.policy.tolerate = Some(number as u32);
             (number, Shared::new(plan))
         };
-        let inventory = Inventory { cluster: None, fleet: [1, 2, 4].map(cluster).into() };
+        let inventory = Inventory { fleet: [1, 2, 4].map(cluster).into(), ..Inventory::default() };
         let clusters_and_target = |query| {
             let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
             assert_eq!(requests.is_empty(), errors.get(id::SOURCE).is_some());
@@ -521,6 +577,7 @@ mod tests {
     fn inputs_round_trip_through_the_url_whatever_cluster_is_open() {
         let mut inputs = SizingInputs::new(&Inventory::default(), false);
         inputs.memory = "1,5 TiB & #é".to_owned();
+        inputs.hosts = HostSource::Cluster(2);
         inputs.growth = "10%".to_owned();
         inputs.set("reduction", "1,5:1".to_owned());
         inputs.rows[1] = ["1,000", "a:b", ""].map(str::to_owned);
@@ -531,9 +588,22 @@ mod tests {
     }
 
     #[test]
+    fn an_option_follows_its_hosts_when_a_cluster_is_removed() {
+        let option = |text: &str| ("option".to_owned(), text.to_owned());
+        let mut report =
+            ["clusters=1;onto=3", "clusters=1;onto=2", "clusters=3;onto=same"].map(option).to_vec();
+        headroom_document::plans::remove_from_report(&mut report, 1);
+        assert_eq!(report, ["clusters=1;onto=2", "clusters=2;onto=same"].map(option));
+    }
+
+    #[test]
     fn an_invalid_url_value_is_reported_at_its_input() {
         for (query, input) in [
             ("memory=lots", id::MEMORY),
+            ("onto=same", id::HOSTS),
+            ("onto=2", id::HOSTS),
+            ("onto=file", id::HOSTS),
+            ("onto=other", id::HOSTS),
             ("cores=0", id::CORES),
             ("platforms=proxmox-ve,unknown", id::PLATFORMS),
             ("platforms=", id::PLATFORMS),

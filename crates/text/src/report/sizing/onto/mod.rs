@@ -10,6 +10,7 @@ use crate::base::words::capitalized;
 use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
 use crate::report::brief::{AdviceName, Brief, at_least, placed_plan};
+use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
 use crate::sizing::{Fit, Onto};
 
@@ -17,6 +18,8 @@ use crate::sizing::{Fit, Onto};
 pub fn title(onto: &Onto) -> String {
     onto.title.clone()
 }
+
+const HEADROOM: &str = "Headroom";
 
 /// The answers for one platform.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -57,6 +60,19 @@ impl FitBrief {
             assumptions: assumed.into_iter().chain(fit.notes().iter().cloned()).collect(),
         }
     }
+
+    /// Like [`Self::new`], for an output that also prints the table cells. The headroom keeps its
+    /// line only for an unexpected limit or a larger headroom.
+    pub fn beside_table(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
+        let mut brief = FitBrief::new(fit, overview, advice);
+        let passing = overview.second_plan().map_or(overview, |second| second.overview());
+        if passing.headroom().and_then(unexpected_limit).is_none()
+            && passing.larger_headroom().is_none()
+        {
+            brief.lines.retain(|(label, _)| label != HEADROOM);
+        }
+        brief
+    }
 }
 
 /// Whether the memory sum explains the status.
@@ -92,7 +108,7 @@ fn answer_lines<'a>(
     let recovers = passing.status().recovers();
     let mut lines = vec![
         ("Memory", (!lacks_memory(overview)).then(|| brief.memory.clone())),
-        ("Headroom", recovers.then(|| headroom_line(overview, passing, brief))),
+        (HEADROOM, recovers.then(|| headroom_line(overview, passing, brief))),
     ];
     lines.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), Some(text.clone()))));
     lines.extend([

@@ -1,0 +1,79 @@
+//! Compares platforms, or the options of a report. Figures are side by side, and a sentence that
+//! several share appears once.
+
+use yew::prelude::*;
+
+use crate::report::grouped::grouped;
+use crate::report::sizing::{Labeled, SizingAnswer};
+
+/// The most columns that fit side by side on a phone or a printed page.
+const MAX_COLUMNS: usize = 4;
+
+/// An answer, with the name of its platform or option.
+pub type Named<'a> = (String, &'a SizingAnswer);
+
+/// The header and the values of a column.
+pub type Column = (Html, Labeled);
+
+/// As few tables as the columns need, with a row for each label.
+pub fn tables(corner: &'static str, columns: &[Column]) -> Html {
+    let table_count = columns.len().div_ceil(MAX_COLUMNS).max(1);
+    let width = columns.len().div_ceil(table_count).max(1);
+    columns.chunks(width).map(|columns| table(corner, columns)).collect()
+}
+
+fn table(corner: &'static str, columns: &[Column]) -> Html {
+    let row = |label: &String| {
+        let cells = columns.iter().map(|(_, values)| {
+            let entry = values.iter().find(|(key, _)| key == label);
+            html! { <td>{ entry.map_or("–", |(_, value)| value) }</td> }
+        });
+        html! { <tr><th scope="row">{ label }</th>{ for cells }</tr> }
+    };
+    let headers =
+        columns.iter().map(|(header, _)| html! { <th scope="col">{ header.clone() }</th> });
+    html! {
+        <table class="sizing-table">
+            <thead><tr><th scope="col">{ corner }</th>{ for headers }</tr></thead>
+            <tbody>{ for labels(columns.iter().map(|(_, values)| values)).into_iter().map(row) }</tbody>
+        </table>
+    }
+}
+
+/// Every label once. One that earlier lists lack follows its predecessor in its own list.
+fn labels<'a>(lists: impl Iterator<Item = &'a Labeled>) -> Vec<&'a String> {
+    let mut labels = Vec::new();
+    for list in lists {
+        let mut next = 0;
+        for (label, _) in list {
+            match labels.iter().position(|known| *known == label) {
+                Some(position) => next = position,
+                None => labels.insert(next, label),
+            }
+            next += 1;
+        }
+    }
+    labels
+}
+
+/// The labeled sentences of all answers.
+pub fn lines(answers: &[Named<'_>]) -> Html {
+    let line = |label: &String| {
+        let texts = answers.iter().flat_map(|(name, answer)| {
+            answer.lines.iter().filter(|(key, _)| key == label).map(move |(_, text)| (name, text))
+        });
+        let texts =
+            grouped(texts, answers.len()).into_iter().map(|text| html! { <dd>{ text }</dd> });
+        html! { <div><dt>{ label }</dt>{ for texts }</div> }
+    };
+    let labels = labels(answers.iter().map(|(_, answer)| &answer.lines));
+    html! { <dl class="sizing-lines">{ for labels.into_iter().map(line) }</dl> }
+}
+
+/// The selected sentences of all answers.
+pub fn sentences(answers: &[Named<'_>], select: fn(&SizingAnswer) -> &Vec<String>) -> Vec<String> {
+    let texts = answers
+        .iter()
+        .flat_map(|(name, answer)| select(answer).iter().map(move |text| (name, text)));
+    grouped(texts, answers.len())
+}

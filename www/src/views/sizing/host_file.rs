@@ -1,0 +1,90 @@
+//! Reads the hosts of a sizing from files. The result is a link payload, which the URL and a
+//! report's option can store like any other input.
+
+use headroom::base::words::list;
+use js_sys::Array;
+use web_sys::FileList;
+use yew::prelude::*;
+
+use crate::browser::storage;
+use crate::browser::worker::{Worker, WorkerResponse, send_detached};
+use crate::kit::FileButton;
+use crate::requests::fleet::{ImportEarlierExport, Member};
+use crate::requests::open::OpenError;
+use crate::requests::share::WriteLink;
+
+const MAX_NAMES: usize = 3;
+
+/// The payload and the import's warnings, or an error message.
+type Outcome = Result<(String, Vec<String>), String>;
+
+#[derive(Properties, PartialEq)]
+pub struct HostFileProps {
+    pub has_file: bool,
+    /// Receives the payload. It is empty after an error, so that no earlier file is mistaken for this one.
+    pub onchange: Callback<String>,
+}
+
+/// The button that chooses the files, and the messages of their import.
+#[component]
+pub fn HostFile(props: &HostFileProps) -> Html {
+    let messages = use_state(|| Ok::<Vec<String>, String>(Vec::new()));
+    // Replacing the worker cancels the reading of earlier files.
+    let reader = use_mut_ref(|| None);
+    let (set_messages, onchange) = (messages.setter(), props.onchange.clone());
+    let on_done = Callback::from(move |outcome: Outcome| {
+        onchange.emit(outcome.as_ref().map(|(payload, _)| payload.clone()).unwrap_or_default());
+        set_messages.set(outcome.map(|(_, warnings)| warnings));
+    });
+    let set_messages = messages.setter();
+    let on_files = move |files: FileList| {
+        set_messages.set(Ok(vec!["Reading…".to_owned()]));
+        let (worker, on_done) = (Worker::start(), on_done.clone());
+        let request = ImportEarlierExport { form: storage::column_mappings() };
+        worker.send_streaming(request, None, Some(&Array::from(&files)), move |response| {
+            if let WorkerResponse::Final(members) = response
+                && let Err(message) = encode(members, on_done.clone())
+            {
+                on_done.emit(Err(message));
+            }
+        });
+        reader.replace(Some(worker));
+    };
+    html! {
+        <div class="sizing-file no-print">
+            <FileButton label={if props.has_file { "Choose another file…" } else { "Choose a file…" }} multiple=true {on_files} />
+            { match &*messages {
+                Ok(notes) => notes.iter().map(|text| html! { <small>{ text }</small> }).collect(),
+                Err(text) => html! { <p class="entry-error" role="alert">{ text }</p> },
+            } }
+        </div>
+    }
+}
+
+/// Starts to encode the only cluster of the files.
+fn encode(
+    members: Option<Result<Vec<Member>, OpenError>>,
+    on_done: Callback<Outcome>,
+) -> Result<(), String> {
+    let members = members.unwrap_or_else(|| Err(OpenError::worker_failed()));
+    let members = members.map_err(|error| format!("{} {}", error.cause, error.action))?;
+    let member = match &members[..] {
+        [only] => only.clone(),
+        [] => return Err("The file contains no hosts. Choose another one.".to_owned()),
+        _ => {
+            let names = list(members.iter().map(|member| &member.name), MAX_NAMES);
+            return Err(format!(
+                "The file contains {names}. Import it, and select “Of a cluster”."
+            ));
+        }
+    };
+    let plan = member.plan?;
+    let request = WriteLink { fleet: None, proposed: None, with_names: true, params: Vec::new() };
+    send_detached(request, Some(&plan.0), move |response| {
+        on_done.emit(match response.flatten() {
+            Some((payload, _)) => Ok((payload, member.warnings)),
+            None => Err("The hosts could not be stored. Import the file instead.".to_owned()),
+        });
+    });
+    Ok(())
+}
