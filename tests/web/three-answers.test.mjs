@@ -140,10 +140,23 @@ test('the cards change together, and outdated ones are marked and keep their pla
   assert.deepEqual(problems, []);
 });
 
-test('one link field edits the plan in every view, and imported names stay out of the address', async (t) => {
+test('the CPU peak and one link field edit the plan, and imported names stay out of the address', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
-  const buffer = Buffer.from(JSON.stringify(plain([256, 256, 256], [[96, 0], [8, 1]])));
+  const plan = { ...plain([256, 256, 256], [[96, 0], [8, 1]]), version: 4, policy: { vmOverheadMib: 0, cpuLoadMhz: 20_000 } };
+  for (const host of plan.hosts) host.clockMhz = 2000;
+  const buffer = Buffer.from(JSON.stringify(plan));
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer });
+  const [peak, snapshot] = [page.getByLabel('CPU peak'), page.getByText('CPU is a snapshot; N+1 holds up to 3.2 times that load.')];
+  await snapshot.waitFor();
+  await peak.pressSequentially('6\n');
+  await page.getByRole('alert').getByText('below the measured load of 20 GHz').waitFor();
+  await peak.pressSequentially('5\n');
+  await verdictOf(page).getByText('Unconfirmed').waitFor();
+  assert.equal(await peak.inputValue(), '65');
+  await page.getByRole('button', { name: 'Undo' }).first().click();
+  await snapshot.waitFor();
+  assert.equal(await peak.inputValue(), '');
+
   const field = page.getByLabel('Migration link', { exact: true });
   await page.getByPlaceholder('10 (assumed)', { exact: true }).fill('2.5');
   await page.getByText(/At 10\sGbit\/s it would take/).waitFor();

@@ -5,6 +5,7 @@ use headroom::{Check, CheckState};
 use headroom_text::report::brief::{FailureLoad, Headline};
 use yew::prelude::*;
 
+use super::cpu_peak::CpuPeakField;
 use super::shown::{Shown, keep_units};
 use crate::browser::dom;
 use crate::kit::check_style;
@@ -12,6 +13,7 @@ use crate::kit::stream::use_overview;
 use crate::plan::resolution_link;
 use crate::report::overview::Overview;
 use crate::routes::MORE_HEADROOM;
+use crate::shared::Shared;
 use crate::views::verdict;
 
 /// A longer headline gets smaller type.
@@ -97,6 +99,9 @@ fn body(shown: Shown<'_>, overview: &Overview) -> Html {
             </ul>
             <div class="answer-foot">
                 <p class="soft">{ &brief.assumptions }{ " " }{ shown.link("checks", "All checks") }</p>
+                if let Some(page) = shown.page {
+                    <CpuPeakField plan={Shared(page.model.plan().clone())} epoch={page.model.epoch} dispatch={page.dispatch} />
+                }
                 { for target }
             </div>
         </>

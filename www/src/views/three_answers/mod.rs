@@ -2,6 +2,7 @@
 //!
 //! Invariant: all cards are drawn from one report, so they always describe the same plan.
 
+mod cpu_peak;
 mod failures;
 mod migration;
 mod placement;
