@@ -79,7 +79,7 @@ export async function servePage(t, { below = '/planner/' } = {}) {
 }
 
 /** The first of these programs that is installed. */
-function installed(names) {
+export function installed(names) {
   const folders = [...(process.env.PATH ?? '').split(delimiter), '/usr/bin'];
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync);
 }

@@ -140,9 +140,8 @@ test('a preview survives a reload, follows undo, and changes the plan only when 
   assert.equal(await stored(page), today);
 
   await button(page, '2 hosts').click();
-  await page.getByText('The preview was closed because the plan changed.').waitFor();
-  await page.waitForURL((url) => !url.hash.includes('proposal='));
-  assert.equal(await banner.count(), 0);
+  await banner.getByText('Not safe').waitFor();
+  await banner.getByText('Move 1 VM').waitFor();
   await page.keyboard.press('Control+z');
   await banner.getByRole('link', { name: 'Open preview' }).click();
 

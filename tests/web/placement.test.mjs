@@ -132,7 +132,7 @@ test('VMs move by count, by dragging and by keyboard, and the status follows', a
   assert.deepEqual(problems, []);
 });
 
-test('dragged VMs survive another view, a reload and a link, and undo reverts only them', async (t) => {
+test('dragged VMs survive edits, another view, a new visit and a link, and undo reverts only them', async (t) => {
   const [context, served] = [await launchBrowser(t), await servePage(t)];
   const { page, problems } = await openPage(context, served, { hash: '#/new&platform=vsphere-8&hostrows=3:256:32&rows=6:16:2' });
   await page.getByLabel('VM size 1: Count').fill('9');
@@ -152,9 +152,20 @@ test('dragged VMs survive another view, a reload and a link, and undo reverts on
   await has(page, 5);
   await page.locator('.top').getByText('9 VMs').waitFor();
 
+  await openView(page, 'overview');
+  await page.getByLabel('Migration link', { exact: true }).fill('25');
+  await page.getByLabel('Host size 1: Count').fill('2');
+  await page.getByText('On hold, because it needs host03.').waitFor();
+  await page.getByLabel('Host size 1: Count').fill('4');
+  await page.waitForFunction(() => storedPlan().includes('"count":4,'));
+  await openView(page, 'placement');
+  await has(page, 5);
+
   await page.waitForTimeout(600);
   await has((await openPage(await launchBrowser(t), served, { hash: new URL(page.url()).hash })).page, 5);
-  await page.reload();
+  await page.goto(served.url);
+  await verdictOf(page).waitFor();
+  await openView(page, 'placement');
   await has(page, 5);
   await button(page, 'Use this placement').click();
   await openView(page, 'overview');

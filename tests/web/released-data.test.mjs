@@ -10,6 +10,13 @@ const RELEASED = ['plan', 'hosts', 'failures', 'placement', 'migration', 'mainte
   'calibrate', 'moves', 'affinity', 'plan/vms', 'plan/storage', 'plan/network', 'plan/policy', 'plan/notes', 'preview',
   'start', 'new', 'preview/what-if', 'down', 'add', 'clusters/report'];
 
+const sample = (name) => readFile(join(repository, 'tests/links/web-app', name), 'utf8');
+
+async function download(page, click) {
+  const [file] = await Promise.all([page.waitForEvent('download'), click()]);
+  return JSON.parse(await readFile(await file.path(), 'utf8'));
+}
+
 test('every released address opens its view, under its section and tab', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#failed=10' });
   await viewOf(page, 'overview').waitFor();
@@ -35,8 +42,7 @@ test('a link of every version opens on the overview and saves as its whole plan'
     const { page, problems } = await openPage(context, served, { hash: `#${link}` });
     await viewOf(page, 'overview').waitFor();
     await verdictOf(page).waitFor();
-    const [download] = await Promise.all([page.waitForEvent('download'), chooseFromMenu(page, 'Save as a file')]);
-    const saved = JSON.parse(await readFile(await download.path(), 'utf8'));
+    const saved = await download(page, () => chooseFromMenu(page, 'Save as a file'));
     assert.deepEqual(saved, core.decodeLink(link), name);
     assert.deepEqual(problems, [], name);
     await page.close();
@@ -44,13 +50,8 @@ test('a link of every version opens on the overview and saves as its whole plan'
 });
 
 test('browser storage 2 and fleet link 1 open whole', async (t) => {
-  const sample = (name) => readFile(join(repository, 'tests/links/web-app', name), 'utf8');
   const [storage, fleet] = [JSON.parse(await sample('storage-2.json')), JSON.parse(await sample('fleet.json'))];
   const served = await servePage(t);
-  const download = async (page, click) => {
-    const [file] = await Promise.all([page.waitForEvent('download'), click()]);
-    return JSON.parse(await readFile(await file.path(), 'utf8'));
-  };
   const assertFleet = async ({ page, problems }, expected) => {
     assert.deepEqual(await download(page, () => page.getByRole('button', { name: 'Save all clusters' }).click()), expected);
     assert.deepEqual(problems, []);
@@ -75,4 +76,26 @@ test('browser storage 2 and fleet link 1 open whole', async (t) => {
   }
   await page.getByRole('button', { name: 'Open: Clusters from “North.csv”' }).click();
   await assertFleet({ page, problems }, fleet);
+});
+
+test('browser storage 3 and a typed address with dragged VMs open whole, and only the proposal needs storage 4', async (t) => {
+  const storage = JSON.parse(await sample('storage-3.json'));
+  const plans = Object.keys(storage).filter((key) => key.startsWith('headroom.plan.'));
+  const [typed, last] = plans.map((key) => JSON.parse(storage[key]));
+  const [context, served] = [await launchBrowser(t), await servePage(t)];
+  await context.addInitScript((entries) => location.protocol === 'http:' && Object.assign(localStorage, entries), storage);
+  const { page, problems } = await openPage(context, served, { hash: '' });
+  const openPlan = () => download(page, () => chooseFromMenu(page, 'Save as a file'));
+  assert.deepEqual(await openPlan(), last);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByText('Hosts and VMs are numbered').waitFor();
+  await page.keyboard.press('Escape');
+  assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), storage);
+
+  await page.goto(`${served.url}#${(await sample('typed-address.txt')).trim()}`);
+  await page.locator('#board-bar-1[aria-label="host02: 5 × 12 GiB"]').waitFor();
+  assert.deepEqual(await openPlan(), typed);
+  await page.waitForFunction((key) => key in localStorage, plans[0].replace('plan.v2', 'proposal.v4'));
+  for (const key of plans) assert.equal(await page.evaluate((key) => localStorage[key], key), storage[key]);
+  assert.deepEqual(problems, []);
 });

@@ -1,14 +1,15 @@
-// The single file works from disk like the hosted site, without a request. Puppeteer drives both browsers.
+// The single file works from disk like the hosted site, without a request. Puppeteer drives Chromium and Firefox.
 import assert from 'node:assert/strict';
-import { copyFile, mkdtemp, readFile, rm, stat } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { pathToFileURL } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import puppeteer from 'puppeteer-core';
 import { extractText } from 'unpdf';
 import { appStarted, chromiumProgram, dist, firefoxProgram, launchBrowser, openPage, OPTIMIZED_ONLY, servePage } from './harness.mjs';
+import { hasWebKit, launchWebKit } from './webkit.mjs';
 import { rvtools } from './workbook.mjs';
 
 const BROWSERS = {
@@ -42,9 +43,17 @@ const press = (page, selector, start) =>
   page.evaluate((selector, start) => [...document.querySelectorAll(selector)].find((button) => button.textContent.startsWith(start)).click(), selector, start);
 
 async function type(page, selector, text) {
-  await page.focus(selector);
+  await page.evaluate((selector) => document.querySelector(selector).focus(), selector);
   await page.evaluate(() => document.activeElement.select());
   await page.keyboard.type(text);
+}
+
+function paste(page, text) {
+  return page.evaluate((text) => {
+    const event = new ClipboardEvent('paste', { bubbles: true, clipboardData: new DataTransfer() });
+    Object.defineProperty(event, 'clipboardData', { value: { getData: () => text, files: null } });
+    document.body.dispatchEvent(event);
+  }, text);
 }
 
 async function copyLink(page) {
@@ -121,11 +130,7 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     assert.deepEqual(local.shown, hosted.shown);
     assert.equal(local.link, new URL(hosted.link).hash);
 
-    await page.evaluate((link) => {
-      const event = new ClipboardEvent('paste', { bubbles: true, clipboardData: new DataTransfer() });
-      Object.defineProperty(event, 'clipboardData', { value: { getData: () => link, files: null } });
-      document.body.dispatchEvent(event);
-    }, local.link);
+    await paste(page, local.link);
     assert.equal(await read(page, '.three-answers', /of 6 hosts/), local.shown.typed);
 
     await press(page, '.top button', 'Share');
@@ -135,6 +140,37 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     assert.deepEqual(problems, []);
   });
 }
+
+const lacksWebKit = !hasWebKit && !(process.env.CI === 'true' && process.platform === 'linux');
+const WEBKIT_ONLY = { skip: OPTIMIZED_ONLY.skip || (lacksWebKit && 'needs webkit2gtk-driver and xvfb') };
+
+test('in WebKit, the file calculates an edit, imports a workbook and opens a link', WEBKIT_ONLY, async (t) => {
+  const [page, address] = [await launchWebKit(t), await copyToDisk(t)];
+  await page.goto(address);
+  await read(page, '.verdict', /of 4 hosts/);
+  await type(page, '#host-size-1-count', '6');
+  await read(page, '.top', /6 hosts/);
+  const typed = await read(page, '.three-answers', /of 6 hosts/);
+  await press(page, '.top button', 'Share');
+  await read(page, 'dialog', /\d+ characters/);
+  const link = await copyLink(page);
+  await press(page, 'dialog button', 'Close');
+
+  const workbook = fileURLToPath(new URL('export.xlsx', address));
+  await writeFile(workbook, rvtools(120));
+  await page.chooseFile('.menu input[type=file]', workbook);
+  await read(page, 'dialog', /The plan will have 3 hosts/);
+  await press(page, 'dialog button', 'Import');
+  await read(page, '.three-answers', /esx00/);
+
+  await paste(page, 'Host,Memory GiB,Cores\nsüd1,64,8\nsüd2,64,8\n\nVM,Memory GiB,vCPUs,Host\ntill,4,2,süd1\n');
+  await read(page, 'dialog', /The plan will have 2 hosts/);
+
+  await page.goto('about:blank');
+  await page.goto(address + link);
+  await read(page, '.notices', /Shared plan/);
+  assert.equal(await read(page, '.three-answers', /of 6 hosts/), typed);
+});
 
 test('workers compute, and without storage the app offers to save the plan', OPTIMIZED_ONLY, async (t) => {
   const page = await (await launchBrowser(t)).newPage();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, chooseFromMenu, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, chooseFromMenu, isFull, launchBrowser, openField, openPage, openView, servePage, viewOf } from './harness.mjs';
 
 const MEMORY = 'vm-0-vms---memoryMib';
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -74,6 +74,25 @@ async function assertAccessible(page) {
   }
 }
 
+/** Scripts that make the storage fail. */
+const failures = {
+  blocked: () => {
+    const get = () => {
+      throw new DOMException('Access is denied.', 'SecurityError');
+    };
+    Object.defineProperties(window, { localStorage: { get }, sessionStorage: { get } });
+  },
+  full: () => {
+    for (let size = 1 << 23; size > 0; size >>= 1) {
+      try {
+        localStorage.setItem('filler', (localStorage.getItem('filler') ?? '') + 'x'.repeat(size));
+      } catch {
+        // Half as much may still fit.
+      }
+    }
+  },
+};
+
 test('saved work', async (t) => {
   const [context, served] = [await launchBrowser(t), await servePage(t)];
   // A page of the same origin that reaches the storage without running the app.
@@ -96,12 +115,12 @@ test('saved work', async (t) => {
   };
   t.afterEach(reset);
 
-  await t.test('two clusters from the form survive viewing 20 others, which adds no versions', async () => {
+  await t.test('two clusters from the form survive viewing others, which adds no versions', async () => {
     const page = await open();
     await submitForm(page, '4');
     await submitForm(page, '5');
     await shows(page, 'My cluster 2');
-    const names = Array.from({ length: 20 }, (_, at) => `Shop${at}`);
+    const names = Array.from({ length: isFull ? 20 : 3 }, (_, at) => `Shop${at}`);
     await importFleet(page, names);
     for (const name of names) {
       await openCluster(page, name);
@@ -112,11 +131,6 @@ test('saved work', async (t) => {
     await appStarted(page);
     await openSaved(page, 'My cluster');
     await page.locator('header.top').getByText('· 4 hosts ·').waitFor();
-  });
-
-  await t.test('a new tab has the fleet', async () => {
-    await importFleet(await open());
-    await lists(await open(), ['North', 'South']);
   });
 
   await t.test('a second import asks whether to add or replace, and only the user deletes a fleet', async () => {
@@ -145,7 +159,7 @@ test('saved work', async (t) => {
     assert.equal((await keys(page, 'fleet')).length, 1);
   });
 
-  await t.test('tabs share only the edits of a plan with the same ID', async () => {
+  await t.test('a new tab has the fleet, and tabs share only the edits of a plan with the same ID', async () => {
     const first = await open();
     await importFleet(first);
     const second = await open();
@@ -187,18 +201,14 @@ test('saved work', async (t) => {
     assert.equal(await warning(page).count(), 0);
   });
 
-  await t.test('the form keeps its values after Back', async () => {
+  await t.test('the form keeps its values after Back, and the calculators remember their last inputs', async () => {
     const page = await open();
     await submitForm(page, '5');
     await openView(page, 'checks');
     await page.goBack();
     const values = ['Platform', 'Host size 1: Count', 'VM size 1: Count'].map((label) => field(page, label).inputValue());
     assert.deepEqual(await Promise.all(values), ['proxmox-ve', '5', '7']);
-  });
 
-  await t.test('the calculators remember their last inputs', async () => {
-    const page = await open();
-    await submitForm(page, '5');
     const follow = (name) => page.getByRole('navigation').getByRole('link', { name }).click();
     const memory = page.getByRole('textbox', { name: /memory/i }).first();
     await openView(page, 'migration');
@@ -244,6 +254,76 @@ test('saved work', async (t) => {
     }
   });
 
+  await t.test('an address opens its own plan, and offers the newer one without overwriting it', async () => {
+    const hasHosts = (tab, count) => tab.locator('header.top').getByText(`· ${count} hosts ·`).waitFor();
+    const offer = (tab) => button(tab, 'Open the newer plan');
+    const setHosts = async (tab, count) => {
+      const before = await hashOf(tab);
+      await field(tab, 'Host size 1: Count').fill(count);
+      await tab.waitForURL(({ hash }) => hash !== before && /^#\d.*&id=/.test(hash));
+      return hashOf(tab);
+    };
+    const author = await open();
+    const [five, seven] = [await setHosts(author, '5'), await setHosts(author, '7')];
+    const page = await open(five);
+    await hasHosts(page, 5);
+    await assertAccessible(page);
+    await setHosts(page, '6');
+    await offer(page).click();
+    await hasHosts(page, 7);
+    await saved(page, '"count":7,');
+    await page.goBack();
+    await hasHosts(page, 6);
+    await button(page, 'Save a copy').click();
+    await saved(page, '"count":6,');
+
+    await author.goto(served.url + five);
+    await offer(author).waitFor();
+    await hasHosts(author, 5);
+    await author.goto(served.url + seven);
+    await hasHosts(author, 7);
+    assert.deepEqual([await button(author, 'Save a copy').count(), (await keys(author, 'plan')).length], [0, 2]);
+  });
+
+  await t.test('each cluster keeps its dragged VMs, through other tabs and a full storage, until it is deleted', async () => {
+    const isMoved = (tab) => tab.locator('#board-bar-1 .vm').waitFor();
+    const savedCount = (count) => outside.waitForFunction((count) => Object.keys(localStorage).filter((key) => key.includes('.proposal.')).length === count, count, { polling: 50 });
+    const openBoard = async (tab, name) => {
+      await allClusters(tab);
+      await button(tab, name).click();
+      await shows(tab, name);
+      await openView(tab, 'placement');
+    };
+    const drag = (tab) => tab.locator('#board-bar-0 .vm').dragTo(tab.locator('#board-bar-1'));
+    const first = await open();
+    await importFleet(first);
+    await openBoard(first, 'North');
+    await drag(first);
+    await savedCount(1);
+    await openBoard(first, 'South');
+    await outside.evaluate(failures.full);
+    await drag(first);
+    await first.getByText('Use Share to keep it in a link.').waitFor();
+    await outside.evaluate(() => localStorage.removeItem('filler'));
+    await (await openField(first, MEMORY)).fill('9');
+    await savedCount(2);
+
+    const second = await open();
+    await openView(second, 'placement');
+    await isMoved(second);
+    await button(second, 'Discard my changes').click();
+    await savedCount(1);
+    await first.getByRole('region', { name: 'Proposed change' }).waitFor({ state: 'detached' });
+    for (const tab of [first, second]) {
+      await openBoard(tab, 'North');
+      await isMoved(tab);
+    }
+    await chooseFromMenu(second, 'Plans in this browser…');
+    await second.getByRole('button', { name: /^Delete: .*North\.csv/ }).click();
+    await second.getByRole('button', { name: /^Delete permanently/ }).click();
+    await savedCount(0);
+  });
+
   await t.test('a fleet reaches another browser as a link or a file, with its edits', async () => {
     const sender = await open();
     await importFleet(sender);
@@ -281,23 +361,6 @@ test('saved work', async (t) => {
     await page.getByText('The link to the clusters is incomplete').waitFor();
   });
 
-  const failures = {
-    blocked: () => {
-      const get = () => {
-        throw new DOMException('Access is denied.', 'SecurityError');
-      };
-      Object.defineProperties(window, { localStorage: { get }, sessionStorage: { get } });
-    },
-    full: () => {
-      for (let size = 1 << 23; size > 0; size >>= 1) {
-        try {
-          localStorage.setItem('filler', (localStorage.getItem('filler') ?? '') + 'x'.repeat(size));
-        } catch {
-          // Half as much may still fit.
-        }
-      }
-    },
-  };
   for (const [state, script] of Object.entries(failures)) {
     await t.test(`${state} storage is reported, and the download restores the work`, async () => {
       const page = await open('', script);

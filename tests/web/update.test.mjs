@@ -66,6 +66,13 @@ test('a new export keeps the settings, removes deleted VMs and leaves a version'
   assert.deepEqual([vms.length, vms[2].priority, network], [4, 'high', depot.network]);
   assert.ok(await page.evaluate(() => Object.values(localStorage).some((text) => text.includes('trialb'))));
   assert.deepEqual((await loadCore()).openText([depot, HOSTS, VMS]).plan.vms, vms);
+
+  // A list of the open plan's VMs needs no import dialog.
+  await button(page.locator('header.top'), 'Undo').click();
+  await storedWith(page, '"name":"trialb"');
+  await pick(page, 'may.csv', VMS);
+  await button(page, 'Update Depot').click();
+  await verdictOf(page).getByText('Not safe').waitFor();
   assert.deepEqual(problems, []);
 });
 
@@ -131,13 +138,6 @@ test('each cluster of a fleet is updated', async (t) => {
   await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384')));
 });
 
-test('a list of the open plan’s VMs needs no import dialog', async (t) => {
-  const { page } = await start(t, depot);
-  await pick(page, 'may.csv', VMS);
-  await button(page, 'Update Depot').click();
-  await verdictOf(page).getByText('Not safe').waitFor();
-});
-
 test('an updated plan joins the fleet, and a merged cluster leaves it', async (t) => {
   const { page, problems } = await start(t);
   await importTable(page, FLEET.replace(/b\d,.*\n|shop.*\n/g, ''));
@@ -170,8 +170,10 @@ async function assertSameNumbers(t, { page, served }, views) {
   const [address] = new URL(page.url()).hash.split('&/');
   for (const view of views) {
     await page.evaluate((hash) => { location.hash = hash; }, `${address}&/${view}`);
-    await numbers(page);
-    if (view.endsWith('years=2')) await button(page, 'Add to report').click();
+    if (view.endsWith('years=2')) {
+      await numbers(page);
+      await button(page, 'Add to report').click();
+    }
     const expected = await numbers(page);
     for (const hidesNames of [false, true]) {
       const hash = await share(page, hidesNames);

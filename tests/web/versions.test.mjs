@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
-import { accessibilityProblems, appStarted, launchBrowser, openField, openPage, openView, servePage, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, appStarted, launchBrowser, loadCore, openField, openPage, openView, sample, servePage, verdictOf, viewOf } from './harness.mjs';
 
 const PLAN = 'headroom.plan.v1';
 const HOSTS = { hash: '#/plan' };
@@ -45,17 +45,7 @@ async function putInto(page, text) {
 }
 
 /** The fragment of a link to a plan that is called so. */
-async function linkTo(context, served, called) {
-  const { page } = await openPage(context, served, HOSTS);
-  await name(page).fill(called);
-  await page.getByRole('button', { name: 'Share' }).click();
-  await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
-  await page.getByRole('button', { name: 'Copy the link' }).click();
-  await page.getByText(/^Copied\./).waitFor();
-  const { hash } = new URL(await page.evaluate(() => globalThis.copied));
-  await page.close();
-  return hash;
-}
+const linkTo = async (called) => `#${(await loadCore()).encodeLink(document(called))}&/plan`;
 
 /** Opens a plan that is saved as a file, and waits until it is there. */
 async function openFile(page, called) {
@@ -79,21 +69,23 @@ async function edit(page) {
   assert.fail('the plan was never kept');
 }
 
-for (const [what, text] of Object.entries(STORED)) {
-  test(`${what} in the storage is still to be had after a change, whatever was opened`, async (t) => {
-    const served = await servePage(t);
-    const context = await launchBrowser(t);
-    const hash = await linkTo(context, served, 'Theirs');
-    const opened = { nothing: '', 'a good link': hash, 'a damaged link': hash.slice(0, 50), 'a file': '' };
-    let failures = 0;
-    let isSilent = false;
-    await context.route('**/worker-*.js', (route) => {
-      if (isSilent) return undefined;
-      failures -= 1;
-      return failures < 0 ? route.continue() : route.abort();
-    });
-    for (const [link, fragment] of Object.entries(opened)) {
-      for (const [worker, times] of Object.entries(WORKERS)) {
+// The sample of a default run has every pair of stored text, opened input and worker fault.
+test('whatever is in the storage is still to be had after a change, whatever was opened', async (t) => {
+  const served = await servePage(t);
+  const context = await launchBrowser(t);
+  const hash = await linkTo('Theirs');
+  const opened = { nothing: '', 'a good link': hash, 'a damaged link': hash.slice(0, 30), 'a file': '' };
+  let failures = 0;
+  let isSilent = false;
+  await context.route('**/worker-*.js', (route) => {
+    if (isSilent) return undefined;
+    failures -= 1;
+    return failures < 0 ? route.continue() : route.abort();
+  });
+  const rotated = (items, offset) => items.map((_, index) => items[(index + offset) % items.length]);
+  for (const [row, [what, text]] of Object.entries(STORED).entries()) {
+    for (const [column, [link, fragment]] of Object.entries(opened).entries()) {
+      for (const [worker, times] of sample(rotated(Object.entries(WORKERS), row + column))) {
         const about = `${what}, ${link} opened, worker ${worker}`;
         failures = 0;
         const page = await blank(context, served);
@@ -124,13 +116,13 @@ for (const [what, text] of Object.entries(STORED)) {
         await page.close();
       }
     }
-  });
-}
+  }
+});
 
 test('a text that could not be read is told of beside a link, saved as a file, and deleted', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
-  const hash = await linkTo(context, served, 'Theirs');
+  const hash = await linkTo('Theirs');
   const text = STORED['half a plan'];
   const page = await blank(context, served);
   await putInto(page, text);

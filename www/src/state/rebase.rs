@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 
 use headroom::model::{HostGroup, HostState, Plan, PlatformId, VmGroup};
 use headroom_model::base::Lookup;
-use headroom_model::edit::names::unique_labels;
 use headroom_model::edit::typed::is_typed;
 use headroom_model::edit::{move_to, references};
 use headroom_model::model::bounds::{MAX_HOSTS, MAX_VMS};
@@ -26,7 +25,7 @@ pub enum RebaseError {
     MissingHost(String),
     /// It would leave the plan as it is.
     NoEffect,
-    /// The plan exceeds a limit, or the merged fields cannot be decoded.
+    /// The plan exceeds a limit, a name is ambiguous, or the merged fields cannot be decoded.
     Incompatible,
 }
 
@@ -63,7 +62,20 @@ fn merge_members(before: &Plan, after: &Plan, edited: &Plan) -> Result<Plan, Reb
     };
     check_destinations(plans[2], &merged)?;
     rejoin(&mut merged, edited, edited);
+    shorten_host_lists(&mut merged, edited);
     Ok(merged)
+}
+
+/// Names the host only once for each group that moves to a single host, as the board does.
+fn shorten_host_lists(merged: &mut Plan, edited: &Plan) {
+    for (vm, today) in merged.vms.iter_mut().zip(&edited.vms) {
+        let hosts = &mut vm.current_hosts;
+        let is_uniform =
+            hosts.len() == vm.count as usize && hosts.iter().all(|host| *host == hosts[0]);
+        if is_uniform && *hosts != today.current_hosts {
+            hosts.truncate(1);
+        }
+    }
 }
 
 /// Merges everything but the hosts and VMs.
@@ -96,7 +108,7 @@ fn merge_fields([before, after, edited]: [Plan; 3]) -> Result<Plan, RebaseError>
 
 /// A host group or a VM group.
 trait Row: Clone + PartialEq {
-    fn name(&self) -> &String;
+    fn name(&self) -> &str;
     fn count(&self) -> u32;
     /// Whether `other` differs at most in its name and count.
     fn is_like(&self, other: &Self) -> bool;
@@ -109,7 +121,7 @@ fn empty_plan() -> Plan {
 }
 
 impl Row for HostGroup {
-    fn name(&self) -> &String {
+    fn name(&self) -> &str {
         &self.name
     }
 
@@ -128,7 +140,7 @@ impl Row for HostGroup {
 }
 
 impl Row for VmGroup {
-    fn name(&self) -> &String {
+    fn name(&self) -> &str {
         &self.name
     }
 
@@ -151,12 +163,18 @@ impl Row for VmGroup {
     }
 }
 
-/// The rows with their names, which are numbered if they repeat.
-fn labeled<R: Row>(rows: &[R]) -> impl Iterator<Item = (String, &R)> {
-    unique_labels(rows.iter().map(|row| row.name().clone())).into_iter().zip(rows)
+/// The name of a row, and the number of earlier rows with that name.
+type Label<'a> = (&'a str, usize);
+
+fn labeled<R: Row>(rows: &[R]) -> impl Iterator<Item = (Label<'_>, &R)> {
+    let mut counts = BTreeMap::new();
+    rows.iter().map(move |row| {
+        let earlier = counts.entry(row.name()).and_modify(|count| *count += 1).or_insert(0);
+        ((row.name(), *earlier), row)
+    })
 }
 
-fn by_label<R: Row>(rows: &[R]) -> BTreeMap<String, &R> {
+fn by_label<R: Row>(rows: &[R]) -> BTreeMap<Label<'_>, &R> {
     let mut index = BTreeMap::new();
     index.extend(labeled(rows));
     index
@@ -166,11 +184,11 @@ fn by_label<R: Row>(rows: &[R]) -> BTreeMap<String, &R> {
 /// its rows are matched by position.
 fn new_names<R: Row>(before: &[R], edited: &[R], is_form: bool) -> Lookup<String, String> {
     let [old_rows, new_rows] = [before, edited].map(by_label);
-    let is_new = |row: &R| !old_rows.contains_key(row.name());
+    let is_new = |row: &R| !old_rows.contains_key(&(row.name(), 0));
     let is_positional = is_form && before.len() == edited.len() && edited.iter().any(is_new);
     let mut names = Vec::new();
     for (position, old) in before.iter().enumerate() {
-        let namesake = new_rows.get(old.name()).copied().filter(|_| !is_positional);
+        let namesake = new_rows.get(&(old.name(), 0)).copied().filter(|_| !is_positional);
         let is_renamed = |new: &&R| is_positional || is_new(new) && (is_form || old.is_like(new));
         let Some(new) = namesake.or_else(|| edited.get(position).filter(is_renamed)) else {
             continue;
@@ -194,6 +212,10 @@ fn merge_rows<R: Row>(lists: [&[R]; 3]) -> Result<Vec<R>, RebaseError> {
         match (old_rows.get(&label).copied(), new_rows.get(&label).copied()) {
             (Some(_), None) => {}
             (Some(old), Some(new)) if old == row => merged.push(new.clone()),
+            // An edited row cannot be told from its namesake.
+            (Some(old), Some(new)) if old != new && old_rows.contains_key(&(row.name(), 1)) => {
+                return Err(RebaseError::Incompatible);
+            }
             (Some(old), Some(new)) if old != new => merged.push(R::merge([old, new, row])?),
             _ => merged.push(row.clone()),
         }
@@ -212,7 +234,7 @@ fn check_destinations(edited: &Plan, merged: &Plan) -> Result<(), RebaseError> {
     for (label, vm) in labeled(&merged.vms) {
         let source = today.get(&label).and_then(|vm| vm.current_host(0));
         if let Some(name) = vm.current_host(0).filter(|name| Some(*name) != source)
-            && hosts.get(name).is_none_or(|host| host.state != HostState::InService)
+            && hosts.get(&(name, 0)).is_none_or(|host| host.state != HostState::InService)
         {
             return Err(RebaseError::MissingHost(edited.short_host_name(name).to_owned()));
         }

@@ -89,3 +89,12 @@ fn a_later_edit_of_the_same_field_wins() {
     let edited = changed(&cluster(), edit);
     assert_eq!(rebase(&cluster(), &after, &edited), Ok(changed(&after, edit)));
 }
+
+#[test]
+fn a_move_never_passes_to_a_namesake() {
+    let vms = [4, 8].map(|gib| VmGroup::new("twin", Memory::from_gib(gib), 1)).into();
+    let before = Plan { vms, ..cluster() };
+    let after = changed(&before, |plan| move_member(&mut plan.vms[0], 0, &plan.hosts[1].name));
+    let edited = changed(&before, |plan| drop(plan.vms.remove(0)));
+    assert_eq!(rebase(&before, &after, &edited), Err(RebaseError::Incompatible));
+}
