@@ -165,6 +165,19 @@ test('estimates and sizings are the same', () => {
   }
 });
 
+test('VMs on given hosts are the same', () => {
+  for (const gib of [32, 128]) {
+    const plan = plain([gib, gib, gib], [[24, 0], [16, 1], [28, 2]]);
+    const [text, flags] = [JSON.stringify(plan), ['size', '--json', '--onto=same', '-']];
+    assert.ok(compare('running', flags, text, () => json(core.sizeOnto([plan], plan))));
+    const options = { platforms: ['xcp-ng', 'hyper-v-2025'], drives: 4, driveGigabytes: 2000 };
+    flags.push('--platform=xcp-ng', '--platform=hyper-v-2025', '--drives=4,2TB');
+    assert.ok(compare('reinstalled', flags, text, () => json(core.sizeOnto(plan, 'same', options))));
+    assert.throws(() => core.sizeOnto(plan, 'same', { hosts: [] }), { code: 'E3008' });
+    assert.throws(() => core.sizeOnto(plan, 'other'), /'same' or a plan/);
+  }
+});
+
 test('what-if results are the same', () => {
   const plan = plain([64, 64, 64], [[24, 0], [16, 1], [40, 2]]);
   const host = plan.hosts[0].name;

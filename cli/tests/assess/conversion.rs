@@ -8,7 +8,7 @@ use headroom_model::edit::conversion::{move_to_platform, warnings};
 use crate::support::{run, run_assess, write_file};
 
 /// An RVTools export with DRS, and 8 TiB of disks in two copies on a vSAN of this size.
-fn export(name: &str, raw_tib: u64, cpu_percent: u32) -> Vec<String> {
+pub fn export(name: &str, raw_tib: u64, cpu_percent: u32) -> Vec<String> {
     let cluster = "Name,NumHosts,numEffectiveHosts,Failover Level,AdmissionControlEnabled,HA enabled,\
                    DRS enabled,DRS default VM behavior\nMill,4,4,1,True,True,True,fullyAutomated\n";
     let mut hosts =

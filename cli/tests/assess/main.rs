@@ -12,6 +12,7 @@ mod fleet_sequences;
 mod inventories;
 mod layout;
 mod nightly;
+mod onto;
 mod overrides;
 mod platform_behavior;
 mod protected_files;

@@ -41,7 +41,7 @@ struct OntoResult<Document> {
     keeps_running: bool,
     purchase: Option<OntoPurchase>,
     conversion: Option<OntoConversion>,
-    /// The raw space that each host needs, if the disks are known and the drives are not.
+    /// The raw space that each host needs, if the disks are known and stored on the hosts.
     raw_gigabytes_per_host: Option<Number>,
     /// The result in sentences.
     explanation: Vec<String>,
@@ -59,7 +59,7 @@ struct OntoPurchase {
     hosts: Option<u32>,
     host_memory_mib: Option<Number>,
     host_cores: Option<u32>,
-    /// Whether running VMs must then be spread evenly.
+    /// Whether those hosts are enough only with a planned placement.
     needs_moves: bool,
 }
 
@@ -150,7 +150,7 @@ fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
 
 fn conversion(conversion: Conversion) -> OntoConversion {
     let (spare_hosts, shortfall_mib) = match conversion {
-        Conversion::Short(missing) => (Some(0), Some(Number::mib(missing))),
+        Conversion::Short { missing, .. } => (Some(0), Some(Number::mib(missing))),
         Conversion::SpareHosts(hosts) => (Some(hosts), None),
         _ => (None, None),
     };

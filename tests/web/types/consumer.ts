@@ -10,6 +10,7 @@ import init, {
   openText,
   placement,
   platformDifferences,
+  sizeOnto,
   type Amount,
   type ExportedFile,
   type HeadroomError,
@@ -87,6 +88,8 @@ export async function main(bytes: Uint8Array<ArrayBuffer>): Promise<void> {
   console.log(headroom, tolerated, report.policy.tolerate.value + 1);
   const paused: number | null | undefined = estimate({ memoryMib: 65536, workload: 'idle' }).live.downtime?.likelySeconds;
   console.log(paused);
+  const [fit] = sizeOnto(plan, 'same', { platforms: ['proxmox-ve'], drives: 4 }).results;
+  console.log(fit?.overview?.now?.status, fit?.purchase?.hosts, sizeOnto([plan], plan).title);
   const changed: string[] = platformDifferences('hyper-v-2008-r2', 'hyper-v-2025');
   const { votes, survivedAtOnce } = report.answers!.failoverCapacity.quorum;
   console.log(changed.join(), (votes ?? 0) - (survivedAtOnce ?? 0));

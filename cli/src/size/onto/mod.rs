@@ -9,14 +9,14 @@ use headroom::base::code;
 use headroom::format::sizing::onto::{analyses, from_analyses};
 use headroom::model::ImportNote;
 use headroom::sizing::{Fit, Target, size_onto};
-use headroom::{Analysis, Plan, Problem};
+use headroom::{Analysis, Plan, PlatformId, Problem};
 
 use super::Arguments;
 use crate::answer::{Answer, Message, Output, Refusal, assessment_messages, messages, refusal};
-use crate::assess::requirement::Requirement;
+use crate::assess::requirement::{Requirement, no_vms};
 use crate::output_files::{Content, Request};
-use crate::save;
 use crate::terminal::progress;
+use crate::{save, wildcards};
 use inputs::Inputs;
 
 /// The warnings about how a cluster is set up today.
@@ -81,7 +81,8 @@ fn check_options(arguments: &Arguments, hosts: &Path) -> Result<(), Message> {
         return Err(Message::error("--save writes one result. Specify a single --platform."));
     }
     // The result has the hosts of an input, and would pass for its next version.
-    let mut inputs = arguments.files.iter().map(AsRef::as_ref).chain([hosts]);
+    let files = wildcards::expand(&arguments.files);
+    let mut inputs = files.iter().map(AsRef::as_ref).chain([hosts]);
     if !arguments.force && path.is_file() && inputs.any(|input| save::is_same_file(input, path)) {
         return Err(Message::error(format!(
             "“{}” is an input. Save to another file, or add --force to replace it.",
@@ -108,16 +109,19 @@ fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
     if source.import_notes.iter().any(is_finding) {
         return fit.plan().import_notes.iter().any(is_finding);
     }
-    fit.keeps_running() && source.name == fit.plan().name || !SETUP_CODES.contains(&problem.code.0)
+    // On vSphere, this code reports settings such as vSAN's policy and port groups.
+    let is_about_vsphere = problem.code.0 == code::LOST_MEANING
+        && source.platform.is_same_product(PlatformId::Vsphere8);
+    let is_about_setup = is_about_vsphere || SETUP_CODES.contains(&problem.code.0);
+    !is_about_setup || fit.keeps_running() && source.name == fit.plan().name
 }
 
 /// The warnings that `assess` gives for a result, with the options of this command.
 fn plan_warnings(analysis: &Analysis) -> Vec<Message> {
-    let (about_drives, others): (Vec<Problem>, Vec<Problem>) =
-        (analysis.target_assessment().problems)
-            .iter()
-            .cloned()
-            .partition(|problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY);
+    let mut others = analysis.target_assessment().problems.clone();
+    let about_drives = Vec::from_iter(
+        others.extract_if(.., |problem| problem.code.0 == code::ASSUMED_CEPH_MEMORY),
+    );
     let mut warnings = assessment_messages(analysis.plan(), &others);
     for problem in about_drives {
         warnings
@@ -150,6 +154,9 @@ fn requirement(arguments: &Arguments, analysis: Option<&Analysis>) -> Option<Mes
     let Some(overview) = analysis.and_then(Analysis::overview) else {
         return Some(Message::requirement(false, "not met. This platform has no result."));
     };
+    if overview.answers().cluster.units.is_empty() {
+        return Some(no_vms());
+    }
     let required =
         Requirement::new(overview.plan(), overview.answers(), failures, arguments.strict);
     required.unmet().or_else(|| required.caveat())

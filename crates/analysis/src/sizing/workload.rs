@@ -69,7 +69,7 @@ pub(super) fn extract_onto(
             .extend(one_per_host_rules(source).iter().map(|(name, _)| numbered(name, number)));
     }
     let policy = EffectivePolicy::from_plan(&plan);
-    if !plan.vms.iter().any(|vm| is_counted(&policy, vm)) {
+    if hosts.is_empty() && !plan.vms.iter().any(|vm| is_counted(&policy, vm)) {
         return Err(no_vms());
     }
     let mut gaps: Vec<ImportNote> = Vec::new();

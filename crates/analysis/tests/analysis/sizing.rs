@@ -2,6 +2,7 @@
 
 mod examples;
 mod inputs;
+mod onto;
 mod properties;
 
 use headroom::model::{Plan, PlatformId, VmGroup, VmOverhead};

@@ -2,14 +2,16 @@
 //!
 //! It tests the candidates of the advice, without its searches for moves and settings.
 //!
-//! Invariant: with either purchase, the capacity, restart and CPU checks are acceptable, and neither
-//! quorum nor the storage on the hosts fails.
+//! Invariant: with either purchase, the capacity, restart and CPU checks are acceptable, and quorum
+//! and the copies of data survive. Disk space is not bought.
 
 use super::Overview;
 use crate::advice::fixes::hardware::{least_memory, purchases_up_to};
-use crate::advice::fixes::{HostPurchase, Step};
+use crate::advice::fixes::{Action, HostPurchase, Step};
 use crate::advice::recommendation::Assessed;
-use crate::assess::checks::{CheckState, Summary, SummaryStatus};
+use crate::assess::Answers;
+use crate::assess::checks::{CheckState, SummaryStatus};
+use crate::capacity::memory_sum::MemorySum;
 use crate::model::{CheckKind, HostGroup, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
@@ -44,7 +46,7 @@ impl SmallestPurchase {
         self.hosts.as_ref()
     }
 
-    /// Whether running VMs must then be spread evenly.
+    /// Whether those hosts are enough only with a planned placement.
     pub fn needs_moves(&self) -> bool {
         self.needs_moves
     }
@@ -60,55 +62,95 @@ impl<'a> Overview<'a> {
         if !is_needed {
             return None;
         }
-        let (plan, summary) = match self.free_steps() {
-            Some(steps) => (&steps.plan, steps.then.summary.clone()),
-            None => (self.plan(), self.answers.summary()),
+        let (plan, answers) = match self.steps_before_purchase() {
+            Some(steps) => (&steps.plan, &steps.then.answers),
+            None => (self.plan(), self.answers),
         };
-        if has_enough_hardware(plan, &summary) {
+        if passes(plan, answers) {
             return None;
         }
-        let (analysis, effort) = (self.analysis, self.analysis.effort.to_decide(plan));
-        let find = || find(plan, false, effort).or_else(|| find(&unplaced(plan)?, true, effort));
-        analysis.results.smallest_purchase.get_or_init(find).as_ref()
+        let find = || find(plan, self.analysis.effort.to_decide(plan));
+        self.analysis.results.smallest_purchase.get_or_init(find).as_ref()
+    }
+
+    /// The free steps, unless they place VMs that have no host, which new hardware would change again.
+    #[doc(hidden)]
+    pub fn steps_before_purchase(self) -> Option<&'a Action> {
+        self.free_steps().filter(|steps| !steps.moves_vms() || self.answers.is_placement_known())
+    }
+
+    /// Whether the disks do not fit, which no [`SmallestPurchase`] covers.
+    #[doc(hidden)]
+    pub fn lacks_disk_space(self) -> bool {
+        lacks_disk_space(self.answers)
     }
 }
 
-fn find(plan: &Plan, needs_moves: bool, effort: Effort) -> Option<SmallestPurchase> {
-    let passes = |proposed: &Plan| {
+fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
+    let is_enough = |proposed: &Plan| {
         let result = Assessed::quick(proposed, Vec::new(), effort);
-        result.is_ok_and(|result| has_enough_hardware(proposed, result.summary()))
+        result.is_ok_and(|result| passes(proposed, result.answers()))
     };
     let limit = budget::limit(effort);
-    let (memory, _) = budget::separate(limit, || least_memory(plan, passes));
-    let (hosts, _) = budget::separate(limit, || fewest_hosts(plan, passes));
+    let (memory, _) = budget::separate(limit, || least_memory(plan, is_enough));
+    let (hosts, needs_moves) = budget::separate(limit, || fewest_hosts(plan, effort)).0.unzip();
+    let needs_moves = needs_moves.unwrap_or(false);
     (memory.is_some() || hosts.is_some()).then_some(SmallestPurchase { memory, hosts, needs_moves })
 }
 
-fn fewest_hosts(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<HostPurchase> {
+/// The purchase, and whether it needs another placement.
+fn fewest_hosts(plan: &Plan, effort: Effort) -> Option<(HostPurchase, bool)> {
     let mut candidates = Vec::from_iter(purchases_up_to(plan, MAX_HOSTS));
-    let last = candidates.len().checked_sub(1)? as u32;
+    let (last, mut needs_moves) = (candidates.len().checked_sub(1)? as u32, false);
+    // The last candidate that passes is the result.
     let position = first_passing(0, last, |position| {
         let mut proposed = plan.clone();
         Step::Buy(candidates[position as usize].clone()).apply(&mut proposed);
-        passes(&proposed)
+        let Ok(result) = Assessed::quick(&proposed, Vec::new(), effort) else { return false };
+        let passes_as_is = passes(&proposed, result.answers());
+        let is_enough = passes_as_is || has_passing_placement(result, effort);
+        if is_enough {
+            needs_moves = !passes_as_is;
+        }
+        is_enough
     })?;
-    candidates.swap_remove(position as usize).pop()
+    Some((candidates.swap_remove(position as usize).pop()?, needs_moves))
 }
 
-/// The plan without the hosts of the VMs that can move. `None` if none has one.
-fn unplaced(plan: &Plan) -> Option<Plan> {
-    let mut spread = plan.clone();
-    for vm in spread.vms.iter_mut().filter(|vm| !vm.is_bound()) {
+/// Whether an assessment without the hosts of the movable VMs proposes a placement that passes.
+fn has_passing_placement(tested: Assessed, effort: Effort) -> bool {
+    let Assessed { mut plan, answers, .. } = tested;
+    if MemorySum::new(&answers).shortfall().is_some() || !passes_totals(&plan, &answers) {
+        return false;
+    }
+    for vm in plan.vms.iter_mut().filter(|vm| !vm.is_bound()) {
         vm.current_hosts.clear();
     }
-    (spread != *plan).then_some(spread)
+    Assessed::new(&plan, Vec::new(), effort).is_ok_and(|result| result.answers().placement_passes())
 }
 
-fn has_enough_hardware(plan: &Plan, summary: &Summary) -> bool {
+fn passes(plan: &Plan, answers: &Answers) -> bool {
+    let summary = answers.summary();
+    summary.state(CheckKind::Capacity).is_acceptable()
+        && summary.state(CheckKind::Restart).is_acceptable()
+        && passes_totals(plan, answers)
+}
+
+/// The checks that do not depend on the placement.
+fn passes_totals(plan: &Plan, answers: &Answers) -> bool {
+    let summary = answers.summary();
     let fails = |check| summary.state(check) == CheckState::Fail;
-    let needed = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Cpu];
-    let lacks_drives = plan.storage_kind().is_on_hosts() && fails(CheckKind::Storage);
-    needed.into_iter().all(|check| summary.state(check).is_acceptable())
+    let lacks_copies = plan.storage_kind().is_on_hosts()
+        && fails(CheckKind::Storage)
+        && !lacks_disk_space(answers);
+    summary.state(CheckKind::Cpu).is_acceptable()
+        && answers.cluster.exceeded_limit().is_none()
         && !fails(CheckKind::Quorum)
-        && !lacks_drives
+        && !lacks_copies
+}
+
+fn lacks_disk_space(answers: &Answers) -> bool {
+    let mut pools = answers.ground.data.iter().flat_map(|storage| &storage.pools);
+    answers.cluster.disk_shortfall().is_some()
+        || pools.any(|pool| pool.max_capacity().is_some_and(|space| pool.storage.used > space))
 }

@@ -22,8 +22,13 @@ use crate::units::Memory;
 pub enum Conversion {
     /// The disks are on the hosts, before or afterward, so it was not checked.
     NeedsStorage,
-    /// This much memory is missing to empty the largest host.
-    Short(Memory),
+    /// The largest host cannot be emptied.
+    Short {
+        /// The memory that the others lack.
+        missing: Memory,
+        /// Whether that is on the present platform, which leaves less than the new one.
+        is_on_present_platform: bool,
+    },
     /// The VMs can do without this many of the largest hosts, which is at least one.
     SpareHosts(u32),
 }
@@ -41,13 +46,19 @@ impl Conversion {
         }
         let needed = occupied.iter().map(|old| demand_kib(old, new)).sum();
         let (mut spare, mut missing) = spare_hosts(needed, capacities_kib(new));
+        let mut is_on_present_platform = false;
         if occupied.iter().all(has_known_product) {
             let needed = occupied.iter().map(|old| demand_kib(old, old)).sum();
             let capacities = inputs.owners.iter().flat_map(|owner| capacities_kib(owner));
             let (old_spare, old_missing) = spare_hosts(needed, capacities.collect());
+            is_on_present_platform = old_missing > missing;
             (spare, missing) = (spare.min(old_spare), missing.max(old_missing));
         }
-        Some(if spare == 0 { Conversion::Short(missing) } else { Conversion::SpareHosts(spare) })
+        Some(if spare == 0 {
+            Conversion::Short { missing, is_on_present_platform }
+        } else {
+            Conversion::SpareHosts(spare)
+        })
     }
 
     /// Whether the old and the new cluster can each keep a spare beside the host that is reinstalled.

@@ -14,7 +14,7 @@ use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::{
     CheckKind, HostGroup, HostState, PlacementRule, Plan, PlanPart, PlatformId, RuleKind, VmGroup,
 };
-use crate::sizing::errors::{invalid, too_many_vms};
+use crate::sizing::errors::{invalid, no_vms, too_many_vms};
 use crate::sizing::request::Request;
 use crate::units::{Memory, count, excerpt};
 
@@ -48,6 +48,10 @@ impl<'a> Inputs<'a> {
         check_hosts(&hosts, target)?;
         if owners.iter().chain(&others).any(|plan| plan.vm_count() > MAX_VMS) {
             return Err(too_many_vms());
+        }
+        let has_vms = request.totals.is_some() || plans.iter().any(|plan| plan.vm_count() > 0);
+        if !has_vms && target != Target::Same {
+            return Err(no_vms());
         }
         let mut arriving = Vec::from_iter(others.iter().map(|plan| arrivals(plan, owners[0])));
         arriving.retain(|plan| plan.vm_count() > 0);

@@ -45,9 +45,11 @@ pub(super) fn build(
     let model = HostGroup::new("host", largest.memory, largest.cores);
     let completed = with_target_settings(inputs, request, key);
     let details = options::details(request);
-    let Template { mut plan, goal, notes: changes, .. } =
+    let Template { mut plan, goal, notes: mut changes, .. } =
         Template::for_given_hosts(workload, &completed, key, model.clone(), details)?;
     plan.name.clone_from(&inputs.name);
+    changes
+        .extend(goal.platform_vm.iter().map(|vm| format!("The platform adds the VM {}.", vm.name)));
     plan.vms.extend(goal.platform_vm);
     plan.import_notes = findings(inputs, workload, request);
     set_hosts(&mut plan, inputs);
@@ -189,8 +191,8 @@ fn keep_location_target(plan: &mut Plan, source: &Plan, inputs: &Inputs) {
     }
 }
 
-/// Specifies the protection of storage on the hosts. Without drives, leaves its check unconfirmed, and
-/// returns the raw space that each host needs.
+/// Specifies the protection of storage on the hosts, and returns the raw space that each host needs.
+/// Without drives, it leaves the storage check unconfirmed.
 fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Option<DiskSpace> {
     let pool = cluster.storage.first().filter(|pool| pool.kind.is_on_hosts())?;
     let storage = &mut plan.storage;
@@ -199,14 +201,15 @@ fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Opt
         let size = host.drive_size.or(storage.drive_size);
         host.drives == Some(0) || host.drives.or(storage.drives).and(size).is_some()
     };
-    if storage.raw.is_some() || plan.hosts.iter().all(has_drives) {
-        return None;
-    }
+    let is_known = storage.raw.is_some() || plan.hosts.iter().all(has_drives);
     let count = cluster.hosts_in_service().count() as u32;
     let mut uniform = Plan { hosts: vec![HostGroup { count, ..model }], ..plan.clone() };
     (uniform.policy.failure_unit, uniform.policy.witness_place) = (None, None);
-    uniform.storage.apart = None;
+    (uniform.storage.apart, uniform.storage.drive_size) = (None, None);
     let raw = needed_raw(&uniform);
+    if is_known {
+        return raw;
+    }
     let need = raw.map_or(String::new(), |raw| {
         format!(" With {}, each host needs {raw} of raw space.", pool.protection.word().phrase)
     });

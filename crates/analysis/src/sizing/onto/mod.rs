@@ -93,7 +93,7 @@ impl Fit {
         self.conversion
     }
 
-    /// The raw capacity that each host needs, if the disks are known and the drives are not.
+    /// The raw capacity that each host needs for new storage on the hosts, if the disks are known.
     pub fn raw_per_host(&self) -> Option<DiskSpace> {
         self.raw_per_host
     }
@@ -136,7 +136,12 @@ impl Fit {
 pub fn size_onto(plans: &[Plan], target: Target, request: &Request) -> Result<Onto, Problem> {
     options::check(request)?;
     let inputs = Inputs::new(plans, target, request)?;
-    let workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
+    let mut workload = workload::extract_onto(&inputs.sources, request, &inputs.hosts)?;
+    if request.cpu_peak.is_some() && inputs.has_arrivals && inputs.occupied_owners() > 0 {
+        workload
+            .selection
+            .push("The CPU peak includes the VMs that these hosts run today.".to_owned());
+    }
     let mut options = Vec::new();
     for (platform, version) in platforms(&inputs, request)? {
         let key = version.map_or(platform.facts().key, PlatformVersion::key);

@@ -12,7 +12,7 @@ use super::{first_design, host_request};
 
 const SEEDS: u64 = 96;
 
-fn pick<T: Copy>(random: &mut Random, values: &[T]) -> T {
+pub(super) fn pick<T: Copy>(random: &mut Random, values: &[T]) -> T {
     values[random.below(values.len() as u64) as usize]
 }
 
@@ -26,7 +26,7 @@ fn add_vms(plan: &mut Plan, random: &mut Random, count: u64) {
     plan.vms.push(vm);
 }
 
-fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
+pub(super) fn random_case(seed: u64, random: &mut Random) -> (Plan, Request) {
     let platforms =
         [Vsphere8, HyperV2025, AzureLocal, Proxmox, KvmPacemaker, NutanixAhv, XcpNg, Ganeti];
     let mut plan = Plan::empty("", platforms[seed as usize % platforms.len()]);

@@ -45,7 +45,7 @@ impl FitBrief {
     /// Words the overview of [`Fit::plan`].
     pub fn new(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
         let brief = Brief::new(overview, advice);
-        let mut lines = problem_lines(overview, &brief);
+        let mut lines = problem_lines(fit, overview, &brief);
         for (label, text) in answer_lines(fit, overview, &brief) {
             lines.extend(text.map(|text| (label.to_owned(), text)));
         }
@@ -81,7 +81,7 @@ fn lacks_memory(overview: Overview) -> bool {
 }
 
 /// The checks that the headline does not explain, and the next step.
-fn problem_lines(overview: Overview, brief: &Brief) -> Vec<(String, String)> {
+fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<(String, String)> {
     let line = |check: &Check, text: &String| (check.label().to_owned(), text.clone());
     let mut lines: Vec<_> = if lacks_memory(overview) {
         let summary = overview.answers().summary();
@@ -91,7 +91,7 @@ fn problem_lines(overview: Overview, brief: &Brief) -> Vec<(String, String)> {
     } else {
         brief.concerns.iter().map(|(check, text)| line(check, text)).collect()
     };
-    match sentences::purchase(overview) {
+    match sentences::purchase(fit, overview) {
         Some(purchase) => lines.push(("Next step".to_owned(), purchase)),
         None if placed_plan(overview).is_some() => {}
         None => lines.extend(brief.next_step.clone()),
@@ -104,6 +104,9 @@ fn answer_lines<'a>(
     overview: Overview,
     brief: &'a Brief,
 ) -> Vec<(&'a str, Option<String>)> {
+    if overview.plan().vms.is_empty() {
+        return Vec::new();
+    }
     let passing = overview.second_plan().map_or(overview, |second| second.overview());
     let recovers = passing.status().recovers();
     let mut lines = vec![

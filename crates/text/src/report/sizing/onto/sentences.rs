@@ -1,6 +1,6 @@
 //! The sentences that an answer for given hosts adds to the overview.
 
-use crate::analysis::overview::Overview;
+use crate::analysis::overview::{Overview, SmallestPurchase};
 use crate::assess::checks::CheckState;
 use crate::assess::checks::words::memory_rounded_up;
 use crate::base::words::{capitalized, list};
@@ -14,20 +14,31 @@ use crate::sizing::{Conversion, Fit, Margin, exceeded_margins};
 use crate::units::significant;
 
 /// The free steps, and the smallest purchase after them.
-pub(super) fn purchase(overview: Overview) -> Option<String> {
-    let (purchase, steps) = (overview.smallest_purchase()?, overview.free_steps());
-    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to each host"));
-    let hosts = purchase.host_purchase().map(|hosts| format!("buy {}", describe_purchase(hosts)));
-    let alternatives = Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ");
-    let mut sentences = Vec::from_iter(steps.map(|steps| format!("{}.", action_title(steps))));
-    sentences.push(format!("{}.", capitalized(&alternatives)));
-    sentences.extend(purchase.needs_moves().then(|| "Then spread all VMs evenly.".to_owned()));
-    let answers = steps.map_or(overview.answers(), |steps| &steps.then.answers);
-    let lacks_space = answers.summary().state(CheckKind::Storage) == CheckState::Fail
-        && !overview.plan().storage_kind().is_on_hosts();
-    sentences.extend(lacks_space.then(|| "That does not fix the storage.".to_owned()));
-    sentences.extend(purchase_caution(answers));
+pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
+    let steps = overview.steps_before_purchase();
+    let mut sentences = Vec::from_iter(overview.smallest_purchase().map(hardware));
+    if !sentences.is_empty() {
+        sentences.extend(purchase_caution(
+            steps.map_or(overview.answers(), |steps| &steps.then.answers),
+        ));
+    }
+    if overview.lacks_disk_space() && overview.second_plan().is_none() {
+        sentences.push(match fit.raw_per_host() {
+            Some(raw) => format!("Give each of the present hosts {raw} of raw space."),
+            None => "Add disk space.".to_owned(),
+        });
+    }
+    sentences.first()?;
+    sentences.splice(0..0, steps.map(|steps| format!("{}.", action_title(steps))));
     Some(sentences.join(" "))
+}
+
+fn hardware(purchase: &SmallestPurchase) -> String {
+    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to each host"));
+    let moves = if purchase.needs_moves() { ", which needs a planned placement" } else { "" };
+    let hosts =
+        purchase.host_purchase().map(|hosts| format!("buy {}{moves}", describe_purchase(hosts)));
+    format!("{}.", capitalized(&Vec::from_iter(memory.into_iter().chain(hosts)).join(", or ")))
 }
 
 /// The moves in a running cluster, or the VMs of each host if an even spread does not pass.
@@ -73,7 +84,7 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         (None, Some(disks)) => format!("shared storage for {disks} of disks"),
         (None, None) => "shared storage".to_owned(),
     };
-    let parts = [scheduler, witness(overview).map(str::to_owned), Some(storage)];
+    let parts = [Some(storage), witness(overview).map(str::to_owned), scheduler];
     Some(format!("Use {}.", list(parts.into_iter().flatten(), usize::MAX)))
 }
 
@@ -105,8 +116,9 @@ pub(super) fn conversion(fit: &Fit) -> Option<String> {
 
 fn conversion_result(conversion: Conversion) -> String {
     match conversion {
-        Conversion::Short(missing) => format!(
-            "The largest host cannot be emptied. Borrow a host, or stop {} of VMs.",
+        Conversion::Short { missing, is_on_present_platform } => format!(
+            "The largest host cannot be emptied{}. Borrow a host, or stop {} of VMs.",
+if is_on_present_platform { " on the present platform" } else { "" },
             memory_rounded_up(missing.kib() as i64)
         ),
         _ if conversion.keeps_spares() => {

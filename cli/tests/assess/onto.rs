@@ -1,0 +1,144 @@
+//! `size --onto`.
+
+use headroom::format::{document, link};
+
+use crate::conversion::export;
+use crate::support::{CliOutput, json, run, run_assess, write_file};
+
+/// A has 320 GiB of VMs on three hosts of 130 GiB, and B has 64 GiB on three of 258 GiB.
+fn inventory(name: &str) -> Vec<String> {
+    let mut hosts = "Host,Cluster,CPU Model,# Cores,# Memory,ESX Version\n".to_owned();
+    let mut vms =
+        "VM,Powerstate,Template,CPUs,Memory,Cluster rule(s),Cluster rule name(s),Cluster,Host\n"
+            .to_owned();
+    for (cluster, cpu, gib, count) in [("A", "Intel Xeon", 130, 20), ("B", "AMD EPYC", 258, 4)] {
+        for host in 0..3 {
+            hosts +=
+                &format!("{cluster}{host},{cluster},{cpu},16,{},VMware ESXi 8.0.3\n", gib << 10);
+        }
+        for vm in 0..count {
+            vms += &format!("vm{vm},poweredOn,False,2,16384,,,{cluster},{cluster}{}\n", vm % 3);
+        }
+    }
+    let sheets = [("vHost", hosts), ("vInfo", vms)];
+    sheets.map(|(sheet, text)| write_file(&format!("onto-{name}-{sheet}.csv"), &text)).into()
+}
+
+/// Runs `headroom size`. The options are separated by spaces, and `last` follows them as it is.
+fn size(files: &[String], options: &str, last: &[&str]) -> CliOutput {
+    let arguments = files.iter().map(String::as_str).chain(options.split(' '));
+    run("size", &Vec::from_iter(arguments.chain(last.iter().copied())), "")
+}
+
+#[track_caller]
+fn assert_has(text: &str, phrases: &[&str]) {
+    let words = Vec::from_iter(text.split_whitespace()).join(" ");
+    for phrase in phrases {
+        assert!(words.contains(phrase), "{phrase}: {text}");
+    }
+}
+
+#[test]
+fn vms_that_do_not_fit_are_a_result_with_a_purchase() {
+    let (files, path) = (inventory("short"), write_file("onto-short.json", ""));
+    let options = "--cluster A --onto same --platform proxmox-ve";
+    let output = size(&files, options, &["--link", "--save", &path]);
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    assert_has(
+        &output.stdout,
+        &["A on its 3 hosts", "Not safe:", "64 GiB short", "Add 32 GiB", "buy 1 host", "Borrow"],
+    );
+    let fragment = output.stdout.lines().find(|line| line.starts_with('#')).unwrap();
+    assert_eq!(link::decode(fragment), document::decode(&std::fs::read_to_string(&path).unwrap()));
+    let required = size(&files, options, &["--require", "1", "--json"]);
+    assert_eq!(required.status, 1);
+    let assessed = json(&run_assess(&[&path, "--format", "overview"], ""));
+    assert_eq!(json(&required)["results"][0]["overview"], assessed);
+}
+
+#[test]
+fn merged_clusters_get_a_row_for_each_platform() {
+    let options = "--onto same --platform proxmox-ve --platform hyper-v-2025 --require 1 --strict";
+    let output = size(&inventory("merged"), options, &[]);
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    assert_has(
+        &output.stdout,
+        &["A and B on their 6 hosts", "Proxmox VE Safe", "2025 Safe", "24 VMs", "Intel and AMD"],
+    );
+}
+
+#[test]
+fn the_target_is_a_cluster_or_a_file() {
+    let files = inventory("targets");
+    let quote = write_file("onto-quote.csv", "Host,Memory (GiB),Cores\nn1,512,32\nn2,384,32\n");
+    for (options, target, heading) in [
+        ("--cluster A --onto", "B", "A on the 3 hosts of B, VMware vSphere 8, 24 VMs Safe"),
+        ("--onto", "b", "A on the 3 hosts of B, VMware vSphere 8, 24 VMs Safe"),
+        ("--cluster A --onto", &quote, "A on 2 given hosts, VMware vSphere 8, 20 VMs Safe"),
+    ] {
+        assert_has(&size(&files, options, &[target]).stdout, &[heading]);
+    }
+}
+
+#[test]
+fn vsan_becomes_storage_of_unknown_capacity() {
+    let files = export("onto-vsan", 100, 20);
+    for (option, status) in [
+        ("--tolerate=1", "unconfirmed"),
+        ("--drives=4,7.68TB", "safe"),
+        ("--drives=2,1TB", "not-safe"),
+        ("--storage=external", "safe"),
+    ] {
+        let output = size(&files, "--onto same --platform proxmox-ve --json", &[option]);
+        let result = &json(&output)["results"][0];
+        assert_eq!(result["overview"]["now"]["status"], status, "{option}");
+        assert_eq!(result["rawGigabytesPerHost"].is_number(), option != "--storage=external");
+        assert!(result["plan"]["storage"]["spaceGigabytes"].is_null());
+        assert!(!output.stderr.contains("vSAN"), "{}", output.stderr);
+        assert_has(&output.stdout, &["temporary storage"]);
+    }
+    let mut arguments = Vec::from_iter(files.iter().map(String::as_str));
+    arguments.push("--platform=proxmox-ve");
+    assert_has(&run_assess(&arguments, "").stderr, &["--onto same"]);
+}
+
+#[test]
+fn an_incomplete_inventory_is_unconfirmed() {
+    let hosts = write_file("onto-gap-hosts.csv", "Host,Memory (GiB),Cores\nn1,64,8\nn2,64,8\n");
+    let vms = write_file("onto-gap-vms.csv", "VM,Memory (GiB),vCPUs\na,8,2\nb,,2\nc,4,2\n");
+    let output = size(&[vms], "--platform proxmox-ve --require 1 --onto", &[&hosts]);
+    assert_eq!(output.status, 1);
+    assert_has(&output.stdout, &["Unconfirmed:"]);
+}
+
+#[test]
+fn hosts_without_vms_are_a_result_that_meets_no_requirement() {
+    let hosts = write_file("onto-empty.csv", "Host,Memory (GiB),Cores\nn1,64,8\nn2,64,8\n");
+    let output = size(&[hosts], "--onto same --platform proxmox-ve --require 1", &[]);
+    assert_eq!(output.status, 1, "{}", output.stderr);
+    assert_has(&output.stdout, &["0 VMs"]);
+}
+
+#[test]
+fn bad_input_names_its_remedy() {
+    let files = inventory("errors");
+    let no_sizes = write_file("onto-no-sizes.csv", "VM,Memory (GiB),vCPUs,Host\na,4,2,h1\n");
+    for (files, options, last, remedy) in [
+        (&files[..], "--onto same --host", "64GiB,8", "Remove one"),
+        (&files, "--onto", "C", "A, B"),
+        (&files, "--onto", &files[0], "several clusters: A, B"),
+        (&files, "--onto", &no_sizes, "Add a table"),
+        (&files, "--onto same --save", &files[0], "is an input"),
+        (
+            &files,
+            "--onto same --platform xcp-ng --platform ganeti --save",
+            "-",
+            "single --platform",
+        ),
+        (&[], "--totals 4,32GiB,8 --platform xcp-ng --onto", "same", "lists hosts"),
+    ] {
+        let output = size(files, options, &[last]);
+        assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{options}");
+        assert_has(&output.stderr, &[remedy]);
+    }
+}
