@@ -93,11 +93,15 @@ test('1 TiB hosts are counted for Azure Local and Proxmox VE in four steps, and 
   assert.match(refusal, /too small for \d+ VMs/);
   assert.doesNotMatch(refusal, /payroll/);
 
-  // The margins let more hosts fail than the target, and the opened plan agrees.
+  // A minimum size lets more hosts fail than the target, and the opened plan agrees.
+  await page.keyboard.press('Escape');
+  await page.getByText('CPU and margins', { exact: true }).click();
+  await field(page, 'Minimum hosts').fill('10');
+  await page.getByText('You need 10 hosts').waitFor();
+  await totals(page);
   const comparison = page.getByRole('region', { name: 'Comparison' });
   const promised = await comparison.getByRole('cell', { name: /hosts can fail/ }).first().innerText();
   assert.doesNotMatch(promised, /^Any 2 /);
-  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: /^Open as a plan/ }).first().click();
   await verdictOf(page).getByText(promised).waitFor();
   assert.deepEqual([...problems, ...recipient.problems], []);

@@ -170,7 +170,7 @@ test('everyday tasks', async (t) => {
     await page.getByLabel('Location of v0').selectOption('Down');
     await answer(page, 'v0 is down. Start it.');
     for (const [action, text, risk, last] of [
-      ['Drain it', 'drain', 'During the reboot', 'Afterward, return h0 to service'],
+      ['Drain it', 'drain', 'With h0 drained or rebooting', 'Afterward, return h0 to service'],
       ['Retire it', 'retire', 'Without h0', 'Then remove h0 from the cluster'],
     ]) {
       await button(page, action).click();

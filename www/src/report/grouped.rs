@@ -11,6 +11,15 @@ pub fn grouped<'a>(
     sentences: impl IntoIterator<Item = (&'a String, &'a String)>,
     subject_count: usize,
 ) -> Vec<String> {
+    let lines = with_prefixes(sentences, subject_count).into_iter();
+    lines.map(|(prefix, sentence)| format!("{prefix}{sentence}")).collect()
+}
+
+/// The lines of [`grouped`], each as its prefix and its sentence.
+pub fn with_prefixes<'a>(
+    sentences: impl IntoIterator<Item = (&'a String, &'a String)>,
+    subject_count: usize,
+) -> Vec<(String, &'a String)> {
     let mut groups: Vec<(&String, Vec<&String>)> = Vec::new();
     for (subject, sentence) in sentences {
         match groups.iter_mut().find(|(existing, _)| *existing == sentence) {
@@ -21,9 +30,9 @@ pub fn grouped<'a>(
     sort_by_key(&mut groups, |(_, subjects)| subjects.len() != subject_count);
     let lines = groups.into_iter().map(|(sentence, subjects)| {
         if subjects.len() == subject_count {
-            sentence.clone()
+            (String::new(), sentence)
         } else {
-            format!("{}: {sentence}", list(subjects, usize::MAX))
+            (format!("{}: ", list(subjects, usize::MAX)), sentence)
         }
     });
     lines.collect()

@@ -9,7 +9,7 @@ use headroom::settings::choices::Choice;
 use headroom::sizing::{Constraint, Design, Fit, Onto, Resource, Sizing, SizingOption};
 use headroom::units::count;
 use headroom_text::report::brief::AdviceName;
-use headroom_text::report::sizing::onto::FitBrief;
+use headroom_text::report::sizing::onto::{FitBrief, placement_table};
 use headroom_text::report::sizing::{
     breakdown_table, demand, needs_table, parameters_table, reasons, title, verdict,
 };
@@ -41,7 +41,7 @@ pub struct SizingAnswer {
     /// Sentences. A label may repeat.
     pub lines: Labeled,
     pub settings: Labeled,
-    /// The calculation of a purchase.
+    /// The calculation of a purchase, or the placement that given hosts need.
     pub tables: Vec<Block>,
     /// Why the real need may be higher.
     pub warnings: Vec<String>,
@@ -120,7 +120,8 @@ impl SizingAnswer {
     /// Describes the overview of the VMs on given hosts. Returns `None` if their plan has errors.
     pub fn from_fit(onto: &Onto, fit: &Fit) -> Option<SizingAnswer> {
         let analysis = Analysis::for_plan(fit.plan());
-        let brief = FitBrief::beside_table(fit, analysis.overview()?, AdviceName::Section);
+        let overview = analysis.overview()?;
+        let brief = FitBrief::beside_table(fit, overview, AdviceName::Section);
         Some(SizingAnswer {
             subject: onto.title.clone(),
             title: fit.plan().platform_facts().name.to_owned(),
@@ -135,7 +136,7 @@ impl SizingAnswer {
             ]),
             lines: brief.lines,
             settings: Vec::new(),
-            tables: Vec::new(),
+            tables: Vec::from_iter(placement_table(overview).map(Block::Table)),
             warnings: onto.warnings.clone(),
             assumptions: brief.assumptions,
         })

@@ -107,12 +107,26 @@ fn risks(result: &WhatIf, event: DepartureKind, hosts: &str) -> Vec<(String, Sum
             format!("If another {} fails", FailureModel::from_cluster(&after.cluster).noun(1)),
             after.summary_with_target(&result.plan, 1),
         ),
+        DepartureKind::Drain
+            if result
+                .during_reboot
+                .as_ref()
+                .is_some_and(|reboot| reads_alike(reboot, &after.summary())) =>
+        {
+            return vec![(format!("With {hosts} drained or rebooting"), after.summary())];
+        }
         DepartureKind::Drain => (format!("With {hosts} drained"), after.summary()),
         DepartureKind::Retire => (format!("Without {hosts}"), after.summary()),
     };
     let reboot_risk =
         result.during_reboot.clone().map(|summary| ("During the reboot".to_owned(), summary));
     [main_risk].into_iter().chain(reboot_risk).collect()
+}
+
+/// Whether two summaries would give the same card.
+fn reads_alike(a: &Summary, b: &Summary) -> bool {
+    (a.status, &a.headline) == (b.status, &b.headline)
+        && a.checks.iter().all(|check| b.state(check.kind) == check.state)
 }
 
 /// Lists the running low-priority VMs that could be stopped after a host failure. Empty unless

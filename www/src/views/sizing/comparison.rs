@@ -3,7 +3,8 @@
 
 use yew::prelude::*;
 
-use crate::report::grouped::grouped;
+use crate::kit::answer::{Details, shared_blocks};
+use crate::report::grouped::{grouped, with_prefixes};
 use crate::report::sizing::{Labeled, SizingAnswer};
 
 /// The most columns that fit side by side on a phone or a printed page.
@@ -56,18 +57,28 @@ fn labels<'a>(lists: impl Iterator<Item = &'a Labeled>) -> Vec<&'a String> {
     labels
 }
 
-/// The labeled sentences of all answers.
+/// The labeled sentences of all answers, and the placements that given hosts need.
 pub fn lines(answers: &[Named<'_>]) -> Html {
     let line = |label: &String| {
         let texts = answers.iter().flat_map(|(name, answer)| {
             answer.lines.iter().filter(|(key, _)| key == label).map(move |(_, text)| (name, text))
         });
-        let texts =
-            grouped(texts, answers.len()).into_iter().map(|text| html! { <dd>{ text }</dd> });
+        let texts = with_prefixes(texts, answers.len())
+            .into_iter()
+            .map(|(names, text)| html! { <dd><b>{ names }</b>{ text }</dd> });
         html! { <div><dt>{ label }</dt>{ for texts }</div> }
     };
     let labels = labels(answers.iter().map(|(_, answer)| &answer.lines));
-    html! { <dl class="sizing-lines">{ for labels.into_iter().map(line) }</dl> }
+    let given = answers.iter().filter(|(_, answer)| answer.purchase.is_none());
+    let placements = Vec::from_iter(given.flat_map(|(_, answer)| answer.tables.clone()));
+    html! {
+        <>
+            <dl class="sizing-lines">{ for labels.into_iter().map(line) }</dl>
+            if !placements.is_empty() {
+                <Details summary="Proposed placement" content={shared_blocks(&placements)} />
+            }
+        </>
+    }
 }
 
 /// The selected sentences of all answers.

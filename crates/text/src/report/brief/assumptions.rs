@@ -9,6 +9,15 @@ use crate::report::migration::answer::assumed_link;
 
 /// What the answers assume because the plan does not specify it.
 pub fn assumptions(plan: &Plan, answers: &Answers, summary: &Summary) -> String {
+    assumption_sentences(plan, answers, summary).join(" ")
+}
+
+/// The sentences of [`assumptions`].
+pub(in crate::report) fn assumption_sentences(
+    plan: &Plan,
+    answers: &Answers,
+    summary: &Summary,
+) -> Vec<String> {
     let is_assumed = |kind| summary.state(kind) == CheckState::Assumed;
     let storage = match (is_assumed(CheckKind::Storage), answers.checks_disk_space()) {
         (true, _) if answers.ground.data.is_some() => Some("the default data protection"),
@@ -30,5 +39,5 @@ pub fn assumptions(plan: &Plan, answers: &Answers, summary: &Summary) -> String 
     let phrases = Vec::from_iter(phrases.into_iter().flatten());
     let assumed = (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)));
     let snapshot = cpu_snapshot::sentence(plan, &answers.cluster, summary.status);
-    Vec::from_iter(assumed.into_iter().chain(snapshot)).join(" ")
+    assumed.into_iter().chain(snapshot).collect()
 }

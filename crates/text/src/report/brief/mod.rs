@@ -12,6 +12,7 @@ mod placement;
 
 use serde::{Deserialize, Serialize};
 
+pub(super) use assumptions::assumption_sentences;
 pub use assumptions::assumptions;
 pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;

@@ -9,7 +9,10 @@ use crate::assess::checks::{Check, SummaryStatus, words};
 use crate::base::words::capitalized;
 use crate::model::CheckKind;
 use crate::report::advice::{condition, free_steps_title};
-use crate::report::brief::{AdviceName, Brief, at_least, placed_plan};
+use crate::report::blocks::Table;
+use crate::report::brief::{
+    AdviceName, Brief, assumption_sentences, at_least, hosts_by_size, placed_plan,
+};
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
 use crate::sizing::{Fit, Onto};
@@ -19,6 +22,7 @@ pub fn title(onto: &Onto) -> String {
     onto.title.clone()
 }
 
+const PLACEMENT: &str = "Placement";
 const HEADROOM: &str = "Headroom";
 
 /// The answers for one platform.
@@ -44,12 +48,16 @@ pub struct FitBrief {
 impl FitBrief {
     /// Words the overview of [`Fit::plan`].
     pub fn new(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
-        let brief = Brief::new(overview, advice);
+        FitBrief::from_brief(fit, overview, Brief::new(overview, advice))
+    }
+
+    fn from_brief(fit: &Fit, overview: Overview, brief: Brief) -> FitBrief {
         let mut lines = problem_lines(fit, overview, &brief);
         for (label, text) in answer_lines(fit, overview, &brief) {
             lines.extend(text.map(|text| (label.to_owned(), text)));
         }
-        let assumed = Some(brief.assumptions.clone()).filter(|text| !text.is_empty());
+        let assumed =
+            assumption_sentences(overview.plan(), overview.answers(), &overview.summary());
         FitBrief {
             status: overview.status(),
             label: overview.answers().summary().label,
@@ -61,18 +69,30 @@ impl FitBrief {
         }
     }
 
-    /// Like [`Self::new`], for an output that also prints the table cells. The headroom keeps its
-    /// line only for an unexpected limit or a larger headroom.
+    /// Like [`Self::new`], without what the table cells and the [`placement_table`] contain.
     pub fn beside_table(fit: &Fit, overview: Overview, advice: AdviceName) -> FitBrief {
-        let mut brief = FitBrief::new(fit, overview, advice);
+        let brief = Brief::new(overview, advice);
         let passing = overview.second_plan().map_or(overview, |second| second.overview());
-        if passing.headroom().and_then(unexpected_limit).is_none()
-            && passing.larger_headroom().is_none()
-        {
-            brief.lines.retain(|(label, _)| label != HEADROOM);
+        let limit = passing.headroom().and_then(unexpected_limit);
+        let limit = Vec::from_iter(limit.into_iter().chain(brief.larger_headroom.clone()));
+        let mut result = FitBrief::from_brief(fit, overview, brief);
+        if let Some(line) = result.lines.iter_mut().find(|(label, _)| label == HEADROOM) {
+            *line = ("Headroom limit".to_owned(), limit.join(" "));
         }
-        brief
+        result.lines.retain(|(_, text)| !text.is_empty());
+        if placement_table(overview).is_some() {
+            result.lines.retain(|(label, _)| label != PLACEMENT);
+        }
+        result
     }
+}
+
+/// The VMs of each host, if an even spread does not pass and another placement does.
+pub fn placement_table(overview: Overview) -> Option<Table> {
+    let fix = overview.second_plan()?.fix();
+    let caption = format!("Proposed placement on {}", overview.plan().platform_facts().name);
+    (fix.moves_vms() && !overview.answers().is_placement_known())
+        .then(|| Table::new(caption, ["Hosts", "VMs"], hosts_by_size(fix)))
 }
 
 /// Whether the memory sum explains the status.
@@ -115,7 +135,7 @@ fn answer_lines<'a>(
     ];
     lines.extend(brief.domains.iter().map(|(label, text)| (label.as_str(), Some(text.clone()))));
     lines.extend([
-        ("Placement", sentences::placement(fit, overview, brief).filter(|_| recovers)),
+        (PLACEMENT, sentences::placement(fit, overview, brief).filter(|_| recovers)),
         ("Margin", sentences::margin(overview).filter(|_| recovers)),
         ("Set up", sentences::setup(fit, overview)),
         ("Migration", sentences::mixed_vendors(overview.plan())),
