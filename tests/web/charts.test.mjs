@@ -16,10 +16,10 @@ test('a chart is read with the keyboard, a pointer and a finger, and nothing mov
   const before = await place();
   await chart.focus();
   for (const [key, expect] of [
-    ['ArrowRight', /^Tolerance: No spare host, 0:00:00 to /],
+    ['ArrowRight', /^Tolerance: No host may fail, 0:00:00 to /],
     ['ArrowDown', /^hv0\d: /],
     ['End', /^hv\d\d: .*, \d:\d\d:\d\d to \d:\d\d:\d\d$/],
-    ['Home', /^Tolerance: No spare host/],
+    ['Home', /^Tolerance: No host may fail/],
   ]) {
     await page.keyboard.press(key);
     assert.match(await said.innerText(), expect, key);

@@ -147,11 +147,11 @@ async function tablesWiderThanPaper(page) {
   );
 }
 
-test('the summary has at most two pages, the details four, and the appendices every result and no controls', async (t) => {
+test('the summary has one page, the details at most four, and the appendices every result and no controls', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t));
   const summary = await printed(page, 'short');
-  assert.ok(summary.length <= 2, `${summary.length} pages`);
-  for (const part of [/^1 \/ \d Example: 120 virtual servers on 12 hosts/, /Today Safe Any 1 of 12 hosts can fail/, /slowest VM is down for about 7\.3 min/, /more 8 GiB VMs 5 /, /Nothing needs fixing\. Buy 1 host of 96 GiB and \d+ cores Optional/, /Hosts fail simultaneously/]) {
+  assert.equal(summary.length, 1);
+  for (const part of [/^1 \/ \d Example: 120 virtual servers on 12 hosts/, /Safe: Any 1 of 12 hosts can fail/, /Down after a host failure [\d.]+ min/, / 5 more VMs of 8 GiB/, /Nothing needs fixing\. Buy 1 host of 96 GiB and \d+ cores Optional/, /Hosts fail simultaneously/]) {
     assert.match(inOneLine(summary), part);
   }
   assert.equal(await page.getByRole('img', { name: 'A link to this plan, without names' }).count(), 1);
@@ -160,7 +160,7 @@ test('the summary has at most two pages, the details four, and the appendices ev
 
   const detailed = await printed(page, 'report');
   assert.ok(detailed.length <= 4, `${detailed.length} pages`);
-  assert.match(inOneLine(detailed), /How many hosts can fail.*How long is a VM down.*Where should each VM run.* What happens if .* Findings .* Patching takes about /);
+  assert.match(inOneLine(detailed), /hosts can fail.* moves in .* Spread the VMs evenly .* Findings .* What happens if .* Patching takes about /);
   assert.doesNotMatch(inOneLine(detailed), /Appendix|Calculating/);
 
   const pages = await printed(page, 'report', includeAppendices);
@@ -171,7 +171,7 @@ test('the summary has at most two pages, the details four, and the appendices ev
     assert.ok(text.includes(`Appendix: ${heading}`), heading);
   }
   const figures = [
-    /^1 \/ \d+ Example: 120 virtual servers on 12 hosts .* Safe Any 1 of 12 hosts can fail/,
+    /^1 \/ \d+ Example: 120 virtual servers on 12 hosts .* Safe: Any 1 of 12 hosts can fail/,
     /Single and double host failures .* In the worst host failure/,
     /71 of 90 GiB/,
     /hv11 in service 14 0 160 GiB 10\.375 GiB 115\.219 of 149\.625 GiB/,

@@ -108,7 +108,7 @@ test('the summary says that vSphere restarts a VM that does not fit', async (t) 
   const plan = { ...plain([64, 64, 64], [[40, 0], [40, 1], [40, 2]]), platform: 'vsphere-8' };
   const { page, problems } = await openCluster(t, await servePage(t), plan);
   await openView(page, 'short');
-  assert.match(await onePage(page), /HA restarts v0, but memory is overcommitted by 16 GiB\. Capacity Fail Restart Overcommitted/);
+  assert.match(await onePage(page), /HA restarts v0, but memory is overcommitted by 16 GiB\./);
   assert.deepEqual(problems, []);
 });
 
@@ -166,6 +166,6 @@ test('the summary of 64 hosts with long names and several findings has one page'
   await button(page, 'Preview this fix').click();
   await openView(page, 'short');
   await region(page, 'After this change').locator('.pill').waitFor();
-  assert.match(await onePage(page), /Today Not safe.*After this change Unconfirmed.*Change settings, move \d+ VMs/);
+  assert.match(await onePage(page), /Change settings, move \d+ VMs.*Today Not safe.*After this change Unconfirmed/);
   assert.deepEqual(problems, []);
 });

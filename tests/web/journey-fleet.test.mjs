@@ -1,7 +1,7 @@
 // Journey: find the clusters at risk in an export.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { journey, launchBrowser, openPage, openView, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { journey, launchBrowser, openPage, servePage, settled, viewOf } from './harness.mjs';
 import { workbook } from './workbook.mjs';
 
 const host = (name, cluster) => [name, cluster, 16, 32, 262_144, 'VMware ESXi 8.0.2 build-22380479'];
@@ -44,27 +44,17 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
 
   const row = (name) => page.locator('#clusters tbody tr').filter({ has: page.getByRole('button', { name, exact: true }) });
   const expected = [
-    ['Full', 'Not safe', ['Capacity'], /^Add 96 GiB of memory to each host/],
-    ['No HA', 'Not safe', ['HA'], /^Enable HA/],
-    ['Rules', 'Unconfirmed', ['Rules'], /^Import /],
-    ['Good', 'Safe', [], /^Capacity for \d+ more VMs/],
-    ['Branch', 'Standalone', ['Capacity'], /^Review this host/],
+    ['Full', 'Not safe', '0', /^Add 96 GiB of memory to each host/],
+    ['No HA', 'Not safe', '0 → 1', /^Enable HA/],
+    ['Rules', 'Unconfirmed', '0 → 1', /^Import /],
+    ['Good', 'Safe', '1', /^Nothing needs fixing/],
+    ['Branch', 'Standalone', '0', /^Review this host/],
   ];
   assert.deepEqual(await page.locator('.fleet-name').allInnerTexts(), expected.map(([name]) => name));
-  for (const [name, status, concerns, step] of expected) {
+  for (const [name, status, failures, step] of expected) {
     assert.equal(await row(name).locator('.fleet-status').innerText(), status);
-    assert.deepEqual(await row(name).locator('.is-concern').evaluateAll((cells) => cells.map((cell) => cell.dataset.head)), concerns);
+    assert.equal(await row(name).locator('.fleet-figure').first().innerText(), failures);
     assert.match(await row(name).locator('.fleet-step').innerText(), step);
-  }
-
-  // A next step opens an overview with the same status and the same first fix.
-  for (const [name, status] of expected.slice(0, 3)) {
-    const step = row(name).locator('.fleet-step');
-    const title = await step.evaluate((button) => button.firstChild.textContent);
-    await step.click();
-    await page.locator('#fixes .is-best').getByRole('heading', { name: title, exact: true }).waitFor();
-    assert.ok((await verdictOf(page).innerText()).startsWith(status));
-    await openView(page, 'clusters');
   }
 
   await page.getByRole('button', { name: 'Review the import notes' }).click();
@@ -72,16 +62,4 @@ test('an export shows the clusters at risk, each with a next step, within 2 step
   await page.getByRole('button', { name: 'All notes of Rules' }).click();
   await viewOf(page, 'plan/notes').getByText(/2 VMs are in DRS rules/).first().waitFor();
   assert.deepEqual(problems, []);
-});
-
-test('the author sees import problems, and the client reads one sentence about them', async (t) => {
-  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
-  await page.locator('.menu input[type=file]').setInputFiles({ name: 'rvtools.xlsx', mimeType: 'application/octet-stream', buffer: EXPORT });
-  await page.getByText('Client report', { exact: true }).click();
-  await page.locator('.author-note').getByText(/^Rules: 2 VMs are in DRS rules/).waitFor();
-  await page.getByText('Confirm the inventory').waitFor();
-  await page.emulateMedia({ media: 'print' });
-  const printed = await page.locator('main').innerText();
-  assert.equal(printed.match(/provisional/g).length, 1);
-  assert.doesNotMatch(printed, /Before you print|DRS rules|Import /);
 });

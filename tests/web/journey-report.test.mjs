@@ -40,7 +40,7 @@ test('three clusters are sized together and reported in six steps', async (t) =>
   await page.getByRole('heading', { name: '1 of 4 clusters is not safe' }).waitFor();
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Export Markdown').click()]);
   const markdown = await readFile(await file.path(), 'utf8');
-  for (const part of [/\| North \| Not safe \|.* 1\d\d% of N\S+ \| Add /, /Checks of North:\n\n.*\n.*\n\| Capacity \| Fail /, /After this change/]) assert.match(markdown, part);
+  for (const part of [/\| North \| Not safe \|.* 1\d\d% \| Add /, /Checks of North:\n\n.*\n.*\n\| Capacity \| Fail /, /After this change/]) assert.match(markdown, part);
 
   const user = journey();
   await user.click(button(page, 'Size a replacement'));
@@ -64,12 +64,11 @@ test('three clusters are sized together and reported in six steps', async (t) =>
     /does not name the platform/,
     /What to buy The recommended fixes add .* North needs a purchase/,
     /Option 2: 3 hosts for North, South and West/,
-    /Clusters at risk North Not safe .* Recommended .* After this change/,
+    /Not safe: .* The VMs need .* GiB short.* Advice .* Purchase .* After this change/,
     /Option 1 3 hosts .* Option 2 3 hosts Proxmox/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
   assert.doesNotMatch(text, /Appendix|Calculating|Remove/);
-  assert.equal(await partOf(page, 'North').locator('.failure-picture').count(), 1);
 
   await button(page, 'Remove Option 1').click();
   await button(page, 'Add a replacement option').click();

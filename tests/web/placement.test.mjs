@@ -50,8 +50,8 @@ test('an unsafe placement leads with the moves of the first fix, which are previ
   const fixScript = await copyCommands(page);
 
   await openView(page, 'growth');
-  await page.locator('#headroom').getByText('Fix this first.').waitFor();
-  assert.match(await page.locator('#headroom .hero').innerText(), /^None/);
+  await page.locator('#headroom').getByText('After the fix:').waitFor();
+  assert.match(await page.locator('#headroom .hero').innerText(), /^0 more/);
 
   await openView(page, 'placement');
   await page.getByRole('heading', { name: title }).waitFor();

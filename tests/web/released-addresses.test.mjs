@@ -10,7 +10,7 @@ const ADDRESSES = [
   ['outage&failed=3', /Outage time.*Yearly downtime/s, ['hv03']],
   ['rules', /Vendor rules.*dangerous/s, []],
   ['readiness', /Open questions/, []],
-  ['growth', /Headroom today/, []],
+  ['growth', /Headroom.*\d+ more VMs/s, []],
   ['calibrate', /Paste a migration log/, []],
   ['moves', /VMs on each host/, []],
   ['down&failed=4&action=retire', /hv04/, ['Retire it', 'hv04']],

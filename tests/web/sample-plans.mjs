@@ -1,4 +1,5 @@
 // Model-written clusters for the tests and the screenshots.
+import { plain } from './js-plans.mjs';
 import { workbook } from './workbook.mjs';
 
 /** An RVTools export of five hosts. Memory suffices in total, but sql-prod-01 fits on no other host. */
@@ -30,4 +31,22 @@ export async function importUnsafeCluster(page) {
   await page.locator('.menu input[type=file]').setInputFiles(unsafeExport());
   await page.getByRole('dialog').locator('button.primary').click();
   await page.locator('output.verdict').getByText('sql-prod-01').waitFor();
+}
+
+/** A fleet file with one cluster for each kind of answer. */
+export function sixClusters() {
+  const cluster = (name, gib = 16) => ({ ...plain([64, 64, 64], [0, 1, 2, 0, 1, 2].map((host) => [gib, host])), version: 3, name });
+  const [unprotected, tied, incomplete] = [cluster('Unprotected', 8), cluster('Tied'), cluster('Incomplete')];
+  unprotected.policy.haEnabled = false;
+  unprotected.platform = 'vsphere-8';
+  tied.vms[0].possibleOwners = ['h0'];
+  incomplete.importNotes = [{ check: 'inventory', result: 'unread', text: 'VM list: 2 rows could not be read.' }];
+  const typed = {
+    ...cluster('Typed'),
+    hosts: [['small', 256], ['large', 384]].map(([name, gib]) => ({ name, count: 2, memoryMib: gib * 1024, cores: 32 })),
+    vms: [[44, 4], [22, 16], [4, 64]].map(([count, gib]) => ({ name: `vm-${gib}g-01`, count, memoryMib: gib * 1024, vcpus: 2 })),
+    policy: {},
+  };
+  const plans = [cluster('Roomy'), typed, unprotected, tied, cluster('Overloaded', 28), incomplete].map((plan) => JSON.stringify(plan));
+  return { name: 'six.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify({ format: 'headroom-fleet', version: 1, plans })) };
 }

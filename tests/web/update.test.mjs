@@ -135,7 +135,12 @@ test('each cluster of a fleet is updated', async (t) => {
   await page.getByText('Memory: 8 GiB → 16 GiB').waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   await button(page, 'Update 2 clusters').click();
-  await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384')));
+  await page.waitForFunction(() => Object.values(localStorage).some((text) => text.includes('16384') && text.includes('may.csv')));
+  await button(page, 'Client report').click();
+  await page.reload();
+  const report = await page.locator('.client-report').innerText();
+  assert.match(report, /from “may\.csv”/);
+  assert.doesNotMatch(report, /april|was edited/);
 });
 
 test('an updated plan joins the fleet, and a merged cluster leaves it', async (t) => {

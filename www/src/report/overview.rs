@@ -71,7 +71,11 @@ impl Overview {
             more_vms: overview.headroom().map_or(0, |headroom| headroom.vms),
             headroom: headroom_answer(analysis),
             headroom_line,
-            larger_headroom: brief::larger_headroom(passing, second.is_some(), None),
+            larger_headroom: brief::larger_headroom(
+                passing,
+                second.is_some() && leading.is_none(),
+                None,
+            ),
             side_effects: change.map(action_notes).unwrap_or_default(),
             second_plan: SecondPlan::new(overview).map(Shared::new),
             placement: PlacementAnswer::new(overview),

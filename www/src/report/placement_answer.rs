@@ -24,7 +24,7 @@ const MAX_NAMES: usize = 8;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct PlacementAnswer {
     pub title: String,
-    /// The moves that would replace the setting of the fix.
+    /// The moves that would replace the setting of the fix, or that the moves do not suffice.
     pub alternative: Option<String>,
     /// Whether it differs from the placement that the status describes.
     pub is_proposed: bool,
@@ -73,8 +73,11 @@ impl PlacementAnswer {
         let moved = (0..board.blocks.len())
             .filter(|block| is_known && layout.0[*block] != current.0[*block])
             .map(|block| board.blocks[block].name.clone());
+        let is_proposed = layout.0 != current.0;
+        let is_partial = is_proposed && !overview.status_after_moves().recovers();
         PlacementAnswer {
-            is_proposed: layout.0 != current.0,
+            is_proposed,
+            alternative: is_partial.then(|| "That alone is not enough.".to_owned()),
             ..PlacementAnswer::from_board(title, &board, &layout, &moved.collect(), is_known)
         }
     }

@@ -12,13 +12,13 @@ use crate::report::ReportAnswers;
 /// The most sizes of hosts or VMs that are listed.
 const MAX_SIZES: usize = 6;
 
-/// `advice` follows the cards.
+/// `advice` follows the first card, which refers to it.
 pub fn cluster_page(plan: &Plan, answers: &ReportAnswers, advice: Html) -> Html {
     let shown = Shown { answers, age: None, page: None, has_form: false };
     html! {
         <>
             <p class="soft">{ inventory(plan) }</p>
-            <div class="report-cards">{ cards(shown, Html::default()) }{ advice }</div>
+            <div class="report-cards">{ cards(shown, advice) }</div>
         </>
     }
 }

@@ -1,6 +1,6 @@
 //! The headline and the summary cards of the fleet.
 
-use headroom::base::words::{capitalized, counted, list, verb, vms};
+use headroom::base::words::{capitalized, counted, list, vms};
 use headroom::model::{CheckKind, Plan};
 use headroom::settings::choices::Choice;
 use headroom::units::count;
@@ -110,8 +110,8 @@ fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
     let recoveries =
         clusters.entries.iter().filter_map(|entry| entry.rating.as_ref()?.recovery.as_ref());
     let no_cost = recoveries.filter(|recovery| recovery.condition.is_none()).count() as u64;
-    let (number, need) = (counted(no_cost, "cluster", "clusters"), verb(no_cost, "need"));
-    (no_cost > 0).then(|| format!("{number} {need} only a free fix."))
+    (no_cost > 0)
+        .then(|| format!("A free fix is enough for {}.", counted(no_cost, "cluster", "clusters")))
 }
 
 /// A sentence that counts the unrated entries by reason, if there are any.

@@ -179,8 +179,8 @@ fn bars(loads: &[FailureLoad]) -> Html {
         let is_inside = used >= LABEL_WIDTH;
         let label_position = match available - used {
             _ if is_inside => used / 2.0,
-            LABEL_WIDTH.. => used + 1.0,
-            _ => available + 2.0,
+            LABEL_WIDTH.. => used + 2.0,
+            _ => available + 3.0,
         };
         html! {
             <div class={classes!("board-row", (needed > available).then_some("is-over"))}>

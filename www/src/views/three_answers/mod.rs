@@ -13,12 +13,12 @@ use yew::prelude::*;
 pub use failures::Progress;
 pub use shown::Shown;
 
-/// The cards. `errors` follow the first one.
-pub fn cards(shown: Shown<'_>, errors: Html) -> Html {
+/// The cards. `insert`, such as errors or advice, follows the first one.
+pub fn cards(shown: Shown<'_>, insert: Html) -> Html {
     html! {
         <>
             { failures::card(shown) }
-            { errors }
+            { insert }
             if let Some((overview, downtime)) = shown.overview().zip(shown.answers.downtime.as_ref()) {
                 { migration::card(shown, downtime) }
                 { placement::card(shown, &overview.placement) }

@@ -86,6 +86,7 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
         html! {
             <>
                 <section id="answer" class="card is-answer">
+                    if let Some(second) = &second { <p class="caption">{ &second.labels[1] }</p> }
                     { headline(&addition.headline) }
                     if let Some(procedure) = procedure {
                         { steps(&procedure.cautions, &procedure.steps) }
@@ -97,8 +98,8 @@ fn AdditionResult(props: &AdditionResultProps) -> Html {
                                 { buttons(props, current, procedure) }
                             } else if can_apply {
                                 { preview_button(props, procedure) }
-                            } else {
-                                <p class="soft">{ "The inventory does not confirm this plan yet, so the VMs cannot be added from here." }</p>
+                            } else if let Some(second) = &second {
+                                <p class="soft no-print">{ format!("To add the VMs to the inventory, select “{}”.", second.labels[0]) }</p>
                             }
                         </fieldset>
                     }

@@ -41,7 +41,7 @@ pub(super) fn wave_tolerances(
     let waves = update.waves.iter().map(|wave| tolerance_cell(cluster, wave));
     let bars = update.waves.iter().zip(waves.clone()).map(|(wave, cell)| match wave.tolerates {
         Some(0) => Cell {
-            text: format!("No spare {}", FailureModel::from_cluster(cluster).noun(1)),
+            text: format!("No {} may fail", FailureModel::from_cluster(cluster).noun(1)),
             ..cell
         },
         _ => cell,

@@ -1,0 +1,161 @@
+// Every view and both reports have the status, the counts and the fix of the overview.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accessibilityProblems, launchBrowser, openPage, openView, ROUTES, servePage, settled, viewOf } from './harness.mjs';
+import { inOneLine, pdfPages } from './paper.mjs';
+import { sixClusters } from './sample-plans.mjs';
+
+/** The status of each cluster, and the hosts that can fail now and in its second plan. */
+const EXPECTED = {
+  Roomy: ['Safe', ['1']],
+  Typed: ['Unconfirmed', ['0', '1']],
+  Unprotected: ['Not safe', ['0', '2']],
+  Tied: ['Not safe', ['0', '1']],
+  Overloaded: ['Not safe', ['0']],
+  Incomplete: ['Unconfirmed', ['0']],
+};
+
+const tidy = (text) => text.replace(/\s+/g, ' ').trim();
+const texts = async (scope, selector) => (await scope.locator(selector).allTextContents()).map(tidy);
+const text = async (scope, selector) => tidy(await scope.locator(selector).first().textContent());
+const planButtons = (page) => page.getByRole('group', { name: 'Plan to show' }).getByRole('button');
+const assertIncludes = (whole, part) => assert.ok(whole.includes(part), `“${part}” is missing from “${whole}”`);
+
+/** The statements of the three cards, without their controls. */
+async function cards(scope) {
+  const parts = await texts(scope, '.verdict-card h2, .second-plan, .memory-sum, .next-step-line p, .answer-card h2, .answer-card .board');
+  const lines = scope.locator('.headroom-line, .verdict-card .answer-foot p');
+  return [...parts, ...(await lines.evaluateAll((all) => all.map((line) => line.firstChild.textContent)))];
+}
+
+/** The overview's answers. `failures` and `vms` have a second figure if there is a second plan. */
+async function readOverview(page) {
+  const [headline, table] = [await text(page, '.verdict'), await texts(page, '.second-plan tbody td')];
+  const [headroom] = await texts(page, '.headroom-line');
+  const [step = ''] = await texts(page, '.next-step-line p');
+  const leads = headline.endsWith('as below.');
+  const single = (figure = '0') => (leads ? ['0', figure] : [figure]);
+  const advice = await texts(page, '#fixes .is-best h3');
+  return {
+    status: await text(page, '.verdict .word'),
+    failures: table.length > 0 ? table.slice(0, 2) : single(/Any (\d+) of/.exec(headline)?.[1]),
+    vms: table.length > 0 ? table.slice(2) : single(/^\d+/.exec(headroom)?.[0]),
+    memory: (await page.locator('.failure-loads svg').first().getAttribute('aria-label')).replace(' full', ''),
+    fix: /^(?:Free fix|Condition): ([^.]+)/.exec(step)?.[1] ?? advice[0] ?? 'Nothing needs fixing',
+    advice,
+    leads,
+    cards: await cards(page),
+  };
+}
+
+/** Runs `check` for each plan that the view offers, with its position. */
+async function forEachPlan(page, overview, check) {
+  const buttons = await planButtons(page).all();
+  if (overview.failures.length === 1) {
+    assert.equal(buttons.length, 0);
+    return check(0);
+  }
+  assert.equal(await buttons[Number(overview.leads)].getAttribute('aria-pressed'), 'true');
+  for (const [position, button] of buttons.entries()) {
+    await button.click();
+    await button.and(page.locator('[aria-pressed=true]')).waitFor();
+    await check(position);
+  }
+}
+
+/** What each view states apart from the status in the top bar. */
+const VIEWS = {
+  async add(page, overview) {
+    if (overview.vms.length > 1) assertIncludes(await text(page, '.plan-choice'), overview.fix);
+    await forEachPlan(page, overview, async (plan) => {
+      await page.locator('#headroom .hero').getByText(new RegExp(`^${overview.vms[plan]} more`)).waitFor();
+      assertIncludes(await text(page, '#headroom'), `${overview.vms.at(-1)} more`);
+      await settled(page);
+      const answer = await text(page, '#answer h2');
+      assert.equal(/^Yes(?!.*\b(if|but|after)\b)/.test(answer), overview.vms[plan] !== '0', answer);
+    });
+  },
+  async checks(page, overview) {
+    const sentence = await text(page, '.evidence-count');
+    assert.equal(/^[^.]*?(\d+) host/.exec(sentence)?.[1] ?? '0', overview.failures[0], sentence);
+  },
+  async maintenance(page, overview) {
+    if (overview.vms.length > 1) assertIncludes(await text(page, '.plan-choice'), overview.fix);
+    await forEachPlan(page, overview, async (plan) => {
+      await page.locator('#night[aria-busy=false] #window-fit').waitFor();
+      // With one host being patched, a cluster that can lose two can still lose one.
+      const claim = page.locator('.window-timeline .callout').getByText('Any other host can fail');
+      await claim.waitFor({ state: overview.failures[plan] === '2' ? 'visible' : 'detached' });
+    });
+  },
+  async placement(page, overview) {
+    assertIncludes(await text(page, '.placement-status'), overview.status);
+  },
+  async short(page, overview) {
+    assert.deepEqual(await cards(page), overview.cards);
+    const pages = await pdfPages(page);
+    assert.equal(pages.length, 1);
+    for (const part of [overview.status, overview.fix, ...overview.advice, 'Assumptions']) assertIncludes(inOneLine(pages), part);
+  },
+};
+
+async function assertRow(row, overview) {
+  const [status, failures, vms, memory, step] = await texts(row, 'td');
+  assert.deepEqual([status, failures], [overview.status, overview.failures.join(' → ')]);
+  assert.equal(vms.replace('–', '0').split(' × ')[0], overview.vms.join(' → '));
+  assertIncludes(memory, overview.memory);
+  assertIncludes(step, overview.fix);
+}
+
+test('every view and both reports match the overview', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await page.locator('.menu input[type=file]').setInputFiles(sixClusters());
+  await viewOf(page, 'clusters').waitFor();
+  const overviews = {};
+  const row = (name) => page.locator('tbody tr').filter({ has: page.getByText(name, { exact: true }) });
+
+  for (const [name, expected] of Object.entries(EXPECTED)) {
+    await t.test(name, async () => {
+      await openView(page, 'clusters');
+      await row(name).locator('.fleet-name').click();
+      await page.locator('.answer-card:not(.pending)').first().waitFor();
+      await page.locator('#fixes:not(.is-searching)').waitFor();
+      const overview = await readOverview(page);
+      overviews[name] = overview;
+      assert.deepEqual([overview.status, overview.failures], expected);
+      assert.doesNotMatch(overview.cards[0], /list:|check is unconfirmed/);
+      if (name === 'Typed') await assertOnePlacement(page);
+      await forEachPlan(page, overview, () => settled(page));
+
+      for (const key of Object.keys(ROUTES).filter((route) => !['overview', 'clusters', 'new'].includes(route))) {
+        await openView(page, key);
+        assert.equal(await text(page, '.top-status .pill'), overview.status, key);
+        if (!VIEWS[key]) continue;
+        await settled(page);
+        await VIEWS[key](page, overview);
+        if (name === 'Tied' && key === 'add') assert.deepEqual(await accessibilityProblems(page), []);
+      }
+    });
+  }
+
+  await openView(page, 'clusters');
+  await settled(page);
+  for (const [name, overview] of Object.entries(overviews)) await assertRow(row(name), overview);
+  await page.getByRole('button', { name: 'Client report' }).click();
+  await page.locator('.client-report').waitFor();
+  await settled(page);
+  for (const [name, overview] of Object.entries(overviews)) {
+    await assertRow(row(name), overview);
+    const part = page.locator('.cluster-page').filter({ has: page.getByRole('heading', { name, exact: true }) });
+    assert.deepEqual([await cards(part), await texts(part, '.next-step h3')], [overview.cards, overview.advice]);
+  }
+  assert.deepEqual(problems, []);
+});
+
+/** The failure chart starts from the placement that the card above it draws. */
+async function assertOnePlacement(page) {
+  await settled(page);
+  const gibs = async (selector) => (await texts(page, selector)).map((label) => /(\d+)(?: of \d+)? GiB/.exec(label)[1]);
+  const drawn = await gibs('#worst-failure :is(.load-amount, .load-muted)');
+  assert.deepEqual(drawn.toSorted(), (await gibs('.answer-card .board-row > :last-child')).toSorted());
+}
