@@ -126,6 +126,7 @@ test('the form on a phone', async (t) => {
       await page.locator('.top-status').getByText('Outdated').waitFor();
       await settled(page);
       assert.match(await page.locator('main').innerText(), /Outdated: /, view);
+      assert.match(await page.locator('.verdict').last().innerText(), /^Outdated/, view);
     }
     assert.doesNotMatch(await page.locator('body').innerText(), /Safe|Nothing needs fixing/);
     assert.deepEqual([await cores.inputValue(), await vms.inputValue()], ['', '160']);

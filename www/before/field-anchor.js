@@ -27,7 +27,10 @@
       form.style.setProperty('--anchor-gap', `${Math.max(0, -scrollTop)}px`);
       scroller().scrollTop = scrollTop;
     }
-    Object.assign(anchor, positionOf(field));
+    // Scrolling rounds to whole pixels, and those errors must not add up.
+    const held = positionOf(field);
+    anchor.inPage = held.inPage;
+    if (Math.abs(held.inWindow - inWindow) >= 1) anchor.inWindow = held.inWindow;
   };
 
   const contents = new MutationObserver(() => requestAnimationFrame(hold));

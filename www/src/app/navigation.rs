@@ -120,11 +120,12 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
 /// The open view under its heading.
 pub fn view(page: Page<'_>, deferred: Loading) -> Html {
     let route = page.model.route();
-    let class = classes!("view", format!("is-{}", route.key.replace('/', "-")));
     let problems_if = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
     let is_form = route.section == Section::Inventory;
     let has_problems = route.needs_cluster && route.section != Section::Overview;
+    let age = (has_problems && page.model.has_form_errors()).then_some("stale");
+    let class = classes!("view", format!("is-{}", route.key.replace('/', "-")), age);
     let content = match deferred {
         _ if route.is_first_screen() => Some(overview(page)),
         Loading::Ready(ui) => Some((ui.view)(route, page)),

@@ -12,9 +12,14 @@ use crate::report::ReportAnswers;
 /// The most sizes of hosts or VMs that are listed.
 const MAX_SIZES: usize = 6;
 
-/// `advice` follows the first card, which refers to it.
-pub fn cluster_page(plan: &Plan, answers: &ReportAnswers, advice: Html) -> Html {
-    let shown = Shown { answers, age: None, page: None, has_form: false };
+/// `advice` follows the first card, which refers to it. `age` is the class of outdated answers.
+pub fn cluster_page(
+    plan: &Plan,
+    answers: &ReportAnswers,
+    age: Option<&'static str>,
+    advice: Html,
+) -> Html {
+    let shown = Shown { answers, age, page: None, has_form: false };
     html! {
         <>
             <p class="soft">{ inventory(plan) }</p>

@@ -13,9 +13,9 @@ use super::fixes::{comparison, next_step};
 use super::qr_code::LinkQrCode;
 use super::readiness::readiness;
 use super::report_layout::{PrintButton, Printable, include_checkbox, letterhead, report_section};
+use super::verdict::{age_class, summary_pill};
 use super::{Page, sizing};
 use crate::kit::sends;
-use crate::kit::status_pill;
 use crate::page::Opened;
 use crate::report::ReportAnswers;
 use crate::routes::ROUTES;
@@ -57,9 +57,9 @@ pub fn report(page: Page<'_>) -> Html {
                 <div class="card no-print">{ super::growth::second_size(page, answers) }</div>
             }
             <article class="card one-pager">
-                <div class="answer-title">{ letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }{ status_pill(&answers.verdict.summary) }</div>
+                <div class="answer-title">{ letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }{ summary_pill(page.model, answers) }</div>
                 if answers.overview.is_some() {
-                    { cluster_page(plan, answers, advice(page, answers)) }
+                    { cluster_page(plan, answers, age_class(page.model), advice(page, answers)) }
                     <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
                 } else {
                     <Progress />

@@ -37,6 +37,12 @@ fn status_pill(status: Status, label: &str, age: Option<&str>) -> Html {
     pill(status, label)
 }
 
+/// The status of the open plan's answers.
+pub(super) fn summary_pill(model: &Model, answers: &ReportAnswers) -> Html {
+    let summary = &answers.verdict.summary;
+    status_pill(summary.status.tone(), &summary.label, age_class(model))
+}
+
 /// The line above a view with outdated results. On the screen, other causes than the cluster form
 /// have their own message.
 pub fn outdated_banner(page: Page<'_>) -> Html {
@@ -53,7 +59,7 @@ pub fn outdated_banner(page: Page<'_>) -> Html {
 }
 
 /// A note on which plan an outdated verdict describes.
-pub(super) fn stale_note(model: &Model) -> Option<&'static str> {
+fn stale_note(model: &Model) -> Option<&'static str> {
     match model.freshness() {
         Freshness::Current | Freshness::Pending => None,
         Freshness::Outdated => Some("From the last valid plan."),
@@ -84,13 +90,7 @@ fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
 pub fn top_bar_status(page: Page<'_>) -> Html {
     let model = page.model;
     let (status, headline) = match model.answers() {
-        Some(ReportAnswers { verdict, .. }) => {
-            let summary = &verdict.summary;
-            (
-                status_pill(summary.status.tone(), &summary.label, age_class(model)),
-                verdict.headline.as_str(),
-            )
-        }
+        Some(answers) => (summary_pill(model, answers), answers.verdict.headline.as_str()),
         None => (pill(Status::Unknown, "No verdict"), no_verdict_message(model).0),
     };
     let stale = stale_note(model).filter(|_| model.answers().is_some());

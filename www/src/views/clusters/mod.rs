@@ -26,7 +26,7 @@ use crate::browser::dom::pick_files;
 use crate::kit::{Icon, empty_state, sends};
 use crate::routes::CLIENT_REPORT;
 use crate::state::fleet::table::TableState;
-use crate::state::{Action, FleetAction, FleetState, Patch, ViewState};
+use crate::state::{Action, FleetAction, Patch, ViewState};
 
 pub use report::title as report_title;
 

@@ -179,7 +179,7 @@ fn cluster_card(entry: &ClusterEntry) -> Option<Html> {
     };
     Some(html! {
         <Card title={entry.name.clone()} subtitle={findings::size_line(plan)} actions={status_pill(summary)} class="cluster-page">
-            { cluster_page(plan, answers, advice) }
+            { cluster_page(plan, answers, None, advice) }
         </Card>
     })
 }

@@ -53,8 +53,10 @@ pub fn CpuPeakField(props: &CpuPeakProps) -> Html {
             if let Err(error) = apply(&mut Plan::clone(&plan), &text) {
                 return state.set(Some(Draft { text, epoch, error: Some(error) }));
             }
-            dispatch
-                .emit(Action::Edit(Edit::Patch(Patch::new(move |plan| drop(apply(plan, &text))))));
+            // As typing, the edit does not discard what is typed into the next field meanwhile.
+            let patch = Patch::new(move |plan| drop(apply(plan, &text)));
+            dispatch.emit(Action::Edit(Edit::Keystroke(patch)));
+            dispatch.emit(Action::EndTyping);
             state.set(None);
         })
     };

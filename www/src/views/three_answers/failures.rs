@@ -49,14 +49,13 @@ fn heading(shown: Shown<'_>) -> Html {
     };
     let is_live = !shown.is_report();
     let is_long = result.len() > MAX_LARGE_HEADLINE;
-    let note = shown.page.filter(|_| shown.age == Some("stale"));
+    let hides_label = conditional.is_some() && shown.age != Some("stale");
     html! {
         // A live region gives its heading no accessible name, so set one explicitly.
         <h2 class={classes!("big", is_long.then_some("is-long"))} aria-label={format!("{label}: {}", headline.text())}>
             <@{if is_live { "output" } else { "span" }} class="verdict" aria-live={is_live.then_some("polite")}>
-                <span class={classes!(tone, conditional.map(|_| "hidden"))}><span class="word">{ label }</span>{ ": " }</span>
+                <span class={classes!(tone, hides_label.then_some("hidden"))}><span class="word">{ label }</span>{ ": " }</span>
                 { result }<span class={classes!("condition", conditional.map(|_| tone))}>{ condition }</span>
-                { for note.and_then(|page| verdict::stale_note(page.model)).map(|text| html! { <em>{ " " }{ text }</em> }) }
             </@>
         </h2>
     }
