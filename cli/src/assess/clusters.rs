@@ -137,13 +137,14 @@ impl UpdateReview for Review {
 impl Query<'_> {
     /// Reads the clusters from files, and applies the overrides.
     pub fn find(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
-        let mut input = self.open(&wildcards::expand(paths), overrides)?;
+        let mut input = self.open(paths, overrides)?;
         overrides.apply(input.selection.entries_mut().into_iter().flatten().collect())?;
         Ok(input)
     }
 
     pub(super) fn open(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
-        let files = input::read(paths)?;
+        let paths = wildcards::expand(paths);
+        let files = input::read(&paths)?;
         let fleet = paths
             .iter()
             .zip(&files)

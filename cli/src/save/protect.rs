@@ -75,6 +75,7 @@ fn loss(bytes: Vec<u8>, content: &Content, is_input: bool) -> Option<Loss> {
 /// The start of a file, if every file that has the same start is a version of it.
 fn signature(content: &Content) -> Option<&str> {
     const CSV_COLUMNS: usize = 3;
+    const MARKDOWN_TITLE: &str = "# Headroom: ";
     let text = content.text();
     let through = |separator: char, count: usize| {
         text.match_indices(separator).nth(count - 1).map(|(end, _)| &text[..=end])
@@ -86,6 +87,7 @@ fn signature(content: &Content) -> Option<&str> {
         Content::Report(_) if text.starts_with(['{', '[', '<']) => {
             through('\n', 2).filter(|start| start.contains("\"format\""))
         }
+        Content::Report(_) if text.starts_with(MARKDOWN_TITLE) => Some(MARKDOWN_TITLE),
         // The later columns of a CSV file depend on the options.
         Content::Report(_) if text.starts_with('\u{feff}') => through(',', CSV_COLUMNS),
         Content::Report(_) => through('\n', 1).filter(|line| *line != "\n"),
@@ -146,6 +148,7 @@ fn classify(bytes: Vec<u8>) -> Existing {
         }
         Ok(decoded) => match headroom_import::open_each_decoded(decoded, &Options::default()) {
             Err(problem) if is_unrecognized(&problem) && !is_table(&text) => Existing::Unknown,
+            Err(_) if is_text_report(&text) => Existing::Unknown,
             _ => Existing::Data("an inventory"),
         },
         Err(_) if text.contains("\"headroom-plan\"") || text.contains("\"headroom-fleet\"") => {
@@ -163,17 +166,20 @@ fn is_unrecognized(problem: &Problem) -> bool {
 /// Whether a text has rows and columns. It may be an inventory whose columns need a mapping.
 fn is_table(text: &str) -> bool {
     let mut rows = text.lines().take(2).filter(|line| line.contains([',', ';', '\t']));
-    !text.starts_with(['{', '[']) && rows.nth(1).is_some() && !is_prose(text)
+    !text.starts_with(['{', '[']) && rows.nth(1).is_some() && !is_text_report(text)
 }
 
-/// Whether a text opens with sentences, whose commas divide only clauses and thousands.
-fn is_prose(text: &str) -> bool {
-    let first = text.lines().next().unwrap_or_default();
-    let is_continuation =
-        |part: &str| part.starts_with(|next: char| next == ' ' || next.is_ascii_digit());
-    let mut paragraph = text.lines().take_while(|line| !line.is_empty());
-    first.contains(' ')
-        && !first.contains('\t')
-        && first.split([',', ';']).skip(1).all(is_continuation)
-        && paragraph.any(|line| line.ends_with(['.', ':']))
+/// Whether a text opens with sentences, and has no delimited rows. The aligned tables of such a
+/// report can look like an inventory that lacks columns.
+fn is_text_report(text: &str) -> bool {
+    let mut paragraph = text.lines().take_while(|line| !line.is_empty() && !line.contains("  "));
+    paragraph.any(|line| line.contains(' ') && line.ends_with('.'))
+        && !text.lines().any(is_delimited)
+}
+
+/// Whether a line has a separator that divides neither clauses nor thousands.
+fn is_delimited(line: &str) -> bool {
+    let opens_cell =
+        |part: &str| part.starts_with(|next: char| next != ' ' && !next.is_ascii_digit());
+    line.contains(['\t', '|']) || line.split([',', ';']).skip(1).any(opens_cell)
 }

@@ -72,12 +72,14 @@ fn a_report_has_the_printed_bytes_and_replaces_its_earlier_version() {
 fn a_report_replaces_other_data_only_by_force() {
     let folder = Folder::new();
     folder.write("unmapped.txt", "Gerät, Größe\na, 1\n");
+    folder.write("noted.txt", "Sizes will follow.\n\nVM,Host\na,h1\n");
     for (command, file) in [
         ("assess *.csv --format json", "plan.json"),
         ("estimate --memory 8GiB --format json", "plan.json"),
         ("fleet plan.json --format csv", "vms.csv"),
         ("fleet plan.json --before *.csv", "hosts.csv"),
         ("assess plan.json", "unmapped.txt"),
+        ("assess plan.json", "noted.txt"),
     ] {
         let old = folder.read(file);
         assert_eq!(folder.run(&format!("{command} --output {file}")).status, 2, "{command}");
@@ -86,8 +88,15 @@ fn a_report_replaces_other_data_only_by_force() {
         assert_ne!(folder.read(file), old);
         folder.write(file, &old);
     }
-    folder.write("earlier.txt", "Yes, 2,000 VMs fit.\nIf h1 fails, they restart.\n");
-    assert_eq!(folder.run("assess plan.json --output earlier.txt").status, 0);
+    for earlier in [
+        "Yes, 2,000 VMs fit.\nIf h1 fails, they restart.\n",
+        "Yes, you can add 1 VM.\n\nHosts for the new VMs\n  VM       Host\n  new-vm1  h3\n",
+        "# Headroom: Mill\n\n| VM | Memory |\n| --- | --- |\n| a | 4 GiB |\n",
+    ] {
+        folder.write("earlier", earlier);
+        let output = folder.run("assess plan.json --format markdown --output earlier");
+        assert_eq!(output.status, 0, "{earlier}");
+    }
 }
 
 #[test]

@@ -81,9 +81,9 @@ fn check_options(arguments: &Arguments, hosts: &Path) -> Result<(), Message> {
         return Err(Message::error("--save writes one result. Specify a single --platform."));
     }
     // The result has the hosts of an input, and would pass for its next version.
-    let files = wildcards::expand(&arguments.files);
-    let mut inputs = files.iter().map(AsRef::as_ref).chain([hosts]);
-    if !arguments.force && path.is_file() && inputs.any(|input| save::is_same_file(input, path)) {
+    let inputs = wildcards::expand(&[&arguments.files[..], &[hosts.to_owned()]].concat());
+    let is_input = inputs.iter().any(|input| save::is_same_file(input, path));
+    if !arguments.force && path.is_file() && is_input {
         return Err(Message::error(format!(
             "“{}” is an input. Save to another file, or add --force to replace it.",
             path.display()
