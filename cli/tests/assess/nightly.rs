@@ -125,7 +125,7 @@ fn only_its_own_column_removes_a_device() {
         let hosts = without(HOSTS, &["Beta"]);
         format!("{hosts}\nVM,Memory (GiB),vCPUs,Host,{column}\ndb,4,1,a1,{cell}\nweb,4,1,a2,no\n")
     };
-    for (column, other) in [("Passthrough", "USB"), ("USB", "Notes")] {
+    for (column, other) in [("Passthrough", "USB"), ("USB", "Passthrough")] {
         let job = Job::new("device", &table(column, "yes"), &[]);
         for unchanged in [table(column, "yes"), table(other, "no")] {
             assert!(job.update(&unchanged, &[]).stdout.contains("restarts to move"));

@@ -52,7 +52,7 @@ fn each_tie_to_the_old_hosts_becomes_a_condition() {
 
 #[test]
 fn fewer_hosts_with_their_own_storage_get_the_space_as_a_condition() {
-    let mut plan = plan(json!({"diskGigabytes": 35_010}));
+    let mut plan = plan(json!({"diskMib": 33_390_000}));
     plan["storage"] = json!({"kind": "vsan", "spaceGigabytes": 40_000, "spaceHosts": 4});
     assert_condition(&plan, "at least 35.1 TB");
 }
