@@ -149,7 +149,7 @@ fn report_conversion(before: Option<Plan>, opened: &mut Opened) {
 }
 
 /// Points to `size --onto` if `--platform` has replaced a detected platform.
-fn reinstallation_hint(before: &Plan, plan: &Plan) -> Option<Problem> {
+pub fn reinstallation_hint(before: &Plan, plan: &Plan) -> Option<Problem> {
     let is_replaced = before.is_imported()
         && conversion::has_known_product(before)
         && conversion::is_other_product(before.platform, plan.platform);

@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
-use headroom::Plan;
 use headroom::base::code;
 use headroom::format::import::{
     Cluster, Content, DecodedInput, File, ImportedClusters, Opened, Options, decode_files,
     requirements_met,
 };
+use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
 use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
 
 use super::history::{History, mark_doubt};
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::confirmation::Confirmation;
-use crate::overrides::Overrides;
+use crate::overrides::{Overrides, reinstallation_hint};
 use crate::{input, wildcards};
 
 /// The selected clusters of the input, and what they were made from.
@@ -131,6 +131,10 @@ impl UpdateReview for Review {
 
     fn confirms(&self, cluster: &Cluster) -> bool {
         self.overrides.confirmation.covers(cluster)
+    }
+
+    fn conversion_warning(&self, before: &Plan, plan: &Plan) -> Option<Problem> {
+        reinstallation_hint(before, plan)
     }
 }
 

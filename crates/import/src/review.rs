@@ -4,6 +4,7 @@ use std::fmt;
 use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
+use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::model::Plan;
 
@@ -15,6 +16,11 @@ pub trait UpdateReview: Send + Sync + RefUnwindSafe {
     /// Whether the user has confirmed the update of this cluster.
     fn confirms(&self, _cluster: &Cluster) -> bool {
         false
+    }
+
+    /// The caller's own warning about an inventory that was converted to the chosen platform.
+    fn conversion_warning(&self, _before: &Plan, _plan: &Plan) -> Option<Problem> {
+        None
     }
 }
 

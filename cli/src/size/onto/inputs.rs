@@ -29,7 +29,8 @@ impl Inputs {
         let overrides = Overrides { confirmation, ..Overrides::default() };
         let (mut sources, mut all) = (Vec::new(), None);
         if !arguments.files.is_empty() {
-            let expects_vms = arguments.options.request()?.totals.is_none();
+            let expects_vms =
+                arguments.options.request()?.totals.is_none() && onto != Path::new(SAME);
             let query = Query { expects_vms, required: arguments.require, ..Query::default() };
             let mut input = query.find(&arguments.files, &overrides)?;
             let doubt = input.history.unconfirmed_update();

@@ -105,6 +105,10 @@ fn import_warnings(inputs: &Inputs, fits: &[&Fit]) -> Vec<Message> {
 
 /// Whether a problem of the import of `source` still matters. One with a finding ends with that.
 fn concerns(problem: &Problem, source: &Plan, fit: &Fit) -> bool {
+    if problem.code.0 == code::UNKNOWN_SIZE {
+        // The hosts that count have sizes.
+        return false;
+    }
     let is_finding = |note: &ImportNote| note.code == Some(problem.code.0.into());
     if source.import_notes.iter().any(is_finding) {
         return fit.plan().import_notes.iter().any(is_finding);

@@ -34,7 +34,9 @@ pub use breakdown::{Item, Line};
 pub use design::{Design, Minimum, StorageDesign};
 pub use limit::{Limit, Resource};
 pub use needs::{Constraint, Need};
-pub use onto::{Conversion, Fit, Margin, Onto, OntoOption, Target, exceeded_margins, size_onto};
+pub use onto::{
+    Conversion, Fit, Margin, Onto, OntoOption, Target, exceeded_margins, size_onto, storage_name,
+};
 pub use request::{HYPERCONVERGED, HostDetails, HostModel, Request, STORAGE_KINDS};
 pub use template::Parameter;
 pub use totals::Totals;

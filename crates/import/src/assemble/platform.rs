@@ -131,6 +131,9 @@ pub(super) fn move_to_chosen(opened: &mut Opened, stated: &mut Stated, options: 
         !is_about_platform(problem) && (has_note(plan) || !has_note(&before))
     });
     problems.extend(conversion::warnings(&before, plan));
+    if let Some(review) = &options.review {
+        problems.extend(review.0.conversion_warning(&before, plan));
+    }
 }
 
 /// Whether a warning concerns the HA settings or the storage type of the inventory's own platform.

@@ -213,9 +213,14 @@ fn complete_storage(plan: &mut Plan, cluster: &Cluster, model: HostGroup) -> Opt
     let need = raw.map_or(String::new(), |raw| {
         format!(" With {}, each host needs {raw} of raw space.", pool.protection.word().phrase)
     });
-    let kind = pool.kind.word().label;
+    let kind = storage_name(pool.kind);
     add_storage_finding(plan, format!("The capacity of {kind} is unknown.{need}"));
     raw
+}
+
+/// The name of a storage type, distinct from that of its platform.
+pub fn storage_name(kind: StorageKind) -> &'static str {
+    if kind == StorageKind::Nutanix { "Nutanix AOS storage" } else { kind.word().label }
 }
 
 fn add_storage_finding(plan: &mut Plan, text: String) {

@@ -13,6 +13,7 @@ mod options;
 mod running;
 
 pub use conversion::Conversion;
+pub use installation::storage_name;
 pub use margins::{Margin, exceeded_margins};
 
 use super::errors::no_vms;

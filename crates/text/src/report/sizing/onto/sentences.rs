@@ -10,7 +10,7 @@ use crate::report::advice::{action_title, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
 use crate::settings::choices::Choice;
 use crate::settings::processors::first_vendor_mismatch;
-use crate::sizing::{Conversion, Fit, Margin, exceeded_margins};
+use crate::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
 use crate::units::significant;
 
 /// The free steps, and the smallest purchase after them.
@@ -80,7 +80,9 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
     let scheduler = plan.policy.scheduler.map(|mode| mode.word().phrase.to_owned());
     let kind = plan.storage_kind();
     let storage = match (plan.storage.protection.filter(|_| kind.is_on_hosts()), fit.disk_space()) {
-        (Some(protection), _) => format!("{} with {}", kind.word().label, protection.word().phrase),
+        (Some(protection), _) => {
+            format!("{} with {}", storage_name(kind), protection.word().phrase)
+        }
         (None, Some(disks)) => format!("shared storage for {disks} of disks"),
         (None, None) => "shared storage".to_owned(),
     };
