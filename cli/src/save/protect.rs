@@ -172,7 +172,8 @@ fn is_table(text: &str) -> bool {
 /// Whether a text opens with sentences, and has no delimited rows. The aligned tables of such a
 /// report can look like an inventory that lacks columns.
 fn is_text_report(text: &str) -> bool {
-    let mut paragraph = text.lines().take_while(|line| !line.is_empty() && !line.contains("  "));
+    let mut paragraph =
+        text.lines().take_while(|line| !line.is_empty() && !line.trim().contains("  "));
     paragraph.any(|line| line.contains(' ') && line.ends_with('.'))
         && !text.lines().any(is_delimited)
 }

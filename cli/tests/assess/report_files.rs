@@ -89,7 +89,7 @@ fn a_report_replaces_other_data_only_by_force() {
         folder.write(file, &old);
     }
     for earlier in [
-        "Yes, 2,000 VMs fit.\nIf h1 fails, they restart.\n",
+        "Yes, 2,000 VMs fit, and\n  if h1 fails, they restart.\n",
         "Yes, you can add 1 VM.\n\nHosts for the new VMs\n  VM       Host\n  new-vm1  h3\n",
         "# Headroom: Mill\n\n| VM | Memory |\n| --- | --- |\n| a | 4 GiB |\n",
     ] {
