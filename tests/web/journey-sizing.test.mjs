@@ -195,13 +195,13 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
 
   await button(page, 'From a file').click();
   await choose(page.locator('.sizing-file input'), 'quote.csv', Buffer.from('Host,Memory (GiB),Cores\noffer1,1024,96\noffer2,1024,96\noffer3,768,96'));
-  await subject(/3 hosts/);
+  await subject('Cluster 1 on 3 given hosts');
   const quoted = await cells(/^Headroom/);
   const link = await copyLink(page, 'Share');
   const hidden = core.decodeLink(decodeURIComponent(link.match(/hostfile=([^&]+)/)[1]));
   assert.doesNotMatch(JSON.stringify(hidden), /offer/);
   await page.reload();
-  await subject(/3 hosts/);
+  await subject('Cluster 1 on 3 given hosts');
   assert.deepEqual(await cells(/^Headroom/), quoted);
   await page.getByRole('button', { name: /^Open as a plan/ }).click();
   await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();

@@ -17,6 +17,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::shared::Shared;
 
+/// The lines about given hosts that are always shown.
+const ACTION_LABELS: [&str; 5] = ["Next step", "Free fix", "Condition", "Set up", "Conversion"];
+
 /// Labels with their texts.
 pub type Labeled = Vec<(String, String)>;
 
@@ -40,6 +43,8 @@ pub struct SizingAnswer {
     pub figures: Labeled,
     /// Sentences. A label may repeat.
     pub lines: Labeled,
+    /// Further sentences, which are shown on demand.
+    pub details: Labeled,
     pub settings: Labeled,
     /// The calculation of a purchase, or the placement that given hosts need.
     pub tables: Vec<Block>,
@@ -110,6 +115,7 @@ impl SizingAnswer {
             clusters: design.clusters.iter().map(named_by_platform).collect(),
             figures: labeled(figures),
             lines: labeled(lines),
+            details: Vec::new(),
             settings: labeled(settings.collect()),
             tables: tables.map(Block::Table).into(),
             warnings: sizing.warnings.clone(),
@@ -122,6 +128,13 @@ impl SizingAnswer {
         let analysis = Analysis::for_plan(fit.plan());
         let overview = analysis.overview()?;
         let brief = FitBrief::beside_table(fit, overview, AdviceName::Section);
+        let (lines, details) =
+            brief.lines.into_iter().partition(|(label, _)| ACTION_LABELS.contains(&label.as_str()));
+        let memory =
+            overview.memory().percent().map(|percent| memory_used(percent, overview.target()));
+        let mut figures =
+            vec![("Hosts that can fail", brief.failures), ("Headroom", brief.headroom)];
+        figures.extend(memory);
         Some(SizingAnswer {
             subject: onto.title.clone(),
             title: fit.plan().platform_facts().name.to_owned(),
@@ -130,11 +143,9 @@ impl SizingAnswer {
             reason: brief.headline,
             purchase: None,
             clusters: vec![named_by_platform(fit.plan())],
-            figures: labeled(vec![
-                ("Hosts that can fail", brief.failures),
-                ("Headroom", brief.headroom),
-            ]),
-            lines: brief.lines,
+            figures: labeled(figures),
+            lines,
+            details,
             settings: Vec::new(),
             tables: Vec::from_iter(placement_table(overview).map(Block::Table)),
             warnings: onto.warnings.clone(),
@@ -153,6 +164,10 @@ fn named_by_platform(plan: &Plan) -> Shared<Plan> {
     Shared::new(Plan { name, ..plan.clone() })
 }
 
+fn memory_used(percent: u64, failures: u32) -> (&'static str, String) {
+    ("Memory used", format!("{percent}% after {}", counted(failures.into(), "failure", "failures")))
+}
+
 fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
     let space = match (design.storage.raw_per_host, design.storage.external) {
         (Some(raw), _) => format!("{raw} raw per host"),
@@ -165,9 +180,8 @@ fn figures(sizing: &Sizing, design: &Design) -> Vec<(&'static str, String)> {
         Some(protection) => format!("{kind}, {}", protection.word().phrase),
         None => kind.to_owned(),
     };
-    let failures = counted(sizing.tolerate.into(), "failure", "failures");
     let tenths = design.vcpus_per_core.thousandths().div_ceil(100);
-    let mut rows = vec![("Memory used", format!("{}% after {failures}", design.memory_percent))];
+    let mut rows = vec![memory_used(design.memory_percent, sizing.tolerate)];
     if let Some(load) = design.cpu_load {
         rows.push(("CPU load", format!("{}%", load.hundredths().div_ceil(100))));
     }

@@ -11,10 +11,11 @@
 
 mod preview;
 
+use headroom::base::code;
 use headroom::base::problem::Problem;
 use headroom::format::import::{
     Content, DecodedInput, File, Kind, Opened, Options, Progress, ReportedSlots, Sources,
-    add_slot_comparison, decode_files_with_progress, detect_and_open_text, plans_in,
+    add_slot_comparison, decode_files, decode_files_with_progress, detect_and_open_text, plans_in,
     without_example_data,
 };
 use headroom::format::{link, plans};
@@ -240,6 +241,37 @@ impl WorkerRequest for ImportPlan {
             result: convert_result(opened, false),
             saved_mappings: Options::merge_mappings(&self.form, &cache.tables.saved_mappings),
         }
+    }
+}
+
+/// Reads the files as the one cluster whose hosts a sizing uses.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ReadHosts {
+    /// The column mappings of earlier imports.
+    pub saved_mappings: String,
+}
+
+impl WorkerRequest for ReadHosts {
+    type Response = OpenResult;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(OpenResult)) -> OpenResult {
+        let (files, _) = cache.tables.take_files(&mut |_| {});
+        let options = Options::from_form(&self.saved_mappings);
+        let mut opened = decode_files(files).and_then(|input| match input {
+            DecodedInput::Plan(opened) => Ok(*opened),
+            DecodedInput::Sources(sources) => open(&sources, &options, None),
+        });
+        match &mut opened {
+            // The sizing selects the platform.
+            Ok(opened) => {
+                opened.problems.retain(|problem| problem.code.0 != code::ASSUMED_PLATFORM)
+            }
+            Err(problem) if problem.code.0 == code::SEVERAL_CLUSTERS => {
+                "Import the file, and select “Of a cluster”.".clone_into(&mut problem.action);
+            }
+            Err(_) => {}
+        }
+        convert_result(opened, false)
     }
 }
 

@@ -231,6 +231,7 @@ request_set! {
     inventory::UpdatePreview,
     inventory::ImportPlan,
     inventory::ReadRows,
+    inventory::ReadHosts,
     fleet::ImportEachCluster,
     fleet::ImportEarlierExport,
 }

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 
-use crate::kit::answer::{Details, shared_blocks};
+use crate::kit::answer::blocks;
 use crate::report::grouped::{grouped, with_prefixes};
 use crate::report::sizing::{Labeled, SizingAnswer};
 
@@ -59,26 +59,33 @@ fn labels<'a>(lists: impl Iterator<Item = &'a Labeled>) -> Vec<&'a String> {
 
 /// The labeled sentences of all answers, and the placements that given hosts need.
 pub fn lines(answers: &[Named<'_>]) -> Html {
+    let given = answers.iter().filter(|(_, answer)| answer.purchase.is_none());
+    let placements = Vec::from_iter(given.flat_map(|(_, answer)| answer.tables.clone()));
+    html! {
+        <>
+            { labeled_list(answers, |answer| &answer.lines) }
+            if answers.iter().any(|(_, answer)| !answer.details.is_empty()) {
+                <details>
+                    <summary>{ if placements.is_empty() { "Details" } else { "Details and proposed placement" } }</summary>
+                    { labeled_list(answers, |answer| &answer.details) }{ blocks(&placements) }
+                </details>
+            }
+        </>
+    }
+}
+
+fn labeled_list(answers: &[Named<'_>], select: fn(&SizingAnswer) -> &Labeled) -> Html {
     let line = |label: &String| {
         let texts = answers.iter().flat_map(|(name, answer)| {
-            answer.lines.iter().filter(|(key, _)| key == label).map(move |(_, text)| (name, text))
+            select(answer).iter().filter(|(key, _)| key == label).map(move |(_, text)| (name, text))
         });
         let texts = with_prefixes(texts, answers.len())
             .into_iter()
             .map(|(names, text)| html! { <dd><b>{ names }</b>{ text }</dd> });
         html! { <div><dt>{ label }</dt>{ for texts }</div> }
     };
-    let labels = labels(answers.iter().map(|(_, answer)| &answer.lines));
-    let given = answers.iter().filter(|(_, answer)| answer.purchase.is_none());
-    let placements = Vec::from_iter(given.flat_map(|(_, answer)| answer.tables.clone()));
-    html! {
-        <>
-            <dl class="sizing-lines">{ for labels.into_iter().map(line) }</dl>
-            if !placements.is_empty() {
-                <Details summary="Proposed placement" content={shared_blocks(&placements)} />
-            }
-        </>
-    }
+    let labels = labels(answers.iter().map(|(_, answer)| select(answer)));
+    html! { <dl class="sizing-lines">{ for labels.into_iter().map(line) }</dl> }
 }
 
 /// The selected sentences of all answers.

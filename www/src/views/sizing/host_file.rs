@@ -1,7 +1,8 @@
 //! Reads the hosts of a sizing from files. The result is a link payload, which the URL and a
 //! report's option can store like any other input.
 
-use headroom::base::words::list;
+use std::rc::Rc;
+
 use js_sys::Array;
 use web_sys::FileList;
 use yew::prelude::*;
@@ -9,11 +10,9 @@ use yew::prelude::*;
 use crate::browser::storage;
 use crate::browser::worker::{Worker, WorkerResponse, send_detached};
 use crate::kit::FileButton;
-use crate::requests::fleet::{ImportEarlierExport, Member};
-use crate::requests::open::OpenError;
+use crate::requests::inventory::ReadHosts;
+use crate::requests::open::OpenResult;
 use crate::requests::share::WriteLink;
-
-const MAX_NAMES: usize = 3;
 
 /// The payload and the import's warnings, or an error message.
 type Outcome = Result<(String, Vec<String>), String>;
@@ -40,12 +39,10 @@ pub fn HostFile(props: &HostFileProps) -> Html {
     let on_files = move |files: FileList| {
         set_messages.set(Ok(vec!["Reading…".to_owned()]));
         let (worker, on_done) = (Worker::start(), on_done.clone());
-        let request = ImportEarlierExport { form: storage::column_mappings() };
+        let request = ReadHosts { saved_mappings: storage::column_mappings() };
         worker.send_streaming(request, None, Some(&Array::from(&files)), move |response| {
-            if let WorkerResponse::Final(members) = response
-                && let Err(message) = encode(members, on_done.clone())
-            {
-                on_done.emit(Err(message));
+            if let WorkerResponse::Final(result) = response {
+                encode(result.unwrap_or_else(OpenResult::worker_failed), on_done.clone());
             }
         });
         reader.replace(Some(worker));
@@ -61,30 +58,17 @@ pub fn HostFile(props: &HostFileProps) -> Html {
     }
 }
 
-/// Starts to encode the only cluster of the files.
-fn encode(
-    members: Option<Result<Vec<Member>, OpenError>>,
-    on_done: Callback<Outcome>,
-) -> Result<(), String> {
-    let members = members.unwrap_or_else(|| Err(OpenError::worker_failed()));
-    let members = members.map_err(|error| format!("{} {}", error.cause, error.action))?;
-    let member = match &members[..] {
-        [only] => only.clone(),
-        [] => return Err("The file contains no hosts. Choose another one.".to_owned()),
-        _ => {
-            let names = list(members.iter().map(|member| &member.name), MAX_NAMES);
-            return Err(format!(
-                "The file contains {names}. Import it, and select “Of a cluster”."
-            ));
-        }
+/// Encodes the plan of the files.
+fn encode(result: OpenResult, on_done: Callback<Outcome>) {
+    let plan = match result.outcome {
+        Ok(plan) => Rc::new(plan),
+        Err(error) => return on_done.emit(Err(format!("{} {}", error.cause, error.action))),
     };
-    let plan = member.plan?;
     let request = WriteLink { fleet: None, proposed: None, with_names: true, params: Vec::new() };
-    send_detached(request, Some(&plan.0), move |response| {
+    send_detached(request, Some(&plan), move |response| {
         on_done.emit(match response.flatten() {
-            Some((payload, _)) => Ok((payload, member.warnings)),
+            Some((payload, _)) => Ok((payload, result.warnings)),
             None => Err("The hosts could not be stored. Import the file instead.".to_owned()),
         });
     });
-    Ok(())
 }
