@@ -46,7 +46,7 @@ pub struct Arguments {
     /// Resize a VM, such as db1,64GiB,8
     #[arg(long, value_name = "NAME,MEMORY,VCPUS", value_parser = parse_resize_vm)]
     resize_vm: Vec<Change>,
-    /// Add hosts, such as 1,512GiB,32
+    /// Add hosts, such as 1,512GiB,32. They get the clock of the present hosts, which --set "hosts[].clockMhz=2GHz" changes
     #[arg(long, value_name = "COUNT,MEMORY,CORES", value_parser = parse_add_hosts)]
     add_hosts: Vec<Change>,
     /// Resize a host, such as node1,1TiB,32

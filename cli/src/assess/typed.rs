@@ -22,7 +22,7 @@ const HEADING: &str = "A cluster without a file";
 /// The inputs of the web app's cluster form.
 #[derive(clap::Args, Default)]
 pub struct TypedOptions {
-    /// Hosts of one size, such as 4,256GiB,32; repeat it for other sizes
+    /// Hosts of one size, such as 4,256GiB,32; repeat it for other sizes. Cores count as 2.5 GHz, unless you add --set "hosts[].clockMhz=2GHz"
     #[arg(long, help_heading = HEADING, value_name = "COUNT,MEMORY,CORES", value_parser = parse_hosts)]
     #[arg(requires = "vms", conflicts_with_all = ["files", "cluster"])]
     hosts: Vec<Size>,

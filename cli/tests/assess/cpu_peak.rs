@@ -47,7 +47,7 @@ fn the_peak_decides_the_status_and_the_hosts() {
     assert_eq!(ask("assess --require 1 --strict --cpu-peak 80GHz", &["a"]).0, 0);
     assert_eq!(ask("assess --require 1 --strict --cpu-peak 81GHz", &["a"]).0, 1);
     // A new host offers 32 GHz at 80%.
-    for (options, hosts) in [("", 5), (" --exclude b-*", 3)] {
+    for (options, hosts) in [("", 5), (" --exclude b-*", 5)] {
         let command =
             format!("size --host 256GiB,20 --cluster a --cluster b --cpu-peak 120GHz{options}");
         let (_, text) = ask(&command, &["a", "b"]);

@@ -3,6 +3,7 @@
 
 mod answers;
 mod arguments;
+mod cautions;
 mod checks;
 mod clusters;
 mod conversion;

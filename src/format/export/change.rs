@@ -14,7 +14,7 @@ use crate::analysis::Analysis;
 use crate::model::Plan;
 use crate::settings::Effort;
 use crate::what_if::WhatIf;
-use headroom_text::report::what_if::instructions::{Instruction, after_moves};
+use headroom_text::report::what_if::instructions::{Instruction, after_moves, cpu_step};
 
 /// The script for the steps of a what-if. Returns `None` if it has no steps, or if the current
 /// placement is unknown.
@@ -35,6 +35,9 @@ pub fn what_if_script_file(result: &WhatIf) -> Option<String> {
     if result.steps.as_ref().is_some_and(|steps| steps.follow_other_changes) {
         let prerequisite = "First add or enlarge the hosts, and remove or shrink the VMs. Enlarge VMs and shrink hosts only after the moves.";
         script.tasks.insert(0, commands::Task::Manual(prerequisite.to_owned()));
+    }
+    if let Some(step) = cpu_step(result) {
+        script.tasks.insert(0, commands::Task::Manual(step.text()));
     }
     if result.after.cluster.hosts.len() + result.request().retired.len()
         > result.before.cluster.hosts.len()

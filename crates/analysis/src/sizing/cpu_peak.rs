@@ -7,8 +7,7 @@ use crate::units::Megahertz;
 
 /// Gives each source a share of the peak: by its load if all have one, and otherwise by its vCPUs.
 pub(super) fn apply(sources: &mut [Plan], peak: Megahertz) -> Result<(), Problem> {
-    let snapshots = sources.iter().filter_map(Plan::cpu_snapshot).map(Megahertz::mhz);
-    let snapshot = Megahertz::new(snapshots.fold(0, u64::saturating_add));
+    let snapshot = total(sources.iter().map(Plan::cpu_snapshot));
     if snapshot > peak {
         return Err(invalid(
             format!("A CPU peak of {peak} is below the measured load of {snapshot}."),
@@ -26,6 +25,44 @@ pub(super) fn apply(sources: &mut [Plan], peak: Megahertz) -> Result<(), Problem
         weight_left -= u128::from(weight);
     }
     Ok(())
+}
+
+/// Gives the remaining VMs the `peaks` that the sources had before some were removed, because it is
+/// unknown which VMs caused them. A plan's own peak follows the VMs if it has their loads.
+///
+/// Returns a sentence if the removal affects a peak.
+pub(super) fn restore(
+    sources: &mut [Plan],
+    peaks: &[Option<Megahertz>],
+    entered: Option<Megahertz>,
+) -> Result<Option<String>, Problem> {
+    let before = total(peaks.iter().copied());
+    if total(sources.iter().map(Plan::cpu_peak)) >= before {
+        return Ok(None);
+    }
+    if let Some(peak) = entered {
+        apply(sources, peak)?;
+        return Ok(Some(whole_peak_sentence(peak)));
+    }
+    for (source, peak) in sources.iter_mut().zip(peaks) {
+        if let Some(peak) = peak.filter(|_| source.policy.cpu_load_vm_sum.is_none()) {
+            source.set_cpu_load(peak, true);
+        }
+    }
+    Ok(Some(match total(sources.iter().map(Plan::cpu_peak)) {
+        after if after < before => format!(
+            "The CPU peak is assumed to fall from {before} to {after} without the omitted VMs."
+        ),
+        _ => whole_peak_sentence(before),
+    }))
+}
+
+fn whole_peak_sentence(peak: Megahertz) -> String {
+    format!("The whole CPU peak of {peak} counts for the remaining VMs.")
+}
+
+fn total(loads: impl Iterator<Item = Option<Megahertz>>) -> Megahertz {
+    Megahertz::new(loads.flatten().map(Megahertz::mhz).fold(0, u64::saturating_add))
 }
 
 fn positive_load(plan: &Plan) -> Option<u64> {

@@ -79,7 +79,7 @@ pub struct Request {
     pub reserved_cores: Option<u32>,
     /// The share of the CPU capacity that the measured load may use after the failures.
     pub cpu_target: Option<Percent>,
-    /// The peak CPU load of all plans and totals together, before exclusions and growth.
+    /// The peak CPU load of all plans and totals together, before growth. Exclusions do not lower it.
     pub cpu_peak: Option<Megahertz>,
     /// The fewest hosts in a cluster. It replaces the vendor's recommendation.
     pub min_hosts: Option<u32>,

@@ -57,8 +57,11 @@ pub(super) fn extract_onto(
     hosts: &[HostGroup],
 ) -> Result<Workload, Problem> {
     let mut selection = Vec::new();
-    let mut sources = selected_vms(plans, request, &mut selection)?;
+    let mut sources = all_vms(plans, request, &mut selection)?;
+    let peaks = Vec::from_iter(sources.iter().map(Plan::cpu_peak));
+    selection.extend(exclude(&mut sources, &request.exclude)?);
     let replaced = remove_platform_vms(&mut sources);
+    selection.extend(super::cpu_peak::restore(&mut sources, &peaks, request.cpu_peak)?);
     let mut assumptions = Vec::from_iter(selection.iter().chain(&replaced).cloned());
     let mut plan = base_plan(sources.first().ok_or_else(no_vms)?, request);
     let mut per_host_rules = Vec::new();
@@ -115,8 +118,8 @@ pub(super) fn extract_onto(
     })
 }
 
-/// The plans with the VMs of the totals, and without excluded VMs.
-fn selected_vms(
+/// The plans with the VMs of the totals.
+fn all_vms(
     plans: &[Plan],
     request: &Request,
     assumptions: &mut Vec<String>,
@@ -147,7 +150,6 @@ fn selected_vms(
     }
     // Tie the measured CPU load to the present VMs before any are removed.
     sources.iter_mut().for_each(Plan::pin_cpu_load);
-    assumptions.extend(exclude(&mut sources, &request.exclude)?);
     Ok(sources)
 }
 

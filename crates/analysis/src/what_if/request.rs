@@ -30,6 +30,8 @@ pub struct Request {
     pub new_vms: u64,
     /// Whether each change only lowers the demand or adds capacity, which is always possible.
     pub only_relieves: bool,
+    /// Whether a host or a VM is resized, or a VM is removed.
+    pub resizes_or_removes: bool,
     /// Each enlarged VM whose memory in use is known, with the added memory, all of which counts as in use.
     pub enlarged: Vec<(String, Memory)>,
     /// Warnings about the changes themselves.
@@ -56,6 +58,12 @@ impl Request {
             new_vms: edited.new_vms.iter().map(|vm| u64::from(vm.count)).sum(),
             only_relieves: !changes.is_empty()
                 && changes.iter().all(|change| relieves(plan, change)),
+            resizes_or_removes: changes.iter().any(|change| {
+                matches!(
+                    change,
+                    Change::ResizeHost { .. } | Change::ResizeVm { .. } | Change::RemoveVm { .. }
+                )
+            }),
             enlarged: changes.iter().filter_map(|change| enlargement(plan, change)).collect(),
             warnings: changes.iter().filter_map(|change| group_warning(plan, change)).collect(),
         }

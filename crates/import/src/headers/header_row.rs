@@ -296,6 +296,14 @@ impl HeaderRow {
         has_size.then_some((row, name))
     }
 
+    /// Makes a column the clock speed in this unit.
+    pub(crate) fn set_clock(&mut self, index: usize, unit: &str) {
+        if let Some(header) = self.headers.get_mut(index) {
+            header.set_meaning("clock");
+            unit.clone_into(&mut header.unit);
+        }
+    }
+
     /// Gives a column the meaning of `word`, regardless of its header.
     pub(crate) fn set_meaning(&mut self, index: usize, word: &'static str) {
         if let Some(header) = self.headers.get_mut(index) {

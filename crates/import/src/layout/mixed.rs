@@ -63,7 +63,37 @@ pub(crate) fn classify_tables<'a>(
         .map(|table| table.classify(&evidence))
         .flat_map(|table| split_by_row_kind(table, problems))
         .flat_map(split_off_hosts)
+        .map(with_clock_column)
         .collect()
+}
+
+/// Reads a host column that is named only “GHz” or “MHz” as the clock, if its values are clocks of
+/// one core. Other values may be a load or a total.
+fn with_clock_column(mut table: Table<'_>) -> Table<'_> {
+    if table.has_vendor_format() || table.recognized() == Recognized::As(RowKind::Vms) {
+        return table;
+    }
+    for (unit, range) in [("ghz", 1.0..=6.0), ("mhz", 1_000.0..=6_000.0)] {
+        let Some(index) = table.header.find_key(unit) else { continue };
+        let cells = table.rows.iter().map(|row| row.cell(index));
+        let numbers = Vec::from_iter(cells.filter_map(|cell| clock_number(cell, unit)));
+        let has_clock = table.header.find_phrase("clock, cpu clock, clock core").is_some();
+        if !has_clock && !numbers.is_empty() && numbers.iter().all(|number| range.contains(number))
+        {
+            table.header.set_clock(index, unit);
+        }
+    }
+    table
+}
+
+/// The number in a cell, with either decimal separator. In MHz, “2,400” and “2.400” are thousands.
+fn clock_number(cell: &str, unit: &str) -> Option<f64> {
+    let mut digits = cell.replace(',', ".");
+    digits.retain(|c| c.is_ascii_digit() || c == '.');
+    if unit == "mhz" && digits.find('.') == Some(1) {
+        digits.remove(1);
+    }
+    digits.parse().ok()
 }
 
 /// Facts about all tables, which help to classify an ambiguous one.

@@ -31,6 +31,7 @@ pub mod brief;
 mod caveats;
 pub mod change;
 pub mod compare;
+mod cpu_capacity;
 pub mod cpu_snapshot;
 pub mod explain;
 pub mod failure;

@@ -10,6 +10,9 @@ use crate::survival::Health;
 use crate::survival::quorum::{Quorum, Remedy};
 use crate::units::count;
 
+/// Follows a purchase of hosts that keeps quorum only with an assumed witness.
+pub(super) const PURCHASE_NEEDS_WITNESS: &str = "With that many hosts, quorum needs a witness.";
+
 /// Describes the votes: "The cluster has 5 votes (4 hosts and a disk witness) and needs 3. …"
 pub fn sentence(answers: &Answers) -> String {
     describe_cluster(&answers.cluster)

@@ -1,5 +1,6 @@
 //! Describes the result of a what-if scenario in sentences and tables.
 
+mod cautions;
 pub mod headlines;
 pub mod instructions;
 pub mod maintenance_mode;

@@ -26,7 +26,14 @@ const MAX_HOSTS: u32 = 64;
 pub struct SmallestPurchase {
     memory: Option<Memory>,
     hosts: Option<HostPurchase>,
-    needs_moves: bool,
+    needs: Needs,
+}
+
+/// What new hosts need to be enough.
+#[derive(Debug, Clone, Copy, Default, PartialEq)]
+struct Needs {
+    moves: bool,
+    witness: bool,
 }
 
 impl SmallestPurchase {
@@ -48,7 +55,12 @@ impl SmallestPurchase {
 
     /// Whether those hosts are enough only with a planned placement.
     pub fn needs_moves(&self) -> bool {
-        self.needs_moves
+        self.needs.moves
+    }
+
+    /// Whether those hosts keep quorum only with a witness that the plan does not name.
+    pub fn needs_witness(&self) -> bool {
+        self.needs.witness
     }
 }
 
@@ -93,28 +105,30 @@ fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
     };
     let limit = budget::limit(effort);
     let (memory, _) = budget::separate(limit, || least_memory(plan, is_enough));
-    let (hosts, needs_moves) = budget::separate(limit, || fewest_hosts(plan, effort)).0.unzip();
-    let needs_moves = needs_moves.unwrap_or(false);
-    (memory.is_some() || hosts.is_some()).then_some(SmallestPurchase { memory, hosts, needs_moves })
+    let (hosts, needs) = budget::separate(limit, || fewest_hosts(plan, effort)).0.unzip();
+    let needs = needs.unwrap_or_default();
+    (memory.is_some() || hosts.is_some()).then_some(SmallestPurchase { memory, hosts, needs })
 }
 
-/// The purchase, and whether it needs another placement.
-fn fewest_hosts(plan: &Plan, effort: Effort) -> Option<(HostPurchase, bool)> {
+/// The purchase, and what else it needs.
+fn fewest_hosts(plan: &Plan, effort: Effort) -> Option<(HostPurchase, Needs)> {
     let mut candidates = Vec::from_iter(purchases_up_to(plan, MAX_HOSTS));
-    let (last, mut needs_moves) = (candidates.len().checked_sub(1)? as u32, false);
+    let (last, mut needs) = (candidates.len().checked_sub(1)? as u32, Needs::default());
     // The last candidate that passes is the result.
     let position = first_passing(0, last, |position| {
         let mut proposed = plan.clone();
         Step::Buy(candidates[position as usize].clone()).apply(&mut proposed);
         let Ok(result) = Assessed::quick(&proposed, Vec::new(), effort) else { return false };
         let passes_as_is = passes(&proposed, result.answers());
+        let witness = !proposed.assumes_two_node()
+            && result.answers().summary().state(CheckKind::Quorum) == CheckState::Assumed;
         let is_enough = passes_as_is || has_passing_placement(result, effort);
         if is_enough {
-            needs_moves = !passes_as_is;
+            needs = Needs { moves: !passes_as_is, witness };
         }
         is_enough
     })?;
-    Some((candidates.swap_remove(position as usize).pop()?, needs_moves))
+    Some((candidates.swap_remove(position as usize).pop()?, needs))
 }
 
 /// Whether an assessment without the hosts of the movable VMs proposes a placement that passes.

@@ -58,7 +58,7 @@ pub(super) fn add_workload(
     request: &Request,
 ) -> Result<Fit, Problem> {
     let is_placed = validated(&plan)?.units.iter().all(|unit| unit.home.is_some());
-    let load = total_cpu_load(&plan, workload);
+    let load = total_cpu_load(&plan, workload, request);
     remove_excluded(&mut plan, request)?;
     let (own_groups, hosts) = (plan.vms.len(), plan.hosts.clone());
     for source in &workload.other_sources {
@@ -92,7 +92,12 @@ pub(super) fn add_workload(
 }
 
 /// The load of the workload, and of the platform's own VMs, which it omits.
-fn total_cpu_load(target: &Plan, workload: &Workload) -> Option<Megahertz> {
+fn total_cpu_load(target: &Plan, workload: &Workload, request: &Request) -> Option<Megahertz> {
+    // A peak that was kept whole includes them already.
+    let has_vm_loads = workload.first_source.policy.cpu_load_vm_sum.is_some();
+    if request.cpu_peak.is_some() || target.cpu_peak().is_some() && !has_vm_loads {
+        return workload.plan.running_cpu_load();
+    }
     let omitted = target.vms.iter().filter(|vm| vm.power == Power::Running && is_platform_vm(vm));
     let omitted = target.cpu_load_of_vms(omitted).map_or(0, Megahertz::mhz);
     Some(Megahertz::new(workload.plan.running_cpu_load()?.mhz().saturating_add(omitted)))

@@ -4,11 +4,13 @@
 use crate::advice::fixes::{Action, Fix, PlacementChange, SettingChange, Step};
 use crate::advice::moves::MoveMethod;
 use crate::assess::blocking_rules::VmRule;
+use crate::assess::checks::CheckState;
 use crate::base::words::list;
 use crate::migration::timeout;
 use crate::model::pacemaker::INFINITY;
-use crate::model::{Plan, PlatformId, Scheduler};
+use crate::model::{CheckKind, Plan, PlatformId, Scheduler};
 use crate::report::moves::failback_note;
+use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::report::words::{unit_name, vm_name};
 use crate::settings::choices::Choice;
 
@@ -99,10 +101,18 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
     Some(text.to_owned())
 }
 
+/// Whether a status that the action promises depends on a witness that the plan does not name.
+fn assumes_witness(action: &Action) -> bool {
+    let mut summaries = action.beyond_target().into_iter().chain([&action.then.summary]);
+    !action.plan.assumes_two_node()
+        && summaries.any(|summary| summary.state(CheckKind::Quorum) == CheckState::Assumed)
+}
+
 /// The side effect of a step, if there is one to mention.
 pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
     let text = match step {
         Step::Move(relocation) => return for_moves(action, relocation),
+        Step::Buy(_) | Step::BuyLater { .. } if assumes_witness(action) => PURCHASE_NEEDS_WITNESS,
         Step::Return(_) => return failback_warning(&action.plan),
         Step::Mend(SettingChange::KeepApart(_)) if !uses_pacemaker(&action.plan) => {
             "The platform may migrate those that share a host at once."

@@ -4,6 +4,7 @@ use crate::assess::Answers;
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::words::list;
 use crate::model::{CheckKind, Plan};
+use crate::report::cpu_capacity::assumed_clock;
 use crate::report::cpu_snapshot;
 use crate::report::migration::answer::assumed_link;
 
@@ -39,5 +40,5 @@ pub(in crate::report) fn assumption_sentences(
     let phrases = Vec::from_iter(phrases.into_iter().flatten());
     let assumed = (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)));
     let snapshot = cpu_snapshot::sentence(plan, &answers.cluster, summary.status);
-    assumed.into_iter().chain(snapshot).collect()
+    assumed.into_iter().chain(assumed_clock(plan, answers)).chain(snapshot).collect()
 }

@@ -10,6 +10,7 @@ use crate::assess::checks::{Check, CheckState, RestartEffect, Summary};
 use crate::base::words::list;
 use crate::model::CheckKind;
 use crate::report::advice::condition;
+use crate::report::cpu_capacity::with_shortage;
 
 /// The result in one sentence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -112,8 +113,9 @@ pub(super) fn concerns(overview: Overview, summary: &Summary) -> Vec<(Check, Str
             _ if follows_from_capacity(summary, check) => continue,
             _ => &check.finding,
         };
-        if !text.is_empty() && lines.iter().all(|(_, other)| other != text) {
-            lines.push((check.clone(), text.to_owned()));
+        let text = with_shortage(overview, check, text);
+        if !text.is_empty() && lines.iter().all(|(_, other)| *other != text) {
+            lines.push((check.clone(), text));
         }
     }
     lines

@@ -6,6 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::cautions::{self, caused_cpu_shortage};
 use crate::advice::moves::MoveMethod;
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
@@ -18,6 +19,7 @@ use crate::capacity::utilization::memory_shortfall;
 use crate::cluster::Cluster;
 use crate::model::CheckKind;
 use crate::report::advice::action_with_status;
+use crate::report::cpu_capacity::CpuShortage;
 use crate::report::migration::rounded_time;
 use crate::report::what_if::conditions;
 use crate::report::{FailureModel, cpu_snapshot};
@@ -62,12 +64,23 @@ pub fn answer_key(result: &WhatIf) -> &'static str {
     match &result.obstacle {
         Some(Obstacle::OverBudget) => "unconfirmed",
         Some(_) => "no",
+        None if caused_cpu_shortage(result).is_some() => {
+            if is_unconfirmed(result) {
+                "unconfirmed"
+            } else {
+                "no"
+            }
+        }
         None if result.remedy().is_some() => "yes-if",
         None if is_approved(result) && result.prerequisites().is_empty() => "yes",
         None if is_approved(result) => "yes-if",
-        None if result.checked().after().status == SummaryStatus::Unconfirmed => "unconfirmed",
+        None if is_unconfirmed(result) => "unconfirmed",
         None => "no",
     }
+}
+
+fn is_unconfirmed(result: &WhatIf) -> bool {
+    result.checked().after().status == SummaryStatus::Unconfirmed
 }
 
 /// Whether the status after a possible change is no reason against it.
@@ -82,6 +95,27 @@ fn is_approved(result: &WhatIf) -> bool {
 
 /// The answer to the question that the changes ask.
 pub fn answer(result: &WhatIf) -> Headline {
+    let headline = match caused_cpu_shortage(result) {
+        Some(shortage) => shortage_headline(result, shortage),
+        None => status_headline(result),
+    };
+    let sentences = [vec![headline.reason], cautions::sentences(result)].concat();
+    Headline { reason: sentences.join(" "), ..headline }
+}
+
+/// Advises against a change that overloads the hosts even if none fails.
+fn shortage_headline(result: &WhatIf, shortage: CpuShortage) -> Headline {
+    let task = task(result.request());
+    let reason = format!("{} The VMs would run slowly.", shortage.sentence());
+    if is_unconfirmed(result) {
+        return Headline::new(Status::Broken, "Unconfirmed.", &format!("Do not {task}."), &reason);
+    }
+    let reason = format!("{reason} {}", result.checked().after().headline);
+    Headline::new(Status::Broken, "No,", &format!("do not {task}."), &reason)
+}
+
+/// The answer that follows from the obstacle, or from the status after the changes.
+fn status_headline(result: &WhatIf) -> Headline {
     let request = result.request();
     if !request.failed.is_empty() {
         return recovery_headline(result);

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::new_hosts;
+use super::cautions::caused_cpu_shortage;
+use super::{names, new_hosts};
 use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::Answers;
 use crate::base::words::{capitalized, list, vms};
@@ -82,7 +83,40 @@ impl Instruction {
 /// The steps that come before the first move.
 pub fn before_moves(result: &WhatIf) -> Vec<Instruction> {
     let prerequisites = result.prerequisites().into_iter().filter(|_| result.is_possible());
-    prerequisites.filter_map(|prerequisite| first_step(result, &prerequisite)).collect()
+    let mut steps = Vec::from_iter(cpu_step(result));
+    steps.extend(capacity_steps(result));
+    steps.extend(prerequisites.filter_map(|prerequisite| first_step(result, &prerequisite)));
+    steps
+}
+
+/// The step that stops a change which leaves too little CPU.
+pub fn cpu_step(result: &WhatIf) -> Option<Instruction> {
+    caused_cpu_shortage(result)?;
+    let title = "Do not continue until there is more CPU capacity or less load";
+    Some(Instruction::new(title.to_owned(), ""))
+}
+
+/// The changes that provide the capacity for the moves and the maintenance.
+fn capacity_steps(result: &WhatIf) -> Vec<Instruction> {
+    let mut steps = Vec::new();
+    if !result.is_possible() || result.steps.is_none() && result.request().emptied.is_empty() {
+        return steps;
+    }
+    let added = Vec::from_iter(new_hosts::added_hosts(result).into_iter().map(|(name, _)| name));
+    if !added.is_empty() {
+        steps.push(Instruction::new(
+            format!("First add {} to the cluster", names(&added)),
+            "Check that VMs can migrate there before you continue.",
+        ));
+    }
+    if result.request().resizes_or_removes {
+        steps.push(Instruction::new(
+            "Before any move, make the changes that enlarge hosts, or remove or shrink VMs"
+                .to_owned(),
+            "Enlarge VMs and shrink hosts only after the moves.",
+        ));
+    }
+    steps
 }
 
 /// The step of a prerequisite that comes before the moves, if it has one.

@@ -1,8 +1,26 @@
 //! Words what new hosts need to replace the retired ones.
 
 use crate::base::words::list;
+use crate::model::{HostGroup, member_name};
 use crate::units::excerpt;
+use crate::what_if::WhatIf;
 use crate::what_if::new_hosts::Need;
+
+/// The name and the group of each host that the changes add.
+pub(super) fn added_hosts(result: &WhatIf) -> Vec<(String, &HostGroup)> {
+    let mut hosts = Vec::new();
+    let kept = result.original().host_count().saturating_sub(result.request().retired.len() as u64);
+    if result.plan.host_count() > kept {
+        for group in &result.plan.hosts {
+            hosts.extend(
+                (0..group.count)
+                    .map(|member| (member_name(&group.name, group.count, member), group)),
+            );
+        }
+        hosts.retain(|(name, _)| result.original().host_index(name).is_none());
+    }
+    hosts
+}
 
 /// The need as a clause that follows "if you".
 pub(super) fn clause(need: &Need, max_names: usize) -> String {

@@ -13,6 +13,7 @@ use crate::report::blocks::Table;
 use crate::report::brief::{
     AdviceName, Brief, assumption_sentences, at_least, hosts_by_size, placed_plan,
 };
+use crate::report::cpu_capacity::with_shortage;
 use crate::report::headroom::unexpected_limit;
 use crate::report::headroom_answer;
 use crate::sizing::{Fit, Onto};
@@ -56,8 +57,9 @@ impl FitBrief {
         for (label, text) in answer_lines(fit, overview, &brief) {
             lines.extend(text.map(|text| (label.to_owned(), text)));
         }
-        let assumed =
+        let mut assumed =
             assumption_sentences(overview.plan(), overview.answers(), &overview.summary());
+        assumed.retain(|sentence| !fit.notes().contains(sentence));
         FitBrief {
             status: overview.status(),
             label: overview.answers().summary().label,
@@ -107,7 +109,11 @@ fn problem_lines(fit: &Fit, overview: Overview, brief: &Brief) -> Vec<(String, S
         let summary = overview.answers().summary();
         let is_other =
             |check: &&Check| !matches!(check.kind, CheckKind::Capacity | CheckKind::Restart);
-        summary.concerns().filter(is_other).map(|check| line(check, &check.finding)).collect()
+        summary
+            .concerns()
+            .filter(is_other)
+            .map(|check| line(check, &with_shortage(overview, check, &check.finding)))
+            .collect()
     } else {
         brief.concerns.iter().map(|(check, text)| line(check, text)).collect()
     };

@@ -8,6 +8,7 @@ use crate::model::{CheckKind, Plan, Witness};
 use crate::report::advice::fix_summary::purchase_caution;
 use crate::report::advice::{action_title, describe_purchase};
 use crate::report::brief::{Brief, hosts_by_size};
+use crate::report::quorum::PURCHASE_NEEDS_WITNESS;
 use crate::settings::choices::Choice;
 use crate::settings::processors::first_vendor_mismatch;
 use crate::sizing::{Conversion, Fit, Margin, exceeded_margins, storage_name};
@@ -17,6 +18,9 @@ use crate::units::significant;
 pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
     let steps = overview.steps_before_purchase();
     let mut sentences = Vec::from_iter(overview.smallest_purchase().map(hardware));
+    if overview.smallest_purchase().is_some_and(SmallestPurchase::needs_witness) {
+        sentences.push(PURCHASE_NEEDS_WITNESS.to_owned());
+    }
     if !sentences.is_empty() {
         sentences.extend(purchase_caution(
             steps.map_or(overview.answers(), |steps| &steps.then.answers),

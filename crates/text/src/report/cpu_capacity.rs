@@ -1,0 +1,85 @@
+//! Says that a CPU load meets an assumed clock, or exceeds all hosts in service.
+
+use crate::analysis::overview::Overview;
+use crate::assess::Answers;
+use crate::assess::checks::Check;
+use crate::assess::checks::cpu::load_and_capacity;
+use crate::base::words::counted;
+use crate::cluster::Cluster;
+use crate::model::{CheckKind, HostGroup, Plan};
+use crate::units::{Megahertz, Memory, significant};
+
+/// A CPU load above the capacity of all hosts in service.
+#[derive(Clone, Copy)]
+pub(super) struct CpuShortage {
+    load: u64,
+    capacity: u64,
+}
+
+impl CpuShortage {
+    pub(super) fn find(plan: &Plan, cluster: &Cluster) -> Option<CpuShortage> {
+        let load = load_and_capacity(plan, cluster)?.0.mhz();
+        let capacity = hosts_in_service(plan, cluster)
+            .map(|host| host.clock.times(plan.cores_for_vms(host).into()).mhz())
+            .fold(0, u64::saturating_add);
+        (capacity > 0 && load > capacity).then_some(CpuShortage { load, capacity })
+    }
+
+    /// Whether the load is a larger multiple of the capacity.
+    pub(super) fn exceeds(self, other: CpuShortage) -> bool {
+        u128::from(self.load) * u128::from(other.capacity)
+            > u128::from(other.load) * u128::from(self.capacity)
+    }
+
+    pub(super) fn sentence(self) -> String {
+        let [load, capacity] =
+            [self.load, self.capacity].map(|mhz| significant(mhz as f64 / 1000.0));
+        format!(
+            "CPU is short before any failure: the load is {load} GHz, and the hosts in service have {capacity} GHz."
+        )
+    }
+}
+
+/// The line of a check. That of the CPU check starts with any shortage.
+pub(super) fn with_shortage(overview: Overview, check: &Check, text: &str) -> String {
+    let cluster = &overview.answers().cluster;
+    if check.kind != CheckKind::Cpu || cluster.failures == 0 {
+        return text.to_owned();
+    }
+    match CpuShortage::find(overview.plan(), cluster) {
+        Some(shortage) if text.is_empty() => shortage.sentence(),
+        Some(shortage) => format!("{} {text}", shortage.sentence()),
+        None => text.to_owned(),
+    }
+}
+
+fn hosts_in_service<'a>(
+    plan: &'a Plan,
+    cluster: &'a Cluster,
+) -> impl Iterator<Item = &'a HostGroup> {
+    let hosts = cluster.failure_units.iter().flat_map(|unit| &unit.hosts);
+    hosts.map(|host| &plan.hosts[cluster.host(*host).group])
+}
+
+pub(super) fn has_load(plan: &Plan) -> bool {
+    plan.running_cpu_load().map(Megahertz::mhz) > Some(0)
+}
+
+/// Names the default clock if the result depends on it. A plan does not record whether it was given.
+pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
+    // An inventory's snapshot is a share of its hosts' capacity, so their clock cancels out.
+    let is_inventory =
+        answers.is_placement_known() || plan.hosts.iter().any(|host| host.processor.is_some());
+    let is_share = is_inventory && plan.policy.cpu_load.is_some() && plan.cpu_peak().is_none();
+    if is_share || !has_load(plan) {
+        return None;
+    }
+    let default = HostGroup::new("", Memory::ZERO, 0).clock;
+    let hosts = Vec::from_iter(hosts_in_service(plan, &answers.cluster));
+    let scope = match hosts.iter().filter(|host| host.clock == default).count() {
+        0 => return None,
+        all if all == hosts.len() => String::new(),
+        some => format!(" of {}", counted(some as u64, "host", "hosts")),
+    };
+    Some(format!("The cores{scope} are assumed to run at {default}."))
+}
