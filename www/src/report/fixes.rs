@@ -39,8 +39,6 @@ pub struct FixOption {
     pub is_free: bool,
     /// Whether the fix is an improvement that the status does not require.
     pub is_optional: bool,
-    /// Whether the fix starts with a new import, and buys nothing.
-    pub is_import: bool,
     /// The side effects, and the instructions that the title only counts.
     pub notes: Vec<String>,
     /// A sentence with the total migration time, if any.
@@ -89,7 +87,6 @@ impl FixOption {
             cost: cost.to_owned(),
             is_free: action.is_free(),
             notes: action_notes(action),
-            is_import: proposed.is_none() && action.cost() != Some(Cost::Purchase),
             is_optional: action.is_optional(current),
             duration: duration_sentence(action),
             status: action.then.summary.status,

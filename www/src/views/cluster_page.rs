@@ -1,7 +1,7 @@
 //! The start of a cluster's page in both reports: its inventory, and the cards of its overview.
 
 use headroom::base::words::{counted, list};
-use headroom::model::Plan;
+use headroom::model::{Plan, Power};
 use headroom::settings::EffectiveNetwork;
 use headroom_text::report::words::size_counts;
 use yew::prelude::*;
@@ -44,11 +44,16 @@ fn inventory(plan: &Plan) -> String {
         }
     }
     let hosts = list(sizes.iter().map(|(count, size)| format!("{count} × {size}")), MAX_SIZES);
-    let vms = plan.vms.iter().flat_map(|vm| vec![vm.memory.assigned(); vm.count as usize]);
+    let active = plan.vms.iter().filter(|vm| vm.power != Power::Stopped);
+    let vms = Vec::from_iter(active.flat_map(|vm| vec![vm.memory.assigned(); vm.count as usize]));
+    let stopped = match plan.vm_count().saturating_sub(vms.len() as u64) {
+        0 => String::new(),
+        number => format!(" {} powered off.", counted(number, "more VM is", "more VMs are")),
+    };
     let network = EffectiveNetwork::from_plan(plan);
     format!(
-        "Hosts: {hosts}. VMs: {}. Migration link: {} × {}{}.",
-        size_counts(vms.collect(), MAX_SIZES),
+        "Hosts: {hosts}. VMs: {}.{stopped} Migration link: {} × {}{}.",
+        size_counts(vms, MAX_SIZES),
         network.links.value,
         network.link_speed.value,
         if network.link_speed.is_default() { " (assumed)" } else { "" }

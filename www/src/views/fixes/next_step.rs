@@ -9,7 +9,7 @@ use super::change::lines;
 use super::search::use_fixes;
 use crate::page::Page;
 use crate::report::ReportAnswers;
-use crate::report::fixes::{FixOption, Fixes};
+use crate::report::fixes::Fixes;
 
 /// The maximum number of alternatives, and of notes, that a report lists.
 const MAX_EXTRAS: usize = 2;
@@ -68,11 +68,14 @@ pub fn BestFix(props: &BestFixProps) -> Html {
 /// Renders the best fix, its alternatives and the remaining concerns.
 pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
-    // Only their titles are printed, so a partial fix would pass for a complete one.
-    let is_complete = |fix: &&FixOption| fix.status.recovers();
-    let alternatives = fixes.options.iter().skip(1).filter(is_complete).take(MAX_EXTRAS);
-    let alternatives: Vec<&str> = alternatives.map(|remedy| remedy.change.title.as_str()).collect();
-    let notes = fixes.notes.iter().chain(&fixes.confirmations);
+    // Alternatives have only a title, so a partial fix would pass for a complete one.
+    let listed =
+        fixes.options.iter().enumerate().filter(|(rank, fix)| *rank == 0 || fix.status.recovers());
+    let mut titles = Vec::from_iter(listed.map(|(_, fix)| fix.change.title.as_str()));
+    titles.dedup();
+    let alternatives = Vec::from_iter(titles.into_iter().skip(1).take(MAX_EXTRAS));
+    let confirmations = fixes.confirmations.iter().map(|text| format!("Also to confirm: {text}"));
+    let notes = fixes.notes.iter().cloned().chain(confirmations);
     html! {
         <>
             if status.recovers() && !is_needed {
