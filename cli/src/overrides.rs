@@ -16,7 +16,7 @@ use crate::confirmation::Confirmation;
 use crate::{platform, quantity};
 
 /// The help text of `--set`.
-pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph or hosts[].reserveMib=8GiB; repeat it for several";
+pub const SET_HELP: &str = "Set a field of the plan file, such as storage.kind=ceph, policy.witness=quorum-device or hosts[].reserveMib=8GiB; repeat it for several";
 
 const UNKNOWN_SIZE_ACTION: &str = "Add a CSV file with the columns Host, Memory (GiB) and Cores. For equal hosts, you can \
                                    add --set \"hosts[].memoryMib=256GiB\" --set \"hosts[].cores=32\" instead.";

@@ -48,7 +48,7 @@ impl History {
         let has_doubt = self.origins.iter().any(|origin| origin.doubt == Some(Doubt::Unconfirmed));
         let name = if self.stored.clusters.len() > 1 { "=CLUSTER" } else { "" };
         let text = format!(
-            "Nothing was saved, because an update is not confirmed. Check the input. If it is \
+            "The plan was not saved, because an update is not confirmed. Check the input. If it is \
              right, add --confirm-update{name}."
         );
         has_doubt.then(|| Message::error(text))

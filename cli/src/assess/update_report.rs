@@ -4,6 +4,7 @@ use headroom::Plan;
 use headroom::base::code;
 use headroom::format::report::fleet::UpdateLine;
 use headroom::format::text::Outline;
+use headroom_model::base::words::list;
 use headroom_model::update::Update;
 
 use super::clusters::Input;
@@ -30,11 +31,16 @@ impl UpdateReport {
     /// Describes the update in an input. Status changes and removals come first.
     pub fn new(input: &Input, overrides: &Overrides) -> UpdateReport {
         let history = &input.history;
+        let mut with_old_vms = Vec::new();
         let (mut clusters, mut warnings) = (Vec::new(), Vec::new());
         for ((name, opened), origin) in input.selection.entries().into_iter().zip(&history.origins)
         {
             let Some(opened) = opened else { continue };
             let update = origin.update.as_ref();
+            let lacks_vms = origin.stated.as_ref().is_some_and(|stated| !stated.has_vms);
+            if lacks_vms && update.is_some() && !opened.plan.vms.is_empty() {
+                with_old_vms.push(name.clone());
+            }
             let is_new = origin.stored.is_none() && !history.stored.clusters.is_empty();
             if is_new || update.is_some_and(|update| !update.changes.is_empty()) {
                 let before = origin.stored.and_then(|position| history.stored_plan(position));
@@ -60,6 +66,12 @@ impl UpdateReport {
         let has_doubt = history.origins.iter().any(|origin| origin.doubt.is_some());
         if lines.is_empty() && !has_doubt && !warnings.is_empty() {
             lines.push("The update changed nothing.".to_owned());
+        }
+        if !with_old_vms.is_empty() {
+            let names = list(with_old_vms, 3);
+            lines.push(format!(
+                "The VMs of {names} were not refreshed, because the input lists none."
+            ));
         }
         UpdateReport { lines, warnings }
     }

@@ -120,6 +120,35 @@ fn a_host_that_vanishes_with_its_vms_is_doubtful_if_that_makes_the_cluster_pass(
 }
 
 #[test]
+fn a_missing_host_that_still_runs_vms_is_doubtful() {
+    let full = export(SMALL, BETA);
+    let (job, partial) = (Job::new("occupied", &full, &[]), without(&full, &["a3,100"]));
+    job.assert_doubts(&partial, &[], "The input lacks a3");
+    assert!(job.update(&partial, &[]).stderr.contains("The plan was not saved"));
+    job.assert_passes(&full, &[]);
+}
+
+#[test]
+fn a_missing_empty_host_is_doubtful_only_if_it_would_lose_settings() {
+    let partial = export(SMALL, BETA);
+    let full = partial.replace("b1,100", "a4,100,32,Alpha\nb1,100");
+    for setting in ["hosts[a4].reserveMib=20GiB", "hosts[a4].faultDomain=east"] {
+        let job = Job::new("retired", &full, &["--set", setting]);
+        job.assert_doubts(&partial, &[], "The input lacks a4");
+        job.assert_passes(&partial, &["--confirm-update=Alpha"]);
+    }
+    Job::new("retired", &full, &["--set", "hosts[].reserveMib=20GiB"]).assert_passes(&partial, &[]);
+}
+
+#[test]
+fn an_export_of_only_hosts_says_that_the_vms_are_old() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("only-hosts", &full, &[]);
+    assert!(job.assert_passes(HOSTS, &[]).stdout.contains("Alpha and Beta were not refreshed"));
+    assert!(!job.assert_passes(&full, &[]).stdout.contains("not refreshed"));
+}
+
+#[test]
 fn only_its_own_column_removes_a_device() {
     let table = |column: &str, cell: &str| {
         let hosts = without(HOSTS, &["Beta"]);

@@ -59,3 +59,15 @@ fn a_script_ignores_the_ids_of_a_platform_that_was_only_guessed() {
     let script = run("export", &["moves", "--platform", "hyper-v-2022", "-"], &saved).stdout;
     assert!(script.contains("Move-Cluster") && !script.contains("vm:10"), "{script}");
 }
+
+#[test]
+fn a_reserve_below_the_memory_of_ceph_gets_a_warning() {
+    for (gib, warns) in [(23, true), (24, false)] {
+        let arguments = format!(
+            "--hosts 4,256GiB,32 --vms 9,8GiB,2 --platform proxmox --set storage.kind=ceph \
+             --set storage.drivesPerHost=3 --set hosts[].reserveMib={gib}GiB"
+        );
+        let output = crate::support::run_assess(&Vec::from_iter(arguments.split(' ')), "");
+        assert_eq!(output.stderr.contains("E1099"), warns, "{output:?}");
+    }
+}

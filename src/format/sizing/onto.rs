@@ -61,6 +61,8 @@ struct OntoPurchase {
     host_cores: Option<u32>,
     /// Whether those hosts are enough only with a planned placement.
     needs_moves: bool,
+    /// The hosts that get the memory, if the others need none.
+    upgraded_hosts: Option<Vec<String>>,
 }
 
 /// Whether memory suffices to reinstall one host at a time.
@@ -145,6 +147,7 @@ fn purchase(purchase: &SmallestPurchase) -> OntoPurchase {
         host_memory_mib: model.map(|host| Number::mib(host.memory)),
         host_cores: model.map(|host| host.cores),
         needs_moves: purchase.needs_moves(),
+        upgraded_hosts: purchase.upgraded_hosts().map(<[String]>::to_vec),
     }
 }
 

@@ -124,6 +124,9 @@ problems! {
         ASSUMED_CEPH_MEMORY = 1048, [Warning],
             "Ceph's memory use is assumed, because the plan does not specify the number of drives.",
             "Enter the number of drives in each host, or the host reserve.";
+        RESERVE_BELOW_CEPH = 1099, [Warning],
+            "The host reserve is less than the memory that Ceph needs.",
+            "Include Ceph's memory in the reserve, or remove the reserve to use the default.";
     }
 
     "Placement and rules" {

@@ -57,6 +57,12 @@ pub fn assumed_for_ceph(plan: &Plan, host: &HostGroup) -> Option<Memory> {
     Some(assumed.value)
 }
 
+/// The memory that Ceph needs on this host, or `None` if it has no OSDs.
+#[doc(hidden)]
+pub fn needed_for_ceph(plan: &Plan, host: &HostGroup) -> Option<Memory> {
+    memory_for_kind(plan, host, StorageKind::Ceph).map(|needed| needed.value)
+}
+
 /// The memory of all pools of one kind on a host.
 fn memory_for_kind(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
     let drives = drive_counts(plan, host, kind);

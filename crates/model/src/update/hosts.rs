@@ -57,7 +57,7 @@ pub(super) fn update(plan: &mut Plan, input: &Plan, pairs: &Pairs, stated: &Stat
 }
 
 /// The reserve that every host has. A new or renamed host gets it too.
-fn common_reserve(plan: &Plan) -> Option<Memory> {
+pub(super) fn common_reserve(plan: &Plan) -> Option<Memory> {
     let first = plan.hosts.first()?.reserve?;
     plan.hosts.iter().all(|host| host.reserve == Some(first)).then_some(first)
 }

@@ -18,6 +18,7 @@ pub mod groups;
 mod guess;
 mod hosts;
 mod matching;
+mod missing_hosts;
 mod notes;
 mod omission;
 mod rules;
@@ -56,6 +57,8 @@ pub struct Update {
     resolved: Vec<ImportNote>,
     /// The removed VMs that may still exist.
     omission: Option<Box<Omission>>,
+    /// Why the removal of hosts needs confirmation.
+    host_doubt: Option<String>,
 }
 
 /// Takes what `input` states, and keeps everything else of `current`.
@@ -94,8 +97,9 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let changes = changes::between(before, &plan, stated);
     let kept = changes::kept(&plan, &singles, stated);
     let omission = Omission::find(current, [before, &plan], &singles, stated).map(Box::new);
+    let host_doubt = missing_hosts::doubt([before, &plan], &singles, stated);
     groups::rejoin(&mut plan, input, current);
-    Update { plan, changes, kept, unlisted_hosts, resolved, omission }
+    Update { plan, changes, kept, unlisted_hosts, resolved, omission, host_doubt }
 }
 
 /// The settings of `old` that are lost if `new` replaces it. `stated` describes the inventory that
@@ -125,16 +129,21 @@ impl Update {
             unlisted_hosts: Vec::new(),
             resolved: Vec::new(),
             omission: None,
+            host_doubt: None,
         }
     }
 
-    /// Explains that the cluster starts to pass only because VMs are missing that may still exist.
+    /// Explains that hosts with running VMs or entered settings are missing, or that the cluster starts
+    /// to pass only because VMs are missing that may still exist.
     /// `passes` lists whether a plan meets each requirement, and nothing for an invalid plan.
     pub fn doubtful_omission(
         &self,
         before: &Plan,
         passes: &dyn Fn(&Plan) -> Vec<bool>,
     ) -> Option<String> {
+        if self.host_doubt.is_some() {
+            return self.host_doubt.clone();
+        }
         let omission = self.omission.as_ref()?;
         let mut gained = passes(&self.plan);
         for plan in [before, &omission.restored] {
@@ -148,9 +157,10 @@ impl Update {
         Some(omission.sentences("The result would improve only because the input lacks"))
     }
 
-    /// Describes the removed VMs that may still exist, whatever their effect.
+    /// Describes the removed hosts or VMs that may still exist, whatever their effect.
     pub fn suspect_removal(&self) -> Option<String> {
-        self.omission.as_ref().map(|omission| omission.sentences("The input lacks"))
+        let vms = self.omission.as_ref().map(|omission| omission.sentences("The input lacks"));
+        self.host_doubt.clone().or(vms)
     }
 
     /// Replaces the warnings of the import that the plan resolves with those about the update.

@@ -103,6 +103,7 @@ fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
         affinity::check_e1050_missing_scope(plan, &plan_rules, &mut problems);
         numbers::check_e1020_reserve(plan, &policy, &mut problems);
         storage::check_e1048_ceph_memory(plan, &mut problems);
+        storage::check_e1099_ceph_reserve(plan, &mut problems);
         ranges::check_e1021_out_of_range(plan, &mut problems);
         numbers::check_e1024_probe(plan, &mut problems);
         ranges::check_e1027_growth(plan, &mut problems);

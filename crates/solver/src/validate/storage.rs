@@ -10,7 +10,7 @@ use crate::base::words::counted;
 use crate::cluster::{Cluster, Storage};
 use crate::model::{Disk, HostGroup, HostState, Plan, StorageKind, WitnessPlace};
 use crate::settings::choices::Choice;
-use crate::settings::storage_memory::assumed_for_ceph;
+use crate::settings::storage_memory::{assumed_for_ceph, needed_for_ceph};
 use crate::survival::storage::StorageModel;
 use crate::survival::storage::scheme::{is_two_rack_s2d, scheme_of};
 use crate::units::{DiskSpace, excerpt};
@@ -57,6 +57,33 @@ pub(super) fn check_e1048_ceph_memory(plan: &Plan, problems: &mut Vec<Problem>) 
             ),
             "Enter the number of drives in each host, or the host reserve.",
         ));
+    }
+}
+
+/// The first host whose entered reserve, which replaces the default, does not cover Ceph.
+pub(super) fn check_e1099_ceph_reserve(plan: &Plan, problems: &mut Vec<Problem>) {
+    for (index, host) in plan.hosts.iter().enumerate() {
+        if let Some(reserve) = host.reserve
+            && host.state == HostState::InService
+            && host.count > 0
+            && let Some(needed) = needed_for_ceph(plan, host)
+            && reserve < needed
+            && plan.unsupported_storage().is_none()
+        {
+            let needs =
+                if assumed_for_ceph(plan, host).is_some() { "is assumed to need" } else { "needs" };
+            problems.push(Problem::warning(
+                code::RESERVE_BELOW_CEPH,
+                Place::Host(index, "hosts[].reserveMib"),
+                format!(
+                    "The reserve of “{}” is {reserve}, but Ceph alone {needs} {needed}. The \
+                     result counts only the reserve.",
+                    excerpt(&host.name)
+                ),
+                "Include Ceph's memory in the reserve, or remove the reserve to use the default.",
+            ));
+            return;
+        }
     }
 }
 

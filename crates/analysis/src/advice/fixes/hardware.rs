@@ -4,6 +4,8 @@
 //! Invariant: with the proposed hardware, the capacity and restart checks are acceptable and no
 //! other check fails.
 
+use std::collections::BTreeSet;
+
 use super::super::change::is_in_service;
 use super::super::host_classes::most_common_host;
 use super::super::recommendation::Baseline;
@@ -14,7 +16,8 @@ use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
-use crate::model::{CheckKind, FailureUnit, HostState, Plan};
+use crate::edit::names::single_hosts;
+use crate::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use crate::settings::{EffectivePolicy, Effort};
 use crate::units::Memory;
 use crate::validate::max_hosts;
@@ -23,6 +26,8 @@ use crate::validate::max_hosts;
 const MAX_HOSTS: u32 = 3;
 /// The amounts that are tried for each host, in GiB. It is assumed that a host's memory can at most be doubled.
 const UPGRADES_GIB: [u64; 12] = [16, 32, 64, 96, 128, 192, 256, 384, 512, 768, 1024, 2048];
+/// The most host sizes that are tested without the upgrade. Each takes one quick assessment.
+const MAX_SKIPPED_SIZES: usize = 4;
 const CHECKS: [CheckKind; 2] = [CheckKind::Capacity, CheckKind::Restart];
 
 /// Whether the capacity or restart check has a problem that hardware can fix.
@@ -40,36 +45,81 @@ fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
     })
 }
 
-/// The smallest sufficient memory upgrade, applied equally to every host in service.
+/// The same amount of additional memory for some or all hosts in service.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct MemoryUpgrade {
+    pub(crate) added: Memory,
+    /// The sizes of the hosts that need none. See [`size_gib`].
+    skipped_sizes: Vec<u64>,
+}
+
+impl MemoryUpgrade {
+    fn of_all_hosts(added: Memory) -> MemoryUpgrade {
+        MemoryUpgrade { added, skipped_sizes: Vec::new() }
+    }
+
+    fn includes(&self, host: &HostGroup) -> bool {
+        is_in_service(host) && !self.skipped_sizes.contains(&size_gib(host))
+    }
+
+    fn applied_to(&self, plan: &Plan) -> Plan {
+        let mut proposed = plan.clone();
+        for host in proposed.hosts.iter_mut().filter(|host| self.includes(host)) {
+            host.memory = host.memory.plus(self.added);
+        }
+        proposed
+    }
+
+    /// The names of its hosts. `None` if these are all hosts in service.
+    pub(crate) fn host_names(&self, plan: &Plan) -> Option<Vec<String>> {
+        let hosts = plan.hosts.iter().filter(|host| self.includes(host)).flat_map(single_hosts);
+        (!self.skipped_sizes.is_empty()).then(|| hosts.map(|host| host.name).collect())
+    }
+}
+
+/// The memory to the nearest GiB, because equal hosts report slightly different amounts.
+fn size_gib(host: &HostGroup) -> u64 {
+    (host.memory.kib() / 1024 + 512) / 1024
+}
+
+/// The smallest sufficient memory upgrade.
 pub(super) fn add_memory(
     plan: &Plan,
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
     let find = || least_memory(plan, |proposed| passes(plan, proposed, effort));
-    let added = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
+    let upgrade = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
+    let fix = match upgrade.host_names(plan) {
+        Some(hosts) => Fix::AddMemoryTo { hosts, memory: upgrade.added },
+        None => Fix::AddMemory(upgrade.added),
+    };
     Action::from_fixes(
         Baseline::new(plan, &current.answers, effort),
-        vec![Fix::AddMemory(added)],
-        &upgraded(plan, added),
+        vec![fix],
+        &upgrade.applied_to(plan),
     )
 }
 
-/// The least memory for each host with which a plan passes a test.
-pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<Memory> {
+/// The least memory per host with which a plan passes a test. It then leaves out each size of host
+/// that needs none, the largest first. Equal hosts stay equal.
+pub(crate) fn least_memory(plan: &Plan, passes: impl Fn(&Plan) -> bool) -> Option<MemoryUpgrade> {
     let installed = most_common_host(plan)?.memory;
     let mut amounts = UPGRADES_GIB.map(Memory::from_gib).to_vec();
     amounts.retain(|added| *added <= installed && added.times(8) >= installed);
-    let too_small = amounts.partition_point(|added| !passes(&upgraded(plan, *added)));
-    amounts.get(too_small).copied()
-}
+    let too_small = amounts
+        .partition_point(|added| !passes(&MemoryUpgrade::of_all_hosts(*added).applied_to(plan)));
+    let mut upgrade = MemoryUpgrade::of_all_hosts(*amounts.get(too_small)?);
 
-fn upgraded(plan: &Plan, added: Memory) -> Plan {
-    let mut proposed = plan.clone();
-    for host in proposed.hosts.iter_mut().filter(|host| is_in_service(host)) {
-        host.memory = host.memory.plus(added);
+    let sizes: BTreeSet<u64> =
+        plan.hosts.iter().filter(|host| is_in_service(host)).map(size_gib).collect();
+    for size in sizes.iter().rev().take(MAX_SKIPPED_SIZES) {
+        upgrade.skipped_sizes.push(*size);
+        if upgrade.skipped_sizes.len() == sizes.len() || !passes(&upgrade.applied_to(plan)) {
+            upgrade.skipped_sizes.pop();
+        }
     }
-    proposed
+    Some(upgrade)
 }
 
 /// The smallest sufficient purchase of hosts of the most common class.
@@ -101,7 +151,7 @@ pub(crate) fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = V
         .hosts
         .iter()
         .filter(|host| host.state == HostState::InService && unit != FailureUnit::Host);
-    let domains: std::collections::BTreeSet<String> = in_service
+    let domains: BTreeSet<String> = in_service
         .filter_map(|host| match unit {
             FailureUnit::Site => host.site.clone(),
             _ => host.fault_domain.clone(),

@@ -100,6 +100,14 @@ pub enum Fix {
     EnableHostMonitoring,
     /// Verify that the active memory fits in the DRAM of hosts with memory tiering.
     ConfirmActiveMemory,
+    /// Add memory to some hosts. The others need none.
+    #[non_exhaustive]
+    AddMemoryTo {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The amount for each of them.
+        memory: Memory,
+    },
 }
 
 /// What binds a VM to its hosts.
@@ -189,7 +197,9 @@ impl Fix {
             | Fix::HardenRules(_) => Traits { comes_last: true, ..setting },
             // `Wish` is the cost of giving up a rule or target.
             Fix::AcceptCpuRatio(_) => Traits { cost: Cost::Wish, ..setting },
-            Fix::AddMemory(_) => Traits { cost: Cost::Purchase, ..setting },
+            Fix::AddMemory(_) | Fix::AddMemoryTo { .. } => {
+                Traits { cost: Cost::Purchase, ..setting }
+            }
             Fix::ShareDisks(_) | Fix::AddDiskSpace(_) => Traits { cost: Cost::Work, ..setting },
             Fix::ShareAccess(_) | Fix::ProvideAccess(_) => {
                 Traits { cost: Cost::Work, needs_import: true, ..setting }
@@ -322,6 +332,10 @@ impl Fix {
                 format!("Give {} a high restart priority.", all_names(vms))
             }
             Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
+            Fix::AddMemoryTo { hosts, memory } => {
+                let each = if hosts.len() > 1 { "each of " } else { "" };
+                format!("Add {memory} of memory to {each}{}.", all_names(hosts))
+            }
             Fix::ShareDisks(vms) => {
                 format!("Give {} shared storage and no host devices.", names(vms))
             }

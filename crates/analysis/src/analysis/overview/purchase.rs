@@ -25,6 +25,7 @@ const MAX_HOSTS: u32 = 64;
 #[derive(Debug, Clone, PartialEq)]
 pub struct SmallestPurchase {
     memory: Option<Memory>,
+    upgraded_hosts: Option<Vec<String>>,
     hosts: Option<HostPurchase>,
     needs: Needs,
 }
@@ -37,9 +38,14 @@ struct Needs {
 }
 
 impl SmallestPurchase {
-    /// The memory to add to each host. `None` if doubling it is not enough.
+    /// The memory to add to each upgraded host. `None` if doubling it is not enough.
     pub fn memory_per_host(&self) -> Option<Memory> {
         self.memory
+    }
+
+    /// The names of the hosts that get the memory, if the others need none.
+    pub fn upgraded_hosts(&self) -> Option<&[String]> {
+        self.upgraded_hosts.as_deref()
     }
 
     /// The number of hosts to add, and their model, which is the cluster's most common one.
@@ -104,10 +110,17 @@ fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
         result.is_ok_and(|result| passes(proposed, result.answers()))
     };
     let limit = budget::limit(effort);
-    let (memory, _) = budget::separate(limit, || least_memory(plan, is_enough));
+    let (upgrade, _) = budget::separate(limit, || least_memory(plan, is_enough));
+    let memory = upgrade.as_ref().map(|upgrade| upgrade.added);
+    let upgraded_hosts = upgrade.and_then(|upgrade| upgrade.host_names(plan));
     let (hosts, needs) = budget::separate(limit, || fewest_hosts(plan, effort)).0.unzip();
     let needs = needs.unwrap_or_default();
-    (memory.is_some() || hosts.is_some()).then_some(SmallestPurchase { memory, hosts, needs })
+    (memory.is_some() || hosts.is_some()).then_some(SmallestPurchase {
+        memory,
+        upgraded_hosts,
+        hosts,
+        needs,
+    })
 }
 
 /// The purchase, and what else it needs.

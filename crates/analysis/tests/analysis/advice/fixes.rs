@@ -176,3 +176,16 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
     assert!(matches!(first.fixes[..], [Fix::SetScheduler(_)]));
     assert_eq!(first.then.summary.status, SummaryStatus::Safe);
 }
+
+#[test]
+fn memory_is_not_added_to_a_host_that_needs_none() {
+    // Only the failure of the large host leaves too little: 128 GiB for 144 GiB.
+    let plan = simple_plan(&[256, 64, 64], &[(8, 0); 18]);
+    let next = recommend_actions(&plan, Effort::QUICK).unwrap();
+    let mut actions = next.actions.iter();
+    let upgrade =
+        actions.find(|action| matches!(action.fixes[..], [Fix::AddMemoryTo { .. }])).unwrap();
+    let sizes = Vec::from_iter(upgrade.plan.hosts.iter().map(|host| host.memory));
+    assert_eq!(sizes, [256, 80, 80].map(Memory::from_gib));
+    assert!(upgrade.then.summary.status.recovers());
+}

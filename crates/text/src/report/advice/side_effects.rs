@@ -81,6 +81,9 @@ pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
         (Fix::AddMemory(_), _) => {
             "Each host must be shut down for this, with any VM that fits on no other host."
         }
+        (Fix::AddMemoryTo { .. }, _) => {
+            "Each upgraded host must be shut down, with any VM that fits on no other host."
+        }
         (Fix::LeaveDown { .. }, _) => {
             "Each then stays down with its host, so only the others provide redundancy."
         }

@@ -38,7 +38,12 @@ pub(super) fn purchase(fit: &Fit, overview: Overview) -> Option<String> {
 }
 
 fn hardware(purchase: &SmallestPurchase) -> String {
-    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to each host"));
+    let upgraded = match purchase.upgraded_hosts() {
+        None => "each host".to_owned(),
+        Some([host]) => host.clone(),
+        Some(hosts) => format!("each of {}", list(hosts.iter().cloned(), usize::MAX)),
+    };
+    let memory = purchase.memory_per_host().map(|memory| format!("add {memory} to {upgraded}"));
     let moves = if purchase.needs_moves() { ", which needs a planned placement" } else { "" };
     let hosts =
         purchase.host_purchase().map(|hosts| format!("buy {}{moves}", describe_purchase(hosts)));
