@@ -85,7 +85,7 @@ const failures = {
   full: () => {
     for (let size = 1 << 23; size > 0; size >>= 1) {
       try {
-        localStorage.setItem('filler', (localStorage.getItem('filler') ?? '') + 'x'.repeat(size));
+        localStorage.setItem(`filler-${size}`, 'x'.repeat(size));
       } catch {
         // Half as much may still fit.
       }
@@ -304,7 +304,7 @@ test('saved work', async (t) => {
     await outside.evaluate(failures.full);
     await drag(first);
     await first.getByText('Use Share to keep it in a link.').waitFor();
-    await outside.evaluate(() => localStorage.removeItem('filler'));
+    await outside.evaluate(() => localStorage.removeItem(`filler-${1 << 22}`));
     await (await openField(first, MEMORY)).fill('9');
     await savedCount(2);
 

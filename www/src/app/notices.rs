@@ -147,7 +147,7 @@ fn earlier_version_banner(page: Page<'_>) -> Html {
         <section class="notice shared" aria-label="Earlier version">
             { Icon::Link.html() }
             <p class="notice-text">
-                { "This address has an earlier version of your plan. Edits here leave the newer one unchanged." }
+                { "This is an earlier version of your plan. Edits change only the link until you save a copy." }
             </p>
             <button type="button" onclick={move |_| address::navigate(&newer)}>{ "Open the newer plan" }</button>
             <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>{ "Save a copy" }</button>
