@@ -124,6 +124,8 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
     let is_form = route.section == Section::Inventory;
     let has_problems = route.needs_cluster && route.section != Section::Overview;
+    let uses_outdated_plan =
+        matches!(route.section, Section::Sizing | Section::Fleet) && page.model.has_form_errors();
     let age = (has_problems && page.model.has_form_errors()).then_some("stale");
     let class = classes!("view", format!("is-{}", route.key.replace('/', "-")), age);
     let content = match deferred {
@@ -137,7 +139,7 @@ pub fn view(page: Page<'_>, deferred: Loading) -> Html {
             <div>{ super::notices::address_warning(page) }</div>
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
-            <div>if has_problems { { verdict::outdated_banner(page) } }</div>
+            <div>if has_problems || uses_outdated_plan { { verdict::outdated_banner(page) } }</div>
             <div>if page.model.has_worker_failed() || matches!(deferred, Loading::Failed) { <p class="card view-error"><WorkerError /></p> }</div>
             <div>
                 if let Some(content) = content {

@@ -30,6 +30,8 @@ pub enum Action {
     EditChange(Patch<ProposedChange>),
     /// Opens the preview of a change, unless the plan has changed since the advice was calculated.
     Preview(ProposedChange),
+    /// Replaces the plan with a calculated one, unless the plan has changed since.
+    Record(ProposedChange),
     /// Updates the proposal.
     Proposal(ProposalAction),
     /// An input lost focus, so the next keystroke starts a new undo step.

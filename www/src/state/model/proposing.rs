@@ -98,7 +98,7 @@ impl Model {
     }
 
     /// Returns whether a change was calculated for the open plan, and notifies the user if not.
-    fn check_is_current(&mut self, change: &ProposedChange) -> bool {
+    pub(super) fn check_is_current(&mut self, change: &ProposedChange) -> bool {
         let is_current = change.before == *self.plan();
         if !is_current {
             self.notify(Notice::failure(
@@ -229,6 +229,15 @@ mod tests {
         let model = send(model, ProposalAction::Apply(change));
         assert_eq!(model.plan().vms.len(), 2);
         assert_eq!(proposed(&model), Some(&*move_all(&model, 1).after));
+    }
+
+    #[test]
+    fn a_result_for_an_earlier_plan_is_not_recorded() {
+        let mut model = model_with_moves();
+        let (first, second) = (move_all(&model, 1), move_all(&model, 2));
+        model.apply(Action::Record(first.clone()));
+        model.apply(Action::Record(second));
+        assert_eq!(*model.plan(), first.after);
     }
 
     #[test]

@@ -8,7 +8,7 @@ use super::Model;
 use crate::state::panels::route_of;
 use crate::state::rows::remap_host_numbers;
 use crate::state::{
-    Action, FormDraft, Notice, NoticeButton, Patch, ProposalAction, ProposedChange, ViewState,
+    Action, Edit, FormDraft, Notice, NoticeButton, Patch, ProposalAction, ProposedChange, ViewState,
 };
 
 /// Each of these applies a patch to the current state, and reduces the actions that result.
@@ -60,6 +60,11 @@ impl Reducible for Model {
             Action::EditForm(patch) => return self.edit_form(&patch),
             Action::EditView(patch) => return self.edit_view(&patch),
             Action::EditChange(patch) => return self.edit_change(&patch),
+            Action::Record(change) => {
+                if model.check_is_current(&change) {
+                    return self.reduce(Action::Edit(Edit::Replace(change.after)));
+                }
+            }
             Action::Preview(change) => model.preview(change),
             Action::Proposal(action) => model.reduce_proposal(action),
             Action::EndTyping => {

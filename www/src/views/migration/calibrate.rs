@@ -14,7 +14,7 @@ use crate::kit::answer::blocks;
 use crate::kit::{Card, Icon, facts, note, use_request};
 use crate::requests::calibrate::Calibrate;
 use crate::shared::ShownPlan;
-use crate::state::{Action, Edit};
+use crate::state::{Action, ProposedChange};
 
 /// The logs that each platform provides.
 const LOGS: [(&str, &str); 5] = [
@@ -93,11 +93,11 @@ fn Calibration(props: &CalibrationProps) -> Html {
     };
     let error = calibration.filter(|(_, plan)| plan.is_none()).map(|(text, _)| &text.headline);
     let result = calibration.and_then(|(text, plan)| {
-        let plan = Rc::new(plan.clone()?);
+        let change = ProposedChange { before: response.plan.clone()?.0, after: Rc::new(plan.clone()?) };
         let (dispatch, step) = (props.dispatch.clone(), step.setter());
         let onclick = Callback::from(move |_: MouseEvent| {
-            dispatch.emit(Action::Edit(Edit::Replace(plan.clone())));
-            step.set(CalibrationStep::Applied(ShownPlan(plan.clone())));
+            dispatch.emit(Action::Record(change.clone()));
+            step.set(CalibrationStep::Applied(ShownPlan(change.after.clone())));
         });
         let actions = html! { <button type="button" class="primary" {onclick}>{ "Apply these values" }</button> };
         Some(html! {

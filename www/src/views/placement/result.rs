@@ -11,7 +11,7 @@ use crate::kit::{sends, status_pill};
 use crate::report::board::Layout;
 use crate::report::placement::PlacementReport;
 use crate::shared::{Shared, ShownPlan};
-use crate::state::{Action, Edit, ProposalAction, ProposedChange};
+use crate::state::{Action, ProposalAction, ProposedChange};
 use crate::views::fixes::script_buttons;
 
 /// The unchanged plan, with which a placement is compared.
@@ -101,17 +101,11 @@ impl ResultContext {
 
     /// Real moves are previewed. A description of the cluster goes into the plan.
     fn accept_button(&self, changed: &Shared<Plan>) -> Html {
-        let record = Action::Edit(Edit::Replace(changed.0.clone()));
+        let change = ProposedChange { before: self.plan.0.clone(), after: changed.0.clone() };
         let (label, action) = match (self.is_today, self.is_known) {
-            (true, _) => ("Save as today's placement", record),
-            (false, false) => ("Use this placement", record),
-            (false, true) => (
-                "Preview this change",
-                Action::Preview(ProposedChange {
-                    before: self.plan.0.clone(),
-                    after: changed.0.clone(),
-                }),
-            ),
+            (true, _) => ("Save as today's placement", Action::Record(change)),
+            (false, false) => ("Use this placement", Action::Record(change)),
+            (false, true) => ("Preview this change", Action::Preview(change)),
         };
         html! { <button type="button" class="primary" onclick={sends(&self.dispatch, action)}>{ label }</button> }
     }
