@@ -233,10 +233,9 @@ mod tests {
 
     #[test]
     fn a_result_for_an_earlier_plan_is_not_recorded() {
-        let mut model = model_with_moves();
+        let model = model_with_moves();
         let (first, second) = (move_all(&model, 1), move_all(&model, 2));
-        model.apply(Action::Record(first.clone()));
-        model.apply(Action::Record(second));
+        let model = model.reduce(Action::Record(first.clone())).reduce(Action::Record(second));
         assert_eq!(*model.plan(), first.after);
     }
 
