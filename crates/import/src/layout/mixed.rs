@@ -17,7 +17,7 @@ use crate::base::size_table::starts_with_digit;
 use crate::base::words::counted;
 use crate::decode::sheet::Row;
 use crate::formats;
-use crate::headers::column_header::ColumnHeader;
+use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::{Column, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::layout::platform;
@@ -74,7 +74,9 @@ fn with_clock_column(mut table: Table<'_>) -> Table<'_> {
         return table;
     }
     for (unit, range) in [("ghz", 1.0..=6.0), ("mhz", 1_000.0..=6_000.0)] {
-        let Some(index) = table.header.find_key(unit) else { continue };
+        let Some(index) = table.header.raw().position(|header| compact(header) == unit) else {
+            continue;
+        };
         let cells = table.rows.iter().map(|row| row.cell(index));
         let numbers = Vec::from_iter(cells.filter_map(|cell| clock_number(cell, unit)));
         let has_clock = table.header.find_phrase("clock, cpu clock, clock core").is_some();
