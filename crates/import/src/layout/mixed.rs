@@ -78,7 +78,11 @@ fn with_clock_column(mut table: Table<'_>) -> Table<'_> {
             continue;
         };
         let cells = table.rows.iter().map(|row| row.cell(index));
-        let numbers = Vec::from_iter(cells.filter_map(|cell| clock_number(cell, unit)));
+        let cells = cells.filter(|cell| starts_with_digit(cell.trim()));
+        let mut numbers = Vec::from_iter(cells.filter_map(|cell| clock_number(cell, unit)));
+        // A last row of totals makes up half of the sum.
+        let sum: f64 = numbers.iter().sum();
+        numbers.pop_if(|last| (*last - sum / 2.0).abs() < 0.01);
         let has_clock = table.header.find_phrase("clock, cpu clock, clock core").is_some();
         if !has_clock && !numbers.is_empty() && numbers.iter().all(|number| range.contains(number))
         {
