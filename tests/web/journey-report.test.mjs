@@ -64,7 +64,8 @@ test('three clusters are sized together and reported in six steps', async (t) =>
     /does not name the platform/,
     /What to buy The recommended fixes add .* North needs a purchase/,
     /Option 2: 3 hosts for North, South and West/,
-    /Not safe: .* The VMs need .* GiB short.* Advice .* Purchase .* After this change/,
+    /Not safe: .* The VMs need .* GiB short/,
+    /Advice Add 32 GiB of memory to each host Purchase .* After this change: Tight/,
     /Option 1 3 hosts .* Option 2 3 hosts Proxmox/,
   ]) assert.match(text, part);
   assert.equal(text.split('storage performance are not sized').length, 2, 'an assumption appears once');
