@@ -247,11 +247,11 @@ fn vm_name_cannot_inject_output_lines() {
 fn respects_search_budget_of_the_plan() {
     let plan = |budget: &str| {
         format!(
-            r#"{{"format":"headroom-plan","version":1,"platform":"proxmox-ve",
+            r#"{{"format":"headroom-plan","version":1,"platform":"hyper-v-2025",
             "hosts":[{{"name":"h1","count":40,"memoryMib":131072,"cores":32}}],
             "vms":[{{"name":"v1","count":240,"memoryMib":16384,"vcpus":2}},{{"name":"large","memoryMib":61440,"vcpus":2}},
             {{"name":"dc1","count":20,"memoryMib":1024,"vcpus":1,"antiAffinity":"dc"}}],
-            "policy":{{"tolerate":3,"searchBudget":"{budget}"}}}}"#
+            "policy":{{"tolerate":1,"searchBudget":"{budget}"}}}}"#
         )
     };
     let tested_sets = |budget: &str| {
