@@ -10,6 +10,10 @@ use super::stated::Stated;
 use crate::base::{Interner, code};
 use crate::model::{HostGroup, Plan, Power};
 use crate::settings::HasSettings;
+use crate::units::Memory;
+
+/// Assumption: a reserve that is derived from measurements varies by this much between two exports.
+const GUESS_VARIATION: Memory = Memory::from_gib(2);
 
 /// Explains why a removal of hosts needs confirmation. The plans have single hosts and VMs.
 pub(super) fn doubt([before, after]: [&Plan; 2], input: &Plan, stated: &Stated) -> Option<String> {
@@ -68,9 +72,17 @@ fn entered_fields(host: &HostGroup, after: &Plan, input: &Plan, stated: &Stated)
     for field in fields.differing(&host, &blank) {
         let is_stated = stated.has_field(field.path)
             || input.hosts.iter().any(|other| !fields.is_blank(field, other));
-        if !is_stated {
+        if !is_stated || field.path == "hosts[].reserveMib" && exceeds_guesses(&host, input, stated)
+        {
             values.push(describe_field(field, &host));
         }
     }
     values
+}
+
+/// Whether the input guesses reserves, and this host has a larger one than any of those.
+fn exceeds_guesses(host: &HostGroup, input: &Plan, stated: &Stated) -> bool {
+    let guessed = input.hosts.iter().filter(|other| stated.guesses_reserve(&other.name));
+    let largest = guessed.filter_map(|other| other.reserve).max();
+    largest.is_some_and(|largest| host.reserve > Some(largest.plus(GUESS_VARIATION)))
 }

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod internals;
+mod missing_hosts;
 mod model;
 mod settings;
 mod units;
