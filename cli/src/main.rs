@@ -67,7 +67,7 @@ enum Command {
     /// Estimate how long one VM is down when it migrates or its host fails
     Estimate(estimate::Arguments),
     /// Count the hosts that a new cluster needs, or fit VMs onto given hosts
-    Size(size::Arguments),
+    Size(Box<size::Arguments>),
     /// Compare two plans, or two inventories of the same clusters
     Compare(compare::Arguments),
     /// List the clusters of an inventory, with those at risk first

@@ -64,13 +64,8 @@ pub fn answer_key(result: &WhatIf) -> &'static str {
     match &result.obstacle {
         Some(Obstacle::OverBudget) => "unconfirmed",
         Some(_) => "no",
-        None if caused_cpu_shortage(result).is_some() => {
-            if is_unconfirmed(result) {
-                "unconfirmed"
-            } else {
-                "no"
-            }
-        }
+        None if caused_cpu_shortage(result).is_some() && is_unconfirmed(result) => "unconfirmed",
+        None if caused_cpu_shortage(result).is_some() => "no",
         None if result.remedy().is_some() => "yes-if",
         None if is_approved(result) && result.prerequisites().is_empty() => "yes",
         None if is_approved(result) => "yes-if",
