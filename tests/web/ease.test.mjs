@@ -221,6 +221,7 @@ test('whatever was changed is taken back to the same plan, and done again', asyn
     }
     return done;
   }, seed);
+  await settled(page);
   const last = await call('The last step');
   /** Presses a button at the top as long as it does something. */
   const through = (label) => page.evaluate(async (label) => {
