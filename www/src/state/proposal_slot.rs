@@ -1,6 +1,6 @@
 //! The proposal of one plan, with its undo history and its state in browser storage.
 //!
-//! The change stays as the user proposed it, and is applied anew to each state of the plan. A
+//! The change stays as the user proposed it, and is reapplied to each state of the plan. A
 //! half-typed value therefore never damages it.
 
 use std::rc::Rc;

@@ -79,7 +79,7 @@ impl Fit {
         &self.plan
     }
 
-    /// Whether the target keeps its settings and its placement, instead of being installed anew.
+    /// Whether the target keeps its settings and its placement, instead of being reinstalled.
     pub fn keeps_running(&self) -> bool {
         self.keeps_running
     }
