@@ -50,12 +50,15 @@ pub fn rotating(count: u64) -> std::ops::Range<u64> {
     first..first + count
 }
 
-/// Every fourth item, from the offset that `PROPTEST_RNG_SEED` selects. A full run gets all items.
+/// One of every four items, which `PROPTEST_RNG_SEED` selects. A full run gets all items.
+///
+/// Generators choose the platform by the seed's remainder, so a fixed stride would skip most platforms.
 pub fn quarter<T>(items: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     // `rotating` and `sample` use the two lowest bits.
-    let offset = env_number("PROPTEST_RNG_SEED").unwrap_or(0) / 4 % 4;
-    let (first, step) = if is_full() { (0, 1) } else { (offset as usize, 4) };
-    items.into_iter().skip(first).step_by(step)
+    let selected = env_number("PROPTEST_RNG_SEED").unwrap_or(0) / 4 % 4;
+    let keeps_all = is_full();
+    let is_kept = move |index: u64| keeps_all || (index + index / 4 + index / 16) % 4 == selected;
+    (0..).zip(items).filter(move |(index, _)| is_kept(*index)).map(|(_, item)| item)
 }
 
 /// Whether `HEADROOM_FULL=1` selects the slow checks for a release.
