@@ -64,14 +64,14 @@ fn the_javascript_options_mean_the_same_as_the_flags() {
         --host 512GiB,32 --clock 3GHz --drives 6,3.84TB --host-price 9 --storage ceph --protection four-copies \
         --disk-space provisioned --data-reduction 1.5 --memory-target 81 --cpu-target 72 --storage-target 63 \
         --host-reserve 64GiB --vcpus-per-core 2.5 --reserved-cores 3 --min-hosts 6 --core-price proxmox-ve=7 \
-        --license-years 2";
+        --license-years 2 --cpu-peak 140GHz";
     let options = r#"{
         "totals": {"vms": 60, "memoryMib": 491520, "vcpus": 120, "diskGigabytes": 54000, "cpuLoadMhz": 90000},
         "hosts": [{"memoryMib": 524288, "cores": 32, "clockMhz": 3000, "drives": 6, "driveGigabytes": 3840, "price": 9}],
         "exclude": ["vm1?"], "platforms": ["proxmox-ve-8"], "storage": "ceph", "protection": "four-copies",
         "diskSpace": "provisioned", "dataReduction": 1.5, "memoryTargetPercent": 81, "cpuTargetPercent": 72,
         "storageTargetPercent": 63, "hostReserveMib": 65536, "vcpusPerCore": 2.5, "reservedCores": 3, "minHosts": 6,
-        "corePrices": [{"platform": "proxmox-ve", "price": 7}], "licenseYears": 2
+        "corePrices": [{"platform": "proxmox-ve", "price": 7}], "licenseYears": 2, "cpuPeakMhz": 140000
     }"#;
     let request = headroom::format::sizing::request(options).unwrap();
     let sizing = headroom::sizing::size(&[], &request, headroom::Effort::THOROUGH).unwrap();

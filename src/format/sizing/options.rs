@@ -49,6 +49,8 @@ pub struct SizingOptions {
     pub memory_target_percent: Option<f64>,
     /// The most CPU capacity that the measured load may use after the failures. Default: 80.
     pub cpu_target_percent: Option<f64>,
+    /// The highest CPU load of all VMs together, before growth.
+    pub cpu_peak_mhz: Option<u32>,
     /// How full the storage may be. Default: by storage type.
     pub storage_target_percent: Option<f64>,
     /// The memory of a host for its hypervisor and storage services. Default: by platform.
@@ -154,6 +156,7 @@ pub fn request(json: &str) -> Result<Request, Problem> {
     request.max_utilization = percent("maxUtilizationPercent", options.max_utilization_percent)?;
     request.memory_target = percent("memoryTargetPercent", options.memory_target_percent)?;
     request.cpu_target = percent("cpuTargetPercent", options.cpu_target_percent)?;
+    request.cpu_peak = options.cpu_peak_mhz.map(|mhz| Megahertz::new(mhz.into()));
     request.storage_target = percent("storageTargetPercent", options.storage_target_percent)?;
     request.host_reserve = options.host_reserve_mib.map(|mib| Memory::from_mib(mib.into()));
     request.vcpus_per_core =
