@@ -1,6 +1,7 @@
 //! Tests of the CLI as a process. This file covers the options of `assess`.
 #![allow(clippy::unwrap_used)] // In tests an `unwrap` is an assertion.
 
+mod agreement;
 mod answers;
 mod arguments;
 mod cautions;

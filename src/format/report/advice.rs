@@ -44,7 +44,7 @@ pub struct RecommendedAction {
     pub steps: Vec<String>,
     /// The value of `answers.summary.status` after all steps.
     pub status: &'static str,
-    /// The value of `answers.summary.headline` after all steps.
+    /// The headline after all steps, for the plan's target.
     pub headline: String,
     /// The steps in the form that a what-if reads.
     pub changes: Vec<ClusterChange>,

@@ -207,7 +207,6 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     let (answers, overview) = (analysis.full_answers()?, analysis.overview()?.with_exact_count());
     Some(Sections {
         summary: Summary {
-            headline: overview.summary().headline,
             headroom: Some(SummaryHeadroom::new(overview)),
             after_fix: summary::AfterFix::new(overview),
             ..Summary::with_tolerance(plan, answers, overview.tolerance())

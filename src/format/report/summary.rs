@@ -303,7 +303,9 @@ impl Summary {
         answers: &Answers,
         tolerance: &Tolerance,
     ) -> Summary {
+        let count = tolerance.count().unwrap_or(answers.target());
         Summary {
+            headline: answers.summary_with_count(count, false).headline,
             failures_tolerated: tolerance.count(),
             highest_requirement_met: tolerance.highest_requirement_met(plan, answers),
             by_failures: tolerance.rows().iter().map(FailuresVerdict::new).collect(),

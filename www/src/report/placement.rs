@@ -114,9 +114,13 @@ impl PlacementReport {
             |change| change.placement_in(&answers.cluster),
         );
 
+        let summary = analysis.overview()?.summary();
         let proposal = (change.is_some() || needs_no_move).then(|| ProposedPlacement {
             method,
-            summary: change.map_or(answers, |change| change.answers()).summary(),
+            summary: match change {
+                Some(change) => change.answers().counted_summary(change.plan()),
+                None => summary.clone(),
+            },
             layout: Shared::new(Layout::new(&shown)),
             moved_plan: change.map(|change| Shared::new(change.plan().clone())),
         });
@@ -126,7 +130,7 @@ impl PlacementReport {
             moves: fewest.ok().and_then(|change| MoveList::new(analysis, change)),
             board: Shared::new(Board::new(analysis.plan(), &answers.cluster)),
             current: Shared::new(Layout::new(answers.assumed_placement())),
-            summary: answers.summary(),
+            summary,
             is_known: answers.is_placement_known(),
             vms: Shared::new(vm_table(rows, has_current, proposal.is_some())),
             proposal,

@@ -55,9 +55,3 @@ impl Utilization {
         u64::try_from(needed.div_ceil(available)).ok()
     }
 }
-
-/// The memory in KiB that all hosts together lack for the protected VMs, before any failure.
-pub fn memory_shortfall(cluster: &Cluster) -> Option<i64> {
-    let usage = Utilization::after_failures(cluster, 0);
-    Some(usage.needed_kib - usage.available_kib).filter(|missing| *missing > 0)
-}

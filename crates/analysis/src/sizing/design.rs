@@ -17,10 +17,10 @@ use super::verify::verify;
 use super::workload::Workload;
 use crate::advice::recommendation::Assessed;
 use crate::advice::spare_value::{hypervisor_cores, windows_cores};
-use crate::assess::Answers;
 use crate::assess::blocking_rules::VmRule;
 use crate::assess::checks::cpu::{SnapshotMargin, load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
+use crate::assess::{Answers, Basis};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::{counted, list};
@@ -79,6 +79,7 @@ pub struct Design {
     pub notes: Vec<String>,
     /// The results for each of `clusters`.
     answers: Vec<Answers>,
+    minimum_needs_placement: bool,
 }
 
 /// The hosts that one resource needs, including those that may fail.
@@ -111,14 +112,24 @@ impl Design {
     /// The label of the row in `needs` that sets the host count, or else of the limiting resource.
     #[doc(hidden)]
     pub fn limit_label(&self) -> &'static str {
-        let is_placement = |need: &Need| {
-            need.constraint == Constraint::Placement && need.resource == Resource::Memory
-        };
-        if self.limit.resource == Resource::Memory && self.needs.iter().any(is_placement) {
-            Constraint::Placement.label()
-        } else {
-            self.limit.resource.label()
+        let memory_needs = self.needs.iter().filter(|need| need.resource == Resource::Memory);
+        let largest = memory_needs.max_by_key(|need| {
+            (
+                need.constraint == Constraint::Placement,
+                need.hosts,
+                need.constraint == Constraint::Memory,
+            )
+        });
+        match largest.filter(|_| self.limit.resource == Resource::Memory) {
+            Some(need) => need.constraint.label(),
+            None => self.limit.resource.label(),
         }
+    }
+
+    /// Whether the bare minimum passes only in another placement than the even spread.
+    #[doc(hidden)]
+    pub fn minimum_needs_placement(&self) -> bool {
+        self.minimum_needs_placement
     }
 
     /// Each cluster's plan, with the results of its checks.
@@ -148,10 +159,12 @@ impl Design {
         sort_by_key(&mut results, |result| Reverse(result.hosts()));
         let hosts = verdicts.iter().map(|cluster| cluster.plan().host_count()).sum();
         let is_undecided = confirmed_hosts(&results).is_none();
-        let bare_minimum = confirmed_hosts(&results).and_then(|_| {
+        let bare = confirmed_hosts(&results).and_then(|_| {
             let (plan, goal) = template.without_margins(workload, request);
-            Some(confirmed_hosts(&size_clusters(&plan, &goal, effort).ok()?)?.min(hosts))
+            size_clusters(&plan, &goal, effort).ok()
         });
+        let bare_minimum = bare.as_deref().and_then(confirmed_hosts).map(|bare| bare.min(hosts));
+        let is_placed = |size: &ClusterSize| size.trial.checked.answers().basis != Basis::Planned;
         let all_clusters = || verdicts.iter();
         let worst =
             all_clusters().min_by_key(|cluster| cluster.summary().status).ok_or_else(no_vms)?;
@@ -165,6 +178,7 @@ impl Design {
             summary: worst.summary().clone(),
             is_undecided,
             bare_minimum,
+            minimum_needs_placement: bare.iter().flatten().any(is_placed),
             minimums: minimums(&needs, &limit, hosts),
             limit,
             needs,

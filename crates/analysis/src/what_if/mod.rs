@@ -17,6 +17,7 @@ pub mod prerequisites;
 mod proposal;
 mod relocate;
 mod request;
+mod restarts;
 mod search;
 mod separated;
 pub mod step_times;
@@ -43,17 +44,15 @@ use crate::base::code;
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
-use crate::edit::move_to;
 use crate::edit::set_state;
 use crate::migration::schedule::ShutdownReason;
-use crate::model::VmGroup;
 use crate::model::{CheckKind, HostState, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::survival::Verdict;
-use crate::survival::VmOutcome;
 use crate::validate;
 pub use request::Request;
+use restarts::{Restarts, host_indices};
 use search::ChangeSearch;
 
 /// The result of some changes.
@@ -255,7 +254,11 @@ impl WhatIf {
 
     /// Whether the changes are possible, but the VMs' hosts keep the cluster from being safe.
     fn needs_remedy(&self) -> bool {
-        let is_expected = self.request.new_vms > 0 || self.checked.before().status.recovers();
+        let (before, after) = (self.checked.before(), self.checked.after());
+        let is_expected = self.request.new_vms > 0
+            || self.request.resizes_or_removes && !self.request.only_relieves
+            || before.status.recovers()
+            || safety(after) < safety(before);
         self.is_possible()
             && is_expected
             && self.request.drained.is_empty()
@@ -287,9 +290,31 @@ impl WhatIf {
             |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
         self.reboot_obstacle = baseline_failed_checks(&rebooting, &answers, effort)
             .into_iter()
-            .find(is_quorum_or_storage);
-        self.during_reboot = Some(answers.summary());
+            .find(is_quorum_or_storage)
+            .or_else(|| self.storage_lost_without(drained));
+        self.during_reboot = Some(answers.counted_summary(&rebooting));
         Ok(())
+    }
+
+    /// The storage check, if it fails while several hosts are off together. No rebuild fits in between.
+    fn storage_lost_without(&self, hosts: &[&String]) -> Option<Check> {
+        if hosts.len() < 2 || self.plan.host_count() != self.original.host_count() {
+            return None;
+        }
+        let checks = self.before.checks_lost_with(&host_indices(&self.original, hosts));
+        checks.into_iter().find(|check| check.kind == CheckKind::Storage)
+    }
+
+    /// Makes a failure that stops the cluster the obstacle, because no step can follow it.
+    fn stopped_by(self, check: Option<Check>) -> WhatIf {
+        let is_reported = matches!(&self.obstacle, Some(Obstacle::Check(known))
+            if matches!(known.kind, CheckKind::Quorum | CheckKind::Storage));
+        match check.filter(|_| !is_reported) {
+            Some(check) => {
+                WhatIf { obstacle: Some(Obstacle::Check(check)), ..self }.with_steps(None)
+            }
+            None => self,
+        }
     }
 
     /// The result of changes that leave no host in service.
@@ -447,8 +472,8 @@ fn from_known_placement(
         // The steps start the VMs that wait for a restart.
         start.import_notes.retain(|note| note.code != Some(code::AWAITS_RESTART.into()));
     }
-    let restarts =
-        (!failed.is_empty()).then(|| simulate_restarts(&mut start, &failed, effort)).transpose()?;
+    let simulate = || restarts::simulate(&mut start, &failed, &baseline.answers.cluster, effort);
+    let restarts = (!failed.is_empty()).then(simulate).transpose()?;
     // The second call leaves the failed hosts offline, and puts the others in maintenance.
     set_state(&mut start, &failed, HostState::Offline);
     set_state(&mut start, &Vec::from_iter(edited.departures.keys()), HostState::Maintenance);
@@ -469,7 +494,8 @@ fn from_known_placement(
     result.shut_down.extend_from_slice(&separated);
     result.separated = separated;
     result.down = search.down_vms();
-    if let Some(Restarts { failure, hosts }) = restarts {
+    if let Some(Restarts { failure, hosts, stop }) = restarts {
+        result = result.stopped_by(stop);
         result.rebooted = failure
             .predicted
             .iter()
@@ -554,8 +580,12 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
         _ => is_new(check),
     };
     let mut checks = baseline_failed_checks(plan, after, effort);
-    // Without quorum, nothing else matters.
-    sort_by_key(&mut checks, |check| check.kind != CheckKind::Quorum);
+    // Without quorum or disks, free memory starts no VM.
+    sort_by_key(&mut checks, |check| match check.kind {
+        CheckKind::Quorum => 0,
+        CheckKind::Storage if !request.failed.is_empty() && is_new(check) => 1,
+        _ => 2,
+    });
     if let Some(check) = checks.into_iter().find(blocks) {
         return Some(Obstacle::Check(check));
     }
@@ -566,57 +596,4 @@ fn find_obstacle(baseline: Baseline, change: &Checked, request: &Request) -> Opt
         return Some(Obstacle::LostVms(stopped));
     }
     (baseline_verdict != Verdict::Survives).then_some(Obstacle::OverBudget)
-}
-
-/// A failure, and the VMs that the platform then starts or moves, each with its host.
-struct Restarts {
-    failure: FailureResult,
-    hosts: Vec<(String, String)>,
-}
-
-/// Places the VMs as the failure evaluation expects them after these hosts fail.
-fn simulate_restarts(
-    plan: &mut Plan,
-    failed: &[&String],
-    effort: Effort,
-) -> Result<Restarts, Problem> {
-    let answers = assess_briefly(plan, effort)?;
-    let indices: Vec<HostIndex> =
-        failed.iter().filter_map(|name| plan.host_index(name).map(HostIndex)).collect();
-    let (cluster, failure) = (&answers.cluster, answers.failure(&indices, effort));
-    let mut hosts = Vec::new();
-    let current_hosts = |vm: &VmGroup| {
-        (0..vm.count).map(|member| vm.current_host(member).unwrap_or_default().to_owned()).collect()
-    };
-    let mut hosts_by_group: Vec<Vec<String>> = plan.vms.iter().map(current_hosts).collect();
-    for (index, host) in platform_decisions(&failure) {
-        let (vm, host) = (&cluster.vms[index], host.map(|host| cluster.host_name(host)));
-        // Assign a VM that the platform leaves down or stops to a failed host, so that it gets a start step.
-        hosts_by_group[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
-        hosts.extend(host.map(|host| (cluster.vm_name(index), host)));
-    }
-    for (group, hosts) in plan.vms.iter_mut().zip(hosts_by_group) {
-        move_to(group, &hosts);
-    }
-    Ok(Restarts { failure, hosts })
-}
-
-/// The new host of each VM that the platform restarts, moves or stops by itself.
-fn platform_decisions(failure: &FailureResult) -> Vec<(VmIndex, Option<HostIndex>)> {
-    let Some(prediction) = &failure.predicted else {
-        return Vec::new();
-    };
-    let expected = &failure.expected;
-    // The policy may permit moves and shutdowns that only an administrator makes.
-    let needs_help =
-        !expected.moves.is_empty() || expected.vms(VmOutcome::ShutDown).next().is_some();
-    if needs_help {
-        return [&prediction.restarts[..], &prediction.displaced].concat();
-    }
-    let decisions = expected.fates.iter().filter_map(|(vm, outcome)| match outcome {
-        VmOutcome::Restarts(host) | VmOutcome::HasRoom(host) => Some((*vm, Some(*host))),
-        VmOutcome::FindsNoRoom => Some((*vm, None)),
-        _ => None,
-    });
-    decisions.collect()
 }

@@ -51,6 +51,28 @@ impl FailureCount {
     }
 }
 
+impl Answers {
+    /// The summary whose headline states the tolerated failures, as the overview of this plan does.
+    #[doc(hidden)]
+    pub fn counted_summary(&self, plan: &Plan) -> Summary {
+        let summary = self.summary();
+        if !summary.status.recovers() {
+            return summary;
+        }
+        let counted = FailureCount::new(plan, self);
+        let count = counted.count.unwrap_or(self.target());
+        self.summary_with_count(count, counted.is_lower_bound && count > self.target())
+    }
+
+    /// The summary whose headline states the target as a minimum, for a plan whose failures are not counted.
+    #[doc(hidden)]
+    pub fn uncounted_summary(&self) -> Summary {
+        let may_tolerate_more = (self.target() as usize + 1) < self.cluster.failure_units.len()
+            && self.verdict_on(self.target() + 1) != Verdict::Fails;
+        self.summary_with_count(self.target(), may_tolerate_more)
+    }
+}
+
 /// The placement whose failures count. A plan without a current one passes only if its even spread does.
 pub(super) fn counted_placement(answers: &Answers) -> Option<Placement> {
     match answers.basis {

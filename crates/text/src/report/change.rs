@@ -372,9 +372,9 @@ impl SummaryBuilder<'_> {
                 continue;
             }
             let value = |plan| field.phrase(field.effective(plan, plan).value);
-            let [before, after] = self.plans.map(value);
+            let [before, after] = self.plans.map(value).map(|value| capitalized(&value));
             self.add_action(CHANGE_SETTINGS.to_owned());
-            self.add_line(field.label, format!("{} → {after}", capitalized(&before)));
+            self.add_line(field.label, format!("{before} → {after}"));
         }
         let is_met = |plan: &Plan, code| plan.readiness.met.iter().any(|met| met == code);
         for check in Level::ALL.into_iter().flat_map(Level::checks) {

@@ -9,7 +9,7 @@ use crate::advice::moves::Advice;
 use crate::advice::recommendation::{Checked, Rejection};
 use crate::analysis::overview::Overview;
 use crate::analysis::{Analysis, PlacementGoal, Unchanged};
-use crate::assess::checks::Summary;
+use crate::assess::checks::{Success, Summary};
 use crate::assess::{Answers, Basis};
 use crate::base::words::{list, vms};
 use crate::model::{ImportNote, Plan, PlatformId};
@@ -148,8 +148,13 @@ pub fn status_change(before: &Summary, after: &Summary) -> String {
 
 /// The two lines of a script's header that state the status.
 pub fn status_lines(before: &Summary, after: &Summary) -> [String; 2] {
-    [("before", before), ("after", after)]
-        .map(|(when, summary)| format!("Status {when}: {}. {}", summary.label, summary.headline))
+    [status_line("before", before), status_line("after", after)]
+}
+
+/// The tolerated failures are not counted here, so a cluster that recovers gets only its caveats.
+fn status_line(when: &str, summary: &Summary) -> String {
+    let reason = summary.success().map_or_else(|| summary.headline.clone(), Success::caveats);
+    format!("Status {when}: {}. {reason}", summary.label).trim_end().to_owned()
 }
 
 /// Why a change is not recommended.

@@ -78,13 +78,12 @@ fn clause(result: &WhatIf, prerequisite: &Prerequisite) -> String {
 
 /// Where the new VMs must run, if not each can go to the host with the most free memory.
 fn new_vms_clause(result: &WhatIf) -> String {
-    match (result.new_vm_hosts(), &result.added[..]) {
+    let by_host = new_vms_by_host(result);
+    match (result.new_vm_hosts(), &by_host[..]) {
         (NewVmHosts::EvenSpread, _) => "spread all VMs evenly again".to_owned(),
-        (_, [(_, host)]) => format!("put the new VM on {}", result.plan.host_label(host)),
-        _ => {
-            let counts = host_counts(new_vms_by_host(result).into_iter(), MAX_NAMES);
-            format!("divide the new VMs ({counts})")
-        }
+        (_, [(host, 1)]) => format!("put the new VM on {host}"),
+        (_, [(host, _)]) => format!("put the new VMs on {host}"),
+        _ => format!("divide the new VMs ({})", host_counts(by_host.into_iter(), MAX_NAMES)),
     }
 }
 
@@ -139,15 +138,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     blocks.extend(maintenance_mode::instructions(result).into_iter().map(note));
     blocks.extend(table("Expected moves of the maintenance command", automatic));
     blocks.extend(new_vms_table(result));
-    let mut rows = vec![verdict_row("Before", &result.before.summary())];
-    rows.extend(result.is_possible().then(|| verdict_row("After", &result.after.summary())));
-    rows.extend(result.during_reboot.iter().map(|summary| verdict_row("During a reboot", summary)));
-    rows.extend(result.remedy().map(|fix| verdict_row("With that change", &fix.then.summary)));
-    blocks.push(Block::Table(Table::new(
-        "What the cluster tolerates",
-        ["When", "Status", "Result"],
-        rows,
-    )));
+    blocks.push(Block::Table(verdict_table(result)));
     for (vm, added) in &result.request().enlarged {
         blocks
             .push(Block::Note(format!("All {added} that {} gains count as in use.", excerpt(vm))));
@@ -163,6 +154,18 @@ pub fn migration_limit(result: &WhatIf) -> Option<String> {
     let live = steps.moves.steps.iter().filter(|step| step.time.way == MoveMethod::Live);
     let vms = live.flat_map(|step| &cluster.unit(step.unit).vms);
     slowest_move(&steps.plan, vms.map(|vm| cluster.vms[*vm].group).collect())
+}
+
+fn verdict_table(result: &WhatIf) -> Table {
+    let mut rows = vec![verdict_row("Before", &result.before.counted_summary(result.original()))];
+    if result.is_possible() {
+        rows.push(verdict_row("After", &result.after.counted_summary(&result.plan)));
+    }
+    rows.extend(result.during_reboot.iter().map(|summary| verdict_row("During a reboot", summary)));
+    if let Some(fix) = result.remedy() {
+        rows.push(verdict_row("With that change", &fix.then.answers.counted_summary(&fix.plan)));
+    }
+    Table::new("What the cluster tolerates", ["When", "Status", "Result"], rows)
 }
 
 fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {

@@ -101,23 +101,19 @@ fn risks(result: &WhatIf, event: DepartureKind, hosts: &str) -> Vec<(String, Sum
         return Vec::new();
     }
     let after = &result.after;
+    let counted = || after.counted_summary(&result.plan);
     let main_risk = match event {
         // The plan's target may be more or less than one failure.
         DepartureKind::Fail => (
             format!("If another {} fails", FailureModel::from_cluster(&after.cluster).noun(1)),
             after.summary_with_target(&result.plan, 1),
         ),
-        DepartureKind::Drain
-            if result
-                .during_reboot
-                .as_ref()
-                .is_some_and(|reboot| reads_alike(reboot, &after.summary())) =>
-        {
-            return vec![(format!("With {hosts} drained or rebooting"), after.summary())];
-        }
-        DepartureKind::Drain => (format!("With {hosts} drained"), after.summary()),
-        DepartureKind::Retire => (format!("Without {hosts}"), after.summary()),
+        DepartureKind::Drain => (format!("With {hosts} drained"), counted()),
+        DepartureKind::Retire => (format!("Without {hosts}"), counted()),
     };
+    if result.during_reboot.as_ref().is_some_and(|reboot| reads_alike(reboot, &main_risk.1)) {
+        return vec![(format!("With {hosts} drained or rebooting"), main_risk.1)];
+    }
     let reboot_risk =
         result.during_reboot.clone().map(|summary| ("During the reboot".to_owned(), summary));
     [main_risk].into_iter().chain(reboot_risk).collect()

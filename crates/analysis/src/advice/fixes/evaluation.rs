@@ -73,7 +73,7 @@ impl PlanEvaluation {
                 .chain(readiness_errors(plan, &answers))
                 .collect(),
             limits,
-            summary: answers.summary(),
+            summary: answers.uncounted_summary(),
             answers,
         }
     }

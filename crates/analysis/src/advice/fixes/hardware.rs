@@ -16,6 +16,7 @@ use super::no_fix::NoFix;
 use super::purpose::Fix;
 use super::step::{HostPurchase, Step};
 use crate::assess::checks::SummaryStatus;
+use crate::assess::checks::cpu::{uses_default_ratio, vcpus_and_cores, vcpus_by_load};
 use crate::edit::names::single_hosts;
 use crate::model::{CheckKind, FailureUnit, HostGroup, HostState, Plan};
 use crate::settings::{EffectivePolicy, Effort};
@@ -38,10 +39,10 @@ fn is_needed(current: &PlanEvaluation) -> bool {
     !is_misplaced && CHECKS.iter().any(|check| !current.summary.state(*check).is_acceptable())
 }
 
-fn passes(plan: &Plan, proposed: &Plan, effort: Effort) -> bool {
+fn passes(plan: &Plan, proposed: &Plan, checks: &[CheckKind], effort: Effort) -> bool {
     Assessed::quick(plan, record::settings(plan, proposed), effort).is_ok_and(|result| {
         result.summary().status != SummaryStatus::NotSafe
-            && CHECKS.iter().all(|check| result.summary().state(*check).is_acceptable())
+            && checks.iter().all(|check| result.summary().state(*check).is_acceptable())
     })
 }
 
@@ -88,7 +89,7 @@ pub(super) fn add_memory(
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    let find = || least_memory(plan, |proposed| passes(plan, proposed, effort));
+    let find = || least_memory(plan, |proposed| passes(plan, proposed, &CHECKS, effort));
     let upgrade = is_needed(current).then(find).flatten().ok_or(NoFix::NotFound)?;
     let fix = match upgrade.host_names(plan) {
         Some(hosts) => Fix::AddMemoryTo { hosts, memory: upgrade.added },
@@ -128,10 +129,40 @@ pub(super) fn add_hosts(
     current: &PlanEvaluation,
     effort: Effort,
 ) -> Result<Action, NoFix> {
-    let step = purchases(plan).filter(|_| is_needed(current)).map(Step::Buy).find(|step| {
+    buy_hosts(plan, current, &CHECKS, MAX_HOSTS, effort)
+}
+
+/// The same for a purchase that also makes the CPU check pass. `for_memory` is the number of hosts
+/// that another fix buys. The default vCPU-to-core ratio is an assumption, so it adds none to them.
+pub(super) fn add_hosts_with_cpu(
+    plan: &Plan,
+    current: &PlanEvaluation,
+    for_memory: u64,
+    effort: Effort,
+) -> Result<Action, NoFix> {
+    let is_measured = vcpus_by_load(plan, &current.answers.cluster)
+        .is_some_and(|max_vcpus| max_vcpus < vcpus_and_cores(plan, &current.answers.cluster).0);
+    let limit = if uses_default_ratio(plan) && !is_measured {
+        for_memory.min(MAX_HOSTS.into()) as u32
+    } else {
+        MAX_HOSTS
+    };
+    let checks = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Cpu];
+    buy_hosts(plan, current, &checks, limit, effort)
+}
+
+fn buy_hosts(
+    plan: &Plan,
+    current: &PlanEvaluation,
+    checks: &[CheckKind],
+    limit: u32,
+    effort: Effort,
+) -> Result<Action, NoFix> {
+    let candidates = purchases_up_to(plan, limit).filter(|_| is_needed(current));
+    let step = candidates.map(Step::Buy).find(|step| {
         let mut proposed = plan.clone();
         step.apply(&mut proposed);
-        passes(plan, &proposed, effort)
+        passes(plan, &proposed, checks, effort)
     });
     let step = step.ok_or(NoFix::NotFound)?;
     Action::from_steps(Baseline::new(plan, &current.answers, effort), vec![step])

@@ -237,6 +237,22 @@ impl<'a> ActionPlanner<'a> {
         {
             self.record(start.followed_by(action));
         }
+        self.add_cpu(start);
+    }
+
+    /// Offers an action with enough hosts for the CPU too, if every fix so far leaves that in doubt.
+    fn add_cpu(&mut self, start: &Action) {
+        let fixes = &self.candidates.fixes;
+        if fixes.iter().any(|fix| fix.then.summary.state(CheckKind::Cpu).is_acceptable()) {
+            return;
+        }
+        let bought = fixes.iter().map(|fix| fix.purchase_size().1).filter(|hosts| *hosts > 0);
+        if let Some(hosts) = bought.min() {
+            let found = hardware::add_hosts_with_cpu(&start.plan, &start.then, hosts, self.effort);
+            if let Some(action) = self.unapplied.check(found) {
+                self.record(start.followed_by(action));
+            }
+        }
     }
 
     /// Offers the fixes for restarts that a restriction blocks, with whatever else the plan then needs.

@@ -243,15 +243,14 @@ fn scheduler_finding(
             _ => ("memory".to_owned(), missing_memory(worst)),
         };
         let missing = memory_rounded_up(missing);
-        let restarted = if worst.left_over.len() == 1 { names } else { "every VM" };
+        let restarts = describe_restarts(answers, worst, names);
         let risk = if answers.simulator.admits_below_demand() {
             "slow down"
         } else {
             "slow down or be killed"
         };
-        let check = fail(format!(
-            "If {clause}, HA restarts {restarted}, but {subject} is overcommitted by {missing}."
-        ));
+        let check =
+            fail(format!("If {clause}, {restarts} {subject} is overcommitted by {missing}."));
         let check =
             check.with_shortage(format!("No host has capacity for {names}, so VMs may {risk}."));
         return Some(check.with_effect(RestartEffect::Overcommitted));
@@ -288,6 +287,22 @@ fn scheduler_finding(
     Some(check.with_shortage(evidence(cluster, worst)))
 }
 
+/// What HA does if it overcommits memory, as a clause with the conjunction for the next one.
+fn describe_restarts(answers: &Answers, worst: &FailingSet, names: &str) -> String {
+    let (cluster, affected) = (&answers.cluster, answers.tested_failures().vms_on(&worst.hosts));
+    let mut stuck = answers.findings.ha.stuck.clone();
+    stuck.retain(|vm| affected.contains(vm));
+    if !stuck.is_empty() {
+        format!("{} cannot restart, and", vm_names(cluster, &stuck))
+    } else if worst.left_over.len() == 1 {
+        format!("HA restarts {names}, but")
+    } else if affected.iter().all(|vm| cluster.vms[*vm].restarts) {
+        "HA restarts every VM, but".to_owned()
+    } else {
+        "HA restarts every protected VM, but".to_owned()
+    }
+}
+
 /// A sentence that states the shortfall after a failure.
 fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
     let first_unplaced = worst.left_over.get(..1).unwrap_or_default();
@@ -297,6 +312,8 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
         let all_hosts_fail = cluster.hosts_in_service().all(|host| worst.hosts.contains(&host));
         return if all_hosts_fail {
             "No host would be left.".to_owned()
+        } else if let Some(processors) = too_few_processors(cluster, worst) {
+            format!("{name} {needs} more than the {processors} logical processors of a host.")
         } else {
             format!("No remaining host may run {name}.")
         };
@@ -319,6 +336,17 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
         ),
         _ => format!("The closest fit for {name}, {host}, is {missing} short."),
     }
+}
+
+/// The most logical processors of a remaining host, if the first VM that stays down has more vCPUs.
+fn too_few_processors(cluster: &Cluster, worst: &FailingSet) -> Option<u32> {
+    let remaining = cluster.hosts_in_service().filter(|host| !worst.hosts.contains(host));
+    let processors = remaining.map(|host| cluster.host(host).most_vcpus).max()?;
+    let [vm] = cluster.unit(*worst.left_over.first()?).vms[..] else {
+        return None;
+    };
+    let vcpus = cluster.vms[vm].claim.demand[Dimension::Vcpus] / 1000;
+    (vcpus > processors.into()).then_some(processors)
 }
 
 /// The failed result if no placement at all can survive.

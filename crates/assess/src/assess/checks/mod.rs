@@ -26,7 +26,7 @@ pub use memory_basis::MemoryComparison;
 #[doc(hidden)]
 pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 #[doc(hidden)]
-pub use storage::decisive_guess;
+pub use storage::{decisive_guess, storage_assumptions};
 pub use summary::{Success, Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::blocking_rules::BlockingRules;
@@ -40,7 +40,7 @@ use crate::model::{CheckKind, ImportNote, Plan};
 use crate::scheduler::{CheckedPlacement, Evidence, RestartCheck};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
-use crate::survival::{Level, Verdict};
+use crate::survival::{Health, Level, Verdict};
 use crate::validate;
 use summary::Exemption;
 
@@ -194,6 +194,28 @@ impl Answers {
         ];
         let mut checks = checks.into_iter().flatten().filter(|_| !all_hosts_fail);
         checks.find(|check| !check.state.is_acceptable())
+    }
+
+    /// The failed checks of quorum and storage, in that order, if these hosts are lost at once. A plan
+    /// in which they are offline can pass, because it assumes that the cluster has adjusted to each.
+    #[doc(hidden)]
+    pub fn checks_lost_with(&self, hosts: &[HostIndex]) -> Vec<Check> {
+        let (health, cluster) = (self.failures().health(hosts), &self.cluster);
+        let failures = self.failures().units(hosts).len() as u32;
+        let clause = words::failed_clause(cluster, hosts);
+        let mut checks = Vec::new();
+        if health.votes == Health::Lost {
+            let finding = format!("The cluster stops if {clause}.");
+            let check = Check::new(CheckKind::Quorum, CheckState::Fail, finding);
+            checks.push(check.and(quorum::check(self, failures).detail));
+        }
+        if health.data == Health::Lost {
+            let finding = format!("Disks can become unavailable if {clause}.");
+            let check = Check::new(CheckKind::Storage, CheckState::Fail, finding);
+            let detail = storage::availability(self, failures).map(|lost| lost.detail);
+            checks.push(check.and(detail.unwrap_or_default()));
+        }
+        checks
     }
 
     /// Whether no check fails, but one ran out of steps.

@@ -4,7 +4,7 @@
 //! down. `check` words the result of the simulation, and `reconcile` corrects it once the other
 //! checks are known. `Check::and` appends a sentence, and `""` stands for none.
 
-use super::words::{failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
+use super::words::{by_size, failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, LimitingVm, RestartEffect};
 use crate::assess::{Answers, RestartBlocker};
 use crate::base::words::{counted, verb};
@@ -254,15 +254,16 @@ pub fn describe_effect(
 ) -> String {
     if let Some((first, others)) = prediction.stranded.split_first() {
         let name = vm_name(cluster, *first);
-        let others = match others.len() as u64 {
-            0 => String::new(),
-            count => format!(" and {}", counted(count, "other VM", "other VMs")),
+        let names = match others.len() as u64 {
+            0 => name,
+            count => format!("{name} and {}", counted(count, "other VM", "other VMs")),
         };
         // A displaced VM without a new host was running and is stopped.
         return if prediction.displaced.contains(&(*first, None)) {
-            format!("{} the running VM {name}{others}", inflect("stop"))
+            format!("{} the running VM {names}", inflect("stop"))
         } else {
-            format!("{} {name}{others} down", inflect("leave"))
+            let names = by_size(cluster, &prediction.stranded).unwrap_or(names);
+            format!("{} {names} down", inflect("leave"))
         };
     }
     prediction.overcommitted.first().map_or_else(String::new, |worst| {

@@ -132,7 +132,9 @@ fn describe_unavailable(answers: &Answers, model: &StorageModel, target: u32) ->
     }
     let is_unavailable_now = model.survives(&[], 0) == Health::Lost;
     let check = if is_unavailable_now {
-        new_check(CheckState::Fail, "Some disks are unavailable before any host fails.")
+        let has_all_hosts = answers.cluster.hosts.iter().all(|host| host.in_service);
+        let when = if has_all_hosts { " before any host fails" } else { "" };
+        new_check(CheckState::Fail, format!("Some disks are unavailable{when}."))
     } else {
         let clause = failures_clause(&answers.cluster, target);
         new_check(CheckState::Fail, format!("Disks can become unavailable if {clause}."))
@@ -178,19 +180,12 @@ fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Che
 /// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
 /// any shortage of space.
 fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
-    let is_replicated = |pool: &Pool| pool.storage.kind == StorageKind::Replicated;
-    let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts());
-    let is_witness_assumed = plan.policy.witness.is_none() && plan.policy.witness_place.is_none();
-    let host_pools =
-        model.pools.iter().filter(|pool| pool.storage.is_needed && !pool.is_external());
-    let check = match host_pools.min_by_key(|pool| pool.tolerated_failures()) {
-        Some(pool) if is_replicated(pool) && protected.any(|vm| vm.copies_on.is_empty()) => {
-            new_check(
-                CheckState::Assumed,
-                "VMs without specified replica hosts are assumed to have a replica on every host.",
-            )
-        }
-        Some(pool) if pool.storage.witness.is_some() && is_witness_assumed => new_check(
+    let check = match host_pools(model).min_by_key(|pool| pool.tolerated_failures()) {
+        Some(pool) if are_replicas_guessed(plan, pool) => new_check(
+            CheckState::Assumed,
+            "VMs without specified replica hosts are assumed to have a replica on every host.",
+        ),
+        Some(pool) if is_witness_guessed(plan, pool) => new_check(
             CheckState::Assumed,
             "A storage witness is assumed, because two hosts or sites need one.",
         )
@@ -222,6 +217,34 @@ fn describe_available(plan: &Plan, answers: &Answers, model: &StorageModel) -> C
     } else {
         check
     }
+}
+
+/// The pools on the hosts that VMs depend on.
+fn host_pools(model: &StorageModel) -> impl Iterator<Item = &Pool> {
+    model.pools.iter().filter(|pool| pool.storage.is_needed && !pool.is_external())
+}
+
+/// What the check assumes about the storage on the hosts, as phrases.
+pub fn storage_assumptions(plan: &Plan, model: &StorageModel) -> Vec<&'static str> {
+    let any_pool =
+        |is_guessed: fn(&Plan, &Pool) -> bool| host_pools(model).any(|pool| is_guessed(plan, pool));
+    let phrases = [
+        any_pool(are_replicas_guessed).then_some("a replica of each VM on every host"),
+        any_pool(is_protection_guessed).then_some("the default data protection"),
+        any_pool(is_witness_guessed).then_some("a witness"),
+    ];
+    phrases.into_iter().flatten().collect()
+}
+
+fn are_replicas_guessed(plan: &Plan, pool: &Pool) -> bool {
+    let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts());
+    pool.storage.kind == StorageKind::Replicated && protected.any(|vm| vm.copies_on.is_empty())
+}
+
+fn is_witness_guessed(plan: &Plan, pool: &Pool) -> bool {
+    pool.storage.witness.is_some()
+        && plan.policy.witness.is_none()
+        && plan.policy.witness_place.is_none()
 }
 
 /// Whether a pool on the hosts has a default protection. Replicas are known for each VM instead.

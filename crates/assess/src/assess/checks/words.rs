@@ -99,7 +99,7 @@ pub fn generated_size(name: &str) -> Option<u64> {
 }
 
 /// Describes VMs by size, if all have generated names that still match their memory.
-fn by_size(cluster: &Cluster, vms: &[VmIndex]) -> Option<String> {
+pub(super) fn by_size(cluster: &Cluster, vms: &[VmIndex]) -> Option<String> {
     let size = |vm: &VmIndex| {
         // The demand includes the hypervisor's overhead.
         let demand = (cluster.vms[*vm].claim.demand[Dimension::Memory] >> 20) as u64;

@@ -256,7 +256,7 @@ impl<'a> Failures<'a> {
     }
 
     /// The state of quorum and storage. A fault domain fails as a whole if all its hosts do.
-    fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
+    pub(super) fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
         let mut domains = self.units(hosts);
         domains.retain(|unit| {
             unit.name.is_some() && unit.hosts.iter().all(|host| hosts.contains(host))

@@ -32,7 +32,11 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
         .all(|action| action.is_optional(current) && !action.then.improves_on(current))
     {
         blocks.push(Block::Note(if current.is_settled() && current.limits.is_empty() {
-            "No action is needed.".to_owned()
+            match current.summary.status {
+                SummaryStatus::Tight => "No action is needed to tolerate the target failures.",
+                _ => "No action is needed.",
+            }
+            .to_owned()
         } else {
             headline_without_fix(recommendations)
         }));
@@ -43,6 +47,7 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
             if action.needs_import() { ", if this reveals no other constraint" } else { "" };
         let (steps, result) = (sentences(action).join(" "), result_label(action));
         let mut text = vec![format!("{number}. {prefix}{steps} Result: {result}{condition}.")];
+        text.extend(readiness_gain(action, current));
         text.extend(headroom_sentence(action));
         blocks.push(Block::Note(text.join(" ")));
         if number == 1 && !action.is_optional(current) {
@@ -52,6 +57,17 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
     }
     blocks.extend(notes(recommendations).into_iter().map(Block::Note));
     blocks
+}
+
+/// The readiness check that an optional action makes pass, which its result does not show.
+fn readiness_gain(action: &Action, current: &PlanEvaluation) -> Option<String> {
+    let mut resolved = current.lacks.iter().filter(|lack| !action.then.lacks.contains(lack));
+    match resolved.next().filter(|_| action.is_optional(current))? {
+        Deficiency::Danger { code, title, .. } => {
+            Some(format!("It meets readiness check {code}, “{title}”."))
+        }
+        _ => None,
+    }
 }
 
 /// Describes the actions found so far, without their changed plans. `None` if none is useful yet.

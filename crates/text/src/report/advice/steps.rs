@@ -21,7 +21,7 @@ use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, excerpt};
 use crate::validate::pool_display_name;
 
-/// The most instructions that a title spells out.
+/// The most instructions that the title of a free action spells out.
 const MAX_TITLE_PARTS: usize = 3;
 
 /// One part of an action.
@@ -110,35 +110,37 @@ pub fn sentences(action: &Action) -> Vec<String> {
     sentences
 }
 
-/// The instructions alone, without the last period. Those beyond the first few are counted.
+/// The instructions alone, without the last period. Those beyond the first few are counted, unless
+/// that could hide a purchase or a risk.
 pub fn title(action: &Action) -> String {
-    join_instructions(parts(action))
+    join_instructions(action, parts(action))
 }
 
 /// The [`title`] without the parts of the action's condition. `None` if it has no others.
 pub fn free_steps_title(action: &Action) -> Option<String> {
     let mut parts = parts(action);
     parts.retain(|part| !part.is_condition);
-    (!parts.is_empty()).then(|| join_instructions(parts))
+    (!parts.is_empty()).then(|| join_instructions(action, parts))
 }
 
-fn join_instructions(parts: Vec<Part>) -> String {
+fn join_instructions(action: &Action, parts: Vec<Part>) -> String {
+    let titled = title_part_count(action, parts.len());
     let mut instructions: Vec<String> = parts.into_iter().map(|part| part.instruction).collect();
-    let omitted = instructions.split_off(title_part_count(instructions.len())).len() as u64;
+    let omitted = instructions.split_off(titled).len() as u64;
     instructions.extend(
         (omitted > 0).then(|| format!("Make {}", counted(omitted, "more change", "more changes"))),
     );
     instructions.join(" ").trim_end_matches('.').to_owned()
 }
 
-fn title_part_count(parts: usize) -> usize {
-    if parts > MAX_TITLE_PARTS { MAX_TITLE_PARTS - 1 } else { parts }
+fn title_part_count(action: &Action, parts: usize) -> usize {
+    if action.is_free() && parts > MAX_TITLE_PARTS { MAX_TITLE_PARTS - 1 } else { parts }
 }
 
 /// What [`sentences`] has beyond the [`title`]: the side effects, and the instructions that it only counts.
 pub fn notes(action: &Action) -> Vec<String> {
     let ([before, after], parts) = (side_effects::for_action(action), parts(action));
-    let titled = title_part_count(parts.len());
+    let titled = title_part_count(action, parts.len());
     let rest = parts.into_iter().enumerate().filter_map(|(position, part)| {
         join_sentences((position >= titled).then_some(part.instruction), part.effect)
     });

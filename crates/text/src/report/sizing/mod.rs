@@ -257,10 +257,10 @@ pub fn one_fewer(design: &Design) -> String {
     let text = format!("A cluster of {hosts} {}. {}", smaller_result(design), limit.reason);
     match design.bare_minimum.zip(margin_sources(design)) {
         Some((minimum, sources)) => {
-            format!(
-                "{text} Every check passes with {}. {sources}",
-                counted(minimum, "host", "hosts")
-            )
+            let hosts = counted(minimum, "host", "hosts");
+            let condition =
+                if design.minimum_needs_placement() { " and a planned placement" } else { "" };
+            format!("{text} Every check passes with {hosts}{condition}. {sources}")
         }
         None => text,
     }

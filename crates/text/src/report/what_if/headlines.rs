@@ -15,8 +15,7 @@ use crate::base::Status;
 use crate::base::access_gap::AccessGap;
 use crate::base::words::{counted, list, vms};
 use crate::capacity::memory_sum::MemorySum;
-use crate::capacity::utilization::memory_shortfall;
-use crate::cluster::Cluster;
+use crate::cluster::VmIndex;
 use crate::model::CheckKind;
 use crate::report::advice::action_with_status;
 use crate::report::cpu_capacity::CpuShortage;
@@ -216,11 +215,19 @@ fn status_sentences(result: &WhatIf) -> String {
     let verb = if before.status == after.status { "stays" } else { "is then" };
     join([
         Some(format!("The status {verb} {}.", after.label)),
+        reboot_exposure(result),
         memory_use_sentence(&result.before, &result.after),
         (result.request().new_vms > 0 && !result.after.checks_disk_space())
             .then(|| "Disk space was not checked.".to_owned()),
         cpu_snapshot::sentence(&result.plan, &result.after.cluster, after.status),
     ])
+}
+
+/// The check that no longer passes while the drained hosts are off.
+fn reboot_exposure(result: &WhatIf) -> Option<String> {
+    let summary = result.during_reboot.as_ref().filter(|_| result.reboot_obstacle.is_none())?;
+    let check = summary.leading_concern()?;
+    Some(format!("During a reboot, it is {}. {}", summary.label, check.finding))
 }
 
 /// States that the cluster misses its target while hosts are out of service. `start` ends with an article.
@@ -318,22 +325,40 @@ fn incomplete_recovery(result: &WhatIf, obstacle: &Obstacle) -> Headline {
         Obstacle::NoMoves => Some(CheckKind::Capacity),
         _ => None,
     };
+    let unhosted = unhosted_vms(result);
     let (lead, rest) = match (failed_check, result.down().is_empty()) {
         (Some(CheckKind::Quorum), _) => ("Quorum is lost.", "Bring a host back first."),
-        (Some(CheckKind::Storage), _) => ("The storage check fails.", "Bring a host back first."),
+        (Some(CheckKind::Storage), _) => ("Storage is unavailable.", "Bring a host back first."),
         (Some(CheckKind::Capacity), true) => (&*outcome, "Stop some VMs or bring a host back."),
-        (Some(CheckKind::Capacity), false) if memory_shortfall(&result.after.cluster).is_some() => {
-            (&*outcome, "Stop other VMs or bring a host back.")
+        (Some(CheckKind::Capacity), false) if memory_shortfall_sentence(result).is_some() => {
+            match unhosted.len() {
+                0 => (&*outcome, "Stop other VMs or bring a host back."),
+                _ => (&*outcome, "Bring a host back, and stop some VMs until then."),
+            }
         }
         (_, true) => ("The cluster may not recover.", ""),
         (_, false) => (&*outcome, "No way to run every VM was found."),
     };
-    Headline::new(
-        Status::Broken,
-        lead,
-        rest,
-        &join([Some(obstacle_reason(result, obstacle)), reboot_sentence(result)]),
-    )
+    let has_other_cause = failed_check == Some(CheckKind::Capacity) && !unhosted.is_empty();
+    let reasons = [
+        has_other_cause.then(|| no_host_sentences(result, &unhosted)),
+        Some(obstacle_reason(result, obstacle)),
+        reboot_sentence(result),
+    ];
+    Headline::new(Status::Broken, lead, rest, &join(reasons))
+}
+
+/// The VMs that are down, and that no remaining host can run whatever its free memory.
+fn unhosted_vms(result: &WhatIf) -> Vec<String> {
+    let cluster = &result.after.cluster;
+    let unplaced = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| vm.unit.is_none());
+    let names = unplaced.map(|(index, _)| cluster.vm_name(index));
+    names.filter(|name| result.down().contains(name)).collect()
+}
+
+fn no_host_sentences(result: &WhatIf, lost: &[String]) -> String {
+    let finding = format!("No remaining host can run {}.", name_list(lost));
+    join([Some(finding), missing_object(result, lost)])
 }
 
 fn join(sentences: impl IntoIterator<Item = Option<String>>) -> String {
@@ -369,18 +394,17 @@ pub fn name_list(names: &[String]) -> String {
 
 /// Describes the combined memory shortfall of all remaining hosts, if any. The capacity check may
 /// report the shortfall of only one host.
-fn memory_shortfall_sentence(cluster: &Cluster) -> Option<String> {
-    memory_shortfall(cluster).map(|missing| {
-        format!(
-            "The hosts in service are {} short of memory for the protected VMs.",
-            memory_rounded_up(missing)
-        )
-    })
+fn memory_shortfall_sentence(result: &WhatIf) -> Option<String> {
+    let missing = MemorySum::after_failures(&result.after, 0).shortfall()?;
+    Some(format!(
+        "The hosts in service are {} short of memory for all VMs.",
+        memory_rounded_up(missing.kib() as i64)
+    ))
 }
 
-/// Names a network, datastore or device that keeps these VMs on the retired hosts.
+/// Names a network, datastore or device that keeps these VMs on the retired or failed hosts.
 fn missing_object(result: &WhatIf, lost: &[String]) -> Option<String> {
-    if result.request().retired.is_empty() {
+    if result.request().retired.is_empty() && result.request().failed.is_empty() {
         return None;
     }
     let (plan, named) = (&result.plan, &lost[..lost.len().min(MAX_NAMES)]);
@@ -391,14 +415,11 @@ fn missing_object(result: &WhatIf, lost: &[String]) -> Option<String> {
 fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
         Obstacle::Check(check) => {
-            let total_shortfall = (check.kind == CheckKind::Capacity)
-                .then(|| memory_shortfall_sentence(&result.after.cluster));
+            let total_shortfall =
+                (check.kind == CheckKind::Capacity).then(|| memory_shortfall_sentence(result));
             total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
-        Obstacle::LostVms(lost) => join([
-            Some(format!("No remaining host can run {}.", name_list(lost))),
-            missing_object(result, lost),
-        ]),
+        Obstacle::LostVms(lost) => no_host_sentences(result, lost),
         Obstacle::NoMoves => {
             "No order of moves was found that respects capacity and rules. It may take a \
              shutdown of some VMs."

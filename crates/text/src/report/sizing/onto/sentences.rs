@@ -92,7 +92,7 @@ pub(super) fn setup(fit: &Fit, overview: Overview) -> Option<String> {
         (Some(protection), _) => {
             format!("{} with {}", storage_name(kind), protection.word().phrase)
         }
-        (None, Some(disks)) => format!("shared storage for {disks} of disks"),
+        (None, Some(disks)) => format!("shared storage for {disks} of virtual disks"),
         (None, None) => "shared storage".to_owned(),
     };
     let parts = [Some(storage), witness(overview).map(str::to_owned), scheduler];

@@ -1,0 +1,160 @@
+//! A what-if, the advice and a sizing agree with the overview of the same cluster.
+
+use crate::support::{json, run};
+
+/// The unwrapped output of a command.
+fn ask(command: &str, input: &str) -> String {
+    let words = Vec::from_iter(command.split(' ').chain(["-"]));
+    let output = run(words[0], &words[1..], input);
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    Vec::from_iter(output.stdout.split_whitespace()).join(" ")
+}
+
+/// The plan of a typed cluster.
+fn typed(options: &str) -> String {
+    run("assess", &Vec::from_iter(options.split(' ').chain(["--save", "-"])), "").stdout
+}
+
+/// The tables for hosts as (GiB, cores), and VMs as (GiB, vCPUs, host number).
+fn tables(hosts: &[(u32, u32)], vms: &[(u32, u32, u32)]) -> String {
+    let mut text = "Host,Memory (GiB),Cores\n".to_owned();
+    for (number, (gib, cores)) in (1..).zip(hosts) {
+        text += &format!("h{number},{gib},{cores}\n");
+    }
+    text += "\nVM,Memory (GiB),vCPUs,Host\n";
+    for (number, (gib, vcpus, host)) in (1..).zip(vms) {
+        text += &format!("app{number},{gib},{vcpus},h{host}\n");
+    }
+    text
+}
+
+#[track_caller]
+fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "{part}: {text}");
+}
+
+#[test]
+fn a_what_if_counts_the_failures_before_and_after() {
+    // Two hosts hold 29 of these VMs, and three hold 43.
+    let plan = typed("--hosts 5,256GiB,32 --vms 25,16GiB,2 --platform vsphere");
+    assert_contains(&ask("assess", &plan), "Any 3 of 5 hosts can fail");
+    let text = ask("what-if --add-vms 12,16GiB,2", &plan);
+    assert_contains(&text, "Before Safe Any 3 of 5 hosts");
+    assert_contains(&text, "After Safe Any 2 of 5 hosts");
+    let result = json(&run("what-if", &["--add-vms", "12,16GiB,2", "--json", "-"], &plan));
+    assert_contains(result["after"]["headline"].as_str().unwrap(), "Any 2 of 5 hosts");
+    let advice = ask("assess --advice --details", &plan);
+    assert!(!advice.contains("Safe Any 1 of"), "{advice}");
+}
+
+#[test]
+fn a_drain_names_the_risk_of_its_reboot_first() {
+    let plan = typed("--hosts 3,512GiB,32 --vms 9,8GiB,2 --platform proxmox-ve");
+    let text = ask("what-if --drain host02", &plan);
+    let (answer, _) = text.split_once("Put host02").unwrap();
+    assert_contains(answer, "During a reboot, it is Not safe. The cluster can lose quorum");
+}
+
+#[test]
+fn a_resize_gets_moves_also_if_the_cluster_did_not_pass() {
+    // Only one of the other hosts can take the largest VM once a small one has moved.
+    let vms = [(60, 2, 1), (25, 2, 2), (25, 2, 2), (25, 2, 3), (25, 2, 3)];
+    let input = tables(&[(100, 16); 3], &vms);
+    let options = "--platform xcp-ng --set hosts[].reserveMib=0";
+    assert_contains(&ask(&format!("assess {options}"), &input), "Not safe");
+    let text = ask(&format!("what-if {options} --resize-vm app2,26GiB,2"), &input);
+    assert!(text.starts_with("Yes, if you move"), "{text}");
+}
+
+#[test]
+fn lost_storage_precedes_missing_memory_and_any_start() {
+    for hosts in [4, 5, 7] {
+        for vms in [8, 9 * hosts] {
+            let plan =
+                typed(&format!("--hosts {hosts},256GiB,32 --vms {vms},16GiB,2 --platform nutanix"));
+            let text = ask("what-if --fail host01 --fail host02", &plan);
+            assert!(text.starts_with("Storage is unavailable. Bring a host back first."), "{text}");
+            assert!(!text.contains("Stop") && !text.contains("Start"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn dynamic_quorum_survives_only_failures_one_after_another() {
+    let plan = typed("--hosts 7,512GiB,32 --vms 14,8GiB,2 --platform hyper-v-2025");
+    let command = "what-if --fail host01 --fail host02 --fail host03 --fail host04";
+    assert!(ask(command, &plan).starts_with("Quorum is lost."));
+    let text = ask(&format!("{command} --set policy.failureOrder=one-after-another"), &plan);
+    assert!(text.starts_with("HA restarts every VM."), "{text}");
+}
+
+#[test]
+fn hosts_that_share_the_copies_must_not_reboot_together() {
+    let plan =
+        typed("--hosts 7,256GiB,32 --vms 14,8GiB,2 --platform vsphere --set storage.kind=vsan");
+    let condition = "keep the drained hosts running";
+    assert_contains(&ask("what-if --drain host01 --drain host02", &plan), condition);
+    assert!(!ask("what-if --drain host01", &plan).contains(condition));
+}
+
+#[test]
+fn an_assumed_storage_witness_is_listed_once() {
+    for platform in ["nutanix", "azure-local", "vsphere --set storage.kind=vsan"] {
+        let plan = typed(&format!("--hosts 2,512GiB,32 --vms 10,8GiB,2 --platform {platform}"));
+        let text = ask("assess", &plan);
+        let (_, assumptions) = text.split_once("Assumes").unwrap();
+        assert_eq!(assumptions.matches("a witness").count(), 1, "{platform}: {text}");
+    }
+}
+
+#[test]
+fn a_vm_that_needs_its_host_is_not_said_to_restart() {
+    let vms = [(40, 2, 1), (40, 2, 1), (10, 2, 1), (40, 2, 2), (40, 2, 2), (10, 2, 2)];
+    let input = tables(&[(100, 16); 2], &vms);
+    let options = "--platform vsphere --set hosts[].reserveMib=0 --set policy.vmOverheadMib=0 \
+                   --set vms[app3].hostBound=true --set vms[app6].hostBound=true";
+    let overview = ask(&format!("assess {options}"), &input);
+    assert!(!overview.contains("restarts every"), "{overview}");
+    assert_contains(&overview, "which is 70 GiB short");
+    let text = ask(&format!("what-if {options} --fail h1"), &input);
+    assert_contains(&text, "No remaining host can run app3.");
+    assert_contains(&text, "70 GiB short");
+}
+
+#[test]
+fn the_advice_prefers_the_host_that_also_has_enough_cores() {
+    // After a failure, 240 vCPUs need 30 cores. Only a second host of 16 gives them.
+    let vms = Vec::from_iter((0..30).map(|vm| (12, 8, 1 + vm % 2)));
+    let input = tables(&[(256, 16), (256, 14)], &vms);
+    let text = ask("assess --advice --platform vsphere", &input);
+    assert_contains(&text, "1. Buy 1 host of 256 GiB and 16 cores. Result: Tight.");
+}
+
+#[test]
+fn a_vm_with_too_many_vcpus_gets_that_reason() {
+    let plan = typed("--hosts 3,256GiB,8 --vms 1,32GiB,24 --platform hyper-v-2025");
+    assert_contains(&ask("assess", &plan), "more than the 16 logical processors of a host");
+}
+
+#[test]
+fn a_sizing_names_the_need_that_sets_its_count() {
+    let plan =
+        typed("--hosts 4,256GiB,32 --vms 18,16GiB,2 --vms 1,128GiB,8 --platform hyper-v-2025");
+    let text = ask("size --host 256GiB,32", &plan);
+    assert_contains(&text, "4 3 Largest VM Safe");
+    assert_contains(&text, "passes with 3 hosts and a planned placement");
+}
+
+#[test]
+fn the_title_of_a_long_fix_names_its_purchase() {
+    let vms = [(60, 2, 1), (60, 2, 2), (4, 2, 1)];
+    let options = "--platform proxmox-ve --set policy.haEnabled=false \
+                   --set vms[app3].localDisks=true --save -";
+    let words = Vec::from_iter(options.split(' ').chain(["-"]));
+    let saved = run("assess", &words, &tables(&[(100, 16); 2], &vms)).stdout;
+    let plan = headroom::format::document::decode(&saved).unwrap();
+    let advice = headroom::advice::recommend_actions(&plan, headroom::Effort::THOROUGH).unwrap();
+    let mut long = advice.actions.iter().filter(|fix| fix.steps.len() + fix.fixes.len() > 3);
+    let title = headroom_text::report::advice::action_title(long.next().unwrap());
+    assert!(title.contains("GiB") && !title.contains("more changes"), "{title}");
+}
