@@ -94,7 +94,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             if kind == "plan" { Output::Json(file.text) } else { Output::File(file.text) };
         return Ok(answer);
     };
-    if let Some(error) = input.history.unconfirmed_update() {
+    if let Some(error) =
+        input.history.unconfirmed_update_for(if kind == "plan" { "plan" } else { "export" })
+    {
         answer.refuse_file(error);
         return Ok(answer);
     }

@@ -58,12 +58,11 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             Message::error("JSON has no changes. Remove --before, or use --format csv.").into()
         );
     }
-    let mut input = clusters::find(&arguments.files, None, &arguments.overrides)?;
+    let input = clusters::find(&arguments.files, None, &arguments.overrides)?;
     let before = (!arguments.before.is_empty())
         .then(|| clusters::find(&arguments.before, None, &arguments.overrides))
         .transpose()?;
     let update_report = UpdateReport::new(&input, &arguments.overrides);
-    input.mark_doubts();
     if is_json {
         let mut answer = crate::assess::json_reports(input.selection);
         update_report.add_to(&mut answer);

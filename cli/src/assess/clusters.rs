@@ -27,6 +27,13 @@ pub struct Input {
 }
 
 impl Input {
+    /// Makes the plans that every command sees. No override can remove the mark of a doubt.
+    pub(super) fn finish(mut self, overrides: &Overrides) -> Result<Input, Refusal> {
+        overrides.apply(self.selection.entries_mut().into_iter().flatten().collect())?;
+        self.mark_doubts();
+        Ok(self)
+    }
+
     /// Marks the plans that may be out of date. See [`mark_doubt`].
     pub fn mark_doubts(&mut self) {
         for (opened, origin) in self.selection.entries_mut().into_iter().zip(&self.history.origins)
@@ -141,9 +148,7 @@ impl UpdateReview for Review {
 impl Query<'_> {
     /// Reads the clusters from files, and applies the overrides.
     pub fn find(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
-        let mut input = self.open(paths, overrides)?;
-        overrides.apply(input.selection.entries_mut().into_iter().flatten().collect())?;
-        Ok(input)
+        self.open(paths, overrides)?.finish(overrides)
     }
 
     pub(super) fn open(&self, paths: &[PathBuf], overrides: &Overrides) -> Result<Input, Refusal> {
@@ -178,7 +183,7 @@ impl Query<'_> {
             (joined.origins, joined.merged, joined.report);
         history.stored = sources.stored().clone();
         for name in overrides.confirmation.names() {
-            index_by_name(&imported, name)?;
+            index_by_any_name(&imported, &history, name)?;
         }
         for name in self.removed {
             remove(&mut imported, &mut history, name)?;
@@ -244,7 +249,7 @@ fn remove(
     history: &mut History,
     name: &str,
 ) -> Result<(), Message> {
-    let position = index_by_name(imported, name)?;
+    let position = index_by_any_name(imported, history, name)?;
     if imported.clusters.len() == 1 {
         return Err(Message::error(
             "--remove-cluster would leave no cluster. Delete the file instead.",
@@ -270,7 +275,7 @@ fn select(
     history: &mut History,
     names: &[String],
 ) -> Result<(), Message> {
-    let selected = names.iter().map(|name| index_by_name(imported, name));
+    let selected = names.iter().map(|name| index_by_any_name(imported, history, name));
     let selected: BTreeSet<usize> = selected.collect::<Result<_, _>>()?;
     history.is_whole = selected.len() == imported.clusters.len();
     keep(imported, history, &selected);
@@ -312,6 +317,23 @@ fn into_selection(mut imported: ImportedClusters) -> Result<Selection, Refusal> 
     let mut opened = imported.clusters.swap_remove(0).opened.map_err(refusal)?;
     opened.problems.splice(0..0, imported.problems);
     Ok(Selection::One(Box::new(opened)))
+}
+
+/// Like [`index_by_name`], but also accepts the name that a cluster had before the update.
+fn index_by_any_name(
+    imported: &ImportedClusters,
+    history: &History,
+    name: &str,
+) -> Result<usize, Message> {
+    let had_name = |origin: &ClusterOrigin| {
+        let stored = origin.stored.and_then(|position| history.stored_plan(position));
+        stored.is_some_and(|plan| plan.name.to_lowercase() == name.trim().to_lowercase())
+    };
+    let is_current = imported.clusters.iter().any(|entry| entry.cluster.matches_name(name));
+    match history.origins.iter().position(had_name) {
+        Some(position) if !is_current => Ok(position),
+        _ => index_by_name(imported, name),
+    }
 }
 
 /// The index of the cluster that a name matches. An exact match wins.

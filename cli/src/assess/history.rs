@@ -43,21 +43,34 @@ impl History {
         positions.filter_map(|position| self.stored_plan(position)).cloned().collect()
     }
 
-    /// The error that prevents saving while an update is not confirmed.
+    /// A plan as it is saved. It has the finding of [`mark_doubt`] only if its stored plan has it.
+    pub fn saved_form(&self, plan: &Plan, origin: &ClusterOrigin) -> Plan {
+        let stored = origin.stored.and_then(|position| self.stored_plan(position));
+        if stored.is_some_and(has_doubt) { plan.clone() } else { without_doubt(plan) }
+    }
+
+    /// The error that prevents saving a plan while an update is not confirmed.
     pub fn unconfirmed_update(&self) -> Option<Message> {
-        let has_doubt = self.origins.iter().any(|origin| origin.doubt == Some(Doubt::Unconfirmed));
+        self.unconfirmed_update_for("plan")
+    }
+
+    /// The same error for the file that this noun names.
+    pub fn unconfirmed_update_for(&self, noun: &str) -> Option<Message> {
+        let is_declined =
+            self.origins.iter().any(|origin| origin.doubt == Some(Doubt::Unconfirmed));
         let name = if self.stored.clusters.len() > 1 { "=CLUSTER" } else { "" };
         let text = format!(
-            "The plan was not saved, because an update is not confirmed. Check the input. If it is \
+            "The {noun} was not saved, because an update is not confirmed. Check the input. If it is \
              right, add --confirm-update{name}."
         );
-        has_doubt.then(|| Message::error(text))
+        is_declined.then(|| Message::error(text))
     }
 }
 
 /// Adds a finding to a plan that may be out of date, so that it meets no requirement.
 pub fn mark_doubt(plan: &mut Plan, origin: &ClusterOrigin) {
     let text = match origin.doubt {
+        _ if has_doubt(plan) => return,
         Some(Doubt::Unconfirmed) => "A doubtful update was not applied.",
         Some(Doubt::NotDescribed) => "The inventory does not describe this cluster.",
         None => return,
@@ -73,6 +86,14 @@ pub fn mark_doubt(plan: &mut Plan, origin: &ClusterOrigin) {
 /// Removes the finding of [`mark_doubt`], which concerns only one command.
 pub fn without_doubt(plan: &Plan) -> Plan {
     let mut plan = plan.clone();
-    plan.import_notes.retain(|note| note.code != Some(code::DOUBTFUL_UPDATE.into()));
+    plan.import_notes.retain(|note| !is_doubt(note));
     plan
+}
+
+fn has_doubt(plan: &Plan) -> bool {
+    plan.import_notes.iter().any(is_doubt)
+}
+
+fn is_doubt(note: &ImportNote) -> bool {
+    note.code == Some(code::DOUBTFUL_UPDATE.into()) && note.result == NoteResult::Unread
 }

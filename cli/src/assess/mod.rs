@@ -213,14 +213,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         required: arguments.require,
         ..Query::default()
     };
-    let mut input = arguments.typed.input(&query, &arguments.files, overrides)?;
+    let input = arguments.typed.input(&query, &arguments.files, overrides)?;
     let update_report = UpdateReport::new(&input, overrides);
     let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {
         refusal = input.history.unconfirmed_update();
         request.add(path, Content::Plans(save::plans::selected(&input, path)?));
     }
-    input.mark_doubts();
     let mut answer = assess_selection(input.selection, arguments);
     update_report.add_to(&mut answer);
     match refusal {

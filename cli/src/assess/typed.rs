@@ -48,15 +48,13 @@ impl TypedOptions {
         } else {
             self.open(overrides)?
         };
-        let mut plans = Vec::from_iter(input.selection.entries_mut().into_iter().flatten());
         if let Some((links, speed)) = self.link_speed {
-            for opened in &mut plans {
+            for opened in input.selection.entries_mut().into_iter().flatten() {
                 opened.plan.network.links = links;
                 opened.plan.set_link_speed(Some(speed));
             }
         }
-        overrides.apply(plans)?;
-        Ok(input)
+        input.finish(overrides)
     }
 
     fn open(&self, overrides: &Overrides) -> Result<Input, Message> {

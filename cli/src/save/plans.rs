@@ -41,9 +41,10 @@ pub fn changed(plan: &Plan, history: &History, path: &Path) -> Result<SavedPlans
     if is_fleet_file(history, path) {
         return fleet(&[Entry { name: &plan.name, plan: Ok(plan), origin }], history, path);
     }
+    let plan = history.saved_form(plan, origin);
     Ok(SavedPlans {
-        text: document::encode(plan),
-        plans: vec![(plan.clone(), extent(origin))],
+        text: document::encode(&plan),
+        plans: vec![(plan, extent(origin))],
         predecessors: history.predecessors(),
         is_design: false,
         reports: Vec::new(),
@@ -140,8 +141,9 @@ impl FleetBuilder<'_> {
             }
         }
         self.file.clusters.push(record);
-        self.file.plans.push(document::encode_compact(plan));
-        self.plans.push((plan.clone(), extent(origin)));
+        let plan = self.history.saved_form(plan, origin);
+        self.file.plans.push(document::encode_compact(&plan));
+        self.plans.push((plan, extent(origin)));
     }
 
     /// `report` is the client report, if the file has the whole fleet.
