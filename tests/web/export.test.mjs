@@ -110,7 +110,7 @@ test('a shared plan is compared with the own one', async (t) => {
   await page.getByRole('button', { name: 'Update my plan…' }).click();
   const changes = await viewOf(page, 'update').locator('.update-changes').innerText();
   assert.match(changes, /mine → <b>theirs<\/b>/);
-  assert.match(changes, /Failures to tolerate: \w+ → 2/);
+  assert.match(changes, /Failures to tolerate\s+\w+ → 2/);
   await page.getByText('Is this the same cluster?').waitFor();
   assert.deepEqual(await accessibilityProblems(page), []);
   assert.equal(await page.locator('.menu > summary').innerText(), '<b>theirs</b>');

@@ -22,15 +22,18 @@ fn assert_accounted_for(before: &[Plan], after: &[Plan], output: &CliOutput, con
     let text = output.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
     let has_ceased =
         |name: &str| text.contains(&format!("Updated {name}: The cluster has ceased to exist."));
+    let continues =
+        |old: &str, new: &str| old == new || text.contains(&format!("name” ({old} → {new})"));
     for plan in before {
-        let is_kept = after.iter().any(|later| later.name == plan.name);
+        let is_kept = after.iter().any(|later| continues(&plan.name, &later.name));
         assert!(is_kept || has_ceased(&plan.name), "{context}: {} is gone: {output:?}", plan.name);
     }
     let removals = text.split("Removed ").skip(1).map(|rest| rest.split('.').next().unwrap());
     let removals: Vec<&str> = removals.collect();
     let kept = entered_values(after);
     for ((cluster, name), value) in entered_values(before) {
-        let is_kept = kept.iter().any(|((_, owner), later)| (owner, later) == (&name, &value));
+        let is_kept =
+            kept.iter().any(|((_, owner), later)| continues(&name, owner) && *later == value);
         let is_removed =
             removals.iter().any(|names| names.contains(&name) || names.ends_with(" more"));
         let is_reported = is_removed || name == cluster && has_ceased(&cluster);

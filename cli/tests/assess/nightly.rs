@@ -269,6 +269,122 @@ fn a_finding_has_one_current_copy() {
     }
 }
 
+#[test]
+fn every_command_sees_that_a_plan_may_be_out_of_date() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("commands", &full, &[]);
+    let (stored, beta) = (job.text(), [&job.0, "-", "--cluster", "Beta"]);
+    let is_marked = |text: &str| {
+        text.contains("does not describe this cluster") || text.contains("A doubtful update")
+    };
+    for input in [without(&full, &["Beta"]), export(SMALL, "")] {
+        for kind in ["report", "plan"] {
+            let output = run("export", &[&[kind], &beta[..]].concat(), &input);
+            assert!(is_marked(&output.stdout), "{output:?}");
+        }
+        let link = run("link", &beta, &input).stdout;
+        assert_eq!(run_assess(&["-", "--require", "1"], &link).status, 1);
+        run("export", &[&["plan", "--save", &job.0], &beta[..]].concat(), &input);
+        assert_eq!(job.text(), stored);
+    }
+    let report = write_file("job-commands.md", "");
+    let arguments = [&["report", "--save", &report], &beta[..]].concat();
+    let output = run("export", &arguments, &export(SMALL, ""));
+    assert!(output.status == 2 && output.stderr.contains("The export was not saved"), "{output:?}");
+}
+
+#[test]
+fn a_table_that_ends_within_a_row_removes_nothing() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let only_vms = without(&full, &["Cores", ",100,"]);
+    for table in [&full, &only_vms] {
+        for last_row in ["db", "db,4", "db,4,", "db,4,1,a"] {
+            let job = Job::new("cut", &full, &["--set", "vms[log].priority=high"]);
+            let cut = &table[..table.find("db,").unwrap() + last_row.len()];
+            let output = job.update(cut, &[]);
+            assert!(output.status != 0 && job.text().contains("high"), "{cut}{output:?}");
+            job.assert_passes(&full, &["--strict"]);
+        }
+    }
+}
+
+#[test]
+fn a_host_table_without_a_cluster_leaves_it_unconfirmed() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("host-rows", &full, &[]);
+    let output = job.update(&without(&full, &["32,Beta", "wiki"]), &[]);
+    assert!(output.status == 1 && output.stderr.contains("listed no hosts"), "{output:?}");
+    assert!(job.text().contains("wiki"));
+    assert_eq!(run_assess(&[&job.0, "--cluster", "Alpha", "--require", "1"], "").status, 0);
+    job.assert_passes(&full, &["--strict"]);
+    job.assert_passes(&without(&full, &["Cores", ",100,"]), &["--strict"]);
+}
+
+#[test]
+fn the_totals_of_a_host_table_are_compared_with_the_kept_vms() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let job = Job::new("totals", &full, &[]);
+    let hosts = |count: u32| {
+        let table = without(HOSTS, &["Beta"]).replace("Cluster", "Cluster,# VMs");
+        table.replace("Alpha", &format!("Alpha,{count}"))
+    };
+    job.assert_passes(&hosts(2), &["--strict"]);
+    let output = job.update(&hosts(3), &[]);
+    assert!(output.status == 1 && output.stderr.contains("E3427"), "{output:?}");
+    assert!(output.stderr.contains("9 VMs, but the plan has 6"), "{output:?}");
+    job.assert_passes(&full, &["--strict"]);
+}
+
+#[test]
+fn a_confirmed_rename_is_saved() {
+    let full = export(SMALL, BETA);
+    let renamed = full.replace("Beta", "Gamma");
+    for options in [&["--confirm-update=Beta"][..], &["--confirm-update=Beta", "--cluster", "Beta"]]
+    {
+        let job = Job::new("rename", &full, &[]);
+        job.assert_doubts(&renamed, &[], "another cluster name");
+        let output = job.assert_passes(&renamed, options);
+        assert!(output.stdout.contains("“Cluster name” (Beta → Gamma)"), "{output:?}");
+        job.assert_passes(&renamed, &[]);
+    }
+}
+
+#[test]
+fn a_file_name_is_not_another_cluster_name() {
+    let table = |site: char| {
+        let hosts = without(HOSTS, &["Beta"]).replace("\na", &format!("\n{site}"));
+        format!("{hosts}\nVM,Memory (GiB),vCPUs,Host\n{site}-web,4,1,{site}1\n")
+    };
+    let resources = |site: char| {
+        let nodes = (1..4).map(|node| format!(
+            r#"{{"id":"node/{site}{node}","type":"node","node":"{site}{node}","status":"online","maxmem":137438953472,"maxcpu":32}},"#
+        ));
+        let guest = format!(
+            r#"{{"id":"qemu/100","type":"qemu","vmid":100,"name":"{site}-web","node":"{site}1","status":"running",
+                "hastate":"started","maxmem":1073741824,"maxcpu":1}}"#
+        );
+        format!("[{}{guest}]", String::from_iter(nodes))
+    };
+    for content in [&table as &dyn Fn(char) -> String, &resources] {
+        let plan = write_file("job-file-names.json", "");
+        let files = |day: &str| {
+            ['p', 'q'].map(|site| write_file(&format!("site-{site}-{day}"), &content(site)))
+        };
+        let ([first, second], [third, fourth]) = (files("mon"), files("tue"));
+        assert_eq!(run_assess(&[&first, &second, "--save", &plan], "").status, 0);
+        let output = run_assess(&[&plan, &third, &fourth, "--save", &plan], "");
+        assert!(output.status == 0 && output.stdout.contains("changed nothing"), "{output:?}");
+    }
+}
+
+#[test]
+fn an_empty_json_list_is_called_empty() {
+    for text in ["[]", r#"{"data": []}"#] {
+        let output = run_assess(&["-"], text);
+        assert!(output.status == 2 && output.stderr.contains("list is empty"), "{output:?}");
+    }
+}
+
 /// Each night adds, deletes and moves VMs. The cluster is so full that its status keeps changing.
 fn run_thirty_nights(seed: u64) {
     let mut random = Random::new(seed);

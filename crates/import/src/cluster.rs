@@ -1,5 +1,7 @@
 //! The identity and display name of a cluster in an inventory.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use crate::base::words::{counted, vms};
@@ -124,6 +126,12 @@ impl Cluster {
             ClusterKind::StandAlone => format!("host {name}"),
             ClusterKind::Unnamed => "no cluster".to_owned(),
         }
+    }
+
+    /// Whether the label is one of these file names, or is qualified with one.
+    pub(crate) fn is_named_after(&self, file_names: &BTreeSet<String>) -> bool {
+        file_names.contains(&self.name)
+            || file_names.contains(&self.source) && self.label == self.qualified_name(2)
     }
 
     /// The label, formatted for use in a message.

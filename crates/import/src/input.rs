@@ -12,6 +12,8 @@
 //!
 //! Formats without a cell delimiter use `','` as their `separator`.
 
+use std::collections::BTreeSet;
+
 use crate::base::problem::Place;
 use crate::base::problem::Problem;
 use crate::decode::sheet::{Row, Sheet};
@@ -194,6 +196,16 @@ impl Sources {
         !self.sheets.is_empty() || !self.collected.is_empty() || self.ganeti.is_some()
     }
 
+    /// The names of the inventory files, alone and with each of their sheets.
+    pub(crate) fn file_names(&self) -> BTreeSet<String> {
+        let mut names = BTreeSet::from_iter(self.collected.iter().map(|(file, _)| file.clone()));
+        for source in self.sheets.iter().filter(|source| !source.file.is_empty()) {
+            names.extend([source.file.clone(), source.location()]);
+        }
+        names.remove("");
+        names
+    }
+
     fn add(&mut self, input: DecodedInput) -> Result<(), Problem> {
         match input {
             DecodedInput::Sources(other) => self.merge(other)?,
@@ -325,6 +337,10 @@ pub(crate) fn decode_str(
             decode_link(name, text, on_progress).map_err(|_| {
                 if is_section {
                     unknown_format_error("an INI-style configuration file")
+                } else if is_unrecognized_json(text.as_bytes(), &problem)
+                    && !has_values(text.as_bytes())
+                {
+                    empty_list_error(problem.code.0)
                 } else {
                     json_comments::comment_error(text).unwrap_or(problem)
                 }
@@ -459,6 +475,15 @@ fn decode_json(name: &str, text: &str) -> Result<DecodedInput, Problem> {
     } else {
         Err(unknown_format_error("a JSON list"))
     }
+}
+
+/// The error for JSON that has only empty lists.
+fn empty_list_error(code: u16) -> Problem {
+    refusal(
+        code,
+        "The JSON list is empty.".to_owned(),
+        "If it should contain hosts or VMs, export again as a user who can see the whole cluster.",
+    )
 }
 
 /// The error for a duplicate key, whose value is ambiguous.

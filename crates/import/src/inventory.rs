@@ -196,6 +196,8 @@ pub(crate) struct Inventory {
     /// The clusters and their members.
     pub(crate) clusters: Clusters,
     pub(crate) tables: Vec<TableRecord>,
+    /// The names of the input files, alone and with each of their sheets.
+    pub(crate) file_names: BTreeSet<String>,
     /// The tables that were read.
     pub(crate) mappings: Vec<TableColumns>,
     /// The names of the passthrough devices for which a table of VMs has a column.

@@ -133,7 +133,7 @@ impl Inventory {
         options: &Options,
         progress: &mut Progress<'_>,
     ) -> Inventory {
-        let mut inventory = Inventory::default();
+        let mut inventory = Inventory { file_names: sources.file_names(), ..Inventory::default() };
         let mut tables = collect_tables(sources, &mut inventory.problems);
         if let [table] = tables.as_mut_slice()
             && options.expects_vms

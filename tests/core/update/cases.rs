@@ -1,6 +1,6 @@
 //! Updates from tables and collectors.
 
-use headroom::model::{Power, Priority, Service};
+use headroom::model::{NoteResult, Power, Priority, Service};
 use headroom::{Memory, Plan, PlatformId, SummaryStatus};
 use serde_json::json;
 use test_support::clusters::reassess;
@@ -36,11 +36,11 @@ fn users_rule_judges_the_new_placement() {
 
 #[test]
 fn overwritten_value_and_lost_member_are_reported() {
-    let text =
-        warnings(&depot(), "VM,Memory GiB,Priority\ndns-a,4,medium\nerp,32,medium\nmail,8,low\n");
+    let table = "VM,Memory GiB,vCPUs,Priority\ndns-a,4,2,medium\nerp,32,8,medium\nmail,8,2,low\n";
+    let text = warnings(&depot(), table);
     assert!(
         text.contains("erp (Restart priority")
-            && text.contains("Rule dns (No longer applies to dns-b)")
+            && text.contains("“Rule dns” (No longer applies to dns-b)")
             && !text.contains("mail"),
         "{text}"
     );
@@ -61,6 +61,26 @@ fn unreadable_row_removes_no_vm() {
     let plan = updated(&depot(), &DEPOT.replace("erp,32", "erp,lots")).plan;
     assert_eq!((&plan.vms, reassess(&plan).status), (&depot().vms, SummaryStatus::Unconfirmed));
     assert_eq!(updated(&plan, DEPOT).plan, depot());
+}
+
+#[test]
+fn a_removed_or_renamed_vm_overwrites_no_setting() {
+    let mut plan = depot();
+    let vms = vec!["mail".into(), "dns-b".into()];
+    plan.services.push(Service { name: "Post".into(), vms, ..Service::default() });
+    for input in [DEPOT.replace("dns-b,4,2,h2\n", ""), DEPOT.replace("dns-b", "dns-c")] {
+        let text = warnings(&plan, &input);
+        assert!(text.contains("removed with their VMs") && !text.contains("overwrites"), "{text}");
+    }
+}
+
+#[test]
+fn a_finding_keeps_missing_vms_until_it_is_resolved() {
+    let doubtful = DEPOT.replace("erp,32,8", "erp,32,").replace("mail,8,2,h3\n", "");
+    let mut plan = updated(&depot(), &doubtful).plan;
+    assert_eq!(plan.vms, depot().vms);
+    plan.import_notes.iter_mut().for_each(|note| note.result = NoteResult::Read);
+    assert_eq!(updated(&plan, &doubtful).plan.vm_count(), 3);
 }
 
 #[test]

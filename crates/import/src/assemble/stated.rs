@@ -4,6 +4,7 @@ use headroom_document::code;
 use headroom_model::update::Stated;
 
 use crate::assemble::selection::Selection;
+use crate::checks::totals::ClusterMembers;
 use crate::formats::{nutanix, proxmox, rvtools};
 use crate::headers::columns::{Column, POWER_COLUMNS};
 use crate::headers::header_row::RowKind;
@@ -98,7 +99,16 @@ pub(super) fn describe(
     // Proxmox VE has one list for nodes and guests, so no empty table shows that the guests are missing.
     stated.has_empty_table =
         !stated.has_vms && inventory.mappings.iter().any(|table| table.format == proxmox::NODES);
-    stated.has_name = !selection.named_clusters().is_empty();
+    stated.has_empty_table |=
+        !stated.has_hosts && inventory.hosts.iter().any(|host| host.table_number > 0);
+    if !stated.has_vms {
+        stated.vm_totals =
+            ClusterMembers { hosts: hosts().copied().collect(), vms: Vec::new() }.vm_totals();
+    }
+    let clusters = selection.named_clusters();
+    stated.has_name = !clusters.is_empty();
+    stated.is_named_after_file = options.name.is_empty()
+        && clusters.iter().any(|cluster| cluster.is_named_after(&inventory.file_names));
     stated.is_incomplete = options.keeps_present;
     stated.devices = inventory.device_columns.iter().map(|name| (*name).to_owned()).collect();
     stated.assumed_cores = hosts()

@@ -4,7 +4,7 @@ pub(crate) mod free_text;
 pub(crate) mod missing;
 pub(crate) mod row_states;
 pub(crate) mod storage_reach;
-mod totals;
+pub(crate) mod totals;
 pub(crate) mod unread_columns;
 pub(crate) mod unread_rules;
 pub(crate) mod unread_sheets;

@@ -1,25 +1,24 @@
 //! Reconciles each cluster's hosts and VMs with the totals that the export itself reports.
 
 use crate::base::problem::{Place, Problem};
-use crate::base::words::{are, vms};
+use crate::base::words::are;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{PlatformId, Power};
+use crate::model::PlatformId;
 use crate::problems::{PlanPart, Problems};
 use crate::units::Memory;
 use crate::values::names::is_agent_name;
 use headroom_document::code;
+use headroom_model::update::{VmSource, VmTotals};
 
-/// An assumption: one VM in this many may start or stop while an export runs.
-const DRIFT_DIVISOR: u64 = 100;
 /// The maximum number of vCLS agents in a vSphere cluster. Hosts count them even if the exporting
 /// user cannot see them.
 const MAX_HIDDEN_AGENTS: u64 = 3;
 
 /// The rows of one cluster.
 #[derive(Default, Clone)]
-struct ClusterMembers<'a> {
-    hosts: Vec<&'a HostRecord>,
-    vms: Vec<&'a VmRecord>,
+pub(crate) struct ClusterMembers<'a> {
+    pub(crate) hosts: Vec<&'a HostRecord>,
+    pub(crate) vms: Vec<&'a VmRecord>,
 }
 
 impl Inventory {
@@ -63,9 +62,10 @@ impl Inventory {
                     .min()
                     .and_then(|count| members.missing_hosts(count)),
             );
-            // A host table can be imported by itself.
+            // A host table can be imported by itself. An update then compares the plan's VMs.
             if !self.vms.is_empty() {
-                report(PlanPart::Vms, members.missing_vms().or_else(|| members.missing_memory()));
+                let vms = Vec::from_iter(members.vms.iter().map(|row| &row.vm));
+                report(PlanPart::Vms, members.vm_totals().shortfall(&vms, VmSource::Input));
             }
         }
     }
@@ -99,46 +99,25 @@ impl ClusterMembers<'_> {
         }
     }
 
-    /// Returns a message if the hosts report more VMs than are listed, allowing for drift and
-    /// hidden agents.
-    fn missing_vms(&self) -> Option<String> {
-        let reported: u64 = self.hosts.iter().map(|row| u64::from(row.totals.vms)).sum();
-        let running_only = self.hosts.iter().all(|row| row.totals.running_only);
-        let counted = self.vms.iter().filter(|row| !running_only || row.vm.power == Power::Running);
-        let listed: u64 = counted.map(|row| u64::from(row.vm.count)).sum();
-        let agents = if listed > 0 { self.max_hidden_agents() } else { 0 };
-        (reported > listed + agents + listed / DRIFT_DIVISOR).then(|| {
-            format!(
-                "The host table reports {}, but {listed} {} listed.",
-                vms(reported),
-                are(listed)
-            )
-        })
-    }
-
-    /// Returns a message if the hosts report more assigned or used memory than the listed VMs can
-    /// explain.
-    fn missing_memory(&self) -> Option<String> {
+    /// The sums of what the hosts report about their VMs.
+    pub(crate) fn vm_totals(&self) -> VmTotals {
         let sum = |field: fn(&HostRecord) -> Memory| {
             self.hosts.iter().map(|row| field(row)).fold(Memory::ZERO, Memory::plus)
         };
-        let sizes = self.vms.iter().map(|row| row.vm.memory.assigned().times(row.vm.count.into()));
-        let listed = sizes.fold(Memory::ZERO, Memory::plus);
-        let (assigned, used) = (sum(|row| row.totals.vm_memory), sum(|row| row.totals.used_memory));
-        // The gibibyte covers hidden agents.
-        let allowance = Memory::from_kib(listed.kib() / DRIFT_DIVISOR).plus(Memory::from_gib(1));
-        // Allow a quarter of the hosts' memory for the hypervisor and its storage services.
-        let host_overhead = Memory::from_kib(sum(|row| row.host.memory).kib() / 4);
         // A vSAN witness is a small standalone host that reports no VMs, and uses its memory itself.
         let may_be_witness =
             self.vms.is_empty() && matches!(self.hosts[..], [host] if host.totals.running_only);
-        let reported = if assigned > listed.plus(allowance) {
-            format!("{assigned} of VM memory")
-        } else if used > listed.times(2).plus(host_overhead) && !may_be_witness {
-            format!("{used} of memory in use")
-        } else {
-            return None;
-        };
-        Some(format!("The host table reports {reported}, but the listed VMs have only {listed}."))
+        VmTotals {
+            vms: self.hosts.iter().map(|row| u64::from(row.totals.vms)).sum(),
+            is_running_only: self.hosts.iter().all(|row| row.totals.running_only),
+            hidden_agents: self.max_hidden_agents(),
+            vm_memory: sum(|row| row.totals.vm_memory),
+            used_memory: if may_be_witness {
+                Memory::ZERO
+            } else {
+                sum(|row| row.totals.used_memory)
+            },
+            host_memory: sum(|row| row.host.memory),
+        }
     }
 }

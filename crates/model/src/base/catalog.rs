@@ -633,7 +633,7 @@ problems! {
             "The cluster's witness is not online, so it has no vote.",
             "Repair the witness.";
         OVERWRITTEN = 3438, [Warning],
-            "An update has replaced a setting of the plan, or a rule has lost a member.",
+            "An update has replaced a setting of the plan, or removed one with its VM.",
             "If the earlier value is right, correct the cluster or its inventory.";
         UPDATED = 3439, [Warning],
             "An inventory was read together with a plan. It has updated the plan, or is a separate cluster.",

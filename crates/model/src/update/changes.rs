@@ -31,6 +31,8 @@ const SIZES: [&str; 5] = ["memoryMib", "dynamicMemory", "vcpus", "cores", "threa
 /// Fields that describe the present state, and are no choice of the user.
 const STATES: [&str; 7] =
     ["power", "state", "storageHosts", "limitedBy", "clock", "processor", "storage.degraded"];
+/// It follows the VMs that are removed or renamed.
+const SERVICE_MEMBERS: &str = "services[].vms";
 /// Their changes are listed by rule.
 const MEMBERSHIPS: [&str; 3] = ["vms[].rules", "vms[].affinity", "vms[].antiAffinity"];
 
@@ -38,19 +40,27 @@ const MEMBERSHIPS: [&str; 3] = ["vms[].rules", "vms[].affinity", "vms[].antiAffi
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Subject {
-    /// The cluster, its rules, pools, services and findings.
+    /// The cluster's settings, rules, pools and services.
     Cluster,
     /// Hosts.
     Host,
     /// VMs.
     Vm,
+    /// The findings of an import.
+    Finding,
+}
+
+impl Subject {
+    fn is_machine(self) -> bool {
+        matches!(self, Subject::Host | Subject::Vm)
+    }
 }
 
 /// The kinds of changes, in the order in which they are listed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ChangeKind {
-    /// A setting of the plan has another value, or a rule has lost a member.
+    /// A setting of the plan has another value, or a rule has lost a VM that still exists.
     Overwritten,
     /// A VM runs on another host.
     Moved,
@@ -111,8 +121,7 @@ impl Change {
     }
 
     pub(super) fn is_removal(&self) -> bool {
-        self.subject != Subject::Cluster
-            && matches!(self.kind, ChangeKind::Removed | ChangeKind::Left)
+        self.subject.is_machine() && matches!(self.kind, ChangeKind::Removed | ChangeKind::Left)
     }
 
     pub(super) fn sentence(&self) -> String {
@@ -142,6 +151,15 @@ impl KeptSettings {
 
 pub(super) fn name_list<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
     list(names.into_iter().map(|name| excerpt(name)), 4)
+}
+
+/// The label of a setting can be a sentence, so it needs quotes within another one.
+fn quoted(name: &str) -> String {
+    format!("“{}”", excerpt(name))
+}
+
+fn quoted_list<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
+    list(names.into_iter().map(|name| quoted(name)), 4)
 }
 
 /// Collects the names for each distinct change.
@@ -182,7 +200,7 @@ pub(super) fn between(before: &Plan, after: &Plan, stated: &Stated) -> Vec<Chang
 /// The differences between two states of one VM.
 pub(super) fn of_vm(old: &VmGroup, new: &VmGroup, stated: &Stated) -> Vec<Change> {
     let mut changes = Changes { stated, names: Lookup::default() };
-    changes.add_fields(Subject::Vm, &new.name, [old, new], &Fields::new(stated, &[]));
+    changes.add_fields(Subject::Vm, Some(&new.name), [old, new], &Fields::new(stated, &[]));
     changes.into_list()
 }
 
@@ -219,32 +237,24 @@ impl Changes<'_> {
             self.add(
                 ChangeKind::Renamed,
                 Subject::Cluster,
-                "Cluster",
+                "Cluster name",
                 format!("{} → {}", excerpt(&before.name), excerpt(&after.name)),
             );
         }
         if before.platform_key() != after.platform_key() {
-            let detail = format!(
-                "Platform: {} → {}",
-                before.platform_facts().name,
-                after.platform_facts().name
-            );
-            self.add(self.replaced(), Subject::Cluster, "Cluster", detail);
+            let detail =
+                format!("{} → {}", before.platform_facts().name, after.platform_facts().name);
+            self.add(self.replaced(), Subject::Cluster, "Platform", detail);
         }
         if before.pacemaker != after.pacemaker {
             self.add(
                 ChangeKind::Changed,
                 Subject::Cluster,
-                "Cluster",
-                "Pacemaker configuration".to_owned(),
+                "Pacemaker configuration",
+                "Resources, constraints or properties".to_owned(),
             );
         }
-        self.add_fields(
-            Subject::Cluster,
-            "Cluster",
-            [before, after],
-            &Fields::new(self.stated, &[]),
-        );
+        self.add_fields(Subject::Cluster, None, [before, after], &Fields::new(self.stated, &[]));
     }
 
     fn add_named<T: HasSettings + PartialEq>(
@@ -270,7 +280,7 @@ impl Changes<'_> {
         for (row, position) in after.iter().zip(pairs) {
             match position.map(|position| &before[position]) {
                 Some(old) if old == row => {}
-                Some(old) => self.add_fields(subject, name(row), [old, row], &fields),
+                Some(old) => self.add_fields(subject, Some(name(row)), [old, row], &fields),
                 None => self.add(ChangeKind::Added, subject, name(row), describe(row)),
             }
         }
@@ -284,10 +294,11 @@ impl Changes<'_> {
         }
     }
 
+    /// A setting of the cluster has no `owner`, and is listed under its own label.
     fn add_fields<T: HasSettings>(
         &mut self,
         subject: Subject,
-        name: &str,
+        owner: Option<&str>,
         [old, new]: [&T; 2],
         fields: &Fields<T>,
     ) {
@@ -300,14 +311,15 @@ impl Changes<'_> {
                 _ if is_among(field, &["name"]) => ChangeKind::Renamed,
                 _ if is_among(field, &SIZES) => ChangeKind::Resized,
                 _ if is_among(field, &STATES) || fields.is_blank(field, old) => ChangeKind::Changed,
+                _ if field.path == SERVICE_MEMBERS => ChangeKind::Changed,
                 _ => self.replaced(),
             };
-            let detail = match kind {
-                ChangeKind::Measured => field.label.to_owned(),
-                ChangeKind::Moved | ChangeKind::Renamed => {
-                    format!("{} → {}", value(field, old), value(field, new))
-                }
-                _ => format!("{}: {} → {}", field.label, value(field, old), value(field, new)),
+            let values = || format!("{} → {}", value(field, old), value(field, new));
+            let (name, detail) = match (kind, owner) {
+                (ChangeKind::Measured, _) => (owner.unwrap_or("Cluster"), field.label.to_owned()),
+                (_, None) => (field.label, values()),
+                (ChangeKind::Moved | ChangeKind::Renamed, Some(owner)) => (owner, values()),
+                (_, Some(owner)) => (owner, format!("{}: {}", field.label, values())),
             };
             self.add(kind, subject, name, detail);
         }
@@ -316,22 +328,26 @@ impl Changes<'_> {
     fn add_rules(&mut self, before: &Plan, after: &Plan, pairs: &Pairs) {
         let (old_rules, new_rules) = (rule_members(before), rule_members(after));
         let none = BTreeSet::new();
+        let remaining: BTreeSet<&usize> = pairs.vms.iter().flatten().collect();
         for name in old_rules.keys().chain(new_rules.keys()).collect::<BTreeSet<_>>() {
             let [old, new] = [&old_rules, &new_rules].map(|rules| rules.get(name).unwrap_or(&none));
             let staying: BTreeSet<usize> = new.iter().filter_map(|vm| pairs.vms[*vm]).collect();
-            let lost: Vec<&String> =
-                old.difference(&staying).map(|vm| &before.vms[*vm].name).collect();
+            let (dropped, removed): (Vec<&usize>, _) =
+                old.difference(&staying).partition(|vm| remaining.contains(vm));
             let gained =
                 new.iter().filter(|vm| pairs.vms[**vm].is_none_or(|vm| !old.contains(&vm)));
             let gained: Vec<&String> = gained.map(|vm| &after.vms[*vm].name).collect();
             let label = format!("Rule {name}");
-            if !lost.is_empty() {
-                self.add(
-                    self.replaced(),
-                    Subject::Cluster,
-                    &label,
-                    format!("No longer applies to {}", name_list(lost)),
-                );
+            for (kind, lost) in [(self.replaced(), dropped), (ChangeKind::Changed, removed)] {
+                if !lost.is_empty() {
+                    let names = name_list(lost.into_iter().map(|vm| &before.vms[*vm].name));
+                    self.add(
+                        kind,
+                        Subject::Cluster,
+                        &label,
+                        format!("No longer applies to {names}"),
+                    );
+                }
             }
             if !gained.is_empty() {
                 self.add(
@@ -357,7 +373,7 @@ impl Changes<'_> {
                 (other.check, other.result, &other.text) == (note.check, note.result, &note.text)
             }) {
                 let text = note.text.as_deref().unwrap_or(note.check.word().label);
-                self.add(kind, Subject::Cluster, "Finding", text.to_owned());
+                self.add(kind, Subject::Finding, "Finding", text.to_owned());
             }
         }
     }
@@ -491,24 +507,24 @@ fn kept_in_rows<T: HasSettings + PartialEq>(
         .collect()
 }
 
-/// For example, "1 host and 6 VMs changed".
+/// For example, "1 host, 6 VMs and “Rule dns” changed".
 pub(super) fn summary(changes: &[Change]) -> String {
     let of = |subject| {
         changes
             .iter()
             .filter(move |change| change.subject == subject && change.kind != ChangeKind::Measured)
     };
-    let distinct =
-        |subject| of(subject).flat_map(|change| &change.names).collect::<BTreeSet<_>>().len();
+    let names = |subject| BTreeSet::from_iter(of(subject).flat_map(|change| &change.names));
     let counts = [
-        (distinct(Subject::Host), "host", "hosts"),
-        (distinct(Subject::Vm), "VM", "VMs"),
-        (of(Subject::Cluster).count(), "other item", "other items"),
+        (names(Subject::Host).len(), "host", "hosts"),
+        (names(Subject::Vm).len(), "VM", "VMs"),
+        (of(Subject::Finding).count(), "import finding", "import findings"),
     ];
     let parts: Vec<String> = counts
         .into_iter()
         .filter(|(count, ..)| *count > 0)
         .map(|(count, singular, plural)| counted(count as u64, singular, plural))
+        .chain(names(Subject::Cluster).into_iter().map(|name| quoted(name)))
         .collect();
     match (parts.is_empty(), changes.is_empty()) {
         (false, _) => format!("{} changed", list(parts, 3)),
@@ -517,14 +533,15 @@ pub(super) fn summary(changes: &[Change]) -> String {
     }
 }
 
-/// For example, "Removed db1. Added db2. web1 moved to Lab. 2 VMs changed."
+/// For example, "Removed db1. Added db2. web1 moved to Lab. 2 VMs changed. Changed “Platform” (a → b)."
 pub(super) fn sentences(changes: &[Change]) -> String {
     let (mut removed, mut transfers, mut others) = (Vec::new(), Lookup::default(), Vec::new());
     let mut added = Vec::new();
     for change in changes {
         match change.kind {
-            ChangeKind::Added if change.subject != Subject::Cluster => added.extend(&change.names),
-            ChangeKind::Removed if change.is_removal() => removed.extend(&change.names),
+            kind if kind != ChangeKind::Measured && !change.subject.is_machine() => {}
+            ChangeKind::Added => added.extend(&change.names),
+            ChangeKind::Removed => removed.extend(&change.names),
             ChangeKind::Left | ChangeKind::Joined => {
                 let names: &mut Vec<&String> = transfers.entry(&change.detail).or_default();
                 names.extend(&change.names);
@@ -543,8 +560,49 @@ pub(super) fn sentences(changes: &[Change]) -> String {
     for (direction, names) in transfers {
         sentences.push(format!("{} moved {direction}.", name_list(names)));
     }
-    if sentences.is_empty() || others.iter().any(|change| change.kind != ChangeKind::Measured) {
+    if others.iter().any(|change| change.kind != ChangeKind::Measured) {
+        sentences.push(format!("{}.", summary(&others)));
+    }
+    sentences.extend(cluster_sentences(changes));
+    sentences.extend(finding_sentences(changes));
+    if sentences.is_empty() {
         sentences.push(format!("{}.", summary(&others)));
     }
     sentences.join(" ")
+}
+
+/// The first few changes to the cluster with their values, and the names of the others.
+fn cluster_sentences(changes: &[Change]) -> Vec<String> {
+    const MAX_DESCRIBED: usize = 3;
+    let mut changes = changes
+        .iter()
+        .filter(|change| change.subject == Subject::Cluster && change.kind != ChangeKind::Measured);
+    let mut sentences = Vec::new();
+    for change in changes.by_ref().take(MAX_DESCRIBED) {
+        let verb = match change.kind {
+            ChangeKind::Added | ChangeKind::Removed => change.kind.label(),
+            _ => "Changed",
+        };
+        sentences.push(format!("{verb} {} ({}).", quoted_list(&change.names), change.detail));
+    }
+    let others = BTreeSet::from_iter(changes.flat_map(|change| &change.names));
+    if !others.is_empty() {
+        sentences.push(format!("Also changed {}.", quoted_list(others)));
+    }
+    sentences
+}
+
+/// The numbers of new and ended findings. Their texts are in the warnings and the checks.
+fn finding_sentences(changes: &[Change]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (kind, singular, plural) in [
+        (ChangeKind::Added, "import finding is new", "import findings are new"),
+        (ChangeKind::Removed, "import finding has ended", "import findings have ended"),
+    ] {
+        let is_counted =
+            |change: &&Change| (change.subject, change.kind) == (Subject::Finding, kind);
+        let count = changes.iter().filter(is_counted).count() as u64;
+        sentences.extend((count > 0).then(|| format!("{}.", counted(count, singular, plural))));
+    }
+    sentences
 }

@@ -3,7 +3,9 @@
 //! Hosts and VMs that have changed clusters are [transferred](super::transfers) between the plans
 //! first. Each plan is then updated on its own.
 //!
-//! Invariant: a host or VM that the input lists is in one plan afterward, with its settings.
+//! Invariants:
+//! - A host or VM that the input lists is in one plan afterward, with its settings.
+//! - An input that leaves the inventory of a cluster unconfirmed removes none of its hosts and VMs.
 
 use serde::{Deserialize, Serialize};
 
@@ -71,7 +73,9 @@ pub fn update_fleet(
                 let (later, stated) = inputs[input];
                 let evidence = Match::new(&remaining, later, stated);
                 let (before, arrivals) = transfers.with_arrivals(remaining, input);
-                let mut result = update_singles(&before, plans[position], later, stated);
+                let mut stated = stated.clone();
+                stated.fields.extend(evidence.is_rename().then(|| "name".to_owned()));
+                let mut result = update_paired(&before, plans[position], later, stated);
                 result.changes = changes::merge([departures, arrivals, result.changes].concat());
                 updates.push(ClusterUpdate::new(
                     Some(position),
@@ -102,6 +106,17 @@ pub fn update_fleet(
         updates.push(ClusterUpdate::new(None, Some(position), None, result));
     }
     updates
+}
+
+/// Updates one plan. Some findings appear only in the result, so an update that leaves the inventory
+/// unconfirmed is repeated without its removals.
+fn update_paired(before: &Plan, current: &Plan, input: &Plan, stated: Stated) -> Update {
+    let result = update_singles(before, current, input, &stated);
+    if !result.is_unconfirmed || !result.has_removals() {
+        return result;
+    }
+    let incomplete = Stated { is_incomplete: true, ..stated };
+    Update { host_doubt: result.host_doubt, ..update_singles(before, current, input, &incomplete) }
 }
 
 impl ClusterUpdate {

@@ -111,7 +111,7 @@ impl Overlap {
 pub struct Match {
     hosts: Overlap,
     vms: Overlap,
-    /// `None` unless both name their cluster.
+    /// `None` unless both name their cluster. A file name can only agree.
     has_same_name: Option<bool>,
     has_other_product: bool,
     completes_plan: bool,
@@ -149,6 +149,11 @@ impl Match {
     /// Whether the user must confirm the update.
     pub fn is_doubtful(self) -> bool {
         !self.is_certain() && !self.completes_plan
+    }
+
+    /// Whether a confirmation of the update also confirms another name for the cluster.
+    pub(super) fn is_rename(self) -> bool {
+        self.is_doubtful() && self.has_same_name == Some(false)
     }
 
     /// Whether the input is more likely to be this cluster than another.
@@ -257,7 +262,9 @@ impl<'a> Identity<'a> {
                 removes_others: stated.has_vms && !stated.is_incomplete && !stated.is_whole_plan,
                 ..overlap(vms.count(), self.vms.len(), input.vms.len())
             },
-            has_same_name: has_names.then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name)),
+            has_same_name: has_names
+                .then(|| self.plan.name.eq_ignore_ascii_case(&input.plan.name))
+                .filter(|is_same| *is_same || !stated.is_named_after_file),
             has_other_product: stated.has_product
                 && !is_guess
                 && !self.plan.platform.is_same_product(input.plan.platform),

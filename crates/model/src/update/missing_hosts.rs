@@ -16,7 +16,14 @@ use crate::units::Memory;
 const GUESS_VARIATION: Memory = Memory::from_gib(2);
 
 /// Explains why a removal of hosts needs confirmation. The plans have single hosts and VMs.
-pub(super) fn doubt([before, after]: [&Plan; 2], input: &Plan, stated: &Stated) -> Option<String> {
+///
+/// With `are_kept`, the update keeps the hosts with their settings, and only their VMs are affected.
+pub(super) fn doubt(
+    [before, after]: [&Plan; 2],
+    input: &Plan,
+    stated: &Stated,
+    are_kept: bool,
+) -> Option<String> {
     let pairs = Pairs::new(before, after);
     let removed = unpaired(&pairs.hosts, before.hosts.len());
     let mut removed = Vec::from_iter(removed.into_iter().map(|host| &before.hosts[host]));
@@ -33,7 +40,7 @@ pub(super) fn doubt([before, after]: [&Plan; 2], input: &Plan, stated: &Stated) 
         reasons.push("Running VMs would be left without a host.".to_owned());
     }
     let mut lost = Vec::new();
-    for host in &removed {
+    for host in removed.iter().filter(|_| !are_kept) {
         let settings = entered_fields(host, after, input, stated);
         if !settings.is_empty() {
             lost.push(KeptSettings { names: name_list([&host.name]), settings });

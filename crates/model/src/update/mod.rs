@@ -23,6 +23,7 @@ mod notes;
 mod omission;
 mod rules;
 mod stated;
+mod totals;
 mod transfers;
 mod vms;
 
@@ -33,6 +34,7 @@ pub use fleet::{ClusterUpdate, Pairing, update_fleet};
 pub use guess::Guess;
 pub use matching::{Match, find_matches};
 pub use stated::Stated;
+pub use totals::{VmSource, VmTotals};
 
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
@@ -53,6 +55,10 @@ pub struct Update {
     pub kept: Vec<KeptSettings>,
     /// The hosts that the input's VMs run on, but that neither the input nor the plan describes.
     unlisted_hosts: Vec<String>,
+    /// The totals of the input that the kept VMs do not explain.
+    shortfall: Option<String>,
+    /// Whether a finding of the input leaves the inventory unconfirmed.
+    is_unconfirmed: bool,
     /// The findings of the input that the user has already resolved.
     resolved: Vec<ImportNote>,
     /// The removed VMs that may still exist.
@@ -84,7 +90,8 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     let unlisted_hosts = hosts::update(&mut plan, &singles, &pairs, stated);
     cluster::remove_outdated_pools(&mut plan, &singles, stated);
     cluster::keep_peak(&mut plan, before, &singles);
-    let gaps = notes::outdated_parts(before, stated, &unlisted_hosts);
+    let shortfall = notes::shortfall(before, stated);
+    let gaps = notes::outdated_parts(before, stated, &unlisted_hosts, shortfall.as_deref());
     singles.import_notes.splice(0..0, gaps);
     let resolved = notes::update(&mut plan, &singles, stated, pairs.vms.contains(&None));
     rules::record_imported(&mut plan, before, &singles, &replaced_rules);
@@ -95,11 +102,22 @@ fn update_singles(before: &Plan, current: &Plan, input: &Plan, stated: &Stated) 
     adapt_imported_space(before, &singles, &mut plan);
 
     let changes = changes::between(before, &plan, stated);
+    let is_unconfirmed = notes::has_open_finding(before, &singles);
+    let host_doubt = missing_hosts::doubt([before, &plan], &singles, stated, is_unconfirmed);
     let kept = changes::kept(&plan, &singles, stated);
     let omission = Omission::find(current, [before, &plan], &singles, stated).map(Box::new);
-    let host_doubt = missing_hosts::doubt([before, &plan], &singles, stated);
     groups::rejoin(&mut plan, input, current);
-    Update { plan, changes, kept, unlisted_hosts, resolved, omission, host_doubt }
+    Update {
+        plan,
+        changes,
+        kept,
+        unlisted_hosts,
+        shortfall,
+        is_unconfirmed,
+        resolved,
+        omission,
+        host_doubt,
+    }
 }
 
 /// The settings of `old` that are lost if `new` replaces it. `stated` describes the inventory that
@@ -127,6 +145,8 @@ impl Update {
             changes,
             kept: Vec::new(),
             unlisted_hosts: Vec::new(),
+            shortfall: None,
+            is_unconfirmed: false,
             resolved: Vec::new(),
             omission: None,
             host_doubt: None,
@@ -182,7 +202,7 @@ impl Update {
             || findings.any(|finding| warning.contains(finding))
     }
 
-    /// The warnings about unknown hosts, and about lost and overwritten settings.
+    /// The warnings about unknown hosts and VMs, and about lost and overwritten settings.
     pub fn warnings(&self) -> Vec<Problem> {
         let mut problems = Vec::new();
         if !self.unlisted_hosts.is_empty() {
@@ -192,6 +212,10 @@ impl Update {
                 notes::unlisted_hosts_sentence(&self.unlisted_hosts),
                 "These VMs have no current host. Add the hosts, and update again.",
             ));
+        }
+        if let Some(cause) = self.shortfall.clone().filter(|cause| !self.resolves(cause)) {
+            let action = "Update again from an export that lists the VMs.";
+            problems.push(Problem::warning(code::INCOMPLETE, Place::Text, cause, action));
         }
         if let Some(omission) = self.omission.as_ref().filter(|found| !found.settings.is_empty()) {
             problems.push(Problem::warning(
@@ -223,7 +247,7 @@ impl Update {
         problems
     }
 
-    /// The changed hosts and VMs in one sentence.
+    /// What has changed, in one sentence.
     pub fn summary(&self) -> String {
         changes::summary(&self.changes)
     }
@@ -233,7 +257,8 @@ impl Update {
         self.changes.iter().any(Change::is_removal)
     }
 
-    /// The removals, additions and transfers by name, followed by the [summary](Update::summary) of the rest.
+    /// The removals, additions and transfers by name, the number of other changed hosts and VMs, and
+    /// the changes to the cluster.
     pub fn sentences(&self) -> String {
         changes::sentences(&self.changes)
     }

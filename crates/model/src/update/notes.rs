@@ -5,6 +5,7 @@
 
 use super::changes::name_list;
 use super::stated::Stated;
+use super::totals::VmSource;
 use crate::base::code;
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart};
 
@@ -40,18 +41,20 @@ pub(super) fn outdated_parts(
     plan: &Plan,
     stated: &Stated,
     unlisted_hosts: &[String],
+    shortfall: Option<&str>,
 ) -> Vec<ImportNote> {
     let mut notes = Vec::new();
     // Any other plan is still being put together from separate files.
     let is_complete = !plan.vms.is_empty() && plan.hosts.iter().any(|host| host.memory.kib() > 0);
     if stated.has_empty_table && is_complete && !stated.has_hosts {
-        let text = "The last update had no rows, so the hosts may be out of date.";
+        let text = "The last update listed no hosts of this cluster, so they may be out of date.";
         notes.push(unread(PlanPart::Hosts, code::NO_ROWS, text));
     }
     if stated.has_empty_table && is_complete && !stated.has_vms {
-        let text = "The last update had no rows, so the VMs may be out of date.";
+        let text = "The last update listed no VMs of this cluster, so they may be out of date.";
         notes.push(unread(PlanPart::Vms, code::NO_ROWS, text));
     }
+    notes.extend(shortfall.map(|text| unread(PlanPart::Vms, code::INCOMPLETE, text)));
     if !unlisted_hosts.is_empty() {
         // Only a later table of VMs can place them again.
         notes.push(unread(
@@ -61,6 +64,22 @@ pub(super) fn outdated_parts(
         ));
     }
     notes
+}
+
+/// Describes the totals of an input without VMs that the plan's VMs do not explain.
+pub(super) fn shortfall(plan: &Plan, stated: &Stated) -> Option<String> {
+    if stated.has_vms || plan.vms.is_empty() {
+        return None;
+    }
+    stated.vm_totals.shortfall(&Vec::from_iter(&plan.vms), VmSource::Plan)
+}
+
+/// Whether a finding of the input leaves the inventory of `plan` unconfirmed.
+pub(super) fn has_open_finding(plan: &Plan, input: &Plan) -> bool {
+    input.import_notes.iter().any(|note| {
+        (note.check, note.result) == (CheckKind::Inventory, NoteResult::Unread)
+            && !plan.import_notes.iter().any(|old| resolves(old, note))
+    })
 }
 
 pub(super) fn unlisted_hosts_sentence(hosts: &[String]) -> String {

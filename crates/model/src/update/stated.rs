@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::guess::Guess;
+use super::totals::VmTotals;
 use crate::model::{CheckKind, Plan};
 
 /// The extent of an input. A value that is not blank is always stated, unless it is a guess or is
@@ -20,10 +21,14 @@ pub struct Stated {
     pub has_hosts: bool,
     /// Whether it has a table of VMs.
     pub has_vms: bool,
-    /// Whether one of its tables or JSON files has no readable rows.
+    /// Whether one of its tables or JSON files has no readable rows for this cluster.
     pub has_empty_table: bool,
+    /// What its hosts report about the VMs, if it has no table of them.
+    pub vm_totals: VmTotals,
     /// Whether it names its cluster.
     pub has_name: bool,
+    /// Whether that name depends on the name of a file, which the next export may not keep.
+    pub is_named_after_file: bool,
     /// Whether it shows the vendor's product, if not the version.
     pub has_product: bool,
     /// Whether hosts and VMs that it does not list may still exist.
