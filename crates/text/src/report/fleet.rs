@@ -519,6 +519,19 @@ pub(super) fn verdict_change(
     Some((kind, text))
 }
 
+/// Describes the hosts that are no longer in service. A row names only the hosts in service, so the
+/// reason follows from the host counts, which cannot separate a mix of both reasons.
+fn absence(old: &FleetCluster, new: &FleetCluster) -> &'static str {
+    let has_new_host = new.hosts.keys().any(|host| !old.hosts.contains_key(host));
+    if new.host_count == new.hosts.len() as u64 {
+        "was removed"
+    } else if new.host_count == old.host_count && !has_new_host {
+        "is out of service"
+    } else {
+        "was removed or is out of service"
+    }
+}
+
 /// The host and VM changes that reduce free capacity, largest first, followed by those that add to
 /// it.
 fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
@@ -528,7 +541,7 @@ fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
     for (host, memory) in &old.hosts {
         match new.hosts.get(host) {
             None => {
-                let text = format!("host {host} ({memory}) was removed or is out of service");
+                let text = format!("host {host} ({memory}) {}", absence(old, new));
                 reductions.push((*memory, text));
             }
             Some(new_memory) if new_memory < memory => {

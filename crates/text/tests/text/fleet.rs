@@ -60,9 +60,12 @@ fn changes_name_drained_and_shrunk_hosts() {
     drained.vms[2].contact = Some("Anna".to_owned());
     drained.hosts[2].state = HostState::Maintenance;
     let changes = fleet("Prod", &drained).changes(&fleet("Prod", &before));
-    let part = "host h2 (16 GiB) was removed or is out of service, VM v2 (1 GiB) is new \
+    let part = "host h2 (16 GiB) is out of service, VM v2 (1 GiB) is new \
      (contact Anna)";
     assert!(changes[0].contains(part), "{changes:?}");
+    let retired = simple_plan(&[16, 16], &[(6, 0), (6, 1)]);
+    let changes = fleet("Prod", &retired).changes(&fleet("Prod", &before));
+    assert!(changes[0].ends_with("host h2 (16 GiB) was removed."), "{changes:?}");
     let smaller = simple_plan(&[16, 16, 4], &[(6, 0), (6, 1)]);
     let changes = fleet("Prod", &smaller).changes(&fleet("Prod", &before));
     assert!(changes[0].contains("host h2 has 4 GiB instead of 16 GiB"), "{changes:?}");
