@@ -76,6 +76,9 @@ pub enum Edit {
 }
 
 impl Edit {
+    /// The field that stands for the inputs which have none. Leaving such an input ends its undo step.
+    pub const KEYSTROKE_FIELD: Field = Field::Platform;
+
     /// Adds a row to a table.
     pub fn add(table: TableKind) -> Edit {
         match table {
@@ -88,8 +91,7 @@ impl Edit {
     pub fn typed_field(&self) -> Option<Field> {
         match self {
             Edit::Text(field, _) => Some(*field),
-            // The form counts as its first field. Leaving any of its inputs ends the undo step.
-            Edit::Describe(_) | Edit::Keystroke(_) => Some(Field::Platform),
+            Edit::Describe(_) | Edit::Keystroke(_) => Some(Edit::KEYSTROKE_FIELD),
             _ => None,
         }
     }
@@ -161,6 +163,14 @@ fn paste(
     cells: &[Vec<String>],
 ) -> Result<(), String> {
     for (offset, line) in cells.iter().enumerate() {
+        let mut surplus = line.iter().skip(table.columns().len() - first_column);
+        if let Some(text) = surplus.find(|text| !text.is_empty()) {
+            return Err(format!(
+                "The table has no column for “{text}” in line {}. Copy the rows with their \
+                 headers.",
+                offset + 1
+            ));
+        }
         let row = first_row + offset;
         if row >= table.len(plan) {
             Edit::add(table).apply(plan)?;

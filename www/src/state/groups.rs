@@ -183,6 +183,10 @@ mod tests {
         assert!(
             invalid.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"]))
         );
+        let surplus = paste_vms("web\t3\t4\t2\t\ndb\t1\t16\t8\tnode7\n");
+        assert!(
+            surplus.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "node7"]))
+        );
         assert_eq!(parse_cells("web"), None);
     }
 

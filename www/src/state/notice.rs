@@ -78,6 +78,11 @@ impl Notice {
         Notice { tone: Tone::Failure, ..Notice::note(text) }
     }
 
+    /// Reports why an edit was refused.
+    pub fn unchanged(cause: &str) -> Notice {
+        Notice::failure(format!("{cause} Nothing was changed."))
+    }
+
     /// Reports saved data that could not be read. It is never overwritten.
     pub fn unreadable(error: &OpenError) -> Notice {
         Notice {

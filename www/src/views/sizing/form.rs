@@ -25,7 +25,7 @@ use crate::kit::inputs::{FormErrors, TextInput, host_memory};
 use crate::kit::{Segment, patches, segmented};
 use crate::requests::size::NumericInput;
 use crate::shared::Shared;
-use crate::state::Patch;
+use crate::state::{Action, Patch};
 use crate::views::start::vm_rows;
 
 /// The platforms that always have a checkbox.
@@ -44,6 +44,7 @@ struct SizingForm<'a> {
     inventory: &'a Inventory,
     errors: &'a FormErrors,
     onchange: &'a Callback<Patch<SizingInputs>>,
+    dispatch: &'a Callback<Action>,
 }
 
 /// Renders the form.
@@ -52,8 +53,9 @@ pub fn card(
     inventory: &Inventory,
     errors: &FormErrors,
     onchange: &Callback<Patch<SizingInputs>>,
+    dispatch: &Callback<Action>,
 ) -> Html {
-    let form = SizingForm { inputs, inventory, errors, onchange };
+    let form = SizingForm { inputs, inventory, errors, onchange, dispatch };
     html! {
         <section class="card stack sizing-inputs" aria-label="Inputs">
             { form.vms() }{ form.hosts() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
@@ -175,7 +177,7 @@ impl SizingForm<'_> {
                     { self.clusters() }
                 }
                 if inputs.source == VmSource::Rows {
-                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows))) }
+                    { vm_rows::VMS.table(&inputs.rows, self.errors, &self.edit(|inputs, rows: Patch<_>| rows.apply(&mut inputs.rows)), self.dispatch) }
                 }
                 <div class="sizing-fields">
                     if inputs.source.is_inventory() {

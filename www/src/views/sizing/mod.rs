@@ -109,7 +109,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
     };
     html! {
         <div class={classes!("calc", "sizing", (inputs.hosts != HostSource::New).then_some("has-given-hosts"))}>
-            { form::card(&inputs, inventory, &errors, &onchange) }
+            { form::card(&inputs, inventory, &errors, &onchange, &props.dispatch) }
             { totals::cards(&columns, is_valid, actions, &props.dispatch) }
             if is_valid && *shows_reasons.borrow() {
                 { reasons::cards(&columns) }

@@ -13,7 +13,7 @@ use super::vm_rows::{HOSTS, VMS};
 use crate::kit::form::{Dropdown, platform_options};
 use crate::kit::inputs::{FormErrors, TextInput};
 use crate::kit::{link_field, patches};
-use crate::state::Patch;
+use crate::state::{Action, Patch};
 
 /// The content of the form, and the callback that changes it.
 pub struct Fields<'a> {
@@ -21,6 +21,7 @@ pub struct Fields<'a> {
     pub plan: Option<&'a Plan>,
     pub errors: &'a FormErrors,
     pub onchange: &'a Callback<Patch<ClusterDescription>>,
+    pub dispatch: &'a Callback<Action>,
 }
 
 impl Fields<'_> {
@@ -35,11 +36,11 @@ impl Fields<'_> {
                 </Dropdown>
                 <fieldset>
                     <legend class="label">{ "Hosts" }</legend>
-                    { HOSTS.table(&form.hosts, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.hosts))) }
+                    { HOSTS.table(&form.hosts, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.hosts)), self.dispatch) }
                 </fieldset>
                 <fieldset>
                     <legend class="label">{ "VMs" }</legend>
-                    { VMS.table(&form.vms, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.vms))) }
+                    { VMS.table(&form.vms, errors, &self.edit(|form, rows: Patch<_>| rows.apply(&mut form.vms)), self.dispatch) }
                 </fieldset>
                 { link_field::input(&form.link, self.plan, errors, self.edit(|form, text| form.link = text)) }
                 { for form.storage().map(|kind| self.storage(kind)) }

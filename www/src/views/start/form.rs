@@ -41,8 +41,13 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
 
     let is_unfinished = is_new && !content.vms.iter().any(vm_rows::has_count);
     let errors = result.err().filter(|_| !is_unfinished).unwrap_or_default();
-    let fields =
-        Fields { content, plan: draft.plan.as_deref(), errors: &errors, onchange: &onchange };
+    let fields = Fields {
+        content,
+        plan: draft.plan.as_deref(),
+        errors: &errors,
+        onchange: &onchange,
+        dispatch: &props.dispatch,
+    };
     html! {
         <section class={classes!("card", "quick-form", "no-print", draft.base.is_none().then_some("is-new"))} aria-label="Cluster"
             onfocusout={sends(&props.dispatch, Action::EndTyping)}>

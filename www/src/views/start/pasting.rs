@@ -1,72 +1,157 @@
 //! Reads rows that are pasted into a table of sizes.
+//!
+//! Invariant: every pasted cell fills a field or reaches the importer, or else the user gets a message.
 
 use headroom::base::form_text::MemoryOwner;
-use headroom_model::base::name_count::count_in_name;
 use headroom_model::base::size_table::{Role, SizeColumns, memory_unit, starts_with_digit};
 
+use super::vm_rows::{MAX_ROWS, Row};
 use crate::state::parse_cells;
 
-/// The count, the memory and the CPUs.
-type Row = [String; 3];
+/// The columns of a [`Row`].
+const ROLES: [Role; 3] = [Role::Count, Role::Memory, Role::Cpus];
 
-/// The table after pasting `text` at a row and a column. `None` if the text is a single value, or
-/// gives more than `max_rows` rows.
-///
-/// Lines of numbers fill the cells, and replace the rows below. A header decides the order of
-/// the columns. Lines with a name and no count are counted by size.
-pub fn paste(
-    rows: &[Row],
-    (first_row, first_column): (usize, usize),
-    new_row: [&str; 3],
+/// The meaning of a pasted range.
+#[derive(Debug, PartialEq)]
+pub enum Pasted {
+    /// Counts and sizes.
+    Sizes(Sizes),
+    /// A table that has more than the form can store.
+    Inventory,
+    /// Cells that are ambiguous or do not fit, with the message.
+    Refused(&'static str),
+}
+
+/// Pasted lines, and the fields that they fill.
+#[derive(Debug, PartialEq)]
+pub struct Sizes {
+    first_row: usize,
+    /// The form's column for each cell of a line.
+    columns: Vec<usize>,
+    lines: Vec<Vec<String>>,
+    /// Whether each line started with a label, for which the form has no field.
+    pub has_labels: bool,
+}
+
+impl Sizes {
+    /// Fills the rows from the cursor on, and adds those that are missing. The others stay.
+    pub fn fill(&self, rows: &mut Vec<Row>, new_row: [&str; 3]) {
+        for (row, line) in (self.first_row..).zip(&self.lines) {
+            while row >= rows.len() {
+                rows.push(new_row.map(str::to_owned));
+            }
+            for (index, column) in self.columns.iter().enumerate() {
+                let text =
+                    line.get(index).map_or("", |text| text.trim_end_matches(['x', '×', ' ']));
+                text.clone_into(&mut rows[row][*column]);
+            }
+        }
+    }
+}
+
+/// Reads `text` for the cursor's row and column. Returns `None` for a single value.
+pub fn read(text: &str, (first_row, column): (usize, usize), owner: MemoryOwner) -> Option<Pasted> {
+    let mut lines = parse_cells(&with_tabs(text))?;
+    for line in &mut lines {
+        while line.pop_if(|cell| cell.is_empty()).is_some() {}
+    }
+    lines.retain(|line| !line.is_empty());
+    let header = (!has_number(lines.first()?)).then(|| lines.remove(0));
+    if lines.is_empty() || !lines.iter().all(|line| has_number(line)) {
+        return Some(Pasted::Inventory);
+    }
+
+    let mut sizes = Sizes { first_row, columns: Vec::new(), lines, has_labels: false };
+    let fits = first_row + sizes.lines.len() <= MAX_ROWS;
+    Some(match header {
+        Some(header) if fits => {
+            with_header(sizes, &header, column, owner).map_or(Pasted::Inventory, Pasted::Sizes)
+        }
+        Some(_) => Pasted::Inventory,
+        None if fits => {
+            sizes.has_labels = sizes.lines.iter().any(|line| starts_with_label(line));
+            without_header(sizes, column).map_or_else(Pasted::Refused, Pasted::Sizes)
+        }
+        None => Pasted::Refused(
+            "The pasted rows do not fit in the form. Copy them with their column headers to \
+             import them.",
+        ),
+    })
+}
+
+/// Assigns the columns by their headers. Returns `None` unless all are counts or sizes of `owner`.
+fn with_header(
+    mut sizes: Sizes,
+    header: &[String],
+    cursor: usize,
     owner: MemoryOwner,
-    text: &str,
-    max_rows: usize,
-) -> Option<Vec<Row>> {
-    let lines = parse_cells(&with_tabs(text))?;
-    let (lines, headers): (Vec<_>, Vec<_>) =
-        lines.into_iter().partition(|line| line.iter().any(|cell| starts_with_digit(cell)));
-    let header = headers.iter().find(|line| line.len() > 1).map_or(&[][..], Vec::as_slice);
-    let (lines, first_column) = match find_columns(header, lines.first()?) {
-        Some(columns) => (read_sizes(columns, header, &lines, owner), 0),
-        None => (lines, first_column),
-    };
-
-    let mut pasted = rows.to_vec();
-    if first_column == 0 && lines.len() > 1 {
-        pasted.truncate(first_row);
-    }
-    for (row, line) in (first_row..).zip(lines) {
-        while row >= pasted.len() {
-            pasted.push(new_row.map(str::to_owned));
+) -> Option<Sizes> {
+    let other_owner = if owner == MemoryOwner::Vm { ["host", "node"] } else { ["vm", "vcpu"] };
+    for cell in header {
+        let (role, words) = (Role::from_header(cell)?, cell.to_ascii_lowercase());
+        let column = ROLES.iter().position(|other| *other == role)?;
+        if sizes.columns.contains(&column) || other_owner.iter().any(|word| words.contains(word)) {
+            return None;
         }
-        for (cell, text) in pasted[row][first_column..].iter_mut().zip(line) {
-            *cell = text;
+        sizes.columns.push(column);
+    }
+    for line in &mut sizes.lines {
+        if line.len() > header.len() || !line.iter().all(|cell| starts_with_digit(cell)) {
+            return None;
+        }
+        for (cell, header) in line.iter_mut().zip(header) {
+            // The form's own unit is GiB.
+            let unit = memory_unit(header).filter(|unit| !unit.starts_with(['G', 'g']));
+            if let Some(unit) = unit.filter(|_| !cell.ends_with(char::is_alphabetic)) {
+                *cell = format!("{cell} {unit}");
+            }
         }
     }
-    (pasted.len() <= max_rows).then_some(pasted)
+    // Without counts, each line may be one machine, unless it is pasted into its own column.
+    (sizes.columns.contains(&0) || sizes.columns[0] == cursor).then_some(sizes)
 }
 
-fn cells(line: &[String]) -> Vec<&str> {
-    line.iter().map(String::as_str).collect()
-}
-
-/// The columns of lines that describe whole rows. `None` if they only fill the cells at the cursor.
-fn find_columns(header: &[String], first_line: &[String]) -> Option<SizeColumns> {
-    let roles = Vec::from_iter(header.iter().map(|cell| Role::from_header(cell)));
-    let first_line = cells(first_line);
-    match SizeColumns::from_roles(&roles, &first_line) {
-        Some(columns) if columns.count.or(columns.name).is_some() => Some(columns),
-        _ => SizeColumns::from_values(&first_line).filter(|columns| columns.name.is_some()),
+/// Assigns the columns from the cursor on. Lines with a label are whole rows.
+fn without_header(mut sizes: Sizes, cursor: usize) -> Result<Sizes, &'static str> {
+    let width = sizes.lines.iter().map(Vec::len).max().unwrap_or(0);
+    if sizes.has_labels {
+        if sizes.lines.iter().any(|line| line.len() != 1 + ROLES.len()) {
+            return Err(
+                "The meaning of the pasted columns is unclear. Copy them with their headers.",
+            );
+        }
+        for line in &mut sizes.lines {
+            line.remove(0);
+        }
+        sizes.columns.extend(0..ROLES.len());
+    } else if width > ROLES.len() {
+        return Err(
+            "The pasted rows have more columns than the form. Copy them with their headers.",
+        );
+    } else if cursor + width > ROLES.len() {
+        return Err("The pasted columns do not fit from this field on. Paste them further left.");
+    } else {
+        sizes.columns.extend(cursor..cursor + width);
     }
+    Ok(sizes)
 }
 
-/// Separates the cells by tabs. A comma separates only if a line has several, because one may be a
-/// decimal comma.
+fn has_number(line: &[String]) -> bool {
+    line.iter().any(|cell| starts_with_digit(cell))
+}
+
+fn starts_with_label(line: &[String]) -> bool {
+    let cells = Vec::from_iter(line.iter().map(String::as_str));
+    SizeColumns::from_values(&cells).is_some_and(|columns| columns.name.is_some())
+}
+
+/// Separates the cells by tabs. A single comma in a line of numbers may be a decimal comma.
 fn with_tabs(text: &str) -> String {
     if text.contains('\t') {
         return text.to_owned();
     }
-    let has_commas = text.lines().any(|line| line.matches(',').count() > 1);
+    let has_commas =
+        text.lines().any(|line| line.matches(',').count() > usize::from(starts_with_digit(line)));
     match (text.contains(';'), has_commas) {
         (true, _) => text.replace(';', "\t"),
         (_, true) => text.replace(',', "\t"),
@@ -75,68 +160,70 @@ fn with_tabs(text: &str) -> String {
     }
 }
 
-/// One line with a count for each distinct size.
-fn read_sizes(
-    columns: SizeColumns,
-    header: &[String],
-    lines: &[Vec<String>],
-    owner: MemoryOwner,
-) -> Vec<Vec<String>> {
-    // The form's own unit is GiB.
-    let unit = header.get(columns.memory).and_then(|cell| memory_unit(cell));
-    let unit = unit.filter(|unit| !unit.starts_with(['G', 'g']));
-    let mut sizes: Vec<Vec<String>> = Vec::new();
-    for line in lines {
-        let [name, count, memory, cpus] = columns.read(&cells(line));
-        let count = match count {
-            "" if !name.is_empty() => count_in_name(name, owner).unwrap_or(1).to_string(),
-            count => count.to_owned(),
-        };
-        let memory = match unit {
-            Some(unit) if !memory.ends_with(char::is_alphabetic) => format!("{memory} {unit}"),
-            _ => memory.to_owned(),
-        };
-        let mut size = vec![count, memory];
-        size.extend(columns.cpus.map(|_| cpus.to_owned()));
-        if let Some(same) = sizes.iter_mut().find(|other| other[1..] == size[1..])
-            && let (Ok(earlier), Ok(added)) = (same[0].parse::<u32>(), size[0].parse())
-        {
-            same[0] = earlier.saturating_add(added).to_string();
-        } else {
-            sizes.push(size);
-        }
-    }
-    sizes
-}
-
 #[cfg(test)]
 mod tests {
-    fn pasted(start: (usize, usize), text: &str) -> Option<String> {
-        let rows =
-            [["1", "4", "2"], ["2", "16", "4"], ["3", "64", "8"]].map(|row| row.map(str::to_owned));
-        let rows = super::paste(&rows, start, ["", "8", "2"], super::MemoryOwner::Vm, text, 4)?;
-        Some(Vec::from_iter(rows.iter().map(|row| row.join(" "))).join(", "))
+    use super::*;
+
+    fn read_vms(cursor: (usize, usize), text: &str) -> Option<Pasted> {
+        read(text, cursor, MemoryOwner::Vm)
     }
 
     #[test]
-    fn rows_of_numbers_or_of_named_vms_fill_the_table() {
-        for (start, text, expected) in [
-            ((0, 0), "Count\tGiB\tvCPUs\r\n9\t8\t1\r\n5\t32\t6\r\n", "9 8 1, 5 32 6"),
-            (
-                (0, 0),
-                "Role,vCPU,RAM (MB),Qty\nWeb,2,512,10\nSQL,8,4096,2",
-                "10 512 MB 2, 2 4096 MB 8",
-            ),
-            ((0, 0), "8 x RDS;64;8\ndc;8;2", "8 64 8, 1 8 2"),
-            ((1, 0), "9,8,1", "1 4 2, 9 8 1, 3 64 8"),
+    fn counts_and_sizes_fill_from_the_cursor_and_keep_the_other_rows() {
+        for (cursor, text, expected) in [
+            ((0, 0), "9\t8\t1\t\n\n5\t32\t6\t\n", "9 8 1, 5 32 6, 3 64 8"),
+            ((0, 2), "Count\tGiB\tvCPUs\r\n9\t8\t1\r\n", "9 8 1, 2 16 4, 3 64 8"),
+            ((1, 0), "vCPU,RAM (MB),Qty\n2,512,10", "1 4 2, 10 512 MB 2, 3 64 8"),
+            ((0, 0), "Count,Memory\n7,12", "7 12 2, 2 16 4, 3 64 8"),
+            ((0, 1), "Memory\n6\n12", "1 6 2, 2 12 4, 3 64 8"),
+            ((2, 0), "9,8,1\n7x,6,5", "1 4 2, 2 16 4, 9 8 1, 7 6 5"),
             ((0, 1), "1,5\n6", "1 1,5 2, 2 6 4, 3 64 8"),
-            ((0, 0), "20 × 8 GiB\n4 x 32", "20 8 GiB 2, 4 32 2"),
-            ((0, 2), "web1;8;2\ndb;64;8\nweb2;8;2", "2 8 2, 1 64 8"),
+            ((0, 0), "20 × 8 GiB\n4 x 32", "20 8 GiB 2, 4 32 4, 3 64 8"),
+            ((1, 2), "mail;7;12;2\n2019;5;48;6", "1 4 2, 7 12 2, 5 48 6"),
         ] {
-            assert_eq!(pasted(start, text).as_deref(), Some(expected), "{text}");
+            let Some(Pasted::Sizes(sizes)) = read_vms(cursor, text) else { panic!("{text}") };
+            let mut rows = super::super::vm_rows::presets(["1", "2", "3"]);
+            sizes.fill(&mut rows, ["", "8", "2"]);
+            assert_eq!(Vec::from_iter(rows.iter().map(|row| row.join(" "))).join(", "), expected);
+            assert_eq!(sizes.has_labels, text.starts_with("mail"), "{text}");
         }
-        for text in ["12", "1,5", "2 x 16", "1\n2\n3\n4\n5"] {
-            assert_eq!(pasted((0, 0), text), None, "{text}");
+        for text in ["12", "1,5", "2 x 16", "12\n"] {
+            assert_eq!(read_vms((0, 0), text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn a_table_with_more_than_counts_and_sizes_is_imported() {
+        let long = format!("Count;Memory\n{}", "1;8\n".repeat(MAX_ROWS + 1));
+        for text in [
+            "Name;RAM;vCPUs;Node\nerp;48;8;n1",
+            "VM,Memory\nerp,48",
+            "Role,Qty,RAM,vCPUs\nWeb,10,4,2",
+            "Count,Memory,vCPUs,Disk (GB)\n2,8,2,100",
+            "Count,Memory,Memory (MB)\n2,8,8192",
+            "Count,Memory\n2,8,4",
+            "Memory,vCPUs\n8,2\n16,4",
+            "Hosts,Memory,Cores\n3,512,32",
+            "Count,Memory,Cores\n3,512,32\n\nCount,Memory,vCPUs\n9,8,2",
+            &long,
+        ] {
+            assert_eq!(read_vms((0, 0), text), Some(Pasted::Inventory), "{text}");
+        }
+        let vms = read("Count,Memory,vCPUs\n9,8,2", (0, 0), MemoryOwner::Host);
+        assert_eq!(vms, Some(Pasted::Inventory));
+    }
+
+    #[test]
+    fn ambiguous_or_surplus_cells_are_refused() {
+        for (cursor, text) in [
+            ((0, 0), "erp\t12\t4"),
+            ((0, 0), "erp\t2\t12\t4\tn1"),
+            ((0, 0), "erp\t2\t12\t4\n3\t8\t2"),
+            ((0, 0), "2\t12\t4\t100"),
+            ((0, 1), "2\t12\t4"),
+            ((MAX_ROWS - 1, 0), "1\n2"),
+        ] {
+            assert!(matches!(read_vms(cursor, text), Some(Pasted::Refused(_))), "{text}");
         }
     }
 }

@@ -8,12 +8,12 @@ use headroom_model::edit::typed::parse::{check_total, max_count, row_memory};
 use headroom_model::edit::typed::{self, Size};
 use yew::prelude::*;
 
-use super::pasting;
+use super::pasting::{self, Pasted};
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
 use crate::kit::{Icon, patches};
-use crate::state::Patch;
+use crate::state::{Action, Notice, Patch};
 
 /// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
@@ -100,28 +100,42 @@ impl SizeTable {
         sizes
     }
 
-    /// Fills the table from pasted rows. The browser pastes any other text.
+    /// Fills the table from pasted rows, or imports them. The browser pastes a single value.
     fn on_paste(
         self,
-        rows: &[Row],
-        start: (usize, usize),
+        cursor: (usize, usize),
         onchange: &Callback<Patch<Vec<Row>>>,
+        dispatch: &Callback<Action>,
     ) -> Callback<Event> {
-        let (rows, onchange) = (rows.to_vec(), onchange.clone());
+        let (onchange, dispatch) = (onchange.clone(), dispatch.clone());
         Callback::from(move |event: Event| {
             let text = pasted_text(&event).unwrap_or_default();
-            let paste = move |rows: &[Row]| {
-                pasting::paste(rows, start, self.new_row, self.owner, &text, MAX_ROWS)
-            };
-            if paste(&rows).is_none() {
+            let Some(pasted) = pasting::read(&text, cursor, self.owner) else {
                 return;
-            }
+            };
             event.prevent_default();
-            onchange.emit(Patch::new(move |rows: &mut Vec<Row>| {
-                if let Some(pasted) = paste(rows) {
-                    *rows = pasted;
+            match pasted {
+                Pasted::Sizes(sizes) => {
+                    let has_labels = sizes.has_labels;
+                    onchange.emit(Patch::new(move |rows| sizes.fill(rows, self.new_row)));
+                    // Invalid text that is typed next must not revert the paste.
+                    dispatch.emit(Action::EndTyping);
+                    if has_labels {
+                        dispatch.emit(Action::Notify(Notice::note(format!(
+                            "Pasted the count, memory and {} of each row. The form keeps no labels.",
+                            self.cpus
+                        ))));
+                    }
                 }
-            }));
+                Pasted::Inventory => {
+                    // An empty edit makes a new form the open plan, whose hosts the import keeps.
+                    if self.owner == MemoryOwner::Vm {
+                        onchange.emit(Patch::new(|_| ()));
+                    }
+                    dispatch.emit(Action::open_text(&text, "the pasted text"));
+                }
+                Pasted::Refused(cause) => dispatch.emit(Action::Notify(Notice::unchanged(cause))),
+            }
         })
     }
 
@@ -131,6 +145,7 @@ impl SizeTable {
         rows: &[Row],
         errors: &FormErrors,
         onchange: &Callback<Patch<Vec<Row>>>,
+        dispatch: &Callback<Action>,
     ) -> Html {
         let headers = ["Count", "Memory", self.cpus];
         let cell = |row: usize, column: usize| {
@@ -146,7 +161,7 @@ impl SizeTable {
             );
             let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
             let input = input.placeholder(if column == 0 { "0" } else { "" }).in_row(errors);
-            html! { <div onpaste={self.on_paste(rows, (row, column), onchange)}>{ input }</div> }
+            html! { <div onpaste={self.on_paste((row, column), onchange, dispatch)}>{ input }</div> }
         };
         let line = |row: usize| {
             html! {
