@@ -168,6 +168,7 @@ test('the CPU peak and one link field edit the plan, and imported names stay out
   await settled(page);
   const [, total] = /Takes about (.*?) in total/.exec(await page.locator('.time-card').first().textContent());
   assert.ok((await page.locator('#vm-times tbody tr').first().textContent()).includes(total), total);
+  await field.blur();
   await field.fill('fast');
   await page.getByRole('alert').getByText('is not a number').waitFor();
   await openView(page, 'maintenance');

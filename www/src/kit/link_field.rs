@@ -2,7 +2,7 @@
 
 use headroom::model::Plan;
 use headroom::settings::EffectiveNetwork;
-use headroom::units::parse_links;
+use headroom::units::{BitRate, parse_links};
 use headroom_text::report::migration::link_speeds::gigabits;
 use yew::prelude::*;
 
@@ -35,11 +35,16 @@ pub fn apply(plan: &mut Plan, typed: &str) -> Result<(), String> {
     if typed == text(plan) {
         return Ok(());
     }
-    let parsed = (!typed.is_empty()).then(|| parse_links(typed)).transpose();
-    let (links, speed) = parsed.map_err(|error| error.to_string())?.unzip();
+    let (links, speed) = parse(typed)?.unzip();
     plan.network.links = links.flatten();
     plan.set_link_speed(speed);
     Ok(())
+}
+
+/// The number and the speed of the links, or `None` for an empty text.
+fn parse(typed: &str) -> Result<Option<(Option<u32>, BitRate)>, String> {
+    let typed = Some(typed.trim()).filter(|typed| !typed.is_empty());
+    typed.map(parse_links).transpose().map_err(|error| error.to_string())
 }
 
 /// The input with its hint. An empty one shows the value that `plan` assumes.
@@ -79,19 +84,22 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
     let typed = draft.as_ref().filter(|(_, epoch)| *epoch == props.epoch);
     let value = typed.map_or(saved.as_str(), |(typed, _)| typed);
     let mut errors = FormErrors::default();
-    if typed.is_some() && value.trim() != saved && !value.trim().is_empty() {
-        errors.check(ID, parse_links(value).map_err(|error| error.to_string()));
+    if typed.is_some() && value.trim() != saved {
+        errors.check(ID, parse(value));
     }
     let oninput = {
         let (epoch, draft) = (props.epoch, draft.setter());
         props.dispatch.reform(move |typed: String| {
             draft.set(Some((typed.clone(), epoch)));
-            // An invalid text leaves the plan unchanged, and the input shows the error.
+            if parse(&typed).is_err() {
+                return Action::RevertKeystrokes;
+            }
             Action::Edit(Edit::Keystroke(Patch::new(move |plan| drop(apply(plan, &typed)))))
         })
     };
+    let end_typing = props.dispatch.reform(|_| Action::EndTyping);
     html! {
-        <div onfocusout={props.dispatch.reform(|_| Action::EndTyping)}>
+        <div onfocusin={end_typing.clone()} onfocusout={end_typing}>
             { input(value, Some(&props.plan), &errors, oninput) }
             if errors.first_id().is_some() {
                 <small><b>{ "Outdated: " }</b>{ format!("The times are for {} Gbit/s.", effective_text(&props.plan)) }</small>

@@ -36,6 +36,9 @@ pub enum Action {
     Proposal(ProposalAction),
     /// An input lost focus, so the next keystroke starts a new undo step.
     EndTyping,
+    /// The text of an input that sends [`Edit::Keystroke`] is invalid, so its valid prefixes no
+    /// longer apply.
+    RevertKeystrokes,
     /// Undoes the last step.
     Undo,
     /// Redoes the last undone step.

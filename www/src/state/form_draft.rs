@@ -9,8 +9,10 @@ use crate::shared::Shared;
 pub struct FormDraft {
     /// The texts, as URL parameters. Empty before the first keystroke.
     pub texts: Vec<(String, String)>,
-    /// The texts from which `plan` was built. An invalid field has its last valid text here.
+    /// The texts from which `plan` was built. An invalid field has its settled text here.
     pub valid_texts: Vec<(String, String)>,
+    /// The valid texts before the user started typing in the current field.
+    pub settled_texts: Vec<(String, String)>,
     /// The plan before the first keystroke. A row whose count is cleared and typed again keeps its
     /// settings.
     pub base: Option<Shared<Plan>>,

@@ -103,8 +103,12 @@ impl History {
         self.import_warnings.insert(index, (current_step, warnings));
     }
 
-    /// Adds a step. Keystrokes in the same field are one step.
+    /// Adds a step. Keystrokes in the same field are one step, or none if they restore the plan.
     pub fn push(&mut self, plan: Rc<Plan>, typed_field: Option<Field>) {
+        if typed_field.is_some_and(|field| self.is_typing(field)) && self.past.last() == Some(&plan)
+        {
+            return self.discard_step();
+        }
         let current_step = self.step_count();
         self.import_warnings.retain(|(step, _)| *step <= current_step);
         self.future.clear();

@@ -14,10 +14,8 @@ pub struct InvalidInput {
     pub text: String,
     /// The error message.
     pub cause: String,
-    /// The history's step count before the first keystroke.
-    pub steps_before: usize,
-    /// The step count after the last keystroke. It is higher if a prefix of the text was valid.
-    pub steps_after: usize,
+    /// The history's step count at the last keystroke.
+    pub step_count: usize,
 }
 
 /// A warning about a value that was accepted but is ambiguous.

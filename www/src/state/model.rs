@@ -345,7 +345,7 @@ impl Model {
                 if let Edit::Text(field, text) = edit {
                     self.record_invalid_input(*field, text, cause);
                 } else {
-                    self.notify(Notice::failure(format!("{cause} Nothing was changed.")));
+                    self.notify(Notice::unchanged(&cause));
                 }
             }
             Ok(()) => {
@@ -376,22 +376,18 @@ impl Model {
 
     /// Keeps invalid text outside the plan, so that its input can still display it.
     fn record_invalid_input(&mut self, field: Field, text: &str, cause: String) {
-        let steps = self.document.history.step_count();
-        let existing = self.invalid_inputs.iter().find(|input| input.field == field);
-        // If a prefix of the text was valid, it has already created an undo step.
-        let steps_before = match existing.filter(|existing| existing.steps_after == steps) {
-            Some(existing) => existing.steps_before,
-            None => steps - usize::from(self.document.history.is_typing(field)),
-        };
+        self.revert_typing(field);
+        let step_count = self.document.history.step_count();
         self.invalid_inputs.retain(|input| input.field != field);
-        self.invalid_inputs.push(InvalidInput {
-            field,
-            text: text.to_owned(),
-            cause,
-            steps_before,
-            steps_after: steps,
-        });
+        self.invalid_inputs.push(InvalidInput { field, text: text.to_owned(), cause, step_count });
         self.refresh_messages();
+    }
+
+    /// Restores the value that a field had before the current run of keystrokes.
+    fn revert_typing(&mut self, field: Field) {
+        if self.document.history.is_typing(field) {
+            self.document.history.discard_step();
+        }
     }
 
     /// Updates the invalid inputs and input warnings after a successful edit that produced `plan`.
@@ -471,21 +467,18 @@ impl Model {
             Rc::new(Messages::new(&self.invalid_inputs, &self.input_warnings, self.problems()));
     }
 
-    /// Undoes the most recent action. Invalid text counts as one action, including any step that a
-    /// valid prefix created. With no edits left, returns to the previous plan.
+    /// Undoes the most recent action. Invalid text counts as one action. With no edits left,
+    /// returns to the previous plan.
     fn undo(&mut self) {
         if self.form_draft.take_if(|draft| draft.has_errors()).is_some() {
             return;
         }
         let steps = self.document.history.step_count();
         // Invalid text is the latest action if no step was recorded after it.
-        let is_last = |input: &mut InvalidInput| input.steps_after >= steps;
-        if let Some(input) = self.invalid_inputs.pop_if(is_last) {
-            if input.steps_before < steps {
-                self.document.history.discard_step();
-                self.mark_edited();
-            }
-        } else if self.document.proposal.can_undo() {
+        if self.invalid_inputs.pop_if(|input| input.step_count >= steps).is_some() {
+            return self.refresh_messages();
+        }
+        if self.document.proposal.can_undo() {
             self.document.proposal.undo();
             self.expire_notices();
         } else if self.document.history.can_undo() {

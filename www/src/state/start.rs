@@ -197,11 +197,25 @@ mod tests {
     }
 
     #[test]
+    fn invalid_text_restores_the_value_from_before_the_typing() {
+        let cores = Field::Host(0, "hosts[].cores");
+        let type_text = |text: &str| Action::Edit(Edit::Text(cores, text.to_owned()));
+        let keystrokes =
+            [type_text("48"), Action::EndTyping, type_text("6"), type_text("64"), type_text("64q")];
+        let model = apply_actions(initial_model(None, None), keystrokes);
+        assert_eq!(model.plan().hosts[0].cores, 48);
+        assert_eq!(model.messages.invalid_text(cores), Some("64q"));
+        let corrected = apply_actions((*model).clone(), [type_text("64")]);
+        assert_eq!(corrected.plan().hosts[0].cores, 64);
+        assert_eq!(corrected.reduce(Action::Undo).plan().hosts[0].cores, 48);
+    }
+
+    #[test]
     fn undo_reverts_the_last_input_whether_valid_or_not() {
         let (memory, cores) =
             (Field::Host(0, "hosts[].memoryMib"), Field::Host(0, "hosts[].cores"));
         let type_text = |field, text: &str| Action::Edit(Edit::Text(field, text.to_owned()));
-        // “4” is valid but only a prefix of the invalid “4x”, so one undo reverts both.
+        // “4” is valid but only a prefix of the invalid “4x”, so it leaves no step.
         let keystrokes = [type_text(memory, "4"), type_text(memory, "4x"), Action::EndTyping];
         let model = apply_actions(initial_model(None, None), keystrokes);
         let assert_unchanged = |model: &Model| {

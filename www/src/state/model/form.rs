@@ -38,6 +38,15 @@ impl Model {
         ]
     }
 
+    /// Ends a run of keystrokes. Its value stays even if the next text in that field is invalid.
+    pub(super) fn end_typing(&mut self) {
+        self.document.history.end_typing();
+        self.is_typing = false;
+        if let Some(draft) = &mut self.form_draft {
+            draft.settled_texts.clone_from(&draft.valid_texts);
+        }
+    }
+
     /// Drops a draft of another plan. Only one with errors outlasts its view.
     pub(super) fn expire_form_draft(&mut self) {
         let plan = Some(Shared(self.plan().clone()));

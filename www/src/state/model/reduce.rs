@@ -67,10 +67,8 @@ impl Reducible for Model {
             }
             Action::Preview(change) => model.preview(change),
             Action::Proposal(action) => model.reduce_proposal(action),
-            Action::EndTyping => {
-                model.document.history.end_typing();
-                model.is_typing = false;
-            }
+            Action::EndTyping => model.end_typing(),
+            Action::RevertKeystrokes => model.revert_typing(Edit::KEYSTROKE_FIELD),
             Action::Undo => model.undo(),
             Action::Redo => model.redo(),
             Action::Open(plan, notice) => {

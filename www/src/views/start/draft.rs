@@ -20,16 +20,26 @@ fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: Opt
     let mut typed = content(draft);
     if draft.texts.is_empty() {
         draft.valid_texts = params::write(&typed);
+        draft.settled_texts.clone_from(&draft.valid_texts);
     }
     patch.apply(&mut typed);
     draft.texts = params::write(&typed);
 
-    // A valid field is saved with the plan even while another one is invalid.
     let mut candidates = vec![typed];
     if draft.plan.is_some() {
-        let mut last_valid = params::read(&draft.valid_texts);
-        patch.apply(&mut last_valid);
-        candidates.push(last_valid);
+        let patched = |texts| {
+            let mut form = params::read(texts);
+            patch.apply(&mut form);
+            form
+        };
+        let last_valid = patched(&draft.valid_texts);
+        // A difference that the patch does not overwrite is a finished edit of another field.
+        if patched(&draft.settled_texts) != last_valid {
+            draft.settled_texts.clone_from(&draft.valid_texts);
+        }
+        // A valid field is saved with the plan even while another one is invalid. An invalid one
+        // returns to its settled value, because a valid prefix of its text was never meant.
+        candidates.extend([last_valid, params::read(&draft.settled_texts)]);
     }
     let name = draft.plan.as_ref().map(|plan| plan.name.clone()).or(new_name);
     for form in candidates {
@@ -70,6 +80,35 @@ mod tests {
         ]);
         assert_eq!((model.plan().host_count(), model.plan().vm_count()), (12, 28));
         assert_eq!(model.documents().filter(|document| document.is_typed()).count(), 1);
+    }
+
+    fn host_memory(text: &str) -> impl Iterator<Item = Action> {
+        (1..=text.len()).map(|end| {
+            let prefix = text[..end].to_owned();
+            edit(
+                Patch::new(move |form: &mut ClusterDescription| {
+                    form.hosts[0][1].clone_from(&prefix)
+                }),
+                None,
+            )
+        })
+    }
+
+    #[test]
+    fn invalid_text_takes_back_its_valid_prefixes() {
+        let gib = |model: &Model| model.plan().hosts[0].memory.gib().round() as u32;
+        assert_eq!(gib(&after(host_memory("524288"))), 256);
+
+        let finished = host_memory("384").chain([Action::EndTyping]);
+        let model = after(finished.chain(host_memory("96q")));
+        assert!(model.has_form_errors());
+        assert_eq!(gib(&model), 384);
+        // One undo discards the text, and the next one the finished edit.
+        assert_ne!(gib(&model.reduce(Action::Undo).reduce(Action::Undo)), 384);
+
+        let other_field = [typing(|form| form.vms[0][0] = "7".into())];
+        let model = after(other_field.into_iter().chain(host_memory("96q")));
+        assert_eq!((gib(&model), model.plan().vms[0].count), (256, 7));
     }
 
     #[test]
