@@ -54,15 +54,34 @@ test('four Proxmox hosts with Ceph and three VM sizes get their verdict in seven
   assert.deepEqual(problems, []);
 });
 
-test('the form takes pasted rows, and sockets times cores', async (t) => {
+test('the form takes pasted sizes, refuses unclear ones, and imports an inventory', async (t) => {
   const context = await launchBrowser(t, { permissions: ['clipboard-read', 'clipboard-write'] });
   const { page, problems } = await openPage(context, await servePage(t), { hash: '' });
-  await page.evaluate(() => navigator.clipboard.writeText('Count\tMemory\tvCPUs\n30\t8\t2\n5\t32 GiB\t8\n'));
-  await field(page, 'VM size 1: Count').press('Control+v');
+  const paste = async (text) => {
+    await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+    await field(page, 'VM size 1: Count').press('Control+v');
+  };
+  await paste('Count\tMemory\tvCPUs\n30\t8\t2\n5\t32 GiB\t8\n');
   await field(page, 'Host size 1: Cores').fill('2x24');
-  await page.locator('header.top').getByText('4 hosts · 35 VMs').waitFor();
+  await page.locator('header.top').getByText('4 hosts · 37 VMs').waitFor();
   await page.waitForFunction(() => globalThis.storedPlan()?.includes('"cores":48'));
+  await paste('erp\t12\t4\n');
+  await page.getByText('The meaning of the pasted columns is unclear.').waitFor();
+  await paste('VM,Memory (GiB),vCPUs\nerp,12,4\n');
+  await page.getByRole('dialog').getByText(/The plan will have 4 hosts .* and 1 VM/).waitFor();
   assert.deepEqual(problems, []);
+});
+
+test('an immediate reload keeps the last edit, and no prefix of invalid text', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await field(page, 'Host size 1: Count').fill('5');
+  await page.waitForFunction(() => globalThis.storedPlan());
+  await field(page, 'VM size 1: Count').fill('9');
+  await field(page, 'Host size 1: Memory').selectText();
+  await page.keyboard.type('393216');
+  await page.reload();
+  await page.locator('header.top').getByText('5 hosts · 27 VMs').waitFor();
+  assert.equal(await field(page, 'Host size 1: Memory').inputValue(), '256');
 });
 
 test('the form offers the storage of its platform, marks bad input, and provides the collection scripts', async (t) => {

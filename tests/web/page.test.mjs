@@ -82,7 +82,7 @@ test('while a saved plan is read, neither the example nor an empty form is shown
   assert.equal(await name(page).inputValue(), 'Dublin');
 });
 
-test('a change that is not kept yet is not lost without a question', async (t) => {
+test('closing the tab saves a change that is still waiting', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);
   const { page } = await openPage(context, served, HOSTS);
@@ -91,14 +91,11 @@ test('a change that is not kept yet is not lost without a question', async (t) =
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(Date.now());
   await page.keyboard.type('Dublin ');
-  const asked = page.waitForEvent('dialog');
-  const closing = page.close({ runBeforeUnload: true });
-  const dialog = await asked;
-  assert.equal(dialog.type(), 'beforeunload');
-  await dialog.dismiss();
-  await closing;
-  await page.clock.resume();
-  await keeps(page, 'Dublin');
+  const closed = page.waitForEvent('close');
+  await page.close({ runBeforeUnload: true });
+  await closed;
+  await context.clock.resume();
+  await keeps((await openPage(context, served, { hash: '' })).page, 'Dublin');
 });
 
 test('without workers everything works on the page itself', async (t) => {

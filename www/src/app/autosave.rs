@@ -1,5 +1,5 @@
 //! Autosaves plans and fleets, and applies changes saved by other tabs. The user's own plans go to
-//! browser storage, and shared plans to the URL. A worker serializes them.
+//! browser storage, and shared plans to the URL. A worker serializes them, unless the page is closing.
 //!
 //! A save to storage has three stages. The worker returns the text, the *library* (the saved items
 //! of this browser) stages it, and `flush` writes it. The model can change while the worker runs.
@@ -11,6 +11,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use headroom::format::document::encode_compact;
 use headroom::model::Plan;
 use yew::prelude::*;
 
@@ -47,8 +48,9 @@ pub struct Autosaver {
     pending_fleet_writes: Cell<usize>,
     /// The number of unsaved storage entries that the user has been notified of.
     reported_unsaved: Cell<usize>,
-    /// The number of merges with other tabs. A save that started before a merge is redone.
-    merge_count: Cell<u32>,
+    /// Counts merges with other tabs and saves without the worker. A save that started in an earlier
+    /// generation is redone.
+    generation: Cell<u32>,
     dispatch: Callback<Action>,
 }
 
@@ -71,6 +73,19 @@ impl Autosaver {
                 self.save_plan(document);
             }
         }
+    }
+
+    /// Saves the user's own plans on this thread, because a page that is closing or hidden may never
+    /// receive the worker's response. Then starts the other saves.
+    pub fn save_before_leaving(self: &Rc<Self>) {
+        let model = self.model();
+        for document in model.documents() {
+            if document.origin == Origin::Own && self.is_changed(document) {
+                self.generation.set(self.generation.get() + 1);
+                self.store_plan(document, encode_compact(document.plan()));
+            }
+        }
+        self.save_now();
     }
 
     /// Whether closing the tab would lose something.
@@ -106,22 +121,26 @@ impl Autosaver {
     }
 
     fn save_plan(self: &Rc<Self>, document: &Document) {
-        let (id, plan, base) =
-            (document.id.clone(), document.plan().clone(), document.loaded.clone());
-        let (autosaver, merge_count) = (self.clone(), self.merge_count.get());
+        let (autosaver, generation, sent) = (self.clone(), self.generation.get(), document.clone());
         worker::send(ToDocument::Compact, Some(document.plan()), move |text| {
-            let is_deleted = autosaver.model.borrow().find_plan(&id).is_none();
-            if is_deleted || autosaver.merge_count.get() != merge_count {
+            let is_deleted = autosaver.model.borrow().find_plan(&sent.id).is_none();
+            if is_deleted || autosaver.generation.get() != generation {
                 // The text is outdated.
                 return autosaver.save_now();
             }
             let Some(text) = text else {
                 return autosaver.report_failed_worker();
             };
-            with_library(|library| library.stage_plan(&id, base.as_deref(), &plan, text, now()));
-            autosaver.set_saved(&id, Origin::Own, plan);
-            autosaver.flush();
+            autosaver.store_plan(&sent, text);
         });
+    }
+
+    /// Writes the serialized plan of a document to storage.
+    fn store_plan(&self, document: &Document, text: String) {
+        let (id, plan, base) = (&document.id, document.plan(), document.loaded.as_deref());
+        with_library(|library| library.stage_plan(id, base, plan, text, now()));
+        self.set_saved(id, Origin::Own, plan.clone());
+        self.flush();
     }
 
     fn save_link(self: &Rc<Self>, document: &Document) {
@@ -262,7 +281,7 @@ impl Autosaver {
         let Some(mine) = model.find_plan(&id) else {
             return;
         };
-        self.merge_count.set(self.merge_count.get() + 1);
+        self.generation.set(self.generation.get() + 1);
         let document = model.documents().find(|document| document.id == id);
         let base = document.and_then(|document| document.loaded.as_ref()).unwrap_or(mine);
         match with_library(|library| library.merge(&id, base, mine, theirs, now())) {
@@ -314,7 +333,7 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
         received_report: RefCell::default(),
         pending_fleet_writes: Cell::new(0),
         reported_unsaved: Cell::new(0),
-        merge_count: Cell::new(0),
+        generation: Cell::new(0),
         dispatch: dispatch.clone(),
     });
     autosaver.model.replace(model.clone());
@@ -329,7 +348,7 @@ pub fn use_autosave(model: &Model, dispatch: &Callback<Action>) -> Rc<Autosaver>
     {
         let autosaver = autosaver.clone();
         use_effect_with(
-            (ByIdentity(model.plan().clone()), document.origin, autosaver.merge_count.get()),
+            (ByIdentity(model.plan().clone()), document.origin, autosaver.generation.get()),
             move |_| {
                 // The next edit or merge drops the timer, which cancels it.
                 let timer = Timeout::new(SAVE_DELAY_MS, move || {

@@ -111,12 +111,13 @@ pub fn App(props: &AppProps) -> Html {
                 opening::follow_address(&autosaver.model(), &dispatch);
             }
             let listeners = listen::window_events(move |event| match event {
-                WindowEvent::VisibilityChanged => autosaver.save_now(),
+                WindowEvent::VisibilityChanged => autosaver.save_before_leaving(),
                 WindowEvent::HashChanged => opening::follow_address(&autosaver.model(), &dispatch),
                 WindowEvent::StorageChanged(id, change) => {
                     autosaver.apply_storage_change(id, change)
                 }
                 WindowEvent::Closing(event) => {
+                    autosaver.save_before_leaving();
                     if autosaver.has_unsaved() {
                         event.prevent_default();
                     }
