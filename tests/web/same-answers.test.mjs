@@ -21,11 +21,11 @@ const text = async (scope, selector) => tidy(await scope.locator(selector).first
 const planButtons = (page) => page.getByRole('group', { name: 'Plan to show' }).getByRole('button');
 const assertIncludes = (whole, part) => assert.ok(whole.includes(part), `“${part}” is missing from “${whole}”`);
 
-/** The statements of the three cards, without their controls. */
+/** The statements of the three cards, without their controls and the references to the advice, which reports omit. */
 async function cards(scope) {
   const parts = await texts(scope, '.verdict-card h2, .second-plan, .memory-sum, .next-step-line p, .answer-card h2, .answer-card .board');
   const lines = scope.locator('.headroom-line, .verdict-card .answer-foot p');
-  return [...parts, ...(await lines.evaluateAll((all) => all.map((line) => line.firstChild.textContent)))];
+  return [...parts.map((part) => part.replace(/ See the advice for [^.]+\./g, '')), ...(await lines.evaluateAll((all) => all.map((line) => line.firstChild.textContent)))];
 }
 
 /** The overview's answers. `failures` and `vms` have a second figure if there is a second plan. */
@@ -148,6 +148,7 @@ test('every view and both reports match the overview', async (t) => {
     await assertRow(row(name), overview);
     const part = page.locator('.cluster-page').filter({ has: page.getByRole('heading', { name, exact: true }) });
     assert.deepEqual([await cards(part), await texts(part, '.next-step h3')], [overview.cards, overview.advice]);
+    assert.doesNotMatch(await part.textContent(), /See the advice/);
   }
   assert.deepEqual(problems, []);
 });

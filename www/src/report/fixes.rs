@@ -72,7 +72,10 @@ impl FixOption {
         let proposed = action.plan_before_import(plan);
         let mut result = result_label(action);
         if needs_import {
-            result = format!("{}, if the new import adds no constraint", action.then.summary.label);
+            result = format!(
+                "{}, to be confirmed with a new inventory export",
+                action.then.summary.label
+            );
         }
         let cost = match action.cost() {
             _ if action.is_free() => "No purchase",

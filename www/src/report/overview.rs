@@ -14,6 +14,8 @@ use crate::shared::Shared;
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Overview {
     pub brief: Brief,
+    /// The next step for a report, in which the advice follows it directly.
+    pub step_above_advice: Option<(String, String)>,
     /// Whether the answers hold only for the placement or the scheduler that the headline names.
     pub is_conditional: bool,
     /// Whether the shown placement is the only condition.
@@ -58,6 +60,7 @@ impl Overview {
         let change = passing.larger_headroom().and_then(|larger| larger.change());
         Some(Overview {
             brief,
+            step_above_advice: brief::next_step(overview, None),
             is_conditional: leading.is_some(),
             is_placed,
             short_status: match failures.map(|failures| model.counted(failures.into())) {

@@ -33,6 +33,8 @@ pub struct PlacementAnswer {
     pub hosts: Vec<HostContent>,
     /// A sentence on which hosts are drawn. Empty if all are.
     pub selection: String,
+    /// A sentence on the hosts in service that get no VMs, if there are any.
+    pub spares: Option<String>,
     /// Hosts with the sizes of their VMs, for a report. Empty if the plan has a placement of its own.
     pub lines: Vec<String>,
 }
@@ -121,6 +123,7 @@ impl PlacementAnswer {
             board: Shared::new(board),
             hosts,
             selection,
+            spares: spares(whole, &by_host),
             lines,
         }
     }
@@ -138,6 +141,19 @@ fn moved_by(fix: &Action) -> BTreeSet<String> {
     moved
 }
 
+/// Explains the empty hosts, which would otherwise look like an oversight.
+fn spares(board: &Board, by_host: &[Vec<usize>]) -> Option<String> {
+    let hosts = board.hosts.iter().zip(by_host);
+    let empty = hosts.filter(|(host, blocks)| host.is_in_service && blocks.is_empty());
+    let labels = Vec::from_iter(empty.map(|(host, _)| host.label.as_str()));
+    let role = match labels.len() {
+        0 => return None,
+        1 => "stays empty as the spare",
+        _ => "stay empty as spares",
+    };
+    Some(format!("{} {role} for a failover.", list(labels, MAX_NAMES)))
+}
+
 /// A line for each set of hosts with the same VM sizes.
 fn lines(board: &Board, by_host: &[Vec<usize>]) -> Vec<String> {
     let mut sets: Vec<(Vec<&str>, String)> = Vec::new();
@@ -153,4 +169,24 @@ fn lines(board: &Board, by_host: &[Vec<usize>]) -> Vec<String> {
         format!("{}: {each}{sizes}.", list(hosts, MAX_NAMES))
     };
     sets.into_iter().map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::board::BoardHost;
+    use super::*;
+
+    #[test]
+    fn only_empty_hosts_in_service_are_spares() {
+        let host = |(label, is_in_service): (&str, bool)| BoardHost {
+            label: label.to_owned(),
+            usable_kib: 1,
+            is_in_service,
+        };
+        let hosts = [("a", true), ("b", true), ("c", false)].map(host).to_vec();
+        let board = Board { hosts, blocks: Vec::new(), columns: Vec::new() };
+        let text = spares(&board, &[vec![0], vec![], vec![]]);
+        assert_eq!(text.as_deref(), Some("b stays empty as the spare for a failover."));
+        assert_eq!(spares(&board, &[vec![0], vec![1], vec![]]), None);
+    }
 }

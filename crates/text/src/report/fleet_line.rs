@@ -5,6 +5,7 @@ use super::blocks::Cell;
 use super::fleet::{AfterFix, Fleet, FleetCluster};
 use crate::analysis::Analysis;
 use crate::analysis::overview::{Overview, SecondPlan};
+use crate::assess::checks::SummaryStatus;
 use crate::assess::checks::cpu::SnapshotMargin;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::capitalized;
@@ -46,9 +47,14 @@ impl FleetLine {
         }
     }
 
-    /// The cells, in the order of [`super::fleet::BRIEF_HEADERS`].
+    /// The cells, in the order of [`super::fleet::BRIEF_HEADERS`]. A cluster that is not rated
+    /// has no count of failures.
     pub fn cells(&self) -> Vec<Cell> {
-        self.cluster.cells_with(self.second_plan.as_ref(), self.is_lower_bound)
+        let mut cells = self.cluster.cells_with(self.second_plan.as_ref(), self.is_lower_bound);
+        if self.cluster.summary_status() == Some(SummaryStatus::NotApplicable) {
+            cells[2] = "–".to_owned().into();
+        }
+        cells
     }
 
     /// Whether it also has the figures after a fix or under a condition.

@@ -145,14 +145,27 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
         names_and_count(|entry| recommended_fix(entry).is_some_and(|step| step.is_purchase));
     let purchase_sentence = need_purchase
         .map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
+    let awaited_sentence = names_and_count(awaits_export).map(|(names, _)| {
+        format!(
+            "A new inventory export must confirm the advice for {names}, so the total may be \
+             higher."
+        )
+    });
     let unresolved = names_and_count(|entry| {
-        entry.status().is_none()
-            || entry.needs_fix() && !recommended_fix(entry).is_some_and(|step| step.is_complete)
+        let has_fix = recommended_fix(entry).is_some_and(|step| step.is_complete);
+        entry.status().is_none() || entry.needs_fix() && !has_fix && !awaits_export(entry)
     });
     let unresolved_sentence = unresolved.map(|(names, _)| {
         format!("No complete fix is confirmed for {names}, so the total may be higher.")
     });
-    [total].into_iter().chain(purchase_sentence).chain(unresolved_sentence).collect()
+    let sentences = [Some(total), purchase_sentence, awaited_sentence, unresolved_sentence];
+    sentences.into_iter().flatten().collect()
+}
+
+/// Whether the recommended fix is expected to suffice, but only a new export can confirm that.
+fn awaits_export(entry: &ClusterEntry) -> bool {
+    let step = recommended_fix(entry).filter(|step| !step.is_complete);
+    step.and_then(|step| step.fixes.options.first()).is_some_and(|fix| fix.status.recovers())
 }
 
 /// The assumptions behind the statuses. One that applies to several clusters is listed once.
@@ -185,4 +198,31 @@ pub fn assumptions(clusters: &FleetState) -> Vec<String> {
             .to_owned(),
     ];
     method.into_iter().chain(grouped(sentences_by_cluster, entries.len())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::rc::Rc;
+
+    use super::*;
+    use crate::requests::fleet::{FindNextStep, RateCluster, two_cluster_export};
+    use crate::requests::run_sync;
+    use crate::shared::Shared;
+
+    #[test]
+    fn a_fix_that_awaits_an_export_is_not_reported_as_missing() {
+        let mut clusters = FleetState::new(two_cluster_export(), "", None);
+        for entry in clusters.entries.iter_mut().map(Rc::make_mut) {
+            let plan = entry.plan.clone().unwrap();
+            entry.rating = Some(Shared::new(run_sync(RateCluster, &plan)));
+            let step = run_sync(FindNextStep, &plan);
+            let awaited = step.map(|step| NextStep { is_complete: false, ..step });
+            entry.advice = awaited.map_or(FixSearch::NoFix, FixSearch::Fix);
+        }
+        let text = purchases(&clusters).join(" ");
+        assert!(text.contains("advice for B") && !text.contains("No complete fix"), "{text}");
+
+        Rc::make_mut(&mut clusters.entries[1]).advice = FixSearch::NoFix;
+        assert!(purchases(&clusters).join(" ").contains("No complete fix is confirmed for B"));
+    }
 }

@@ -202,6 +202,7 @@ mod tests {
         for entry in clusters.entries.iter_mut().map(Rc::make_mut) {
             entry.rating = Some(Shared::new(run_sync(RateCluster, entry.plan.as_ref().unwrap())));
         }
+        assert_eq!(clusters.entries[2].rating.as_ref().unwrap().figures, ["–", "–"]);
         assert_eq!(title(&clusters), "1 of 2 clusters is not safe");
         assert_eq!(
             reasons(&clusters),

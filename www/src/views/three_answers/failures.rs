@@ -71,7 +71,8 @@ pub fn Progress() -> Html {
 fn body(shown: Shown<'_>, overview: &Overview) -> Html {
     let brief = &overview.brief;
     let comparison = brief.comparison.as_ref().filter(|_| !overview.is_conditional);
-    let next_step = brief.next_step.as_ref().filter(|_| !overview.is_placed);
+    let next_step = if shown.is_report() { &overview.step_above_advice } else { &brief.next_step };
+    let next_step = next_step.as_ref().filter(|_| !overview.is_placed);
     let target =
         shown.page.map(|page| verdict::target_control(page, shown.answers, shown.has_form));
     html! {
@@ -181,8 +182,10 @@ fn bars(loads: &[FailureLoad]) -> Html {
             LABEL_WIDTH.. => used + 2.0,
             _ => available + 3.0,
         };
+        // Free memory would read as a pass where something else prevents the recovery.
+        let is_blocked = load.obstacle.is_some();
         html! {
-            <div class={classes!("board-row", (needed > available).then_some("is-over"))}>
+            <div class={classes!("board-row", (needed > available).then_some("is-over"), is_blocked.then_some("is-blocked"))}>
                 <b>{ &load.failed }</b>
                 <svg role="img" aria-label={label.clone()}>
                     <rect class="track" width={percent(available)} height="100%" />
@@ -192,7 +195,7 @@ fn bars(loads: &[FailureLoad]) -> Html {
                     // The margin of an overload says more than its percentage.
                     if needed <= available { <text class={(!is_inside).then_some("is-beside")} x={percent(label_position)} y="50%">{ label }</text> }
                 </svg>
-                <span>{ &load.margin }</span>
+                <span>{ if is_blocked { "Not tolerated" } else { &load.margin } }</span>
             </div>
         }
     };

@@ -17,6 +17,7 @@ pub fn card(shown: Shown<'_>, answer: &PlacementAnswer) -> Html {
         <section class={classes!("card", "answer-card", shown.age)} aria-label={shown.landmark("Placement")}>
             <div class="answer-title"><h2 class="big">{ &answer.title }</h2>{ shown.link("placement", "Edit") }</div>
             if let Some(text) = &answer.alternative { <p class="soft">{ text }</p> }
+            if let Some(text) = answer.spares.as_ref().filter(|_| answer.is_proposed) { <p class="soft">{ text }</p> }
             <div class="board is-compact">{ for answer.hosts.iter().enumerate().map(row) }</div>
             if has_arrivals || !answer.selection.is_empty() {
                 <small class="board-note">{ &answer.selection }if has_arrivals { { " " }<i />{ "On another host than today" } }</small>

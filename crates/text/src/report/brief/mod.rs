@@ -18,6 +18,7 @@ pub use clauses::larger_headroom;
 pub(super) use comparison::at_least;
 pub use headline::{Headline, leading_plan, placed_plan};
 pub use memory::{FailureLoad, drawn_loads, memory_sentences};
+pub use next_step::next_step;
 pub use placement::{alternative_moves, hosts_by_size, placement_title};
 
 use super::blocks::Table;
@@ -86,7 +87,7 @@ impl Brief {
         Brief {
             headline: Headline::new(overview),
             concerns: headline::concerns(overview, &summary),
-            next_step: next_step::next_step(overview, advice),
+            next_step: next_step(overview, Some(advice)),
             comparison: second.and_then(|second| comparison::table(overview, second)),
             memory: memory_sentences(overview, loads.is_empty()),
             loads,

@@ -10,8 +10,8 @@ use crate::report::advice::{action_notes, action_title, condition, free_steps_ti
 
 const NEXT_STEP: &str = "Next step";
 
-/// The label and the text.
-pub(super) fn next_step(overview: Overview, advice: AdviceName) -> Option<(String, String)> {
+/// The label and the text. Without `advice`, the text does not refer to it.
+pub fn next_step(overview: Overview, advice: Option<AdviceName>) -> Option<(String, String)> {
     let (label, text) = match overview.second_plan() {
         // The finding is already on the screen.
         Some(second)
@@ -30,7 +30,7 @@ pub(super) fn next_step(overview: Overview, advice: AdviceName) -> Option<(Strin
     Some((label.to_owned(), text))
 }
 
-fn second_plan_step(second: SecondPlan, advice: AdviceName) -> (&'static str, String) {
+fn second_plan_step(second: SecondPlan, advice: Option<AdviceName>) -> (&'static str, String) {
     let fix = second.fix();
     let (label, title) = match (free_steps_title(fix), second.condition()) {
         (None, Some(condition)) if second.gives_up() => {
@@ -51,15 +51,14 @@ fn second_plan_step(second: SecondPlan, advice: AdviceName) -> (&'static str, St
     (label, with_caution(&title, fix, advice))
 }
 
-fn with_caution(title: &str, action: &Action, advice: AdviceName) -> String {
-    if action_notes(action).is_empty() {
-        format!("{title}.")
-    } else {
-        format!("{title}. See {} for its side effects.", advice.phrase())
+fn with_caution(title: &str, action: &Action, advice: Option<AdviceName>) -> String {
+    match advice.filter(|_| !action_notes(action).is_empty()) {
+        Some(advice) => format!("{title}. See {} for its side effects.", advice.phrase()),
+        None => format!("{title}."),
     }
 }
 
-fn other_step(overview: Overview, advice: AdviceName) -> Option<String> {
+fn other_step(overview: Overview, advice: Option<AdviceName>) -> Option<String> {
     let text = match overview.status() {
         _ if overview.answers().cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
@@ -77,7 +76,7 @@ fn other_step(overview: Overview, advice: AdviceName) -> Option<String> {
 }
 
 /// The steps for a cluster that no free fix or condition makes Safe or Tight.
-fn partial_steps(overview: Overview, advice: AdviceName) -> String {
+fn partial_steps(overview: Overview, advice: Option<AdviceName>) -> String {
     let (steps, problems) = (overview.free_steps(), overview.fix_problems());
     let mut sentences =
         Vec::from_iter(steps.map(|steps| with_caution(&action_title(steps), steps, advice)));
@@ -93,7 +92,9 @@ fn partial_steps(overview: Overview, advice: AdviceName) -> String {
     }
     sentences
         .extend(purchase_caution(steps.map_or(overview.answers(), |steps| &steps.then.answers)));
-    sentences.push(format!("See {} for what to buy or give up.", advice.phrase()));
+    sentences.extend(
+        advice.map(|advice| format!("See {} for what to buy or give up.", advice.phrase())),
+    );
     sentences.join(" ")
 }
 
