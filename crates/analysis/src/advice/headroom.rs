@@ -10,6 +10,7 @@ use super::recommendation::Change;
 use crate::assess::Answers;
 use crate::assess::addition::HeadroomLimit;
 use crate::assess::checks::{Check, OneMore};
+use crate::base::code;
 use crate::capacity::memory_sum::MemorySum;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
 use crate::model::{CheckKind, DiskBudget, FailureUnit, Plan, ProbeVm};
@@ -38,6 +39,7 @@ pub struct VerifiedHeadroom {
     spare_vms: u32,
     target: u32,
     failure_unit: FailureUnit,
+    shares_disk_space: bool,
 }
 
 impl VerifiedHeadroom {
@@ -78,6 +80,10 @@ impl VerifiedHeadroom {
             spare_vms: u32::try_from(sum.spare().kib() / each_kib as u64).unwrap_or(u32::MAX),
             checks_disk_space: answers.checks_disk_space(),
             disk_budget: cluster.disk_budget,
+            shares_disk_space: plan
+                .import_notes
+                .iter()
+                .any(|note| note.code == Some(code::SHARED_DATASTORE.into())),
             cause,
         })
     }
@@ -129,6 +135,12 @@ impl VerifiedHeadroom {
     #[doc(hidden)]
     pub fn limiting_space(&self) -> Option<DiskBudget> {
         self.disk_budget.filter(|budget| budget.more_vms() <= self.vms)
+    }
+
+    /// Whether another cluster counts some of that space too.
+    #[doc(hidden)]
+    pub fn shares_disk_space(&self) -> bool {
+        self.shares_disk_space
     }
 
     /// The changes that add these VMs.

@@ -263,3 +263,15 @@ fn only_fully_automated_drs_rearranges_after_a_failure() {
         assert_eq!(plans[0].policy.after_failure, expected, "{cells}");
     }
 }
+
+#[test]
+fn clusters_that_mount_one_datastore_are_marked() {
+    let shares_space = |hosts: &str| {
+        let stores = format!("# Hosts,Hosts,Free MiB\nsan,True,900000,3,\"{hosts}\",50000");
+        let plans = plans(&[("# Hosts,Hosts\nsan,True,900000,3,\"e1, e2, e3\"", &stores)]);
+        assert_eq!(summary(&plans[0]).status, SummaryStatus::Safe);
+        plans[0].import_notes.iter().any(|note| note.code == Some(3447))
+    };
+    assert!(shares_space("e1, e2, e3, f1, f2"));
+    assert!(!shares_space("e1, e2, e3"));
+}

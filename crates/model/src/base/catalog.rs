@@ -660,6 +660,9 @@ problems! {
             "Hosts count NVMe as memory. Half of their memory is assumed to be DRAM, and capacity is unconfirmed \
              unless the VMs fit in that.",
             "If the active memory fits in DRAM after a failure, mark the import note as resolved.";
+        SHARED_DATASTORE = 3447, [Warning],
+            "Several clusters mount a datastore, and each counts all of its free space.",
+            "Do not add up their headrooms, or enter each cluster's share as storage.spaceGigabytes.";
         INSECURE_MIGRATION = 3450, [Warning],
             "Proxmox VE migrates in insecure mode, which sends memory unencrypted. Only an import note records this.",
             "Use that mode only on a network that you control.";

@@ -290,8 +290,9 @@ fn limit_sentence(verified: &VerifiedHeadroom) -> Option<String> {
         }
         HeadroomLimit::DiskSpace => match verified.limiting_space() {
             Some(space) => format!(
-                "Disk space is the limit: {} is free, and the average VM uses {}.",
+                "Disk space is the limit: {} is free{}, and the average VM uses {}.",
                 space.free(),
+                if verified.shares_disk_space() { " (shared with another cluster)" } else { "" },
                 space.per_vm()
             ),
             None => "Disk space is the limit.".to_owned(),

@@ -206,15 +206,29 @@ fn record_free_space(
     datastores: &BTreeMap<String, Vec<Datastore>>,
 ) {
     let mut by_cluster: BTreeMap<Origin, FreeSpace> = BTreeMap::new();
+    let mut sharing = BTreeSet::new();
     for datastore in datastores.values().flatten() {
         let Some(free) = datastore.free.filter(|_| datastore.is_accessible) else {
             continue;
         };
-        for origin in cluster_hosts.sharing(&datastore.access) {
+        let origins = cluster_hosts.sharing(&datastore.access);
+        if origins.len() > 1 {
+            sharing.extend(origins.iter().cloned());
+        }
+        for origin in origins {
             by_cluster.entry(origin).or_default().add_datastore(free, datastore.is_vsan);
         }
     }
     for (origin, free) in by_cluster {
         inventory.add_fact(origin, move |plan| free.apply(plan));
+    }
+    for origin in sharing {
+        let problem = Problem::warning(
+            code::SHARED_DATASTORE,
+            Place::Plan,
+            "Another cluster counts the free space of some datastores too.".to_owned(),
+            "Do not add up their headrooms.",
+        );
+        inventory.problems.push_for(origin, problem, Some((CheckKind::Storage, NoteResult::Read)));
     }
 }
