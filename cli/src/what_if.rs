@@ -167,8 +167,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         required: arguments.require,
         ..Default::default()
     };
-    let mut input = query.find(&arguments.files, overrides)?;
-    input.mark_doubts();
+    let input = query.find(&arguments.files, overrides)?;
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
@@ -213,7 +212,8 @@ fn files_to_save(
     let inputs = [&arguments.files[..], &arguments.changes].concat();
     let mut request = Request::new(&inputs, arguments.force);
     let saves_any = arguments.save.is_some() || arguments.script.is_some();
-    if let Some(error) = history.unconfirmed_update().filter(|_| saves_any) {
+    let noun = if arguments.save.is_some() { "plan" } else { "script" };
+    if let Some(error) = history.unconfirmed_update_for(noun).filter(|_| saves_any) {
         return Err(error);
     }
     if let Some(path) = &arguments.save {
@@ -249,7 +249,7 @@ fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
     }
     if arguments.link {
         outline.blank();
-        outline.verbatim(&crate::link::fragment_or_reason(&without_doubt(&result.plan)));
+        outline.verbatim(&crate::link::fragment_or_reason(&result.plan));
     }
     outline
 }

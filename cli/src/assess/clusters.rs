@@ -35,7 +35,7 @@ impl Input {
     }
 
     /// Marks the plans that may be out of date. See [`mark_doubt`].
-    pub fn mark_doubts(&mut self) {
+    fn mark_doubts(&mut self) {
         for (opened, origin) in self.selection.entries_mut().into_iter().zip(&self.history.origins)
         {
             if let Some(opened) = opened {
