@@ -7,6 +7,7 @@ mod fields;
 mod form;
 mod params;
 mod pasting;
+mod row;
 pub(super) mod vm_rows;
 
 use headroom::model::{Plan, PlatformId, StorageKind};

@@ -5,7 +5,7 @@
 use headroom::base::form_text::MemoryOwner;
 use headroom_model::base::size_table::{Role, SizeColumns, memory_unit, starts_with_digit};
 
-use super::vm_rows::{MAX_ROWS, Row};
+use super::row::{MAX_ROWS, Row};
 use crate::state::parse_cells;
 
 /// The columns of a [`Row`].
@@ -182,7 +182,8 @@ mod tests {
             ((1, 2), "mail;7;12;2\n2019;5;48;6", "1 4 2, 7 12 2, 5 48 6"),
         ] {
             let Some(Pasted::Sizes(sizes)) = read_vms(cursor, text) else { panic!("{text}") };
-            let mut rows = super::super::vm_rows::presets(["1", "2", "3"]);
+            let typed = [["1", "4", "2"], ["2", "16", "4"], ["3", "64", "8"]];
+            let mut rows = typed.map(|row| row.map(str::to_owned)).to_vec();
             sizes.fill(&mut rows, ["", "8", "2"]);
             assert_eq!(Vec::from_iter(rows.iter().map(|row| row.join(" "))).join(", "), expected);
             assert_eq!(sizes.has_labels, text.starts_with("mail"), "{text}");

@@ -9,17 +9,12 @@ use headroom_model::edit::typed::{self, Size};
 use yew::prelude::*;
 
 use super::pasting::{self, Pasted};
+pub use super::row::{MAX_ROWS, Row};
 use crate::browser::clipboard::pasted_text;
 use crate::browser::dom::focus_soon;
 use crate::kit::inputs::{self, FormErrors, TextInput};
 use crate::kit::{Icon, patches};
 use crate::state::{Action, Notice, Patch};
-
-/// The maximum number of rows in a form. For more VM sizes, an import is more practical.
-pub const MAX_ROWS: usize = 12;
-
-/// The texts of a row, which are its count, memory and CPUs.
-pub type Row = [String; 3];
 
 /// The labels and limits of a table.
 #[derive(Clone, Copy)]
