@@ -158,3 +158,34 @@ fn the_title_of_a_long_fix_names_its_purchase() {
     let title = headroom_text::report::advice::action_title(long.next().unwrap());
     assert!(title.contains("GiB") && !title.contains("more changes"), "{title}");
 }
+
+#[test]
+fn a_headline_names_the_host_that_it_assumes() {
+    let input = tables(&[(128, 16); 3], &[(32, 2, 1), (32, 2, 2), (8, 2, 1), (8, 2, 9)]);
+    let with_one = input.replace(",h9", ",");
+    let text = ask("assess --platform xcp-ng", &with_one);
+    assert_contains(&text, "hosts can fail with app4 assumed on h3.");
+    let with_two = with_one.replace("app1,32,2,h1", "app1,32,2,");
+    let text = ask("assess --platform xcp-ng", &with_two);
+    assert_contains(&text, "hosts can fail with assumed hosts for 2 VMs.");
+    assert!(!ask("what-if --platform xcp-ng --drain h1", &with_one).contains("spread evenly"));
+}
+
+#[test]
+fn a_patch_window_names_a_proposed_placement_and_counts_each_vm_once() {
+    const NOTE: &str = "starts from the proposed placement";
+    let plan =
+        typed("--hosts 3,256GiB,32 --vms 1,190GiB,8 --vms 22,8GiB,2 --platform hyper-v-2025");
+    let text = ask("assess --window 8h", &plan);
+    assert_contains(&text, NOTE);
+    assert_contains(&text, "23 VMs are moved");
+    let plan = typed("--hosts 3,256GiB,32 --vms 12,8GiB,2 --platform hyper-v-2025");
+    assert!(!ask("assess --window 8h", &plan).contains(NOTE));
+}
+
+#[test]
+fn a_resize_to_too_many_vcpus_gets_that_reason() {
+    let input = tables(&[(128, 8); 3], &[(16, 2, 1), (16, 2, 2)]);
+    let text = ask("what-if --platform vsphere --resize-vm app1,16GiB,20", &input);
+    assert_contains(&text, "the 16 logical processors");
+}

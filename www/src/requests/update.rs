@@ -278,7 +278,8 @@ impl WorkerRequest for AssessUpdate {
 
 fn summary(analysis: &Analysis) -> Result<Summary, String> {
     let worst = analysis.target_assessment().problems.iter().max_by_key(|problem| problem.severity);
-    analysis.summary().ok_or_else(|| worst.map(|problem| problem.cause.clone()).unwrap_or_default())
+    let summary = analysis.overview().map(|overview| overview.summary());
+    summary.ok_or_else(|| worst.map(|problem| problem.cause.clone()).unwrap_or_default())
 }
 
 fn totals(plan: &Plan) -> [(&'static str, String); 4] {

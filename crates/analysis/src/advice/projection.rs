@@ -1,13 +1,16 @@
 //! Adds the VMs of some months of growth to a plan.
 //!
-//! New VMs are assumed to be copies of existing ones, chosen by a low-discrepancy sequence. The
-//! j-th copies the VM whose relative position is the fractional part of j times the golden ratio.
+//! New VMs are assumed to be copies of existing ones. Each VM is copied once before any is copied
+//! again. The next copy has the size that keeps the added memory closest to its share of the growth.
 //!
 //! Invariant: each month contains the VMs of the previous one, and approximates the plan's mix of
 //! VMs.
 
+use std::collections::BTreeMap;
+
+use crate::base::sorting::sort_by_key;
 use crate::model::bounds::MAX_VMS;
-use crate::model::{Plan, VmGroup};
+use crate::model::{Plan, Power, VmGroup};
 use crate::units::Percent;
 
 /// The length of a forecast: ten years.
@@ -45,25 +48,51 @@ pub fn grown(plan: &Plan, per_month: Percent, months: u32) -> Plan {
 
 /// For each VM group, how many of the first `added` new VMs are copies of its members.
 fn copies_per_group(plan: &Plan, added: u64) -> Vec<u32> {
-    // The fractional part of the golden ratio, in parts of 2^64.
-    const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
-    let vms = plan.vm_count();
-    let mut group_ends = Vec::with_capacity(plan.vms.len());
-    let mut end = 0;
-    for group in &plan.vms {
-        end += u64::from(group.count);
-        group_ends.push(end);
-    }
-    let mut copies = vec![0; plan.vms.len()];
-    for number in 1..=added {
-        let fraction = GOLDEN.wrapping_mul(number);
-        let vm = ((u128::from(fraction) * u128::from(vms)) >> 64) as u64;
-        let group = group_ends.partition_point(|end| *end <= vm);
-        if let Some(count) = copies.get_mut(group) {
-            *count += 1;
-        }
+    let vms = plan.vm_count().max(1);
+    let rounds = |group: &VmGroup| u32::try_from(added / vms * u64::from(group.count));
+    let mut copies = Vec::from_iter(plan.vms.iter().map(|group| rounds(group).unwrap_or(u32::MAX)));
+    let mut uncopied = groups_by_size(plan);
+    let total: u128 = uncopied.iter().map(|(kib, groups)| kib * groups.len() as u128).sum();
+    let mut added_kib = 0;
+    for number in 1..=added % vms {
+        let wanted = (total * u128::from(number) / u128::from(vms)).saturating_sub(added_kib);
+        let Some((kib, group)) = take_nearest(&mut uncopied, wanted) else { break };
+        added_kib += kib;
+        copies[group] = copies[group].saturating_add(1);
     }
     copies
+}
+
+/// The group of each VM, by the KiB that it runs with. A low-discrepancy sequence orders the VMs of
+/// one size, so that any number of them has the mix of their groups.
+fn groups_by_size(plan: &Plan) -> BTreeMap<u128, Vec<usize>> {
+    // The fractional part of the golden ratio, in parts of 2^64.
+    const GOLDEN: u64 = 0x9E37_79B9_7F4A_7C15;
+    let groups = plan.vms.iter().enumerate();
+    let members =
+        groups.flat_map(|(index, group)| std::iter::repeat_n(index, group.count as usize));
+    let mut members = Vec::from_iter((1..=MAX_VMS).zip(members));
+    sort_by_key(&mut members, |(number, _)| GOLDEN.wrapping_mul(*number));
+    let mut by_size: BTreeMap<u128, Vec<usize>> = BTreeMap::new();
+    for (_, index) in members {
+        let vm = &plan.vms[index];
+        let kib = if vm.power == Power::Running { vm.memory.assigned().kib() } else { 0 };
+        by_size.entry(kib.into()).or_default().push(index);
+    }
+    by_size
+}
+
+/// Removes a VM of the size nearest to `wanted`, or the larger of two. Returns its size and its group.
+fn take_nearest(by_size: &mut BTreeMap<u128, Vec<usize>>, wanted: u128) -> Option<(u128, usize)> {
+    let nearest = [by_size.range(wanted..).next(), by_size.range(..wanted).next_back()];
+    let sizes = nearest.into_iter().flatten().map(|(kib, _)| *kib);
+    let kib = sizes.min_by_key(|kib| kib.abs_diff(wanted))?;
+    let groups = by_size.get_mut(&kib)?;
+    let group = groups.pop()?;
+    if groups.is_empty() {
+        by_size.remove(&kib);
+    }
+    Some((kib, group))
 }
 
 /// Copies of a group's VMs with the same size, permitted hosts and restart behavior, but without

@@ -129,6 +129,9 @@ pub fn what_if(result: &WhatIf) -> TextSection {
         Some(Block::Table(step_table(caption, steps, moves)))
     };
     let note = |step: Instruction| Block::Note(step.text());
+    blocks.extend(result.reboot_obstacle.iter().map(|check| {
+        Block::Note(format!("Do not reboot or power off the drained hosts. {}", check.finding))
+    }));
     blocks.extend(instructions::before_moves(result).into_iter().map(note));
     blocks.extend(table(
         &counted(single_moves.len() as u64, "step", "steps, in order"),

@@ -51,16 +51,32 @@ fn added_vms_copy_existing_vms_without_constraints() {
     let mut plan = simple_plan(&[64; 3], &[(8, 0), (4, 1)]);
     plan.vms[0].affinity = Some("together".to_owned());
     plan.vms[1].host_bound = true;
-    // The golden ratio sequence (0.62, 0.24, 0.85) selects the VMs to copy, which are the second,
-    // the first, and the second again.
+    // Both VMs are equally far from the average, so the larger one is copied first.
     let grown_plan = grown(&plan, Percent::new(50), 3);
     assert_eq!(grown_plan.vm_count(), 2 + 4);
     let grown_plan = grown(&plan, Percent::new(60), 2);
     let counts: Vec<u32> = grown_plan.vms.iter().map(|vm| vm.count).collect();
-    assert_eq!(counts, [1, 1, 1, 2]);
+    assert_eq!(counts, [1, 1, 2, 1]);
     let [first, second] = [&grown_plan.vms[2], &grown_plan.vms[3]];
     assert!(first.affinity.is_none() && first.current_hosts.is_empty());
     assert!(!second.host_bound && !second.restarts());
+}
+
+#[test]
+fn the_added_memory_follows_the_number_of_vms_in_any_order_of_rows() {
+    let mut sizes = [96, 4, 4, 24, 4, 48, 16, 4, 32, 8];
+    for _ in 0..sizes.len() {
+        sizes.rotate_left(1);
+        let plan = simple_plan(&[512; 3], &sizes.map(|gib| (gib, 0)));
+        for added in 1..=25 {
+            let vms = grown(&plan, Percent::new(10 * added), 1).vms.split_off(sizes.len());
+            let gib = vms.iter().map(|vm| (vm.memory.assigned().kib() >> 20) * u64::from(vm.count));
+            // The average VM has 24 GiB. The first few copies show the trend, so they must be close.
+            let tolerance = if added % 10 <= 3 { 8 } else { 48 };
+            let gib: u64 = gib.sum();
+            assert!(gib.abs_diff(24 * added) <= tolerance, "{sizes:?}, {added}: {gib}");
+        }
+    }
 }
 
 /// One host has the capacity for all VMs, but three hosts keep neither quorum nor two copies after two failures.

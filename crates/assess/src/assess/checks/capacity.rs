@@ -7,8 +7,8 @@
 //! `Check::and` appends a sentence. `Check::worst_of` combines two results, the worse one first.
 
 use super::words::{
-    any_of, failed_clause, failures_clause, memory_rounded_up, order_suffix, shortfall, vm_names,
-    vms_of,
+    any_of, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix, shortfall,
+    vm_names, vms_of,
 };
 use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
 use crate::assess::{Answers, Basis};
@@ -342,11 +342,7 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
 fn too_few_processors(cluster: &Cluster, worst: &FailingSet) -> Option<u32> {
     let remaining = cluster.hosts_in_service().filter(|host| !worst.hosts.contains(host));
     let processors = remaining.map(|host| cluster.host(host).most_vcpus).max()?;
-    let [vm] = cluster.unit(*worst.left_over.first()?).vms[..] else {
-        return None;
-    };
-    let vcpus = cluster.vms[vm].claim.demand[Dimension::Vcpus] / 1000;
-    (vcpus > processors.into()).then_some(processors)
+    (max_vcpus(cluster, *worst.left_over.first()?) > processors).then_some(processors)
 }
 
 /// The failed result if no placement at all can survive.

@@ -175,6 +175,7 @@ impl Answers {
             result: self.success_headline(failures, is_lower_bound),
             protected: self.partial_protection().filter(|_| failures > 0),
             is_spread: self.basis == Basis::Planned,
+            assumed_hosts: self.assumed_hosts(),
             tight_reason: self.tight_reason(levels).map(str::to_owned),
             platform: self.findings.guessed_platform.map(str::to_owned),
         };
@@ -375,6 +376,22 @@ impl Answers {
         let (units, order) =
             (words::out_of(cluster, failures), words::order_suffix(cluster, failures));
         format!("{quantifier} {units} can fail{order}")
+    }
+
+    /// Names the VMs whose host is assumed, if the plan specifies that of others.
+    fn assumed_hosts(&self) -> Option<String> {
+        let (cluster, Basis::Completed(_)) = (&self.cluster, self.basis) else {
+            return None;
+        };
+        let mut units = Vec::from_iter(cluster.unit_indices());
+        units.retain(|unit| cluster.unit(*unit).current_host().is_none());
+        let vms = words::vms_of(cluster, &units);
+        Some(match (&vms[..], self.placement.host_of(*units.first()?)) {
+            ([vm], Some(host)) => {
+                format!("{} assumed on {}", words::vm_name(cluster, *vm), cluster.host_label(host))
+            }
+            _ => format!("assumed hosts for {}", crate::base::words::vms(vms.len() as u64)),
+        })
     }
 
     /// The protected and the running VMs, if HA protects only some.

@@ -1,7 +1,7 @@
 //! The `rules` check: the placement rules are known, and the hard ones can be kept.
 
 use super::check::was_read;
-use super::words::{failed_clause, vm_name};
+use super::words::{failed_clause, max_vcpus, vm_name};
 use super::{Check, CheckState};
 use crate::assess::blocking_rules::VmRule;
 use crate::assess::{Answers, Basis, soft_affinity};
@@ -87,6 +87,12 @@ fn describe_violation(cluster: &Cluster) -> String {
         (!cluster.is_allowed(&cluster.kind_of(unit).running, host)).then_some((unit, host))
     });
     match misplaced {
+        Some((unit, host)) if max_vcpus(cluster, unit) > cluster.host(host).most_vcpus => format!(
+            "{} has more vCPUs than the {} logical processors of {}.",
+            excerpt(&cluster.unit_name(unit)),
+            cluster.host(host).most_vcpus,
+            excerpt(&cluster.host_label(host))
+        ),
         Some((unit, host)) => format!(
             "{} runs on {}, which is not one of its allowed hosts.",
             excerpt(&cluster.unit_name(unit)),

@@ -96,6 +96,8 @@ pub struct Success {
     pub(super) protected: Option<(usize, usize)>,
     /// Whether the plan has no current placement.
     pub(super) is_spread: bool,
+    /// The VMs that have no host in a plan that places the others, as a phrase that follows "with".
+    pub(super) assumed_hosts: Option<String>,
     /// Why the cluster is tight, as a clause.
     pub(super) tight_reason: Option<String>,
     /// The platform, if the import guessed it.
@@ -118,6 +120,7 @@ impl Success {
         let parts = [
             self.protection().map(|clause| format!(" ({clause})")),
             Some(condition.to_owned()),
+            self.assumed_hosts.as_ref().map(|phrase| format!(" with {phrase}")),
             self.tight_reason.as_ref().map(|reason| format!(", but {reason}")),
             self.platform.as_ref().map(|name| format!(", if the platform is {name}")),
         ];
@@ -129,6 +132,7 @@ impl Success {
         let sentences = [
             self.tight_reason.as_ref().map(|reason| format!("{}.", capitalized(reason))),
             self.protection().map(|clause| format!("{clause}.")),
+            self.assumed_hosts.as_ref().map(|phrase| format!("This holds with {phrase}.")),
             self.platform.as_ref().map(|name| format!("The platform is assumed to be {name}.")),
         ];
         Vec::from_iter(sentences.into_iter().flatten()).join(" ")

@@ -118,6 +118,12 @@ pub fn vms_of(cluster: &Cluster, units: &[UnitIndex]) -> Vec<VmIndex> {
     vms.copied().collect()
 }
 
+/// The most vCPUs that a VM of this unit has.
+pub(super) fn max_vcpus(cluster: &Cluster, unit: UnitIndex) -> u32 {
+    let vms = cluster.unit(unit).vms.iter().map(|vm| &cluster.vms[*vm]);
+    vms.map(|vm| (vm.claim.demand[Dimension::Vcpus] / 1000) as u32).max().unwrap_or(0)
+}
+
 /// Memory rounded up to whole GiB, or to whole MiB below 1 GiB.
 pub fn memory_rounded_up(kib: i64) -> String {
     let kib = kib.max(0) as u64;

@@ -57,7 +57,8 @@ pub fn growth(
     );
     let table = Table::new(caption, ["Month", "VMs", "Result"], rows);
     let note = "New VMs are assumed to have the same mix of sizes and the same host restrictions as the existing \
-     VMs, but no affinity or anti-affinity rules. Existing VMs may have to move.";
+     VMs, but no affinity or anti-affinity rules. Existing VMs may have to move. \
+     Only whole VMs are added, so the memory of a small cluster grows later than its percentage suggests.";
     let scenarios = alternatives
         .map(|alternatives| Block::Table(scenario_table(failure_model, growth, alternatives)));
     let mut rest = vec![Block::Table(table)];

@@ -40,7 +40,9 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
         }
         Some(second) if second.fix().moves_vms() => match overview.moves().as_slice() {
             [] => format!("{title}."),
-            moves if moves.len() <= MAX_MOVES_IN_FIX => "No other VM needs to move.".to_owned(),
+            moves if moves.len() <= MAX_MOVES_IN_FIX && overview.answers().is_placement_known() => {
+                "No other VM needs to move.".to_owned()
+            }
             moves => match named_moves(moves) {
                 Some(named) => format!("In this order, move {named}."),
                 None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),

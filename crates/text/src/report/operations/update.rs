@@ -145,6 +145,7 @@ pub fn rolling_update(analysis: &Analysis) -> Option<RollingUpdateText> {
     }
     blocks.push(method_note(assumptions(update, *main_uncertainty)));
     let findings = [
+        window::assumed_placement(analysis.target_answers()?),
         shutdown_sentence(&update.schedule),
         window::preparations(cluster, update),
         window::single_moves(cluster, update),
@@ -529,10 +530,10 @@ fn deferred_return_warning(cluster: &Cluster, stuck: &StuckDrain) -> String {
     )
 }
 
-/// Counts the outbound moves, without returns and shutdowns.
+/// Counts the VMs that leave a host without a shutdown.
 fn moved_vm_count(schedule: &Schedule) -> u64 {
     let outbound = schedule.steps.iter().filter(|step| !step.back && !is_shutdown(step));
-    outbound.count() as u64
+    BTreeSet::from_iter(outbound.map(|step| step.vm)).len() as u64
 }
 
 fn move_blocks(cluster: &Cluster, schedule: &Schedule) -> Vec<Block> {

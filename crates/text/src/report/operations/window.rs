@@ -3,12 +3,14 @@
 use crate::advice::moves::Moves;
 use crate::advice::moves::{Move, MoveMethod, MoveTime};
 use crate::analysis::{Maintenance, WindowFit};
+use crate::assess::{Answers, Basis};
 use crate::base::words::{counted, list};
 use crate::cluster::Cluster;
 use crate::migration::schedule::RollingUpdate;
 use crate::report::migration::rounded_time;
 use crate::report::passages::preparation_steps;
 use crate::report::words::{unit_name, vm_name};
+use crate::scheduler::even_spread;
 use crate::units::duration;
 
 pub(super) fn fit_sentence(window: WindowFit) -> String {
@@ -18,6 +20,13 @@ pub(super) fn fit_sentence(window: WindowFit) -> String {
         (true, false) => format!("Probably fits in {length}, but may take longer."),
         (false, _) => format!("Does not fit in {length}."),
     }
+}
+
+/// States that the schedule of a plan without hosts starts from another placement than the even spread.
+pub(super) fn assumed_placement(answers: &Answers) -> Option<String> {
+    let is_proposed = answers.basis == Basis::Planned
+        && even_spread(&answers.cluster).as_ref() != Some(&answers.placement);
+    is_proposed.then(|| "This starts from the proposed placement, not an even spread.".to_owned())
 }
 
 /// Suggests splitting the update over several windows, or patching more hosts per wave.

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::cautions::caused_cpu_shortage;
 use super::{names, new_hosts};
 use crate::advice::moves::{Move, MoveMethod};
-use crate::assess::Answers;
+use crate::assess::{Answers, Basis};
 use crate::base::words::{capitalized, list, vms};
 use crate::cluster::{HostIndex, VmIndex};
 use crate::migration::schedule::ShutdownReason;
@@ -222,7 +222,9 @@ pub fn move_instructions(result: &WhatIf) -> Vec<Instruction> {
 
 /// The note for a result that does not start from the real placement.
 pub fn assumed_placement_note(result: &WhatIf) -> Option<String> {
-    let assumption = if result.added.is_empty() {
+    let assumption = if result.before.basis != Basis::Planned {
+        "This assumes a host for each VM that has none."
+    } else if result.added.is_empty() {
         "This assumes that VMs are spread evenly."
     } else {
         "This assumes an even spread that includes the new VMs, so others may have to move."
