@@ -131,6 +131,9 @@ test('the form on a phone', async (t) => {
     assert.doesNotMatch(await page.locator('body').innerText(), /Safe|Nothing needs fixing/);
     assert.deepEqual([await cores.inputValue(), await vms.inputValue()], ['', '160']);
     assert.deepEqual(await accessibilityProblems(page), []);
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByRole('dialog').getByText('This shares the last valid plan.').waitFor();
+    await page.getByRole('dialog').getByRole('button', { name: 'Close', exact: true }).last().click();
     await cores.fill('32');
     await verdictOf(page).getByText('Not safe').waitFor();
   });

@@ -140,6 +140,7 @@ test('an open cluster', async (t) => {
     await page.getByLabel('Exclude VMs by name').fill('app-7-x');
     await button(page, 'Add to report').click();
     await page.waitForURL(/option=.*app-7-x/);
+    await partOf(page, 'Replacement options').getByRole('columnheader', { name: 'Option 2 3 hosts' }).waitFor();
     await page.evaluate(() => { navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }; });
     await button(page, 'Share').click();
     await page.getByLabel('Hide names').check();

@@ -22,7 +22,8 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
             let proposed =
                 page.model.proposal().map(|proposal| crate::shared::Shared(proposal.plan.clone()));
             let content = share::Content::Plan(plan.into(), proposed);
-            html! { <share::Share view_state={page.model.view_state.clone()}  {content} {dispatch} {on_close} /> }
+            let has_form_errors = page.model.has_form_errors();
+            html! { <share::Share view_state={page.model.view_state.clone()} {content} {has_form_errors} {dispatch} {on_close} /> }
         }
         Opened::ShareFleet => {
             let Some(fleet) = page.model.clusters.clone() else {

@@ -95,6 +95,9 @@ pub struct ShareProps {
     pub content: Content,
     /// The view that the link opens.
     pub view_state: ViewState,
+    /// Whether the form has texts that the plan lacks, because one is invalid.
+    #[prop_or_default]
+    pub has_form_errors: bool,
     pub dispatch: Callback<Action>,
     pub on_close: Callback<()>,
 }
@@ -158,6 +161,9 @@ pub fn Share(props: &ShareProps) -> Html {
     html! {
         <Dialog {title} class="share" on_close={props.on_close.clone()}>
             <p class="soft">{ format!("Anyone who has the link can read {subject}, starting in your current view. Nothing is uploaded.") }</p>
+            if props.has_form_errors {
+                <p class="broken">{ "This shares the last valid plan. Correct the form first." }</p>
+            }
             <p role="status"><b>{ names }</b></p>
             <label class="share-option">
                 <input type="checkbox" checked={*hides_names} onchange={toggle} />

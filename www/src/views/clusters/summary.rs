@@ -110,8 +110,8 @@ fn no_cost_fixes(clusters: &FleetState) -> Option<String> {
     let recoveries =
         clusters.entries.iter().filter_map(|entry| entry.rating.as_ref()?.recovery.as_ref());
     let no_cost = recoveries.filter(|recovery| recovery.condition.is_none()).count() as u64;
-    (no_cost > 0)
-        .then(|| format!("A free fix is enough for {}.", counted(no_cost, "cluster", "clusters")))
+    let clusters = counted(no_cost, "cluster", "clusters");
+    (no_cost > 0).then(|| format!("In all, a free fix is enough for {clusters}."))
 }
 
 /// A sentence that counts the unrated entries by reason, if there are any.

@@ -42,7 +42,11 @@ pub(super) fn add_to_report(
             }))),
             Action::Navigate(view_state(CLIENT_REPORT)),
         ],
-        (false, Some(_)) => vec![Action::Navigate(ViewState { params, ..view_state("short") })],
+        // Without parameters, the report opens with its earlier options.
+        (false, Some(_)) => vec![
+            Action::Navigate(view_state("short")),
+            Action::edit_view(move |view| add_missing(&mut view.params, &params)),
+        ],
         (false, None) => return None,
     };
     let dispatch = dispatch.clone();
