@@ -189,3 +189,23 @@ fn a_resize_to_too_many_vcpus_gets_that_reason() {
     let text = ask("what-if --platform vsphere --resize-vm app1,16GiB,20", &input);
     assert_contains(&text, "the 16 logical processors");
 }
+
+#[test]
+fn given_hosts_get_the_purchase_of_the_advice() {
+    // Without a large host, 60 GiB are missing, which another small one makes up.
+    let vms = Vec::from_iter((0..88).map(|vm| (8, 1, 1 + vm % 3)));
+    let input = tables(&[(256, 32), (256, 32), (256, 32), (128, 16)], &vms);
+    let command = "size - --onto same --platform xcp-ng";
+    assert_contains(&ask("size --onto same --platform xcp-ng", &input), "buy 1 host of 128 GiB");
+    let words = Vec::from_iter(command.split(' ').skip(1).chain(["--save", "-"]));
+    let plan = run("size", &words, &input).stdout;
+    assert_contains(&ask("assess --advice", &plan), "Buy 1 host of 128 GiB");
+}
+
+#[test]
+fn a_sizing_that_quorum_sets_names_the_count_with_a_witness() {
+    let input = tables(&[(128, 16); 2], &[(16, 2, 1), (16, 2, 2)]);
+    let text = ask("size --host 128GiB,16 --platform proxmox-ve", &input);
+    assert_contains(&text, "With a witness, 2 hosts would keep it.");
+    assert!(!ask("size --host 128GiB,16 --platform hyper-v-2025", &input).contains("would keep"));
+}

@@ -6,7 +6,7 @@ use crate::model::{HostGroup, HostState, Plan};
 use crate::units::Memory;
 
 /// A host of each class in service or for sale, the largest first.
-pub(super) fn host_classes(plan: &Plan) -> Vec<HostGroup> {
+pub(crate) fn host_classes(plan: &Plan) -> Vec<HostGroup> {
     let mut classes: Vec<HostGroup> = Vec::new();
     for group in &plan.hosts {
         let class = class_of(group);

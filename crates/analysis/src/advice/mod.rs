@@ -37,7 +37,7 @@ pub mod fixes;
 pub mod frontier;
 pub mod growth;
 pub mod headroom;
-mod host_classes;
+pub(crate) mod host_classes;
 pub mod hosts;
 pub mod judge;
 pub mod license_count;

@@ -136,8 +136,11 @@ pub(super) fn dropped_settings(source: &Plan, new: &Plan) -> Option<String> {
             && !field.path.starts_with("policy.cpuLoad")
             && !field.path.starts_with("storage.space")
     };
-    let labels: Vec<String> =
-        Plan::fields().filter(is_dropped).map(|field| format!("“{}”", field.label)).collect();
+    let describe = |field: &Field<Plan>| {
+        let value = field.entered(source).map(|value| field.phrase(value)).unwrap_or_default();
+        format!("“{}” ({value})", field.label)
+    };
+    let labels: Vec<String> = Plan::fields().filter(is_dropped).map(describe).collect();
     (!labels.is_empty()).then(|| {
         format!(
             "These settings of the present cluster are not carried over: {}.",

@@ -17,6 +17,7 @@ use crate::base::problem::Problem;
 use crate::base::words::counted;
 use crate::cluster::{Cluster, Dimension};
 use crate::model::Plan;
+use crate::model::Witness;
 use crate::model::bounds::MAX_HOSTS;
 use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
@@ -140,16 +141,23 @@ pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<N
     let failures = counted(cluster.failures.into(), "host failure", "host failures");
     let quorum = skeleton.hosts_for_quorum().filter(|hosts| *hosts > 1);
     needs.extend(quorum.map(|hosts| {
-        Need::new(
-            Constraint::Quorum,
-            hosts.into(),
-            format!("The cluster must keep quorum after {failures}."),
-        )
+        let alternative = quorum_with_witness(plan, hosts).unwrap_or_default();
+        let reason = format!("The cluster must keep quorum after {failures}.{alternative}");
+        Need::new(Constraint::Quorum, hosts.into(), reason)
     }));
     needs.extend(goal.min_hosts.map(|(hosts, source)| {
         Need::new(Constraint::MinHosts, hosts.into(), format!("{source}."))
     }));
     Ok(needs)
+}
+
+/// States that a witness keeps quorum with fewer than `hosts`, if it does. It starts with a space.
+fn quorum_with_witness(plan: &Plan, hosts: u32) -> Option<String> {
+    let mut witnesses = plan.platform_facts().witnesses.iter();
+    let mut plan = plan.clone();
+    plan.policy.witness = Some(*witnesses.find(|witness| **witness != Witness::None)?);
+    let fewer = Skeleton::new(&plan).hosts_for_quorum().filter(|fewer| *fewer < hosts)?;
+    Some(format!(" With a witness, {} would keep it.", counted(fewer.into(), "host", "hosts")))
 }
 
 /// The needs of the form ⌈total demand / capacity per host⌉ + failures. Memory is first.

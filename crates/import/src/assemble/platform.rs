@@ -83,13 +83,14 @@ impl PlatformEvidence {
 
     fn report_guess(&self, plan: &mut Plan, problems: &mut Problems) {
         let facts = plan.platform.facts();
+        let missing = match self.from_format {
+            Some(platform) if is_version_specific(platform) => "a supported version",
+            _ => "the hypervisor and its version",
+        };
         problems.warn(
             code::ASSUMED_PLATFORM,
             Place::Field("platform"),
-            format!(
-                "The inventory does not specify the hypervisor and its version, so {} is assumed.",
-                facts.name
-            ),
+            format!("The inventory does not specify {missing}, so {} is assumed.", facts.name),
             "Choose your platform.",
         );
         // A tool's format identifies an unversioned platform exactly. Any other choice is recorded

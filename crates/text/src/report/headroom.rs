@@ -266,7 +266,7 @@ fn check_limit(check: &Check, is_nearly_full: bool) -> String {
         Some(Dimension::GpuParts) => "GPUs are the limit.".to_owned(),
         _ if is_nearly_full => "Memory is the limit.".to_owned(),
         _ if vm.is_large && check.effect != Some(RestartEffect::HostOverloaded) => format!(
-            "The limit is {}, which needs {} free on {hosts}.",
+            "The limit is restarting {}, which needs {} free on {hosts}.",
             vm.name,
             memory_rounded_up(vm.memory_kib)
         ),

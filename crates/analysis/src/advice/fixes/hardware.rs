@@ -175,9 +175,17 @@ pub(super) fn purchases(plan: &Plan) -> impl Iterator<Item = Vec<HostPurchase>> 
 }
 
 /// The same with up to `limit` hosts for each domain.
-pub(crate) fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = Vec<HostPurchase>> {
-    let (template, unit) =
-        (most_common_host(plan), EffectivePolicy::from_plan(plan).failure_unit.value);
+fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = Vec<HostPurchase>> {
+    most_common_host(plan).into_iter().flat_map(move |class| purchases_of(plan, class, limit))
+}
+
+/// The same for any class.
+pub(crate) fn purchases_of(
+    plan: &Plan,
+    class: HostGroup,
+    limit: u32,
+) -> impl Iterator<Item = Vec<HostPurchase>> {
+    let unit = EffectivePolicy::from_plan(plan).failure_unit.value;
     let in_service = plan
         .hosts
         .iter()
@@ -190,7 +198,7 @@ pub(crate) fn purchases_up_to(plan: &Plan, limit: u32) -> impl Iterator<Item = V
         .collect();
     (1..=limit).map_while(move |per_domain| {
         let bought = HostPurchase {
-            like: template.clone()?,
+            like: class.clone(),
             count: per_domain * domains.len().max(1) as u32,
             unit,
             domains: domains.iter().map(|name| (name.clone(), per_domain)).collect(),

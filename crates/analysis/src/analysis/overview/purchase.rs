@@ -6,8 +6,9 @@
 //! and the copies of data survive. Disk space is not bought.
 
 use super::Overview;
-use crate::advice::fixes::hardware::{least_memory, purchases_up_to};
+use crate::advice::fixes::hardware::{least_memory, purchases_of};
 use crate::advice::fixes::{Action, HostPurchase, Step};
+use crate::advice::host_classes::{host_classes, most_common_host};
 use crate::advice::recommendation::Assessed;
 use crate::assess::Answers;
 use crate::assess::checks::{CheckState, SummaryStatus};
@@ -20,6 +21,9 @@ use crate::units::Memory;
 
 /// The most hosts that are proposed.
 const MAX_HOSTS: u32 = 64;
+
+/// The most host models that are tried in addition to the most common one.
+const MAX_OTHER_MODELS: usize = 3;
 
 /// More memory and more hosts, as alternatives. It has at least one of them.
 #[derive(Debug, Clone, PartialEq)]
@@ -48,7 +52,7 @@ impl SmallestPurchase {
         self.upgraded_hosts.as_deref()
     }
 
-    /// The number of hosts to add, and their model, which is the cluster's most common one.
+    /// The number of hosts to add, and their model, which the cluster already has.
     pub fn hosts(&self) -> Option<(u32, &HostGroup)> {
         self.hosts.as_ref().map(|hosts| (hosts.count, &hosts.like))
     }
@@ -123,9 +127,28 @@ fn find(plan: &Plan, effort: Effort) -> Option<SmallestPurchase> {
     })
 }
 
-/// The purchase, and what else it needs.
+/// The purchase, and what else it needs. As in the advice, the fewest hosts win, and then the smallest.
 fn fewest_hosts(plan: &Plan, effort: Effort) -> Option<(HostPurchase, Needs)> {
-    let mut candidates = Vec::from_iter(purchases_up_to(plan, MAX_HOSTS));
+    let size = |bought: &HostPurchase| (bought.count, bought.like.memory, bought.like.cores);
+    let common = most_common_host(plan)?;
+    let others = host_classes(plan).into_iter().filter(|model| *model != common);
+    let mut best = fewest_of(plan, common.clone(), MAX_HOSTS, effort)?;
+    for model in others.take(MAX_OTHER_MODELS) {
+        let is_smaller = (model.memory, model.cores) < (best.0.like.memory, best.0.like.cores);
+        let found = fewest_of(plan, model, best.0.count - u32::from(!is_smaller), effort);
+        best = found.filter(|found| size(&found.0) < size(&best.0)).unwrap_or(best);
+    }
+    Some(best)
+}
+
+/// The same for one model, with up to `limit` hosts.
+fn fewest_of(
+    plan: &Plan,
+    model: HostGroup,
+    limit: u32,
+    effort: Effort,
+) -> Option<(HostPurchase, Needs)> {
+    let mut candidates = Vec::from_iter(purchases_of(plan, model, limit));
     let (last, mut needs) = (candidates.len().checked_sub(1)? as u32, Needs::default());
     // The last candidate that passes is the result.
     let position = first_passing(0, last, |position| {
