@@ -11,8 +11,9 @@ use headroom::format::import::{
 use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
 use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
+use headroom_model::model::PlanPart;
 
-use super::history::{History, mark_doubt};
+use super::history::{History, mark_doubt, unrefreshed_part};
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::confirmation::Confirmation;
 use crate::overrides::{Overrides, reinstallation_hint};
@@ -32,6 +33,12 @@ impl Input {
         overrides.apply(self.selection.entries_mut().into_iter().flatten().collect())?;
         self.mark_doubts();
         Ok(self)
+    }
+
+    /// For each cluster, the part of its plan that the update has not refreshed.
+    pub fn unrefreshed_parts(&self) -> Vec<Option<PlanPart>> {
+        let clusters = self.selection.entries().into_iter().zip(&self.history.origins);
+        clusters.map(|((_, opened), origin)| unrefreshed_part(&opened?.plan, origin)).collect()
     }
 
     /// Marks the plans that may be out of date. See [`mark_doubt`].
@@ -214,6 +221,9 @@ fn advise_on_doubts(
         } else {
             "--confirm-update".to_owned()
         };
+        if origin.doubt == Some(Doubt::Unconfirmed) {
+            history.missing_confirmations.push(confirm.clone());
+        }
         for problem in entry.opened.iter_mut().flat_map(|opened| &mut opened.problems) {
             if problem.code.0 == code::DOUBTFUL_UPDATE {
                 problem.action = format!("Check the input. If it is right, add {confirm}.");

@@ -7,6 +7,7 @@ use headroom::base::code;
 use headroom::model::{ImportNote, NoteResult};
 use headroom_document::plans::Collection;
 use headroom_import::{ClusterOrigin, Doubt, MergedCluster};
+use headroom_model::model::PlanPart;
 
 use crate::answer::Message;
 
@@ -27,6 +28,8 @@ pub struct History {
     pub report: Vec<(String, String)>,
     /// Whether every cluster of the input is selected or removed.
     pub is_whole: bool,
+    /// The options that would confirm the declined updates of the selected clusters.
+    pub missing_confirmations: Vec<String>,
 }
 
 impl History {
@@ -56,15 +59,23 @@ impl History {
 
     /// The same error for the file that this noun names.
     pub fn unconfirmed_update_for(&self, noun: &str) -> Option<Message> {
-        let is_declined =
-            self.origins.iter().any(|origin| origin.doubt == Some(Doubt::Unconfirmed));
-        let name = if self.stored.clusters.len() > 1 { "=CLUSTER" } else { "" };
+        let options = self.missing_confirmations.join(" ");
         let text = format!(
             "The {noun} was not saved, because an update is not confirmed. Check the input. If it is \
-             right, add --confirm-update{name}."
+             right, add {options}."
         );
-        is_declined.then(|| Message::error(text))
+        (!options.is_empty()).then(|| Message::error(text))
     }
+}
+
+/// The hosts or the VMs of an updated plan, if the input has no table of them.
+pub fn unrefreshed_part(plan: &Plan, origin: &ClusterOrigin) -> Option<PlanPart> {
+    let stated = origin.stated.as_ref().filter(|_| origin.update.is_some())?;
+    if !stated.has_vms && !plan.vms.is_empty() {
+        return Some(PlanPart::Vms);
+    }
+    let has_sized_hosts = plan.hosts.iter().any(|host| host.memory.kib() > 0);
+    (!stated.has_hosts && has_sized_hosts).then_some(PlanPart::Hosts)
 }
 
 /// Adds a finding to a plan that may be out of date, so that it meets no requirement.

@@ -20,13 +20,14 @@ use headroom::format::text::{self, Outline};
 use headroom::model::MemoryBasis;
 use headroom::report::fleet::FleetCluster;
 use headroom::report::{summary, title};
+use headroom_model::model::PlanPart;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
 use crate::{quantity, save};
-use clusters::{Query, Selection};
+use clusters::{Input, Query, Selection};
 use formats::ClusterResult;
 use requirement::Requirement;
 use typed::TypedOptions;
@@ -192,15 +193,16 @@ impl Arguments {
 }
 
 /// The JSON report of each cluster, as `--format json` prints it.
-pub fn json_reports(selection: Selection) -> Answer {
+pub fn json_reports(input: Input) -> Answer {
     let arguments = Arguments { format: Format::Json, ..Arguments::default() };
-    assess_selection(selection, &arguments)
+    assess_input(input, &arguments)
 }
 
-fn assess_selection(selection: Selection, arguments: &Arguments) -> Answer {
-    match selection {
-        Selection::One(opened) => assess_single(*opened, arguments),
-        Selection::Several(imported) => multi_cluster::assess_all(imported, arguments),
+fn assess_input(input: Input, arguments: &Arguments) -> Answer {
+    let unrefreshed = input.unrefreshed_parts();
+    match input.selection {
+        Selection::One(opened) => assess_single(*opened, unrefreshed[0], arguments),
+        Selection::Several(imported) => multi_cluster::assess_all(imported, unrefreshed, arguments),
     }
 }
 
@@ -220,7 +222,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         refusal = input.history.unconfirmed_update();
         request.add(path, Content::Plans(save::plans::selected(&input, path)?));
     }
-    let mut answer = assess_selection(input.selection, arguments);
+    let mut answer = assess_input(input, arguments);
     update_report.add_to(&mut answer);
     match refusal {
         Some(error) => answer.refuse_file(error),
@@ -230,9 +232,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 }
 
 /// Assesses a single cluster, and renders the result in the selected format.
-fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
+fn assess_single(opened: Opened, unrefreshed: Option<PlanPart>, arguments: &Arguments) -> Answer {
     progress::stage("Assessing the cluster");
-    let mut assessed = AssessedPlan::new(opened, arguments, false);
+    let mut assessed = AssessedPlan::new(opened, unrefreshed, arguments, false);
     // One of several clusters may be empty, but an input without any VM is the wrong input.
     if arguments.require.is_some()
         && assessed.status == 0
@@ -276,7 +278,12 @@ struct AssessedPlan {
 impl AssessedPlan {
     /// Applies `--window` and `--memory`, assesses the plan, and evaluates `--require`. `is_row` is
     /// set for one of the many plans in a table.
-    fn new(mut opened: Opened, arguments: &Arguments, is_row: bool) -> AssessedPlan {
+    fn new(
+        mut opened: Opened,
+        unrefreshed: Option<PlanPart>,
+        arguments: &Arguments,
+        is_row: bool,
+    ) -> AssessedPlan {
         let window = &mut opened.plan.operations.window_minutes;
         *window = arguments.window.or(*window);
         if let Some(memory) = arguments.memory {
@@ -293,8 +300,10 @@ impl AssessedPlan {
         }
         let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
         let required = arguments.require.zip(assessment.answers.as_ref());
-        let requirement = required
-            .map(|(failures, answers)| Requirement::new(plan, answers, failures, arguments.strict));
+        let requirement = required.map(|(failures, answers)| {
+            Requirement::new(plan, answers, failures, arguments.strict)
+                .with_unrefreshed(unrefreshed)
+        });
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {

@@ -1,8 +1,9 @@
 //! Evaluates `--require` and `--strict`.
 
 use headroom::assess::Answers;
-use headroom::model::Plan;
-use headroom::{Check, Summary};
+use headroom::model::{CheckKind, Plan};
+use headroom::{Check, CheckState, Summary};
+use headroom_model::model::PlanPart;
 
 use crate::answer::Message;
 
@@ -10,6 +11,8 @@ use crate::answer::Message;
 #[derive(Clone)]
 pub struct Requirement {
     failures: u32,
+    /// The number of failures that the status is for.
+    target: u32,
     is_strict: bool,
     /// The checks for that number, which may differ from the plan's own target.
     pub summary: Summary,
@@ -18,7 +21,27 @@ pub struct Requirement {
 impl Requirement {
     /// Evaluates the checks for `failures`. A plan without a current placement gets one for that target.
     pub fn new(plan: &Plan, answers: &Answers, failures: u32, is_strict: bool) -> Requirement {
-        Requirement { failures, is_strict, summary: answers.summary_with_target(plan, failures) }
+        let summary = answers.summary_with_target(plan, failures);
+        Requirement { failures, target: answers.cluster.failures, is_strict, summary }
+    }
+
+    /// Leaves the inventory unconfirmed if an update has not refreshed a part of the plan. That fails
+    /// only `--strict`, because such an update is also a way to edit a plan.
+    pub fn with_unrefreshed(mut self, part: Option<PlanPart>) -> Requirement {
+        let noun = match part {
+            Some(PlanPart::Hosts) => "hosts",
+            Some(PlanPart::Vms) => "VMs",
+            None => return self,
+        };
+        let finding =
+            format!("The {noun} were not refreshed, because the input has no table of them.");
+        let unconfirmed = Check::new(CheckKind::Inventory, CheckState::Unconfirmed, finding)
+            .and("Add that table, or assess the saved plan alone.");
+        let mut checks = self.summary.checks.iter_mut();
+        if let Some(check) = checks.find(|check| check.kind == CheckKind::Inventory) {
+            *check = check.clone().worst_of(unconfirmed);
+        }
+        self
     }
 
     /// Whether this check makes the requirement fail.
@@ -33,10 +56,18 @@ impl Requirement {
         Some(Message::requirement(false, text))
     }
 
-    /// The message about unconfirmed checks that only `--strict` would fail on.
+    /// The message for a requirement that is met, although `--strict` would fail or the status is for
+    /// more failures.
     pub fn caveat(&self) -> Option<Message> {
-        let reasons = reasons(self.summary.concerns()).filter(|_| self.unmet().is_none())?;
-        let text = format!("met for k = {}, but not with --strict. {reasons}", self.failures);
+        let Requirement { failures, target, .. } = self;
+        let text = match reasons(self.summary.concerns()) {
+            _ if self.unmet().is_some() => return None,
+            Some(reasons) => format!("met for k = {failures}, but not with --strict. {reasons}"),
+            None if failures < target => {
+                format!("met for k = {failures}. The status is for the target, k = {target}.")
+            }
+            None => return None,
+        };
         Some(Message::requirement(true, text))
     }
 }

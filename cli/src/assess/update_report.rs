@@ -5,9 +5,11 @@ use headroom::base::code;
 use headroom::format::report::fleet::UpdateLine;
 use headroom::format::text::Outline;
 use headroom_model::base::words::list;
+use headroom_model::model::PlanPart;
 use headroom_model::update::Update;
 
 use super::clusters::Input;
+use super::history::unrefreshed_part;
 use crate::answer::{Answer, Message, Output};
 use crate::multi_cluster::in_parallel;
 use crate::overrides::Overrides;
@@ -37,8 +39,7 @@ impl UpdateReport {
         {
             let Some(opened) = opened else { continue };
             let update = origin.update.as_ref();
-            let lacks_vms = origin.stated.as_ref().is_some_and(|stated| !stated.has_vms);
-            if lacks_vms && update.is_some() && !opened.plan.vms.is_empty() {
+            if unrefreshed_part(&opened.plan, origin) == Some(PlanPart::Vms) {
                 with_old_vms.push(name.clone());
             }
             let is_new = origin.stored.is_none() && !history.stored.clusters.is_empty();

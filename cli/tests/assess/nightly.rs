@@ -107,16 +107,151 @@ fn an_emptied_host_is_doubtful_only_if_that_makes_the_cluster_pass() {
 }
 
 #[test]
-fn a_host_that_vanishes_with_its_vms_is_doubtful_if_that_makes_the_cluster_pass() {
+fn a_host_that_vanishes_with_its_running_vms_is_doubtful_whatever_the_status() {
     let partial = export(SMALL, BETA);
     let with_vm = |gib: u32| {
         export(&format!("{SMALL} erp,{gib},1,a4"), BETA)
             .replace("b1,100", "a4,400,32,Alpha\nb1,100")
     };
-    let job = Job::new("vanished", &with_vm(300), &[]);
-    job.assert_doubts(&partial, &[], "All VMs of a4");
-    job.assert_passes(&partial.replace(",100,", ",400,"), &[]);
-    Job::new("vanished", &with_vm(4), &[]).assert_passes(&partial, &[]);
+    for gib in [4, 300] {
+        let job = Job::new("vanished", &with_vm(gib), &[]);
+        job.assert_doubts(&partial, &[], "lacks a4. Running VMs would be removed too: erp.");
+        job.assert_passes(&partial, &["--confirm-update=Alpha"]);
+    }
+    let drained = export(&format!("{SMALL} erp,4,1,a1"), BETA);
+    Job::new("vanished", &with_vm(4), &[]).assert_passes(&drained, &[]);
+    Job::new("vanished", &with_vm(4), &["--set", "vms[erp].power=stopped"])
+        .assert_passes(&partial, &[]);
+}
+
+#[test]
+fn a_running_vm_does_not_take_an_entered_rule_with_it_unconfirmed() {
+    let full = export(SMALL, BETA);
+    let cut = without(&full, &["wiki"]);
+    for (setting, lost) in [
+        ("vms[wiki].antiAffinity=pair", "wiki (Rule pair)"),
+        ("vms[wiki].affinity=pair", "wiki (Rule pair)"),
+        ("vms[wiki].possibleOwners=b2,b3", "wiki (Possible owners: b2, b3)"),
+    ] {
+        let job = Job::new("rule", &full, &["--set", setting]);
+        job.assert_doubts(&cut, &[], lost);
+        job.assert_passes(&cut, &["--confirm-update=Beta"]);
+        Job::new("rule", &full, &["--set", setting, "--set", "vms[wiki].power=stopped"])
+            .assert_passes(&cut, &[]);
+    }
+    let with_column = format!(
+        "{}\nVM,Memory (GiB),vCPUs,Host,Anti-affinity\nweb,4,1,a1,\ndb,4,1,a2,pair\nlog,4,1,a3,pair\n",
+        without(HOSTS, &["Beta"])
+    );
+    Job::new("rule", &with_column, &[]).assert_passes(&without(&with_column, &["log"]), &[]);
+}
+
+#[test]
+fn the_refusal_to_save_names_each_doubtful_cluster() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("named", &full, &[]);
+    let output = job.update(&without(&full, &["a3", "b3"]), &[]);
+    let options = "add --confirm-update=Alpha --confirm-update=Beta.";
+    assert!(output.stderr.contains(options), "{output:?}");
+}
+
+#[test]
+fn an_update_of_one_half_fails_only_a_strict_requirement() {
+    let fleet = export(SMALL, BETA);
+    for full in [without(&fleet, &["Beta"]), fleet] {
+        let job = Job::new("half", &full, &[]);
+        let stored = job.text();
+        let halves = [
+            (without(&full, &["vCPUs", ",4,"]), "The VMs were not refreshed"),
+            (without(&full, &["Cores", ",100,"]), "The hosts were not refreshed"),
+        ];
+        for (half, reason) in halves {
+            job.assert_passes(&half, &[]);
+            let output = job.update(&half, &["--strict", "--format", "junit"]);
+            assert!(output.status == 1 && output.stderr.contains(reason), "{output:?}");
+            assert!(output.stdout.contains("name=\"inventory\"><failure"), "{output:?}");
+            assert_eq!(job.text(), stored);
+            let change = [&job.0, "-", "--cluster", "Alpha", "--add-vms", "1,4GiB,1", "--strict"];
+            assert_eq!(run("what-if", &change, &half).status, 1);
+        }
+        job.assert_passes(&full, &["--strict"]);
+    }
+}
+
+#[test]
+fn a_cluster_without_vms_fails_a_requirement_only_on_its_own() {
+    let arguments = ["-", "--require", "1", "--strict", "--platform", "hyper-v-2025"];
+    assert_eq!(run_assess(&arguments, &export(SMALL, "")).status, 0);
+    let alone = [&arguments[..], &["--cluster", "Beta"]].concat();
+    assert_eq!(run_assess(&alone, &export(SMALL, "")).status, 1);
+}
+
+#[test]
+fn a_requirement_below_the_target_is_reported_as_met() {
+    let full = without(&export(SMALL, ""), &["Beta"]);
+    let output = Job::new("target", &full, &["--tolerate", "2"]).assert_passes(&full, &[]);
+    assert!(output.stdout.contains("Not safe"), "{output:?}");
+    assert!(output.stderr.contains("met for k = 1. The status is for the target, k = 2."));
+}
+
+const GET_VM_HOST: &str = "Name,LogicalProcessorCount,MemoryCapacity\n\
+                           n1,32,137438953472\nn2,32,137438953472\nn3,32,137438953472\n\n";
+const GET_VM: &str = "Name,ComputerName,State,ProcessorCount,MemoryStartup\n\
+                      web,n1,Running,2,4294967296\ndb,n2,Running,2,4294967296\n\
+                      dns,n3,Running,2,4294967296\nlog,n3,Running,2,4294967296\n\n";
+
+/// The output of `Get-ClusterGroup`, with this state for the group of `log`.
+fn cluster_groups(state: &str) -> String {
+    format!(
+        "Name,OwnerNode,State,GroupType\nCluster Group,n1,Online,Cluster\n\
+         Available Storage,n1,Online,AvailableStorage\nWEB,n1,Online,VirtualMachine\n\
+         SCVMM db Resources,n2,Online,VirtualMachine\nlog,n3,{state},VirtualMachine\n"
+    )
+}
+
+#[test]
+fn a_running_vm_that_only_another_table_shows_fails_the_requirement() {
+    let full = format!("{GET_VM_HOST}{GET_VM}");
+    let cut = without(&full, &["log"]);
+    let resources =
+        "Name,ResourceType,OwnerGroup,State\nVirtual Machine log,Virtual Machine,log,Online\n";
+    for table in [cluster_groups("Online"), cluster_groups("0"), resources.to_owned()] {
+        let (job, table) = (Job::new("groups", &full, &[]), write_file("job-groups.csv", &table));
+        let alone = run_assess(&["-", &table, "--require", "1"], &cut);
+        for output in [alone, job.update(&cut, &[&table])] {
+            assert!(output.status == 1 && output.stderr.contains("VM table: log."), "{output:?}");
+        }
+        assert!(job.text().contains("\"log\""));
+        job.assert_passes(&full, &[&table]);
+    }
+    for state in ["Offline", "Failed", "1"] {
+        let table = write_file("job-groups.csv", &cluster_groups(state));
+        Job::new("groups", &full, &[]).assert_passes(&cut, &[&table]);
+    }
+}
+
+#[test]
+fn without_a_vm_table_the_running_groups_are_compared_with_the_plan() {
+    let full = format!("{GET_VM_HOST}{GET_VM}");
+    let groups = write_file("job-only-groups.csv", &cluster_groups("Online"));
+    Job::new("only-groups", &full, &[]).assert_passes(GET_VM_HOST, &[&groups]);
+    let job = Job::new("only-groups", &without(&full, &["log"]), &[]);
+    let output = job.update(GET_VM_HOST, &[&groups]);
+    assert!(output.status == 1 && output.stderr.contains("does not have: log."), "{output:?}");
+    job.assert_passes(&full, &[&groups]);
+}
+
+#[test]
+fn an_unlisted_vm_of_a_device_table_concerns_only_its_cluster() {
+    let disks = "VM,Powerstate,Path,Disk Mode,Cluster\nerp,poweredOn,[san] erp.vmdk,persistent,Beta\n\
+                 old,poweredOff,[san] old.vmdk,persistent,Alpha\n";
+    let disks = write_file("job-disks.csv", disks);
+    for (cluster, is_incomplete) in [("Alpha", false), ("Beta", true)] {
+        let arguments = ["-", &disks, "--cluster", cluster, "--require", "1"];
+        let output = run_assess(&arguments, &export(SMALL, BETA));
+        assert_eq!(output.stderr.contains("E3427"), is_incomplete, "{output:?}");
+        assert_eq!(output.status, i32::from(is_incomplete), "{output:?}");
+    }
 }
 
 #[test]
@@ -317,7 +452,7 @@ fn a_host_table_without_a_cluster_leaves_it_unconfirmed() {
     assert!(job.text().contains("wiki"));
     assert_eq!(run_assess(&[&job.0, "--cluster", "Alpha", "--require", "1"], "").status, 0);
     job.assert_passes(&full, &["--strict"]);
-    job.assert_passes(&without(&full, &["Cores", ",100,"]), &["--strict"]);
+    job.assert_passes(&without(&full, &["Cores", ",100,"]), &[]);
 }
 
 #[test]
@@ -328,7 +463,7 @@ fn the_totals_of_a_host_table_are_compared_with_the_kept_vms() {
         let table = without(HOSTS, &["Beta"]).replace("Cluster", "Cluster,# VMs");
         table.replace("Alpha", &format!("Alpha,{count}"))
     };
-    job.assert_passes(&hosts(2), &["--strict"]);
+    job.assert_passes(&hosts(2), &[]);
     let output = job.update(&hosts(3), &[]);
     assert!(output.status == 1 && output.stderr.contains("E3427"), "{output:?}");
     assert!(output.stderr.contains("9 VMs, but the plan has 6"), "{output:?}");

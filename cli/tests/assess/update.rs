@@ -1,6 +1,11 @@
 //! Updating a plan, and protecting the input files.
 
+use std::collections::BTreeSet;
 use std::fs::read_to_string;
+
+use headroom::format::document;
+use headroom::format::import::{Content, File, open_each_in_files};
+use headroom::model::{NoteResult, Plan};
 
 use crate::support::{json, run, run_assess, write_file};
 
@@ -58,8 +63,61 @@ fn an_update_names_the_vms_that_it_removes() {
         write_file("removal.json", PLAN),
         write_file("removal.csv", &VMS.replace("dc2,4,2,n1\n", "")),
     );
-    let output = run_assess(&[&plan, &vms], "");
+    let output = run_assess(&[&plan, &vms, "--confirm-update"], "");
     assert!(output.stdout.contains("Removed dc2."), "{output:?}");
+}
+
+/// Exports with gaps, with coded findings, and with both.
+fn exports_with_findings() -> [String; 4] {
+    let hyper_v = "Name,LogicalProcessorCount,MemoryCapacity\nn1,16,68719476736\nn2,16,68719476736\n\
+                   n3,16,68719476736\n\nName,ComputerName,State,ProcessorCount,MemoryStartup\n\
+                   dc1,n1,Running,2,4294967296\ndc2,n2,Running,2,4294967296\n";
+    let groups = "Name,OwnerNode,State,GroupType\ndc3,n3,Online,VirtualMachine\n";
+    let hosts = "Host,Memory GiB,Cores\nn1,64,8\nn2,64,8\nn3,64,8\n";
+    [
+        hyper_v.to_owned(),
+        format!("{hyper_v}dc3,n3,Running,2,plenty\n"),
+        format!("{hyper_v}\n{groups}"),
+        format!("{hosts}\n{VMS}dc3,plenty,2,n2\ndc4,4,,n3\n"),
+    ]
+}
+
+#[test]
+fn unchanged_input_keeps_every_subset_of_findings_resolved() {
+    let updated = |plan: &Plan, export: &str| {
+        let files = [document::encode(plan), export.to_owned()]
+            .map(|text| File { name: String::new(), content: Content::Bytes(text.into()) });
+        open_each_in_files(files.into()).unwrap().clusters.remove(0).opened.unwrap().plan
+    };
+    let notes =
+        |plan: &Plan| BTreeSet::from_iter(plan.import_notes.iter().map(|note| format!("{note:?}")));
+    for export in exports_with_findings() {
+        let imported = headroom::read_plan(export.clone()).unwrap().plan;
+        assert!(imported.import_notes.len() > 1, "{export}");
+        for subset in 0..1_u32 << imported.import_notes.len() {
+            let mut plan = imported.clone();
+            for (position, note) in plan.import_notes.iter_mut().enumerate() {
+                if subset >> position & 1 == 1 {
+                    note.result = NoteResult::Read;
+                }
+            }
+            let once = updated(&plan, &export);
+            assert_eq!(notes(&once), notes(&plan), "{export}");
+            assert_eq!(updated(&once, &export), once, "{export}");
+        }
+    }
+}
+
+#[test]
+fn a_gap_of_the_inventory_shows_in_the_first_update_that_has_it() {
+    let [with_gap, ..] = exports_with_findings();
+    let plan = write_file("first-gap.json", "");
+    let complete = format!("Host,Memory GiB,Cores\nn1,64,8\nn2,64,8\nn3,64,8\n\n{VMS}");
+    run_assess(&["-", "--save", &plan], &complete);
+    for _ in 0..2 {
+        let output = run_assess(&[&plan, "-", "--require", "1", "--save", &plan], &with_gap);
+        assert!(output.stderr.contains("[inventory: unconfirmed]"), "{output:?}");
+    }
 }
 
 #[test]

@@ -24,6 +24,14 @@ pub(crate) struct Origin {
     pub(crate) file: String,
 }
 
+/// A running VM that a supplementary table shows, but that no VM table lists.
+#[derive(Debug, Clone)]
+pub(crate) struct UnlistedVm {
+    pub(crate) name: String,
+    pub(crate) origin: Origin,
+    pub(crate) scope: Scope,
+}
+
 /// A kind of warning about single hosts or VMs. Each cluster reports it once, with their names:
 /// "2 VMs are paused: a, b."
 #[derive(Debug, PartialEq, Eq)]
@@ -88,6 +96,11 @@ pub(crate) enum Scope {
 }
 
 impl Scope {
+    /// The scope of these clusters. An empty list means that the cluster is unknown, so it may be any.
+    pub(crate) fn from_clusters(indices: Vec<u32>) -> Scope {
+        if indices.is_empty() { Scope::All } else { Scope::Clusters(indices) }
+    }
+
     pub(crate) fn includes_any(&self, clusters: &[u32]) -> bool {
         match self {
             Scope::All => true,

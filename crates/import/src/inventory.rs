@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use crate::base::problem::Problem;
 use crate::base::{Interner, Lookup};
 use crate::cluster::{ClusterName, Clusters};
-use crate::facts::{Fact, Finding};
+use crate::facts::{Fact, Finding, UnlistedVm};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
@@ -191,6 +191,8 @@ pub(crate) struct Inventory {
     pub(crate) vms: Vec<VmRecord>,
     /// The names of the VMs whose rows were skipped with a warning.
     pub(crate) unread_vms: BTreeSet<String>,
+    /// The running VMs that only a supplementary table shows.
+    pub(crate) unlisted_vms: Vec<UnlistedVm>,
     /// The rows of cluster tables.
     pub(crate) cluster_records: Vec<ClusterRecord>,
     /// The clusters and their members.

@@ -92,6 +92,8 @@ const TRANSFORMS: &[Transform] = &[
     |inventory, input| inventory.read_empty_ha_states(input.of_kind(RowKind::Vms)),
     // No step above applies to collected clusters. They absorb the rows that describe them.
     |inventory, input| inventory.add_collected(&input.sources.collected, input.options),
+    // After every step that adds VMs.
+    |inventory, input| inventory.find_unlisted_vms(input.mapped_tables),
     // Late, because every step above can name a cluster.
     |inventory, _| inventory.discard_guest_clusters(),
     |inventory, _| inventory.name_clusters_by_location(),

@@ -226,10 +226,7 @@ impl Problems {
     /// Sets the scope of each problem. One whose cluster is unknown concerns all of them.
     pub(crate) fn resolve(&mut self, mut clusters: impl FnMut(&Origin) -> Vec<u32>) {
         for reported in &mut self.entries {
-            let indices = clusters(&reported.origin);
-            if !indices.is_empty() {
-                reported.scope = Scope::Clusters(indices);
-            }
+            reported.scope = Scope::from_clusters(clusters(&reported.origin));
         }
     }
 

@@ -1,5 +1,7 @@
 //! Updates from tables and collectors.
 
+use headroom::format::document;
+use headroom::format::import::{Content, DecodedInput, File, Options, decode_files, open};
 use headroom::model::{NoteResult, Power, Priority, Service};
 use headroom::{Memory, Plan, PlatformId, SummaryStatus};
 use serde_json::json;
@@ -20,8 +22,15 @@ pub fn depot() -> Plan {
     plan
 }
 
+/// The warnings of a confirmed update.
 fn warnings(plan: &Plan, input: &str) -> String {
-    updated(plan, input).problems.iter().map(ToString::to_string).collect()
+    let files = [document::encode(plan), input.to_owned()]
+        .map(|text| File { name: String::new(), content: Content::Bytes(text.into()) });
+    let Ok(DecodedInput::Sources(sources)) = decode_files(files.into()) else { panic!("{input}") };
+    let mut options = Options::default();
+    options.confirms_update = true;
+    let opened = open(&sources, &options, None).unwrap();
+    opened.problems.iter().map(ToString::to_string).collect()
 }
 
 #[test]

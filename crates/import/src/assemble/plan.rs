@@ -86,6 +86,7 @@ pub(crate) fn assemble(
     problems.attribute_to_part(hosts_mark, PlanPart::Hosts);
     let vms_mark = problems.mark();
     set_vms(&mut plan, inventory, &selection, options, &mut problems);
+    inventory.report_unlisted_vms(&selection.cluster_indexes, &mut problems);
     problems.attribute_to_part(vms_mark, PlanPart::Vms);
     let is_converted =
         options.platform.is_some_and(|chosen| is_other_product(plan.platform, chosen));

@@ -104,6 +104,8 @@ pub(super) fn describe(
     if !stated.has_vms {
         stated.vm_totals =
             ClusterMembers { hosts: hosts().copied().collect(), vms: Vec::new() }.vm_totals();
+        let running_vms = inventory.unlisted_vms_of(&selection.cluster_indexes);
+        stated.running_vms = running_vms.into_iter().map(str::to_owned).collect();
     }
     let clusters = selection.named_clusters();
     stated.has_name = !clusters.is_empty();

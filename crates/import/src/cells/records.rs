@@ -371,7 +371,7 @@ fn anti_affinity(entry: &Entry<'_>) -> Option<String> {
 }
 
 /// Classifies a row as a VM, a template or the secondary of a fault-tolerant VM.
-fn vm_role(entry: &Entry<'_>) -> VmRole {
+pub(crate) fn vm_role(entry: &Entry<'_>) -> VmRole {
     // `xe` lists each host's control domain among the VMs.
     let name = entry.text(Column::Name).unwrap_or_default();
     let mut is_template = name.starts_with("Control domain on host");

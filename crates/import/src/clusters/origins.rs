@@ -132,14 +132,18 @@ impl Inventory {
     pub(crate) fn resolve_origins(&mut self) {
         let (mut facts, mut problems) =
             (std::mem::take(&mut self.facts), std::mem::take(&mut self.problems));
+        let mut unlisted_vms = std::mem::take(&mut self.unlisted_vms);
         let mut resolver = OriginResolver::new(self);
         for fact in &mut facts {
             fact.scope = resolver.fact_scope(&fact.origin);
         }
         if self.clusters.has_multiple() {
             problems.resolve(|origin| resolver.clusters(origin));
+            for vm in &mut unlisted_vms {
+                vm.scope = Scope::from_clusters(resolver.clusters(&vm.origin));
+            }
         }
-        (self.facts, self.problems) = (facts, problems);
+        (self.facts, self.problems, self.unlisted_vms) = (facts, problems, unlisted_vms);
     }
 }
 

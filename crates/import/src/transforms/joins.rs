@@ -38,10 +38,29 @@ impl Entry<'_> {
         if cluster.name.is_empty() {
             cluster.name.clone_from(&self.table().cluster);
         }
+        find_vm_index(vm_indices, &cluster, &vm_id(self), self.vm_name())
+    }
+
+    /// The name of the row's VM, without the words that a failover cluster adds to its resource, or
+    /// SCVMM to its group.
+    pub(super) fn vm_name(&self) -> &str {
         let name = self.text(Column::Name).unwrap_or_default();
-        // A failover cluster prefixes the name of a VM's resource.
-        let name = name.strip_prefix("Virtual Machine ").unwrap_or(name);
-        find_vm_index(vm_indices, &cluster, &vm_id(self), name)
+        let in_scvmm_group = || Some(name.strip_prefix("SCVMM ")?.rsplit_once(" Resources")?.0);
+        name.strip_prefix("Virtual Machine ").or_else(in_scvmm_group).unwrap_or(name)
+    }
+
+    /// Whether a row of a supplementary table is a group of a Windows failover cluster.
+    pub(super) fn is_cluster_group(&self) -> bool {
+        self.table().has(Column::HaState)
+    }
+
+    /// Whether a row of a supplementary table is about a VM. Failover cluster groups also include
+    /// disks, witnesses and other roles.
+    pub(super) fn is_about_vm(&self) -> bool {
+        /// The type of a VM's group, as a number and as a name.
+        const VM_GROUP_TYPES: [&str; 2] = ["111", "VirtualMachine"];
+        !self.is_cluster_group()
+            || self.text(Column::GroupKind).is_some_and(|kind| VM_GROUP_TYPES.contains(&kind))
     }
 }
 
@@ -104,8 +123,6 @@ impl Inventory {
         vm_indices: &VmLookup,
         steps: &mut RowProgress<'_, '_>,
     ) {
-        /// The type of a VM's group in a Windows failover cluster, as a number and as a name.
-        const VM_GROUP_TYPES: [&str; 2] = ["111", "VirtualMachine"];
         let (mut non_vm_rows, mut type_name_cells) = (0, 0_u64);
         let mut unlisted: BTreeMap<ClusterName, Vec<String>> = BTreeMap::new();
         let mut vm_tables = self.mappings.iter().filter(|table| table.kind == RowKind::Vms);
@@ -118,13 +135,11 @@ impl Inventory {
                 u64::from(entry.text_or_empty(Column::AntiAffinity).starts_with("System."));
             let index = entry.find_vm(vm_indices);
             let record = index.and_then(|index| self.vms.get_mut(index as usize));
-            // Failover cluster groups also include disks, witnesses and other roles.
-            let kind = entry.text(Column::GroupKind);
-            let is_vm = !table.has(Column::HaState)
-                || kind.is_some_and(|kind| VM_GROUP_TYPES.contains(&kind));
             match record {
                 None if self.unread_vms.contains(&entry.text_or_empty(Column::Name)) => {}
-                None if is_vm => {
+                // `find_unlisted_vms` records these.
+                None if entry.shows_running_vm() => {}
+                None if entry.is_about_vm() => {
                     let names = unlisted.entry(records::cluster_name(&entry)).or_default();
                     names.push(entry.text_or_empty(Column::Name));
                 }

@@ -7,4 +7,5 @@ pub(crate) mod named_hosts;
 pub(crate) mod physical;
 pub(crate) mod ranges;
 pub(crate) mod rules;
+mod unlisted_vms;
 mod vm_tables;

@@ -8,7 +8,7 @@ use crate::values::states;
 
 const GAPS: [Gap; 3] = [
     (CheckKind::Inventory, &[NODES], "which nodes are paused or down"),
-    (CheckKind::Quorum, &[QUORUM], "whether the cluster has a witness"),
+    (CheckKind::Quorum, &[QUORUM], "the cluster's current quorum and witness configuration"),
     gaps::STORAGE,
 ];
 

@@ -544,7 +544,8 @@ problems! {
             "A number such as 1.024 could have a decimal or a thousands separator.",
             "Write numbers without thousands separators.";
         LEFT_OUT_ROWS = 3409, [Warning],
-            "Rows for templates, placeholders, secondary copies, totals or notes are skipped.",
+            "Rows are skipped. They are duplicates, templates, placeholders, secondary copies, totals or notes, or \
+             match no row of the VM table.",
             "If a skipped row is a real VM, rename it or add it to the plan.";
         SEVERAL_CLUSTERS = 3410, [Error, Warning],
             "The inventory has several clusters, and none was chosen (error) or they were merged (warning).",

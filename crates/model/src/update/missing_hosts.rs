@@ -1,7 +1,8 @@
 //! Finds the removed hosts that an incomplete input may only have left out.
 //!
-//! These are hosts that still run VMs, and hosts with settings that no later input can restore. Their
-//! removal is doubtful whatever the result, because the harm shows only when they return.
+//! These are hosts with running VMs, whether or not the input lists those, and hosts with settings
+//! that no later input can restore. Their removal is doubtful whatever the result, because the harm
+//! shows only when they return.
 
 use super::changes::{KeptSettings, describe_field, name_list, setting_fields};
 use super::hosts::common_reserve;
@@ -17,7 +18,7 @@ const GUESS_VARIATION: Memory = Memory::from_gib(2);
 
 /// Explains why a removal of hosts needs confirmation. The plans have single hosts and VMs.
 ///
-/// With `are_kept`, the update keeps the hosts with their settings, and only their VMs are affected.
+/// With `are_kept`, the update removes nothing, and only the VMs that the input lists are affected.
 pub(super) fn doubt(
     [before, after]: [&Plan; 2],
     input: &Plan,
@@ -39,6 +40,10 @@ pub(super) fn doubt(
     if has_unlisted_host || removed.iter().any(|host| occupied.contains(&host.name)) {
         reasons.push("Running VMs would be left without a host.".to_owned());
     }
+    let vanished = removed_running_vms(before, &pairs, &removed);
+    if !are_kept && !vanished.is_empty() {
+        reasons.push(format!("Running VMs would be removed too: {}.", name_list(vanished)));
+    }
     let mut lost = Vec::new();
     for host in removed.iter().filter(|_| !are_kept) {
         let settings = entered_fields(host, after, input, stated);
@@ -51,6 +56,21 @@ pub(super) fn doubt(
     }
     let names = name_list(removed.iter().map(|host| &host.name));
     (!reasons.is_empty()).then(|| format!("The input lacks {names}. {}", reasons.join(" ")))
+}
+
+/// The names of the removed VMs that ran on these hosts.
+fn removed_running_vms<'a>(
+    before: &'a Plan,
+    pairs: &Pairs,
+    hosts: &[&HostGroup],
+) -> Vec<&'a String> {
+    let hosts: Interner<&String> = hosts.iter().map(|host| &host.name).collect();
+    let removed = unpaired(&pairs.vms, before.vms.len()).into_iter().map(|vm| &before.vms[vm]);
+    removed
+        .filter(|vm| vm.power == Power::Running)
+        .filter(|vm| vm.current_hosts.iter().any(|host| hosts.contains(&host)))
+        .map(|vm| &vm.name)
+        .collect()
 }
 
 /// The earlier hosts of the running VMs that now have none.

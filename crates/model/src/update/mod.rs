@@ -55,7 +55,7 @@ pub struct Update {
     pub kept: Vec<KeptSettings>,
     /// The hosts that the input's VMs run on, but that neither the input nor the plan describes.
     unlisted_hosts: Vec<String>,
-    /// The totals of the input that the kept VMs do not explain.
+    /// The names or totals of the input that the kept VMs do not explain.
     shortfall: Option<String>,
     /// Whether a finding of the input leaves the inventory unconfirmed.
     is_unconfirmed: bool,
@@ -153,8 +153,8 @@ impl Update {
         }
     }
 
-    /// Explains that hosts with running VMs or entered settings are missing, or that the cluster starts
-    /// to pass only because VMs are missing that may still exist.
+    /// Explains that hosts with running VMs or entered settings are missing, that running VMs with
+    /// entered rules are, or that the cluster starts to pass only because VMs are missing that may still exist.
     /// `passes` lists whether a plan meets each requirement, and nothing for an invalid plan.
     pub fn doubtful_omission(
         &self,
@@ -165,6 +165,9 @@ impl Update {
             return self.host_doubt.clone();
         }
         let omission = self.omission.as_ref()?;
+        if omission.loses_rule {
+            return self.suspect_removal();
+        }
         let mut gained = passes(&self.plan);
         for plan in [before, &omission.restored] {
             for (is_gained, is_met) in gained.iter_mut().zip(passes(plan)) {

@@ -6,7 +6,7 @@
 use super::changes::name_list;
 use super::stated::Stated;
 use super::totals::VmSource;
-use crate::base::code;
+use crate::base::{Interner, code};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlanPart};
 
 /// Updates the notes, and returns the findings of the input that stay resolved.
@@ -17,9 +17,14 @@ pub(super) fn update(
     adds_vms: bool,
 ) -> Vec<ImportNote> {
     let earlier = std::mem::take(&mut plan.import_notes);
-    let (mut incoming, mut resolved) = (Vec::new(), Vec::new());
+    let (mut incoming, mut resolved, mut closed_gaps) = (Vec::new(), Vec::new(), Vec::new());
     for note in &input.import_notes {
-        if is_superseded(note, &earlier, adds_vms) {
+        if is_superseded(note) {
+            continue;
+        }
+        // An earlier confirmation does not cover new VMs.
+        if note.is_gap() && !adds_vms && earlier.iter().any(|old| confirms(old, note.check)) {
+            closed_gaps.push(note);
             continue;
         }
         let mut note = note.clone();
@@ -30,7 +35,7 @@ pub(super) fn update(
         incoming.push(note);
     }
     plan.import_notes = earlier;
-    plan.import_notes.retain(|old| still_holds(old, &incoming, stated));
+    plan.import_notes.retain(|old| still_holds(old, &incoming, &closed_gaps, stated));
     plan.import_notes.extend(incoming);
     plan.deduplicate_notes();
     resolved
@@ -66,12 +71,23 @@ pub(super) fn outdated_parts(
     notes
 }
 
-/// Describes the totals of an input without VMs that the plan's VMs do not explain.
+/// Describes the names and totals of an input without VMs that the plan's VMs do not explain.
 pub(super) fn shortfall(plan: &Plan, stated: &Stated) -> Option<String> {
     if stated.has_vms || plan.vms.is_empty() {
         return None;
     }
-    stated.vm_totals.shortfall(&Vec::from_iter(&plan.vms), VmSource::Plan)
+    unknown_vms_sentence(plan, stated)
+        .or_else(|| stated.vm_totals.shortfall(&Vec::from_iter(&plan.vms), VmSource::Plan))
+}
+
+/// Names the running VMs that the input refers to, but that the plan lacks.
+fn unknown_vms_sentence(plan: &Plan, stated: &Stated) -> Option<String> {
+    let known: Interner<String> = plan.vms.iter().map(|vm| vm.name.to_lowercase()).collect();
+    let is_unknown = |name: &&String| !known.contains(&name.to_lowercase());
+    let unknown: Vec<&String> = stated.running_vms.iter().filter(is_unknown).collect();
+    (!unknown.is_empty()).then(|| {
+        format!("The input shows running VMs that the plan does not have: {}.", name_list(unknown))
+    })
 }
 
 /// Whether a finding of the input leaves the inventory of `plan` unconfirmed.
@@ -95,35 +111,45 @@ fn unread(part: PlanPart, code: u16, text: &str) -> ImportNote {
 }
 
 /// Whether the plan already knows better than a note of the input.
-fn is_superseded(note: &ImportNote, earlier: &[ImportNote], adds_vms: bool) -> bool {
-    if note.is_platform_guess() {
-        return true;
-    }
-    // The plan has its own finding, or the storage that the user has entered since.
-    if note.is_about_new_storage() {
-        return true;
-    }
-    // An earlier confirmation says nothing about new VMs.
-    if adds_vms {
-        return false;
-    }
-    note.is_gap() && earlier.iter().any(|old| confirms(old, note.check))
+fn is_superseded(note: &ImportNote) -> bool {
+    // For new storage, the plan has its own finding, or the storage that the user has entered since.
+    note.is_platform_guess() || note.is_about_new_storage()
 }
 
-/// Whether a note of the plan outlives the update.
-fn still_holds(old: &ImportNote, incoming: &[ImportNote], stated: &Stated) -> bool {
+/// Whether a note of the plan outlives the update. `closed_gaps` are the gaps of the input that the
+/// plan's confirmations close. The next update needs those confirmations again.
+fn still_holds(
+    old: &ImportNote,
+    incoming: &[ImportNote],
+    closed_gaps: &[&ImportNote],
+    stated: &Stated,
+) -> bool {
     if old.is_platform_guess() || old.is_about_network() {
         return true;
     }
-    let is_outdated = is_decided(old, stated) || incoming.iter().any(|new| replaces(new, old));
-    !is_outdated
+    let is_same_gap = |gap: &&ImportNote| {
+        old.text.is_some() && (old.check, old.code, &old.text) == (gap.check, gap.code, &gap.text)
+    };
+    if closed_gaps.iter().any(is_same_gap) {
+        return true;
+    }
+    let closes_gap = closed_gaps.iter().any(|gap| confirms(old, gap.check));
+    (closes_gap || !is_decided(old, stated)) && !incoming.iter().any(|new| replaces(new, old))
 }
 
 /// Whether a note records that an input, or the user, has supplied all that a check needs.
 fn confirms(note: &ImportNote, check: CheckKind) -> bool {
     // A resolved finding is `Read` too, but keeps the code of its problem.
     let is_resolved_finding = note.code.is_some();
-    note.check == check && note.result == NoteResult::Read && !is_resolved_finding
+    note.check == check
+        && note.result == NoteResult::Read
+        && !is_resolved_finding
+        && !is_about_last_input(note)
+}
+
+/// Whether a note only records that the last input was read completely.
+fn is_about_last_input(note: &ImportNote) -> bool {
+    *note == ImportNote::read(CheckKind::Inventory)
 }
 
 /// Whether `old` is the resolved form of the open finding `new`, which has no further facts.
@@ -150,7 +176,7 @@ fn is_decided(note: &ImportNote, stated: &Stated) -> bool {
         return stated.checks.contains(&note.check) && !note.is_about_new_storage();
     }
     match note.part() {
-        _ if *note == ImportNote::read(CheckKind::Inventory) => true,
+        _ if is_about_last_input(note) => true,
         _ if stated.is_incomplete => false,
         Some(PlanPart::Hosts) => stated.has_hosts,
         Some(PlanPart::Vms) => stated.has_vms,

@@ -1,7 +1,10 @@
 //! Finds the removed VMs that an incomplete input may only have left out.
 //!
 //! These are all VMs of a host, with or without that host, and VMs with settings that no later input
-//! can restore. Their removal is doubtful only if it makes the cluster pass.
+//! can restore. Their removal is doubtful if it makes the cluster pass. It is always doubtful if a
+//! running VM takes a placement rule with it, because the VM could return and break that rule unnoticed.
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
@@ -12,7 +15,7 @@ use super::{devices, rules, vms};
 use crate::base::{Interner, Lookup};
 use crate::edit::names::members;
 use crate::model::bounds::MAX_VMS;
-use crate::model::{CheckKind, Plan, VmGroup, short_name};
+use crate::model::{Plan, Power, VmGroup, short_name};
 use crate::settings::HasSettings;
 use crate::units::excerpt;
 
@@ -24,6 +27,8 @@ pub(super) struct Omission {
     vms: Vec<String>,
     /// The settings of the VMs that the input cannot state.
     pub(super) settings: Vec<KeptSettings>,
+    /// Whether those settings include a placement rule of a running VM.
+    pub(super) loses_rule: bool,
     /// The updated plan with these VMs.
     pub(super) restored: Plan,
 }
@@ -44,8 +49,15 @@ impl Omission {
         }
         let hosts = emptied_hosts(stored, &removed);
         let (mut omitted, mut by_settings) = (Vec::new(), Lookup::<_, Vec<&String>>::default());
+        let stated_rules = rules::stated_names(before, input, stated);
+        let states_owners = stated.has_field("vms[].possibleOwners")
+            || input.vms.iter().any(|vm| !vm.possible_owners.is_empty());
+        let mut loses_rule = false;
         for (vm, mut settings) in removed.iter().zip(entered_fields(&removed, input, stated)) {
-            settings.extend(entered_memberships(vm, before, stated));
+            let rules = entered_rules(vm, &stated_rules, stated);
+            let has_rule = !rules.is_empty() || !states_owners && !vm.possible_owners.is_empty();
+            loses_rule |= has_rule && vm.power == Power::Running;
+            settings.extend(rules.into_iter().chain(services(vm, before)));
             if !settings.is_empty() {
                 by_settings.entry(settings).or_default().push(&vm.name);
                 omitted.push(*vm);
@@ -60,6 +72,7 @@ impl Omission {
             hosts,
             vms: omitted.iter().map(|vm| vm.name.clone()).collect(),
             settings: settings.collect(),
+            loses_rule,
             restored: restore(&omitted, before, after),
         })
     }
@@ -116,21 +129,19 @@ fn entered_fields(removed: &[&VmGroup], input: &Plan, stated: &Stated) -> Vec<Ve
     rows
 }
 
-/// The rules and services of a VM that did not come from an input like this one.
-fn entered_memberships(vm: &VmGroup, plan: &Plan, stated: &Stated) -> Vec<String> {
+/// The rules of a VM that did not come from an input like this one.
+fn entered_rules(vm: &VmGroup, stated_rules: &BTreeSet<String>, stated: &Stated) -> Vec<String> {
     let anti_affinity = vm.anti_affinity.iter().filter(|_| !stated.has_field("vms[].antiAffinity"));
     let affinity = vm.affinity.iter().filter(|_| !stated.has_field("vms[].affinity"));
-    let has_rules = stated.checks.contains(&CheckKind::Rules);
-    let mut memberships = Vec::new();
-    for rule in anti_affinity.chain(affinity).chain(&vm.rules) {
-        if !(has_rules && rules::imported(plan).any(|name| name == rule)) {
-            memberships.push(format!("Rule {}", excerpt(rule)));
-        }
-    }
-    for service in plan.services.iter().filter(|service| service.vms.contains(&vm.name)) {
-        memberships.push(format!("Service {}", excerpt(&service.name)));
-    }
-    memberships
+    let rules = anti_affinity.chain(affinity).chain(&vm.rules);
+    let entered = rules.filter(|rule| !stated_rules.contains(*rule));
+    entered.map(|rule| format!("Rule {}", excerpt(rule))).collect()
+}
+
+/// The services of a VM, which no inventory states.
+fn services(vm: &VmGroup, plan: &Plan) -> Vec<String> {
+    let services = plan.services.iter().filter(|service| service.vms.contains(&vm.name));
+    services.map(|service| format!("Service {}", excerpt(&service.name))).collect()
 }
 
 /// The updated plan with these VMs of the earlier one, and their hosts, rules, services and findings.

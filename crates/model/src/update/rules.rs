@@ -14,10 +14,7 @@ pub(super) fn prepare(
     pairs: &Pairs,
     stated: &Stated,
 ) -> BTreeSet<String> {
-    let mut replaced = input.rule_names();
-    if stated.checks.contains(&CheckKind::Rules) {
-        replaced.extend(imported(plan).cloned());
-    }
+    let replaced = stated_names(plan, input, stated);
     for position in pairs.vms.iter().flatten() {
         let vm = &mut plan.vms[*position];
         vm.rules.retain(|name| !replaced.contains(name));
@@ -49,6 +46,15 @@ pub(super) fn prepare(
     });
     plan.rules.extend_from_slice(&input.rules);
     replaced
+}
+
+/// The rules that the input lists, and those of the plan that it would list if they still existed.
+pub(super) fn stated_names(plan: &Plan, input: &Plan, stated: &Stated) -> BTreeSet<String> {
+    let mut names = input.rule_names();
+    if stated.checks.contains(&CheckKind::Rules) {
+        names.extend(imported(plan).cloned());
+    }
+    names
 }
 
 /// Turns the group of a VM into a named rule, because a VM can be in only one group of each kind.

@@ -25,6 +25,8 @@ pub struct Stated {
     pub has_empty_table: bool,
     /// What its hosts report about the VMs, if it has no table of them.
     pub vm_totals: VmTotals,
+    /// The VMs that its other tables show as running, if it has no table of VMs.
+    pub running_vms: BTreeSet<String>,
     /// Whether it names its cluster.
     pub has_name: bool,
     /// Whether that name depends on the name of a file, which the next export may not keep.
