@@ -64,7 +64,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         .transpose()?;
     let update_report = UpdateReport::new(&input, &arguments.overrides);
     if is_json {
-        let mut answer = crate::assess::json_reports(input);
+        let mut answer = crate::assess::json_reports(input.selection);
         update_report.add_to(&mut answer);
         return Ok(answer);
     }

@@ -11,7 +11,7 @@ use headroom_text::report::what_if::migration_limit;
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
 use crate::assess::clusters;
-use crate::assess::history::{History, unrefreshed_part, without_doubt};
+use crate::assess::history::{History, without_doubt};
 use crate::assess::requirement::Requirement;
 use crate::format::TextOrJson;
 use crate::output_files::{Content, Request};
@@ -167,7 +167,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         required: arguments.require,
         ..Default::default()
     };
-    let input = query.find(&arguments.files, overrides)?;
+    let input = query.find(&arguments.files, overrides)?.with_strictness(arguments.strict);
     let opened = input.selection.into_one()?;
     let mut messages = messages(&opened.problems);
     progress::stage("Checking the changes");
@@ -180,8 +180,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     {
         if result.is_possible() {
             let requirement =
-                Requirement::new(&result.plan, &result.after, failures, arguments.strict)
-                    .with_unrefreshed(unrefreshed_part(&opened.plan, &input.history.origins[0]));
+                Requirement::new(&result.plan, &result.after, failures, arguments.strict);
             messages.extend(requirement.caveat());
             unmet = requirement.unmet();
         } else {

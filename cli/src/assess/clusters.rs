@@ -11,9 +11,8 @@ use headroom::format::import::{
 use headroom::{Plan, Problem};
 use headroom_document::plans::{FleetFile, StoredCluster, remove_from_report};
 use headroom_import::{ClusterOrigin, Doubt, UpdateReview, join};
-use headroom_model::model::PlanPart;
 
-use super::history::{History, mark_doubt, unrefreshed_part};
+use super::history::{History, mark_doubt, mark_unrefreshed};
 use crate::answer::{Message, Refusal, messages, refusal};
 use crate::confirmation::Confirmation;
 use crate::overrides::{Overrides, reinstallation_hint};
@@ -31,22 +30,24 @@ impl Input {
     /// Makes the plans that every command sees. No override can remove the mark of a doubt.
     pub(super) fn finish(mut self, overrides: &Overrides) -> Result<Input, Refusal> {
         overrides.apply(self.selection.entries_mut().into_iter().flatten().collect())?;
-        self.mark_doubts();
+        self.mark_each(mark_doubt);
         Ok(self)
     }
 
-    /// For each cluster, the part of its plan that the update has not refreshed.
-    pub fn unrefreshed_parts(&self) -> Vec<Option<PlanPart>> {
-        let clusters = self.selection.entries().into_iter().zip(&self.history.origins);
-        clusters.map(|((_, opened), origin)| unrefreshed_part(&opened?.plan, origin)).collect()
+    /// With `--strict`, an update of only hosts or only VMs leaves the inventory unconfirmed.
+    /// Otherwise it is a way to edit a plan.
+    pub fn with_strictness(mut self, is_strict: bool) -> Input {
+        if is_strict {
+            self.mark_each(mark_unrefreshed);
+        }
+        self
     }
 
-    /// Marks the plans that may be out of date. See [`mark_doubt`].
-    fn mark_doubts(&mut self) {
+    fn mark_each(&mut self, mark: fn(&mut Plan, &ClusterOrigin)) {
         for (opened, origin) in self.selection.entries_mut().into_iter().zip(&self.history.origins)
         {
             if let Some(opened) = opened {
-                mark_doubt(&mut opened.plan, origin);
+                mark(&mut opened.plan, origin);
             }
         }
     }

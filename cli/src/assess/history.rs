@@ -80,12 +80,29 @@ pub fn unrefreshed_part(plan: &Plan, origin: &ClusterOrigin) -> Option<PlanPart>
 
 /// Adds a finding to a plan that may be out of date, so that it meets no requirement.
 pub fn mark_doubt(plan: &mut Plan, origin: &ClusterOrigin) {
-    let text = match origin.doubt {
-        _ if has_doubt(plan) => return,
-        Some(Doubt::Unconfirmed) => "A doubtful update was not applied.",
-        Some(Doubt::NotDescribed) => "The inventory does not describe this cluster.",
+    match origin.doubt {
+        Some(Doubt::Unconfirmed) => add_doubt(plan, "A doubtful update was not applied."),
+        Some(Doubt::NotDescribed) => {
+            add_doubt(plan, "The inventory does not describe this cluster.")
+        }
+        None => {}
+    }
+}
+
+/// Adds the same finding if the update has left the hosts or the VMs as they were.
+pub fn mark_unrefreshed(plan: &mut Plan, origin: &ClusterOrigin) {
+    let noun = match unrefreshed_part(plan, origin) {
+        Some(PlanPart::Hosts) => "hosts",
+        Some(PlanPart::Vms) => "VMs",
         None => return,
     };
+    add_doubt(plan, &format!("The {noun} were not refreshed, because the input lists none."));
+}
+
+fn add_doubt(plan: &mut Plan, text: &str) {
+    if has_doubt(plan) {
+        return;
+    }
     plan.import_notes.push(ImportNote {
         result: NoteResult::Unread,
         code: Some(code::DOUBTFUL_UPDATE.into()),

@@ -20,14 +20,13 @@ use headroom::format::text::{self, Outline};
 use headroom::model::MemoryBasis;
 use headroom::report::fleet::FleetCluster;
 use headroom::report::{summary, title};
-use headroom_model::model::PlanPart;
 
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, assessment_messages};
 use crate::output_files::{Content, Request};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
 use crate::{quantity, save};
-use clusters::{Input, Query, Selection};
+use clusters::{Query, Selection};
 use formats::ClusterResult;
 use requirement::Requirement;
 use typed::TypedOptions;
@@ -193,16 +192,15 @@ impl Arguments {
 }
 
 /// The JSON report of each cluster, as `--format json` prints it.
-pub fn json_reports(input: Input) -> Answer {
+pub fn json_reports(selection: Selection) -> Answer {
     let arguments = Arguments { format: Format::Json, ..Arguments::default() };
-    assess_input(input, &arguments)
+    assess_selection(selection, &arguments)
 }
 
-fn assess_input(input: Input, arguments: &Arguments) -> Answer {
-    let unrefreshed = input.unrefreshed_parts();
-    match input.selection {
-        Selection::One(opened) => assess_single(*opened, unrefreshed[0], arguments),
-        Selection::Several(imported) => multi_cluster::assess_all(imported, unrefreshed, arguments),
+fn assess_selection(selection: Selection, arguments: &Arguments) -> Answer {
+    match selection {
+        Selection::One(opened) => assess_single(*opened, arguments),
+        Selection::Several(imported) => multi_cluster::assess_all(imported, arguments),
     }
 }
 
@@ -216,13 +214,14 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         ..Query::default()
     };
     let input = arguments.typed.input(&query, &arguments.files, overrides)?;
+    let input = input.with_strictness(arguments.strict);
     let update_report = UpdateReport::new(&input, overrides);
     let (mut request, mut refusal) = (Request::new(&arguments.files, arguments.force), None);
     if let Some(path) = &arguments.save {
         refusal = input.history.unconfirmed_update();
         request.add(path, Content::Plans(save::plans::selected(&input, path)?));
     }
-    let mut answer = assess_input(input, arguments);
+    let mut answer = assess_selection(input.selection, arguments);
     update_report.add_to(&mut answer);
     match refusal {
         Some(error) => answer.refuse_file(error),
@@ -232,9 +231,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 }
 
 /// Assesses a single cluster, and renders the result in the selected format.
-fn assess_single(opened: Opened, unrefreshed: Option<PlanPart>, arguments: &Arguments) -> Answer {
+fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
     progress::stage("Assessing the cluster");
-    let mut assessed = AssessedPlan::new(opened, unrefreshed, arguments, false);
+    let mut assessed = AssessedPlan::new(opened, arguments, false);
     // One of several clusters may be empty, but an input without any VM is the wrong input.
     if arguments.require.is_some()
         && assessed.status == 0
@@ -278,12 +277,7 @@ struct AssessedPlan {
 impl AssessedPlan {
     /// Applies `--window` and `--memory`, assesses the plan, and evaluates `--require`. `is_row` is
     /// set for one of the many plans in a table.
-    fn new(
-        mut opened: Opened,
-        unrefreshed: Option<PlanPart>,
-        arguments: &Arguments,
-        is_row: bool,
-    ) -> AssessedPlan {
+    fn new(mut opened: Opened, arguments: &Arguments, is_row: bool) -> AssessedPlan {
         let window = &mut opened.plan.operations.window_minutes;
         *window = arguments.window.or(*window);
         if let Some(memory) = arguments.memory {
@@ -300,10 +294,8 @@ impl AssessedPlan {
         }
         let (plan, assessment) = (analysis.plan(), analysis.target_assessment());
         let required = arguments.require.zip(assessment.answers.as_ref());
-        let requirement = required.map(|(failures, answers)| {
-            Requirement::new(plan, answers, failures, arguments.strict)
-                .with_unrefreshed(unrefreshed)
-        });
+        let requirement = required
+            .map(|(failures, answers)| Requirement::new(plan, answers, failures, arguments.strict));
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
         let mut assessed = AssessedPlan {

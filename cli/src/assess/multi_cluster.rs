@@ -10,7 +10,6 @@ use headroom::format::report::overview::{OverviewReport, OverviewReports};
 use headroom::format::report::{ClusterReport, Clusters};
 use headroom::format::text::Outline;
 use headroom::report::fleet::{Fleet, FleetCluster};
-use headroom_model::model::PlanPart;
 use headroom_text::report::fleet_line::FleetLine;
 
 use super::formats::{self, ClusterResult};
@@ -36,15 +35,9 @@ struct Finished {
 }
 
 impl Finished {
-    fn new(
-        cluster: &Cluster,
-        opened: Result<Opened, Problem>,
-        unrefreshed: Option<PlanPart>,
-        arguments: &Arguments,
-    ) -> Finished {
+    fn new(cluster: &Cluster, opened: Result<Opened, Problem>, arguments: &Arguments) -> Finished {
         let is_table = !arguments.needs_sections();
-        let assessed =
-            opened.map(|opened| AssessedPlan::new(opened, unrefreshed, arguments, is_table));
+        let assessed = opened.map(|opened| AssessedPlan::new(opened, arguments, is_table));
         let output = match (arguments.format(), &assessed) {
             (Format::Json, _) => {
                 let report = assessed.as_ref().map(AssessedPlan::report);
@@ -93,11 +86,7 @@ impl Finished {
 
 /// Assesses every cluster. Text output has a table row for each, or a section if an option needs
 /// one. The highest exit status applies.
-pub fn assess_all(
-    imported: ImportedClusters,
-    unrefreshed: Vec<Option<PlanPart>>,
-    arguments: &Arguments,
-) -> Answer {
+pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
     let (mut reports, mut failing, mut unassessed) = (Vec::new(), Vec::new(), Vec::new());
     let (mut cluster_results, mut labeled_messages) = (Vec::new(), Vec::new());
     let (mut overviews, mut lines) = (Vec::new(), Vec::new());
@@ -105,9 +94,8 @@ pub fn assess_all(
     let (mut status, mut has_vms) = (0, false);
     let (format, cluster_count) = (arguments.format(), imported.clusters.len());
     let is_table = !arguments.needs_sections();
-    let clusters = Vec::from_iter(imported.clusters.into_iter().zip(unrefreshed));
-    let results = in_parallel(clusters, |(ClusterOpened { cluster, opened }, unrefreshed)| {
-        (Finished::new(&cluster, opened, unrefreshed, arguments), cluster)
+    let results = in_parallel(imported.clusters, |ClusterOpened { cluster, opened }| {
+        (Finished::new(&cluster, opened, arguments), cluster)
     });
     for (finished, cluster) in results {
         let (cluster_status, cluster_messages) = (finished.status, finished.messages);

@@ -1,9 +1,8 @@
 //! Evaluates `--require` and `--strict`.
 
 use headroom::assess::Answers;
-use headroom::model::{CheckKind, Plan};
-use headroom::{Check, CheckState, Summary};
-use headroom_model::model::PlanPart;
+use headroom::model::Plan;
+use headroom::{Check, Summary};
 
 use crate::answer::Message;
 
@@ -23,25 +22,6 @@ impl Requirement {
     pub fn new(plan: &Plan, answers: &Answers, failures: u32, is_strict: bool) -> Requirement {
         let summary = answers.summary_with_target(plan, failures);
         Requirement { failures, target: answers.cluster.failures, is_strict, summary }
-    }
-
-    /// Leaves the inventory unconfirmed if an update has not refreshed a part of the plan. That fails
-    /// only `--strict`, because such an update is also a way to edit a plan.
-    pub fn with_unrefreshed(mut self, part: Option<PlanPart>) -> Requirement {
-        let noun = match part {
-            Some(PlanPart::Hosts) => "hosts",
-            Some(PlanPart::Vms) => "VMs",
-            None => return self,
-        };
-        let finding =
-            format!("The {noun} were not refreshed, because the input has no table of them.");
-        let unconfirmed = Check::new(CheckKind::Inventory, CheckState::Unconfirmed, finding)
-            .and("Add that table, or assess the saved plan alone.");
-        let mut checks = self.summary.checks.iter_mut();
-        if let Some(check) = checks.find(|check| check.kind == CheckKind::Inventory) {
-            *check = check.clone().worst_of(unconfirmed);
-        }
-        self
     }
 
     /// Whether this check makes the requirement fail.

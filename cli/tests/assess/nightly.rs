@@ -170,6 +170,11 @@ fn an_update_of_one_half_fails_only_a_strict_requirement() {
             let output = job.update(&half, &["--strict", "--format", "junit"]);
             assert!(output.status == 1 && output.stderr.contains(reason), "{output:?}");
             assert!(output.stdout.contains("name=\"inventory\"><failure"), "{output:?}");
+            for (options, state) in [(&["--strict"][..], "unconfirmed"), (&[], "pass")] {
+                let output = job.update(&half, &[options, &["--format", "prometheus"]].concat());
+                let metric = format!("check=\"inventory\",state=\"{state}\"}} 1");
+                assert!(output.stdout.contains(&metric), "{output:?}");
+            }
             assert_eq!(job.text(), stored);
             let change = [&job.0, "-", "--cluster", "Alpha", "--add-vms", "1,4GiB,1", "--strict"];
             assert_eq!(run("what-if", &change, &half).status, 1);
@@ -552,4 +557,22 @@ fn run_thirty_nights(seed: u64) {
 fn thirty_ordinary_nights_need_no_confirmation() {
     let runs = if std::env::var_os("HEADROOM_FULL").is_some() { 20 } else { 1 };
     oracle::cases(20).take(runs).for_each(run_thirty_nights);
+}
+
+#[test]
+fn missing_vms_of_a_host_are_doubtful_also_if_others_have_grown() {
+    let table = |gib: u32, hosts: &[u32]| {
+        let mut text = "Host,Memory (GiB),Cores\nh1,200,16\nh2,200,16\nh3,200,16\n".to_owned();
+        text += "\nVM,Memory (GiB),vCPUs,Host\n";
+        for host in hosts {
+            let gib = if *host == 3 { 20 } else { gib };
+            (1..=4).for_each(|vm| text += &format!("vm{host}{vm},{gib},1,h{host}\n"));
+        }
+        text
+    };
+    let job = Job::new("grown", &table(20, &[1, 2, 3]), &[]);
+    let stored = job.text();
+    let output = job.update(&table(40, &[1, 2]), &[]);
+    assert!(output.status != 0 && output.stderr.contains("E3441"), "{output:?}");
+    assert_eq!(job.text(), stored);
 }

@@ -168,16 +168,16 @@ impl Update {
         if omission.loses_rule {
             return self.suspect_removal();
         }
-        let mut gained = passes(&self.plan);
-        for plan in [before, &omission.restored] {
-            for (is_gained, is_met) in gained.iter_mut().zip(passes(plan)) {
-                *is_gained &= !is_met;
-            }
-            if !gained.contains(&true) {
-                return None;
-            }
+        let after = passes(&self.plan);
+        if !after.contains(&true) {
+            return None;
         }
-        Some(omission.sentences("The result would improve only because the input lacks"))
+        let restored = Some(passes(&omission.restored)).filter(|met| !met.is_empty());
+        let restored = restored.unwrap_or_else(|| passes(before));
+        let is_gained =
+            |(index, is_met): (usize, &bool)| *is_met && restored.get(index) != Some(&true);
+        let gains = after.iter().enumerate().any(is_gained);
+        gains.then(|| omission.sentences("The result would improve only because the input lacks"))
     }
 
     /// Describes the removed hosts or VMs that may still exist, whatever their effect.
