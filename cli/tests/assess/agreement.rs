@@ -209,3 +209,46 @@ fn a_sizing_that_quorum_sets_names_the_count_with_a_witness() {
     assert_contains(&text, "With a witness, 2 hosts would keep it.");
     assert!(!ask("size --host 128GiB,16 --platform hyper-v-2025", &input).contains("would keep"));
 }
+
+#[test]
+fn empty_host_cells_are_unknown_unless_they_look_merged() {
+    let ask_with = |vms: &[(u32, u32, u32)]| {
+        ask("assess --platform hyper-v-2025", &tables(&[(128, 16); 3], vms).replace(",h0", ","))
+    };
+    let text = ask_with(&[(8, 2, 1), (8, 2, 0), (8, 2, 0), (8, 2, 2), (8, 2, 3)]);
+    assert_contains(&text, "with assumed hosts for 2 VMs");
+    assert!(!ask_with(&[(8, 2, 1), (8, 2, 0), (8, 2, 2), (8, 2, 0)]).contains("assumed hosts"));
+    let text = ask_with(&[(100, 2, 1), (90, 2, 2), (90, 2, 3), (8, 2, 0)]);
+    assert!(text.contains("Not safe") && text.contains("This is with app4 assumed on"), "{text}");
+}
+
+#[test]
+fn a_headline_does_not_count_only_the_vm_that_overcommits() {
+    let plan = typed("--hosts 3,128GiB,32 --vms 15,16GiB,2 --platform proxmox-ve");
+    assert_contains(&ask("assess", &plan), "HA restarts every VM, but");
+}
+
+#[test]
+fn the_advice_repeats_no_doubt_that_its_best_fix_removes() {
+    let vms = Vec::from_iter((0..30).map(|vm| (12, 8, 1 + vm % 2)));
+    let text = ask("assess --advice --platform vsphere", &tables(&[(256, 16); 2], &vms));
+    assert_contains(&text, "1. Buy 1 host");
+    assert!(!text.contains("Some checks are unconfirmed"), "{text}");
+}
+
+#[test]
+fn the_advice_predicts_nothing_for_missing_vms() {
+    let input = tables(&[(128, 16); 3], &[(8, 2, 1), (8, 2, 2)]) + "lost,lots,2,h3\n";
+    for command in ["assess --advice", "assess --advice --details"] {
+        let text = ask(&format!("{command} --platform vsphere"), &input);
+        assert_contains(&text, "Not known until the inventory is complete");
+        assert!(!text.contains("Result: Safe") && !text.contains("is then Safe"), "{text}");
+    }
+}
+
+#[test]
+fn a_sizing_counts_the_vms_of_a_cluster_without_ha_as_unprotected() {
+    let plan =
+        typed("--hosts 3,256GiB,32 --vms 9,8GiB,2 --platform vsphere --set policy.haEnabled=false");
+    assert_contains(&ask("size --host 256GiB,32", &plan), "including 9 VMs");
+}

@@ -2,7 +2,7 @@
 
 use headroom::advice::RecommendedActions;
 use headroom::advice::fixes::step::Cost;
-use headroom::advice::fixes::{Action, Fix, PlanEvaluation};
+use headroom::advice::fixes::{Action, PlanEvaluation};
 use headroom::assess::checks::SummaryStatus;
 use headroom::model::Plan;
 use headroom_text::report::advice::fix_summary::{
@@ -54,12 +54,10 @@ pub struct FixOption {
 impl Fixes {
     /// Describes the advice for a plan, with at most `max_options` alternatives.
     pub fn new(plan: &Plan, advice: &RecommendedActions, max_options: usize) -> Fixes {
-        let is_listed = |fix: &&Fix| advice.actions.iter().any(|action| action.fixes.contains(fix));
-        let unlisted = advice.confirmations.iter().filter(|fix| !is_listed(fix));
         let actions = advice.actions.iter().take(max_options);
         Fixes {
             options: actions.map(|action| FixOption::new(plan, &advice.now, action)).collect(),
-            confirmations: unlisted.map(fix_sentence).collect(),
+            confirmations: advice.open_confirmations().into_iter().map(fix_sentence).collect(),
             notes: limitation_notes(advice),
             has_gaps: !advice.now.lacks.is_empty(),
         }
@@ -68,10 +66,10 @@ impl Fixes {
 
 impl FixOption {
     pub(super) fn new(plan: &Plan, current: &PlanEvaluation, action: &Action) -> FixOption {
-        let needs_import = action.needs_import();
+        let is_predicted = !action.completes_inventory();
         let proposed = action.plan_before_import(plan);
         let mut result = result_label(action);
-        if needs_import {
+        if is_predicted && action.needs_import() {
             result = format!(
                 "{}, to be confirmed with a new inventory export",
                 action.then.summary.label
@@ -92,7 +90,7 @@ impl FixOption {
             notes: action_notes(action),
             is_optional: action.is_optional(current),
             duration: duration_sentence(action),
-            status: action.then.summary.status,
+            status: if is_predicted { &action.then } else { current }.summary.status,
             result,
             plan: proposed.map(Shared::new),
         }

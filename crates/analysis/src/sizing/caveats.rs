@@ -27,6 +27,17 @@ fn running_vms(sources: &[Plan], include: impl Fn(&VmGroup) -> bool) -> Option<S
     named_vms(groups.filter(|vm| vm.power == Power::Running && include(vm)))
 }
 
+/// The running VMs that HA does not restart, including all of a cluster in which it is off.
+fn unprotected_vms(sources: &[Plan]) -> Option<String> {
+    let mut groups = Vec::new();
+    for source in sources {
+        let is_off = source.policy.ha_enabled == Some(false) || source.host_count() == 1;
+        let running = source.vms.iter().filter(|vm| vm.power == Power::Running);
+        groups.extend(running.filter(|vm| is_off || !vm.restarts()));
+    }
+    named_vms(groups)
+}
+
 /// Whether the given hosts are all in a known unit of this kind. Hosts to buy have no rack or site.
 pub(super) fn has_locations(hosts: &[HostGroup], unit: FailureUnit) -> bool {
     unit == FailureUnit::Host
@@ -97,7 +108,7 @@ pub(super) fn vm_changes(sources: &[Plan], hosts: &[HostGroup]) -> Vec<String> {
         (note.check, note.result) == (CheckKind::Rules, NoteResult::NotExported)
     };
     let sentences = [
-        running_vms(sources, |vm| !vm.restarts()).map(|vms| {
+        unprotected_vms(sources).map(|vms| {
             format!(
                 "The new cluster protects all VMs, including {vms} that HA does not restart today."
             )

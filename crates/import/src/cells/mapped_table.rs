@@ -140,6 +140,14 @@ impl<'a> MappedTable<'a> {
         self.columns.iter().any(|mapped| mapped.column == column)
     }
 
+    /// Whether the host's column precedes the name, as in a list that is grouped by host.
+    pub(crate) fn leads_with_host(&self) -> bool {
+        let position = |column| {
+            self.columns.iter().find(|mapped| mapped.column == column).map(|mapped| mapped.index)
+        };
+        position(Column::CurrentHost).is_some_and(|host| Some(host) < position(Column::Name))
+    }
+
     /// Whether the rows have no host or VM names, and so are groups with a count.
     fn lists_groups(&self) -> bool {
         self.has(Column::Count)

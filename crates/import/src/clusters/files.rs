@@ -186,8 +186,9 @@ impl Inventory {
     }
 
     /// Fills empty host cells from the row above. With merged cells, only a host's first VM has its
-    /// name, so each name occurs once.
-    pub(crate) fn fill_hosts_down(&mut self, first_vm: usize) {
+    /// name, so each name occurs once. Unless the rows lead with the host, gaps after a single host
+    /// are VMs whose host is unknown.
+    pub(crate) fn fill_hosts_down(&mut self, first_vm: usize, leads_with_host: bool) {
         let vms = self.vms.get_mut(first_vm..).unwrap_or_default();
         let values = vms.iter().filter_map(|vm| vm.vm.current_hosts.first());
         let values: Vec<&String> = values.collect();
@@ -200,7 +201,11 @@ impl Inventory {
                 && vm.cluster.name.is_empty()
         };
         let are_merged = first_has_value && distinct.len() > 1 && distinct.len() == values.len();
-        if !are_merged || !vms.iter().any(is_gap) {
+        let starts_block = |pair: &&[VmRecord]| {
+            !pair[0].vm.current_hosts.is_empty() && pair[1].vm.current_hosts.is_empty()
+        };
+        let blocks = vms.windows(2).filter(starts_block).count();
+        if !are_merged || blocks < 2 && !leads_with_host || !vms.iter().any(is_gap) {
             return;
         }
         let mut above = Vec::new();

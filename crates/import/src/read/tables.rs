@@ -268,14 +268,14 @@ impl Inventory {
             None => {}
         }
         let (first_host, first_vm) = (self.hosts.len(), self.vms.len());
-        let has_count = mapped.has(Column::Count);
+        let (has_count, leads_with_host) = (mapped.has(Column::Count), mapped.leads_with_host());
         self.read_rows(&mapped, None, steps);
         mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
         // With a Count column, a repeated row is a duplicate, as in a tool's export.
         vms.for_each(|vm| vm.is_from_tool = has_count);
         self.fill_clusters_down(first_host, first_vm);
-        self.fill_hosts_down(first_vm);
+        self.fill_hosts_down(first_vm, leads_with_host);
     }
 }
 

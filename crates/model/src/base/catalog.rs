@@ -548,8 +548,9 @@ problems! {
              match no row of the VM table.",
             "If a skipped row is a real VM, rename it or add it to the plan.";
         SEVERAL_CLUSTERS = 3410, [Error, Warning],
-            "The inventory has several clusters, and none was chosen (error) or they were merged (warning).",
-            "Choose one cluster.";
+            "The inventory has several clusters, and none was chosen (error) or they were merged (warning). It is \
+             also a warning that empty host or cluster cells got the value of the row above.",
+            "Choose one cluster, or fill in the cells.";
         NO_ROWS = 3411, [Error, Warning],
             "A table has no readable rows. This is only a warning for an empty table, or for a host table if VMs were \
              read.",

@@ -41,13 +41,26 @@ pub fn sizing(page: Page<'_>) -> Html {
 pub fn fleet_view_state(report: &[(String, String)]) -> ViewState {
     let source = ("vms".to_owned(), "fleet".to_owned());
     let stored = report.iter().filter(|(name, _)| name == options::OPTION_KEY);
-    let last = stored
-        .map(|(_, text)| crate::percent::parse_option(text))
-        .rfind(|params| params.contains(&source));
+    let options = stored.map(|(_, text)| crate::percent::parse_option(text));
+    let last = options.filter(|params| params.contains(&source)).reduce(with_earlier_platforms);
     ViewState {
         params: last.unwrap_or_else(|| vec![source]),
         ..ViewState::default().with_view("size")
     }
+}
+
+/// The later of two options. If they differ only in their platforms, it gets those of both.
+fn with_earlier_platforms(
+    earlier: Vec<(String, String)>,
+    mut later: Vec<(String, String)>,
+) -> Vec<(String, String)> {
+    let pairs = || earlier.iter().zip(&later);
+    if pairs().all(|(old, new)| old == new || old.0 == "platforms" && new.0 == old.0) {
+        for (old, new) in earlier.iter().zip(&mut later).filter(|(old, new)| old != new) {
+            new.1 = format!("{},{}", old.1, new.1);
+        }
+    }
+    later
 }
 
 #[derive(Properties, PartialEq)]
@@ -116,5 +129,23 @@ fn Calculator(props: &CalculatorProps) -> Html {
             }
             <>{ for requests.iter().map(job) }</>
         </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_further_option_starts_with_all_platforms_of_the_last() {
+        let option = |platform: &str, cores: u32| {
+            (
+                options::OPTION_KEY.to_owned(),
+                format!("vms=fleet;platforms={platform};cores={cores}"),
+            )
+        };
+        let report = [option("xcp-ng", 16), option("proxmox-ve", 32), option("vsphere-8", 32)];
+        let params = fleet_view_state(&report).params;
+        assert_eq!((&*params[1].1, &*params[2].1), ("proxmox-ve,vsphere-8", "32"));
     }
 }

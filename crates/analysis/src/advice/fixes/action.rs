@@ -17,7 +17,7 @@ use crate::assess::Answers;
 use crate::assess::checks::Summary;
 use crate::assess::checks::SummaryStatus;
 use crate::cluster::HostIndex;
-use crate::model::{NoteResult, Plan};
+use crate::model::{CheckKind, NoteResult, Plan};
 use crate::settings::Effort;
 use crate::survival::Verdict;
 
@@ -116,6 +116,12 @@ impl Action {
     #[doc(hidden)]
     pub fn needs_import(&self) -> bool {
         self.fixes.iter().any(|fix| fix.traits().needs_import)
+    }
+
+    /// Whether it asks for missing hosts or VMs. Its assessment lacks them, and so predicts nothing.
+    #[doc(hidden)]
+    pub fn completes_inventory(&self) -> bool {
+        self.fixes.contains(&Fix::SupplyInput(CheckKind::Inventory))
     }
 
     /// The changed plan, with the doubts of `before` that only a new import can remove. `None` if the

@@ -160,6 +160,15 @@ pub(crate) fn from_assessment(
 }
 
 impl RecommendedActions {
+    /// The confirmations that no action includes. There are none if the best action needs none.
+    #[doc(hidden)]
+    pub fn open_confirmations(&self) -> Vec<&Fix> {
+        let is_enough =
+            self.actions.first().is_some_and(|best| best.then.summary.status.recovers());
+        let is_listed = |fix: &Fix| self.actions.iter().any(|action| action.fixes.contains(fix));
+        self.confirmations.iter().filter(|fix| !is_enough && !is_listed(fix)).collect()
+    }
+
     /// A copy whose results have the levels beyond the target, as the released functions return them.
     pub(crate) fn with_all_levels(&self, plan: &Plan, effort: Effort) -> RecommendedActions {
         let effort = effort.to_decide(plan);

@@ -7,8 +7,8 @@
 //! `Check::and` appends a sentence. `Check::worst_of` combines two results, the worse one first.
 
 use super::words::{
-    any_of, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix, shortfall,
-    vm_names, vms_of,
+    any_of, by_size, failed_clause, failures_clause, max_vcpus, memory_rounded_up, order_suffix,
+    shortfall, vm_names, vms_of,
 };
 use super::{Check, CheckState, LimitingVm, RestartEffect, describe_effect};
 use crate::assess::{Answers, Basis};
@@ -292,9 +292,11 @@ fn describe_restarts(answers: &Answers, worst: &FailingSet, names: &str) -> Stri
     let (cluster, affected) = (&answers.cluster, answers.tested_failures().vms_on(&worst.hosts));
     let mut stuck = answers.findings.ha.stuck.clone();
     stuck.retain(|vm| affected.contains(vm));
+    // A count of VMs by size would read as all that restart.
+    let has_name = by_size(cluster, &vms_of(cluster, &worst.left_over)).is_none();
     if !stuck.is_empty() {
         format!("{} cannot restart, and", vm_names(cluster, &stuck))
-    } else if worst.left_over.len() == 1 {
+    } else if worst.left_over.len() == 1 && (affected.len() == 1 || has_name) {
         format!("HA restarts {names}, but")
     } else if affected.iter().all(|vm| cluster.vms[*vm].restarts) {
         "HA restarts every VM, but".to_owned()

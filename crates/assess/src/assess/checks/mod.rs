@@ -379,7 +379,8 @@ impl Answers {
     }
 
     /// Names the VMs whose host is assumed, if the plan specifies that of others.
-    fn assumed_hosts(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn assumed_hosts(&self) -> Option<String> {
         let (cluster, Basis::Completed(_)) = (&self.cluster, self.basis) else {
             return None;
         };

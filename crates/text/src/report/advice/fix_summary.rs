@@ -22,6 +22,9 @@ use crate::units::Memory;
 /// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
 /// failures.
 pub fn result_label(action: &Action) -> String {
+    if action.completes_inventory() {
+        return "Not known until the inventory is complete".to_owned();
+    }
     let after = &action.then;
     let (label, answers) = (&after.summary.label, &after.answers);
     let concerns = after.summary.concerns().map(|check| check.kind.word().phrase);
@@ -40,7 +43,7 @@ pub fn result_label(action: &Action) -> String {
 
 /// States the headroom after a free fix.
 pub fn headroom_sentence(action: &Action) -> Option<String> {
-    if !action.is_free() {
+    if !action.is_free() || action.completes_inventory() {
         return None;
     }
     let size = probe_vm(&action.plan, &EffectivePolicy::from_plan(&action.plan)).memory;

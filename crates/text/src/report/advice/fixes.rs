@@ -12,7 +12,7 @@ use super::outcome::{status_cell, verdict_line};
 use super::steps::{fix, sentences};
 use crate::advice::RecommendedActions;
 use crate::advice::fixes::step::Cost;
-use crate::advice::fixes::{Action, Deficiency, Fix, PlanEvaluation, Step};
+use crate::advice::fixes::{Action, Deficiency, PlanEvaluation, Step};
 use crate::assess::checks::SummaryStatus;
 use crate::base::words::counted;
 use crate::report::advice::method_note;
@@ -43,8 +43,8 @@ pub fn numbered_fixes(recommendations: &RecommendedActions) -> Vec<Block> {
     }
     for (number, action) in (1..).zip(&recommendations.actions) {
         let prefix = if action.is_optional(current) { "Optional: " } else { "" };
-        let condition =
-            if action.needs_import() { ", if this reveals no other constraint" } else { "" };
+        let is_conditional = action.needs_import() && !action.completes_inventory();
+        let condition = if is_conditional { ", if this reveals no other constraint" } else { "" };
         let (steps, result) = (sentences(action).join(" "), result_label(action));
         let mut text = vec![format!("{number}. {prefix}{steps} Result: {result}{condition}.")];
         text.extend(readiness_gain(action, current));
@@ -126,7 +126,7 @@ fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> Tex
             changed: (is_final && !action.needs_import()).then(|| Box::new(action.plan.clone())),
             ..row(
                 format!("{number}. {}", sentences(action).join(" ")),
-                &action.then,
+                if action.completes_inventory() { current } else { &action.then },
                 describe_result(action, is_final),
             )
         });
@@ -181,15 +181,7 @@ fn notes(recommendations: &RecommendedActions) -> Vec<String> {
                 .to_owned(),
         );
     }
-    let is_listed = |confirmation: &&Fix| {
-        recommendations.actions.iter().any(|action| action.fixes.contains(confirmation))
-    };
-    let unlisted: Vec<String> = recommendations
-        .confirmations
-        .iter()
-        .filter(|confirmation| !is_listed(confirmation))
-        .map(fix)
-        .collect();
+    let unlisted = Vec::from_iter(recommendations.open_confirmations().into_iter().map(fix));
     if !unlisted.is_empty() {
         notes.push(format!("Some checks are unconfirmed. {}", unlisted.join(" ")));
     }
@@ -239,7 +231,9 @@ fn headline_without_fix(recommendations: &RecommendedActions) -> String {
 /// Describes an action and its result, such as `Add a disk as witness. The status is then Safe.`
 pub(in crate::report) fn with_status(action: &Action) -> String {
     let (steps, label) = (sentences(action).join(" "), &action.then.summary.label);
-    if action.needs_import() {
+    if action.completes_inventory() {
+        format!("{steps} The status is not known until then.")
+    } else if action.needs_import() {
         format!("{steps} The status is then {label}, if this reveals no other constraint.")
     } else {
         format!("{steps} The status is then {label}.")
@@ -248,6 +242,9 @@ pub(in crate::report) fn with_status(action: &Action) -> String {
 
 /// The verdict after an action. If it adds the capacity for another failure, that status follows.
 fn describe_result(action: &Action, has_headroom: bool) -> String {
+    if action.completes_inventory() {
+        return format!("{}.", result_label(action));
+    }
     let after = &action.then;
     let mut parts = vec![after.summary.headline.clone()];
     if let Some(summary) = action.beyond_target() {

@@ -41,5 +41,8 @@ pub(in crate::report) fn assumption_sentences(
     phrases.dedup();
     let assumed = (!phrases.is_empty()).then(|| format!("Assumes {}.", list(phrases, usize::MAX)));
     let snapshot = cpu_snapshot::sentence(plan, &answers.cluster, summary.status);
-    assumed.into_iter().chain(assumed_clock(plan, answers)).chain(snapshot).collect()
+    // The headline of a cluster that recovers has these hosts.
+    let hosts = answers.assumed_hosts().filter(|_| summary.success().is_none());
+    let hosts = hosts.map(|phrase| format!("This is with {phrase}. Enter the host of every VM."));
+    hosts.into_iter().chain(assumed).chain(assumed_clock(plan, answers)).chain(snapshot).collect()
 }

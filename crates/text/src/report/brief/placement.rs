@@ -44,6 +44,7 @@ pub(super) fn sentence(overview: Overview, advice: AdviceName) -> String {
                 "No other VM needs to move.".to_owned()
             }
             moves => match named_moves(moves) {
+                Some(named) if moves.len() == 1 => format!("Move {named}."),
                 Some(named) => format!("In this order, move {named}."),
                 None => format!("See {} for the {} in order.", advice.phrase(), move_count(moves)),
             },
