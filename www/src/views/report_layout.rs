@@ -60,10 +60,12 @@ pub fn letterhead(title: &str, subtitle: &str) -> Html {
 /// The current date, which is empty during prerendering. It is refreshed before printing.
 #[hook]
 pub fn use_current_date() -> String {
-    let date = use_state_eq(String::new);
+    // The first render has the date, because a line that wraps later would move the report.
+    let date = use_state_eq(|| {
+        if cfg!(target_arch = "wasm32") { dom::current_date() } else { String::new() }
+    });
     let setter = date.setter();
     use_effect_with((), move |()| {
-        setter.set(dom::current_date());
         let listener = listen::before_print(move || setter.set(dom::current_date()));
         move || drop(listener)
     });
