@@ -203,7 +203,7 @@ test('an RVTools export gives a printed comparison of two platforms on the same 
   await page.reload();
   await subject('Cluster 1 on 3 given hosts');
   assert.deepEqual(await cells(/^Headroom/), quoted);
-  await page.getByRole('button', { name: /^Open as a plan/ }).click();
+  await page.getByRole('button', { name: 'Open as a plan: Proxmox VE' }).click();
   await verdictOf(page).getByText(/Any 1 of 3 hosts can fail/).waitFor();
   await page.getByText(`${Number.parseInt(quoted[0], 10)} more VMs`).first().waitFor();
   assert.deepEqual(problems, []);
