@@ -93,7 +93,8 @@ fn number(word: &str) -> Option<f64> {
 fn before(text: &str, phrase: &str) -> Option<f64> {
     let mut words = text.split_once(phrase)?.0.split_whitespace().rev();
     match words.next()? {
-        "GiB" | "then" => number(words.next()?),
+        "GiB" => number(words.next()?),
+        "then" => number(words.nth(2)?),
         "MiB" => Some(number(words.next()?)? / 1024.0),
         word => number(word),
     }

@@ -13,6 +13,7 @@ mod macros;
 mod v0_2_0;
 mod v0_3_0;
 mod v0_4_0;
+mod v0_5_0;
 mod v6b20559e;
 mod vc3877343;
 mod ve9c5a737;

@@ -178,6 +178,9 @@ fn an_update_of_one_half_fails_only_a_strict_requirement() {
             assert_eq!(job.text(), stored);
             let change = [&job.0, "-", "--cluster", "Alpha", "--add-vms", "1,4GiB,1", "--strict"];
             assert_eq!(run("what-if", &change, &half).status, 1);
+            let sizing = [&job.0, "-", "--cluster", "Alpha", "--onto", "same", "--require", "1"];
+            assert_eq!(run("size", &sizing, &half).status, 0);
+            assert_eq!(run("size", &[&sizing[..], &["--strict"]].concat(), &half).status, 1);
         }
         job.assert_passes(&full, &["--strict"]);
     }

@@ -154,7 +154,12 @@ fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
     {
         place = with_library(|library| library.last_opened());
         if place.plan.is_some() && link.is_none() {
-            let notice = Notice::note("Restored your plan from this browser.");
+            let notice = Notice::note(match place.fleet {
+                Some(_) => {
+                    "Restored your plan from this browser. Your imported clusters are under All clusters."
+                }
+                None => "Restored your plan from this browser.",
+            });
             actions_before.push(Action::Notify(notice.with_button(NoticeButton::OpenExample)));
         }
     }

@@ -63,10 +63,11 @@ impl Overview {
             step_above_advice: brief::next_step(overview, None),
             is_conditional: leading.is_some(),
             is_placed,
-            short_status: match failures.map(|failures| model.counted(failures.into())) {
-                Some(failures) if is_placed => format!("{failures}, if placed"),
-                Some(failures) if leading.is_some() => format!("{failures}, if set"),
-                Some(failures) => format!("{label}: {failures}"),
+            short_status: match failures.map(|count| (count, model.counted(count.into()))) {
+                Some((_, units)) if is_placed => format!("{units}, if placed"),
+                Some((_, units)) if leading.is_some() => format!("{units}, if set"),
+                Some((_, units)) if model.has_domain_failures() => format!("{label}: {units}"),
+                Some((count, _)) => format!("{label}: {count} can fail"),
                 None => label,
             },
             memory: brief::memory_sentences(overview, false),

@@ -32,7 +32,7 @@ impl Inputs {
             let expects_vms =
                 arguments.options.request()?.totals.is_none() && onto != Path::new(SAME);
             let query = Query { expects_vms, required: arguments.require, ..Query::default() };
-            let input = query.find(&arguments.files, &overrides)?;
+            let input = query.find(&arguments.files, &overrides)?.with_strictness(arguments.strict);
             let doubt = input.history.unconfirmed_update();
             if let Some(error) = doubt.filter(|_| arguments.save.is_some()) {
                 return Err(error.into());

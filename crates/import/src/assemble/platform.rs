@@ -83,7 +83,7 @@ impl PlatformEvidence {
 
     fn report_guess(&self, plan: &mut Plan, problems: &mut Problems) {
         let facts = plan.platform.facts();
-        let missing = match self.from_format {
+        let missing = match self.likely {
             Some(platform) if is_version_specific(platform) => "a supported version",
             _ => "the hypervisor and its version",
         };

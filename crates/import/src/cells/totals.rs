@@ -20,6 +20,12 @@ pub(crate) fn is_total_column(header: &ColumnHeader) -> bool {
         || is_memory_usage(header)
 }
 
+/// Whether a total is read in every format, whatever its cells contain.
+pub(crate) fn is_always_read(header: &ColumnHeader) -> bool {
+    let has_unit = header.raw.contains('%') || !header.unit.is_empty();
+    header.is_one_of(VM_COUNTS) || header.is_one_of(ALL_VMS) || is_memory_usage(header) && has_unit
+}
+
 fn is_memory_usage(header: &ColumnHeader) -> bool {
     header.has_part("usage used inuse belegt consum utili occup")
         && header.has_part("memory ram speicher mem")

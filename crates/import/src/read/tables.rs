@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 use crate::base::problem::{Code, Problem, Severity};
 use crate::cells::mapped_table::MappedTable;
-use crate::cells::{cpu_load, records};
+use crate::cells::{cpu_load, records, totals};
 use crate::clusters::files::find_file_clusters;
 use crate::clusters::sections;
 use crate::formats;
@@ -101,7 +101,10 @@ impl Inventory {
         let unmatched_rows = table.rows.len().saturating_sub(matched_rows);
         self.record_ignored_rows(table.source.location(), unmatched_rows);
         for (format, rows) in parts {
-            let (mapping, ignored) = table.header.map_by_keys(format.rows, format.reads);
+            let (mapping, mut ignored) = table.header.map_by_keys(format.rows, format.reads);
+            if format.rows == RowKind::Hosts {
+                ignored.retain(|header| !is_host_evidence(header));
+            }
             self.platform = self.platform.or(format.platform);
             self.tables.push(TableRecord {
                 location: table.source.location(),
@@ -197,7 +200,7 @@ impl Inventory {
         let names_platform = |header: &str| platform::column_names_platform(table, header);
         ignored.retain(|header| !(table.is_read_elsewhere(header) || names_platform(header)));
         if kind == Some(RowKind::Hosts) {
-            ignored.retain(|header| !cpu_load::is_load_column(&ColumnHeader::new(header)));
+            ignored.retain(|header| !is_host_evidence(header));
         }
         // `ReportedState` is the variant of the host state for generic tables.
         for (column, _) in mapping.iter_mut().filter(|(column, _)| *column == Column::HostState) {
@@ -348,4 +351,10 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
         );
     }
     unknown_table_error(&table.source.location())
+}
+
+/// Whether a column of a host table is read without a mapping, as a load or as a total of its VMs.
+fn is_host_evidence(header: &str) -> bool {
+    let header = ColumnHeader::new(header);
+    cpu_load::is_load_column(&header) || totals::is_always_read(&header)
 }

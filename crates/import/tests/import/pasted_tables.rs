@@ -394,3 +394,20 @@ fn csv_export_escapes_formulas() {
                     \"a\"\"b\",h1,\"h, 2\",\r\n";
     assert_eq!(text, expected);
 }
+
+#[test]
+fn a_total_that_is_read_is_not_listed_as_ignored() {
+    let opened = open(
+        "Host,Memory (GiB),Cores,Memory usage %,# VMs,Owner\nh1,64,8,10,0,ops\nh2,64,8,10,0,ops\n",
+    );
+    let ignored = opened.problems.iter().find(|problem| problem.code.to_string() == "E3404");
+    let cause = &ignored.unwrap().cause;
+    assert!(cause.contains("Owner") && !cause.contains("usage") && !cause.contains('#'), "{cause}");
+}
+
+#[test]
+fn an_unsupported_version_is_not_called_an_unknown_hypervisor() {
+    let opened = open("Host,Memory (GiB),Cores,Version\nh1,64,8,VMware ESXi 5.5.0\n");
+    let assumed = opened.problems.iter().find(|problem| problem.code.to_string() == "E3412");
+    assert!(assumed.unwrap().cause.contains("supported version"), "{assumed:?}");
+}

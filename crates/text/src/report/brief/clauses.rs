@@ -30,7 +30,7 @@ pub fn larger_headroom(
         }
         _ => String::new(),
     };
-    let then = if follows_fix { " then" } else { "" };
+    let then = if follows_fix { " new VMs then" } else { "" };
     Some(format!("{}{then} fit if {condition}.{caution}", count(larger.vms().into())))
 }
 
