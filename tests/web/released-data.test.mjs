@@ -99,3 +99,13 @@ test('browser storage 3 and a typed address with dragged VMs open whole, and onl
   for (const key of plans) assert.equal(await page.evaluate((key) => localStorage[key], key), storage[key]);
   assert.deepEqual(problems, []);
 });
+
+test('browser storage 4 opens with its dragged VMs', async (t) => {
+  const storage = JSON.parse(await sample('storage-4.json'));
+  const [context, served] = [await launchBrowser(t), await servePage(t)];
+  await context.addInitScript((entries) => location.protocol === 'http:' && Object.assign(localStorage, entries), storage);
+  const { page, problems } = await openPage(context, served, { hash: '#/placement' });
+  await page.locator('#board-bar-1[aria-label="host02: 5 × 12 GiB"]').waitFor();
+  assert.deepEqual(await page.evaluate(() => ({ ...localStorage })), storage);
+  assert.deepEqual(problems, []);
+});
