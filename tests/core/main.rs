@@ -12,8 +12,8 @@ mod followed_exports;
 mod format;
 mod layers;
 mod learning;
-#[cfg(unix)]
 mod migration_answer;
+#[cfg(unix)]
 mod pacemaker;
 mod placement_search;
 mod printed_screen;
