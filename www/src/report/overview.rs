@@ -67,7 +67,7 @@ impl Overview {
                 Some((_, units)) if is_placed => format!("{units}, if placed"),
                 Some((_, units)) if leading.is_some() => format!("{units}, if set"),
                 Some((_, units)) if model.has_domain_failures() => format!("{label}: {units}"),
-                Some((count, _)) => format!("{label}: {count} can fail"),
+                Some((count, _)) => format!("{label}: N+{count}"),
                 None => label,
             },
             memory: brief::memory_sentences(overview, false),
