@@ -160,7 +160,9 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
         control.selectedIndex = Math.floor(random() * control.options.length);
         control.dispatchEvent(new Event('change', { bubbles: true }));
       } else if (control.matches('input:not([type=radio], [type=checkbox])')) {
-        set.call(control, one(texts));
+        // A number field reports text that is not a number as empty.
+        const text = one(texts);
+        set.call(control, control.matches('[type=number], [type=range]') && Number.isNaN(Number(text)) ? '' : text);
         control.dispatchEvent(new InputEvent('input', { bubbles: true }));
         control.dispatchEvent(new Event('change', { bubbles: true }));
       } else {
@@ -178,6 +180,7 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
     await page.keyboard.press('Escape');
     await page.waitForTimeout(200);
   }
+  if (await page.locator('.menu[open]').count()) await page.locator('.menu > summary').click();
   await openView(page, 'overview');
   await page.waitForTimeout(2_000);
   assert.deepEqual(problems.filter((problem) => !/ERR_ABORTED|File chooser dialog/.test(problem)), []);
@@ -190,7 +193,9 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
   await openView(page, 'overview');
   await settled(page);
   // An address cannot stand in for the file. One without an ID opens the plan that was saved last.
-  const [download] = await Promise.all([page.waitForEvent('download'), chooseFromMenu(page, 'Save as a file')]);
+  // An export that the actions started may still arrive.
+  const isPlanFile = (file) => file.suggestedFilename().endsWith('.json');
+  const [download] = await Promise.all([page.waitForEvent('download', isPlanFile), chooseFromMenu(page, 'Save as a file')]);
   const fresh = (await openPage(await launchBrowser(t), served, { hash: '' })).page;
   await fresh.locator('.menu input[type=file]').setInputFiles(await download.path());
   await viewOf(fresh, 'overview').waitFor();
