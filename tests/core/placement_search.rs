@@ -104,3 +104,13 @@ fn finds_a_passing_placement_where_the_even_spread_fails() {
         assert!(tally.needlessly_empty * 100 <= tally.found * 5, "{tally:?}");
     }
 }
+
+#[test]
+fn no_host_is_emptied_for_one_more_vm() {
+    for seed in [100_102, 100_278, 100_486, 100_507] {
+        let plan = small_plan(seed);
+        let analysis = Analysis::new(&plan, Effort::THOROUGH);
+        let proposed = analysis.placement_change(PlacementGoal::Fewest).unwrap().unwrap().plan();
+        assert!(passes(proposed) && uses_all_hosts(proposed), "seed {seed}");
+    }
+}

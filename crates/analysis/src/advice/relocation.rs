@@ -52,6 +52,17 @@ pub(crate) fn relocate(
     failures: u32,
     effort: Effort,
 ) -> Result<Relocation, NoRelocation> {
+    relocate_requiring(plan, existing, failures, effort, &|_, _| true)
+}
+
+/// Like [`relocate`], but the search accepts only placements that meet a further requirement.
+pub(crate) fn relocate_requiring(
+    plan: &Plan,
+    existing: Option<&Answers>,
+    failures: u32,
+    effort: Effort,
+    requirement: &dyn Fn(&Cluster, &Placement) -> bool,
+) -> Result<Relocation, NoRelocation> {
     let cluster = validate::cluster(&tolerating(plan, failures)).ok_or(NoRelocation::Undecided)?;
     let effort = Effort {
         joint_steps: effort.joint_steps / (cluster.units.len() as u64 / LARGE_CLUSTER_UNITS).max(1),
@@ -80,7 +91,9 @@ pub(crate) fn relocate(
     let is_reachable =
         |placement: &Placement| order(placement).is_none_or(|moves| moves.stuck.is_empty());
     let is_usable = |placement: &Placement| {
-        is_reachable(placement) && is_stable(&simulator, &cluster, placement)
+        requirement(&cluster, placement)
+            && is_reachable(placement)
+            && is_stable(&simulator, &cluster, placement)
     };
     let found = Search::new(&simulator, &cluster, effort)
         .requiring(&is_usable)

@@ -9,14 +9,14 @@ use std::collections::BTreeSet;
 
 use super::super::headroom::VerifiedHeadroom;
 use super::super::recommendation::{Assessed, Baseline};
-use super::super::relocation::{Relocation, existing_part, relocate};
+use super::super::relocation::{Relocation, existing_part, relocate_requiring};
 use super::action::Action;
 use super::no_fix::{NoFix, UnappliedFixes};
 use super::restart::{self, Method};
 use super::step::Step;
 use crate::advice::moves::MoveMethod;
 use crate::assess::addition::with_probes;
-use crate::cluster::Dimension;
+use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
 use crate::model::{CheckKind, Priority, Scheduler};
 use crate::packing::budget;
 use crate::settings::Effort;
@@ -55,8 +55,9 @@ pub(crate) fn find(
         let may_move = by_setting.is_none()
             && (vms == 0 || baseline.answers.is_placement_known())
             && may_move();
-        by_setting
-            .or_else(|| may_move.then(|| gain(baseline, moves(baseline, vms + 1).ok()?, vms))?)
+        by_setting.or_else(|| {
+            may_move.then(|| gain(baseline, moves(baseline, vms + 1, &[]).ok()?, vms))?
+        })
     };
     budget::separate(budget::limit(baseline.effort), search).0
 }
@@ -89,7 +90,15 @@ pub(super) fn make_room(
         if !may_move {
             return None;
         }
-        unapplied.check(moves(baseline, 1)).filter(has_room)
+        let action = unapplied.check(moves(baseline, 1, &[])).filter(has_room)?;
+        if action.emptied_hosts(answers).is_empty() {
+            return Some(action);
+        }
+        // The search has counted a host with only the new VM as used. One VM is no reason to empty it.
+        let is_used = |host: &HostIndex| answers.assumed_placement().0.contains(&Some(*host));
+        let used = Vec::from_iter(answers.cluster.hosts_in_service().filter(is_used));
+        let on_used_hosts = unapplied.check(moves(baseline, 1, &used)).filter(has_room);
+        on_used_hosts.filter(|other| other.emptied_hosts(answers).is_empty())
     };
     budget::separate(budget::limit(effort), search).0
 }
@@ -156,13 +165,18 @@ fn largest_sizes(baseline: Baseline) -> Vec<i64> {
     sizes.into_iter().rev().take_while(|size| *size > probe).take(MAX_RAISED_SIZES).collect()
 }
 
-/// The live migrations of existing VMs after which this many new ones fit.
-fn moves(baseline: Baseline, new_vms: u32) -> Result<Action, NoFix> {
+/// The live migrations of existing VMs after which this many new ones fit. The search tries to leave
+/// an existing VM on each of the `used` hosts.
+fn moves(baseline: Baseline, new_vms: u32, used: &[HostIndex]) -> Result<Action, NoFix> {
     let Baseline { plan, answers, effort } = baseline;
     let effort = Effort { joint_steps: Effort::INTERACTIVE.joint_steps, ..effort };
-    let found =
-        relocate(&with_probes(plan, new_vms), Some(answers), answers.cluster.failures, effort)
-            .map_err(|_| NoFix::NotFound)?;
+    let keeps_hosts_used = |cluster: &Cluster, placement: &Placement| {
+        let existing = existing_part(&answers.cluster, cluster, placement);
+        used.iter().all(|host| existing.0.contains(&Some(*host)))
+    };
+    let (larger, failures) = (with_probes(plan, new_vms), answers.cluster.failures);
+    let found = relocate_requiring(&larger, Some(answers), failures, effort, &keeps_hosts_used)
+        .map_err(|_| NoFix::NotFound)?;
     if found
         .moves
         .iter()
