@@ -452,6 +452,19 @@ fn a_table_that_ends_within_a_row_removes_nothing() {
 }
 
 #[test]
+fn an_unreadable_cluster_is_not_taken_for_a_retired_one() {
+    let full = export(SMALL, BETA);
+    let job = Job::new("unreadable", &full, &[]);
+    let unreadable = full.replace("VM,Memory (GiB),", "VM,Owner,");
+    let (before, output) = (job.text(), job.update(&unreadable, &[]));
+    assert_eq!((output.status, job.text()), (2, before));
+    let text = output.stdout + &output.stderr;
+    assert!(text.contains("Beta (inventory)") && text.contains("Beta cannot be read"), "{text}");
+    assert!(!text.contains("Beta (2)") && !text.contains("--remove-cluster"), "{text}");
+    job.assert_passes(&full, &["--strict"]);
+}
+
+#[test]
 fn a_host_table_without_a_cluster_leaves_it_unconfirmed() {
     let full = export(SMALL, BETA);
     let job = Job::new("host-rows", &full, &[]);

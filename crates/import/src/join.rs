@@ -54,7 +54,7 @@ pub struct ClusterOrigin {
 pub enum Doubt {
     /// The inventory resembles the plan, but the update is not confirmed.
     Unconfirmed,
-    /// No cluster of the inventory resembles the plan.
+    /// No readable cluster of the inventory resembles the plan.
     NotDescribed,
 }
 
@@ -92,6 +92,7 @@ pub fn join(sources: &Sources, options: &Options) -> Result<Joined, Problem> {
         let update = updates.iter().find(|update| update.input == Some(input));
         positions.push(joined.add(entry, stated, pairings[input].clone(), update));
     }
+    joined.mark_unreadable();
     joined.finish_undescribed(updates, &positions);
     if sources.has_plans() {
         check_count(joined.imported.clusters.len())?;
@@ -204,6 +205,28 @@ impl Joined {
         }
     }
 
+    /// Leaves a stored plan unchanged if the inventory has a cluster of its name that cannot be read.
+    /// That cluster keeps its error, under a label that tells the two apart.
+    fn mark_unreadable(&mut self) {
+        let stored_count = self.origins.iter().filter(|origin| origin.stored.is_some()).count();
+        let (stored, added) = self.imported.clusters.split_at_mut(stored_count);
+        for (entry, origin) in stored.iter_mut().zip(&mut self.origins) {
+            let is_same = |other: &&mut ClusterOpened| {
+                other.opened.is_err()
+                    && other.cluster.label.to_lowercase() == entry.cluster.label.to_lowercase()
+            };
+            if origin.stated.is_none()
+                && origin.doubt.is_none()
+                && let Some(unreadable) = added.iter_mut().find(is_same)
+                && let Ok(opened) = &mut entry.opened
+            {
+                unreadable.cluster.label += " (inventory)";
+                opened.problems.push(unreadable_warning(&opened.plan));
+                origin.doubt = Some(Doubt::NotDescribed);
+            }
+        }
+    }
+
     /// Handles the stored plans that the inventory does not describe. They lose the hosts and VMs
     /// that it lists elsewhere. `positions` has the result of each cluster of the inventory.
     fn finish_undescribed(&mut self, updates: Vec<ClusterUpdate>, positions: &[usize]) {
@@ -280,6 +303,14 @@ fn doubtful_warning(plan: &Plan, reason: &str) -> Problem {
     );
     let action = "Check the input. If it is right, confirm the update.";
     Problem::warning(code::DOUBTFUL_UPDATE, Place::Text, cause, action)
+}
+
+fn unreadable_warning(plan: &Plan) -> Problem {
+    let cause = format!(
+        "The inventory of {} cannot be read, so that plan is unchanged.",
+        display_name(plan)
+    );
+    Problem::warning(code::UPDATED, Place::Text, cause, "Correct the inventory's error.")
 }
 
 fn display_name(plan: &Plan) -> String {
