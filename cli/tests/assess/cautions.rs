@@ -41,7 +41,7 @@ fn capacity_is_provided_before_the_maintenance() {
 
 #[test]
 fn an_assumed_clock_is_named_if_it_meets_a_load() {
-    const DEFAULT: &str = "assumed to run at 2.5 GHz";
+    const DEFAULT: &str = "count as 2.5 GHz, which is assumed";
     for command in ["assess", "what-if --add-hosts 1,128GiB,20", "size --onto same"] {
         let with_peak = format!("{command} --cpu-peak 50GHz");
         assert_eq!(ask_with(&with_peak, "Cluster", "c").matches(DEFAULT).count(), 1, "{command}");

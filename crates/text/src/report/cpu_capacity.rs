@@ -81,5 +81,5 @@ pub(super) fn assumed_clock(plan: &Plan, answers: &Answers) -> Option<String> {
         all if all == hosts.len() => String::new(),
         some => format!(" of {}", counted(some as u64, "host", "hosts")),
     };
-    Some(format!("The cores{scope} are assumed to run at {default}."))
+    Some(format!("The cores{scope} count as {default}, which is assumed unless a clock is given."))
 }

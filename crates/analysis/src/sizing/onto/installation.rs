@@ -97,7 +97,7 @@ fn with_target_settings(inputs: &Inputs, request: &Request, key: &str) -> Reques
 fn assumed_clock(plan: &Plan, default: Megahertz) -> Option<String> {
     let is_default = plan.hosts.iter().all(|host| host.clock == default);
     (is_default && plan.policy.cpu_load.is_some())
-        .then(|| format!("The cores are assumed to run at {default}."))
+        .then(|| format!("The cores count as {default}, which is assumed unless a clock is given."))
 }
 
 fn owner_has_drives(owner: &Plan) -> bool {
