@@ -1,7 +1,7 @@
 // What happens to the plan of somebody who uses the page?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, verdictOf } from './harness.mjs';
+import { accessibilityProblems, chooseFromMenu, launchBrowser, openField, openPage, openPlan, openView, partOf, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 
 const HOSTS = { hash: '#/plan' };
 const name = (page) => page.getByLabel('Plan name');
@@ -122,6 +122,25 @@ test('where the script of workers never arrives, a plan that is opened is answer
   await page.locator('input[type=file]').setInputFiles({ name: 'plan.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(plan)) });
   await verdictOf(page).filter({ hasText: /of 3 hosts/ }).waitFor({ timeout: 60_000 });
   await keeps(page, 'From a file');
+});
+
+test('a worker that never finishes starting is replaced', async (t) => {
+  const context = await launchBrowser(t);
+  let starts = 0;
+  let isStalling = true;
+  // Only the first worker starts. The requests for the others' script are never answered.
+  await context.route('**/worker-*.js', async (route) => {
+    starts += 1;
+    if (starts === 1 || !isStalling) await route.continue();
+  });
+  const { page } = await openPage(context, await servePage(t));
+  await openView(page, 'outage');
+  await viewOf(page, 'outage').getByText('Calculating…').first().waitFor();
+  await page.waitForTimeout(1_000);
+  assert.ok(starts > 1, 'no start has stalled');
+  isStalling = false;
+  await settled(page);
+  assert.equal(await page.getByText('This could not be loaded or calculated.').count(), 0);
 });
 
 test('losses that are too many for the page are counted in the background', async (t) => {

@@ -7,7 +7,7 @@
 //! If no worker ever starts, requests run on the UI thread. Otherwise, a failed worker is restarted
 //! once with its pending requests. If it fails again, they are dropped, and the next request starts
 //! a new worker. They never fall back to the UI thread then, because a request that crashes a
-//! worker would also crash the app.
+//! worker would also crash the app. A worker that is late to start is replaced.
 
 mod pool;
 
@@ -27,11 +27,12 @@ use crate::requests::{MainModule, Routed, WasmModule, WorkerRequest, decode, enc
 
 pub use pool::{RequestHandle, prestart_pool, send_detached, send_pooled};
 
-/// The time after which a worker that has not started counts as failed.
-///
-/// For the main module, this applies only if no worker has ever started. Otherwise, the worker is
-/// merely slow, and its requests must not block the UI thread.
+/// The time after which a worker that has not started is late. It doubles with each replacement, so
+/// that a merely slow start succeeds in the end.
 const STARTUP_TIMEOUT_MS: u32 = 10_000;
+
+/// How often a late worker is replaced before it counts as failed.
+const MAX_LATE_STARTS: u32 = 3;
 
 /// What is needed to start workers.
 #[derive(Debug)]
@@ -114,6 +115,8 @@ struct WorkerState {
     is_ready: Cell<bool>,
     /// Whether the worker was restarted and has not completed a request since.
     was_restarted: Cell<bool>,
+    /// How often the worker was replaced because it was late to start.
+    late_starts: Cell<u32>,
     has_failed: Cell<bool>,
     /// IDs count up from 1, so this is also the number of requests so far.
     last_request_id: Cell<u32>,
@@ -247,16 +250,10 @@ impl WorkerState {
         });
         let state = Rc::downgrade(self);
         // An inventory worker gets more time, because it downloads its module and has no fallback.
-        let is_for_files = self.is_for_files.get();
-        let timeout_factor = if is_for_files { 3 } else { 1 };
+        let timeout_factor = if self.is_for_files.get() { 3 } else { 1 << self.late_starts.get() };
         let startup_timer = Timeout::new(STARTUP_TIMEOUT_MS * timeout_factor, move || {
-            let is_late = |state: &Rc<WorkerState>| {
-                !state.is_ready.get() && (is_for_files || !state.has_ever_started())
-            };
-            if let Some(state) = state.upgrade().filter(is_late) {
-                // Prevent a restart, which would time out as well.
-                state.was_restarted.set(is_for_files);
-                state.on_failure();
+            if let Some(state) = state.upgrade().filter(|state| !state.is_ready.get()) {
+                state.on_late_start();
             }
         });
         worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
@@ -286,6 +283,29 @@ impl WorkerState {
         if !all_sent {
             self.on_failure();
         }
+    }
+
+    /// Replaces a worker that has not started in time, if another one has shown that it can. A
+    /// stalled start would otherwise hold up every request that the worker gets.
+    fn on_late_start(self: &Rc<Self>) {
+        let (is_for_files, late_starts) = (self.is_for_files.get(), self.late_starts.get());
+        if !is_for_files && self.has_ever_started() && late_starts < MAX_LATE_STARTS {
+            self.late_starts.set(late_starts + 1);
+            self.terminate();
+            self.discard_closures();
+            if self.spawn().is_some() {
+                return;
+            }
+        }
+        // Prevent a restart, which would time out as well.
+        self.was_restarted.set(is_for_files || self.has_ever_started());
+        self.on_failure();
+    }
+
+    /// Drops the closures later, because one of them may be the caller.
+    fn discard_closures(&self) {
+        let closures = self.closures.take();
+        Timeout::new(0, move || drop(closures)).forget();
     }
 
     /// Posts a message to the worker, and returns whether that succeeded.
@@ -356,9 +376,7 @@ impl WorkerState {
     /// the UI thread if no worker has ever started.
     fn on_failure(self: &Rc<Self>) {
         self.terminate();
-        // Drop the closures later, because one of them may be the caller.
-        let closures = self.closures.take();
-        Timeout::new(0, move || drop(closures)).forget();
+        self.discard_closures();
         if self.restart().is_some() {
             return;
         }
