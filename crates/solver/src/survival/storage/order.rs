@@ -8,6 +8,7 @@
 //! Invariant: survival is not claimed if the search exceeds its step budget.
 
 use std::collections::BTreeSet;
+use std::mem::replace;
 
 use super::pool::{Pool, PoolState};
 use crate::base::sorting::sort_by;
@@ -34,87 +35,118 @@ struct HostSignature {
     missing_in_domain: usize,
 }
 
+/// Groups the units that stay interchangeable whichever others fail, so that a search tries only one.
+pub(super) struct UnitKinds {
+    /// For each unit, the first one of its kind.
+    first_equal: Vec<usize>,
+    /// For each unit, its running holders.
+    running: Vec<Vec<usize>>,
+}
+
+impl UnitKinds {
+    /// Compares the units of a pool in the `state` before their failures.
+    pub(super) fn new(pool: &Pool, state: &PoolState, witness: Location) -> UnitKinds {
+        let storage = &pool.storage;
+        let (mut keys, mut running) = (Vec::new(), Vec::new());
+        for (unit, hosts) in storage.units.iter().enumerate() {
+            let (mut holders, mut up) = (Vec::new(), Vec::new());
+            for (index, holder) in storage.holders.iter().enumerate() {
+                if hosts.contains(&holder.host) {
+                    let domain = storage.is_apart_by_domain.then_some(holder.domain);
+                    let is_running = state.up.contains(&index);
+                    holders.push((domain, holder.space.bytes(), holder.is_up, is_running));
+                    up.extend(is_running.then_some(index));
+                }
+            }
+            keys.push((witness.unit() == Some(unit), holders));
+            running.push(up);
+        }
+        let first_equal = |key| keys.iter().take_while(|other| *other != key).count();
+        UnitKinds { first_equal: keys.iter().map(first_equal).collect(), running }
+    }
+
+    /// The first of each kind among these units, with its position.
+    pub(super) fn first_of_each(&self, units: &[usize]) -> Vec<(usize, usize)> {
+        let mut is_seen = vec![false; self.first_equal.len()];
+        let mut is_first = |unit: usize| !replace(&mut is_seen[self.first_equal[unit]], true);
+        units.iter().copied().enumerate().filter(|(_, unit)| is_first(*unit)).collect()
+    }
+}
+
 impl Pool {
-    /// Whether the pool provably stays available throughout every sequence of `failures` failures
-    /// of these units.
+    /// Whether the pool provably stays available throughout every sequence of `failures` failures.
     pub(super) fn survives_every_order(
         &self,
         state: &PoolState,
-        units: &[usize],
         failures: u32,
         witness: Location,
     ) -> bool {
-        self.try_orders(state, units, failures, witness, &mut BTreeSet::new())
+        let units: Vec<usize> = (0..self.storage.units.len()).collect();
+        let kinds = UnitKinds::new(self, state, witness);
+        let mut search = OrderSearch { pool: self, witness, kinds, visited: BTreeSet::new() };
+        search.try_orders(state, &units, failures)
     }
+}
 
-    /// The recursive step. `visited` contains the remaining units and the hosts with missing pieces
-    /// of each state reached so far.
-    fn try_orders(
-        &self,
-        state: &PoolState,
-        units: &[usize],
-        failures: u32,
-        witness: Location,
-        visited: &mut BTreeSet<(Vec<usize>, Vec<usize>)>,
-    ) -> bool {
+/// One depth-first search over the failure orders.
+struct OrderSearch<'a> {
+    pool: &'a Pool,
+    witness: Location,
+    kinds: UnitKinds,
+    /// The remaining units and the hosts with missing pieces of each state reached so far.
+    visited: BTreeSet<(Vec<usize>, Vec<usize>)>,
+}
+
+impl OrderSearch<'_> {
+    /// Whether the pool survives every sequence of `failures` failures of these units.
+    fn try_orders(&mut self, state: &PoolState, units: &[usize], failures: u32) -> bool {
         // The last unit's failure is irrelevant, because no host would remain to use the data.
         if failures == 0 || units.len() < 2 {
             return true;
         }
         let mut seen_signatures = BTreeSet::new();
-        units.iter().enumerate().all(|(index, unit)| {
-            if !seen_signatures.insert(self.signature(state, units, *unit, witness)) {
+        self.kinds.first_of_each(units).into_iter().all(|(index, unit)| {
+            if !seen_signatures.insert(self.signature(state, units, unit)) {
                 return true;
             }
             let mut next_state = state.clone();
-            next_state.fail_unit(self, *unit, witness);
-            if !self.has_enough_pieces(&next_state) {
+            next_state.fail_unit(self.pool, unit, self.witness);
+            if !self.pool.has_enough_pieces(&next_state) {
                 return false;
             }
-            if self.can_rebuild(&next_state) {
+            if self.pool.can_rebuild(&next_state) {
                 next_state.missing.clear();
             }
             sort_by(&mut next_state.missing, Ord::cmp);
             let remaining = [&units[..index], &units[index + 1..]].concat();
             // A repeated state has already passed. A new one is explored only within the budget.
-            !visited.insert((remaining.clone(), next_state.missing.clone()))
-                || visited.len() <= MAX_STEPS
-                    && self.try_orders(&next_state, &remaining, failures - 1, witness, visited)
+            !self.visited.insert((remaining.clone(), next_state.missing.clone()))
+                || self.visited.len() <= MAX_STEPS
+                    && self.try_orders(&next_state, &remaining, failures - 1)
         })
     }
 
-    fn signature(
-        &self,
-        state: &PoolState,
-        units: &[usize],
-        unit: usize,
-        witness: Location,
-    ) -> UnitSignature {
-        let storage = &self.storage;
-        let is_in = |unit: usize, holder: usize| {
-            storage.units[unit].contains(&storage.holders[holder].host)
-        };
-        let up = || state.up.iter().copied();
-        let host_signatures = up().filter(|holder| is_in(unit, *holder)).map(|holder| {
-            let domain = storage.holders[holder].domain;
+    fn signature(&self, state: &PoolState, units: &[usize], unit: usize) -> UnitSignature {
+        let (storage, running) = (&self.pool.storage, &self.kinds.running);
+        let host_signatures = running[unit].iter().map(|holder| {
+            let domain = storage.holders[*holder].domain;
             let is_in_domain = |other: &usize| storage.holders[*other].domain == domain;
             let mut running_in_domain: Vec<usize> = if storage.is_apart_by_domain {
-                let hosts_in_domain = |unit: &usize| {
-                    up().filter(|holder| is_in(*unit, *holder)).filter(is_in_domain).count()
-                };
+                let hosts_in_domain =
+                    |unit: &usize| running[*unit].iter().copied().filter(is_in_domain).count();
                 units.iter().map(hosts_in_domain).filter(|hosts| *hosts > 0).collect()
             } else {
                 Vec::new()
             };
             sort_by(&mut running_in_domain, Ord::cmp);
             HostSignature {
-                space_bytes: storage.holders[holder].space.bytes(),
+                space_bytes: storage.holders[*holder].space.bytes(),
                 running_in_domain,
                 missing_in_domain: state.missing.iter().copied().filter(is_in_domain).count(),
             }
         });
         let mut hosts: Vec<HostSignature> = host_signatures.collect();
         sort_by(&mut hosts, Ord::cmp);
-        UnitSignature { has_witness: witness.unit() == Some(unit), hosts }
+        UnitSignature { has_witness: self.witness.unit() == Some(unit), hosts }
     }
 }

@@ -15,6 +15,7 @@
 //! Invariant: if the dependency's location is not specified, survival is reported as certain only
 //! if it applies to every location.
 
+use super::order::UnitKinds;
 use super::scheme::{Scheme, is_mirrored_in_two_sites, is_two_rack_s2d, scheme_of};
 use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FailureOrder, HostIndex, Location, Storage};
@@ -222,9 +223,7 @@ impl Pool {
         let mut metrics = DamageMetric::ALL.iter();
         metrics.all(|metric| self.survives_greedy_failures(down, failures, witness, Some(*metric)))
             && (self.differs_in_space_only() || {
-                let state = self.initial_state(down, witness);
-                let units: Vec<usize> = (0..self.storage.units.len()).collect();
-                self.survives_every_order(&state, &units, failures, witness)
+                self.survives_every_order(&self.initial_state(down, witness), failures, witness)
             })
     }
 
@@ -269,9 +268,19 @@ impl Pool {
         let unit_count = self.storage.units.len() as u32;
         let max_failures =
             if self.is_external() { unit_count } else { unit_count.saturating_sub(1) };
-        let failure_counts = 0..=max_failures;
-        let survives = |failures: &u32| self.survives(&[], *failures) == Health::Kept;
-        failure_counts.take_while(survives).last()
+        // A pool that rebuilds can survive nearly all of its hosts, so larger counts are bisected.
+        let (mut tolerated, mut too_many) = (None, max_failures + 1);
+        loop {
+            let least = tolerated.map_or(0, |count| count + 1);
+            if least == too_many {
+                return tolerated;
+            }
+            let failures = (least + least / 2).min((least + too_many) / 2);
+            match self.survives(&[], failures) {
+                Health::Kept => tolerated = Some(failures),
+                _ => too_many = failures,
+            }
+        }
     }
 
     /// This pool, analyzed for simultaneous or sequential failures.
@@ -389,12 +398,16 @@ impl Pool {
         let mut units: Vec<usize> = (0..self.storage.units.len()).collect();
         let mut is_available = self.has_enough_pieces(&state);
         let metric = rebuild_metric.unwrap_or(DamageMetric::Pieces);
+        if failures == 0 {
+            return is_available;
+        }
+        let kinds = UnitKinds::new(self, &state, witness);
         for _ in 0..failures {
-            let candidates = units.iter().enumerate();
+            let candidates = kinds.first_of_each(&units).into_iter();
             let damage = |unit: usize| self.damage(&state, unit, witness, metric);
             // The first unit wins a tie.
             let next =
-                candidates.max_by_key(|(index, unit)| (damage(**unit), std::cmp::Reverse(*index)));
+                candidates.max_by_key(|(index, unit)| (damage(*unit), std::cmp::Reverse(*index)));
             let Some((index, _)) = next.filter(|_| is_available) else {
                 break;
             };

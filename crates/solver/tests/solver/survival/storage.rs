@@ -464,3 +464,16 @@ fn ceph_needs_two_hosts_with_data() {
     }
     assert_eq!(first_pool(&plan).tolerated_failures(), None);
 }
+
+/// Two copies are rebuilt while three hosts remain. The next failure is tolerated without a rebuild.
+#[test]
+fn a_large_pool_is_rebuilt_until_too_few_hosts_remain() {
+    for hosts in [4, 5, 17, 64, 131] {
+        let plan = storage_plan(StorageKind::Nutanix, Protection::TwoCopies, hosts, (4, 2 * TB));
+        let pool = first_pool(&Plan { platform: PlatformId::NutanixAhv, ..plan });
+        assert_eq!(pool.with_sequential_failures(false).tolerated_failures(), Some(1));
+        let sequential = pool.with_sequential_failures(true);
+        assert_eq!(sequential.tolerated_failures(), Some(hosts as u32 - 2), "{hosts} hosts");
+        assert_eq!(sequential.survives(&[], hosts as u32 - 1), Health::Lost);
+    }
+}
