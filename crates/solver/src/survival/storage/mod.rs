@@ -19,6 +19,7 @@ mod order;
 mod pool;
 pub mod scheme;
 mod space;
+mod unit_kinds;
 
 use crate::cluster::{Cluster, HostIndex};
 use crate::survival::Health;

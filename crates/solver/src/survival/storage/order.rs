@@ -8,9 +8,9 @@
 //! Invariant: survival is not claimed if the search exceeds its step budget.
 
 use std::collections::BTreeSet;
-use std::mem::replace;
 
 use super::pool::{Pool, PoolState};
+use super::unit_kinds::UnitKinds;
 use crate::base::sorting::sort_by;
 use crate::cluster::Location;
 
@@ -35,44 +35,6 @@ struct HostSignature {
     missing_in_domain: usize,
 }
 
-/// Groups the units that stay interchangeable whichever others fail, so that a search tries only one.
-pub(super) struct UnitKinds {
-    /// For each unit, the first one of its kind.
-    first_equal: Vec<usize>,
-    /// For each unit, its running holders.
-    running: Vec<Vec<usize>>,
-}
-
-impl UnitKinds {
-    /// Compares the units of a pool in the `state` before their failures.
-    pub(super) fn new(pool: &Pool, state: &PoolState, witness: Location) -> UnitKinds {
-        let storage = &pool.storage;
-        let (mut keys, mut running) = (Vec::new(), Vec::new());
-        for (unit, hosts) in storage.units.iter().enumerate() {
-            let (mut holders, mut up) = (Vec::new(), Vec::new());
-            for (index, holder) in storage.holders.iter().enumerate() {
-                if hosts.contains(&holder.host) {
-                    let domain = storage.is_apart_by_domain.then_some(holder.domain);
-                    let is_running = state.up.contains(&index);
-                    holders.push((domain, holder.space.bytes(), holder.is_up, is_running));
-                    up.extend(is_running.then_some(index));
-                }
-            }
-            keys.push((witness.unit() == Some(unit), holders));
-            running.push(up);
-        }
-        let first_equal = |key| keys.iter().take_while(|other| *other != key).count();
-        UnitKinds { first_equal: keys.iter().map(first_equal).collect(), running }
-    }
-
-    /// The first of each kind among these units, with its position.
-    pub(super) fn first_of_each(&self, units: &[usize]) -> Vec<(usize, usize)> {
-        let mut is_seen = vec![false; self.first_equal.len()];
-        let mut is_first = |unit: usize| !replace(&mut is_seen[self.first_equal[unit]], true);
-        units.iter().copied().enumerate().filter(|(_, unit)| is_first(*unit)).collect()
-    }
-}
-
 impl Pool {
     /// Whether the pool provably stays available throughout every sequence of `failures` failures.
     pub(super) fn survives_every_order(
@@ -82,7 +44,7 @@ impl Pool {
         witness: Location,
     ) -> bool {
         let units: Vec<usize> = (0..self.storage.units.len()).collect();
-        let kinds = UnitKinds::new(self, state, witness);
+        let kinds = UnitKinds::new(&self.storage, &state.up, witness);
         let mut search = OrderSearch { pool: self, witness, kinds, visited: BTreeSet::new() };
         search.try_orders(state, &units, failures)
     }

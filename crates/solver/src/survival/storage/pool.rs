@@ -15,8 +15,8 @@
 //! Invariant: if the dependency's location is not specified, survival is reported as certain only
 //! if it applies to every location.
 
-use super::order::UnitKinds;
 use super::scheme::{Scheme, is_mirrored_in_two_sites, is_two_rack_s2d, scheme_of};
+use super::unit_kinds::UnitKinds;
 use crate::base::sorting::sort_by;
 use crate::cluster::{Cluster, FailureOrder, HostIndex, Location, Storage};
 use crate::model::{Protection, StorageKind};
@@ -401,7 +401,7 @@ impl Pool {
         if failures == 0 {
             return is_available;
         }
-        let kinds = UnitKinds::new(self, &state, witness);
+        let kinds = UnitKinds::new(&self.storage, &state.up, witness);
         for _ in 0..failures {
             let candidates = kinds.first_of_each(&units).into_iter();
             let damage = |unit: usize| self.damage(&state, unit, witness, metric);
