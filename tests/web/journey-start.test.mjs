@@ -84,6 +84,19 @@ test('an immediate reload keeps the last edit, and no prefix of invalid text', a
   assert.equal(await field(page, 'Host size 1: Memory').inputValue(), '256');
 });
 
+test('an edit that is not drawn yet is saved when the page closes', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await field(page, 'Host size 1: Count').fill('5');
+  await page.waitForFunction(() => globalThis.storedPlan());
+  const stored = await field(page, 'Host size 1: Memory').evaluate((input) => {
+    input.value = '384';
+    input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    dispatchEvent(new Event('pagehide'));
+    return globalThis.storedPlan();
+  });
+  assert.match(stored, /393216/);
+});
+
 test('the form offers the storage of its platform, marks bad input, and provides the collection scripts', async (t) => {
   const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), { hash: '#/new&link=10' });
   await field(page, 'VM size 1: Count').fill('3');

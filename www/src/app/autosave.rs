@@ -77,8 +77,11 @@ impl Autosaver {
 
     /// Saves the user's own plans on this thread, because a page that is closing or hidden may never
     /// receive the worker's response. Then starts the other saves.
-    pub fn save_before_leaving(self: &Rc<Self>) {
-        let model = self.model();
+    ///
+    /// The handle has the edits that are not rendered yet.
+    pub fn save_before_leaving(self: &Rc<Self>, handle: UseReducerHandle<Model>) {
+        let model = Model::clone(&handle);
+        self.model.replace(model.clone());
         for document in model.documents() {
             if document.origin == Origin::Own && self.is_changed(document) {
                 self.generation.set(self.generation.get() + 1);

@@ -105,19 +105,20 @@ pub fn App(props: &AppProps) -> Html {
     let open_dialog = use_state(|| None::<Opened>);
     {
         let (dispatch, open_dialog) = (dispatch.clone(), open_dialog.setter());
+        let model = model.clone();
         use_effect_with((), move |()| {
             // The user may have changed the URL while the app was loading.
             if address::has_changed() {
                 opening::follow_address(&autosaver.model(), &dispatch);
             }
             let listeners = listen::window_events(move |event| match event {
-                WindowEvent::VisibilityChanged => autosaver.save_before_leaving(),
+                WindowEvent::VisibilityChanged => autosaver.save_before_leaving(model.clone()),
                 WindowEvent::HashChanged => opening::follow_address(&autosaver.model(), &dispatch),
                 WindowEvent::StorageChanged(id, change) => {
                     autosaver.apply_storage_change(id, change)
                 }
                 WindowEvent::Closing(event) => {
-                    autosaver.save_before_leaving();
+                    autosaver.save_before_leaving(model.clone());
                     if autosaver.has_unsaved() {
                         event.prevent_default();
                     }
