@@ -107,6 +107,7 @@ test('the form offers the storage of its platform, marks bad input, and provides
   assert.deepEqual(await storageTypes(page), ['SAN or NAS', 'vSAN OSA', 'vSAN ESA', 'Nutanix']);
   assert.equal(await field(page, 'Drives per host').count(), 0);
   await field(page, 'Platform').selectOption('azure-local');
+  await field(page, 'Drives per host').waitFor();
   assert.deepEqual(await storageTypes(page), ['Storage Spaces Direct']);
 
   await field(page, 'Drives per host').fill('0');
