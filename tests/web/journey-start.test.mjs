@@ -84,6 +84,27 @@ test('an immediate reload keeps the last edit, and no prefix of invalid text', a
   assert.equal(await field(page, 'Host size 1: Memory').inputValue(), '256');
 });
 
+test('a reload keeps the last edit if the address changes after the reload has begun', async (t) => {
+  const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
+  await field(page, 'Host size 1: Count').fill('5');
+  await page.waitForURL(/#[^&]{20,}&id=/);
+  const bookmark = page.url();
+  await field(page, 'VM size 1: Count').evaluate((input) => {
+    addEventListener('beforeunload', () => history.replaceState(history.state, '', location.hash.replace(/[^#&]+&/, '')));
+    input.value = '9';
+    input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+  });
+  await page.reload();
+  assert.match(await page.locator('header.top').getByText('5 hosts').innerText(), /27 VMs/);
+
+  // Only a reload does so. The same address as a bookmark opens the plan in its link, and keeps it.
+  await page.goto('about:blank');
+  await page.goto(bookmark);
+  await page.locator('header.top').getByText('5 hosts · 38 VMs').waitFor();
+  await page.reload();
+  assert.match(await page.locator('header.top').getByText('5 hosts').innerText(), /38 VMs/);
+});
+
 test('an edit that is not drawn yet is saved when the page closes', async (t) => {
   const { page } = await openPage(await launchBrowser(t), await servePage(t), { hash: '' });
   await field(page, 'Host size 1: Count').fill('5');

@@ -23,6 +23,11 @@ pub fn use_location(model: &Model) {
         plan: model.has_cluster().then(|| document.id.clone()),
         is_example: document.origin == Origin::Example && model.own_plan().is_some(),
     };
+    use_effect_with(history_state.plan.clone(), |id| {
+        if let Some(id) = id {
+            write_session(SessionItem::OpenPlan, id);
+        }
+    });
     let fleet = model.clusters.as_ref().map(|fleet| fleet.id.clone());
     let entry_key = (history_state.plan.clone(), fleet, model.view_state.view.clone());
     let last = use_mut_ref(|| (model.visit_count, entry_key.clone()));

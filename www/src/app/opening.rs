@@ -120,7 +120,10 @@ fn flatten_response<T>(response: Option<Result<T, OpenError>>) -> Result<T, Open
 
 /// Determines what the current URL refers to, and starts loading it. `model` is `None` at startup.
 fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
-    let (address, history_state) = (Address::current(), HistoryState::current());
+    let (address, mut history_state) = (Address::current(), HistoryState::current());
+    if model.is_none() && history_state.is_none() {
+        history_state = HistoryState::lost_in_reload(&address);
+    }
     let in_memory = |id: &Id| model.is_some_and(|model| model.find_plan(id).is_some());
     // Prefer the plan ID in the history entry to the link. The URL of an earlier entry may have the
     // example or an outdated link, and Back must never undo an edit.

@@ -11,9 +11,10 @@
 
 use std::cell::RefCell;
 
-use wasm_bindgen::JsValue;
+use js_sys::{Array, Reflect};
+use wasm_bindgen::prelude::*;
 
-use super::storage;
+use super::storage::{self, SessionItem};
 use crate::state::ViewState;
 use crate::state::place::{Id, Place};
 use headroom_document::link::{FLEET_PREFIX, fragment};
@@ -50,10 +51,30 @@ impl HistoryState {
         })
     }
 
+    /// The state that a reload of this address has lost. If the app changes the address after a reload
+    /// has begun, Chromium loads the previous one without its state.
+    pub fn lost_in_reload(address: &Address) -> Option<HistoryState> {
+        let id = Id::from(storage::read_session(SessionItem::OpenPlan)?);
+        let is_lost = address.place.plan.as_ref() == Some(&id) && is_reload();
+        is_lost.then_some(HistoryState { plan: Some(id), is_example: false })
+    }
+
     fn to_js(&self) -> JsValue {
         let id = self.plan.as_deref().unwrap_or_default();
         format!("{id} {}", self.is_example).into()
     }
+}
+
+#[wasm_bindgen]
+extern "C" {
+    #[wasm_bindgen(js_namespace = performance, js_name = getEntriesByType)]
+    fn performance_entries(kind: &str) -> Array;
+}
+
+/// Whether a reload has opened this page.
+fn is_reload() -> bool {
+    let navigation = performance_entries("navigation").get(0);
+    Reflect::get(&navigation, &"type".into()).is_ok_and(|kind| kind == "reload")
 }
 
 fn history() -> Option<web_sys::History> {

@@ -82,12 +82,15 @@ pub fn write(key: &str, text: Option<&str>) -> bool {
 pub enum SessionItem {
     /// The last inputs of each view.
     Inputs,
+    /// The ID of the open plan.
+    OpenPlan,
 }
 
 impl SessionItem {
     fn key(self) -> &'static str {
         match self {
             SessionItem::Inputs => "headroom.inputs.v2",
+            SessionItem::OpenPlan => "headroom.open-plan.v3",
         }
     }
 }
