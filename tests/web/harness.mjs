@@ -5,7 +5,6 @@ import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import axe from 'axe-core';
 import { chromium } from 'playwright-core';
 
 export const repository = fileURLToPath(new URL('../../', import.meta.url));
@@ -186,6 +185,7 @@ export function watchForProblems(context, page, origin) {
 
 /** What axe-core finds wrong on the page as it is shown now: one line each, WCAG 2.2 A and AA and best practices. */
 export async function accessibilityProblems(page) {
+  const { default: axe } = await import('axe-core');
   await page.evaluate(`${axe.source}; undefined`);
   const { violations } = await page.evaluate(() => globalThis.axe.run(document, { resultTypes: ['violations'] }));
   return violations.flatMap(({ id, impact, help, nodes }) =>

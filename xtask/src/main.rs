@@ -132,7 +132,8 @@ mod tests {
             &["serve", "--port", "9000", "--no-build"],
             Command::Serve(serve::Options { port: 9000, no_build: true }),
         );
-        check(&["test", "--fast"], Command::Test(test::Options { fast: true, skip_native: false }));
+        let fast = test::Options { fast: true, ..test::Options::default() };
+        check(&["test", "--fast"], Command::Test(fast));
         check(
             &["bench", "packing", "--full"],
             Command::Bench(bench::Options { parts: vec![bench::Suite::Packing], full: true }),

@@ -26,6 +26,18 @@ pub struct Options {
     /// Leave out what `cargo test --workspace` runs
     #[arg(long)]
     pub skip_native: bool,
+    /// Run one half of the steps
+    #[arg(long, value_enum)]
+    pub only: Option<Half>,
+}
+
+/// The steps before the first one that needs a browser, or the steps from there on.
+#[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
+pub enum Half {
+    /// The checks and builds
+    Builds,
+    /// The tests in browsers, after `--only builds`
+    Browsers,
 }
 
 /// A step's title and function.
@@ -40,14 +52,16 @@ const LINTS: [Step; 4] = [
 const NATIVE: Step = ("Native tests", native_tests);
 const BROWSER_TOOLS: Step = ("Tools of the browser tests", require_browser_tools);
 const PACKAGES: Step = ("Packages of the CLI", package::create);
-const DEVELOPMENT: Step = ("Development build and server", development_server);
+const DEVELOPMENT_SITE: Step = ("Development site", development::run);
+const DEVELOPMENT_SERVER: Step = ("Development server", development_server);
 
 /// The steps of a default run after the native tests. They share one WebAssembly build of the core.
-const DEFAULT_ARTIFACTS: [Step; 5] = [
+const DEFAULT_ARTIFACTS: [Step; 6] = [
     BROWSER_TOOLS,
     PACKAGES,
-    DEVELOPMENT,
+    DEVELOPMENT_SITE,
     ("npm package, debug build", || build_npm_package(js::DEBUG_MODULE)),
+    DEVELOPMENT_SERVER,
     ("Tests in browsers and in Node.js", || browser_tests(&development::folder())),
 ];
 
@@ -57,11 +71,12 @@ const FULL_CHECKS: [Step; 2] = [
 ];
 
 /// The site is built late, because it compiles in the background until then.
-const FULL_ARTIFACTS: [Step; 8] = [
+const FULL_ARTIFACTS: [Step; 9] = [
     BROWSER_TOOLS,
     PACKAGES,
     ("Installation from the packages", package::install),
-    DEVELOPMENT,
+    DEVELOPMENT_SITE,
+    DEVELOPMENT_SERVER,
     ("npm package", || build_npm_package(js::MODULE)),
     ("Optimized site", dist::run),
     ("Release files", release_files),
@@ -86,6 +101,13 @@ pub fn run(options: &Options) -> TaskResult {
     } else if !options.fast {
         steps.extend(DEFAULT_ARTIFACTS);
     }
+    let first_browser_step =
+        steps.iter().position(|step| step.0 == DEVELOPMENT_SERVER.0).unwrap_or(steps.len());
+    let steps = match options.only {
+        Some(Half::Builds) => &steps[..first_browser_step],
+        Some(Half::Browsers) => &steps[first_browser_step..],
+        None => &steps[..],
+    };
     let _background_builds = BackgroundBuilds::start(modules)?;
     let count = steps.len();
     for (number, (title, run)) in (1..).zip(steps) {
@@ -155,7 +177,6 @@ fn build_npm_package(module: Module) -> TaskResult {
 }
 
 fn development_server() -> TaskResult {
-    development::run()?;
     process::run(&mut node_tests(&[SERVE_TEST.into()])?)
 }
 
