@@ -10,7 +10,7 @@
 //!
 //! Invariant: this counting argument can prove that a recovery succeeds, but never that it fails.
 
-use super::bound::{Condition, sum_of_largest};
+use super::bound::{Condition, exceeds_without_largest, sum_of_largest};
 use super::layout::Layout;
 use crate::cluster::{Dimension, HostIndex, VmIndex};
 
@@ -69,24 +69,21 @@ impl<'a> BalanceBound<'a> {
     ) -> Option<Condition> {
         let (capacity, excluded_hosts) = (&self.layout.hard, self.max_failed + self.max_blocked);
         let memory = self.max_displaced(|vm| self.memory(vm));
+        let hosts: Vec<HostIndex> = capacity.open_hosts().collect();
         let is_safe = |host: HostIndex| {
             memory <= capacity.on_host(host)[Dimension::Memory] || {
-                let others = capacity.open_hosts().filter(|other| *other != host);
-                let needed_loads: Vec<i64> =
-                    others.map(|other| needed(host, other).clamp(0, load + 1)).collect();
-                needed_loads.iter().sum::<i64>() - sum_of_largest(needed_loads, excluded_hosts)
-                    > load
+                let others = hosts.iter().filter(|other| **other != host);
+                let needed_loads = others.map(|other| needed(host, *other).clamp(0, load + 1));
+                exceeds_without_largest(needed_loads, excluded_hosts, load)
             }
         };
-        (capacity.open_hosts().count() > excluded_hosts && capacity.open_hosts().all(is_safe)).then(
-            || {
-                // The condition holds unless a failed host has a VM that the argument does not cover.
-                Condition {
-                    costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(),
-                    margin: 1,
-                }
-            },
-        )
+        (hosts.len() > excluded_hosts && hosts.iter().copied().all(is_safe)).then(|| {
+            // The condition holds unless a failed host has a VM that the argument does not cover.
+            Condition {
+                costs: self.vms.iter().map(|vms| i64::from(vms.is_none())).collect(),
+                margin: 1,
+            }
+        })
     }
 
     /// The bound if the load is the number of VMs. `lead(host, other)` is the most by which the count of `other`

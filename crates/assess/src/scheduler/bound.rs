@@ -9,6 +9,23 @@
 use crate::cluster::{FailureUnit, HostIndex};
 pub(super) use crate::survival::slack::{Condition, sum_of_largest};
 
+/// Whether the sum of these values, without the `excluded` largest, exceeds `limit`. No value may be
+/// negative. In a large cluster, the first few usually decide that.
+pub fn exceeds_without_largest(
+    values: impl Iterator<Item = i64> + Clone,
+    excluded: usize,
+    limit: i64,
+) -> bool {
+    let (mut sum, mut largest) = (0, 0_i64);
+    for value in values.clone() {
+        (sum, largest) = (sum + value, largest.max(value));
+        if sum - largest.saturating_mul(excluded as i64) > limit {
+            return true;
+        }
+    }
+    sum > limit && sum - sum_of_largest(values.collect(), excluded) > limit
+}
+
 /// Conditions that together prove the recovery from a failure of up to `max_failed` hosts.
 pub struct Bound {
     pub(super) max_failed: usize,

@@ -10,6 +10,7 @@
 
 mod witness;
 
+use super::bound::exceeds_without_largest;
 use super::layout::Layout;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, VmIndex};
@@ -213,7 +214,7 @@ impl<'a> CountedRecovery<'a> {
         count: usize,
     ) -> bool {
         let (hosts, tier) = (self.hosts(candidates), &self.tiers[candidates.tier]);
-        if !hosts.contains(&host) {
+        if candidates.hosts.is_some() && !hosts.contains(&host) {
             return false;
         }
         let nodes = &self.layout.simulator.nodes;
@@ -222,10 +223,6 @@ impl<'a> CountedRecovery<'a> {
             let wins_ties = nodes[*other].name_rank < nodes[host].name_rank;
             (reached + i64::from(wins_ties) - tier.max_counts[*other] - self.pinned[*other]).max(0)
         });
-        let mut needed: i64 = deficits.clone().sum();
-        if candidates.max_closed > 0 {
-            needed -= super::bound::sum_of_largest(deficits.collect(), candidates.max_closed);
-        }
         let (mut all, mut in_time) = (0, 0);
         for class in &self.classes {
             if !matches!(*self.hosts(&class.candidates), [only] if only != host) {
@@ -234,7 +231,8 @@ impl<'a> CountedRecovery<'a> {
                     if class.candidates.tier <= candidates.tier { class.vm_count } else { 0 };
             }
         }
-        needed + count as i64 <= all && needed + position as i64 <= in_time
+        let available = (all - count as i64).min(in_time - position as i64);
+        !exceeds_without_largest(deficits, candidates.max_closed, available)
     }
 
     /// The memory of a start. On a host where it cannot run, it is more than fits.

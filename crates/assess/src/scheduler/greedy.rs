@@ -77,22 +77,30 @@ impl<'a> Recovery<'a> {
 
     /// Starts a batch on its preferred host, or else on the one that a rule selects.
     pub(super) fn start_by(&mut self, batch: &RestartBatch, rule: HostRule) {
-        let host = self.preferred_host(batch).or_else(|| {
-            let hosts = self.hard.open_hosts();
-            let fitting = hosts.filter(|host| self.hard.accepts(&batch.claim, *host));
-            fitting.min_by_key(|host| {
-                let cost = match rule {
-                    HostRule::MostFreeMemory => -self.hard.on_host(*host)[Dimension::Memory],
-                    HostRule::FewestVms => i64::from(self.vm_counts[*host]),
-                };
-                (
-                    self.breaks_soft_rule(batch, *host),
-                    cost,
-                    self.layout.simulator.nodes[*host].name_rank,
-                )
-            })
-        });
+        let host = self.preferred_host(batch).or_else(|| self.best_host(batch, rule));
         self.start(batch, host);
+    }
+
+    /// The host that a rule selects among those that can take a batch. Soft rules come first.
+    fn best_host(&self, batch: &RestartBatch, rule: HostRule) -> Option<HostIndex> {
+        let mut best = None;
+        for host in self.hard.open_hosts() {
+            let cost = match rule {
+                HostRule::MostFreeMemory => -self.hard.on_host(host)[Dimension::Memory],
+                HostRule::FewestVms => i64::from(self.vm_counts[host]),
+            };
+            let rank = self.layout.simulator.nodes[host].name_rank;
+            let is_better =
+                |breaks_rule: bool| best.is_none_or(|best| (breaks_rule, cost, rank, host) < best);
+            // Capacity and rules take longer to check, so only a host that could win gets that far.
+            if is_better(false) && self.hard.accepts(&batch.claim, host) {
+                let breaks_rule = self.breaks_soft_rule(batch, host);
+                if is_better(breaks_rule) {
+                    best = Some((breaks_rule, cost, rank, host));
+                }
+            }
+        }
+        best.map(|(.., host)| host)
     }
 
     /// Starts these batches in order. Those that the platform defers come last, and displace nothing.

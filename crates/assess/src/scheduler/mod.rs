@@ -9,7 +9,7 @@
 //! simulation.
 
 mod balance_bound;
-mod bound;
+pub mod bound;
 pub mod budget;
 mod check;
 mod counting;

@@ -17,6 +17,9 @@ use crate::cluster::{HostIndex, Priority};
 
 const RULE: HostRule = HostRule::MostFreeMemory;
 
+/// Placing the protected VMs mostly compares free memory, which is cheaper than a step of the guarantee.
+const COMPARISONS_PER_STEP: usize = 8;
+
 fn is_best_effort(batch: &RestartBatch) -> bool {
     batch.priority >= Priority::Low
 }
@@ -59,5 +62,10 @@ pub(super) fn decide_best_effort(
     // The order matters only with at least two best-effort VMs.
     batches.filter(|batch| batch.is_required && is_best_effort(batch)).nth(1)?;
     let (state, others) = start_protected(layout, failed);
+    let restart_count: usize = failed.iter().map(|host| layout.batches[*host].len()).sum();
+    let comparisons = (restart_count - others.len()) * layout.cluster.hosts.len();
+    if budget.spend(comparisons / COMPARISONS_PER_STEP).is_none() {
+        return Some(Guarantee::Undecided);
+    }
     state.has_started_all().then(|| guarantee::decide_from(state, others, false, budget))
 }

@@ -9,6 +9,7 @@ use test_support::oracle::{Random, case_count, cases};
 use test_support::start_order::in_order;
 
 use headroom_assess::scheduler::Simulator;
+use headroom_assess::scheduler::bound::exceeds_without_largest;
 use headroom_assess::scheduler::budget::Budget;
 use headroom_assess::scheduler::engine::{Engine, Judgment};
 use headroom_assess::scheduler::layout::Layout;
@@ -534,4 +535,24 @@ fn a_pass_of_a_counting_scheduler_holds_in_other_orders() {
     }
     println!("{confirmed} confirmed, of which {unproved} may pass with less memory");
     assert!(confirmed > 0 && wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_sum_that_stops_early_agrees_with_the_whole_sum() {
+    // Every list of five values from 0 to 3.
+    for digits in 0..1024_i64 {
+        let values = (0..5).map(|index| (digits >> (2 * index)) & 3);
+        for excluded in 0..7 {
+            let largest = slack::sum_of_largest(values.clone().collect(), excluded);
+            let rest = values.clone().sum::<i64>() - largest;
+            assert!(exceeds_without_largest(values.clone(), excluded, rest - 1));
+            assert!(!exceeds_without_largest(values.clone(), excluded, rest));
+        }
+    }
+}
+
+#[test]
+fn the_first_values_decide_the_sum_of_a_long_list() {
+    let values = (0..1_000).map(|index| if index < 13 { 2 } else { panic!("value {index}") });
+    assert!(exceeds_without_largest(values, 2, 20));
 }

@@ -4,10 +4,15 @@
 //! from the budget of the enclosing search (the *request*), up to a fixed multiple. The work grows with
 //! the number of failure sets, so the host counts below depend on the limits in `scheduler/budget.rs`.
 
-use headroom::model::{Scheduler, SearchBudget};
+use headroom::cluster::HostIndex;
+use headroom::model::{Priority, Scheduler, SearchBudget};
 use headroom::packing::budget;
 use headroom::scheduler::{Evidence, RestartState};
 use headroom::{Plan, PlatformId};
+use headroom_assess::scheduler::budget::Budget;
+use headroom_assess::scheduler::engine::Engine;
+use headroom_assess::scheduler::layout::Layout;
+use headroom_solver::packing::budget::count_tally;
 use test_support::start_order::with_ids;
 
 use super::{Case, plan};
@@ -97,4 +102,19 @@ fn large_anti_affinity_groups_are_simulated_within_the_limit() {
     let mut plan = plan(PlatformId::KvmPacemaker, None, &[&[4; 4][..]; 32]);
     add_groups(&mut plan, 15);
     assert_eq!(Case::new(&plan).check().state, RestartState::Pass);
+}
+
+#[test]
+fn protected_vms_count_against_the_budget_if_best_effort_ones_follow() {
+    // The first host's VMs nearly fill the others, so that no sum decides the recovery.
+    let failing = [vec![8, 8], vec![1; 48]].concat();
+    let mut hosts = vec![&[62][..]; 32];
+    hosts[..2].copy_from_slice(&[&failing, &[40]]);
+    let mut plan = plan(PlatformId::XcpNg, None, &hosts);
+    (plan.vms[0].priority, plan.vms[1].priority) = (Priority::Low, Priority::Low);
+    let case = Case::new(&plan);
+    let engine = Engine::new(Layout::new(&case.simulator, &case.cluster, &case.placement));
+    let judge = || engine.judge(&[HostIndex(0)], false, &mut Budget::default());
+    let (_, steps) = count_tally(judge);
+    assert!(steps >= 48 * 32 / 8, "{steps}");
 }
