@@ -158,6 +158,24 @@ test('losses that are too many for the page are counted in the background', asyn
   assert.deepEqual(problems, []);
 });
 
+test('a large plan keeps its three answers when an edit with errors is undone', async (t) => {
+  const { page, problems } = await openPage(await launchBrowser(t), await servePage(t), HOSTS);
+  const hosts = page.getByRole('group', { name: 'Host hv10' });
+  await hosts.getByLabel('Count', { exact: true }).fill('28');
+  await openView(page, 'overview');
+  await verdictOf(page).getByText(/of 37 hosts/).first().waitFor();
+  await settled(page);
+  await openPlan(page);
+  await hosts.getByLabel('Name', { exact: true }).fill('hv01');
+  await openView(page, 'overview');
+  await page.locator('.verdict-card.stale').waitFor();
+  await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Undo' }).click();
+  await page.locator('.verdict-card:not(.stale, .pending)').waitFor();
+  await settled(page);
+  assert.equal(await page.locator('.answer-progress').innerText(), '');
+  assert.deepEqual(problems, []);
+});
+
 test('a link without names  says the same', async (t) => {
   const served = await servePage(t);
   const context = await launchBrowser(t);

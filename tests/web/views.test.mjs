@@ -191,7 +191,8 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
     await settled(page);
   }
   await openView(page, 'overview');
-  await settled(page);
+  // The actions depend on timing, so only the plan can reproduce an answer that takes too long.
+  await settled(page).catch(async () => assert.fail(`No answer for ${await page.evaluate(() => storedPlan())}`));
   // An address cannot stand in for the file. One without an ID opens the plan that was saved last.
   // An export that the actions started may still arrive.
   const isPlanFile = (file) => file.suggestedFilename().endsWith('.json');

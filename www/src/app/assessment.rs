@@ -35,8 +35,9 @@ fn use_assessment(model: &Model, dispatch: &Callback<Action>) {
         (model.needs_assessment() && model.has_cluster(), model.is_typing);
     let dispatch = dispatch.clone();
     let queue = use_memo((), |()| AssessmentQueue::default());
+    // An edit and its Undo can fall between two runs of the effect. Only the epoch differs then.
     use_effect_with(
-        (plan, is_typing, model.retry_count, model.has_cluster()),
+        (plan, is_typing, model.epoch, model.retry_count, model.has_cluster()),
         move |(plan, is_typing, ..)| {
             let submit = {
                 let plan = plan.0.clone();
@@ -117,8 +118,8 @@ fn use_stream(model: &Model, dispatch: &Callback<Action>) -> StreamedAnswers {
                 dispatch.emit(Action::Assessed(key.plan.0.clone(), Rc::new(*report)));
             }
             WorkerResponse::Partial(Some(part)) => store.dispatch((key.clone(), Some(part))),
-            WorkerResponse::Partial(None) => {}
-            WorkerResponse::Final(_) => store.dispatch((key.clone(), None)),
+            WorkerResponse::Partial(None) | WorkerResponse::Final(Some(_)) => {}
+            WorkerResponse::Final(None) => store.dispatch((key.clone(), None)),
         };
         let job = is_needed.then(|| send_pooled(StreamAnswers, Some(&plan), on_response));
         move || drop(job)

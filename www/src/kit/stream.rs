@@ -22,8 +22,8 @@ pub struct StreamKey {
 pub struct StreamedAnswers {
     overview: Option<(StreamKey, ByIdentity<Overview>)>,
     tolerance: Option<(StreamKey, ByIdentity<ToleranceText>)>,
-    /// The last run that has ended. A part that it did not give has failed.
-    ended: Option<StreamKey>,
+    /// The last run whose worker has failed.
+    failed: Option<StreamKey>,
 }
 
 impl StreamedAnswers {
@@ -35,7 +35,7 @@ impl StreamedAnswers {
 }
 
 impl Reducible for StreamedAnswers {
-    /// A part of a run, or `None` at its end.
+    /// A part of a run, or `None` if its worker has failed.
     type Action = (StreamKey, Option<AnswerPart>);
 
     fn reduce(self: Rc<Self>, (key, part): Self::Action) -> Rc<Self> {
@@ -45,7 +45,7 @@ impl Reducible for StreamedAnswers {
                 answers.tolerance = Some((key, ByIdentity(Rc::new(text))))
             }
             Some(AnswerPart::Report(_)) => {}
-            None => answers.ended = Some(key),
+            None => answers.failed = Some(key),
         }
         Rc::new(answers)
     }
@@ -55,25 +55,25 @@ impl Reducible for StreamedAnswers {
 #[hook]
 pub fn use_overview() -> RequestState<Overview> {
     let answers = use_context::<StreamedAnswers>().unwrap_or_default();
-    use_part(answers.overview, answers.ended)
+    use_part(answers.overview, answers.failed)
 }
 
 /// The exact count of failures for the shown plan.
 #[hook]
 pub fn use_tolerance() -> RequestState<ToleranceText> {
     let answers = use_context::<StreamedAnswers>().unwrap_or_default();
-    use_part(answers.tolerance, answers.ended)
+    use_part(answers.tolerance, answers.failed)
 }
 
 #[hook]
 fn use_part<T: 'static>(
     part: Option<(StreamKey, ByIdentity<T>)>,
-    ended: Option<StreamKey>,
+    failed: Option<StreamKey>,
 ) -> RequestState<T> {
     let retry_count = use_context::<Retry>().map_or(0, |retry| retry.count);
     let shown = use_context::<ShownPlan>().map(|plan| StreamKey { plan, retry_count });
     let is_current = part.as_ref().is_some_and(|(key, _)| Some(key) == shown.as_ref());
-    let has_failed = !is_current && ended.is_some() && ended == shown;
+    let has_failed = !is_current && failed.is_some() && failed == shown;
     let (key, value) = part.filter(|_| !has_failed).unzip();
     RequestState {
         is_loading: !is_current && !has_failed,

@@ -280,7 +280,7 @@ impl Model {
 
     /// Whether the open plan has no report yet.
     pub fn needs_assessment(&self) -> bool {
-        !Rc::ptr_eq(&self.last_assessed.plan, self.plan())
+        self.is_newly_opened || !Rc::ptr_eq(&self.last_assessed.plan, self.plan())
     }
 
     /// Whether the workers failed to assess the open plan.
@@ -431,15 +431,23 @@ impl Model {
         self.view_state.failed.clear();
 
         self.is_typing = false;
-        self.is_newly_opened = self.needs_assessment();
+        self.is_newly_opened = !Rc::ptr_eq(&self.last_assessed.plan, self.plan());
         self.earlier_overview = None;
         self.epoch += 1;
         self.focus_target = None;
         self.refresh_messages();
     }
 
-    /// Stores a worker's report, unless the plan has changed in the meantime.
-    fn set_report(&mut self, plan: Rc<Plan>, report: Rc<Report>) {
+    /// Stores a worker's report, if it is about the open plan or the displayed one.
+    fn set_report(&mut self, plan: Rc<Plan>, mut report: Rc<Report>) {
+        // A final report is streamed only once while its plan is displayed. It must therefore
+        // outlast an edit with errors, and the provisional report that follows Undo.
+        if Rc::ptr_eq(&plan, &self.displayed.plan) && self.answers().is_some() {
+            if report.is_provisional {
+                report = self.displayed.report.clone();
+            }
+            self.displayed.report = report.clone();
+        }
         if !Rc::ptr_eq(&plan, self.plan()) {
             return;
         }

@@ -62,7 +62,7 @@ mod tests {
     use test_support::wording;
 
     use super::*;
-    use crate::requests::assess::Assess;
+    use crate::requests::assess::{Assess, streamed};
     use crate::requests::open::{OpenError, PlanReadResult};
     use crate::requests::run_sync;
     use crate::state::{Edit, Field, Freshness, NoticeButton, Origin, TableKind};
@@ -275,6 +275,40 @@ mod tests {
         let model = actions.fold(Rc::new(initial_model(None, None)), Model::reduce);
         assert_eq!(cores.display_value(model.plan()).text, "698");
         assert_eq!(model.messages.invalid_text(memory), Some("7x"));
+    }
+
+    #[test]
+    fn the_final_report_outlasts_an_edit_with_errors() {
+        let edit = |path, text: &str| Action::Edit(Edit::Text(Field::Host(1, path), text.into()));
+        for is_final_first in [true, false] {
+            let large = [edit("hosts[].count", "28"), Action::EndTyping];
+            let model = apply_actions(initial_model(None, None), large);
+            assert!(model.report().is_provisional && model.report().overview().is_none());
+            let report = Rc::new(streamed(model.plan()).0);
+            let mut actions =
+                [edit("hosts[].name", "hv01"), Action::Assessed(model.plan().clone(), report)];
+            if is_final_first {
+                actions.reverse();
+            }
+            let model = actions.into_iter().fold(model, Model::reduce);
+            let model = assess(model);
+            assert!(
+                model.freshness() == Freshness::Outdated && model.report().overview().is_some()
+            );
+            let model = assess(model.reduce(Action::Undo));
+            assert!(model.freshness() == Freshness::Current && model.report().overview().is_some());
+        }
+    }
+
+    #[test]
+    fn a_plan_that_is_reopened_and_undone_before_its_report_is_assessed() {
+        let edit = Action::Edit(Edit::Text(Field::Name, "renamed".to_owned()));
+        let other = Action::open(Plan::clone(&user_plan()), "a plan");
+        let model = Rc::new(initial_model(Some(Ok(Rc::new(example::plan()))), None));
+        let model =
+            [edit, other, Action::Undo, Action::Undo].into_iter().fold(model, Model::reduce);
+        assert!(model.needs_assessment());
+        assert!(assess(model).answers().is_some());
     }
 
     #[test]
