@@ -12,6 +12,7 @@
 mod placements;
 
 use std::fs;
+use std::panic::catch_unwind;
 use std::path::PathBuf;
 
 use headroom::assess::assess;
@@ -173,9 +174,10 @@ fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
             rejected_larger_hosts += 1;
         }
         if let Some(corrupted_proof) = with_other_divisors(&verified.proof) {
-            // Some proofs remain valid with other divisors.
-            rejected_divisors +=
-                u32::from(dir.run_veripb(&verified.formula, &corrupted_proof).is_err());
+            // Some proofs remain valid with other divisors. A larger divisor can also empty an
+            // inequality, and VeriPB panics if it then has to multiply that by 2^63 or more.
+            let verdict = catch_unwind(|| dir.run_veripb(&verified.formula, &corrupted_proof));
+            rejected_divisors += u32::from(matches!(verdict, Ok(Err(_))));
         }
         // A VM that is too large for every host is infeasible even on its own.
         // The proof labels the steps that exclude such a VM with `@u`.
