@@ -12,10 +12,11 @@ use serde_json::{Value, json};
 use test_support::clusters::{reassess, seeds, typical_plan, without_placement};
 use test_support::valid_plans::valid_plan;
 
-const FAILED_SEEDS: [u64; 5] = [196, 334, 700, 712, 780];
+const FAILED_SEEDS: [u64; 6] = [196, 334, 676, 700, 712, 780];
 
 /// The steps that an unconfirmed check names where no change of the plan can confirm it.
-const MANUAL_STEPS: [(u64, &str); 2] = [(700, "crm_simulate"), (780, "service")];
+const MANUAL_STEPS: [(u64, &str); 3] =
+    [(676, "crm_simulate"), (700, "crm_simulate"), (780, "service")];
 
 /// The verdict after some changes, which must not need further moves.
 fn summary_after(plan: &Plan, change_list: &Value) -> Result<Summary, String> {
