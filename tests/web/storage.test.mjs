@@ -115,6 +115,17 @@ test('saved work', async (t) => {
   };
   t.afterEach(reset);
 
+  await t.test('a second cluster gets its own name even before the form is redrawn', async () => {
+    const page = await open();
+    await submitForm(page, '3');
+    await field(page, 'Host size 1: Count').evaluate((input) => {
+      [...document.querySelectorAll('.menu button')].find((item) => item.textContent === 'Check another cluster…').click();
+      input.value = '5';
+      input.dispatchEvent(new InputEvent('input', { bubbles: true }));
+    });
+    await shows(page, 'My cluster 2');
+  });
+
   await t.test('two clusters from the form survive viewing others, which adds no versions', async () => {
     const page = await open();
     await submitForm(page, '4');

@@ -11,12 +11,13 @@ pub fn content(draft: &FormDraft) -> ClusterDescription {
     unedited.and_then(ClusterDescription::from_plan).unwrap_or_else(|| params::read(&draft.texts))
 }
 
-/// The action for a change of one field. If it completes a new cluster, that is named `new_name`.
-pub fn edit(patch: Patch<ClusterDescription>, new_name: Option<String>) -> Action {
-    Action::EditForm(Patch::new(move |draft| apply(draft, &patch, new_name.clone())))
+/// The action for a change of one field. If it completes a new cluster, `new_name` names it.
+/// Only the draft can tell, because the form may not have been redrawn since the last action.
+pub fn edit(patch: Patch<ClusterDescription>, new_name: fn() -> String) -> Action {
+    Action::EditForm(Patch::new(move |draft| apply(draft, &patch, new_name)))
 }
 
-fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: Option<String>) {
+fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: fn() -> String) {
     let mut typed = content(draft);
     if draft.texts.is_empty() {
         draft.valid_texts = params::write(&typed);
@@ -41,10 +42,10 @@ fn apply(draft: &mut FormDraft, patch: &Patch<ClusterDescription>, new_name: Opt
         // returns to its settled value, because a valid prefix of its text was never meant.
         candidates.extend([last_valid, params::read(&draft.settled_texts)]);
     }
-    let name = draft.plan.as_ref().map(|plan| plan.name.clone()).or(new_name);
+    let name = draft.plan.as_ref().map_or_else(new_name, |plan| plan.name.clone());
     for form in candidates {
         if let Ok(mut plan) = form.plan(draft.base.as_deref()) {
-            plan.name = name.unwrap_or(plan.name);
+            plan.name = name;
             draft.plan = Some(Shared::new(plan));
             draft.valid_texts = params::write(&form);
             return;
@@ -67,7 +68,7 @@ mod tests {
     }
 
     fn typing(change: fn(&mut ClusterDescription)) -> Action {
-        edit(Patch::new(change), None)
+        edit(Patch::new(change), || "My cluster".to_owned())
     }
 
     #[test]
@@ -89,7 +90,7 @@ mod tests {
                 Patch::new(move |form: &mut ClusterDescription| {
                     form.hosts[0][1].clone_from(&prefix)
                 }),
-                None,
+                || "My cluster".to_owned(),
             )
         })
     }

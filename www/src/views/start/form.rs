@@ -23,7 +23,7 @@ pub fn ClusterForm(props: &ClusterFormProps) -> Html {
     let draft = &props.draft;
     let is_new = draft.plan.is_none();
     let onchange = props.dispatch.reform(move |patch: Patch<ClusterDescription>| {
-        draft::edit(patch, is_new.then(|| storage::unused_name(NEW_NAME)))
+        draft::edit(patch, || storage::unused_name(NEW_NAME))
     });
 
     let content = &draft::content(draft);
