@@ -13,7 +13,6 @@ use super::guarantee;
 use super::layout::Layout;
 use super::prediction::Prediction;
 use super::simulator::Simulator;
-use super::symmetry::Symmetry;
 use crate::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex, Placement};
 use crate::survival::Sets;
 use crate::survival::slack::max_failed_hosts;
@@ -401,7 +400,7 @@ impl CheckRun<'_> {
         is_last: bool,
     ) {
         let (layout, is_unknown_scheduler) = (&engine.layout, engine.is_unknown_scheduler());
-        let mut symmetry = is_unknown_scheduler.then(|| Symmetry::new(layout)).flatten();
+        let mut symmetry = engine.symmetry(max_failed_hosts(layout.cluster, size));
         let sets = Sets::new(&layout.cluster.failure_units, size);
         let (total, used_before) = (sets.total(), self.budget.used);
         let min_steps = total.saturating_mul(layout.cluster.hosts.len() as u64);
@@ -410,10 +409,10 @@ impl CheckRun<'_> {
             return;
         }
         for (failed, checked_count) in sets.zip(1_u64..) {
-            // Symmetry replaces only the guarantee. The bound must still cover Pacemaker's
-            // simulations.
+            // For an unknown scheduler, symmetry replaces only the guarantee. The bound must still
+            // cover Pacemaker's simulations.
             let is_cleared = symmetry.as_ref().is_some_and(|symmetry| symmetry.clears(&failed))
-                && bounds.clear_simulations(&failed);
+                && (!is_unknown_scheduler || bounds.clear_simulations(&failed));
             let judgment = if is_cleared {
                 Judgment::proved(self.budget, layout.cluster.hosts.len())
             } else {

@@ -21,6 +21,7 @@ use super::layout::Layout;
 use super::pacemaker::{self, Cib, Settings, Strategy};
 use super::prediction::Prediction;
 use super::proxmox::{Manager, Score};
+use super::symmetry::Symmetry;
 use super::xapi;
 use crate::cluster::{FailureUnit, HostIndex, Size, UnitIndex, VmIndex};
 use crate::model::Scheduler;
@@ -269,6 +270,16 @@ impl<'a> Engine<'a> {
 
     pub(super) fn is_unknown_scheduler(&self) -> bool {
         matches!(self.models.first(), Some(SchedulerModel::Any))
+    }
+
+    /// The hosts that are interchangeable in failures of up to `max_failed` hosts, if there are any.
+    pub fn symmetry(&self, max_failed: usize) -> Option<Symmetry> {
+        let ignores_names = match self.models.first()? {
+            SchedulerModel::Any => true,
+            SchedulerModel::Xapi => xapi::ignores_names(&self.layout, max_failed),
+            _ => false,
+        };
+        ignores_names.then(|| Symmetry::new(&self.layout))?
     }
 
     /// All bounds for failures of up to `max_failed` hosts.

@@ -8,6 +8,7 @@
 
 use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, VmHost};
+use crate::base::sorting::sort_by;
 use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 
 /// How a scheduler chooses among the hosts with enough capacity. Ties go to the first host name.
@@ -15,6 +16,14 @@ use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 pub(super) enum HostRule {
     MostFreeMemory,
     FewestVms,
+}
+
+/// A host's place under a [`HostRule`]. The lowest is the best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct HostRank {
+    cost: i64,
+    name_rank: u32,
+    host: HostIndex,
 }
 
 /// The state of the surviving hosts while VMs restart.
@@ -75,46 +84,61 @@ impl<'a> Recovery<'a> {
         }
     }
 
-    /// Starts a batch on its preferred host, or else on the one that a rule selects.
-    pub(super) fn start_by(&mut self, batch: &RestartBatch, rule: HostRule) {
-        let host = self.preferred_host(batch).or_else(|| self.best_host(batch, rule));
-        self.start(batch, host);
-    }
-
-    /// The host that a rule selects among those that can take a batch. Soft rules come first.
-    fn best_host(&self, batch: &RestartBatch, rule: HostRule) -> Option<HostIndex> {
-        let mut best = None;
-        for host in self.hard.open_hosts() {
-            let cost = match rule {
-                HostRule::MostFreeMemory => -self.hard.on_host(host)[Dimension::Memory],
-                HostRule::FewestVms => i64::from(self.vm_counts[host]),
+    /// Starts each batch on its preferred host, or else on the one that a rule selects.
+    pub(super) fn start_all(&mut self, queue: &[&RestartBatch], rule: HostRule) {
+        if queue.is_empty() {
+            return;
+        }
+        // The hosts stay sorted, the best last, so that most batches need to look at only one.
+        let mut ranking: Vec<HostRank> =
+            self.hard.open_hosts().map(|host| self.rank(host, rule)).collect();
+        sort_by(&mut ranking, |a, b| b.cmp(a));
+        for batch in queue {
+            let position = match self.preferred_host(batch) {
+                Some(host) => ranking.iter().position(|rank| rank.host == host),
+                None => self.best_position(batch, &ranking),
             };
-            let rank = self.layout.simulator.nodes[host].name_rank;
-            let is_better =
-                |breaks_rule: bool| best.is_none_or(|best| (breaks_rule, cost, rank, host) < best);
-            // Capacity and rules take longer to check, so only a host that could win gets that far.
-            if is_better(false) && self.hard.accepts(&batch.claim, host) {
-                let breaks_rule = self.breaks_soft_rule(batch, host);
-                if is_better(breaks_rule) {
-                    best = Some((breaks_rule, cost, rank, host));
-                }
+            let host = position.map(|position| ranking.remove(position).host);
+            self.start(batch, host);
+            if let Some(host) = host {
+                let rank = self.rank(host, rule);
+                ranking.insert(ranking.partition_point(|other| *other > rank), rank);
             }
         }
-        best.map(|(.., host)| host)
+    }
+
+    fn rank(&self, host: HostIndex, rule: HostRule) -> HostRank {
+        let cost = match rule {
+            HostRule::MostFreeMemory => -self.hard.on_host(host)[Dimension::Memory],
+            HostRule::FewestVms => i64::from(self.vm_counts[host]),
+        };
+        HostRank { cost, name_rank: self.layout.simulator.nodes[host].name_rank, host }
+    }
+
+    /// The position of the best host that can take a batch. Soft rules come first.
+    fn best_position(&self, batch: &RestartBatch, ranking: &[HostRank]) -> Option<usize> {
+        let mut best_accepting = None;
+        for (position, rank) in ranking.iter().enumerate().rev() {
+            if self.hard.accepts(&batch.claim, rank.host) {
+                if !self.breaks_soft_rule(batch, rank.host) {
+                    return Some(position);
+                }
+                best_accepting.get_or_insert(position);
+            }
+        }
+        best_accepting
     }
 
     /// Starts these batches in order. Those that the platform defers come last, and displace nothing.
     pub(super) fn finish(mut self, queue: &[&RestartBatch], rule: HostRule) -> Prediction {
-        for batch in queue.iter().filter(|batch| batch.competes) {
-            self.start_by(batch, rule);
-        }
+        let (competing, deferred): (Vec<_>, Vec<_>) =
+            queue.iter().copied().partition(|batch| batch.competes);
+        self.start_all(&competing, rule);
         for host in self.layout.cluster.host_indices() {
             let sheddable = Claim { demand: self.layout.sheddable[host], ..Claim::default() };
             self.hard.put(&sheddable, host, 1);
         }
-        for batch in queue.iter().filter(|batch| !batch.competes) {
-            self.start_by(batch, rule);
-        }
+        self.start_all(&deferred, rule);
         Prediction::new(self.layout, self.failed, self.decisions)
     }
 }

@@ -1,8 +1,8 @@
-//! Failures that are equivalent for an unknown scheduler.
+//! Failures that are equivalent for a scheduler whose success does not depend on names.
 //!
 //! If no restarting VM has a rule or a preference, the guarantee depends only on their sizes and priorities, and on the
-//! free capacities of the surviving hosts. Hosts that agree in these are interchangeable. That is not true of a known
-//! scheduler, which orders VMs and hosts by name.
+//! free capacities of the surviving hosts. Hosts that agree in these are interchangeable. Known schedulers order VMs and
+//! hosts by name, so of those it holds only for XCP-ng's, and only if memory alone decides (`xapi::ignores_names`).
 //!
 //! Invariant: only successes are reused, and only for failures with equally many hosts of each
 //! class.

@@ -7,21 +7,35 @@
 //!
 //! Source: xen-api, `ocaml/xapi/xapi_ha_vm_failover.ml` and `binpack.ml`.
 
+use super::bound::sum_of_largest;
 use super::budget::Budget;
 use super::greedy::{HostRule, Recovery};
 use super::guarantee::{self, Guarantee};
 use super::layout::{Layout, RestartBatch};
 use super::prediction::Prediction;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, Priority};
+use crate::cluster::{Dimension, HostIndex, Priority};
 
 const RULE: HostRule = HostRule::MostFreeMemory;
 
-/// Placing the protected VMs mostly compares free memory, which is cheaper than a step of the guarantee.
+/// A protected VM is rarely compared with more than the emptiest host, so it costs less than a step per host.
 const COMPARISONS_PER_STEP: usize = 8;
 
 fn is_best_effort(batch: &RestartBatch) -> bool {
     batch.priority >= Priority::Low
+}
+
+/// The batches of the failed hosts from the largest to the smallest, and then by name.
+fn largest_first<'a>(
+    layout: &'a Layout<'a>,
+    failed: &[HostIndex],
+) -> impl Iterator<Item = &'a RestartBatch<'a>> {
+    let (order, mut queue) = (&layout.simulator.orders[0], Vec::new());
+    for batch in failed.iter().flat_map(|host| &layout.batches[*host]) {
+        queue.push(((-batch.memory(), order.unit_rank(layout.cluster, batch.unit)), batch));
+    }
+    sort_by_key(&mut queue, |(key, _)| *key);
+    queue.into_iter().map(|(_, batch)| batch)
 }
 
 /// The state once the protected VMs have started, and the other VMs.
@@ -29,13 +43,11 @@ fn start_protected<'a>(
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
 ) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
-    let mut queue = layout.batches_in_order(failed, 0);
-    sort_by_key(&mut queue, |batch| -batch.memory());
-    let (mut protected, others): (Vec<_>, Vec<_>) =
-        queue.into_iter().partition(|batch| batch.is_required && !is_best_effort(batch));
+    let (mut protected, others): (Vec<_>, Vec<_>) = largest_first(layout, failed)
+        .partition(|batch| batch.is_required && !is_best_effort(batch));
     let start = |queue: &[&RestartBatch]| {
         let mut state = Recovery::new(layout, failed);
-        queue.iter().for_each(|batch| state.start_by(batch, RULE));
+        state.start_all(queue, RULE);
         state
     };
     let planned = start(&protected);
@@ -44,6 +56,25 @@ fn start_protected<'a>(
     }
     sort_by_key(&mut protected, |batch| batch.priority);
     (start(&protected), others)
+}
+
+/// Whether names cannot decide if VMs without rules recover from a failure of up to `max_failed` hosts.
+///
+/// Names break ties in memory. A tie matters only if another resource can run out, or if a VM that
+/// may stay down can start before one that must restart.
+pub(super) fn ignores_names(layout: &Layout, max_failed: usize) -> bool {
+    let never_runs_out = |dimension: Dimension| {
+        let mut by_host = Vec::new();
+        for batches in &layout.batches {
+            by_host.push(batches.iter().map(|batch| batch.claim.demand[dimension]).sum());
+        }
+        let displaced = sum_of_largest(by_host, max_failed);
+        layout.hard.open_hosts().all(|host| displaced <= layout.hard.on_host(host)[dimension])
+    };
+    layout.batches.iter().flatten().all(|batch| batch.is_required || !batch.competes)
+        && Dimension::ALL
+            .into_iter()
+            .all(|dimension| dimension == Dimension::Memory || never_runs_out(dimension))
 }
 
 pub(super) fn simulate(layout: &Layout, failed: &[HostIndex]) -> Prediction {

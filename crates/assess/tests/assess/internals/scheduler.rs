@@ -486,6 +486,60 @@ fn symmetry_reduction_is_sound() {
     assert!(cleared > 0);
 }
 
+/// An XCP-ng pool in which the hosts of two kinds run equal VMs, under names in a random order.
+fn pool_of_equal_hosts(random: &mut Random) -> Plan {
+    let mut plan = Plan::empty("", PlatformId::XcpNg);
+    plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+    plan.policy.vcpus_per_core = random.chance(50).then(|| CpuRatio::from_thousandths(1000));
+    plan.policy.shed = random.chance(30).then_some(Shed::Low);
+    for kind in 0..2 {
+        let priorities = [Priority::High, Priority::Medium, Priority::Low, Priority::NoAutoStart];
+        let vms: Vec<(u64, u32, Priority)> = (0..2 + random.below(3))
+            .map(|_| (2 + random.below(2), pick(random, &[1, 4]), pick(random, &priorities)))
+            .collect();
+        let gib = vms.iter().map(|vm| vm.0).sum::<u64>() + 2 + random.below(4);
+        let cores = vms.iter().map(|vm| vm.1).sum::<u32>() + pick(random, &[1, 4, 5, 64]);
+        for number in 0..3 {
+            let host = format!("h{}-{kind}{number}", random.below(100));
+            let mut group = HostGroup::new(&host, Memory::from_gib(gib), cores);
+            group.reserve = Some(Memory::ZERO);
+            plan.hosts.push(group);
+            for (index, &(gib, vcpus, priority)) in vms.iter().enumerate() {
+                let name = format!("vm{}-{kind}{number}{index}", random.below(100));
+                let mut vm = VmGroup::new(&name, Memory::from_gib(gib), vcpus);
+                (vm.priority, vm.current_hosts) = (priority, vec![host.clone()]);
+                plan.vms.push(vm);
+            }
+        }
+    }
+    plan
+}
+
+#[test]
+fn equivalent_failures_of_an_xcp_ng_pool_have_one_result() {
+    let (mut cleared, mut failing) = (0, 0);
+    for seed in cases(4000) {
+        let case = Case::from_plan(pool_of_equal_hosts(&mut Random::new(seed << 1))).unwrap();
+        let engine = Engine::new(case.layout());
+        let Some(mut symmetry) = engine.symmetry(2) else {
+            continue;
+        };
+        let mut unsuccessful = Vec::new();
+        for failed in (1..=2).flat_map(|size| Sets::new(&case.cluster.failure_units, size)) {
+            cleared += u32::from(symmetry.clears(&failed));
+            match engine.judge(&failed, false, &mut Budget::default()) {
+                Judgment::Succeeds => symmetry.add_success(&failed),
+                _ => unsuccessful.push(failed),
+            }
+        }
+        for failed in unsuccessful {
+            assert!(!symmetry.clears(&failed), "seed {seed}: {failed:?}");
+            failing += 1;
+        }
+    }
+    assert!(cleared > 0 && failing > 0);
+}
+
 /// Adds memory until the recovery is just confirmed, and then replays orders that aim at each host.
 #[test]
 fn a_pass_of_a_counting_scheduler_holds_in_other_orders() {

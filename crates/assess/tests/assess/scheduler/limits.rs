@@ -118,3 +118,19 @@ fn protected_vms_count_against_the_budget_if_best_effort_ones_follow() {
     let (_, steps) = count_tally(judge);
     assert!(steps >= 48 * 32 / 8, "{steps}");
 }
+
+#[test]
+fn equal_xcp_ng_hosts_are_simulated_once() {
+    // Each host has 16 GiB free, so that no sum decides the recovery from two failures.
+    let sizes = [vec![12], vec![4; 9]].concat();
+    let mut plan = plan(PlatformId::XcpNg, None, &vec![&sizes[..]; 20]);
+    for vm in plan.vms.iter_mut().step_by(sizes.len()) {
+        vm.priority = Priority::Low;
+    }
+    plan.policy.tolerate = Some(2);
+    let case = Case::new(&plan);
+    let (check, steps) = count_tally(|| case.check());
+    assert_eq!(check.evidence, Evidence::Simulation);
+    // There are 190 pairs of hosts, and a proof takes one step for each host.
+    assert!(steps < 2 * 190 * 20, "{steps}");
+}
