@@ -3,7 +3,7 @@
 use test_support::clusters::{reassess, seeds, varied_plan, without_placement};
 use test_support::oracle::Random;
 
-const FAILED_SEEDS: [u64; 0] = [];
+const FAILED_SEEDS: [u64; 2] = [88, 165];
 
 fn shuffle<T>(rows: &mut [T], random: &mut Random) {
     for end in 1..rows.len() {

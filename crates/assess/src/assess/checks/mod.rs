@@ -307,9 +307,12 @@ impl Answers {
         self.findings.spread.as_ref()?.results.as_ref()
     }
 
-    /// Replaces an acceptable `check` with its unconfirmed result for an even spread, if there is
-    /// one.
+    /// Replaces `check` with its unconfirmed result, if an even spread does not pass.
     fn with_spread(&self, check: Check) -> Check {
+        let restart = self.findings.spread.as_ref().and_then(|spread| spread.restart.as_ref());
+        if let Some(restart) = restart.filter(|_| check.kind == CheckKind::Restart) {
+            return restart.clone();
+        }
         let applies = |concern: &&Check| concern.kind == check.kind && check.state.is_acceptable();
         match self.spread_concern() {
             Some(concern) if applies(&concern) => concern.clone(),

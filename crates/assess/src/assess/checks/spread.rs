@@ -9,7 +9,7 @@ use super::{Check, CheckState, capacity, restart};
 use crate::assess::{Answers, Basis};
 use crate::cluster::Placement;
 use crate::model::{CheckKind, Plan};
-use crate::scheduler::{CheckedPlacement, RestartCheck, even_spread};
+use crate::scheduler::{CheckedPlacement, RestartCheck, RestartState, even_spread};
 use crate::settings::Effort;
 use crate::survival::{self, Level, Verdict};
 
@@ -22,6 +22,8 @@ pub(super) struct FailedSpread {
     pub(super) check: Check,
     /// The capacity and restart results of `placement`.
     pub(super) results: Option<(Vec<Level>, RestartCheck)>,
+    /// See [`doubted_restart`].
+    pub(super) restart: Option<Check>,
 }
 
 /// Tests an even spread. Returns `None` if it passes, or if testing it cannot change the verdict.
@@ -62,8 +64,22 @@ pub(super) fn check(
     Some(FailedSpread {
         placement,
         results,
+        restart: doubted_restart(plan, answers),
         check: Check { effect: concern.effect, vm: concern.vm, ..check },
     })
+}
+
+/// The unconfirmed result that replaces a failed restart check, if the start order is unknown.
+///
+/// The proposed placement is then only one of many that have the capacity. It fails in every order,
+/// but the next one may not, so it must not decide the status.
+fn doubted_restart(plan: &Plan, answers: &Answers) -> Option<Check> {
+    if answers.restart.state != RestartState::Fail || !answers.simulator.assumes_start_order() {
+        return None;
+    }
+    let mut doubted = answers.clone();
+    doubted.restart.state = RestartState::Unconfirmed;
+    Some(restart::check(plan, &doubted))
 }
 
 /// Runs the capacity and restart checks for `placement`. Returns the first that does not pass, with
