@@ -1,7 +1,7 @@
 // Is every view accessible, in its place, and small enough? And does the page stand whatever is done to it?
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accessibilityProblems, chooseFromMenu, FULL_ONLY, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
+import { accessibilityProblems, FULL_ONLY, launchBrowser, openPage, openView, ROUTES, servePage, settled, verdictOf, viewOf } from './harness.mjs';
 import { includeAppendices } from './paper.mjs';
 import { importUnsafeCluster } from './sample-plans.mjs';
 
@@ -196,7 +196,11 @@ test('after 2,000 random actions, the verdict is that of the saved plan in anoth
   // An address cannot stand in for the file. One without an ID opens the plan that was saved last.
   // An export that the actions started may still arrive.
   const isPlanFile = (file) => file.suggestedFilename().endsWith('.json');
-  const [download] = await Promise.all([page.waitForEvent('download', isPlanFile), chooseFromMenu(page, 'Save as a file')]);
+  // The menu opens first, so that the download's timeout cannot hide a blocked click.
+  await page.locator('.menu > summary').click();
+  const save = page.locator('.menu').getByRole('button', { name: 'Save as a file', exact: true });
+  await save.click({ trial: true });
+  const [download] = await Promise.all([page.waitForEvent('download', isPlanFile), save.click()]);
   const fresh = (await openPage(await launchBrowser(t), served, { hash: '' })).page;
   await fresh.locator('.menu input[type=file]').setInputFiles(await download.path());
   await viewOf(fresh, 'overview').waitFor();
