@@ -125,7 +125,7 @@ impl Autosaver {
 
     fn save_plan(self: &Rc<Self>, document: &Document) {
         let (autosaver, generation, sent) = (self.clone(), self.generation.get(), document.clone());
-        worker::send(ToDocument::Compact, Some(document.plan()), move |text| {
+        worker::send(ToDocument, Some(document.plan()), move |text| {
             let is_deleted = autosaver.model.borrow().find_plan(&sent.id).is_none();
             if is_deleted || autosaver.generation.get() != generation {
                 // The text is outdated.

@@ -1,8 +1,9 @@
-//! The export dialog. A worker writes each file, and charts are converted to PNG here.
+//! The export dialog. A worker writes each file that needs an analysis, and charts are converted to
+//! PNG here.
 
 use std::rc::Rc;
 
-use headroom::format::export::{kinds, unsupported};
+use headroom::format::export::{kinds, plan_file, unsupported};
 use headroom::model::Plan;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -10,7 +11,7 @@ use yew::prelude::*;
 use super::PlanDialogProps;
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Dialog;
-use crate::requests::plan_io::{Exported, ToExport, ToPlanFile};
+use crate::requests::plan_io::{Exported, ToExport};
 use crate::state::{Action, Notice};
 
 /// The message for an export that has no content.
@@ -119,15 +120,17 @@ pub fn Exports(props: &PlanDialogProps) -> Html {
     }
 }
 
-/// Requests an export from a worker. `on_done` receives `None` if the worker failed, and
-/// `Some(None)` if there is nothing to export.
+/// Requests an export. `on_done` receives `None` if the worker failed, and `Some(None)` if there is
+/// nothing to export.
+///
+/// The plan file is written on this thread, so that saving works while workers are busy or fail.
 fn request_export(
     kind: &str,
     plan: &Rc<Plan>,
     on_done: impl FnOnce(Option<Option<Exported>>) + 'static,
 ) {
     if kind == "plan" {
-        worker::send(ToPlanFile, Some(plan), |file| on_done(file.map(Some)));
+        on_done(Some(Some(plan_file(plan).into())));
     } else {
         worker::send_detached(ToExport(kind.to_owned()), Some(plan), on_done);
     }

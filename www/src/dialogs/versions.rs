@@ -59,7 +59,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
         let (versions, status) = (versions.setter(), status.setter());
         Callback::from(move |_: MouseEvent| {
             let (id, versions, status) = (id.clone(), versions.clone(), status.clone());
-            worker::send(ToDocument::Compact, Some(&plan.0), move |document| {
+            worker::send(ToDocument, Some(&plan.0), move |document| {
                 let is_saved = document.is_some_and(|text| {
                     with_library(|library| library.save_version(&id, &text, now())).is_ok()
                 });

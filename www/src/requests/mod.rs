@@ -170,7 +170,6 @@ request_set! {
     fleet_file::ToFleetFile,
     plan_io::ResumePlan,
     plan_io::ToDocument,
-    plan_io::ToPlanFile,
 }
 
 request_set! {

@@ -43,23 +43,15 @@ impl WorkerRequest for ResumePlan {
     }
 }
 
-/// Encodes the plan as a JSON document.
+/// Encodes the plan as a minified JSON document, for browser storage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum ToDocument {
-    /// Formatted for reading, for a file.
-    Readable,
-    /// Minified, for browser storage.
-    Compact,
-}
+pub struct ToDocument;
 
 impl WorkerRequest for ToDocument {
     type Response = String;
 
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
-        match self {
-            ToDocument::Readable => document::encode(&cache.plan()),
-            ToDocument::Compact => document::encode_compact(&cache.plan()),
-        }
+        document::encode_compact(&cache.plan())
     }
 }
 
@@ -85,18 +77,6 @@ impl WorkerRequest for ToExport {
     fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
         let plan = cache.plan_for_export();
         export::from_analysis(&headroom::analyze(&plan), &self.0).map(Exported::from)
-    }
-}
-
-/// Requests the plan file. The main worker writes it, so saving never waits for an analysis.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ToPlanFile;
-
-impl WorkerRequest for ToPlanFile {
-    type Response = Exported;
-
-    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Exported)) -> Exported {
-        export::plan_file(&cache.plan()).into()
     }
 }
 

@@ -210,7 +210,7 @@ fn save_version(id: String, plan: &Shared<Plan>, model: &Model) {
     if model.find_plan(&id).is_none() {
         with_library(|library| library.open_plan(&id.as_str().into()));
     }
-    worker::send(ToDocument::Compact, Some(&plan.0), move |text| {
+    worker::send(ToDocument, Some(&plan.0), move |text| {
         if let Some(text) = text {
             with_library(|library| library.save_replaced(&id, &text, now()));
         }
