@@ -36,6 +36,9 @@ test('all rows are one stop of the Tab key, and keys lead from cell to cell', as
   await openView(page, 'plan/vms');
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   const vm = (row, column) => `vm-${row}-vms---${column}`;
+  // A slow render yields to the browser, so a cell can get its text after the key has been handled.
+  const showsMemory = (row, text) =>
+    page.waitForFunction(([id, text]) => document.getElementById(id).value === text, [vm(row, 'memoryMib'), text]);
   await page.locator(`#${vm(0, 'name')}`).focus();
   await press('ArrowDown', 'ArrowDown');
   assert.equal(await focused(page), vm(2, 'name'));
@@ -44,13 +47,13 @@ test('all rows are one stop of the Tab key, and keys lead from cell to cell', as
   await page.keyboard.type('7');
   await press('Tab');
   assert.equal(await focused(page), vm(2, 'vcpus'), 'after typing the next cell follows');
-  assert.equal(await page.locator(`#${vm(2, 'memoryMib')}`).inputValue(), '7 GiB');
+  await showsMemory(2, '7 GiB');
   await press('ArrowLeft', 'ArrowDown', 'Control+d', 'Enter');
-  assert.equal(await page.locator(`#${vm(3, 'memoryMib')}`).inputValue(), '7 GiB');
+  await showsMemory(3, '7 GiB');
   assert.equal(await focused(page), vm(4, 'memoryMib'));
   await page.keyboard.type('99');
   await press('Escape');
-  assert.equal(await page.locator(`#${vm(4, 'memoryMib')}`).inputValue(), '12 GiB');
+  await showsMemory(4, '12 GiB');
   await press('Tab');
   assert.equal(await focused(page), null, 'the way out of the rows');
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Add a VM');
